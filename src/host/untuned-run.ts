@@ -3,15 +3,10 @@
  * objectives, so it only ever goes forward, and starts again when an input changes its past.
  */
 
+import { readNewestSecond } from "../analysis/cluster/traffic.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { needsConsole } from "../engine/world/console.ts";
-import {
-  CLIENT_FIGURES,
-  measureAgreed,
-  readAccuracy,
-  readObjectiveSeries,
-  readTeam,
-} from "../platform/cluster/index.ts";
+import { measureAgreed, readAccuracy, readObjectiveSeries, readTeam } from "../platform/cluster/index.ts";
 import type { RunSpec, UntunedCurves } from "./compare-protocol.ts";
 import { type LoadResource, openSpec } from "./open-spec.ts";
 import type { Reply } from "./protocol.ts";
@@ -52,7 +47,8 @@ export class UntunedRun {
     while (world.nowUs + STEP_US <= untilUs) {
       run.advance(world.nowUs + STEP_US, Number.POSITIVE_INFINITY);
       record(run, curves);
-      seconds.push(...endedSecond(run));
+      const second = world.nowUs % 1_000_000 === 0 && readNewestSecond(world);
+      if (second) seconds.push(second);
       if (!hasTime()) break;
     }
     const untilS = untilUs / 1_000_000;
@@ -81,16 +77,6 @@ export class UntunedRun {
     open.spec = spec;
     return true;
   }
-}
-
-function endedSecond({ world }: Run): UntunedCurves["clients"] {
-  const [atS, [figures]] = [
-    world.nowUs / 1_000_000,
-    world.nodes.slice(0, 1).flatMap(CLIENT_FIGURES.valuesIn),
-  ];
-  if (figures === undefined || !Number.isInteger(atS)) return [];
-  const { succeeded, failed, p95Ms } = figures.secondIn(world.scenario.sampleTelemetry?.(world));
-  return [{ atS, succeeded, failed, p95Ms }];
 }
 
 function record({ world: { nodes, nowUs } }: Run, curves: Map<string, Map<number, number>>): void {

@@ -1,5 +1,6 @@
 /** What the cluster picture draws: one moment of a platform run, as plain data. Nodes are named by their index. */
 
+import type { ClientLoad } from "../../platform/cluster/index.ts";
 import type { AgentStatus } from "../../platform/mabeam/agents/index.ts";
 import type { Metric } from "../../platform/mabeam/learning/index.ts";
 
@@ -89,8 +90,7 @@ export interface PictureRequests {
 /** What the clients outside the cluster send and get. Measurements are of the last whole second. */
 export interface PictureClients {
   readonly sentPerSecond: number;
-  /** The rate that the load generator is set to, the run's normal one, and the highest possible. */
-  readonly load: { readonly perSecond: number; readonly normal: number; readonly max: number };
+  readonly load: ClientLoad;
   /** Of the requests that were answered; null without any. */
   readonly p95Ms: number | null;
   readonly objectiveMs: number;

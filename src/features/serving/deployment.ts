@@ -29,6 +29,7 @@ import { LATE_AFTER_US } from "./model/node-outcomes.ts";
 import { sampleServedAccuracy, servingObjectives } from "./model/objectives.ts";
 import { localRegistry } from "./model/registry-server.ts";
 import { failedValidOf, NO_TRAFFIC } from "./model/traffic.ts";
+import { clientNode, loadOn } from "./read-clients.ts";
 import { readTraffic } from "./readings.ts";
 
 /** The gateway is the last of a node's servers to start. */
@@ -84,6 +85,11 @@ export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>
       metric: METRICS.responseMs.id,
       ...(hasFailurePenalty(parameters) && { penalised: METRICS.failed.id }),
       secondIn: (telemetry) => featureSample(telemetry, "serving"),
+      objectiveMs: Number(parameters.latencyObjectiveMs),
+      readLoad(nodes) {
+        const clients = clientNode(nodes);
+        return clients && loadOn(clients, Number(parameters.requestsPerSecond));
+      },
     }),
     OUTSIDE_CLIENTS.add({
       children: [BALANCER, CLIENT].map((name) =>

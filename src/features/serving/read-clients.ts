@@ -11,10 +11,10 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { mergeHistograms, quantileOfHistogram, subtractHistogram } from "../../engine/numeric/index.ts";
-import { outsideNode, readServerState } from "../../platform/cluster/index.ts";
+import { type ClientLoad, outsideNode, readServerState } from "../../platform/cluster/index.ts";
 import { CLIENTS_COUNT, type Client, LEDGER } from "./model/client.ts";
 import { WINDOW_US } from "./model/gateway-counts.ts";
-import { CLIENT } from "./model/names.ts";
+import { CLIENT, REQUESTS_PER_SECOND_MAX } from "./model/names.ts";
 import { type ClientCounts, countFailure, type FailureCause, NO_COUNTS } from "./model/traffic.ts";
 
 /** Requests that are still under way are in `sent` only. */
@@ -24,6 +24,11 @@ export type ClientReading = ClientCounts & { readonly succeeded: number };
 export function clientNode(nodes: readonly Node[]): Node | undefined {
   const [first] = nodes;
   return first && CLIENTS_COUNT.valuesIn(first).length > 0 ? nodes[outsideNode(first) ?? -1] : undefined;
+}
+
+export function loadOn(clients: Node, normal: number): ClientLoad {
+  const perSecond = readServerState<Client>(clients, CLIENT)?.requestsPerSecond ?? normal;
+  return { perSecond, normal, max: REQUESTS_PER_SECOND_MAX };
 }
 
 function combine(a: ClientCounts, b: ClientCounts, sign: 1 | -1): ClientReading {

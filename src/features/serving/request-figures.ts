@@ -1,10 +1,10 @@
 /** The one reading of requests, latency and queues that the Overview and the Telemetry page both show. */
 
-import type { PictureClients, PictureQueue } from "../../analysis/cluster/picture-data.ts";
+import type { PictureQueue } from "../../analysis/cluster/picture-data.ts";
 import type { Node } from "../../engine/kernel/index.ts";
-import { sumBy } from "../../engine/numeric/index.ts";
 import type { World } from "../../engine/world/world.ts";
-import { readServerState } from "../../platform/cluster/index.ts";
+import { type ClientSecond, readServerState } from "../../platform/cluster/index.ts";
+import { readCapacity } from "./capacity.ts";
 import type { Client } from "./model/client.ts";
 import type { Gateway } from "./model/gateway.ts";
 import { WINDOW_US } from "./model/gateway-counts.ts";
@@ -16,7 +16,7 @@ import {
   latencyQuantileMs,
   readLastSecond,
 } from "./read-clients.ts";
-import { readAll, takeServingSample } from "./readings.ts";
+import { takeServingSample } from "./readings.ts";
 
 /** The fewest requests that a queue's figures are read from. */
 const RECENT_MIN = 8;
@@ -27,37 +27,39 @@ interface NodeFigures extends PictureQueue {
 }
 
 /** The clients' last whole second, in which latency is that of the answers, and the queues as they are now. */
-export interface RequestFigures extends Pick<PictureClients, "succeeded" | "failed" | "p95Ms"> {
+export interface RequestFigures extends ClientSecond {
   readonly queues: readonly (NodeFigures | null)[];
-  readonly sent: number;
   readonly medianMs: number | null;
-  /** The requests a second that the gateways could serve, by the times of their last batches. They measure it from edition 3 on. */
-  readonly capacity?: number;
 }
 
-export function readRequestFigures({ nodes, nowUs }: Pick<World, "nodes" | "nowUs">): RequestFigures {
+export function readRequestFigures(world: Pick<World, "nodes" | "network" | "nowUs">): RequestFigures {
+  const { nodes, nowUs } = world;
   const last = readEndingSecond(nodes, nowUs) ?? readLastSecond(nodes, nowUs);
   if (last === undefined) {
     // The clients of edition 1 count nothing, so the load balancer or the gateways do.
     const { succeeded, failed, p95Ms } = takeServingSample(nodes);
-    return { sent: succeeded + failed, succeeded, failed, p95Ms, medianMs: null, queues: [] };
+    return {
+      sent: succeeded + failed,
+      succeeded,
+      failed,
+      p95Ms,
+      medianMs: null,
+      late: null,
+      capacity: null,
+      queues: [],
+    };
   }
-  const { sent, succeeded, failed } = last;
+  const { sent, succeeded, failed, late } = last;
   const quantileMs = (p: number): number | null => latencyQuantileMs({ ...last, failed: 0 }, p);
   return {
     sent,
     succeeded,
     failed,
+    late,
     p95Ms: quantileMs(0.95),
     medianMs: quantileMs(0.5),
     queues: nodes.map((node) => queueOn(node, nowUs)),
-    capacity: sumBy(
-      readAll<Gateway>(
-        nodes.filter(({ paused }) => !paused),
-        GATEWAY,
-      ),
-      ({ meter }) => meter?.capacity ?? 0,
-    ),
+    capacity: readCapacity(world),
   };
 }
 

@@ -94,7 +94,13 @@ export { castDeferredVotes } from "./model/votes.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
-export { CLIENT_FIGURES, type ClientSecond, clientFiguresOf } from "./readings/client-figures.ts";
+export {
+  CLIENT_FIGURES,
+  type ClientLoad,
+  type ClientSecond,
+  clientFiguresOf,
+  readClientFigures,
+} from "./readings/client-figures.ts";
 export { scoredMetric } from "./readings/edition-2-latency.ts";
 export { isDescribedAgentEvent } from "./readings/event-types.ts";
 export { describeAgentEvent } from "./readings/events.ts";

@@ -5,7 +5,6 @@ import type { StoryStep, TopicInput, TopicOutcome, TopicParts } from "../../../w
 import { SearchPlot } from "../../../web/picture/search/search-plot.tsx";
 import type { Story } from "../story/story.ts";
 import type { OverviewData } from "../view/assigns.ts";
-import { crashToggle, handwritingToggle, trafficToggle } from "./cluster-actions.ts";
 import { storyOf, toldNow } from "./story/overview-story.ts";
 import { marksOf } from "./story/tuning-marks.ts";
 
@@ -34,18 +33,14 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   const hasMarks = showsTuning || storyOf(assigns)?.steps.some(({ id }) => id !== undefined) === true;
   const told = hasMarks ? toldNow(assigns) : null;
   const story = (showsTuning ? told?.story : undefined) ?? storyOf(assigns);
-  const [crash, traffic, handwriting] = [
-    crashToggle(data.picture),
-    trafficToggle(requests?.clients),
-    handwritingToggle(data.loop),
-  ];
+  const { crash, traffic, handwriting } = data.offers;
   const chosen = new Map(Object.entries({ crash, traffic, handwriting })).get(String(params["action"]));
   const { title: label, action } = chosen ?? (showsTuning ? (traffic ?? handwriting) : undefined) ?? crash;
   const marks = hasMarks && data.loop !== null ? marksOf(data.picture, data.loop, told) : undefined;
   const speed = run.slowMotion ?? run.speed;
   return {
     outcome: story === null ? outcomeAtRest(data) : { tone: story.tone, text: story.text },
-    action: { label, onPress: action && (() => act(action)) },
+    action: { label, onPress: action ? () => act(action) : undefined },
     ...(story !== null && { steps: stepsIn(story) }),
     picture:
       params["picture"] === "search" && tuning !== null ? (

@@ -24,6 +24,7 @@ import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { Story } from "../story/story.ts";
 import type { TuningData } from "../story/tuning-data.ts";
 import type { Verb } from "./lifecycle.ts";
+import type { Offers } from "./offers.ts";
 import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
 import type { Tuning } from "./tuning.ts";
 
@@ -46,6 +47,7 @@ export interface OverviewData {
   /** Null while all flags of the roadmap are on. */
   readonly debt: { readonly stage: number; readonly flagsOff: number } | null;
   readonly picture: ClusterPictureData;
+  readonly offers: Offers;
   /** Of the newest fault or cure. */
   readonly story: Story | null;
   /** Null in edition 1. */

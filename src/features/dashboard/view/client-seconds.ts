@@ -29,7 +29,6 @@ export function readClientSeconds(
   };
   const past = samples.filter(({ atUs }) => atUs >= fromS * SECOND_US && atUs < present.atUs);
   return [...past, present].map(({ atUs, telemetry }) => {
-    const { succeeded, failed, p95Ms } = figures.secondIn(telemetry);
-    return { atS: atUs / SECOND_US, succeeded, failed, p95Ms };
+    return { atS: atUs / SECOND_US, ...figures.secondIn(telemetry) };
   });
 }

@@ -22,6 +22,7 @@ import type { Figures, OverviewData } from "./assigns.ts";
 import { readFocus } from "./focus.ts";
 import { hasPlatform } from "./has-platform.ts";
 import { readHistory } from "./history.ts";
+import { readOffers } from "./offers.ts";
 import { healthFigure, predictionsOf } from "./rows.ts";
 import { createTuningReading, NETWORK_VARIABLES } from "./tuning.ts";
 
@@ -52,6 +53,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     figures: figuresOf(run, health, agents),
     history: readHistory(run, NETWORK_VARIABLES),
     picture,
+    offers: readOffers(run, health, picture),
     story: readStory(run, picture),
     loop: readTuningData(run),
     predictions: predictionsOf(nodes, agents, textParam(params, "agent"), PREDICTIONS_SHOWN),

@@ -9,8 +9,8 @@ import { outsideNode, readServerState } from "../../../platform/cluster/index.ts
 import type { ServingParameters } from "../feature.ts";
 import { type Client, RECENT_FAILURES } from "../model/client.ts";
 import { type GatewayCounts, MISHAPS, WINDOW_US } from "../model/gateway-counts.ts";
-import { CLIENT, GATEWAY, REQUESTS_PER_SECOND_MAX } from "../model/names.ts";
-import { clientNode } from "../read-clients.ts";
+import { CLIENT, GATEWAY } from "../model/names.ts";
+import { clientNode, loadOn } from "../read-clients.ts";
 import { readRegistry, readTraffic } from "../readings.ts";
 import { readRequestFigures } from "../request-figures.ts";
 
@@ -54,11 +54,13 @@ function readRequests(world: World): PictureRequests {
 /** In standard deviations of a Poisson count. */
 const BEYOND_CHANCE = 4;
 
-function clientsOn(node: Node, { nodes, nowUs, parameters }: World): PictureClients {
+function clientsOn(node: Node, world: World): PictureClients {
+  const { nodes, parameters } = world;
   const { requestsPerSecond, latencyObjectiveMs } = parameters as ServingParameters;
-  const last = readRequestFigures({ nodes, nowUs });
+  const last = readRequestFigures(world);
   const client = readServerState<Client>(node, CLIENT);
-  const perSecond = client?.requestsPerSecond ?? Number(requestsPerSecond);
+  const load = loadOn(node, Number(requestsPerSecond));
+  const { perSecond } = load;
   const isInFirstSecond = client?.atWindow.sent === 0 && client.counts.sent > 0;
   // The count lags a new rate by up to two seconds, in which the queues already show it.
   const isOutdated =
@@ -66,7 +68,7 @@ function clientsOn(node: Node, { nodes, nowUs, parameters }: World): PictureClie
     (last.sent > 0 && Math.abs(last.sent - perSecond) > BEYOND_CHANCE * Math.sqrt(perSecond));
   return {
     sentPerSecond: isOutdated ? Math.round(perSecond) : last.sent,
-    load: { perSecond, normal: Number(requestsPerSecond), max: REQUESTS_PER_SECOND_MAX },
+    load,
     p95Ms: last.p95Ms,
     objectiveMs: Number(latencyObjectiveMs),
     succeeded: last.succeeded,

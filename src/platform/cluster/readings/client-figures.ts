@@ -4,12 +4,24 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { Goal, LiveStudy } from "../../tuning/model/index.ts";
 
-/** The requests that ended in one whole second. */
+/** The requests that were sent, and those that ended, in one whole second. */
 export interface ClientSecond {
+  readonly sent: number;
   readonly succeeded: number;
+  /** The successes that missed the latency objective; null where the clients do not count them. */
+  readonly late: number | null;
+  /** The requests a second that the nodes within the clients' reach could answer at its end; null where nothing measures that. */
+  readonly capacity: number | null;
   readonly failed: number;
   /** Of the answers; null without any. */
   readonly p95Ms: number | null;
+}
+
+/** In requests a second: the rate that the load generator is set to, the run's normal one, and the highest possible. */
+export interface ClientLoad {
+  readonly perSecond: number;
+  readonly normal: number;
+  readonly max: number;
 }
 
 interface ClientFigures {
@@ -19,10 +31,18 @@ interface ClientFigures {
   readonly penalised?: string;
   /** Reads the result of `Scenario.sampleTelemetry`. */
   readonly secondIn: (telemetry: unknown) => ClientSecond;
+  readonly objectiveMs: number;
+  /** Undefined where each node generates its own load. */
+  readonly readLoad: (nodes: readonly Node[]) => ClientLoad | undefined;
 }
 
 /** The hook through which a feature reports what its clients see. Only observers read it. */
 export const CLIENT_FIGURES = defineHook<ClientFigures>("client_figures");
+
+/** Undefined in a run that serves no requests. */
+export function readClientFigures([node]: readonly Node[]): ClientFigures | undefined {
+  return node && CLIENT_FIGURES.valuesIn(node)[0];
+}
 
 /** The clients' figures that belong to a study. Undefined unless the study's objective stands for the latency of clients. */
 export function clientFiguresOf(

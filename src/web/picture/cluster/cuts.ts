@@ -1,4 +1,5 @@
 /** Turns a stroke across the cluster picture into an action, and finds what an incomplete cut has left connected. */
+import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
 import { nodeName } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
@@ -25,11 +26,6 @@ export function sidesOf(count: number, cuts: Cuts): Sides {
   const middleOf = (side: readonly number[]): number =>
     side.reduce((sum, node) => sum + node, 0) / side.length;
   return sides.toSorted((a, b) => middleOf(a) - middleOf(b) || b.length - a.length);
-}
-
-export function partitionOf(nodes: readonly number[]): Action {
-  const group = nodes.toSorted((a, b) => a - b).map(nodeName);
-  return { kind: "partition", target: group[0] ?? "network", group };
 }
 
 /** The open links that the stroke crosses. */

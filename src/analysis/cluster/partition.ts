@@ -1,0 +1,9 @@
+/** The action that cuts a group of nodes off from all others. */
+
+import { nodeName } from "../../engine/base/index.ts";
+import type { Action } from "../../engine/world/faults/action.ts";
+
+export function partitionOf(nodes: readonly number[]): Action {
+  const group = nodes.toSorted((a, b) => a - b).map(nodeName);
+  return { kind: "partition", target: group[0] ?? "network", group };
+}

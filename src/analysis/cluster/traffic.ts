@@ -1,0 +1,33 @@
+/** Traffic, capacity and what the clients got, second by second. Charts, incidents and comparisons all read this series. */
+
+import { SECOND_US } from "../../engine/base/index.ts";
+import type { World } from "../../engine/world/world.ts";
+import { type ClientSecond, readClientFigures } from "../../platform/cluster/index.ts";
+import type { Run } from "../run/run.ts";
+import type { Sample } from "../run/samples.ts";
+
+export interface TrafficSecond extends ClientSecond {
+  /** When the second ended. */
+  readonly atS: number;
+}
+
+function secondOf({ nodes }: World, sample: Pick<Sample, "atUs" | "telemetry">): TrafficSecond | undefined {
+  const figures = readClientFigures(nodes);
+  if (figures === undefined || sample.telemetry === undefined) return undefined;
+  const { sent, succeeded, late, failed, capacity, p95Ms } = figures.secondIn(sample.telemetry);
+  return { atS: Math.floor(sample.atUs / SECOND_US), sent, succeeded, late, failed, capacity, p95Ms };
+}
+
+/** The last whole second, with the capacity of this moment. It needs no samples, so it suits a lean run. */
+export function readNewestSecond(world: World): TrafficSecond | undefined {
+  return secondOf(world, { atUs: world.nowUs, telemetry: world.scenario.sampleTelemetry?.(world) });
+}
+
+/** The seconds that ended at `fromS` or later, oldest first. Empty in a run that serves no requests. */
+export function readTrafficSeconds(
+  { world, samples }: Pick<Run, "world" | "samples">,
+  fromS = 0,
+): readonly TrafficSecond[] {
+  const first = samples.findLastIndex(({ atUs }) => atUs < fromS * SECOND_US) + 1;
+  return samples.slice(first).flatMap((sample) => secondOf(world, sample) ?? []);
+}

@@ -1,0 +1,119 @@
+/** The buttons that give the cluster a problem, and those that take it away again. */
+
+import { memo, type ReactNode, useRef, useState } from "react";
+import type { Action } from "../../../host/protocol.ts";
+import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
+import { useEarlyPress } from "../../../web/picture/use-early-press.ts";
+import { Icon } from "../../../web/widgets/icon.tsx";
+import type { Offer, Offers } from "../view/offers.ts";
+import "./fault-buttons.css";
+
+const Menu = lazyComponent(async () => (await import("../../../web/aria/menu.tsx")).Menu, {
+  subject: "The menu",
+  place: "floating",
+  close: ({ onOpenChange }) => onOpenChange(false),
+});
+
+interface FaultButtonsProps {
+  readonly offers: Offers;
+  readonly act: (action: Action) => void;
+  /** On a page that slows time after an action, the menu has the switch for that. */
+  readonly slowMotion?:
+    | { readonly isWanted: boolean; readonly setWanted: (isWanted: boolean) => void }
+    | undefined;
+}
+
+/** Exactly one button is primary: the one that undoes a fault, or else the first. */
+export const FaultButtons = memo(function FaultButtons({
+  offers,
+  act,
+  slowMotion,
+}: FaultButtonsProps): ReactNode {
+  const { traffic, handwriting, kill, crash, isStarting } = offers;
+  const change = traffic ?? handwriting;
+  const second = traffic && handwriting ? [handwriting] : [];
+  const [cure, ...repairs] = [...offers.cures, ...second.filter(({ isReverse }) => isReverse)];
+  const faults = [...second.filter(({ isReverse }) => !isReverse), ...offers.faults];
+  const primary = cure ?? (crash.isReverse ? crash : (change ?? crash));
+  return (
+    <div className="cluster-buttons">
+      {Object.entries({ cure, change, kill, crash }).map(
+        ([place, offer]) =>
+          offer && <OfferButton key={place} isPrimary={offer === primary} {...{ offer, act, isStarting }} />,
+      )}
+      <FaultMenu {...{ repairs, faults, act, slowMotion }} />
+    </div>
+  );
+});
+
+interface OfferButtonProps extends Pick<FaultButtonsProps, "act">, Pick<Offers, "isStarting"> {
+  readonly offer: Offer;
+  readonly isPrimary: boolean;
+}
+
+/** Pressed while the cluster starts, it waits for its target. */
+function OfferButton({ offer, act, isStarting, isPrimary }: OfferButtonProps): ReactNode {
+  const { title, description, action } = offer;
+  const { onPress } = useEarlyPress(
+    { label: title, onPress: action ? () => act(action) : undefined },
+    isStarting && action === null,
+    title,
+  );
+  return (
+    // Not `disabled` during an election: the button would lose the focus.
+    <button
+      type="button"
+      className={`button button-${isPrimary ? "primary" : "plain"}`}
+      title={description}
+      data-action={action?.kind}
+      aria-disabled={onPress === undefined}
+      // The second click of a double click would undo the first.
+      onClick={({ detail }) => detail < 2 && onPress?.()}
+    >
+      {title}
+    </button>
+  );
+}
+
+interface FaultMenuProps extends Omit<FaultButtonsProps, "offers"> {
+  readonly repairs: readonly Offer[];
+  readonly faults: readonly Offer[];
+}
+
+function FaultMenu({ repairs, faults, act, slowMotion }: FaultMenuProps): ReactNode {
+  const [isOpen, setIsOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const entryOf = ({ title, description, action }: Offer) => ({
+    title,
+    description,
+    isDisabled: action === null,
+    run: () => void (action && act(action)),
+  });
+  const pace = slowMotion && {
+    title: `Turn slow motion ${slowMotion.isWanted ? "off" : "on"}`,
+    description: "Whether time slows by itself after your actions",
+    run: () => slowMotion.setWanted(!slowMotion.isWanted),
+  };
+  const groups = [
+    { title: "Repairs", entries: repairs.map(entryOf) },
+    { title: "Faults", entries: faults.map(entryOf) },
+    { title: "Time", entries: pace ? [pace] : [] },
+  ].filter(({ entries }) => entries.length > 0);
+  return (
+    <>
+      <button
+        ref={button}
+        type="button"
+        className="button"
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        onClick={() => setIsOpen(true)}
+      >
+        Other faults <Icon name="chevronDown" size={16} />
+      </button>
+      {isOpen ? (
+        <Menu label="Other faults" triggerRef={button} onOpenChange={setIsOpen} {...{ isOpen, groups }} />
+      ) : null}
+    </>
+  );
+}

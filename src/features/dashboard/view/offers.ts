@@ -1,0 +1,233 @@
+/** The faults and cures that the fault buttons offer in the cluster's present state. */
+import { partitionOf } from "../../../analysis/cluster/partition.ts";
+import type { ClusterPictureData, PictureAgent } from "../../../analysis/cluster/picture-data.ts";
+import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { settingText, variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { nodeName, pluralize } from "../../../engine/base/index.ts";
+import type { World } from "../../../engine/world/world.ts";
+import type { Action } from "../../../host/protocol.ts";
+import {
+  type ClientLoad,
+  hasLoop,
+  readClientFigures,
+  readDriftedDigits,
+  readStatus,
+  readVariableValues,
+} from "../../../platform/cluster/index.ts";
+
+export interface Offer {
+  readonly title: string;
+  readonly description: string;
+  /** Null while it has no target. */
+  readonly action: Action | null;
+}
+
+/** A button that turns into its reverse. */
+export interface Toggle extends Offer {
+  readonly isReverse: boolean;
+}
+
+export interface Offers {
+  /** Null without clients, and where the normal rate leaves no room for a surge. */
+  readonly traffic: Toggle | null;
+  /** Null on a user's data, and in edition 1. */
+  readonly handwriting: Toggle | null;
+  readonly kill: Offer;
+  readonly crash: Toggle;
+  readonly faults: readonly Offer[];
+  /** Without the restart of a node, which is the reverse of `crash`. */
+  readonly cures: readonly Offer[];
+  /** The cluster is starting, so a missing target is about to appear. */
+  readonly isStarting: boolean;
+}
+
+export function readOffers(
+  run: Run,
+  status = readStatus(run.world),
+  picture = readClusterPicture(run, status),
+): Offers {
+  const { world } = run;
+  return {
+    traffic: trafficToggle(readClientFigures(world.nodes)?.readLoad(world.nodes)),
+    handwriting: handwritingToggle(world),
+    kill: killOffer(picture),
+    crash: crashToggle(picture),
+    faults: [...otherFaults(picture), ...forcedExtreme(world)],
+    cures: cures(picture).filter(({ action }) => action?.kind !== "restart_node"),
+    isStarting: status.word === "Starting",
+  };
+}
+
+/** The preset's own traffic stays below this multiple of the normal rate. */
+const SURGE_FACTOR = 2;
+
+function trafficToggle(load: ClientLoad | undefined): Toggle | null {
+  if (load === undefined) return null;
+  const { perSecond, normal, max } = load;
+  const surge = Math.min(max, Math.round(10 * normal));
+  if (surge <= SURGE_FACTOR * normal) return null;
+  const isReverse = perSecond > SURGE_FACTOR * normal;
+  const requests = isReverse ? Math.round(normal) : surge;
+  return {
+    title: isReverse ? "End the surge" : `${Math.round(surge / normal)}× traffic`,
+    description: `The clients send ${pluralize(requests, "request")} a second`,
+    action: { kind: "set_inference_load", target: "network", requests },
+    isReverse,
+  };
+}
+
+function handwritingToggle({ nodes, parameters }: World): Toggle | null {
+  const drifted = hasLoop(parameters) && readDriftedDigits(nodes, parameters);
+  if (!drifted) return null;
+  const isReverse = drifted.length > 0;
+  return {
+    title: `${isReverse ? "Restore" : "Change"} the handwriting`,
+    description: isReverse
+      ? "All digits are upright again"
+      : "All digits slant, and the models have to learn them again",
+    action: { kind: isReverse ? "restore_handwriting" : "change_handwriting", target: "network" },
+    isReverse,
+  };
+}
+
+/** While any node is down, it restarts that. */
+function crashToggle(picture: ClusterPictureData): Toggle {
+  const restart = cures(picture).find(({ action }) => action?.kind === "restart_node");
+  return restart === undefined
+    ? {
+        title: "Crash the leader",
+        description: "Its machine orders every decision",
+        action: crashOfLeader(picture),
+        isReverse: false,
+      }
+    : { ...restart, description: "The machine starts again from its disk", isReverse: true };
+}
+
+function crashOfLeader({ nodes, leader }: ClusterPictureData): Action | null {
+  const target = nodes[leader ?? -1]?.name;
+  return target === undefined ? null : { kind: "crash_node", target };
+}
+
+/** Forces the first numeric live variable to the end of its range that is further from its value. */
+function forcedExtreme({ nodes, parameters, scenario }: World): readonly Offer[] {
+  const variable = readVariableValues(nodes).find(
+    ({ isLive, spec }) => isLive && "min" in spec && spec.metric,
+  );
+  if (!hasLoop(parameters) || variable === undefined || !("min" in variable.spec)) return [];
+  const { min, max, scale } = variable.spec;
+  const value =
+    Number(variable.value) > (scale === "log" ? Math.sqrt(min * max) : (min + max) / 2) ? min : max;
+  return [
+    {
+      title: `Force ${settingText(variableWords(scenario, variable.name), String(value))}`,
+      description: "An extreme value, with no trial and no vote",
+      action: { kind: "force", target: variable.name, value },
+    },
+  ];
+}
+
+function workingNodes({ nodes }: ClusterPictureData): readonly number[] {
+  return nodes.flatMap(({ status, isExtra, isCutOff }, i) =>
+    status === "up" && !isExtra && !isCutOff ? i : [],
+  );
+}
+
+function healthyAgents(picture: ClusterPictureData): readonly PictureAgent[] {
+  const working = workingNodes(picture);
+  return picture.agents.filter(
+    ({ status, node, isHung, byzantine }) =>
+      status === "running" && working.includes(node) && !isHung && !byzantine,
+  );
+}
+
+/** A second press takes another agent, so that it shows in the picture too. */
+function killOffer(picture: ClusterPictureData): Offer {
+  const agents = healthyAgents(picture);
+  const agent = agents.find(({ isRestarted }) => !isRestarted) ?? agents[0];
+  return {
+    title: "Kill an agent",
+    description: "Its supervisor has to start it again",
+    action: agent
+      ? { kind: "kill_process", target: `${nodeName(agent.node)}:${agent.name}`, reason: "kill" }
+      : null,
+  };
+}
+
+function otherFaults(picture: ClusterPictureData): readonly Offer[] {
+  const { nodes, leader } = picture;
+  const working = workingNodes(picture);
+  const followers = working.filter((node) => node !== leader);
+  const minority = followers.slice(-Math.max(1, Math.floor((working.length - 1) / 2)));
+  const [agent] = healthyAgents(picture);
+  const on = (node: number | null | undefined, action: (name: string) => Action): Action | null =>
+    node == null ? null : action(nodeName(node));
+  const unhung = [...followers, ...working].find((node) => nodes[node]?.hung.length === 0);
+  // While a node is down, the button of this fault restarts it.
+  const crash = {
+    title: "Crash the leader too",
+    description: "Another machine is down already",
+    action: crashOfLeader(picture),
+  };
+  return [
+    ...(crashToggle(picture).isReverse ? [crash] : []),
+    {
+      title: "Cut off the leader",
+      description: "A partition: its machine runs on, but reaches no other",
+      action: leader === null || followers.length === 0 ? null : partitionOf([leader]),
+    },
+    {
+      title: "Cut off a minority",
+      description: "A partition that leaves the leader its majority",
+      action: working.length < 3 ? null : partitionOf(minority),
+    },
+    {
+      title: "Pause the leader's machine",
+      description: "It freezes, as in a long garbage collection",
+      action: on(leader, (target) => ({ kind: "pause_node", target })),
+    },
+    {
+      title: "Kill the leader's Raft process",
+      description: "The machine and its agents run on",
+      action: on(leader, (name) => ({ kind: "kill_process", target: `${name}:consensus`, reason: "kill" })),
+    },
+    {
+      title: "Hang a service",
+      description: "A config server stays alive, but answers nothing",
+      action: on(unhung, (name) => ({ kind: "hang_process", target: `${name}:config_server` })),
+    },
+    {
+      title: "Make an agent Byzantine",
+      description: "It forges its measurements and votes the other way",
+      action: agent ? { kind: "set_agent_behaviour", target: agent.name, behaviour: "forging" } : null,
+    },
+  ];
+}
+
+/** One of each kind that applies. */
+function cures({ nodes: inside, outside, agents, cuts }: ClusterPictureData): readonly Offer[] {
+  const nodes = outside === undefined ? inside : [...inside, outside];
+  const [down, paused] = ["down", "paused"].map(
+    (wanted) => nodes.find(({ status }) => status === wanted)?.name,
+  );
+  const hung = nodes.find((node) => node.hung.length > 0);
+  const liar = agents.find(({ byzantine }) => byzantine !== null)?.name;
+  const offer = (title: string, action: Action) => [{ title, description: action.target, action }];
+  return [
+    ...(down ? offer(`Restart ${down}`, { kind: "restart_node", target: down }) : []),
+    ...(paused ? offer(`Resume ${paused}`, { kind: "resume_node", target: paused }) : []),
+    ...(cuts.length > 0 || outside?.cutFrom.length
+      ? offer("Heal", { kind: "heal_all", target: "network" })
+      : []),
+    ...(hung
+      ? offer(`Kill ${hung.hung[0]}`, {
+          kind: "kill_process",
+          target: `${hung.name}:${hung.hung[0]}`,
+          reason: "kill",
+        })
+      : []),
+    ...(liar
+      ? offer("Make it honest", { kind: "set_agent_behaviour", target: liar, behaviour: "correct" })
+      : []),
+  ];
+}
