@@ -12,6 +12,7 @@ import { readBytes } from "../host/node/files.ts";
 import { startProgress } from "../host/node/progress.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
 import { type CommandBody, fail, note, parseOptions } from "../host/node/subcommand.ts";
+import { tableNotesField } from "../host/node/table-text.ts";
 import { PROMETHEUS_RULES } from "../platform/cluster/index.ts";
 import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
 
@@ -73,7 +74,14 @@ export const alertsCommand: CommandBody = {
       ...pending.map(pendingLineOf),
       `${pluralize(alerts.length, "alert")}${waiting} from ${pluralize(rules.length, "rule")} in ${plan.value.untilUs / 1e6} s, following Prometheus ${version}`,
     ];
-    const report = { alerts, refused, failed, pending, prometheus: version };
+    const report = {
+      alerts,
+      refused,
+      failed,
+      pending,
+      prometheus: version,
+      ...tableNotesField(plan.value.parameters),
+    };
     process.stdout.write(`${flags.has("json") ? JSON.stringify(report) : lines.join("\n")}\n`);
     return failed.length === 0 ? 0 : 1;
   },

@@ -10,8 +10,9 @@ import { linesInName, nameWithLines } from "../host/attachments/table-name.ts";
 import { readBytes, userPath } from "../host/node/files.ts";
 import { attachText, hasResource, readResource, readResources } from "../host/node/resources.ts";
 import type { ParsedOptions } from "../host/node/subcommand.ts";
-import { attachTableText, chosenLines } from "../host/node/table-text.ts";
+import { attachTableText, chosenLines, isNewTable } from "../host/node/table-text.ts";
 import type { UserCode } from "../host/user-code.ts";
+import { READER_VERSION } from "../platform/mabeam/learning/index.ts";
 import { headerSettingOf } from "../platform/mabeam/tables/index.ts";
 import { attachTree } from "./tree-option.ts";
 
@@ -86,6 +87,8 @@ export async function attachSettings(
     if (reference.ok) attached[name] = reference.value;
     else if (!hasResource(path) || (isTable && existsSync(userPath(path)))) return reference;
   }
+  if (isNewTable(String(attached["data"])) && scenario.parameters.some(({ name }) => name === "tableReader"))
+    attached["tableReader"] = READER_VERSION;
   return ok(attached);
 }
 

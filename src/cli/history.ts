@@ -21,6 +21,7 @@ import {
   noteUnused,
   parseOptions,
 } from "../host/node/subcommand.ts";
+import { tableNotesField } from "../host/node/table-text.ts";
 import { askInPage } from "./browser/workers-in-page.ts";
 import type { Judged, JudgeOrder } from "./history.worker.ts";
 import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
@@ -75,7 +76,14 @@ export const historyCommand: CommandBody = {
     const { seed } = plan.value;
     const scenario = plan.value.scenario.id;
     const text = flags.has("json")
-      ? JSON.stringify({ scenario, seed, operations: history.length, verdict, browserMs })
+      ? JSON.stringify({
+          scenario,
+          seed,
+          operations: history.length,
+          verdict,
+          browserMs,
+          ...tableNotesField(plan.value.parameters),
+        })
       : `${scenario}, seed ${seed}: ${verdictLine(verdict)}${took}`;
     process.stdout.write(`${text}\n`);
     return verdict.kind === "linearizable" ? 0 : 1;

@@ -14,7 +14,7 @@ import { withElapsedTime } from "../host/node/progress.ts";
 import { readResources } from "../host/node/resources.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
 import { type CommandBody, fail, note, type ParsedOptions, parseOptions } from "../host/node/subcommand.ts";
-import { tableNotesOf } from "../host/node/table-text.ts";
+import { tableNotesField } from "../host/node/table-text.ts";
 import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import type { PlatformParameters } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
@@ -175,10 +175,9 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const notes = [...notesOf(plan, outcomes, run)];
   if (read === undefined)
     notes.push("there is no summary: a console entry has left a state that it cannot read");
-  const tableNotes = tableNotesOf(plan.parameters);
   print(
     flags.has("json")
-      ? { ...report, ...(tableNotes.length > 0 && { tableNotes }), summary: read?.summary }
+      ? { ...report, ...tableNotesField(plan.parameters), summary: read?.summary }
       : runText(text),
     notes,
   );

@@ -6,6 +6,7 @@ import { pluralize } from "../../engine/base/index.ts";
 import { natsUsage } from "../../host/node/nats-options.ts";
 import { startProgress } from "../../host/node/progress.ts";
 import { type CommandBody, fail, noteUnused, parseOptions } from "../../host/node/subcommand.ts";
+import { tableNotesField } from "../../host/node/table-text.ts";
 import type { Block, SeedReport } from "./block.ts";
 import { proveCatalogue } from "./catalogue.ts";
 import { coverageOf, coverageText, type Drawn } from "./draw.ts";
@@ -106,6 +107,7 @@ async function campaign(plan: Plan): Promise<number> {
     ...found,
     ...(idle.length > 0 && { comparedNothing: idle }),
     coverage,
+    ...tableNotesField(plan.parameters),
   };
   if (isJson) process.stdout.write(`${JSON.stringify(totals)}\n`);
   else {

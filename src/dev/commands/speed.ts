@@ -10,6 +10,7 @@ import { openPlan, planOf } from "../../cli/run-plan.ts";
 import { runName } from "../../cli/settings.ts";
 import { startProgress } from "../../host/node/progress.ts";
 import { type CommandBody, fail, parseOptions } from "../../host/node/subcommand.ts";
+import { tableNotesField } from "../../host/node/table-text.ts";
 import { measurePairs, timeMs } from "./measuring/pairs.ts";
 import { quartilesOf } from "./measuring/statistics.ts";
 
@@ -44,7 +45,7 @@ export const speedCommand: CommandBody = {
     const report = await measureSpeed(checked, bare, plan.value.untilUs);
     const name = runName(report.scenario, checked.world.parameters);
     process.stdout.write(
-      `${parsed.value.flags.has("json") ? JSON.stringify(report) : asText(name, report)}\n`,
+      `${parsed.value.flags.has("json") ? JSON.stringify({ ...report, ...tableNotesField(plan.value.parameters) }) : asText(name, report)}\n`,
     );
     return report.violation === null && report.isEqual ? 0 : 1;
   },

@@ -52,7 +52,7 @@ export interface ParameterSpec {
   readonly group?: string;
   /** Makes it a file parameter (see attachments.ts); `accept` lists the file name extensions. */
   readonly file?: { readonly accept: string };
-  /** Text that says how to read a file, such as a column's name. It is chosen with the file, so general forms leave it out. */
+  /** It says how to read a file, such as a column's name. It is chosen with the file, so general forms leave it out. */
   readonly describesFile?: boolean;
 }
 
@@ -301,7 +301,8 @@ export function resolveParameters(
   for (const spec of scenario.parameters) {
     const written = numbered[spec.name] ?? defaultOf(spec, edition);
     // Links and --set read a column named 2024 as a number.
-    const chosen = spec.describesFile === true ? String(written) : written;
+    const chosen =
+      spec.describesFile === true && typeof spec.initial === "string" ? String(written) : written;
     const problem = problemWith(spec, chosen);
     if (problem !== undefined) return { ok: false, error: problem };
     if (isTooNew(spec, edition) && chosen !== spec.initial)

@@ -10,6 +10,7 @@ import {
   type PlatformSetup,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
+import type { ReaderVersion } from "../../platform/mabeam/learning/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { liveness } from "./checkers/liveness.ts";
 import { matchesOneLearner } from "./checkers/one-learner.ts";
@@ -30,7 +31,11 @@ import { boostedTreesSource, readFinalModel } from "./trained-model.ts";
 
 function dataFor({ parameters, resources }: PlatformSetup<PlatformParameters>): TrainingData {
   const task = readTask(parameters, resources);
-  return new TrainingData(task.ok ? task.value : mistake(task.error), typed(parameters));
+  return new TrainingData(
+    task.ok ? task.value : mistake(task.error),
+    typed(parameters),
+    parameters["tableReader"] as ReaderVersion,
+  );
 }
 
 function cluster(setup: PlatformSetup<PlatformParameters>): ClusterExtension {

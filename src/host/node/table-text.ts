@@ -50,3 +50,14 @@ export function attachTableText(path: string, table: TableText, { sheet, lines }
 export function tableNotesOf(parameters: Parameters): readonly string[] {
   return referencesIn(parameters).flatMap((reference) => notesByReference.get(reference) ?? []);
 }
+
+/** The field for a command's JSON. It is absent when there is nothing to say. */
+export function tableNotesField(parameters: Parameters): { readonly tableNotes?: readonly string[] } {
+  const tableNotes = tableNotesOf(parameters);
+  return tableNotes.length > 0 ? { tableNotes } : {};
+}
+
+/** Whether this command took the table in, as opposed to a journal that holds or names its text. */
+export function isNewTable(reference: string): boolean {
+  return notesByReference.has(reference);
+}

@@ -3,7 +3,7 @@
 import { type ReactNode, type SyntheticEvent, useId, useState } from "react";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { useSession } from "../shell/session-context.tsx";
-import { editionUpgrade, WHAT_IS_NEW } from "../state/edition-upgrade.ts";
+import { editionUpgrade } from "../state/edition-upgrade.ts";
 import { addedFeatures, type FeatureChoice, featureChoices, toggled } from "../state/feature-choices.ts";
 import { useRun } from "../state/hooks.ts";
 import "../parts/form.css";
@@ -49,7 +49,7 @@ function FeaturesForm({ close }: { readonly close: () => void }): ReactNode {
           Your data and the parameters that you set stay. A feature may change other defaults.
           {upgrade === undefined
             ? null
-            : ` Switching one on also moves this run to edition ${upgrade}, in which ${WHAT_IS_NEW}.`}
+            : ` Switching one on also moves this run to edition ${upgrade}, which has the latest fixes.`}
         </p>
       </div>
     </form>

@@ -5,11 +5,7 @@ import type { Parameters } from "../../engine/world/scenario.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { codeIn } from "../../host/user-code.ts";
 
-/** The most visible of the newest edition's differences from the early ones. */
-export const WHAT_IS_NEW =
-  "agents vote for their own interests, and service-level objectives guard their tuning";
-
-export const UPGRADE_NOTICE = `The new run uses edition ${NEWEST_EDITION}, which has the latest fixes: ${WHAT_IS_NEW}. Its parameters let you choose an older edition.`;
+export const UPGRADE_NOTICE = `The new run uses edition ${NEWEST_EDITION}, which has the latest fixes. Its parameters let you choose an older edition.`;
 
 /** The parameters to add, if any. A user's code keeps the edition that it was written for. */
 export function editionUpgrade(run: RunAssigns | undefined): Parameters | undefined {

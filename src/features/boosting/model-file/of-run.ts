@@ -3,12 +3,7 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type BoostedModel, fitBoosting } from "../../../platform/mabeam/boosting/index.ts";
-import {
-  type Frame,
-  type FrameTask,
-  type Metric,
-  READER_VERSION,
-} from "../../../platform/mabeam/learning/index.ts";
+import type { Frame, FrameTask, Metric } from "../../../platform/mabeam/learning/index.ts";
 import {
   type Baselines,
   fitLinear,
@@ -103,7 +98,7 @@ export function modelFileOf(nodes: readonly Node[]): Result<ModelFile> {
     output,
     schema,
     ranges,
-    reader: READER_VERSION,
+    reader: dataOf(nodes[0] as Node).reader,
     model,
   });
 }

@@ -11,7 +11,7 @@ import {
   ShardWorkspace,
   type Training,
 } from "../../../platform/mabeam/boosting/index.ts";
-import type { FrameTask } from "../../../platform/mabeam/learning/index.ts";
+import type { FrameTask, ReaderVersion } from "../../../platform/mabeam/learning/index.ts";
 import { type BoostingParameters, limitedFor } from "./parameters.ts";
 import { Recent } from "./recent.ts";
 import { rowsBetween } from "./task.ts";
@@ -41,11 +41,14 @@ const texts = new WeakMap<Hyperparameters, string>();
 export class TrainingData {
   readonly task: FrameTask;
   readonly parameters: BoostingParameters;
+  /** The rules by which the table was taken from its file. */
+  readonly reader: ReaderVersion;
   /** Two, because a late request of the fit may arrive during the refit. */
   readonly #prepared = new Recent<Prepared>(2);
   #allRows: Uint32Array | undefined;
 
-  constructor(task: FrameTask, parameters: BoostingParameters) {
+  constructor(task: FrameTask, parameters: BoostingParameters, reader: ReaderVersion) {
+    this.reader = reader;
     this.task = task;
     this.parameters = limitedFor(parameters, task.frame.target);
   }

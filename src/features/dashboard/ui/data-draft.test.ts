@@ -1,10 +1,11 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from "vitest";
 import type { OpenRequest, TableWorkerApi } from "../../../host/attachments/table.worker.ts";
-import { changeSettings, chooseLines, openFile, useDraft } from "./data-draft.ts";
+import { changeSettings, chooseLines, openFile, openSaved, useDraft } from "./data-draft.ts";
 
 const expose = vi.hoisted(() => vi.fn());
 vi.mock("../../../web/storage/persistence.ts", () => ({ noteDeliberateSave: vi.fn() }));
+vi.mock("../../../host/resources.ts", () => ({ loadResource: async () => Buffer.from("a,y\n1,2\n") }));
 vi.mock("comlink", () => ({ expose, transfer: (value: unknown) => value }));
 // The worker's code runs in the test's thread.
 vi.mock("../../../host/attachments/open-table.ts", async () => {
@@ -31,4 +32,14 @@ test("other lines keep the target and the corrections, unless the names change",
 
   await chooseLines({ header: 2 });
   expect(useDraft.getState().settings).toMatchObject({ target: "", types: "", split: "auto" });
+});
+
+test("a saved table keeps the reader that took it in", async () => {
+  const readerOf = async (settings) => {
+    await openSaved(async () => ({ ok: true, value: { data: "saved.csv", settings } }));
+    return useDraft.getState().settings.tableReader;
+  };
+  await openFile(new File(["a,y\n1,2\n"], "new.csv"));
+  const { settings } = useDraft.getState();
+  expect([await readerOf({ target: "y" }), await readerOf(settings)]).toEqual([2, 3]);
 });

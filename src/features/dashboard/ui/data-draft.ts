@@ -12,13 +12,17 @@ import { storeAttachment } from "../../../host/attachments/store.ts";
 import type { WorkbookFacts } from "../../../host/attachments/table-file.ts";
 import { nameWithLines } from "../../../host/attachments/table-name.ts";
 import { loadResource } from "../../../host/resources.ts";
-import type { TableSettings } from "../../../platform/mabeam/learning/index.ts";
+import {
+  READER_VERSION,
+  type TableSettings,
+  UNRECORDED_READER,
+} from "../../../platform/mabeam/learning/index.ts";
 import type { TableLines, TablePreview } from "../../../platform/mabeam/tables/index.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 
 export type DataTab = "data" | "model" | "predict";
 
-type Settings = Required<Omit<TableSettings, "codes" | "times">>;
+type Settings = Required<Omit<TableSettings, "codes" | "times">> & { readonly tableReader: number };
 
 interface Draft {
   readonly tab: DataTab;
@@ -55,6 +59,7 @@ export const DEFAULT_SETTINGS: Settings = {
   header: "auto",
   preprocessing: "extended",
   split: "auto",
+  tableReader: READER_VERSION,
 };
 
 export const useDraft = create<Draft>(() => ({
@@ -201,7 +206,8 @@ export async function openSaved(
   if (mine !== opened) return;
   if (!found.ok) return refuse("The saved table", found.error);
   if (found.value === null) return useDraft.setState({ opening: null });
-  await openResource(found.value.data, { ...DEFAULT_SETTINGS, ...found.value.settings });
+  const defaults = { ...DEFAULT_SETTINGS, tableReader: UNRECORDED_READER };
+  await openResource(found.value.data, { ...defaults, ...found.value.settings });
 }
 
 export async function changeSettings(change: Partial<Settings>): Promise<void> {

@@ -6,6 +6,7 @@ import { fileNameOf } from "../../../engine/world/attachments.ts";
 import { defaultsOf } from "../../../engine/world/edition.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
+import { UNRECORDED_READER } from "../../../platform/mabeam/learning/index.ts";
 import { TabList, TabPanel, Tabs } from "../../../web/aria/tabs.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { firstPageOf, pagesOf } from "../../../web/pages/index.ts";
@@ -190,8 +191,9 @@ function useInitialDraft(tools: ModelTools): void {
       if (hasModel) tools.takeFiles(files);
       else void openFile(first);
     } else if (data !== "" && name === "" && opening === null && refusal === null) {
-      const { target, types, decimal, splitSeed, header, split } = {
+      const { target, types, decimal, splitSeed, header, split, tableReader } = {
         ...DEFAULT_SETTINGS,
+        tableReader: UNRECORDED_READER,
         ...runStore.getState().assigns.run?.parameters,
       };
       void openResource(data, {
@@ -200,6 +202,7 @@ function useInitialDraft(tools: ModelTools): void {
         types,
         decimal,
         splitSeed,
+        tableReader,
         header,
         split,
       });

@@ -11,10 +11,12 @@ import {
   digitsOf,
   type ModelShape,
   type Preprocessing,
+  READER_VERSION,
   type TableSettings,
   type TableTask,
   type TaskDescription,
   tableTaskOf,
+  UNRECORDED_READER,
 } from "../../mabeam/learning/index.ts";
 import { editionOf } from "./editions.ts";
 import type { PlatformParameters } from "./parameters.ts";
@@ -35,6 +37,16 @@ export const DATA_PARAMETERS = [
     title: "Header row",
     initial: "auto",
     choices: ["auto", "yes", "no"],
+    describesFile: true,
+  },
+  // It does not change the run. A model that the run exports reads new files by the same rules.
+  {
+    name: "tableReader",
+    title: "Version of the reader that took the file in",
+    initial: UNRECORDED_READER,
+    min: 1,
+    max: READER_VERSION,
+    isWhole: true,
     describesFile: true,
   },
   { name: "split", title: "Split", initial: "auto", describesFile: true },

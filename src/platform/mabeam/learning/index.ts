@@ -77,6 +77,7 @@ export {
   READER_VERSION,
   type ReaderVersion,
   tableTaskOf,
+  UNRECORDED_READER,
 } from "./table-reader.ts";
 export type { ClassScores, Predictor, ReadTrainedModel, TrainedModel } from "./trained-model.ts";
 export { layersOf, softmax } from "./trained-model.ts";

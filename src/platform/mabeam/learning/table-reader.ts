@@ -11,6 +11,8 @@ import type { Preprocessing } from "./preprocessing.ts";
  */
 export type ReaderVersion = 1 | 2 | 3;
 export const READER_VERSION = 3;
+/** The reader of a stored run or table that names none. */
+export const UNRECORDED_READER = 2;
 
 export interface TableSettings {
   /** A column's name, in any letter case. */
