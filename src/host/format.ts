@@ -6,10 +6,6 @@ export function formatUs(us: number): string {
   return `${round3(us / 1_000_000)} s`;
 }
 
-export function formatPercent(share: number): string {
-  return `${round3(100 * share)}%`;
-}
-
 /** Three significant digits without an exponent for everyday sizes. */
 export function round3(value: number): string {
   if (value === 0 || !Number.isFinite(value)) return String(value);

@@ -1,5 +1,7 @@
 /** How numbers are written, by pages and by the worker's sentences alike. A missing value is an en dash, never a zero. */
 
+import { percentText } from "../../engine/base/index.ts";
+
 export const NBSP = "\u00a0";
 export const MISSING = "–";
 /** Enough for three digits of the smallest number written without an exponent. */
@@ -36,9 +38,7 @@ export function formatLatency(ms: number | null): string {
 
 /** A share from 0 to 1 in whole per cent. Only zero is written `0%`, and only the whole `100%`. */
 export function formatShare(share: number | null): string {
-  if (share === null) return MISSING;
-  const percent = Math.round(100 * share) || Math.sign(share);
-  return `${share < 1 ? Math.min(99, percent) : percent}%`;
+  return percentText(share);
 }
 
 /** A time in a sentence or a label, to a tenth of a second: `12.0 s`. */

@@ -9,7 +9,7 @@ import { useStore } from "zustand";
 import type { ChartData } from "./chart-types.ts";
 import { type ChartCursorStore, isCursorKey, moveIndex } from "./cursor.ts";
 import { LazyPlot } from "./lazy-plot.tsx";
-import { indexAt, readoutAt, readoutSentence, secondsText, type ValueFormat } from "./readout.ts";
+import { cursorTimeText, indexAt, readoutAt, readoutSentence, type ValueFormat } from "./readout.ts";
 
 export interface ChartPictureProps {
   readonly title: string;
@@ -51,7 +51,7 @@ export function ChartPicture({ title, unit, data, height, cursor, format }: Char
         aria-valuemin={data.timeS[0] ?? 0}
         aria-valuemax={data.timeS.at(-1) ?? 0}
         aria-valuenow={timeS ?? data.timeS.at(-1) ?? 0}
-        aria-valuetext={timeS === null ? "no sample here" : secondsText(timeS)}
+        aria-valuetext={timeS === null ? "no sample here" : cursorTimeText(timeS)}
         onPointerEnter={() => setPointed(true)}
         onPointerLeave={() => {
           setPointed(false);

@@ -5,7 +5,7 @@
 import { useStore } from "zustand";
 import type { ChartData } from "./chart-types.ts";
 import type { ChartCursorStore } from "./cursor.ts";
-import { type Readout, readoutAt, secondsText, type ValueFormat } from "./readout.ts";
+import { cursorTimeText, type Readout, readoutAt, type ValueFormat } from "./readout.ts";
 import { GHOST_STYLE, type SeriesStyle, seriesStyle } from "./series-style.ts";
 
 export interface ChartReadoutProps {
@@ -52,7 +52,7 @@ export function ChartReadout({ data, cursor, format, unit }: ChartReadoutProps) 
 
 /** The time and its marks share one fixed-width slot, so that the layout does not shift as the cursor moves. */
 function momentText({ timeS, marks }: Readout): string {
-  return timeS === null ? "no sample" : [secondsText(timeS), ...marks].join(" · ");
+  return timeS === null ? "no sample" : [cursorTimeText(timeS), ...marks].join(" · ");
 }
 
 function LineSample({ style }: { readonly style: SeriesStyle }) {

@@ -51,11 +51,11 @@ export function readoutSentence(readout: Readout, unit: string): string {
   if (readout.timeS === null) return "no sample here";
   const parts = [...readout.values, ...readout.ghosts].map((value) => `${value.label} ${value.text}`);
   const suffix = unit === "" || unit === "%" ? unit : ` ${unit}`;
-  return [`${secondsText(readout.timeS)}: ${parts.join(", ")}${suffix}`, ...readout.marks].join("; ");
+  return [`${cursorTimeText(readout.timeS)}: ${parts.join(", ")}${suffix}`, ...readout.marks].join("; ");
 }
 
 /** `t 12.0 s`, as on every clock of the page. */
-export function secondsText(timeS: number): string {
+export function cursorTimeText(timeS: number): string {
   return `t\u00a0${unbroken(formatSeconds(timeS))}`;
 }
 

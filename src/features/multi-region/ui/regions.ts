@@ -35,7 +35,7 @@ export function toggleLabel(domain: Domain): string {
   return `${domain.isDown ? "Restore" : "Take down"} ${titleOf(domain)}`;
 }
 
-export function formatLatency(us: number): string {
+export function formatRoundTripUs(us: number): string {
   return formatNumber(us < 10_000 ? Math.round(us / 100) / 10 : Math.round(us / 1_000), "ms");
 }
 
@@ -77,7 +77,7 @@ export function outcomeOf(data: RegionsData): TopicOutcome {
   if (down === undefined) {
     if (client === "failing")
       return { tone: "warning", text: "All nodes are up, but the client's writes are timing out." };
-    const takes = nowUs === null ? "" : `, which takes ${formatLatency(nowUs)}`;
+    const takes = nowUs === null ? "" : `, which takes ${formatRoundTripUs(nowUs)}`;
     return {
       tone: "neutral",
       text: `A write commits once a majority of the voters in ${where} has it${takes}.`,
@@ -85,7 +85,7 @@ export function outcomeOf(data: RegionsData): TopicOutcome {
   }
   const kept = `${down}, but ${where} ${regions.length > 1 ? "keep" : "keeps"} the quorum`;
   if (nowUs === null) return { tone: "warning", text: `${kept}: the client's writes are failing over.` };
-  const [now, before] = [formatLatency(nowUs), formatLatency(lastHealthy?.latencyUs ?? nowUs)];
+  const [now, before] = [formatRoundTripUs(nowUs), formatRoundTripUs(lastHealthy?.latencyUs ?? nowUs)];
   return {
     tone: "warning",
     text: `${kept}: a commit takes ${now}${now === before ? "" : ` instead of ${before}`}.`,

@@ -7,7 +7,7 @@ import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import type { RegionsData } from "../view/regions-view.ts";
 import type { WriteSecond } from "../view/write-history.ts";
 import type { Rect } from "./map-layout.ts";
-import { currentLatencyUs, formatLatency } from "./regions.ts";
+import { currentLatencyUs, formatRoundTripUs } from "./regions.ts";
 
 const SLOTS_MIN = 16;
 const TOP = 36;
@@ -64,7 +64,7 @@ export function WritesStrip({ data, area }: { readonly data: RegionsData; readon
         return <Box key={endS} {...{ at, height }} width={step - 3} radius={2} tone="accent" fill="tint" />;
       })}
       {figures.map(([index, us]) => {
-        const text = `${index === seconds.length - 1 ? "" : "was "}${formatLatency(us)}`;
+        const text = `${index === seconds.length - 1 ? "" : "was "}${formatRoundTripUs(us)}`;
         const width = CHARACTER_WIDTH * text.length;
         const x = Math.max(width, (index + 1) * step - 3);
         // It stands above all bars that it spans, not only its own.

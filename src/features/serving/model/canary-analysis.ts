@@ -16,7 +16,6 @@
  * @reference parameters Serving: releases
  */
 
-import { percentText } from "../../../engine/base/index.ts";
 import type { CanaryTest, Track } from "./names.ts";
 import { isTruncated, testSequentially } from "./sequential-test.ts";
 
@@ -144,6 +143,7 @@ function compare({ stable, canary }: Tallies, { title, meanOf, countOf }: Measur
   return {
     excess: own - base,
     margin: STANDARD_ERRORS * Math.sqrt(variance),
-    reason: `${title} ${percentText(own)} (canary) against ${percentText(base)} (stable)`,
+    // The reason is part of the hashed state, so it must not follow a shared formatter.
+    reason: `${title} ${(100 * own).toFixed(0)}% (canary) against ${(100 * base).toFixed(0)}% (stable)`,
   };
 }

@@ -63,10 +63,6 @@ export function roundSentence(round: MarketRound): string {
   return `Round ${number}: ${formatCount(sold)} of ${counted(supply, "unit")} allocated ${paid}.`;
 }
 
-export function formatShare(share: number | null): string {
-  return formatNumber(share === null ? null : 100 * share, "%");
-}
-
 export function shadeText(percent: number): string {
   return percent === 0 ? "truthful" : `shade by ${percent}%`;
 }

@@ -1,5 +1,6 @@
 /** The market page: an auction's last round, or a continuous exchange. The user can change the rule and how agents bid. */
 import { type ReactNode, useMemo } from "react";
+import { formatShare } from "../../../../analysis/figures/numbers.ts";
 import type { MetricSeries } from "../../../../host/assigns/views.ts";
 import { ChartGroup } from "../../../../web/charts/chart-group.tsx";
 import type { PageProps } from "../../../../web/page.ts";
@@ -18,7 +19,7 @@ import { AgentTable } from "./agent-table.tsx";
 import { BidsPicture } from "./bids-picture.tsx";
 import { ExchangePicture } from "./exchange-picture.tsx";
 import { HoursPicture } from "./hours-picture.tsx";
-import { formatShare, roundSentence, ruleWords } from "./market-messages.ts";
+import { roundSentence, ruleWords } from "./market-messages.ts";
 import { nextStep, outcomeOf } from "./outcome.ts";
 import { TraderTable } from "./trader-table.tsx";
 import "../../../../web/charts/chart.css";

@@ -20,10 +20,6 @@ export function trialsNeeded({ regrets }: SearchRow): number | null {
   return at < 0 ? null : at + 1;
 }
 
-export function shareText(share: number): string {
-  return share > 0 && share < 0.01 ? "< 1%" : percentText(share);
-}
-
 const METHODS: Readonly<Record<string, readonly [winning: string, losing: string]>> = {
   random: ["By luck, random search", "random search"],
   alone: ["Each by itself, the hill climbers", "hill climbing"],

@@ -3,12 +3,13 @@
  * on a value is as good as found. As a table too.
  */
 import { useMemo } from "react";
+import { formatShare } from "../../../../analysis/figures/numbers.ts";
 import { ChartFigure } from "../../../../web/charts/chart-figure.tsx";
 import type { XyData } from "../../../../web/charts/chart-types.ts";
 import { ValueTable } from "../../../../web/charts/value-table.tsx";
 import { XyChart } from "../../../../web/charts/xy-chart.tsx";
 import type { SearchRow } from "../view/search-assigns.ts";
-import { CLOSE_ENOUGH, shareText, TEAM_TITLES, trialsNeeded } from "./search-messages.ts";
+import { CLOSE_ENOUGH, TEAM_TITLES, trialsNeeded } from "./search-messages.ts";
 
 type Teams = readonly (readonly [team: string, search: SearchRow])[];
 
@@ -60,7 +61,7 @@ function regretData(teams: Teams, colourOf: RegretProps["colourOf"]): XyData {
   );
   return {
     x: { title: "trial", domain: [0, trials] },
-    y: { domain: [0, 1], ticks: [0, 0.5, 1], format: (regret) => (regret === 0 ? "0" : shareText(regret)) },
+    y: { domain: [0, 1], ticks: [0, 0.5, 1], format: (regret) => (regret === 0 ? "0" : formatShare(regret)) },
     series: teams.map(([team, { regrets }], index) => ({
       id: team,
       label: TEAM_TITLES[team] ?? team,
@@ -80,7 +81,7 @@ function RegretTable({ teams }: { readonly teams: Teams }) {
     String(row),
     ...teams.map(([, { regrets }]) => {
       const regret = regrets[row - 1];
-      return regret === undefined ? "–" : shareText(regret);
+      return regret === undefined ? "–" : formatShare(regret);
     }),
   ]);
   const columns = ["after trial", ...teams.map(([team]) => TEAM_TITLES[team] ?? team)];
