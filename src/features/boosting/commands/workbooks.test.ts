@@ -135,18 +135,20 @@ describe("a format never discards a value", { timeout: 60_000 }, () => {
       JSON.parse((await cli(`export ${run} --format model`)).stdout).reader;
     expect(await readerOf("--input over-24h.0.4.0.journal")).toBe(2);
     expect(await readerOf("--input over-24h.0.4.0.journal --data over-24h.xlsx")).toBe(2);
-    await cli(`run boosting --data over-24h.xlsx --target kwh ${QUICK} --until 10s --save new.json`);
+    await cli(
+      `export boosting --data over-24h.xlsx --target kwh ${QUICK} --until 10s --format journal --out new.json`,
+    );
     expect(await readerOf("--input new.json")).toBe(3);
   });
 
-  it.each(["campaign --scenario platform --seeds 1", "alerts --rules rules.yml --until 1s"])(
-    "%s has the guesses in its JSON",
-    async (command) => {
-      write("rules.yml", "groups:\n- name: a\n  rules:\n  - alert: A\n    expr: vector(1)\n");
-      const { stdout } = await cli(`${command} --data over-24h.xlsx --target kwh --set nodes=1 --json`);
-      expect(JSON.parse(stdout.trim().split("\n").at(-1)).tableNotes.join()).toContain("format hides");
-    },
-  );
+  it.each([
+    "campaign --scenario platform --seeds 1 --threads 1 --faults 1s --healthy 1s",
+    "alerts --rules rules.yml --until 1s",
+  ])("%s has the guesses in its JSON", async (command) => {
+    write("rules.yml", "groups:\n- name: a\n  rules:\n  - alert: A\n    expr: vector(1)\n");
+    const { stdout } = await cli(`${command} --data over-24h.xlsx --target kwh --set nodes=1 --json`);
+    expect(JSON.parse(stdout.trim().split("\n").at(-1)).tableNotes.join()).toContain("format hides");
+  });
 
   it.each(["1:23.#", "00:00:10.#", "14:05:10.#", "2:05:10.# PM", "2024-03-09T14:05:10.#Z", "120:05:10.#"])(
     "learns from the fractions of %s in CSV",
