@@ -45,7 +45,7 @@ test("foretells who goes down with b, then it comes to pass: rings, budget, stor
   await expect(story).toContainText("one_for_all decided: a permanent child is always restarted");
   await expect(part(page, "Incarnations of b")).toContainText("killed");
   await story.getByRole("button", { name: /got {'EXIT'/ }).click();
-  await expect(page.getByRole("heading", { name: "Event on n1" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Why?", level: 2 })).toBeVisible();
 });
 
 test("a spent budget: the supervisor gives up with reason shutdown, and its own restarts it", async ({

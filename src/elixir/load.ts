@@ -10,6 +10,7 @@ import { consoleNatives } from "./console/natives.ts";
 import { type ConsoleExtension, createConsole } from "./console/runtime.ts";
 import realExports from "./library/real-exports.txt?raw";
 import { NATIVE_MODULES } from "./natives/all.ts";
+import { contentsOf } from "./natives/tables/ets-store.ts";
 import grammarUrl from "./parser/tree-sitter-elixir.wasm?url&inline";
 import { type CompiledProject, compileProject, type ProjectOptions } from "./project/compile-project.ts";
 import { describeCrash, printValue, programOn } from "./project/print-values.ts";
@@ -95,6 +96,7 @@ async function load(): Promise<Elixir> {
   installElixirPrinter({
     print: (term, limit, node) => printValue(term, limit, node && programOn(node)),
     describeCrash,
+    readTable: contentsOf,
   });
   return {
     compile: (source, base) => compileSource(source, parse, base),

@@ -86,7 +86,7 @@ export { restoreSnapshot, SNAPSHOT_CLASSES, takeSnapshot } from "./snapshot.ts";
 export { snapshotBytes } from "./snapshot-size.ts";
 export { mixNode, mixSignal } from "./state-digest.ts";
 export type { TableKey } from "./table-key.ts";
-export type { Address, RemoteName, Term, TypedField } from "./term.ts";
+export type { Address, RemoteName, TableContents, Term, TypedField } from "./term.ts";
 export {
   describeElixirCrash,
   formatElixir,
@@ -95,6 +95,7 @@ export {
   isTagged,
   Pid,
   Ref,
+  readElixirTable,
 } from "./term.ts";
 export type { Timing } from "./timing.ts";
 export type { EventId, EventKind, TraceRecord, TraceTail } from "./trace.ts";

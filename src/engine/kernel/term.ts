@@ -104,7 +104,20 @@ export function describeElixirCrash(reason: Term): string | undefined {
   return elixirPrinter?.describeCrash(reason);
 }
 
+/** A table as its owner's code sees it, with its first rows. */
+export interface TableContents {
+  readonly name: Term;
+  readonly size: number;
+  readonly rows: readonly Term[];
+}
+
+/** Elixir keeps a whole ETS table in one row of a kernel table. Undefined for any other table. */
+export function readElixirTable(name: string, firstRow: Term, rowsMax: number): TableContents | undefined {
+  return elixirPrinter?.readTable(name, firstRow, rowsMax);
+}
+
 interface ElixirPrinter {
+  readonly readTable: typeof readElixirTable;
   readonly print: (term: Term, limit: number, node?: Node) => string | undefined;
   readonly describeCrash: (reason: Term) => string | undefined;
 }

@@ -236,6 +236,20 @@ export class Trace {
     };
   }
 
+  /** The newest messages that were handled here, and that this process sent or received. Newest first. */
+  messagesOf(node: number, serial: number, max: number): TraceRecord[] {
+    const found: TraceRecord[] = [];
+    for (let seq = this.seq; seq >= this.oldest() && found.length < max; seq--) {
+      const head = this.headOf(seq);
+      if ((head & 31) !== EVENT_KIND.message) continue;
+      const at = (seq & this.mask) * WORDS;
+      const isReceiver = node === this.home.index && this.words[at + 3] === serial;
+      const isSender = node === ((head >> 5) & NODE_MASK) && this.words[at + 4] === serial;
+      if (isReceiver || isSender) found.push(this.read(seq) as TraceRecord);
+    }
+    return found;
+  }
+
   /** Oldest sequence the ring still holds. */
   oldest(): number {
     return Math.max(1, this.seq - this.mask);

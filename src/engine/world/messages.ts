@@ -90,6 +90,8 @@ export type OutcomeTone = "neutral" | "pending" | "good" | "warning" | "bad";
 export interface Messages {
   readonly en?: EventMessages;
   readonly de?: Translation;
+  /** What processes do, in one sentence each, by the name of their module. */
+  readonly purposes?: Readonly<Record<string, string>>;
   /** How its states, messages and exit reasons are written, if not by `formatTerm`. */
   readonly formatValue?: (term: Term, limit: number) => string;
   /** Display text for chart lines, alert rules and metrics whose own name or title is hashed or exported. */

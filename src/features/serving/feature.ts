@@ -44,6 +44,7 @@ import { summarizeServing, takeServingSample } from "./readings.ts";
 import { readRequestFigures } from "./request-figures.ts";
 import { en } from "./text/en.ts";
 import { outcome } from "./text/outcome.ts";
+import { PURPOSES } from "./text/purposes.ts";
 import { readStableModel } from "./trained-model.ts";
 import { liveVariables, VARIABLE_TARGETS } from "./variables.ts";
 
@@ -171,6 +172,7 @@ export const FEATURE: PlatformFeature<ServingParameters> = {
   checkers: SERVING_CHECKERS,
   actions: ACTIONS,
   messages: en,
+  purposes: PURPOSES,
   outcome,
   sample: takeServingSample,
   sampleTelemetry: readRequestFigures,

@@ -1,6 +1,7 @@
 /** Assigns of the inspector: everything about one selected thing. */
 
 import type { WhyAssigns } from "./events.ts";
+import type { Sequence } from "./sequence.ts";
 
 /**
  * Inspector: details of the selection; parameters `target` (node, process, link, variable, proposal or event id), and
@@ -12,14 +13,18 @@ export interface InspectorAssigns {
   readonly title: string;
   readonly subtitle: string;
   /** One sentence on what this kind of thing is. */
-  readonly about?: string;
+  readonly about?: string | undefined;
   /** If the selected object no longer exists, this says what happened to it. */
   readonly gone: string | null;
   readonly facts: readonly {
     readonly name: string;
     readonly value: string;
     readonly target: string | null;
+    /** It is shown only on request. */
+    readonly isDetail?: boolean;
   }[];
+  /** A process's newest messages. */
+  readonly messages?: Sequence | undefined;
   readonly sections: readonly InspectorSection[];
   readonly actions: readonly InspectorAction[];
   /** How the action behind it took effect, in sentences with the run's figures. */

@@ -37,8 +37,8 @@ export function inspectEvent(context: WhyContext, event: EventId): InspectorAssi
   return {
     target: id,
     kind: "event",
-    title: `Event on ${row.node}`,
-    subtitle: formatAt(row.atUs),
+    title: "Why?",
+    subtitle: `${formatAt(row.atUs)}, on ${row.node}`,
     gone: null,
     facts: [
       { name: "Node", value: row.node, target: row.node },

@@ -18,6 +18,9 @@ import { formatAt, formatUs } from "../format.ts";
 import { findBySerial } from "./find-by-serial.ts";
 import { levelOf, namesOf } from "./names.ts";
 import { factsOf, statusOf } from "./process-facts.ts";
+import { recentMessages } from "./process-messages.ts";
+import { purposeOf } from "./process-purpose.ts";
+import { tablesOf } from "./process-tables.ts";
 import { toldRow } from "./told-rows.ts";
 import { type WhyContext, whyOf } from "./why-rows.ts";
 import { newsAbout } from "./why-subject.ts";
@@ -33,7 +36,8 @@ const ELIXIR_PID = /"(?:[^"\\]|\\.)*"|#PID<(\d+)\.(\d+)\.0>/g;
 /** Elixir terms get the dashboard's notation for pids, so that a pid in a message can be matched with the links beside it. */
 export function inspectProcess(context: WhyContext, target: string): InspectorAssigns {
   const assigns = describeProcess(context, target);
-  const home = parsePid(target)?.node ?? 0;
+  const id = parsePid(target);
+  const home = id?.node ?? 0;
   const withPids = <Row extends object>(row: Row): Row => {
     if (!("text" in row) || typeof row.text !== "string") return row;
     const text = row.text.replace(ELIXIR_PID, (whole, node: string | undefined, serial: string) =>
@@ -42,8 +46,10 @@ export function inspectProcess(context: WhyContext, target: string): InspectorAs
     return text === row.text ? row : { ...row, text };
   };
   const { sections, why } = assigns;
+  const messages = id && recentMessages(context.run, id);
   return {
     ...assigns,
+    messages: messages && { ...messages, arrows: messages.arrows.map(withPids) },
     sections: sections.map((section) => ({ ...section, rows: section.rows.map(withPids) })),
     why: why && {
       ...why,
@@ -67,27 +73,36 @@ function describeProcess(context: WhyContext, target: string): InspectorAssigns 
     target,
     kind: "process",
     title: facts.label,
-    subtitle: `${facts.kind} ${target} on ${node.name}, ${statusOf(process)}`,
+    subtitle: `${facts.kind} ${target} on ${node.name}${process.suspensions > 0 ? ", suspended" : ""}`,
+    about: purposeOf(run.world, process),
     gone: null,
     facts: [
-      { name: "Node", value: node.name, target: node.name },
-      { name: "Status", value: statusText(process), target: null },
-      { name: "Behaviour", value: behaviourOf(process), target: null },
-      { name: "Registered as", value: formatTerm(process.name ?? "no local name"), target: null },
-      { name: "Mailbox", value: `${process.mailboxLength} waiting`, target: null },
-      { name: "Handled", value: pluralize(process.handled, "message"), target: null },
-      { name: "Busy time", value: formatUs(process.busyUs), target: null },
-      { name: "Alive since", value: formatAt(process.spawnedAtUs), target: null },
-      { name: "Restarts of this child", value: String(facts.restarts), target: null },
-      { name: "Traps exits", value: process.trapExit ? "yes" : "no", target: null },
-      ...(process.parent === undefined
-        ? []
-        : [{ name: "Spawned by", value: process.parent.toString(), target: process.parent.toString() }]),
+      {
+        name: "Supervisor",
+        value: facts.supervisor === undefined ? "none" : factsOf(node, facts.supervisor).label,
+        target: facts.supervisor?.pid.toString() ?? null,
+      },
+      { name: "Registered as", value: formatTerm(process.name ?? "no name"), target: null },
+      ...[
+        { name: "Node", value: node.name, target: node.name },
+        { name: "Status", value: statusText(process), target: null },
+        { name: "Behaviour", value: behaviourOf(process), target: null },
+        { name: "Mailbox", value: `${process.mailboxLength} waiting`, target: null },
+        { name: "Handled", value: pluralize(process.handled, "message"), target: null },
+        { name: "Busy time", value: formatUs(process.busyUs), target: null },
+        { name: "Alive since", value: formatAt(process.spawnedAtUs), target: null },
+        { name: "Restarts of this child", value: String(facts.restarts), target: null },
+        { name: "Traps exits", value: process.trapExit ? "yes" : "no", target: null },
+        ...(process.parent === undefined
+          ? []
+          : [{ name: "Spawned by", value: process.parent.toString(), target: process.parent.toString() }]),
+      ].map((fact) => ({ ...fact, isDetail: true })),
     ],
     sections: [
       ...heldBy(process, node),
+      ...tablesOf(node, process),
       mailboxOf(process, node),
-      linksOf(process),
+      linksOf(process, namesOf(run).withName),
       eventsOf(context, recent),
     ],
     actions: actionsOf(process, target),
@@ -105,11 +120,11 @@ function gone(
   return {
     target,
     kind: "process",
-    title: `Process ${target}`,
+    title: namesOf(context.run).childName(target) ?? `Process ${target}`,
     subtitle: "not alive",
     gone:
       next === undefined
-        ? "This process has exited. A supervised child is restarted under a new pid: see the Supervision page."
+        ? "This process has exited."
         : "This process has exited. Its supervisor has restarted it under a new pid.",
     facts: next === undefined ? [] : [{ name: "Restarted as", value: next, target: next }],
     sections: [eventsOf(context, recent)],
@@ -188,15 +203,15 @@ function mailboxOf(process: Process, node: Node): InspectorSection {
   };
 }
 
-function linksOf(process: Process): InspectorSection {
+function linksOf(process: Process, withName: (pid: string) => string): InspectorSection {
   const links = process.linkedPids().map((pid) => ({
-    text: `linked to ${pid.toString()}`,
+    text: `linked to ${withName(pid.toString())}`,
     detail: null,
     target: pid.toString(),
   }));
   const monitors = process.monitored().map((object) => {
     const text = formatTerm(object as Term);
-    return { text: `monitors ${text}`, detail: null, target: text.startsWith("<") ? text : null };
+    return { text: `monitors ${withName(text)}`, detail: null, target: text.startsWith("<") ? text : null };
   });
   return { title: "Links and monitors", rows: [...links, ...monitors], empty: "None." };
 }

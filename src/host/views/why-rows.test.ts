@@ -92,8 +92,12 @@ test("an event that was looked at stays known when the run is taken back before 
   const target = `n2#${timeline.run.world.nodes[1]?.trace.seq}`;
   const look = () => createView("inspector")?.render(timeline.run, RESTING, { target }, timeline);
   const before = look();
-  expect(before).toMatchObject({ gone: null, title: "Event on n2" });
+  expect(before).toMatchObject({ gone: null, subtitle: expect.stringContaining("on n2") });
   expect(before.facts).toContainEqual({ name: "Id", value: target, target: null });
   timeline.seek({ kind: "time", us: 0 });
-  expect(look()).toMatchObject({ gone: null, title: "Event on n2", why: { event: target } });
+  expect(look()).toMatchObject({
+    gone: null,
+    subtitle: expect.stringContaining("on n2"),
+    why: { event: target },
+  });
 });

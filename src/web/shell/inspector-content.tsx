@@ -3,11 +3,11 @@ import { useState } from "react";
 import type { InspectorAssigns } from "../../host/assigns/views.ts";
 import { uiStore, useAssigns, useUi } from "../state/hooks.ts";
 import { select } from "../state/ui-store.ts";
-import { Button } from "../widgets/button.tsx";
 import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
+import { Actions } from "./inspector-actions.tsx";
 import { Facts, Sections } from "./inspector-facts.tsx";
-import { useSession } from "./session-context.tsx";
+import { ProcessInspector } from "./inspector-process.tsx";
 import { WhyChain } from "./why-chain.tsx";
 
 export function InspectorContent({ selection }: { readonly selection: string }) {
@@ -18,7 +18,21 @@ export function InspectorContent({ selection }: { readonly selection: string }) 
   // The worker answers a selection one frame later; until then the content is stale.
   if (inspector === null || inspector.target !== selection)
     return <div className="inspector-body" aria-busy="true" />;
-  return <Body inspector={inspector} />;
+  return (
+    <div className="inspector-body">
+      <header>
+        <h2 className="inspector-title">{inspector.title}</h2>
+        <p className="inspector-subtitle">{inspector.subtitle}</p>
+      </header>
+      {inspector.about === undefined ? null : <p>{inspector.about}</p>}
+      {inspector.gone === null ? null : <p className="inspector-gone">{inspector.gone}</p>}
+      {inspector.kind === "process" ? (
+        <ProcessInspector inspector={inspector} />
+      ) : (
+        <Body inspector={inspector} />
+      )}
+    </div>
+  );
 }
 
 function Body({ inspector }: { readonly inspector: InspectorAssigns }) {
@@ -34,20 +48,9 @@ function Body({ inspector }: { readonly inspector: InspectorAssigns }) {
       <Sections sections={inspector.sections} />
     </>
   );
-  // A state that is one term, as an Elixir server's is, is short enough to stand before the facts.
-  const first = inspector.sections.filter(
-    ({ title, rows }) => title === "State" && rows.length === 1 && rows[0]?.detail === null,
-  );
   return (
-    <div className="inspector-body">
-      <header>
-        <h2 className="inspector-title data">{inspector.title}</h2>
-        <p className="inspector-subtitle">{inspector.subtitle}</p>
-      </header>
-      {inspector.about === undefined ? null : <p className="inspector-subtitle">{inspector.about}</p>}
-      {inspector.gone === null ? null : <p className="inspector-gone">{inspector.gone}</p>}
+    <>
       <Actions inspector={inspector} />
-      {!isRaw && <Sections sections={first} />}
       {!isRaw && <Facts facts={inspector.facts} />}
       <WhyChain rows={isToldBesides ? null : inspector.why} mechanism={inspector.mechanism}>
         {raw}
@@ -58,27 +61,7 @@ function Body({ inspector }: { readonly inspector: InspectorAssigns }) {
           {raw}
         </details>
       )}
-      {!isRaw && <Sections sections={inspector.sections.filter((section) => !first.includes(section))} />}
-    </div>
-  );
-}
-
-function Actions({ inspector }: { readonly inspector: InspectorAssigns }) {
-  const session = useSession();
-  if (inspector.actions.length === 0) return null;
-  return (
-    <div className="inspector-actions">
-      {inspector.actions.map((entry) => (
-        <Button
-          key={entry.label}
-          variant={entry.danger ? "danger" : "plain"}
-          shortcut={entry.key}
-          {...(entry.hint && { hint: entry.hint })}
-          onPress={() => void session.actFromInspector(entry)}
-        >
-          {entry.label}
-        </Button>
-      ))}
-    </div>
+      {!isRaw && <Sections sections={inspector.sections} />}
+    </>
   );
 }

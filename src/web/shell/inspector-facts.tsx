@@ -24,9 +24,17 @@ export function Sections({ sections }: { readonly sections: readonly InspectorSe
   return sections.map((section) => (
     <section key={section.title} className="inspector-section">
       <h3>{section.title}</h3>
+      <Rows section={section} />
+    </section>
+  ));
+}
+
+export function Rows({ section }: { readonly section: InspectorSection }): ReactNode {
+  return (
+    <>
       {section.rows.length === 0 ? <p className="inspector-empty">{section.empty}</p> : null}
       <ul>
-        {keyed(section.rows).map(({ key, row }) => (
+        {keyed(section.rows, (row) => `${row.target} ${row.text}`).map(({ key, item: row }) => (
           <li key={key}>
             <span className="data">
               <Door target={row.target}>{row.text}</Door>
@@ -35,8 +43,8 @@ export function Sections({ sections }: { readonly sections: readonly InspectorSe
           </li>
         ))}
       </ul>
-    </section>
-  ));
+    </>
+  );
 }
 
 /** A link that selects `target`, or plain text when there is no target. */
@@ -49,13 +57,16 @@ function Door({ target, children }: { readonly target: string | null; readonly c
   );
 }
 
-/** Rows may repeat (two equal messages in a mailbox): the key is the text and how often it came before. */
-function keyed(rows: InspectorSection["rows"]) {
+/** Items may repeat (two equal messages in a mailbox): the key is the name and how often it came before. */
+export function keyed<Item>(
+  items: readonly Item[],
+  nameOf: (item: Item) => string,
+): { key: string; item: Item }[] {
   const seen = new Map<string, number>();
-  return rows.map((row) => {
-    const name = `${row.target ?? ""} ${row.text}`;
+  return items.map((item) => {
+    const name = nameOf(item);
     const count = seen.get(name) ?? 0;
     seen.set(name, count + 1);
-    return { key: `${name} ${count}`, row };
+    return { key: `${name} ${count}`, item };
   });
 }

@@ -14,7 +14,7 @@ interface WhyChainProps {
   readonly rows: WhyAssigns | null;
   readonly mechanism: readonly string[] | undefined;
   /** What goes behind Raw trace. */
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 export function WhyChain({ rows: why, mechanism, children }: WhyChainProps) {
@@ -27,7 +27,7 @@ export function WhyChain({ rows: why, mechanism, children }: WhyChainProps) {
   const title = sayWhy(language, "why");
   return (
     <section className="inspector-section" aria-label={title} lang={language}>
-      <h3>{title}</h3>
+      <h3 className={why?.event === selection ? "visually-hidden" : undefined}>{title}</h3>
       {mechanism && (
         <ol className="why-mechanism" lang="en" aria-label="Mechanism">
           {mechanism.map((text) => (

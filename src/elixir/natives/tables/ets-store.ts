@@ -4,7 +4,7 @@
  * type are traversed in the order of their keys.
  */
 
-import type { Context, Pid, Ref, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Pid, Ref, TableContents, Term } from "../../../engine/kernel/index.ts";
 import { badArgument } from "../../runtime/errors.ts";
 import { atomName, isAtom, isRef, type Treap, type Tuple } from "../../terms/kinds.ts";
 import { collectItems, EMPTY, lengthOf, listOf } from "../../terms/lists.ts";
@@ -138,6 +138,17 @@ export function allObjects(table: EtsTable): Tuple[] {
     },
   });
   return all;
+}
+
+/** For observers. Undefined if the kernel table stores no ETS table. */
+export function contentsOf(store: string, row: Term, rowsMax: number): TableContents | undefined {
+  if (!store.startsWith(STORE_PREFIX)) return undefined;
+  const [{ name }, size, root] = row as Stored;
+  const rows: Tuple[] = [];
+  traverse(root, {
+    visit: (_key, objects) => rows.push(...objects().slice(0, rowsMax - rows.length)) >= rowsMax,
+  });
+  return { name, size, rows };
 }
 
 export function tableInStore(ctx: Context, store: string): EtsTable | undefined {

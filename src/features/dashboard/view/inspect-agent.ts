@@ -35,11 +35,16 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
       title: agent.agent,
       subtitle: `agent, ${agent.status}${isSuspended ? "; its process handles no messages" : ""}`,
       gone: null,
-      facts: factsOf(
-        agent,
-        readMetric(nodes),
-        readInterests(nodes).find(({ agents }) => agents.includes(agent.agent))?.title,
-      ),
+      about: process?.about,
+      messages: process?.messages,
+      facts: [
+        ...(process?.facts.filter(({ isDetail }) => !isDetail) ?? []),
+        ...factsOf(
+          agent,
+          readMetric(nodes),
+          readInterests(nodes).find(({ agents }) => agents.includes(agent.agent))?.title,
+        ),
+      ],
       sections: [votesSection(recentVotes(nodes, agent.agent)), appliedSection(agent)],
       actions: [...lifecycleActions(agent), ...faultActions(process)].map((entry) =>
         explained(entry, run.world.actions),
@@ -61,11 +66,13 @@ function factsOf(
     fact("Node", node, node),
     ...(interest === undefined ? [] : [fact("Interest", interest)]),
     fact(`Validation ${score.name}`, score.text(agent.accuracy)),
-    fact(`Control ${score.name}`, score.text(agent.controlAccuracy)),
-    fact("Validation loss", decimal(agent.validationLoss)),
-    fact("Training loss", decimal(agent.trainingLoss)),
-    fact("Tasks", String(agent.tasks)),
-    fact("Restarts", String(agent.restarts)),
+    ...[
+      fact(`Control ${score.name}`, score.text(agent.controlAccuracy)),
+      fact("Validation loss", decimal(agent.validationLoss)),
+      fact("Training loss", decimal(agent.trainingLoss)),
+      fact("Tasks", String(agent.tasks)),
+      fact("Restarts", String(agent.restarts)),
+    ].map((one) => ({ ...one, isDetail: true })),
     ...(agent.pid === null ? [] : [fact("Process and raw state", agent.pid, agent.agent + RAW)]),
   ];
 }

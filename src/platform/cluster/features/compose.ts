@@ -137,6 +137,7 @@ function composeChecks(base: Scenario, features: readonly PlatformFeature[]): Pa
     messages: {
       ...base.messages,
       en: Object.assign({}, base.messages?.en, ...features.map(({ messages }) => messages)),
+      purposes: Object.assign({}, base.messages?.purposes, ...features.map(({ purposes }) => purposes)),
       outcome: (...given) => first(({ outcome }) => outcome?.(...given)),
     },
     checkFiles: (...given) =>

@@ -135,6 +135,7 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   readonly warnings?: Scenario["warnings"];
   readonly actions?: readonly ActionSpec[];
   readonly messages?: EventMessages;
+  readonly purposes?: Messages["purposes"];
   readonly charts?: Scenario["charts"];
   readonly outcome?: Messages["outcome"];
   /** Kept for every second; `featureSample` reads it. */

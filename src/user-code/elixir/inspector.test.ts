@@ -1,0 +1,81 @@
+/** The inspector on a user's Elixir. */
+
+import { expect, it } from "vitest";
+import { Run } from "../../analysis/run/run.ts";
+import { inspectProcess } from "../../host/views/inspect-process.ts";
+import { scenarioOfElixir } from "./load-elixir.ts";
+
+const text = `defmodule Archive do
+  use GenServer
+  def start_link(_), do: GenServer.start_link(Archive, nil, name: Archive)
+  def init(_), do: {:ok, :ets.new(:lines, [:bag])}
+  def handle_cast({:store, count}, table) do
+    for n <- 1..count, do: :ets.insert(table, {:line, n})
+    {:noreply, table}
+  end
+  def handle_call(:size, _, table), do: {:reply, :ets.info(table, :size), table}
+end
+
+defmodule Writer do
+  use GenServer
+  def start_link(_), do: GenServer.start_link(Writer, nil, name: Writer)
+  def init(_), do: {:ok, Process.send_after(self(), :write, 100)}
+  def handle_info(:write, _) do
+    GenServer.cast(Archive, {:store, 60})
+    {:noreply, GenServer.call(Archive, :size)}
+  end
+end
+
+defmodule App do
+  use Application
+  def start(_, _), do: Supervisor.start_link([Archive, Writer], strategy: :one_for_one, name: Top)
+end`;
+
+const scenario = await scenarioOfElixir({ fileName: "app.ex", text });
+const run = new Run({
+  scenario,
+  seed: 1,
+  parameters: { nodes: 2 },
+  resources: {},
+  inputs: [],
+  defects: [],
+  checks: false,
+});
+run.advance(500_000, Number.POSITIVE_INFINITY);
+
+const inspect = (name: string) =>
+  inspectProcess(
+    { run, params: {}, driving: { playing: false } },
+    String(run.world.nodes[0].names.get(`Elixir.${name}`)),
+  );
+const tablesOf = (name: string) => inspect(name).sections.filter(({ title }) => title.startsWith("Table"));
+
+it("begins with what a process does, its supervisor and its name", () => {
+  const { about, facts } = inspect("Archive");
+  expect(about).toContain("callbacks of Archive");
+  expect(facts.filter(({ isDetail }) => !isDetail).map(({ value }) => value)).toEqual(["Top", "Archive"]);
+});
+
+it("shows the first rows of the tables that the process owns", () => {
+  const [{ title, rows }] = tablesOf("Archive");
+  expect([title, rows.length, rows[0].text, rows[50].text]).toEqual([
+    "Table :lines",
+    51,
+    "{:line, 1}",
+    "and 10 more",
+  ]);
+  expect(tablesOf("Writer")).toEqual([]);
+});
+
+it("draws its messages in order, without those of its twin on another node", () => {
+  const { participants, arrows } = inspect("Writer").messages;
+  const lines = arrows.map(
+    ({ from, to, kind, text }) => `${participants[from].name} > ${participants[to].name}: ${kind} ${text}`,
+  );
+  expect(lines.slice(-4)).toEqual([
+    "Writer > Writer: message :write",
+    "Writer > Archive: cast {:store, 60}",
+    "Writer > Archive: call :size",
+    "Archive > Writer: reply 60",
+  ]);
+});

@@ -1,0 +1,74 @@
+/** The inspector of a process: its supervisor and name, its actions, and sections that open on request. */
+import { type ReactNode, useState } from "react";
+import type { InspectorAssigns, InspectorSection } from "../../host/assigns/views.ts";
+import { SequenceDiagram } from "../parts/sequence-diagram.tsx";
+import { useUi } from "../state/hooks.ts";
+import { Actions } from "./inspector-actions.tsx";
+import { Facts, keyed, Rows } from "./inspector-facts.tsx";
+import { useSession } from "./session-context.tsx";
+import { WhyChain } from "./why-chain.tsx";
+
+/** A state that is one term, as an Elixir server's is, is short enough to be open at once. */
+function isShortState({ title, rows }: InspectorSection): boolean {
+  return title === "State" && rows.length === 1 && rows[0]?.detail === null;
+}
+
+export function ProcessInspector({ inspector }: { readonly inspector: InspectorAssigns }): ReactNode {
+  const { facts, sections, messages, why, mechanism } = inspector;
+  const session = useSession();
+  // A page can ask for one section by its title.
+  const asked = useUi((state) => state.params.inspector?.["section"]);
+  const details = facts.filter(({ isDetail }) => isDetail);
+  return (
+    <>
+      <Facts facts={facts.filter(({ isDetail }) => !isDetail)} />
+      <Actions inspector={inspector} />
+      <div key={String(asked)}>
+        {keyed(sections, ({ title }) => title).map(({ key, item }) => (
+          <Fold key={key} title={item.title} startsOpen={asked === item.title || isShortState(item)}>
+            <Rows section={item} />
+          </Fold>
+        ))}
+        {messages === undefined ? null : (
+          <Fold title="Messages" startsOpen={asked === "Messages"}>
+            {messages.arrows.length === 0 ? (
+              <p className="inspector-empty">None recently.</p>
+            ) : (
+              <SequenceDiagram
+                {...messages}
+                onGo={(event) => void session.transport({ kind: "seek_event", event })}
+              />
+            )}
+          </Fold>
+        )}
+        {details.length === 0 ? null : (
+          <Fold title="Details" startsOpen={false}>
+            <Facts facts={details} />
+          </Fold>
+        )}
+      </div>
+      {why?.story.origin === null || inspector.gone !== null ? (
+        <WhyChain rows={why} mechanism={mechanism} />
+      ) : null}
+    </>
+  );
+}
+
+/** A closed section renders nothing, because its rows would change with every frame. */
+function Fold(props: {
+  readonly title: string;
+  readonly startsOpen: boolean;
+  readonly children: ReactNode;
+}): ReactNode {
+  const [isOpen, setIsOpen] = useState(props.startsOpen);
+  return (
+    <details
+      className="inspector-fold"
+      open={isOpen}
+      onToggle={(event) => setIsOpen(event.currentTarget.open)}
+    >
+      <summary>{props.title}</summary>
+      {isOpen ? <div className="inspector-section">{props.children}</div> : null}
+    </details>
+  );
+}
