@@ -35,6 +35,8 @@ export interface Narration {
 export interface WorldMessage<Event = DomainEvent> extends EventMessage<Event> {
   /** The fields that replace the recorded ones. */
   fieldsIn?(world: World, event: Event): Readonly<Record<string, Term>>;
+  /** Whether Events lists it only with the routine events, although it is narrated and can explain others. */
+  isRoutine?(event: Event): boolean;
 }
 
 /** Undefined for an event that belongs in the event log only. */
@@ -65,6 +67,11 @@ function importanceOf(event: DomainEvent, messages: Messages | undefined): Impor
 /** Whether it is news, as opposed to routine. */
 export function isNotable(event: DomainEvent, messages?: Messages): boolean {
   return (importanceOf(event, messages) ?? 0) >= 2;
+}
+
+/** Whether it recurs in a healthy run, as trials and canary releases do. */
+export function isRoutine(event: DomainEvent, messages?: Messages): boolean {
+  return messageOf(event.name, messages)?.isRoutine?.(event) ?? false;
 }
 
 /** Whether events of this name can appear in the narration. */

@@ -39,6 +39,23 @@ export function tallyText({ byInterest, ...vote }: Vote): string {
     : `${vote.for} for, ${vote.against} against`;
 }
 
+/** The rule that decides in place of the count, as a clause. Undefined where the protocol's count decides. */
+export function decidingRule(vote: InterestVote | undefined, state: string): string | undefined {
+  // Every honest agent votes for a cure, so only ballots against the evidence can reject it.
+  if (vote?.decidedBy === "slo")
+    return state === "rejected" ? undefined : "a missed objective comes before any interest";
+  if (!vote?.isOverruled) return undefined;
+  if (vote.decidedBy === "harm") return "a harmful change cannot pass";
+  if (vote.decidedBy === "veto") return "a veto overrules any majority";
+  const served = vote.sides.find(({ ballot }) => servesLimit(ballot.cause));
+  return `keeping to ${served ? `the ${served.limitName}` : "a constraint"} comes before any majority`;
+}
+
+/** What has decided a vote: the rule, or else the tally. */
+export function groundsText(vote: Vote & { readonly state: string }): string {
+  return decidingRule(vote.byInterest, vote.state) ?? tallyText(vote);
+}
+
 /** "6 for, 0 against, 4 not needed". */
 export function fullTallyText(vote: Vote & { readonly state: string }, voters: readonly Voter[]): string {
   return [tallyText(vote), restText(vote, voters)].filter(Boolean).join(", ");
@@ -83,11 +100,11 @@ export function sentenceOf(text: string): string {
 /** The measured changes that have decided a vote, as a sentence. */
 export function reasonText({ decidedBy, isOverruled, sides }: InterestVote): string {
   const reasonsOf = (isWanted: (ballot: InterestSide["ballot"]) => boolean): string =>
-    [...new Set(sides.flatMap(({ ballot }) => (isWanted(ballot) ? ballot.reason : [])))].join(", and ");
+    [...new Set(sides.flatMap(({ ballot, reason }) => (isWanted(ballot) ? reason : [])))].join(", and ");
   if (decidedBy === "veto") return sentenceOf(reasonsOf(({ isVeto }) => isVeto));
   if (decidedBy === "limit" && isOverruled) {
     const restored = reasonsOf((ballot) => servesLimit(ballot.cause)) || "it restores a constraint";
-    return sentenceOf(`${restored}, which comes before preferences`);
+    return sentenceOf(restored);
   }
   const reasons = ["accept", "reject"].map((side) => reasonsOf(({ decision }) => decision === side));
   return sentenceOf(reasons.filter(Boolean).join(", but ") || "no interest is affected");

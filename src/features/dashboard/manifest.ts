@@ -59,6 +59,15 @@ export const manifest = {
       position: 1,
     },
     {
+      id: "search",
+      title: "Trials",
+      hint: "The values that the agents have tried, and a handle to propose or force your own",
+      keywords: ["search", "propose", "force", "freeze", "suggest a value"],
+      page: "Decisions",
+      position: 1.5,
+      linkedParams: ["variable"],
+    },
+    {
       id: "data",
       title: "Data",
       hint: "Train a model on your CSV file, and predict",

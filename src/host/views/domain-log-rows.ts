@@ -1,6 +1,7 @@
 /** The Events page as it opens: what was done to the run and the domain events that followed, newest first. */
 
 import { type Level, languageOf } from "../../analysis/narration/language.ts";
+import { isRoutine } from "../../analysis/narration/narrate.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { EventRow } from "../assigns/events.ts";
@@ -34,7 +35,9 @@ export function createDomainRows(): (run: Run, level: Level, withRoutine: boolea
     const wanted = [run.domain.count, run.notes.length, level, withRoutine].join();
     if (wanted === key) return rows;
     if (told.level !== level) told = { level, rows: new WeakMap() };
-    const notable = withRoutine ? [] : notableEvents(run);
+    const notable = withRoutine
+      ? []
+      : notableEvents(run).filter((event) => !isRoutine(event, run.world.scenario.messages));
     const shown = notable.length > 0 ? notable.filter(createAlertFilter()) : run.domain.withArchive();
     const events = shown.map((event) => {
       const row = told.rows.get(event) ?? domainRow(run, event, level);

@@ -7,7 +7,13 @@ import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import type { InputNote } from "../../analysis/run/input-note.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { variableNames } from "../../analysis/tuning/variable-wording.ts";
-import { ballotsText, isAccepted, isByInterest, tallyText } from "../../analysis/tuning/vote-wording.ts";
+import {
+  ballotsText,
+  decidingRule,
+  isAccepted,
+  isByInterest,
+  tallyText,
+} from "../../analysis/tuning/vote-wording.ts";
 import { listed, nodeName, pluralize } from "../../engine/base/index.ts";
 import type { World } from "../../engine/world/world.ts";
 import {
@@ -25,21 +31,20 @@ export function voteSteps(world: World, id: string): readonly string[] {
   if (proposal.state !== "rejected" && !isAccepted(proposal)) return [];
   const { byInterest } = proposal;
   const sides = isByInterest(byInterest)
-    ? byInterest.sides.map((side) => `“${side.title}” (${ballotsText([side])}): ${side.ballot.reason}.`)
+    ? byInterest.sides.map((side) => `“${side.title}” (${ballotsText([side])}): ${side.reason}.`)
     : [];
   const result = isAccepted(proposal) ? "accepted" : "rejected, and changed nothing";
+  const rule = decidingRule(byInterest, proposal.state);
   return [
     trialText(world, proposal),
     ...sides,
-    `${ruleText(proposal)}With ${tallyText(proposal)}, the proposal was ${result}.`,
+    rule
+      ? `The proposal was ${result}: ${rule}.`
+      : `${neededText(proposal)}With ${tallyText(proposal)}, the proposal was ${result}.`,
   ];
 }
 
-function ruleText({ byInterest, protocol, needed }: ProposalReading): string {
-  if (byInterest?.decidedBy === "veto") return "A veto overrules the count. ";
-  if (byInterest?.decidedBy === "harm") return "A harmful change is refused, whatever the interests prefer. ";
-  if (byInterest?.decidedBy === "slo") return "A missed service-level objective comes before the interests. ";
-  if (byInterest?.isOverruled) return "Restoring a limit comes before preferences. ";
+function neededText({ protocol, needed }: ProposalReading): string {
   return protocol === "majority" && needed > 0 ? `It needed ${pluralize(needed, "vote")}. ` : "";
 }
 

@@ -117,7 +117,9 @@ export {
   type InterestRow,
   type InterestSide,
   type InterestVote,
+  limitNameOf,
   readInterests,
+  readInterestVote,
 } from "./readings/interests.ts";
 export {
   type CurvePoint,

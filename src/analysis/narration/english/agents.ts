@@ -2,6 +2,29 @@
 
 import type { DeclaredMessages } from "../../../engine/world/messages.ts";
 
+/** The platform supplies the state `by_rule`, which no event records. */
+export const PROPOSAL_DECIDED = {
+  importance: 3,
+  novice: {
+    by: "state",
+    cases: {
+      accepted: "{settings} is accepted[ with {accepts:vote|votes} for][ and {rejects} against].",
+      rejected: "The agents reject {settings} ({accepts} for, {rejects} against): nothing changes.",
+      by_rule: "{settings} is {verdict}: {rule}.",
+    },
+    otherwise: "The vote on {settings} ended without a decision: nothing changes.",
+  },
+  operator: {
+    by: "state",
+    cases: {
+      accepted: "Proposal {number} is accepted: {settings}[, with {accepts} for][ and {rejects} against].",
+      rejected: "Proposal {number} is rejected: {settings} ({accepts} for, {rejects} against).",
+      by_rule: "Proposal {number} is {verdict}: {settings}, because {rule}.",
+    },
+    otherwise: "Proposal {number} has ended as {state}: {settings} ({accepts} for, {rejects} against).",
+  },
+} as const;
+
 export const AGENTS_MESSAGES: DeclaredMessages = {
   "agent.started": {
     novice: "{agent} on {node} is ready to train.",
@@ -82,25 +105,7 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
       otherwise: "{agent} abstains from the vote on proposal {number}.",
     },
   },
-  "variables.proposal_decided": {
-    importance: 3,
-    novice: {
-      by: "state",
-      cases: {
-        accepted: "{settings} is accepted[ with {accepts:vote|votes} for][ and {rejects} against].",
-        rejected: "The agents reject {settings} ({accepts} for, {rejects} against): nothing changes.",
-      },
-      otherwise: "The vote on {settings} ended without a decision: nothing changes.",
-    },
-    operator: {
-      by: "state",
-      cases: {
-        accepted: "Proposal {number} is accepted: {settings}[, with {accepts} for][ and {rejects} against].",
-        rejected: "Proposal {number} is rejected: {settings} ({accepts} for, {rejects} against).",
-      },
-      otherwise: "Proposal {number} has ended as {state}: {settings} ({accepts} for, {rejects} against).",
-    },
-  },
+  "variables.proposal_decided": PROPOSAL_DECIDED,
   "variables.activated": {
     importance: 2,
     novice: "{variable:subject} is {value} now; every agent adopts it.",

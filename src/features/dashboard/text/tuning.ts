@@ -1,13 +1,18 @@
 /** The tuning loop's events in plain words. They record text with identifiers, so their facts are read from the trials. */
 
+import { PROPOSAL_DECIDED } from "../../../analysis/narration/english/agents.ts";
 import type { WorldMessage } from "../../../analysis/narration/narrate.ts";
 import { variableNames, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
+import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { World } from "../../../engine/world/world.ts";
 import {
+  limitNameOf,
   readEvidence,
+  readInterestQuantities,
   readInterests,
+  readInterestVote,
   readTrialResult,
   readTuning,
   TUNING_MESSAGES,
@@ -52,6 +57,24 @@ function studyIn(
   return { study: variableNames(scenario).subject(String(data.study)) };
 }
 
+function overrulingIn(
+  world: World,
+  event: DomainEvent<"tuning.vote_overruled">,
+): Record<"change" | "reason", string> {
+  const trial = readTuning(world.nodes).trials.find(({ number }) => number === event.data.trial);
+  const side = readInterestVote(world.nodes, trial?.proposal)?.sides.find(
+    ({ ballot }) => ballot.interest === event.data.interest,
+  );
+  return { ...leadingChange(world, event), reason: side?.reason ?? String(event.data.reason) };
+}
+
+/** The search goes on all the time. Harm and a missed objective are news. */
+function isRoutine(event: DomainEvent): boolean {
+  if (event.name === "tuning.trial_started") return event.data.purpose !== "holdback";
+  if (event.name === "tuning.trial_ended") return event.data.verdict !== "harmful";
+  return event.name === "tuning.conditions_changed" && event.data.cause !== "slo";
+}
+
 type Name = keyof typeof TUNING_MESSAGES;
 
 const FIELDS: { readonly [N in Name]?: NonNullable<WorldMessage<DomainEvent<N>>["fieldsIn"]> } = {
@@ -60,7 +83,7 @@ const FIELDS: { readonly [N in Name]?: NonNullable<WorldMessage<DomainEvent<N>>[
       ? leadingChange(world, event)
       : { change: changeIn(world, event), nodes: event.data.nodes || "the agents" },
   "tuning.trial_ended": verdictIn,
-  "tuning.vote_overruled": leadingChange,
+  "tuning.vote_overruled": overrulingIn,
   "tuning.probation_waits": leadingChange,
   "tuning.conditions_changed": studyIn,
   "tuning.slow_effect": studyIn,
@@ -68,13 +91,28 @@ const FIELDS: { readonly [N in Name]?: NonNullable<WorldMessage<DomainEvent<N>>[
 
 const LIMIT_CROSSED: WorldMessage<DomainEvent<"tuning.limit_crossed">> = {
   importance: TUNING_MESSAGES["tuning.limit_crossed"].importance,
-  operator: "The interest “{interest}” is {side} its limit of {limit}.",
-  fieldsIn({ nodes }, { data: { interest, side } }) {
-    const { title = interest, direction } = readInterests(nodes).find(({ id }) => id === interest) ?? {};
+  operator: "The interest “{interest}” is {side} its {limitName} of {limit}.",
+  fieldsIn({ nodes }, { data: { interest, side, limit } }) {
+    const interests = readInterests(nodes);
+    const at = interests.findIndex(({ id }) => id === interest);
+    const quantity = readInterestQuantities(nodes)[at];
+    const [within, past] = quantity?.isMaximized ? ["above", "below"] : ["below", "above"];
     return {
-      interest: title,
-      side: side !== "past" ? "back within" : direction === "maximize" ? "below" : "above",
+      interest: interests[at]?.title ?? interest,
+      side: side === "past" ? past : `back ${within}`,
+      limitName: quantity ? limitNameOf(quantity, Number.parseFloat(String(limit))) : "limit",
     };
+  },
+};
+
+/** A tally that decided nothing gives way to the rule that did. */
+const DECIDED_BY_RULE: WorldMessage<DomainEvent<"variables.proposal_decided">> = {
+  ...PROPOSAL_DECIDED,
+  fieldsIn({ nodes }, { data: { proposal, state } }) {
+    const rule =
+      (state === "accepted" || state === "rejected") &&
+      decidingRule(readInterestVote(nodes, proposal), state);
+    return rule ? { state: "by_rule", verdict: state, rule } : {};
   },
 };
 
@@ -82,8 +120,9 @@ export const PLAIN_TUNING_MESSAGES: Readonly<Record<string, WorldMessage>> = {
   ...Object.fromEntries(
     Object.entries(FIELDS).map(([name, fieldsIn]) => [
       name,
-      { ...TUNING_MESSAGES[name as Name], fieldsIn } as WorldMessage,
+      { ...TUNING_MESSAGES[name as Name], fieldsIn, isRoutine } as WorldMessage,
     ]),
   ),
   "tuning.limit_crossed": LIMIT_CROSSED as WorldMessage,
+  "variables.proposal_decided": DECIDED_BY_RULE as WorldMessage,
 };

@@ -5,6 +5,7 @@ import type { FeaturePages } from "../../../web/page.ts";
 export const PAGES: FeaturePages = {
   pages: {
     overview: () => import("./overview-page.tsx"),
+    search: () => import("./search-page.tsx"),
     agents: () => import("./agents-page.tsx"),
     data: () => import("./data-page.tsx"),
     services: async () => ({ PageComponent: (await import("./telemetry-tabs.ts")).ServicesPage }),

@@ -7,15 +7,15 @@ import type { PageProps } from "../../../web/page.ts";
 import { isText } from "../../../web/pages/variables/variable-values.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { placeText } from "../../../web/picture/search/scales.ts";
-import { axesOf } from "../../../web/picture/search/search-layout.ts";
+import { axesOf, quantityText } from "../../../web/picture/search/search-layout.ts";
 import { SearchPlot } from "../../../web/picture/search/search-plot.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { Tuning } from "../view/tuning.ts";
+import type { SearchReading } from "../view/search-view.ts";
 import type { Overlay } from "./search-menu.tsx";
 import { type Drafting, type DraftSource, useDraft } from "./use-draft.ts";
 import { ValueHandle } from "./value-handle.tsx";
 
-interface SearchCardProps extends DraftSource, Pick<PageProps<"overview">, "select"> {
+interface SearchCardProps extends DraftSource, Pick<PageProps<"search">, "select"> {
   /** The parameter `variable`. */
   readonly chosen: string;
 }
@@ -57,10 +57,8 @@ export const SearchCard = memo(function SearchCard(props: SearchCardProps): Reac
       </button>
     </>
   );
-  // The chart above then shows the latency at the clients, which includes the network.
-  const where = tuning.chart.clients === null ? "" : ", at\u00a0the\u00a0nodes";
   return (
-    <Card title="The search" hint={search.quantity.name + where} action={header}>
+    <Card title="The search" hint={`${quantityText(search)} at each ${title}`} action={header}>
       <SearchPlot search={search} draft={isMoved ? place : undefined} onPick={move} />
       {isText(spec) || axis === undefined ? (
         <Button onPress={() => onOverlay({ kind: "form", name: spec.name })}>Type a value of your own</Button>
@@ -116,7 +114,7 @@ function StatusRow({
   tuning,
   drafting,
 }: {
-  readonly tuning: Tuning;
+  readonly tuning: SearchReading;
   readonly drafting: Drafting;
 }): ReactNode {
   const { status, canForce } = tuning;

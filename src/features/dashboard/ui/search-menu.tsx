@@ -5,7 +5,7 @@ import { Popover } from "../../../web/aria/popover.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { ProposeForm } from "../../../web/pages/variables/propose-form.tsx";
 import type { ProposedVariable } from "../../../web/pages/variables/variable-values.ts";
-import type { Tuning } from "../view/tuning.ts";
+import type { SearchReading } from "../view/search-view.ts";
 import { openPage } from "./page-elements.tsx";
 
 /** The menu of a variable, or the form that it leads to. */
@@ -14,15 +14,15 @@ export interface Overlay {
   readonly name: string;
 }
 
-interface SearchMenuProps extends Pick<PageProps<"overview">, "act" | "select"> {
-  readonly tuning: Tuning;
+interface SearchMenuProps extends Pick<PageProps<"search">, "act" | "select"> {
+  readonly tuning: SearchReading;
   readonly overlay: Overlay;
   readonly onOverlay: (overlay: Overlay | null) => void;
   readonly onSuggest: () => void;
   readonly triggerRef: RefObject<HTMLButtonElement | null>;
 }
 
-function formVariable({ name, title, spec, value }: Tuning["variables"][number]): ProposedVariable {
+function formVariable({ name, title, spec, value }: SearchReading["variables"][number]): ProposedVariable {
   const { min = null, max = null } = "min" in spec ? spec : {};
   const choices = "choices" in spec ? spec.choices.map(String) : null;
   const kinds = { boolean: "true or false", structured: "JSON" } as Readonly<Record<string, string>>;
@@ -68,7 +68,7 @@ export function SearchMenu(props: SearchMenuProps): ReactNode {
 
 function entriesOf(
   { tuning: { proposal, isFrozen }, act, select, onOverlay, onSuggest }: SearchMenuProps,
-  { name, isLive }: Tuning["variables"][number],
+  { name, isLive }: SearchReading["variables"][number],
 ): readonly MenuEntry[] {
   const target = name;
   const suggestion = {
@@ -79,7 +79,7 @@ function entriesOf(
   const ofProposal = [
     {
       title: "Show the vote",
-      description: "Each agent's vote and its messages, on Decisions",
+      description: "Each agent's vote and its messages",
       run: () => openPage("coordination", { proposal }),
     },
     {

@@ -7,10 +7,10 @@ import { pluralize } from "../../../engine/base/index.ts";
 import type { Forecast } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { placeText } from "../../../web/picture/search/scales.ts";
-import type { Tuning } from "../view/tuning.ts";
+import type { SearchReading } from "../view/search-view.ts";
 
-export interface DraftSource extends Pick<PageProps<"overview">, "act" | "playing"> {
-  readonly tuning: Tuning;
+export interface DraftSource extends Pick<PageProps<"search">, "act" | "playing"> {
+  readonly tuning: SearchReading;
   readonly push: (params: Readonly<Record<string, unknown>>) => void;
 }
 
@@ -22,7 +22,7 @@ interface Draft {
   /** The forecast that it waits for. */
   readonly request?: string;
   /** It was sent while the run is paused, and this proposal was in view. */
-  readonly sent?: Pick<Tuning, "proposal">;
+  readonly sent?: Pick<SearchReading, "proposal">;
 }
 
 export interface Drafting {
@@ -53,7 +53,7 @@ function suggested(name: string, current: Place, forecast: Forecast | null): Dra
 }
 
 /** A paused run can also be stepped until the cluster has the request. */
-function isAnswered({ proposal, status }: Tuning, sent: Pick<Tuning, "proposal">): boolean {
+function isAnswered({ proposal, status }: SearchReading, sent: Pick<SearchReading, "proposal">): boolean {
   return status.isObstacle === true || (proposal !== null && proposal !== sent.proposal);
 }
 

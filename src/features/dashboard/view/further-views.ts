@@ -5,5 +5,6 @@ export { createClusterExtension } from "./cluster-extension.ts";
 export { createDataView } from "./data-view.ts";
 export { createEventsExtension, createServicesView } from "./foundation-views.ts";
 export { createInspectorExtension } from "./inspect-agent.ts";
+export { createSearchView } from "./search-view.ts";
 export { createTelemetryExtension } from "./telemetry/board.ts";
 export { createVariablesExtension } from "./variables-extension.ts";

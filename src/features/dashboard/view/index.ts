@@ -6,6 +6,7 @@ export const VIEWS: FeatureViews = {
   views: {
     overview: async () => (await import("./overview-view.ts")).createOverviewView,
     agents: async () => (await import("./further-views.ts")).createAgentsView,
+    search: async () => (await import("./further-views.ts")).createSearchView,
     data: async () => (await import("./further-views.ts")).createDataView,
     services: async () => (await import("./further-views.ts")).createServicesView,
     alerts: async () => (await import("./alerts-view.ts")).createAlertsView,

@@ -5,7 +5,12 @@ import { withAuthor } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { InPlay } from "../../../analysis/tuning/in-play.ts";
 import { variableWords } from "../../../analysis/tuning/variable-wording.ts";
-import { fullTallyText, isByInterest, reasonText } from "../../../analysis/tuning/vote-wording.ts";
+import {
+  decidingRule,
+  groundsText,
+  isByInterest,
+  reasonText,
+} from "../../../analysis/tuning/vote-wording.ts";
 import { listed, nodeName } from "../../../engine/base/index.ts";
 import {
   type PlatformParameters,
@@ -114,10 +119,10 @@ function searchText({ world: { nodes } }: Run, trial: Trial): string {
 function decisionText(run: Run, proposal: ProposalReading, trial: Trial | undefined): string {
   const { state, by, withoutVote, needed, protocol, byInterest } = proposal;
   const [who, values] = [by === "user" ? "You" : by.replace(/^the/, capitalised), valuesText(proposal)];
-  const tally = fullTallyText(proposal, proposal.votes);
+  const tally = groundsText(proposal);
   if (state === "open") {
     if (trial?.verdict !== null)
-      return `${who} proposed ${values}. Vote: ${tally}${protocol === "majority" && !byInterest?.isOverruled ? `, ${needed} needed` : ""}.`;
+      return `${who} proposed ${values}. Vote: ${tally}${protocol === "majority" && !decidingRule(byInterest, state) ? `, ${needed} needed` : ""}.`;
     const isQueued =
       trial.startedUs === null &&
       readTuning(run.world.nodes).trials.some(
@@ -132,7 +137,7 @@ function decisionText(run: Run, proposal: ProposalReading, trial: Trial | undefi
     withoutVote === null
       ? `${who} proposed ${values}. ${outcome}: ${tally}.`
       : `${who} set ${values} without a vote.`;
-  // The story line shows a probation that goes well, and only this sentence has the interests' reasons.
+  // The interests' reasons matter more than a probation that goes well.
   const isQuiet =
     state === "rejected" || (/active|settled/.test(state) && trial?.purpose !== "holdback" && !trial?.isIdle);
   const more = isByInterest(byInterest) && isQuiet ? reasonText(byInterest) : aftermathText(proposal, trial);

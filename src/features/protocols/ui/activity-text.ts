@@ -1,14 +1,13 @@
 /** The headline between votes: what is wrong, which values are in force, and what the agents are trying. */
 
-import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { fullTallyText, sentenceOf } from "../../../analysis/tuning/vote-wording.ts";
+import { sentenceOf } from "../../../analysis/tuning/vote-wording.ts";
 import { effectText, figureText } from "../../../analysis/tuning/wording.ts";
 import { listed, nodeName } from "../../../engine/base/index.ts";
+import { limitNameOf } from "../../../platform/cluster/index.ts";
 import { valueText } from "../../../web/pages/variables/variable-values.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { Activity, Conflict, ConflictInterest, CoordinationData } from "../view/assigns.ts";
 import { proposerText } from "./protocol-text.ts";
-import { verdictOf } from "./tally.ts";
 
 type Changes = Activity["trials"][number]["changes"];
 
@@ -34,16 +33,6 @@ export function changingText(data: CoordinationData, changes: Changes): string {
   return `Changing ${listed(texts)}`;
 }
 
-export function momentText(atUs: number): string {
-  return formatSeconds(atUs / 1e6);
-}
-
-const OUTDATED = {
-  higher_load: "The load has risen since the plotted trials",
-  lower_load: "The load has fallen since the plotted trials",
-  conditions: "Conditions have changed since the plotted trials",
-} as const;
-
 function breaksLimit({ limit, quantity }: ConflictInterest, level: number | undefined): boolean {
   return limit !== null && level !== undefined && (quantity.isMaximized ? level < limit : level > limit);
 }
@@ -55,15 +44,16 @@ function brokenLimitTexts({ interests, conflict }: CoordinationData): readonly s
     .flatMap(({ id, title, direction }) => {
       const side = direction === "maximize" ? "below" : "above";
       const [interest, level] = [conflict?.interests.find((one) => one.id === id), conflict?.recent[id]];
-      if (interest?.limit == null || level === undefined) return `“${title}” is ${side} its limit`;
+      if (interest?.limit == null || level === undefined)
+        return `“${title}” is ${side} its ${direction === "maximize" ? "minimum" : "maximum"}`;
       const { name, unit } = interest.quantity;
       return breaksLimit(interest, level)
-        ? `${name} is now ${figureText(level, unit)}, ${side} its limit of ${figureText(interest.limit, unit)}`
+        ? `${name} is now ${figureText(level, unit)}, ${side} its ${limitNameOf(interest.quantity, interest.limit)} of ${figureText(interest.limit, unit)}`
         : [];
     });
 }
 
-export function isEveryValuePastLimit({ points, interests }: Conflict): boolean {
+function isEveryValuePastLimit({ points, interests }: Conflict): boolean {
   return (
     points.length > 0 &&
     points.every(({ levels }) => interests.some((one) => breaksLimit(one, levels[one.id])))
@@ -85,20 +75,20 @@ export function forcedText(data: CoordinationData): string | undefined {
   return `${deed}. It did harm${figures}, so its probation ${shown.state === "rolled_back" ? "rolled" : "is rolling"} it back to ${old}`;
 }
 
-function inForceText(data: CoordinationData): string | undefined {
-  const { conflict, variables, shown } = data;
+function inForceText({ conflict, variables }: CoordinationData): string {
   const subjects = variables.filter(({ spec }) => conflict?.variables.includes(spec.name));
-  if (subjects.length === 0) return undefined;
-  const values = listed(subjects.map(({ title, value }) => `${title} is ${valueText(value)}`));
-  if (!conflict?.hasVote || conflict.outdatedBy || shown === null || verdictOf(shown) === "undecided")
-    return values;
-  const proposed = shown.changes.map(({ value }) => valueText(value)).join(", ");
-  return shown.state === "rolled_back"
-    ? `${values}. The change to ${proposed} was rolled back`
-    : `${values}. The last vote ${verdictOf(shown)} ${proposed} (${fullTallyText(shown, shown.voters)})`;
+  return listed(subjects.map(({ title, value }) => `${title} is ${valueText(value)}`));
 }
 
-/** The headline between votes. Undefined while the headline belongs to a vote. */
+/** "The agents are trying batch size 3 on n1 and n2". Undefined between trials. */
+function tryingText(data: CoordinationData): string | undefined {
+  const [first, ...others] = data.activity?.trials.filter(({ verdict }) => verdict === null) ?? [];
+  if (first === undefined) return undefined;
+  if (others.length > 0) return `The agents are trying ${others.length + 1} values at once`;
+  return `The agents are trying ${valuesText(data, first.changes)} on ${listed(first.leased.map(nodeName))}`;
+}
+
+/** The headline while something is wrong, or no vote is drawn. Undefined while it belongs to a vote. */
 export function activityOutcome(data: CoordinationData): TopicOutcome | undefined {
   const { activity, conflict } = data;
   if (conflict?.isOrderPending)
@@ -107,38 +97,26 @@ export function activityOutcome(data: CoordinationData): TopicOutcome | undefine
       text: "Your change is on its way to the Raft log, and takes effect as the run goes on.",
     };
   const { missed = [], trials = [], isUrgent = false } = activity ?? {};
-  if (
-    conflict ? activity === null && (conflict.hasVote || forcedText(data)) : !isUrgent && trials.length === 0
-  )
-    return undefined;
-  const running = trials.filter(({ verdict }) => verdict === null);
-  const past = brokenLimitTexts(data);
-  const where = listed(
-    running
-      .flatMap(({ leased }) => leased)
-      .sort((a, b) => a - b)
-      .map(nodeName),
-  );
-  const what =
-    running.length > 1 ? `${running.length} candidates at once` : valuesText(data, running[0]?.changes ?? []);
-  const asker = running.length === 1 && data.interests.find(({ id }) => id === running[0]?.interest);
-  const forced = forcedText(data);
-  const isStuck =
-    past.length > 0 && !isUrgent && conflict?.outdatedBy === null && isEveryValuePastLimit(conflict);
-  const sentences = [
-    forced,
-    !forced && conflict?.outdatedBy && OUTDATED[conflict.outdatedBy],
+  const [forced, trying] = [forcedText(data), tryingText(data)];
+  const past = conflict?.isCure ? [] : brokenLimitTexts(data);
+  const isQuiet = activity === null || (!isUrgent && past.length === 0);
+  if (conflict ? isQuiet && (conflict.hasVote || forced) : !isUrgent && trials.length === 0) return undefined;
+  const isStuck = past.length > 0 && conflict?.outdatedBy === null && isEveryValuePastLimit(conflict);
+  const problem =
     missed.length > 0
       ? `The cluster misses its objective for ${listed(missed.map((title) => title.toLowerCase()))}`
-      : past.join(", and "),
-    past.length > 0 && !isUrgent && "An interest's limit does not count towards system health",
-    isStuck ? "No tried value keeps every limit" : !forced && inForceText(data),
-    running.length > 0
-      ? `The agents are trying ${what} on ${where}${asker ? `, for “${asker.title}”` : ""}`
-      : "No trial is running",
+      : isUrgent
+        ? "The nodes miss an objective"
+        : past.join(", and ");
+  const sentences = [
+    forced,
+    problem || inForceText(data),
+    isStuck && !isUrgent
+      ? "No tried value keeps every limit"
+      : (trying ?? "The agents vote when a trial finds a better value"),
   ];
   return {
-    tone: isUrgent || past.length > 0 ? "warning" : running.length > 0 ? "pending" : "neutral",
+    tone: isUrgent ? "warning" : trying ? "pending" : "neutral",
     text: sentences.flatMap((text) => (text ? sentenceOf(text) : [])).join(" "),
   };
 }

@@ -3,18 +3,19 @@
 import type { CSSProperties, ReactNode } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { Grid, Page } from "../../../web/parts/page.tsx";
+import { PageIntro } from "../../../web/parts/story-cards.tsx";
 import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { IncidentLine } from "../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
-import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import type { Conflict } from "../view/assigns.ts";
+import type { Conflict, CoordinationData } from "../view/assigns.ts";
 import { ConflictPicture } from "./conflict/conflict-picture.tsx";
 import { InterestsCard } from "./conflict/interests-card.tsx";
-import { layoutConflict } from "./conflict/layout.ts";
+import { conflictSize } from "./conflict/layout.ts";
 import { OtherProtocols } from "./conflict/other-protocols.tsx";
+import { RecountRow } from "./conflict/recount.tsx";
 import { runExperiment } from "./current-run.ts";
 import { type Experiment, primaryExperiment, schedule } from "./experiments.ts";
 import { outcomeOf } from "./outcome.ts";
@@ -28,7 +29,6 @@ import {
 } from "./proposal-cards.tsx";
 import { SearchCard } from "./search-card.tsx";
 import { OwnExperiments, ProtocolSettings } from "./settings.tsx";
-import { TrafficNote } from "./traffic-note.tsx";
 import "./decisions.css";
 
 const NO_PLATFORM = (
@@ -71,27 +71,12 @@ export function topicOf(
   };
 }
 
-/** The conflict's picture grows with the number of interests, so it sets the height of its frame. */
-function TopicFrame({
-  conflict,
-  children,
-}: {
-  readonly conflict: Conflict | null;
-  readonly children: ReactNode;
-}): ReactNode {
-  const [wide, narrow] = [false, true].map((isNarrow) => {
-    const { width, height } = layoutConflict(conflict?.interests.length ?? 0, isNarrow).size;
-    return `${width} / ${height}`;
-  });
-  return (
-    <div
-      className="decisions-frame"
-      data-conflict={conflict !== null}
-      style={{ "--wide": wide, "--narrow": narrow } as CSSProperties}
-    >
-      {children}
-    </div>
+/** The conflict's picture grows with the number of interests, so it sets the least height of its frame. */
+function frameStyle(conflict: Conflict | null): CSSProperties {
+  const [wide, narrow] = (["full", "narrow"] as const).map(
+    (kind) => `${conflictSize(conflict?.interests.length ?? 0, kind).height}px`,
   );
+  return { "--wide": wide, "--narrow": narrow } as CSSProperties;
 }
 
 /** Another protocol repeats the run from its start, where nothing has been proposed yet. */
@@ -120,30 +105,18 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
     shown !== null && (params["proposal"] === shown.id || (!conflict && shown.id !== proposals[0]?.id));
   return (
     <Page label="Proposals">
-      <TopicFrame conflict={conflict}>
+      <div className="decisions-frame" data-conflict={conflict !== null} style={frameStyle(conflict)}>
+        <PageIntro text="Agents measure each change, and then vote on it.">
+          <ProposalPicker {...{ data, onShow }} held={isHeld ? shown.id : undefined} />
+        </PageIntro>
         <PageTopic
           of={(input) => whileReplaying(topicOf(input, carryOut), input)}
           page={props}
           incident={<IncidentLine omit={["nodes"]} />}
-          controls={
-            <>
-              <ProposalPicker {...{ data, onShow }} />
-              {isHeld ? <Button onPress={() => onShow("newest")}>Follow the newest</Button> : null}
-              <TrafficNote />
-            </>
-          }
         />
-      </TopicFrame>
-      {conflict && <OtherProtocols {...{ data, conflict }} />}
-      <InterestsCard interests={data.interests} act={actAndFollow} />
-      {shown?.search ? <SearchCard number={shown.number} search={shown.search} /> : null}
-      {voted === null ? null : (
-        <SequenceCard
-          shown={voted}
-          onCancel={() => act({ kind: "cancel_decision", target: voted.variable })}
-        />
-      )}
-      <TrialsCard trials={data.trials} />
+        {conflict && <RecountRow {...{ data, onShow }} />}
+      </div>
+      <Evidence {...{ data, act }} />
       <Details title="Votes and recent proposals">
         {conflict && voted && (
           <div className="decisions-count">
@@ -162,12 +135,37 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
           <ProposalsCard {...{ data, onShow }} />
         </Grid>
       </Details>
+      {data.interests.length > 0 && (
+        <Details title="Interests and their limits">
+          <InterestsCard interests={data.interests} act={actAndFollow} />
+        </Details>
+      )}
       <Details title="Propose a value, or make an agent Byzantine">
         <OwnExperiments data={data} act={actAndFollow} />
       </Details>
       <Details title="Protocol: choose, set and compare">
+        {conflict && <OtherProtocols {...{ data, conflict }} />}
         <ProtocolSettings data={data} />
       </Details>
     </Page>
+  );
+}
+
+/** What the proposal in view rests on. It begins just below the first screen. */
+function Evidence({
+  data: { shown, trials },
+  act,
+}: Pick<PageProps<"coordination">, "act"> & { readonly data: CoordinationData }): ReactNode {
+  return (
+    <>
+      {shown?.search && <SearchCard number={shown.number} search={shown.search} />}
+      {shown !== null && shown.voters.length > 0 && (
+        <SequenceCard
+          shown={shown}
+          onCancel={() => act({ kind: "cancel_decision", target: shown.variable })}
+        />
+      )}
+      <TrialsCard trials={trials} />
+    </>
   );
 }

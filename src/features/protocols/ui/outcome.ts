@@ -1,11 +1,6 @@
 /** The outcome of the proposal in view, and its cause, in one sentence. */
 
-import {
-  fullTallyText,
-  isByInterest,
-  reasonText,
-  sentenceOf,
-} from "../../../analysis/tuning/vote-wording.ts";
+import { decidingRule, groundsText, reasonText, sentenceOf } from "../../../analysis/tuning/vote-wording.ts";
 import { pluralize } from "../../../engine/base/index.ts";
 import { quorumSize } from "../../../platform/mabeam/pbft/index.ts";
 import { withOutage } from "../../../web/picture/outage.ts";
@@ -74,8 +69,7 @@ function unusualEnd({
   const missing = voters.filter(({ decision }) => decision === null).length;
   switch (state) {
     case "open":
-      if (byInterest !== undefined)
-        return { tone: "pending", text: `${change} is being voted on. ${reasonText(byInterest)}` };
+      if (byInterest !== undefined) return { tone: "pending", text: `${change} is being voted on.` };
       if (source === "live")
         return {
           tone: "pending",
@@ -104,25 +98,19 @@ function unusualEnd({
 }
 
 function ofInterests(shown: ShownProposal, data: CoordinationData): TopicOutcome | undefined {
-  const { byInterest, change, voters } = shown;
+  const { byInterest, change, voters, state } = shown;
   if (byInterest === undefined || isSwayed(shown)) return undefined;
   const [verdict, corrected] = [verdictOf(shown), voters.filter(({ isCorrected }) => isCorrected).length];
-  const isCountedByHeads =
-    data.protocol === "majority" || byInterest.isOverruled || !isByInterest(byInterest);
+  const isCountedByHeads = data.protocol === "majority" || decidingRule(byInterest, state) !== undefined;
   const sentences = [
-    `${change} was ${verdict}: ${fullTallyText(shown, voters)}${isCountedByHeads ? "" : `, and ${ruleText(shown, data)}`}.`,
-    reasonText(byInterest),
+    data.conflict?.isCure && "The objectives are met again.",
+    `${change} was ${verdict}: ${groundsText(shown)}${isCountedByHeads ? "" : `, and ${ruleText(shown, data)}`}.`,
+    // The picture of a conflict has each side's reason.
+    data.conflict === null && reasonText(byInterest),
     corrected > 0 && `${pluralize(corrected, "missing or false ballot")} counted as the evidence says.`,
-    shown.isOnProbation && "It is on probation.",
   ];
   return { tone: verdict === "accepted" ? "good" : "neutral", text: sentences.filter(Boolean).join(" ") };
 }
-
-const OVERRULINGS: Readonly<Record<string, string>> = {
-  veto: "no majority overrides a veto",
-  harm: "a harmful change cannot pass",
-  limit: "restoring a limit needs no majority",
-};
 
 const RULES_BETWEEN_INTERESTS: Partial<Record<CoordinationData["protocol"], string>> = {
   weighted: "the larger weight wins",
@@ -133,11 +121,11 @@ const RULES_BETWEEN_INTERESTS: Partial<Record<CoordinationData["protocol"], stri
 
 /** The rule that decides, where that is not a number of votes in favour. */
 export function otherRuleOf(
-  { byInterest }: ShownProposal,
+  { byInterest, state }: ShownProposal,
   { protocol }: CoordinationData,
 ): string | undefined {
   if (byInterest === undefined) return undefined;
-  if (byInterest.isOverruled) return OVERRULINGS[byInterest.decidedBy];
+  if (byInterest.isOverruled) return decidingRule(byInterest, state);
   return byInterest.concerned.length === 0
     ? "a change has to help somebody"
     : RULES_BETWEEN_INTERESTS[protocol];

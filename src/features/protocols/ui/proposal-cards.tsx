@@ -9,7 +9,6 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import type { CoordinationData, Explanation, ProposalRow, ShownProposal, TrialRow } from "../view/assigns.ts";
-import { titleOf } from "./activity-text.ts";
 
 /** Narrow, so that a phone has room for the reason beside them. */
 const WIDTHS_PX: Readonly<Record<string, number>> = { Agent: 92, Vote: 104, Interest: 120 };
@@ -99,11 +98,7 @@ export function SequenceCard({
     </Button>
   );
   return (
-    <Card
-      title={`Messages of proposal ${number}`}
-      hint={`${messages} in all. A ballot that was not needed can come long after the decision`}
-      action={action}
-    >
+    <Card title={`Messages of proposal ${number}`} hint={`${messages} in all`} action={action}>
       <MessageSequence
         label={`Proposal ${number}`}
         lanes={lanes}
@@ -162,32 +157,34 @@ interface ChoiceProps {
   readonly onShow: (id: string) => void;
 }
 
-const NEWEST_OFFERED = 4;
-const SIGNS: Readonly<Record<string, string>> = {
-  Accepted: "✓",
-  Rejected: "✗",
-  Running: "…",
-};
+const NEWEST_OFFERED = 20;
 
-/** The newest proposals and the notable ones, newest first. */
-export function ProposalPicker({ data, onShow }: ChoiceProps): ReactNode {
-  const { proposals, highlights, shown, conflict, activity } = data;
-  const isDrawn = conflict ? conflict.hasVote : !activity?.trials.length;
+/** The newest proposals, newest first. `held` is the one that stays in view, if any. */
+export function ProposalPicker({
+  data: { proposals, highlights },
+  held,
+  onShow,
+}: ChoiceProps & { readonly held: string | undefined }): ReactNode {
   return (
-    <fieldset className="decisions-picker" aria-label="Proposals">
-      {proposals.length === 0 ? <span className="decisions-note">No proposals yet</span> : null}
-      {proposals.map(({ id, number, variable, outcome }, at) => {
-        const note = highlights.find((one) => one.number === number)?.text;
-        if (at >= NEWEST_OFFERED && note === undefined && id !== shown?.id) return null;
-        return (
-          <Button key={id} pressed={isDrawn && id === shown?.id} hint={outcome} onPress={() => onShow(id)}>
-            {`#${number} ${titleOf(data, variable)}${note === undefined ? "" : `, ${note}`} `}
-            <span aria-hidden="true">{SIGNS[outcome] ?? `(${outcome.toLowerCase()})`}</span>
-            <span className="visually-hidden">{outcome}</span>
-          </Button>
-        );
-      })}
-    </fieldset>
+    <select
+      className="decisions-picker"
+      aria-label="Proposal"
+      value={held ?? "newest"}
+      onChange={({ target }) => onShow(target.value)}
+    >
+      <option value="newest">Follow the newest vote</option>
+      {proposals
+        .filter(({ id }, at) => at < NEWEST_OFFERED || id === held)
+        .map(({ id, number, change, outcome }) => {
+          const note = highlights.find((one) => one.number === number)?.text;
+          return (
+            <option
+              key={id}
+              value={id}
+            >{`#${number} ${change}: ${outcome.toLowerCase()}${note ? `, ${note}` : ""}`}</option>
+          );
+        })}
+    </select>
   );
 }
 

@@ -4,9 +4,11 @@ import type { Run } from "../../../analysis/run/run.ts";
 import {
   readLiveStudy,
   readObjectives,
+  readTeam,
   readTuning,
   type SessionReading,
 } from "../../../platform/cluster/index.ts";
+import { agreedValues, includesValues, valuesOf } from "../../../platform/tuning/model/index.ts";
 import type { Activity } from "./assigns.ts";
 
 /** A decided vote keeps the headline for this long, unless an objective is missed. */
@@ -37,12 +39,23 @@ export function readActivity(
   return {
     missed,
     isUrgent: isUrgent || missed.length > 0,
-    trials: shown.map(({ number, changes, leased, verdict, interest }) => ({
+    trials: shown.map(({ number, changes, leased, verdict }) => ({
       number,
       changes,
       leased,
       verdict,
-      ...(interest && { interest }),
     })),
   };
+}
+
+/** The id of the change that has cured a missed objective, while it is in force and the user has not acted since. */
+export function readCure({ world: { nodes }, notes, scoreboard }: Run): string | undefined {
+  const team = readTeam(nodes);
+  const cure = team.proposals.findLast(({ stakes }) => stakes?.priority === "slo");
+  if (cure?.probation !== "passed") return undefined;
+  const values = valuesOf(cure.changes);
+  const isInForce = includesValues(values, agreedValues(team, Object.keys(values)));
+  const hasActed = (notes.at(-1)?.record.atUs ?? 0) > (scoreboard.proposals.get(cure.id)?.decidedAtUs ?? 0);
+  const isMissed = readObjectives(nodes).some(({ status }) => status === "missed");
+  return isInForce && !hasActed && !isMissed ? cure.id : undefined;
 }

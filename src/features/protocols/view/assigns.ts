@@ -103,6 +103,13 @@ export interface ClusterRow {
   readonly verdict: "accepted" | "rejected" | null;
 }
 
+export interface Recount {
+  readonly verdicts: Readonly<Record<"majority" | "negotiation" | "auction", "accepted" | "rejected">>;
+  readonly objections: number;
+  /** Null if nobody gains or loses. */
+  readonly bidShareFor: number | null;
+}
+
 export interface ShownProposal
   extends ProposalRow,
     Pick<
@@ -124,8 +131,8 @@ export interface ShownProposal
   readonly by: string;
   /** The user's own newest proposal. */
   readonly isOwn: boolean;
-  /** The nodes that ran its live trial. */
-  readonly triedOn: readonly string[];
+  /** Null where a rule decided. */
+  readonly recount: Recount | null;
   /** What the voters measure. */
   readonly metricName: string;
   /** Empty for a change that needs no vote. */
@@ -151,17 +158,17 @@ export interface Activity {
   /** An objective is missed, by its monitor or by the nodes' own windows. */
   readonly isUrgent: boolean;
   /** The trials that are running, or else the last one. */
-  readonly trials: readonly Pick<Trial, "number" | "changes" | "leased" | "verdict" | "interest">[];
+  readonly trials: readonly Pick<Trial, "number" | "changes" | "leased" | "verdict">[];
 }
 
 /** An interest as the trade-off plot shows it. Its limit is in the unit of `quantity`. */
 export interface ConflictInterest
   extends Pick<InterestRow, "id" | "title" | "description" | "limit" | "agents"> {
-  readonly quantity: Quantity & { readonly scale: number };
+  readonly quantity: Quantity & { readonly scale: number; readonly objective: number | null };
 }
 
-export interface Conflict extends Pick<TradeOff, "load" | "untilUs" | "outdatedBy"> {
-  /** What the nodes measure now. Empty unless an interest is past its limit. */
+export interface Conflict extends Pick<TradeOff, "outdatedBy"> {
+  /** What the nodes measure now. Empty unless an interest is past its limit, or after a cure. */
   readonly recent: Levels;
   /** The variables whose values the points are. */
   readonly variables: readonly string[];
@@ -172,9 +179,13 @@ export interface Conflict extends Pick<TradeOff, "load" | "untilUs" | "outdatedB
     readonly levels: Levels;
     readonly isInForce: boolean;
     readonly isProposed: boolean;
+    /** The value that was in force before the vote. */
+    readonly isBase: boolean;
   }[];
   /** Whether the proposal in view belongs to these agents, limits and points. */
   readonly hasVote: boolean;
+  /** That proposal has cured a missed objective, and the user has not acted since. */
+  readonly isCure: boolean;
   /** The agents or the limits have changed since the selected vote. */
   readonly isPastTeam: boolean;
   /** `interests` includes a change of the user's that the Raft log has not committed yet. */
@@ -209,6 +220,8 @@ export interface CoordinationData {
   readonly proposals: readonly ProposalRow[];
   /** Newest first; null in an edition without the tuning loop. */
   readonly trials: readonly TrialRow[] | null;
+  /** The newest vote in which the protocol decided between opposed interests. */
+  readonly contested: string | null;
   readonly highlights: readonly Highlight[];
   readonly shown: ShownProposal | null;
   /** Null while `shown` is what is happening, or what the user has selected. */

@@ -17,7 +17,7 @@ import {
   readTuning,
   type SessionReading,
 } from "../../../platform/cluster/index.ts";
-import { agreedValues, includesValues, valuesOf } from "../../../platform/tuning/model/index.ts";
+import { agreedValues, includesValues, type Trial, valuesOf } from "../../../platform/tuning/model/index.ts";
 import type { Activity, Conflict, ConflictInterest } from "./assigns.ts";
 
 /** An order that the Raft log has not committed by then is no longer drawn. */
@@ -54,12 +54,26 @@ function differ(before: readonly InterestRow[], after: readonly InterestRow[]): 
   );
 }
 
+/** The trials that had ended when the vote was decided, with its own last. */
+function knownAtVote(
+  trials: readonly Trial[],
+  voted: Trial | undefined,
+  decidedUs?: number | null,
+): readonly Trial[] {
+  if (voted === undefined) return trials;
+  const untilUs = decidedUs ?? voted.endedUs ?? 0;
+  return [
+    ...trials.filter(({ number, endedUs }) => number !== voted.number && (endedUs ?? Infinity) <= untilUs),
+    voted,
+  ];
+}
+
 /** `isChosen`: the user has selected this vote. Null with fewer than two interests, and for a variable that is none of theirs. */
 export function readConflict(
   run: Run,
   proposal: SessionReading | undefined,
   activity: Activity | null,
-  isChosen: boolean,
+  { isChosen, isCure }: Readonly<Record<"isChosen" | "isCure", boolean>>,
 ): Conflict | null {
   const { nodes } = run.world;
   const committed = readInterests(nodes);
@@ -74,28 +88,22 @@ export function readConflict(
   const names = proposal?.changes.map(({ variable }) => variable) ?? [readLiveStudy(nodes)?.id ?? ""];
   const voted = vote && readTrialsOf(nodes, vote.id).findLast(({ effects }) => effects !== undefined);
   const isChanged = differ(atVote, present);
+  const isPastLimit = committed.some((one) => one.isPastLimit);
   const isHeadline = isChosen || (activity === null && !isChanged);
   const { trials } = readTuning(nodes);
-  const known =
-    isHeadline && voted
-      ? [
-          ...trials.filter(
-            ({ number, endedUs }) =>
-              number !== voted.number && (endedUs ?? Infinity) <= (vote?.decidedUs ?? voted.endedUs ?? 0),
-          ),
-          voted,
-        ]
-      : trials;
-  const tradeOff = readTradeOff(nodes, names, known, voted);
-  const stillHolds =
-    !isChanged && !activity?.isUrgent && (voted === undefined || tradeOff.trials.includes(voted.number));
+  const latest = isHeadline && voted ? undefined : readTradeOff(nodes, names, trials, voted);
+  const isComparable = voted === undefined || latest?.trials.includes(voted.number) === true;
+  // A result stays in view until something is wrong.
+  const stillHolds = !isChanged && !activity?.isUrgent && (isComparable || isCure || !isPastLimit);
   const hasVote = vote !== undefined && (isHeadline || stillHolds);
+  const tradeOff =
+    latest && (isComparable || !hasVote)
+      ? latest
+      : readTradeOff(nodes, names, knownAtVote(trials, voted, vote?.decidedUs), voted);
   const agreed = agreedValues(readTeam(nodes), names);
-  const recent = committed.some(({ isPastLimit }) => isPastLimit)
-    ? readRecentLevels(nodes, run.world.nowUs)
-    : {};
+  const recent = isPastLimit || isCure ? readRecentLevels(nodes, run.world.nowUs) : {};
   // A short trial may have missed a metric that the nodes have measured since, and that the headline quotes.
-  const since = isChosen || tradeOff.outdatedBy !== null ? {} : recent;
+  const since = isChosen || (tradeOff.outdatedBy !== null && !isCure) ? {} : recent;
   const quantities = readInterestQuantities(nodes);
   return {
     variables: names,
@@ -110,11 +118,11 @@ export function readConflict(
       levels: includesValues(values, agreed) ? { ...since, ...levels } : levels,
       isInForce: includesValues(values, agreed),
       isProposed: hasVote && includesValues(values, valuesOf(vote.changes)),
+      isBase: hasVote && includesValues(values, valuesOf(vote.changes, "baseValue")),
     })),
-    load: tradeOff.load,
     outdatedBy: tradeOff.outdatedBy,
     recent,
-    untilUs: tradeOff.untilUs,
+    isCure,
     hasVote,
     isPastTeam: isChosen && isChanged,
     isOrderPending: !isChosen && differ(committed, present),

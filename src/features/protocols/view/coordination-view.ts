@@ -6,6 +6,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { readInPlay } from "../../../analysis/tuning/in-play.ts";
 import { readSearch } from "../../../analysis/tuning/read-search.ts";
 import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
 import { nodeName } from "../../../engine/base/index.ts";
 import { parsePid } from "../../../engine/world/faults/targets.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
@@ -22,13 +23,13 @@ import {
   readProposals,
   readSessions,
   readTeam,
-  readTrialsOf,
   readVariableTitle,
   type SessionReading,
 } from "../../../platform/cluster/index.ts";
 import { SESSIONS_TRACED, TRACED_MESSAGES_MAX } from "../../../platform/mabeam/coordination/index.ts";
 import { AGENT_BEHAVIOURS, PROTOCOLS, readBehaviour } from "../../../platform/mabeam/protocols/index.ts";
-import { readActivity } from "./activity.ts";
+import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
+import { readActivity, readCure } from "./activity.ts";
 import type { CoordinationData, ProposalRow, ShownProposal } from "./assigns.ts";
 import { clusterRowsOf } from "./cluster-rows.ts";
 import { readConflict } from "./conflict.ts";
@@ -37,6 +38,7 @@ import { explain } from "./explain.ts";
 import { highlightsOf } from "./highlights.ts";
 import { lanesOf } from "./lanes.ts";
 import { phasesOf } from "./phases.ts";
+import { recount } from "./recount.ts";
 import { trialRowsOf } from "./trial-rows.ts";
 import { votersOf } from "./voters.ts";
 
@@ -86,12 +88,12 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
       sessions.find(({ id }) => id === proposal.id) ?? { ...proposal, ...NO_SESSION },
   );
   const { own, isRecent, unopened } = readOwn(run, proposals);
-  const chosen = proposals.find(({ id }) => id === wanted) ?? readOlder(run, wanted);
-  const followed = followedProposal(
-    run,
-    proposals,
-    wanted === "newest" ? proposals[0] : (sessions[0] ?? proposals[0]),
+  const [chosen, cure] = [wanted, readCure(run)].map(
+    (id) => proposals.find((one) => one.id === id) ?? readOlder(run, id),
   );
+  const followed =
+    cure ??
+    followedProposal(run, proposals, wanted === "newest" ? proposals[0] : (sessions[0] ?? proposals[0]));
   const held = wanted !== "newest" && isRecent && !isOvertaken(own, followed) ? own : undefined;
   const shown = chosen ?? held ?? followed;
   const latest = chosen ? null : readActivity(run, shown);
@@ -123,14 +125,22 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
     metric: readMetric(nodes),
     proposals: [...proposals.map((one) => rowOf(run, one)), ...olderRows(run)],
     trials: hasLoop(parameters) ? trialRowsOf(run, (name) => titleOf(run, name)) : null,
+    contested: readTeam(nodes).proposals.findLast(isContested)?.id ?? null,
     highlights: highlightsOf(sessions, Number(parameters.nodes) * Number(parameters.agentsPerNode)),
     shown: shown === undefined ? null : showProposal(run, shown, shown === own),
     activity,
     interests: readInterests(nodes),
-    conflict: readConflict(run, shown, activity, chosen !== undefined),
+    conflict: readConflict(run, shown, activity, {
+      isChosen: chosen !== undefined,
+      isCure: cure !== undefined && shown?.id === cure.id,
+    }),
     unopened: wanted === undefined && isRecent ? unopened : null,
     inputs: portableInputs(run),
   };
+}
+
+function isContested(proposal: Proposal): boolean {
+  return proposal.stakes?.priority === "protocol" && (recount(proposal)?.objections ?? 0) > 0;
 }
 
 /** Between interests the page follows the live variables, unless the user has just acted on another. */
@@ -258,7 +268,6 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
   const found =
     logged && readSearch(run, { variable: changes[0]?.variable ?? "", proposal: logged, trial: undefined });
   const search = found ?? null;
-  const trial = readTrialsOf(nodes, id).findLast(({ purpose }) => purpose === "search" || purpose === "vote");
   return {
     ...rowOf(run, proposal),
     by: proposal.by === "user" && !isYourProposal(run, id) ? "script" : proposal.by,
@@ -268,7 +277,7 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
     ...(byInterest && { byInterest }),
     isOnProbation,
     decidedUs: proposal.decidedUs,
-    triedOn: trial?.leased.map(nodeName) ?? [],
+    recount: logged && decidingRule(byInterest, state) === undefined ? recount(logged) : null,
     metricName: (source === "live" ? search?.quantity.name : undefined) ?? metric?.name ?? "validation loss",
     clusters: clusterRowsOf(parameters, electorate, proposal),
     lanes: lanes.slice(0, LANES_MAX),

@@ -1,6 +1,6 @@
 /** How a vote came to its verdict, in the terms of its protocol. */
 
-import { tallyText } from "../../../analysis/tuning/vote-wording.ts";
+import { groundsText, sentenceOf } from "../../../analysis/tuning/vote-wording.ts";
 import { percentText } from "../../../engine/base/index.ts";
 import type { InterestVote, SessionReading } from "../../../platform/cluster/index.ts";
 import {
@@ -80,13 +80,14 @@ export function explain(session: SessionReading): Explanation {
 /** Under every protocol the Raft log counts such a vote, by the evidence. */
 function explainInterests(session: SessionReading, { sides }: InterestVote): Explanation {
   const rows = session.votes.map(({ agent, reason }) => {
-    const { title = "–", ballot } = sides.find(({ agents }) => agents.includes(agent)) ?? {};
+    const side = sides.find(({ agents }) => agents.includes(agent));
     const correction =
-      ballot?.corrected.includes(agent) && `Counted as “${VOTES[ballot.decision]}”: ${ballot.reason}`;
-    return [agent, voteOf(session, agent), title, correction || (reason ?? "–")];
+      side?.ballot.corrected.includes(agent) && `Counted as “${VOTES[side.ballot.decision]}”: ${side.reason}`;
+    const given = reason === side?.ballot.reason ? side.reason : reason;
+    return [agent, voteOf(session, agent), side?.title ?? "–", correction || (given ?? "–")];
   });
   return {
-    text: `${tallyText(session)}, of ${session.votes.length}.`,
+    text: sentenceOf(groundsText(session)),
     columns: ["Agent", "Vote", "Interest", "Reason"],
     rows,
     legend:

@@ -3,12 +3,12 @@
 import type { WorldMessage } from "../../../analysis/narration/narrate.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { MessagesFor } from "../../../engine/world/messages.ts";
-import { TOLERANCE, verdictText } from "../model/canary-analysis.ts";
+import { verdictText } from "../model/canary-analysis.ts";
 import type { HEADROOM_EVENTS, REQUEST_EVENTS, SERVING_EVENTS } from "../model/events.ts";
 import { BY_USER } from "../model/registry.ts";
 import { readRegistry } from "../readings.ts";
 
-const VERDICT: Pick<WorldMessage<DomainEvent<"serving.promoted" | "serving.rolled_back">>, "fieldsIn"> = {
+const VERDICT: Pick<WorldMessage<DomainEvent<"serving.rolled_back">>, "fieldsIn"> = {
   fieldsIn({ nodes }, { data: { version, reason } }) {
     const record = readRegistry(nodes)?.history.find(
       (one) => one.version === version && one.reason === reason,
@@ -17,19 +17,26 @@ const VERDICT: Pick<WorldMessage<DomainEvent<"serving.promoted" | "serving.rolle
   },
 };
 
+const CANARY_STARTED: WorldMessage<DomainEvent<"serving.canary_started">> = {
+  importance: 2,
+  isRoutine: () => true,
+  operator: "Model version {version} from {source} is the canary, with {percent}% of the requests.",
+};
+
+const PROMOTED: WorldMessage<DomainEvent<"serving.promoted">> = {
+  importance: 2,
+  isRoutine: ({ data }) => data.reason !== BY_USER,
+  operator: {
+    by: "reason",
+    cases: { [BY_USER]: "Model version {version} was promoted: {reason}." },
+    otherwise: "Model version {version} was promoted: it passed its canary analysis.",
+  },
+};
+
 export const en = {
   "serving.first_version": "Model version {version} from {source} is live.",
-  "serving.canary_started":
-    "Model version {version} from {source} is the canary, with {percent}% of the requests.",
-  "serving.promoted": {
-    importance: 2,
-    ...VERDICT,
-    operator: {
-      by: "reason",
-      cases: { [BY_USER]: "Model version {version} was promoted: {reason}." },
-      otherwise: `Model version {version} was promoted: {reason}. The tolerance is at most ${100 * TOLERANCE} percentage points.`,
-    },
-  },
+  "serving.canary_started": CANARY_STARTED,
+  "serving.promoted": PROMOTED,
   "serving.rolled_back": {
     operator: "Model version {version} was rolled back: {reason}.",
     importance: 3,

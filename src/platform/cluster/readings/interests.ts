@@ -18,7 +18,14 @@ import {
   limitOf,
   stanceText,
 } from "../../tuning/interests/index.ts";
-import { LOOP, type Loop, type LoopView, NO_TUNING, TUNING } from "../../tuning/model/index.ts";
+import {
+  type Interest,
+  LOOP,
+  type Loop,
+  type LoopView,
+  NO_TUNING,
+  TUNING,
+} from "../../tuning/model/index.ts";
 import { readTeam } from "./team.ts";
 
 /**
@@ -88,9 +95,30 @@ export function readInterests(nodes: readonly Node[]): readonly InterestRow[] {
   }));
 }
 
+type LimitName = "objective" | "minimum" | "maximum";
+
+/** The target that a variable's objective sets for the interest's own metric, if any. */
+export function objectiveOf({ studies }: Loop, { goal }: Interest): number | null {
+  return (
+    studies.find(({ objective, target }) => target !== null && objective?.key === goal.key)?.target ?? null
+  );
+}
+
+/** What the pages call a limit. One that equals the metric's objective has no second name. */
+export function limitNameOf(
+  { isMaximized, objective }: { readonly isMaximized: boolean; readonly objective: number | null },
+  limit: number | null,
+): LimitName {
+  if (limit !== null && limit === objective) return "objective";
+  return isMaximized ? "minimum" : "maximum";
+}
+
 /** One interest's side of a vote, as the pages show it. */
 export interface InterestSide {
   readonly ballot: BallotRow;
+  /** The ballot's reason, with its limit called by `limitName`. */
+  readonly reason: string;
+  readonly limitName: LimitName;
   readonly title: string;
   readonly agents: readonly string[];
   /** The ballots as they count, with the corrected ones. */
@@ -136,8 +164,13 @@ export function interestVoteOn(loop: Loop | undefined, proposal: Proposal): Inte
       (wanted === decision ? ballot.corrected.length : 0);
     const textOf = (level: number | null): string | null =>
       own && level !== null ? levelText(own, level) : null;
+    const limitName = limitNameOf(
+      { isMaximized: own?.goal.isMaximized ?? false, objective: own ? objectiveOf(loop, own) : null },
+      limit,
+    );
     return {
-      ...{ ballot, title: own?.title ?? interest, agents },
+      ...{ ballot, title: own?.title ?? interest, agents, limitName },
+      reason: own === undefined ? cause : stanceText(own, stance, limitName),
       counts: { accept: countOf("accept"), reject: countOf("reject"), abstain: countOf("abstain") },
       levels: { current: textOf(current), candidate: textOf(candidate), limit: textOf(limit) },
     };
@@ -150,4 +183,10 @@ export function interestVoteOn(loop: Loop | undefined, proposal: Proposal): Inte
     concerned: counted.flatMap(({ agent, isConcerned }) => (isConcerned ? agent : [])),
     sides,
   };
+}
+
+/** The same for a proposal's id. Undefined also once the log has dropped the proposal. */
+export function readInterestVote(nodes: readonly Node[], id: unknown): InterestVote | undefined {
+  const proposal = readTeam(nodes).proposals.find((one) => one.id === id);
+  return proposal && interestVoteOn(nodes[0] && LOOP.valuesIn(nodes[0])[0], proposal);
 }

@@ -20,6 +20,7 @@ import {
 } from "../../tuning/model/index.ts";
 import { DROPPED_LOG, type DroppedFact, readFacts, WINDOW_LOG } from "../tuning/evidence-log.ts";
 import { figureOf, type Quantity, quantityOf } from "./evidence.ts";
+import { objectiveOf } from "./interests.ts";
 import { loopOn } from "./proposals.ts";
 import { readTeam } from "./team.ts";
 import { readTuning } from "./trials.ts";
@@ -31,12 +32,8 @@ export interface TradeOff {
   readonly points: readonly { readonly values: Values; readonly levels: Levels }[];
   /** The numbers of the trials that the points come from. */
   readonly trials: readonly number[];
-  /** When the newest of those trials ended. */
-  readonly untilUs: number | null;
   /** What has changed since that trial. */
   readonly outdatedBy: "higher_load" | "lower_load" | "conditions" | null;
-  /** The load of one node in that trial, if the variable names its load. */
-  readonly load: { readonly name: string; readonly level: number } | null;
 }
 
 /** Loads within this ratio of each other count as the same. */
@@ -48,12 +45,18 @@ const RECENT_US = 3_000_000;
 /** The quantity that each interest measures, in their order. A limit or a ballot's figure times `scale` is in the quantity's unit. */
 export function readInterestQuantities(
   nodes: readonly Node[],
-): readonly (Quantity & { readonly scale: number })[] {
-  return (loopOn(nodes)?.interests ?? []).map((interest) => ({
-    ...quantityOf(nodes, interest.goal),
-    name: metricText(interest),
-    scale: goalText(interest.goal).scale,
-  }));
+): readonly (Quantity & { readonly scale: number; readonly objective: number | null })[] {
+  const loop = loopOn(nodes);
+  if (loop === undefined) return [];
+  return loop.interests.map((interest) => {
+    const [{ scale }, objective] = [goalText(interest.goal), objectiveOf(loop, interest)];
+    return {
+      ...quantityOf(nodes, interest.goal),
+      name: metricText(interest),
+      scale,
+      objective: objective && objective * scale,
+    };
+  });
 }
 
 /** The title of the variable's setting, for use within a sentence. A variable without a setting keeps its name. */
@@ -119,7 +122,7 @@ export function readTradeOff(
       Object.keys(effects).length > 0 && changes.every(({ variable }) => names.includes(variable)),
   );
   const newest = measured.at(-1);
-  if (newest === undefined) return { points: [], trials: [], untilUs: null, outdatedBy: null, load: null };
+  if (newest === undefined) return { points: [], trials: [], outdatedBy: null };
   const others = Object.fromEntries(
     Object.entries(newest.from ?? {}).filter(([name]) => !names.includes(name)),
   );
@@ -142,9 +145,7 @@ export function readTradeOff(
   return {
     points: [...points.values()],
     trials: comparable.map(({ number }) => number),
-    untilUs: newest.endedUs,
     outdatedBy: study ? changeSince(nodes, study, newest) : null,
-    load: study?.load ? { name: goalText(study.load).name, level: loadIn(study, newest) ?? 0 } : null,
   };
 }
 

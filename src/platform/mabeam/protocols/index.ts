@@ -43,5 +43,5 @@ export { QUORUM_VOTED, SAFEGUARD_CHECKERS, whyLieExpected } from "./safeguard-ch
 export { safeguardsModule } from "./safeguards.ts";
 export type { ProtocolName, ProtocolSettings } from "./settings.ts";
 export { CONVERGENCE_METHODS, PROTOCOLS } from "./settings.ts";
-export { withStakesReview } from "./stakes-review.ts";
+export { COUNTING_RULES, withStakesReview } from "./stakes-review.ts";
 export { similarityOf } from "./stop-rules.ts";

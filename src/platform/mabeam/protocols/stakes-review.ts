@@ -34,6 +34,13 @@ function objectorsIn(votes: readonly CountedVote[]): readonly string[] {
   return votes.flatMap(({ agent, decision }) => (decision === "reject" ? agent : []));
 }
 
+/** The rules that need nothing but the ballots, so that any vote between interests can be counted under each. */
+export const COUNTING_RULES: Readonly<Record<"majority" | "negotiation" | "auction", ProtocolRule>> = {
+  majority: isMajority,
+  negotiation: (votes) => isMajority(votes) && objectorsIn(votes).length === 0,
+  auction: (votes) => sumBy(votes, ({ score }) => score) > 0,
+};
+
 function ruleOf(result: ProtocolResult): ProtocolRule {
   switch (result.protocol) {
     case "weighted": {
@@ -51,9 +58,8 @@ function ruleOf(result: ProtocolResult): ProtocolRule {
     case "refinement":
       return isMajority;
     case "negotiation":
-      return (votes) => isMajority(votes) && objectorsIn(votes).length === 0;
     case "auction":
-      return (votes) => sumBy(votes, ({ score }) => score) > 0;
+      return COUNTING_RULES[result.protocol];
   }
 }
 

@@ -6,7 +6,7 @@ import { type FigureAxis, textWidth } from "./scales.ts";
 import "./search.css";
 
 /** The room at the sides of a plot. The handle below it has the same. */
-export const MARGIN = { left: 40, right: 18 } as const;
+export const MARGIN = { left: 48, right: 18 } as const;
 
 interface FigureGridProps {
   readonly axis: FigureAxis;
@@ -22,7 +22,7 @@ export function FigureGrid({ axis: { ticks, yOf }, right, target, unit }: Figure
       {ticks.map((tick) => (
         <g key={tick}>
           <path className="search-grid" d={`M${left} ${yOf(tick)}H${right}`} />
-          <Label at={{ x: left - 6, y: yOf(tick) }} anchor="end" size={11} tone="quiet">
+          <Label at={{ x: left - 6, y: yOf(tick) }} anchor="end" tone="quiet">
             {figureText(tick, unit === "%" ? unit : "", 4)}
           </Label>
         </g>
@@ -52,7 +52,7 @@ export function TargetLabel(props: TargetLabelProps): ReactNode {
     from + width <= right && crossings.every((x) => x < from - 2 || x > from + width);
   const x = [left, right - width, ...crossings.map((one) => one + 6)].find(isFree) ?? left;
   return (
-    <Label at={{ x, y: y + (isBelow || y < MARKS_PX ? 9 : -8) }} anchor="start" size={11}>
+    <Label at={{ x, y: y + (isBelow || y < MARKS_PX ? 9 : -8) }} anchor="start">
       {text}
     </Label>
   );

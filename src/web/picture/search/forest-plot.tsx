@@ -12,10 +12,10 @@ import { NO_MOTION } from "./search-layout.ts";
 
 type Shown = SearchData["evidence"][number];
 
-const HEAD = 17;
-const FOOT = 17;
+const HEAD = 19;
+const FOOT = 19;
 /** Lower rows have no room for their names. */
-const LABELLED_ROW_MIN = 10;
+const LABELLED_ROW_MIN = 13;
 const TITLES = {
   search: "Evidence for",
   vote: "Evidence for",
@@ -90,12 +90,12 @@ function Scene({ evidence, canvas }: { readonly evidence: Shown; readonly canvas
   const footY = Math.min(height - FOOT / 2, HEAD + rowHeight * Math.max(1, rows.length) + FOOT / 2 + 2);
   const isLabelled = rowHeight >= LABELLED_ROW_MIN;
   const tone = (verdict && TONES[verdict]) ?? "neutral";
-  const room = width - textWidth(title, 12) - 10;
+  const room = width - textWidth(title) - 10;
   const hasIntervals = rows.some(({ margin }) => margin);
   const hints = [`${quantityText(evidence)}${hasIntervals ? ", 95% intervals" : ""}`, quantityText(evidence)];
   return (
     <g className="search-scene">
-      <Label at={{ x: 0, y: 8 }} anchor="start" size={12} isBold>
+      <Label at={{ x: 0, y: 8 }} anchor="start" isBold>
         {title}
         <tspan className="search-hint" dx={8}>
           {hints.find((hint) => fitted(hint, room) === hint) ?? fitted(quantityText(evidence), room)}
@@ -105,7 +105,7 @@ function Scene({ evidence, canvas }: { readonly evidence: Shown; readonly canvas
         <path className="search-zero" d={`M${xOf(0)} ${HEAD}V${footY + (pooled ? 7 : -7)}`} />
       )}
       {isLabelled && rows.length > 0 ? null : (
-        <Label at={{ x: 0, y: (HEAD + footY - FOOT / 2) / 2 }} anchor="start" size={11} tone="neutral">
+        <Label at={{ x: 0, y: (HEAD + footY - FOOT / 2) / 2 }} anchor="start" tone="neutral">
           {rows.length > 0
             ? `${rows.length} ${by}s`
             : verdict === "running"
@@ -127,7 +127,6 @@ function Scene({ evidence, canvas }: { readonly evidence: Shown; readonly canvas
               <RowLabels
                 y={y}
                 width={width}
-                size={Math.min(11, rowHeight)}
                 name={by === "node" ? `node ${name}` : name}
                 figures={isRefuted ? "refuted" : changeText(row, quantity.unit)}
               />
@@ -137,7 +136,7 @@ function Scene({ evidence, canvas }: { readonly evidence: Shown; readonly canvas
       })}
       {pooled === null ? null : <Diamond {...{ pooled, xOf, tone }} y={footY} />}
       {rows.length === 0 && verdict === "running" ? null : (
-        <RowLabels y={footY} name={result} {...{ width, figures, tone }} size={11} />
+        <RowLabels y={footY} name={result} {...{ width, figures, tone }} />
       )}
     </g>
   );
@@ -146,15 +145,14 @@ function Scene({ evidence, canvas }: { readonly evidence: Shown; readonly canvas
 interface RowLabelsProps {
   readonly y: number;
   readonly width: number;
-  readonly size: number;
   readonly name: string;
   readonly figures: string;
   /** Of the pooled row, which is bold. */
   readonly tone?: Tone;
 }
 
-function RowLabels({ y, width, size, name, figures, tone }: RowLabelsProps): ReactNode {
-  const style = { size, tone: tone ?? "neutral", isBold: tone !== undefined };
+function RowLabels({ y, width, name, figures, tone }: RowLabelsProps): ReactNode {
+  const style = { tone: tone ?? "neutral", isBold: tone !== undefined };
   return (
     <>
       <Label at={{ x: 0, y }} anchor="start" {...style}>
@@ -179,19 +177,14 @@ function Diamond({ pooled: { size, margin }, xOf, y, tone }: DiamondProps): Reac
   const [x, zero] = [xOf(size), xOf(0)];
   const [from, to] = [Math.min(x - 3, xOf(size - (margin ?? 0))), Math.max(x + 3, xOf(size + (margin ?? 0)))];
   // The label of the zero line stands on the side that has room.
-  const isLeft = zero - (to < zero ? to : from > zero ? xOf(-Infinity) : zero) > 58;
-  const isRight = (from > zero ? from : to < zero ? xOf(Infinity) : zero) - zero > 58;
+  const isLeft = zero - (to < zero ? to : from > zero ? xOf(-Infinity) : zero) > 70;
+  const isRight = (from > zero ? from : to < zero ? xOf(Infinity) : zero) - zero > 70;
   return (
     <g className="search-point" data-tone={tone}>
       <path className="search-pooled" d={`M${x} ${HEAD}V${y}`} />
       <path className="search-solid" d={`M${from} ${y}L${x} ${y - 6}L${to} ${y}L${x} ${y + 6}z`} />
       {!isLeft && !isRight ? null : (
-        <Label
-          at={{ x: zero + (isLeft ? -4 : 4), y }}
-          anchor={isLeft ? "end" : "start"}
-          size={10}
-          tone="quiet"
-        >
+        <Label at={{ x: zero + (isLeft ? -4 : 4), y }} anchor={isLeft ? "end" : "start"} tone="quiet">
           no change
         </Label>
       )}

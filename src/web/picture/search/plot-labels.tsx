@@ -13,7 +13,7 @@ function legendOf({ points, specs, quantity, asOfUs }: SearchData): readonly str
     specs.length === 2 ? "larger dot is better" : `${quantity.isMaximized ? "higher" : "lower"} is better`;
   return [
     ...(asOfUs === undefined ? [] : [`as of ${formatSeconds(asOfUs / 1e6)}`]),
-    ...(points.some(({ breaksConstraint }) => breaksConstraint) ? ["✕ misses a requirement"] : []),
+    ...(points.some(({ breaksConstraint }) => breaksConstraint) ? ["✕ misses an objective"] : []),
     ...(points.some(({ isEarlier }) => isEarlier) ? ["grey: earlier conditions"] : []),
     better,
   ];
@@ -49,7 +49,7 @@ export function Markers({
   }
   const taken = marks.map(({ from, width }) => ({ text: "", from, to: from + width }));
   for (const text of legendOf(search)) {
-    const width = textWidth(text, 9.5);
+    const width = textWidth(text, 12);
     const starts = [end - width, 1, ...taken.flatMap(({ from, to }) => [to + 8, from - width - 8])];
     const from = starts.find(
       (x) => x >= 1 && x + width <= end && taken.every((one) => x + width + 4 < one.from || x - 4 > one.to),
@@ -66,7 +66,7 @@ export function Markers({
             d={`M${Math.max(from + 8, Math.min(from + width - 8, x))} 18L${x} ${TOP - 2}V${yOf(place)}`}
           />
           <Box at={{ x: from, y: 1 }} {...{ width }} height={17} tone={toneAt(search, place)} fill="tint">
-            <Label at={{ x: width / 2, y: 8.5 }} size={11} isBold tone={toneAt(search, place)}>
+            <Label at={{ x: width / 2, y: 8.5 }} isBold tone={toneAt(search, place)}>
               {text}
             </Label>
           </Box>
@@ -78,7 +78,6 @@ export function Markers({
           key={text}
           at={{ x: to > end - 1 ? end : from, y: 9.5 }}
           anchor={to > end - 1 ? "end" : "start"}
-          size={11}
           tone="quiet"
         >
           {text}
@@ -113,7 +112,6 @@ export function ValueTicks({
     <Label
       key={x}
       at={{ x, y: bottom + 10 }}
-      size={11}
       isBold={isMarked}
       tone={isMarked ? toneAt(search, place) : "quiet"}
     >

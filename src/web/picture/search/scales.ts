@@ -105,17 +105,17 @@ export function figureAxis(
 }
 
 /** An estimate, for labels that must not overlap. */
-export function textWidth(text: string, size = 11): number {
+export function textWidth(text: string, size = 13): number {
   return 0.6 * size * text.length;
 }
 
-export function fitted(text: string, width: number, size = 11): string {
+export function fitted(text: string, width: number, size = 13): string {
   const length = Math.floor(width / (0.56 * size));
   return text.length <= length ? text : `${text.slice(0, Math.max(0, length - 1))}…`;
 }
 
 export function placeText(place: readonly VariableValue[]): string {
-  return place.map((value) => fitted(valueText(value), 90)).join(", ");
+  return place.map((value) => fitted(valueText(value), 106)).join(", ");
 }
 
 /** Those that fit beside each other, the first ones first. */

@@ -69,7 +69,7 @@ export function meanText(search: SearchData, { mean, breaksConstraint }: SearchP
   return `${search.isRelative && mean > 0 ? "+" : ""}${figureText(mean, unitOf(search))}`;
 }
 
-const FIGURE_WIDTH = 45;
+const FIGURE_WIDTH = 56;
 
 /** The figures of the two marked values stand on their outer sides, except at the plot's edge. */
 export function isFigureLeft(x: number, otherX: number, [left, right]: readonly [number, number]): boolean {

@@ -43,7 +43,7 @@ function describe(search: SearchData): string {
     `${quantityText(search)} against ${specs.map(({ name }) => name).join(" and ")}.`,
     `${base.isCurrent ? "Current" : "Before"}: ${placeText(base.place)}.`,
     candidate === null ? "" : `${placeText(candidate.place)} is ${candidate.standing}.`,
-    target === null ? "" : `Target: ${figureText(target, unitOf(search))}.`,
+    target === null ? "" : `Objective: ${figureText(target, unitOf(search))}.`,
     tried.length === 0
       ? "Nothing has been measured under the present conditions."
       : `Measured: ${tried.join("; ")}.`,
@@ -65,7 +65,7 @@ export function SearchPlot(props: SearchPlotProps): ReactNode {
 
 function Scene({ search, draft, onPick, canvas }: SearchPlotProps & { readonly canvas: Canvas }): ReactNode {
   const axes = axesOf(search);
-  const [right, bottom] = [canvas.width - MARGIN.right, canvas.height - 17];
+  const [right, bottom] = [canvas.width - MARGIN.right, canvas.height - 20];
   const xOf = ([value = 0]: Place): number =>
     MARGIN.left + (right - MARGIN.left) * (axes[0]?.shareOf(value) ?? 0);
   const layout = { search, right, bottom, axes, xOf };
@@ -128,7 +128,7 @@ function OneVariable({ layout }: { readonly layout: Layout }): ReactNode {
       {isBars || present.length < 2 || isCrowded ? null : <path className="search-line" d={`M${line}`} />}
       <TargetLabel
         {...{ axis, right, target }}
-        name="target"
+        name="objective"
         crossings={[search.base, search.candidate ?? []].flat().map(({ place }) => xOf(place))}
         isBelow={isBaseAbove}
         unit={unitOf(search)}
@@ -175,7 +175,7 @@ function TriedValue({
   const isBelow = barWidth === 0 && y + 17 < bottom && !meetsTarget;
   const at = {
     x: x + (isLeft ? -1 : 1) * (isBelow ? 5 : Math.max(9, barWidth / 2 + 4)),
-    y: isBelow ? y + 11 : y,
+    y: isBelow ? y + 13 : y,
   };
   return (
     <g
@@ -196,7 +196,7 @@ function TriedValue({
         <Dot at={{ x, y }} {...{ radius, point }} />
       )}
       {hasFigure ? (
-        <Label at={at} anchor={isLeft ? "end" : "start"} size={11} isBold>
+        <Label at={at} anchor={isLeft ? "end" : "start"} isBold>
           {meanText(search, point)}
         </Label>
       ) : null}
@@ -295,17 +295,11 @@ function SecondAxis({
   return (
     <>
       {[stops[0] ?? 0, stops.at(-1) ?? 0].map((value) => (
-        <Label
-          key={String(value)}
-          at={{ x: MARGIN.left - 6, y: yOf([0, value]) }}
-          anchor="end"
-          size={11}
-          tone="quiet"
-        >
+        <Label key={String(value)} at={{ x: MARGIN.left - 6, y: yOf([0, value]) }} anchor="end" tone="quiet">
           {fitted(placeText([value]), MARGIN.left - 4)}
         </Label>
       ))}
-      <Label at={{ x: MARGIN.left + 4, y: TOP + 8 }} anchor="start" size={11} tone="quiet">
+      <Label at={{ x: MARGIN.left + 4, y: TOP + 8 }} anchor="start" tone="quiet">
         {`↑ ${search.specs[1]?.name}`}
       </Label>
     </>
@@ -327,7 +321,7 @@ function Ring({
     <>
       <circle className="search-ring" data-tone={toneAt(search, place)} cx={x} cy={y} r={7} />
       {point === undefined ? null : (
-        <Label at={{ x, y: y + (y + 21 < bottom ? 15 : -15) }} size={11} isBold>
+        <Label at={{ x, y: y + (y + 21 < bottom ? 15 : -15) }} isBold>
           {meanText(search, point)}
         </Label>
       )}

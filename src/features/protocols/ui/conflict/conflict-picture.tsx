@@ -4,14 +4,17 @@ import { type ReactNode, use } from "react";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
 import { pluralize } from "../../../../engine/base/index.ts";
 import type { TopicInput } from "../../../../web/picture/contract.ts";
-import { InterestTag } from "../../../../web/picture/interest.tsx";
-import { Link } from "../../../../web/picture/links.tsx";
-import { type LegendEntry, Picture, PictureWidth } from "../../../../web/picture/picture.tsx";
+import {
+  type LegendEntry,
+  OnMissingHeight,
+  Picture,
+  PictureWidth,
+} from "../../../../web/picture/picture.tsx";
 import { placeText } from "../../../../web/picture/search/scales.ts";
 import { AgentShape } from "../../../../web/picture/shapes.tsx";
 import type { Conflict, ConflictInterest, CoordinationData, ShownProposal } from "../../view/assigns.ts";
 import { isLiar } from "../tally.ts";
-import { layoutConflict } from "./layout.ts";
+import { conflictSize, layoutConflict } from "./layout.ts";
 import { positionText, Sides } from "./sides.tsx";
 import { TradeOffPlot } from "./trade-off-plot.tsx";
 
@@ -53,7 +56,7 @@ function describe({ interests, points }: Conflict, vote: ShownProposal | null): 
 }
 
 function legendOf(
-  { isPastTeam, interests, points }: Conflict,
+  { isPastTeam }: Conflict,
   vote: ShownProposal | null,
   plotted: readonly ConflictInterest[],
 ): readonly LegendEntry[] {
@@ -61,28 +64,18 @@ function legendOf(
     text: "lying; its ballot is drawn as it was counted",
     mark: <AgentShape at={{ x: 0, y: 0 }} radius={9} tone="bad" />,
   };
-  const unmeasured = plotted.filter(({ id }) => points.some(({ levels }) => levels[id] === undefined));
+  const allowed = {
+    text: "allowed",
+    mark: <rect className="decisions-allowed" x={-9} y={-9} width={18} height={18} />,
+  };
   return [
-    ...plotted
-      .filter(({ description }) => description !== "")
-      .map((one) => ({
-        text: `${one.quantity.name}: ${one.description}`,
-        mark: <InterestTag index={interests.indexOf(one)} at={{ x: 0, y: 0 }} radius={8} />,
-      })),
-    ...unmeasured.map(({ quantity }) => ({
-      text: `a value whose trial did not measure ${quantity.name}`,
-      mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone="neutral" width={2} />,
-    })),
-    {
-      text: "past a limit",
-      mark: <rect className="decisions-past-limit" x={-9} y={-9} width={18} height={18} />,
-    },
+    ...(plotted.some(({ limit }) => limit !== null) ? [allowed] : []),
     ...(vote?.voters.some(isLiar) ? [liar] : []),
     {
       mark: null,
       text: isPastTeam
-        ? "The agents and limits are those of this vote, and have changed since."
-        : "Click an agent to move it to the next interest, or drag a limit.",
+        ? "The agents or limits have changed since."
+        : "Click an agent to move it, or drag a limit.",
     },
   ];
 }
@@ -91,7 +84,7 @@ export function ConflictPicture(props: ConflictProps): ReactNode {
   const { data, conflict, playing, drawTimeUs, act, params, setParams } = props;
   const { interests, isPastTeam } = conflict;
   const vote = conflict.hasVote ? data.shown : null;
-  const widthPx = use(PictureWidth);
+  const isFigure = use(PictureWidth) !== null || use(OnMissingHeight) !== null;
   const pair = pairOf(props, vote);
   const axes = { x: pair.x.id, y: pair.y.id };
   const actAndFollow: typeof act = (action) => {
@@ -118,12 +111,13 @@ export function ConflictPicture(props: ConflictProps): ReactNode {
       label="The trade-off and the vote"
       description={describe(conflict, vote)}
       legend={legendOf(conflict, vote, [pair.y, pair.x])}
-      wide={layoutConflict(interests.length, false, widthPx).size}
-      narrow={layoutConflict(interests.length, true).size}
+      wide={conflictSize(interests.length, "compact")}
+      isFluid={!isFigure}
+      narrow={conflictSize(interests.length, "narrow")}
       {...{ playing, drawTimeUs }}
     >
-      {({ isNarrow }) => {
-        const layout = layoutConflict(interests.length, isNarrow, widthPx);
+      {(canvas) => {
+        const layout = layoutConflict(canvas);
         return (
           <>
             <TradeOffPlot

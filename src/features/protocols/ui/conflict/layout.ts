@@ -8,26 +8,33 @@ export interface Area extends Point {
   readonly height: number;
 }
 
-/** The heights of the parts of the vote's column. */
-export const VOTE_ROWS = { heading: 44, side: 138, verdict: 46 } as const;
+/** The heights of the parts of the vote's column. A side grows with the room that there is. */
+export const VOTE_ROWS = { heading: 28, sideMin: 124, sideMax: 260 } as const;
 
-/** The widths of the plot and the vote, side by side. The compact ones keep them so in a chapter's column of text. */
-const WIDTHS = { full: { plot: 600, vote: 455 }, compact: { plot: 380, vote: 375 } } as const;
-const COMPACT_BELOW_PX = 780;
+/** The compact width keeps the plot and the vote side by side in a chapter's column of text. */
+const WIDTHS = { full: 1_000, compact: 720, narrow: 350 } as const;
+const STACKED_BELOW = 660;
+const STACKED_PLOT_HEIGHT = 250;
+const GAP = 16;
 
-export function layoutConflict(interests: number, isNarrow: boolean, figureWidthPx: number | null = null) {
-  const widths = figureWidthPx !== null && figureWidthPx < COMPACT_BELOW_PX ? WIDTHS.compact : WIDTHS.full;
-  const height = VOTE_ROWS.heading + interests * VOTE_ROWS.side + VOTE_ROWS.verdict;
-  const plot: Area = {
-    x: 0,
-    y: 0,
-    width: isNarrow ? 360 : widths.plot,
-    height: isNarrow ? 330 : Math.min(504, height),
-  };
-  const vote: Area = isNarrow
-    ? { x: 1, y: plot.height + 12, width: 358, height }
-    : { x: plot.width + 24, y: 0, width: widths.vote, height };
-  return { plot, vote, size: { width: vote.x + vote.width + 1, height: vote.y + height } };
+type Size = Pick<Area, "width" | "height">;
+
+/** The least room in which the picture is drawn at full size. */
+export function conflictSize(interests: number, kind: keyof typeof WIDTHS): Size {
+  const height = VOTE_ROWS.heading + interests * (VOTE_ROWS.sideMin + (kind === "full" ? 0 : GAP));
+  return { width: WIDTHS[kind], height: height + (kind === "narrow" ? STACKED_PLOT_HEIGHT + GAP : 0) };
+}
+
+export function layoutConflict({ width, height }: Size): Readonly<Record<"plot" | "vote", Area>> {
+  if (width < STACKED_BELOW) {
+    const y = STACKED_PLOT_HEIGHT + GAP;
+    return {
+      plot: { x: 0, y: 0, width, height: STACKED_PLOT_HEIGHT },
+      vote: { x: 1, y, width: width - 2, height: height - y },
+    };
+  }
+  const x = Math.round(width - Math.max(350, 0.42 * width));
+  return { plot: { x: 0, y: 0, width: x - GAP, height }, vote: { x, y: 0, width: width - x - 1, height } };
 }
 
 export interface Axis {
@@ -64,37 +71,55 @@ function overlap(a: Area, b: Area): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-/** The centre of each point's label, or undefined where no room is left. Earlier labels choose first, and cover a limit only if they must. */
+/**
+ * The centre of each point's label, or undefined where no room is left. Earlier labels choose first, and cross a limit's line
+ * only if they must. A required label moves further away until it has room.
+ */
 export function placeLabels(
-  labels: readonly { readonly at: Point; readonly text: string; readonly unknown: "x" | "y" | null }[],
+  labels: readonly {
+    readonly at: Point;
+    readonly text: string;
+    readonly unknown: "x" | "y" | null;
+    readonly isRequired: boolean;
+  }[],
   within: Area,
   limits: readonly Area[],
+  handles: readonly Area[],
 ): readonly (Point | undefined)[] {
-  const taken: Area[] = labels.map(({ at }) => ({ x: at.x - 5, y: at.y - 5, width: 10, height: 10 }));
-  return labels.map(({ at, text, unknown }) => {
-    const [width, height] = [textWidth(text, 12) + 4, 14];
+  const taken: Area[] = labels
+    .map(({ at }) => ({ x: at.x - 5, y: at.y - 5, width: 10, height: 10 }))
+    .concat(handles);
+  return labels.map(({ at, text, unknown, isRequired }) => {
+    const [width, height] = [textWidth(text, 13) + 4, 16];
     const x = Math.max(within.x, Math.min(within.x + within.width - width, at.x - width / 2));
     // A tick's label stays near the axis, where nobody reads its place as a measurement.
     const onLine = [0, 1, 2, 3, 4, 5].map((step) =>
-      unknown === "x" ? { x: at.x + 12 + 30 * step, y: at.y - 7 } : { x, y: at.y - 25 - 16 * step },
+      unknown === "x" ? { x: at.x + 12 + 30 * step, y: at.y - 8 } : { x, y: at.y - 25 - 16 * step },
     );
     const around = [
-      { x, y: at.y - 24 },
+      { x, y: at.y - 26 },
       { x, y: at.y + 10 },
-      { x: at.x + 10, y: at.y - 7 },
-      { x: at.x - 10 - width, y: at.y - 7 },
+      { x: at.x + 10, y: at.y - 8 },
+      { x: at.x - 10 - width, y: at.y - 8 },
     ];
-    const places = (unknown === null ? around : [...onLine, ...around])
+    const further = (isRequired ? [-44, 28, -62, 46, -80, 64] : []).map((offset) => ({
+      x,
+      y: at.y + offset,
+    }));
+    const places = [...(unknown === null ? [] : onLine), ...around, ...further]
       .map((corner) => ({ ...corner, width, height }))
       .filter(
         (box) =>
           box.x >= within.x &&
+          box.y >= within.y - height / 2 &&
           box.x + width <= within.x + within.width &&
           box.y + height <= within.y + within.height,
       )
       .filter((box) => !taken.some((other) => overlap(box, other)));
     const free =
-      places.find((box) => unknown !== null || !limits.some((one) => overlap(box, one))) ?? places[0];
+      places.find((box) => unknown !== null || !limits.some((one) => overlap(box, one))) ??
+      places[0] ??
+      (isRequired ? { x, y: at.y - 26, width, height } : undefined);
     if (free !== undefined) taken.push(free);
     return free && { x: free.x + width / 2, y: free.y + height / 2 };
   });

@@ -1,6 +1,7 @@
-/** An interest's limit in the trade-off plot: a line with a handle for pointer and keys, and the shaded region past it. */
+/** An interest's limit in the trade-off plot: a line with a handle for pointer and keys. */
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useState } from "react";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
+import { limitNameOf } from "../../../../platform/cluster/index.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { textWidth } from "../../../../web/picture/search/scales.ts";
 import { Box, Label } from "../../../../web/picture/shapes.tsx";
@@ -79,25 +80,35 @@ function preventScrolling(handle: SVGGElement | null): () => void {
   return () => handle?.removeEventListener("touchstart", prevent);
 }
 
+/** The handle's text and box. That of a vertical line stands above the plot, clear of the other. */
+export function handleOf({
+  interest: { quantity },
+  limit,
+  axis,
+  along,
+  frame,
+  onChange,
+}: LimitProps): Area & { readonly text: string } {
+  const [place, right] = [axis.placeOf(limit), frame.x + frame.width];
+  const text = `${limitNameOf(quantity, limit)} ${figureText(limit, quantity.unit)} ${onChange ? (along === "x" ? "↔" : "↕") : "then"}`;
+  const size = { width: textWidth(text, 13) + 16, height: 22 };
+  return along === "x"
+    ? {
+        text,
+        ...size,
+        x: Math.min(right - size.width, Math.max(frame.x, place - size.width / 2)),
+        y: frame.y - 16,
+      }
+    : { text, ...size, x: right - size.width, y: place - 11 };
+}
+
 export function LimitLine(props: LimitProps): ReactNode {
-  const { interest, axis, along, frame, onChange } = props;
+  const { axis, along, frame, onChange } = props;
   const { level, slider } = useSlider(props);
-  const { unit, isMaximized } = interest.quantity;
-  const [place, worst] = [axis.placeOf(level), axis.placeOf(isMaximized ? axis.min : axis.max)];
-  const [isX, right] = [along === "x", frame.x + frame.width];
-  const past = {
-    ...frame,
-    [along]: Math.min(place, worst),
-    [isX ? "width" : "height"]: Math.abs(place - worst),
-  };
-  const text = `limit ${figureText(level, unit)} ${onChange ? (isX ? "↔" : "↕") : "then"}`;
-  const width = textWidth(text, 12) + 12;
-  const at = isX
-    ? { x: Math.min(right - width, Math.max(1, place - width / 2)), y: frame.y }
-    : { x: right - width, y: place - 11 };
+  const [place, right] = [axis.placeOf(level), frame.x + frame.width];
+  const { text, width, height, ...at } = handleOf({ ...props, limit: level });
   return (
     <>
-      <rect className="decisions-past-limit" {...past} />
       <Link
         from={{ x: frame.x, y: frame.y, [along]: place }}
         to={{ x: right, y: frame.y + frame.height, [along]: place }}
@@ -106,8 +117,8 @@ export function LimitLine(props: LimitProps): ReactNode {
       />
       <g {...(onChange && { ...slider, ref: preventScrolling })}>
         <rect x={at.x} y={at.y - 13} width={width} height={48} fill="transparent" />
-        <Box {...{ at, width }} height={22} radius={11} tone="accent" fill="solid">
-          <Label at={{ x: width / 2, y: 11 }} size={12} isBold>
+        <Box {...{ at, width, height }} radius={11} tone="accent" fill="solid">
+          <Label at={{ x: width / 2, y: 11 }} isBold>
             {text}
           </Label>
         </Box>

@@ -1,18 +1,16 @@
-/** Where the same run ends up under other protocols, with a button that switches to each. */
+/** Where the same run ends up under other protocols. */
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
 import { valueText } from "../../../../web/pages/variables/variable-values.ts";
 import { Card } from "../../../../web/parts/page.tsx";
-import { useSession } from "../../../../web/shell/session-context.tsx";
 import { useRunState } from "../../../../web/state/hooks.ts";
-import { Button } from "../../../../web/widgets/button.tsx";
 import type { ComparisonRow } from "../../compare.ts";
 import type { Conflict, CoordinationData } from "../../view/assigns.ts";
 import { CompareButton, useIsMeasured } from "../comparison-card.tsx";
 import { batch, subjectStore } from "../comparison-store.ts";
-import { replayWith } from "../current-run.ts";
 import { PROTOCOL_TEXT } from "../protocol-text.ts";
+import { CONTRASTED } from "./recount.tsx";
 
 interface Props {
   readonly data: CoordinationData;
@@ -28,9 +26,6 @@ const RULES: Readonly<Record<CoordinationData["protocol"], string>> = {
   hierarchical: "counts clusters",
   refinement: "counts heads",
 };
-
-/** The protocols that differ most in how they settle a conflict. */
-const CONTRASTED = ["majority", "negotiation", "auction"] as const;
 
 function figuresOf(
   { data, conflict }: Props,
@@ -54,7 +49,6 @@ function figuresOf(
 
 export function OtherProtocols(props: Props): ReactNode {
   const { data } = props;
-  const session = useSession();
   const { results, isRunning, problem } = useStore(batch.store);
   const { subject } = useStore(subjectStore);
   const measured = useIsMeasured(data) ? subject : null;
@@ -72,24 +66,14 @@ export function OtherProtocols(props: Props): ReactNode {
       action={<CompareButton data={data} only={protocols} />}
     >
       <ul className="decisions-protocols">
-        {[...new Set([...protocols, ...(measured?.protocols ?? [])])].map((protocol) => {
-          const [row, isInUse] = [measured && results[protocol], protocol === data.protocol];
+        {measured?.protocols.map((protocol) => {
+          const [row, isInUse] = [results[protocol], protocol === data.protocol];
           const { name } = PROTOCOL_TEXT[protocol];
           return (
             <li key={protocol} aria-current={isInUse}>
-              <div>
-                <p>
-                  <b>{name}</b> <span className="decisions-note">{RULES[protocol]}</span>
-                </p>
-                <Button
-                  pressed={isInUse}
-                  hint="Replays this run to the same moment under the protocol"
-                  onPress={() => !isInUse && void replayWith(session, data, { protocol })}
-                >
-                  {isInUse ? "In use" : "Use"}
-                  <span className="visually-hidden">{` ${name}`}</span>
-                </Button>
-              </div>
+              <p>
+                <b>{name}</b> <span className="decisions-note">{RULES[protocol]}</span>
+              </p>
               {row ? (
                 <dl>
                   {figuresOf(props, row).map(([title, figure]) => (
@@ -100,9 +84,7 @@ export function OtherProtocols(props: Props): ReactNode {
                   ))}
                 </dl>
               ) : (
-                <p className="decisions-note">
-                  {isRunning && measured?.protocols.includes(protocol) ? "Running…" : "Not compared"}
-                </p>
+                <p className="decisions-note">{isRunning ? "Running…" : "Stopped"}</p>
               )}
             </li>
           );

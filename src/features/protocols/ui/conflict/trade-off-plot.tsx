@@ -9,9 +9,9 @@ import { Link, Polyline } from "../../../../web/picture/links.tsx";
 import { fitted, placeText } from "../../../../web/picture/search/scales.ts";
 import { Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import type { Conflict, ConflictInterest, CoordinationData } from "../../view/assigns.ts";
-import { momentText, titleOf } from "../activity-text.ts";
+import { titleOf } from "../activity-text.ts";
 import { type Area, type Axis, axisFor, placeLabels } from "./layout.ts";
-import { LimitLine } from "./limit-line.tsx";
+import { handleOf, LimitLine } from "./limit-line.tsx";
 
 interface PlotProps {
   readonly data: CoordinationData;
@@ -22,14 +22,46 @@ interface PlotProps {
   readonly onLimit: ((interest: ConflictInterest, limit: number) => void) | undefined;
 }
 
-function conditionsText({ load, untilUs }: Conflict): string {
-  if (untilUs === null) return "A trial adds a point at its end, unless it is cut short";
-  return `Trials until ${momentText(untilUs)}${load ? `; ${load.name} per node: ${figureText(load.level, "", 2)}` : ""}`;
+/** Labels beyond these would crowd the curve. The picture's description has every value. */
+const LABELS_MAX = 6;
+
+/** The stretch of an axis that is within the interest's limit, as its start and its length. */
+function allowedOn(
+  { limit, quantity: { isMaximized } }: ConflictInterest,
+  { min, max, placeOf }: Axis,
+): readonly [number, number] {
+  const [from, to] = [
+    placeOf(isMaximized ? (limit ?? min) : min),
+    placeOf(isMaximized ? max : (limit ?? max)),
+  ];
+  return [Math.min(from, to), Math.abs(to - from)];
+}
+
+/** The value in force is named here while the plot has no point for it. */
+function headingOf({ data, conflict: { variables } }: PlotProps, marks: readonly Mark[]): string {
+  const heading = `What each ${listed(variables.map((name) => titleOf(data, name)))} gives`;
+  const place = variables.flatMap(
+    (name) => data.variables.find(({ spec }) => spec.name === name)?.value ?? [],
+  );
+  return place.length === 0 || marks.some(({ isInForce }) => isInForce)
+    ? heading
+    : `${heading} (in force: ${placeText(place)})`;
+}
+
+/** A name of one word, such as "headroom", needs its definition, which is the first clause of its description. */
+function axisTitle(
+  { quantity: { name, isMaximized }, description }: ConflictInterest,
+  width: number,
+): string {
+  const [clause = ""] = description.split(/[,.](?: |$)/);
+  const defined = `${name}: ${clause.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase())}`;
+  if (clause !== "" && !name.includes(" ") && fitted(defined, width, 13) === defined) return defined;
+  return `${fitted(name, width - 125, 13)} (${isMaximized ? "higher" : "lower"} is better)`;
 }
 
 export function TradeOffPlot(props: PlotProps): ReactNode {
-  const { data, conflict, area, pair, onLimit } = props;
-  const frame = { x: 54, y: 68, width: area.width - 76, height: area.height - 112 };
+  const { conflict, area, pair, onLimit } = props;
+  const frame = { x: 60, y: 60, width: area.width - 80, height: area.height - 104 };
   const levelsOf = ({ id, limit }: ConflictInterest): readonly number[] => [
     limit ?? 0,
     ...conflict.points.flatMap(({ levels }) => levels[id] ?? []),
@@ -38,7 +70,7 @@ export function TradeOffPlot(props: PlotProps): ReactNode {
     x: axisFor(levelsOf(pair.x), frame.x, frame.x + frame.width),
     y: axisFor(levelsOf(pair.y), frame.y + frame.height, frame.y),
   };
-  const marks = conflict.points.flatMap((point): Mark | [] => {
+  const measured = conflict.points.flatMap((point): Mark | [] => {
     const [x, y] = [point.levels[pair.x.id], point.levels[pair.y.id]];
     if (x === undefined && y === undefined) return [];
     const at = {
@@ -47,41 +79,37 @@ export function TradeOffPlot(props: PlotProps): ReactNode {
     };
     return { ...point, at, unknown: x === undefined ? "x" : y === undefined ? "y" : null };
   });
+  // Among points, a tick would read as a point near the axis.
+  const hasPoints = measured.some(({ unknown }) => unknown === null);
+  const marks = measured.filter((mark) => mark.unknown === null || isNotable(mark) || !hasPoints);
   const limits = [
     pair.x.limit === null ? [] : { ...frame, x: axes.x.placeOf(pair.x.limit), width: 1 },
     pair.y.limit === null ? [] : { ...frame, y: axes.y.placeOf(pair.y.limit), height: 1 },
   ].flat();
-  const noteSize = area.width < 400 ? 10 : 12;
+  const lines = (["x", "y"] as const).flatMap((along) => {
+    const interest = pair[along];
+    const onChange = onLimit && ((limit: number) => onLimit(interest, limit));
+    return interest.limit === null
+      ? []
+      : { interest, along, frame, onChange, limit: interest.limit, axis: axes[along] };
+  });
+  const [[x, width], [y, height]] = [allowedOn(pair.x, axes.x), allowedOn(pair.y, axes.y)];
   return (
     <>
       <Label at={{ x: 0, y: 11 }} anchor="start" size={15} isBold>
-        {fitted(
-          `The trade-off: ${listed(conflict.variables.map((name) => titleOf(data, name)))}`,
-          area.width,
-          16,
-        )}
+        {fitted(headingOf(props, marks), area.width, 15)}
       </Label>
-      <Label at={{ x: 0, y: 30 }} anchor="start" size={noteSize} tone="neutral">
-        {fitted(conditionsText(conflict), area.width, noteSize - 1)}
-      </Label>
+      {lines.length > 0 && <rect className="decisions-allowed" {...{ x, y, width, height }} />}
       {(["y", "x"] as const).map((along) => (
         <Scale key={along} {...props} {...{ along, frame }} axis={axes[along]} />
       ))}
+      {lines.map((line) => (
+        <InterestColour key={line.interest.id} index={conflict.interests.indexOf(line.interest)}>
+          <LimitLine {...line} />
+        </InterestColour>
+      ))}
       <Points marks={marks} />
-      {(["x", "y"] as const).map((along) => {
-        const interest = pair[along];
-        return interest.limit === null ? null : (
-          <InterestColour key={interest.id} index={conflict.interests.indexOf(interest)}>
-            <LimitLine
-              {...{ interest, along, frame }}
-              limit={interest.limit}
-              axis={axes[along]}
-              onChange={onLimit && ((limit) => onLimit(interest, limit))}
-            />
-          </InterestColour>
-        );
-      })}
-      <PointLabels {...{ marks, frame, limits }} />
+      <PointLabels {...{ marks, frame, limits }} handles={lines.map(handleOf)} />
     </>
   );
 }
@@ -90,17 +118,16 @@ function Scale(
   props: PlotProps & { readonly along: "x" | "y"; readonly frame: Area; readonly axis: Axis },
 ): ReactNode {
   const { conflict, area, pair, along, frame, axis, onNextInterest } = props;
-  const { name, unit, isMaximized } = pair[along].quantity;
+  const { unit } = pair[along].quantity;
   const [isX, bottom, hasChoice] = [along === "x", frame.y + frame.height, conflict.interests.length > 2];
   const title = (
     <Label
-      at={isX ? { x: area.width / 2, y: bottom + 33 } : { x: 0, y: 51 }}
+      at={isX ? { x: area.width / 2, y: bottom + 33 } : { x: 0, y: 33 }}
       anchor={isX ? "middle" : "start"}
-      size={12}
       tone="accent"
       isBold
     >
-      {`${fitted(name, area.width - 135, 12)} (${isMaximized ? "higher" : "lower"} is better)${hasChoice ? " ⇄" : ""}`}
+      {`${axisTitle(pair[along], area.width)}${hasChoice ? " ⇄" : ""}`}
     </Label>
   );
   return (
@@ -117,10 +144,9 @@ function Scale(
             <Label
               at={{ x: frame.x - 6, y: bottom + 13, ...place }}
               anchor={isX ? "middle" : "end"}
-              size={11}
               tone="neutral"
             >
-              {figureText(tick, unit)}
+              {axis.ticks.length <= 4 || at % 2 === 0 ? figureText(tick, unit) : ""}
             </Label>
           </g>
         );
@@ -143,11 +169,12 @@ interface PointsProps {
   readonly marks: readonly Mark[];
   readonly frame: Area;
   readonly limits: readonly Area[];
+  readonly handles: readonly Area[];
 }
 
 const TICK = 9;
 
-const isNotable = ({ isInForce, isProposed }: Mark): boolean => isInForce || isProposed;
+const isNotable = ({ isInForce, isProposed, isBase }: Mark): boolean => isInForce || isProposed || isBase;
 const toneOf = ({ isInForce, isProposed }: Mark) => (isProposed && !isInForce ? "vote" : undefined);
 
 function Points({ marks }: Pick<PointsProps, "marks">): ReactNode {
@@ -165,7 +192,7 @@ function Points({ marks }: Pick<PointsProps, "marks">): ReactNode {
             key={key}
             at={at}
             tone={toneOf(mark)}
-            radius={isNotable(mark) ? 6.5 : 3}
+            radius={mark.isInForce || mark.isProposed ? 6.5 : 3.5}
             fill={toneOf(mark) ? "tint" : "solid"}
           />
         ) : (
@@ -183,43 +210,40 @@ function Points({ marks }: Pick<PointsProps, "marks">): ReactNode {
 }
 
 /** The labels of the plot's points. They are drawn last, so that no limit crosses them out. */
-function PointLabels({ marks, frame, limits }: PointsProps): ReactNode {
-  const hasPoints = marks.some(({ unknown }) => unknown === null);
+function PointLabels({ marks, frame, limits, handles }: PointsProps): ReactNode {
   const labelled = marks
-    // Among points, the label of a tick would read as that of a point near the axis.
-    .filter((mark) => mark.unknown === null || isNotable(mark) || !hasPoints)
     .map((mark) => {
-      const role = mark.isInForce ? "in force: " : mark.isProposed ? "proposed: " : "";
+      const role = mark.isInForce
+        ? "in force: "
+        : mark.isProposed
+          ? "proposed: "
+          : mark.isBase
+            ? "before: "
+            : "";
       return {
         ...mark,
+        isRequired: isNotable(mark),
         text: role + placeText(mark.place),
       };
     })
-    .sort((a, b) => Number(isNotable(b)) - Number(isNotable(a)));
-  const places = placeLabels(labelled, frame, limits);
+    .sort((a, b) => Number(b.isInForce) - Number(a.isInForce) || Number(b.isRequired) - Number(a.isRequired))
+    .slice(0, LABELS_MAX);
+  const places = placeLabels(labelled, frame, limits, handles);
   // The note keeps to the half of the plot that the horizontal limit and its handle leave free.
   const isLimitLow = limits.some(({ y }) => y > frame.y + frame.height / 2);
   const noteY = frame.y + (isLimitLow ? 0.3 : 0.7) * frame.height;
   return (
     <g className="decisions-points">
-      {!hasPoints ? (
+      {marks.length === 0 ? (
         <Label at={{ x: frame.x + frame.width / 2, y: noteY }} tone="neutral">
-          {marks.length === 0
-            ? "No trial has a result under this load yet"
-            : "These trials measured only one axis"}
+          No trial has ended yet
         </Label>
       ) : null}
       {labelled.map((mark, index) => {
         const at = places[index];
         return (
           at && (
-            <Label
-              key={JSON.stringify(mark.place)}
-              at={at}
-              size={12}
-              tone={toneOf(mark)}
-              isBold={isNotable(mark)}
-            >
+            <Label key={JSON.stringify(mark.place)} at={at} tone={toneOf(mark)} isBold={isNotable(mark)}>
               {mark.text}
             </Label>
           )

@@ -1,0 +1,33 @@
+/** The Trials tab of Decisions: the values that the agents have tried, and a handle for the user's own. */
+import type { ReactNode } from "react";
+import type { PageProps } from "../../../web/page.ts";
+import { Page } from "../../../web/parts/page.tsx";
+import { PageIntro } from "../../../web/parts/story-cards.tsx";
+import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import { usePush } from "../../../web/widgets/use-push.ts";
+import { SearchCard } from "./search-card.tsx";
+import "./search-page.css";
+
+export function PageComponent(props: PageProps<"search">): ReactNode {
+  const { assigns, act, select, playing, params } = props;
+  const push = usePush(props);
+  if (assigns.data === null)
+    return (
+      <EmptyState
+        title="No variables yet"
+        reason="Tried values appear once a cluster of agents has agreed on its variables."
+      />
+    );
+  return (
+    <Page label="Trials">
+      <div className="search-page">
+        <PageIntro text="The agents try values of each setting, and propose the best. You can propose one too." />
+        <SearchCard
+          tuning={assigns.data}
+          {...{ act, select, playing, push }}
+          chosen={String(params["variable"] ?? "")}
+        />
+      </div>
+    </Page>
+  );
+}

@@ -1,0 +1,107 @@
+/** The Trials tab of Decisions: the search on the variable in play, or on the one that the user has chosen. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import { type InPlay, readInPlay } from "../../../analysis/tuning/in-play.ts";
+import { readSearch } from "../../../analysis/tuning/read-search.ts";
+import type { SearchData } from "../../../analysis/tuning/search-data.ts";
+import { type VariableWords, variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import {
+  type Forecast,
+  forecastProposal,
+  hasLoop,
+  readProposableSettings,
+  readTeam,
+  readVariableValues,
+  type VariableReading,
+} from "../../../platform/cluster/index.ts";
+import { variableOf } from "../../../platform/mabeam/variables/index.ts";
+import { hasPlatform } from "./has-platform.ts";
+import { readSearchStatus, type SearchStatus } from "./search-status.ts";
+
+export interface SearchReading {
+  /** All that a user can choose: the variables, and the settings that can be proposed. */
+  readonly variables: readonly (VariableWords & Pick<VariableReading, "spec" | "value" | "isLive">)[];
+  readonly inPlay: Pick<InPlay, "variable" | "cueUs">;
+  /** Of the chosen variable, or else of the one in play. */
+  readonly search: SearchData;
+  readonly status: SearchStatus;
+  readonly proposal: string | null;
+  readonly isFrozen: boolean;
+  readonly canForce: boolean;
+  /** The answer to the parameter `suggest`; `forecast` is null where the agents can measure no other value. */
+  readonly suggestion: { readonly request: string; readonly forecast: Forecast | null } | null;
+}
+
+declare module "../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    readonly search: { readonly data: SearchReading | null };
+  }
+}
+
+export function createSearchView(): LiveView<"search"> {
+  const read = createSearchReading();
+  return {
+    name: "search",
+    render: (run, _driving, params) => ({ data: hasPlatform(run) ? read(run, params) : null }),
+  };
+}
+
+/**
+ * Parameters `variable` and `held`: the one that the user has chosen, and the one whose handle they move, to show in the place
+ * of the one in play. Parameter `suggest`: `COUNT VARIABLE`. A forecast is costly, so it is made once for each value of it.
+ * The reading is null until the variables are declared.
+ */
+export function createSearchReading(): (run: Run, params: ViewParams) => SearchReading | null {
+  let suggestion: SearchReading["suggestion"] = null;
+  return (run, params) => {
+    const inPlay = readInPlay(run);
+    const { nodes, parameters } = run.world;
+    if (inPlay === null) return null;
+    const variables = [...readVariableValues(nodes), ...readProposableSettings(nodes)];
+    const chosen = variables.find(
+      ({ name }) => name === (textParam(params, "held") || textParam(params, "variable")),
+    )?.name;
+    const { focus, search } = searchOn(run, (chosen !== undefined && readInPlay(run, chosen)) || inPlay);
+    if (search === null) return null;
+    const request = textParam(params, "suggest");
+    if (request === "") suggestion = null;
+    else if (suggestion?.request !== request)
+      suggestion = { request, forecast: forecastOrNull(nodes, request.split(" ").slice(1)) };
+    return {
+      variables: variables.map(({ name, spec, value, isLive }) => ({
+        ...variableWords(run.world.scenario, name),
+        spec,
+        value,
+        ...(isLive && { isLive }),
+      })),
+      inPlay: { variable: inPlay.variable, cueUs: inPlay.cueUs },
+      search,
+      status: readSearchStatus(run, focus),
+      proposal: focus.proposal?.id ?? null,
+      isFrozen: variableOf(readTeam(nodes), focus.variable)?.isFrozen === true,
+      canForce: hasLoop(parameters),
+      suggestion,
+    };
+  };
+}
+
+/** A past decision gives way to what agents have tried alone since, and to a value that was set in another way. */
+function searchOn(run: Run, inPlay: InPlay): { readonly focus: InPlay; readonly search: SearchData | null } {
+  const search = readSearch(run, inPlay);
+  if (search?.candidate == null || inPlay.isRecent) return { focus: inPlay, search };
+  const focus = { ...inPlay, trial: undefined, proposal: undefined };
+  const present = readSearch(run, focus);
+  const isSuperseded = !search.base.isCurrent && present?.base.place[0] !== search.candidate.place[0];
+  return isSuperseded || present?.evidence.length ? { focus, search: present } : { focus: inPlay, search };
+}
+
+/** A user's `measure` may throw for a value that no agent has tried. A vote on that value would report it. */
+function forecastOrNull(nodes: readonly Node[], names: readonly string[]): Forecast | null {
+  try {
+    return forecastProposal(nodes, names) ?? null;
+  } catch {
+    return null;
+  }
+}
