@@ -15,6 +15,7 @@ import {
   readServer,
 } from "../../platform/foundation/consensus/index.ts";
 import { readPlacedNodes } from "../../platform/foundation/distributed-supervision/index.ts";
+import { processName } from "../narration/process-name.ts";
 
 export interface KillNote {
   readonly node: number;
@@ -104,7 +105,6 @@ function rowOf(world: World, process: Process): TreeRow | undefined {
   return node && readTree(node).rows.find((candidate) => candidate.process === process);
 }
 
-/** The child id of a supervised process, or the label of any other process. */
 function labelOf(world: World, process: Process): string {
-  return rowOf(world, process)?.label ?? process.label;
+  return processName(process, rowOf(world, process)?.child?.id);
 }

@@ -3,7 +3,8 @@
  * a million, so per-frame reads must not allocate per process.
  */
 
-import { formatTerm, type Node, type Process } from "../../engine/kernel/index.ts";
+import { processName } from "../../analysis/narration/process-name.ts";
+import type { Node, Process } from "../../engine/kernel/index.ts";
 import { isSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
 import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
 import type { ProcessStatus } from "../assigns/views.ts";
@@ -60,11 +61,11 @@ function readFactsInTree(node: Node): FactsInTree {
 
 function factsOfRow(node: Node, row: TreeRow, supervisor: Process | undefined): ProcessFacts {
   const process = row.process as Process;
-  const { label, child } = row;
+  const { child } = row;
   return {
     process,
     node: node.name,
-    label,
+    label: processName(process, child?.id),
     kind: kindOf(process),
     restarts: child?.restarts ?? 0,
     supervisor,
@@ -75,7 +76,7 @@ function factsOfRow(node: Node, row: TreeRow, supervisor: Process | undefined): 
 export function factsOf(node: Node, process: Process): ProcessFacts {
   const inTree = factsInTree(node).get(process);
   if (inTree !== undefined) return inTree;
-  const label = formatTerm(process.label);
+  const label = processName(process);
   return { process, node: node.name, label, kind: kindOf(process), restarts: 0, supervisor: undefined };
 }
 

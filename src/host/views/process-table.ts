@@ -7,6 +7,7 @@
  * - `gather` takes a snapshot; windows and positions are consistent with each other until the next one.
  */
 
+import { processName } from "../../analysis/narration/process-name.ts";
 import type { Node, Pid, Process } from "../../engine/kernel/index.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readRegistry } from "../../platform/foundation/process-registry/index.ts";
@@ -92,7 +93,10 @@ export class ProcessTable {
     for (const process of node.slots) {
       if (process === undefined || keys?.has(process.pid) === false) continue;
       const facts = isInTree[process.pid.slot] === 1 ? inTree.get(process) : undefined;
-      const label = keys?.get(process.pid) ?? facts?.label ?? process.label;
+      const label =
+        keys?.get(process.pid) ??
+        facts?.label ??
+        (filter !== undefined || sort === "label" ? processName(process) : "");
       if (filter !== undefined) {
         const kind = facts?.kind ?? kindOf(process);
         if (!filter({ process, label, node: node.name, kind })) continue;

@@ -27,7 +27,7 @@ export function tailOf(text: string, length: number, separator = "."): string {
 export function shortName(name: string): string {
   if (name.startsWith("{:application_master,") || name === "the application's start")
     return "the application";
-  return name.replace(/(?<=^|\[)\{.*, :?([^,{}]+)\}+(?=\]?$)/, "$1");
+  return name.replace(/(?<=^|\[)\{.*, :?([^,{}]+)\}+(?=\]?$)/, "$1").replace(/(?<=\w)\[(.*)\]$/, " $1");
 }
 
 const countOf = ({ findings }: Report, kind: string): number =>
