@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import { isByInterest, tallyText } from "../../../../analysis/tuning/vote-wording.ts";
-import { listed } from "../../../../engine/base/index.ts";
 import type { InterestSide } from "../../../../platform/cluster/index.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
@@ -210,7 +209,7 @@ function roundsIn(result: ShownProposal["result"]): readonly Round[] {
 /** The values that refinement or negotiation went through before the vote; otherwise what the agents measure. */
 function Rounds({
   canvas: { width, isNarrow },
-  shown: { result, metricName, voters, source, changes, triedOn },
+  shown: { result, metricName, voters, source, changes },
 }: ShownProps): ReactNode {
   const all = roundsIn(result);
   if (all.length === 0)
@@ -218,7 +217,7 @@ function Rounds({
       <Label at={{ x: width / 2, y: isNarrow ? 100 : 80 }} tone="neutral" size={isNarrow ? 12 : 14}>
         {fitted(
           source === "live"
-            ? `All agents vote on one trial${triedOn.length > 0 ? `, run on ${listed(triedOn)}` : ""}`
+            ? "All agents vote on one trial"
             : `Each agent measures the change in ${metricName}`,
           width,
           isNarrow ? 11 : 14,
