@@ -83,7 +83,7 @@ export interface Look {
   readonly run?: AssignsByView["run"];
 }
 
-/** The objectives of a run without tuning, over the 40 s before a time. */
+/** The objectives of a run without tuning, over the 20 minutes before a time. */
 export interface UntunedCurves {
   /** How far they reach. */
   readonly atUs: number;

@@ -13,8 +13,8 @@ import type { Reply } from "./protocol.ts";
 
 /** As long as a node's window. */
 const STEP_US = 500_000;
-/** More than the chart shows. */
-const REPLIED_S = 40;
+/** As long as a run keeps its samples. */
+const REPLIED_S = 1_200;
 /** No variable has this name. */
 const SCORE_CURVE = "";
 

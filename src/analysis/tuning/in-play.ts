@@ -44,7 +44,7 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
   const episodes = episodesOf(run);
   const cue = cueOf(run, episodes);
   const named = chosen ?? cue?.variable;
-  const { searched, subject } = variablesOf(run);
+  const { searched, subject } = readSearchedVariables(run);
   const ofSource = searched.filter((name) => readSource(nodes, name) === cue?.source);
   const names = named !== undefined ? [named] : cue !== undefined && ofSource.length > 0 ? ofSource : subject;
   const fromUs = cue !== undefined && (chosen === undefined || chosen === cue.variable) ? cue.atUs : 0;
@@ -91,7 +91,9 @@ function isReplaced({ endUs, variables }: Episode, later: readonly Episode[]): b
 }
 
 /** The variables that agents search, and those that come into play by themselves: not the network's, if a feature has its own. */
-function variablesOf({ world: { nodes, scenario } }: Run): Record<"searched" | "subject", readonly string[]> {
+export function readSearchedVariables({
+  world: { nodes, scenario },
+}: Run): Record<"searched" | "own" | "subject", readonly string[]> {
   const team = readTeam(nodes);
   const own = (scenario.features ?? [])
     .flatMap(({ variables = [] }) => variables.map(({ name }) => name))
@@ -102,7 +104,7 @@ function variablesOf({ world: { nodes, scenario } }: Run): Record<"searched" | "
     .filter((spec) => !spec.name.includes(".") && needsVote(spec))
     .map(({ name }) => name);
   const others = searched.filter((name) => own.length === 0 || readSource(nodes, name) === "live");
-  return { searched, subject: [...new Set([...own, ...others])] };
+  return { searched, own, subject: [...new Set([...own, ...others])] };
 }
 
 /** Proposals first, each kind oldest first. */

@@ -36,7 +36,7 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   const { crash, traffic, handwriting } = data.offers;
   const chosen = new Map(Object.entries({ crash, traffic, handwriting })).get(String(params["action"]));
   const { title: label, action } = chosen ?? (showsTuning ? (traffic ?? handwriting) : undefined) ?? crash;
-  const marks = hasMarks && data.loop !== null ? marksOf(data.picture, data.loop, told) : undefined;
+  const marks = hasMarks && data.loop !== null ? marksOf(data.picture, data.loop) : undefined;
   const speed = run.slowMotion ?? run.speed;
   return {
     outcome: story === null ? outcomeAtRest(data) : { tone: story.tone, text: story.text },

@@ -25,8 +25,10 @@ import type { Story } from "../story/story.ts";
 import type { TuningData } from "../story/tuning-data.ts";
 import type { Verb } from "./lifecycle.ts";
 import type { Offers } from "./offers.ts";
+import type { OverviewChart } from "./overview-chart.ts";
 import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
 import type { Tuning } from "./tuning.ts";
+import type { VariableTrack } from "./variable-track.ts";
 
 type Values = readonly (number | null)[];
 
@@ -38,12 +40,15 @@ export interface PageAssigns<Data> {
 export interface OverviewAssigns extends PageAssigns<OverviewData>, OverviewAdditions {
   /** Added by a feature that serves requests. */
   readonly requests?: PictureRequests;
+  /** Only for the figure of the search. */
   readonly tuning: Tuning | null;
 }
 
 export interface OverviewData {
   readonly figures: Figures;
-  readonly history: History;
+  readonly chart: OverviewChart;
+  /** Null until the variables are declared. */
+  readonly variable: VariableTrack | null;
   /** Null while all flags of the roadmap are on. */
   readonly debt: { readonly stage: number; readonly flagsOff: number } | null;
   readonly picture: ClusterPictureData;

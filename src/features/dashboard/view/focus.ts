@@ -1,31 +1,65 @@
-/** The variable, trial and proposal that the Overview's charts show, which are those of its story. */
+/**
+ * The subject of the Overview's chart and of its variable card.
+ *
+ * Invariant: neither time nor the agents' work changes what the chart measures. Only the user's actions and choice do.
+ */
 
+import { isScripted } from "../../../analysis/narration/outcome.ts";
+import { roleOf } from "../../../analysis/run/fault-effects.ts";
+import type { InputNote } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { type InPlay, readInPlay } from "../../../analysis/tuning/in-play.ts";
-import { readTeam, readTuning } from "../../../platform/cluster/index.ts";
-import { subjectOf } from "../story/subject.ts";
-import type { Episode } from "../story/tuning-data.ts";
-import type { OverviewData } from "./assigns.ts";
+import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
+import {
+  clientFiguresOf,
+  readClientFigures,
+  readLiveStudy,
+  readSource,
+  readTeam,
+} from "../../../platform/cluster/index.ts";
+import { variableOf } from "../../../platform/mabeam/variables/index.ts";
 
-export function readFocus(run: Run, { story, loop }: Pick<OverviewData, "story" | "loop">): InPlay | null {
-  const subject = subjectOf(story, loop, run.world.nowUs);
-  const requested = subject === "request" && loop?.requested && focusOn(run, loop.requested);
-  if (requested) return requested;
-  const inPlay = readInPlay(run);
-  if (subject !== "fault" || inPlay?.cueUs !== null || inPlay.source !== "training") return inPlay;
-  // A fault shows in a live objective, and hardly in the training.
-  const live = readTuning(run.world.nodes).trials.findLast(({ source }) => source === "live");
-  return readInPlay(run, live?.changes[0]?.variable);
+export interface Focus {
+  /** Undefined until the variables are declared. */
+  readonly variable: string | undefined;
+  /** Otherwise the chart shows what the variable is judged by. */
+  readonly isTraffic: boolean;
+  /** The time of the user's newest action. */
+  readonly actionUs: number | null;
 }
 
-/** The variable and the evidence that an episode is about. Undefined until the episode has a trial or a proposal. */
-function focusOn({ world: { nodes } }: Run, { cue, source, vote, trial: told }: Episode): InPlay | undefined {
-  const proposal = readTeam(nodes).proposals.find(({ id }) => id === vote?.id);
-  const trial = readTuning(nodes).trials.findLast((one) =>
-    proposal ? one.proposal === proposal.id : one.number === told?.number,
+export function readFocus(run: Run, chosen: string): Focus {
+  const { nodes, actions } = run.world;
+  const { action, atUs: actionUs = null } = run.notes.findLast((note) => turnsChart(run, note))?.record ?? {};
+  const spec = action && actions.find(action.kind);
+  const { searched, own } = readSearchedVariables(run);
+  const hasClients = readClientFigures(nodes) !== undefined;
+  const live = searched.filter((name) => readSource(nodes, name) === "live");
+  const isForClients = (name: string): boolean =>
+    readSource(nodes, name) === "live" &&
+    clientFiguresOf(nodes, readLiveStudy(nodes, name) ?? readLiveStudy(nodes)) !== undefined;
+  const focusOn = (variable: string): Focus => ({ variable, isTraffic: isForClients(variable), actionUs });
+
+  const named = [chosen, spec?.target === "variable" ? action?.target : ""].find(
+    (name) => name && variableOf(readTeam(nodes), name),
   );
-  const variable = (proposal ?? trial)?.changes[0]?.variable;
-  return variable === undefined
-    ? undefined
-    : { variable, source, trial, proposal, isRecent: true, cueUs: cue?.atUs ?? null };
+  if (named !== undefined) return focusOn(named);
+  // The model's variables share one chart, so the card can follow the one that changed last.
+  const training = searched.filter((name) => !own.includes(name) && !live.includes(name));
+  const changed = run.scoreboard.activations.findLast(
+    ({ variable, version }) => version > 1 && training.includes(variable),
+  );
+  const ofModel = changed?.variable ?? training[0];
+  if (spec?.retunes === "training") return { variable: ofModel, isTraffic: false, actionUs };
+  const usual = (action && live.find(isForClients)) ?? own[0] ?? live[0];
+  return usual === undefined ? { variable: ofModel, isTraffic: hasClients, actionUs } : focusOn(usual);
+}
+
+/** Drawing a digit or running a console line leaves the chart as it is. */
+function turnsChart({ world, reports }: Run, note: InputNote): boolean {
+  if (isScripted(world, note) || reports.about(note.number)?.refusal !== undefined) return false;
+  const { action } = note.record;
+  const spec = world.actions.find(action.kind);
+  return (
+    spec?.target === "variable" || spec?.retunes !== undefined || roleOf(action, world.actions) !== "order"
+  );
 }

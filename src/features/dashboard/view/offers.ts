@@ -178,7 +178,7 @@ function otherFaults(picture: ClusterPictureData): readonly Offer[] {
     },
     {
       title: "Cut off a minority",
-      description: "A partition that leaves the leader its majority",
+      description: "The leader keeps its majority. On the Overview, you can also drag across links.",
       action: working.length < 3 ? null : partitionOf(minority),
     },
     {

@@ -21,14 +21,15 @@ import { readStory } from "../story/story.ts";
 import type { Figures, OverviewData } from "./assigns.ts";
 import { readFocus } from "./focus.ts";
 import { hasPlatform } from "./has-platform.ts";
-import { readHistory } from "./history.ts";
 import { readOffers } from "./offers.ts";
+import { readOverviewChart } from "./overview-chart.ts";
 import { healthFigure, predictionsOf } from "./rows.ts";
-import { createTuningReading, NETWORK_VARIABLES } from "./tuning.ts";
+import { createTuningReading } from "./tuning.ts";
+import { readVariableTrack } from "./variable-track.ts";
 
 const PREDICTIONS_SHOWN = 10;
 
-/** Parameter `agent`: whose predictions are shown. */
+/** Parameters: `agent`, whose predictions are shown; `variable`, the one on the card; and `untuned`, for the comparison. */
 export function createOverviewView(): LiveView<"overview"> {
   const readTuning = createTuningReading();
   return {
@@ -36,7 +37,7 @@ export function createOverviewView(): LiveView<"overview"> {
     render(run, _driving, params) {
       if (!hasPlatform(run)) return { data: null, tuning: null };
       const data = readOverview(run, params);
-      return { data, tuning: readTuning(run, params, readFocus(run, data)) };
+      return { data, tuning: params["picture"] === "search" ? readTuning(run, params) : null };
     },
   };
 }
@@ -48,10 +49,12 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   const picture = readClusterPicture(run, health, agents);
   const { stage = 0, flags = {} } = readStage(nodes) ?? {};
   const flagsOff = Object.values(flags).filter((isOn) => !isOn).length;
+  const focus = readFocus(run, textParam(params, "variable"));
   return {
     debt: flagsOff === 0 ? null : { stage, flagsOff },
     figures: figuresOf(run, health, agents),
-    history: readHistory(run, NETWORK_VARIABLES),
+    chart: readOverviewChart(run, focus, params["untuned"] === true),
+    variable: focus.variable === undefined ? null : readVariableTrack(run, focus.variable),
     picture,
     offers: readOffers(run, health, picture),
     story: readStory(run, picture),

@@ -121,9 +121,7 @@ export function DrawingPad(props: DrawingPadProps): ReactNode {
           ))}
         <path d={strokes.map((stroke) => `M${stroke.join("L")}h0`).join("")} />
         {strokes.length === 0 && pixels === null ? (
-          <text x="50" y="55">
-            Draw here
-          </text>
+          <path className="predict-example" d="M30 24H70L44 80" />
         ) : null}
         <circle cx={pen[0]} cy={pen[1]} r="4" data-down={isDown} />
       </svg>

@@ -9,7 +9,6 @@ import type { Action } from "../../../host/protocol.ts";
 import { pixelsOf, SIDE, type Stroke } from "../../../platform/drawing.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
-import { setPage } from "../../../web/state/ui-store.ts";
 import type { PredictionAssigns, WatchedPrediction } from "../view/prediction.ts";
 import { DrawingPad } from "./drawing-pad.tsx";
 import { firstAnswerText, resultText, statusOf } from "./prediction-status.ts";
@@ -21,8 +20,9 @@ interface PredictionCardProps {
   readonly prediction: PredictionAssigns;
   readonly act: (action: Action) => void;
   readonly playing: boolean;
-  /** Stands beside a digit's answer. The classes are then shown only on request. */
-  readonly trend?: ReactNode;
+  /** A digit's classes are shown only on request. */
+  readonly isCompact?: boolean;
+  readonly hasScore?: boolean;
 }
 
 interface Drawing {
@@ -63,8 +63,8 @@ function pixelsIn(request: string | null): readonly number[] | null {
   return pixels?.length === SIDE * SIDE ? pixels : null;
 }
 
-function DigitCard({ prediction, act, playing, trend }: PredictionCardProps): ReactNode {
-  const { inputs, canLabel } = prediction;
+function DigitCard({ prediction, act, playing, isCompact, hasScore }: PredictionCardProps): ReactNode {
+  const { inputs, canLabel, score } = prediction;
   const { strokes, request: own, cleared, isCorrecting } = useDrawing();
   const [sample, setSample] = useState(0);
   const running = prediction.watched?.request ?? null;
@@ -85,10 +85,9 @@ function DigitCard({ prediction, act, playing, trend }: PredictionCardProps): Re
     send(JSON.stringify(inputs.examples[sample % inputs.examples.length]?.values));
   };
   const isEmpty = strokes.length === 0 && request === null;
-  const isFolded = trend !== undefined;
   const buttons = (
     <>
-      {isFolded && watched !== null ? (
+      {isCompact && watched !== null ? (
         <LinkButton
           onPress={() => useDrawing.setState({ isCorrecting: !isCorrecting })}
           expanded={isCorrecting}
@@ -99,7 +98,7 @@ function DigitCard({ prediction, act, playing, trend }: PredictionCardProps): Re
       <LinkButton onPress={isEmpty ? sendSample : () => draw([])}>{isEmpty ? "Sample" : "Clear"}</LinkButton>
     </>
   );
-  const hasClasses = !isFolded || (isCorrecting && watched !== null);
+  const hasClasses = !isCompact || (isCorrecting && watched !== null);
   const actual = inputs.examples.find(({ values }) => JSON.stringify(values) === request)?.actual;
   const sampleHint = actual === undefined || watched?.label != null ? undefined : `a sample: ${actual}`;
   const hint = sampleHint ?? hintOf(watched, canLabel && hasClasses, "digit") ?? "";
@@ -108,13 +107,12 @@ function DigitCard({ prediction, act, playing, trend }: PredictionCardProps): Re
     <Card title="Draw a digit" hint={hint} action={buttons}>
       <DrawingPad {...{ strokes, pixels }} isFinished={own !== null} onDraw={draw} onFinish={finish} />
       <Result watched={watched} />
-      {trend}
       {hasClasses ? (
         <Classes {...{ watched, canLabel, act }} classes={[...inputs.classes.entries()]} />
       ) : null}
       <StatusLine {...{ watched, playing }}>
         {request === null ? (
-          <LinkButton onPress={() => setPage(uiStore, "data")}>Use your own data</LinkButton>
+          hasScore && score !== null && `${percentText(score)} accuracy`
         ) : (
           <>
             {playing ? "" : "Paused. "}
@@ -183,7 +181,7 @@ function Result({ watched }: { readonly watched: WatchedPrediction | null }): Re
       <strong role="status" aria-label="Prediction" data-empty={answer === null}>
         {answer === null ? "?" : resultText(answer)}
       </strong>
-      <span>{(watched && firstAnswerText(watched)) || "answer"}</span>
+      <span>{watched && firstAnswerText(watched)}</span>
     </div>
   );
 }

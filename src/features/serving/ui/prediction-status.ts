@@ -12,6 +12,7 @@ export function statusOf({ answer, isSilent }: WatchedPrediction, playing: boole
   if (answer === null)
     return { tone: "neutral", text: playing ? "Asking the cluster…" : "Paused. Press Play to send it." };
   const { status, result, servedBy, reroutedFrom, latencyUs, warning } = answer;
+  if (status === 429) return { tone: "bad", text: "Refused: the queue is full." };
   if (servedBy === null)
     return { tone: status === 503 ? "warning" : "bad", text: `Error ${status}: ${result}` };
   if (warning !== null) return { tone: "warning", text: `Warning: ${warning}.` };

@@ -50,6 +50,8 @@ export interface PredictionAssigns {
   /** The user's table; empty for the digits. */
   readonly file: string;
   readonly canLabel: boolean;
+  /** The validation score of the stable version. */
+  readonly score: number | null;
   readonly watched: WatchedPrediction | null;
 }
 
@@ -70,7 +72,7 @@ function answerOf(answer: TimedAnswer | undefined, { classes }: ModelInputs): Pr
 }
 
 export function createPredictionReading(): (run: Run) => PredictionAssigns {
-  let fixed: Omit<PredictionAssigns, "watched"> | undefined;
+  let fixed: Omit<PredictionAssigns, "score" | "watched"> | undefined;
   let describedTask: LearningTask | undefined;
   let parsed: { readonly text: string; readonly row: Float32Array | undefined } | undefined;
   return ({ world: { nodes, nowUs, parameters } }) => {
@@ -83,8 +85,9 @@ export function createPredictionReading(): (run: Run) => PredictionAssigns {
         canLabel: nodes.every((node) => whyNoLabels(node) === undefined),
       };
     }
+    const score = readRegistry(nodes)?.stable?.score ?? null;
     const watch = readWatch(nodes);
-    if (watch === undefined) return { ...fixed, watched: null };
+    if (watch === undefined) return { ...fixed, score, watched: null };
     const { number, text, startedUs, first, shown } = watch;
     if (parsed?.text !== text) {
       const request = parseRequest(requestBody(text, ""), task);
@@ -100,6 +103,6 @@ export function createPredictionReading(): (run: Run) => PredictionAssigns {
       isSilent: row !== undefined && nowUs - (shown?.atUs ?? startedUs) > SILENT_AFTER_US,
       label: labelled?.label ?? null,
     };
-    return { ...fixed, watched };
+    return { ...fixed, score, watched };
   };
 }

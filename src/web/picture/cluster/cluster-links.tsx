@@ -78,7 +78,7 @@ export function Links({
       {borders.map((y) => (
         <g key={y}>
           <Link from={{ x: layout.lanes?.ringLeft ?? 0, y }} to={{ x: layout.width, y }} isBroken width={3} />
-          <Label at={{ x: (layout.lanes?.ringLeft ?? 0) - 6, y }} anchor="end" size={12} tone="bad" isBold>
+          <Label at={{ x: (layout.lanes?.ringLeft ?? 0) - 6, y }} anchor="end" tone="bad" isBold>
             partition
           </Label>
         </g>
@@ -138,7 +138,7 @@ export function Requests({ data, layout, requests, speed, onNode }: RequestsProp
   const isRerouted = silent.length > 0 && total > 0;
   const hasRoom = isRerouted && silent.length === 1 && layout.width > WIDE_PX;
   const detour = hasRoom ? `rerouted from ${silent[0]?.name}` : "rerouted";
-  const box = hasRoom ? { ...CLIENT_BOX, width: 116 } : CLIENT_BOX;
+  const box = hasRoom ? { ...CLIENT_BOX, width: 124 } : CLIENT_BOX;
   const spokes = requests.answered.map((count, index) => {
     const { name = "", isExtra = true } = data.nodes[index] ?? {};
     if (isExtra || count === 0) return null;
@@ -162,12 +162,10 @@ export function Requests({ data, layout, requests, speed, onNode }: RequestsProp
       {...box}
       tone={trouble ? "bad" : "accent"}
     >
-      <Label at={{ x: box.width / 2, y: 11 }} size={12} isBold>
+      <Label at={{ x: box.width / 2, y: 11 }} isBold>
         {isRerouted ? "Requests" : "Clients"}
       </Label>
-      <Label at={{ x: box.width / 2, y: 26 }} size={11}>
-        {trouble ?? (isRerouted ? detour : `${total} req/s`)}
-      </Label>
+      <Label at={{ x: box.width / 2, y: 26 }}>{trouble ?? (isRerouted ? detour : `${total} req/s`)}</Label>
     </Box>
   );
   return (

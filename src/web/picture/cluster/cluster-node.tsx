@@ -38,11 +38,18 @@ const NODE_LOOKS: Readonly<Record<string, Look>> = {
 };
 
 const ORIGIN: Point = { x: 0, y: 0 };
-/** A smaller node has room for its name only. */
-const ROOMY_RADIUS = 42;
-const LEADER_RADIUS = 30;
-/** A smaller agent has no text, and is too small to press. */
-const AGENT_TEXT_RADIUS = 12;
+/** A smaller agent has no room for its number or its score, or is too small to press. */
+const AGENT_RADIUS_MIN = { number: 9, press: 12, score: 18 } as const;
+
+/** Whether a node's state fits beside its name. */
+export function fitsInNode(name: string, state: string, radius: number): boolean {
+  return 7 * `${name} ${state}`.length <= 1.62 * radius;
+}
+
+/** Two interests are told apart by an outline and a fill. More than two also get letters. */
+export function interestFill(index: number): Fill {
+  return index % 2 === 0 ? "plain" : "solid";
+}
 
 export function ClusterNode({
   data,
@@ -57,16 +64,12 @@ export function ClusterNode({
   const [centre, radius, state] = [layout.points[index] as Point, layout.radius, stateOf(data, index)];
   const [tone, fill] =
     isCutOff && status === "up" ? (["warning", "plain"] as const) : (NODE_LOOKS[state] ?? []);
-  const isTrial = marks?.trials.some(({ nodes }) => nodes.includes(index)) === true && status === "up";
-  // Where the picture is about tuning, only the roles that stand out are named.
-  const isPlain = state === "" || (state === "follower" && marks !== undefined);
-  const isNamed = !isPlain && radius >= (state === "leader" ? LEADER_RADIUS : ROOMY_RADIUS);
+  const isNamed = state !== "" && state !== "follower" && fitsInNode(name, state, radius);
   const body = (
-    <NodeShape at={ORIGIN} {...{ radius, fill }} tone={tone ?? (isTrial ? "good" : undefined)}>
+    <NodeShape at={ORIGIN} {...{ radius, fill, tone }}>
       {selection === name ? <circle className="cluster-selected" r={radius - 4} /> : null}
-      <Label at={{ x: 0, y: 0.54 * radius }} size={Math.max(9, Math.min(13, 0.22 * radius))}>
-        <tspan fontWeight={700}>{name}</tspan>
-        {isNamed ? <tspan fontWeight={fill === undefined ? 400 : 700}> {state}</tspan> : null}
+      <Label at={{ x: 0, y: 0.54 * radius }} size={Math.max(9, Math.min(13, 0.7 * radius))} isBold>
+        {isNamed ? `${name} ${state}` : name}
       </Label>
     </NodeShape>
   );
@@ -118,6 +121,11 @@ interface Figure {
   readonly signTone?: Tone;
   /** The index of the interest that it speaks for. */
   readonly interest?: number;
+  readonly hasLetter?: boolean;
+  /** It takes the place of the number where there is room. */
+  readonly score?: string;
+  /** It has just been restarted or moved. */
+  readonly isNew?: boolean;
 }
 
 /** The node's own agents, its stale copies, and on a crashed node those that died with it. */
@@ -135,20 +143,33 @@ function figuresOn(
       return { ...numbered, state: "stale copy, fenced", look: ["warning", "dashed"] };
     if (agent.node !== index) return [];
     if (status === "paused") return { ...numbered, ...PAUSED };
-    return withMarks({ ...numbered, ...figureOf(agent, data.metric) }, agent, marks);
+    return withMarks({ ...numbered, ...figureOf(agent, data.metric) }, agent, data.metric, marks);
   });
 }
 
-function withMarks(figure: Figure, { name, score }: PictureAgent, marks: TuningMarks | undefined): Figure {
+function withMarks(
+  figure: Figure,
+  { name, score }: PictureAgent,
+  metric: ClusterPictureData["metric"],
+  marks: TuningMarks | undefined,
+): Figure {
   if (marks === undefined) return figure;
   const interest = marks.interests.findIndex(({ agents }) => agents.includes(name));
-  const tagged =
+  const tagged: Figure =
     interest < 0
       ? figure
-      : { ...figure, interest, state: `${figure.state}, speaks for ${marks.interests[interest]?.title}` };
+      : {
+          ...figure,
+          interest,
+          hasLetter: marks.interests.length > 2,
+          look: figure.look[0] === "accent" ? ["accent", interestFill(interest)] : figure.look,
+          state: `${figure.state}, speaks for ${marks.interests[interest]?.title}`,
+        };
   if (figure.sign !== undefined) return tagged;
   const isLow = score !== null && score < (marks.lowScore ?? Number.NEGATIVE_INFINITY);
-  const scored: Figure = isLow ? { ...tagged, look: ["bad", "tint"] } : tagged;
+  const scored: Figure = isLow
+    ? { ...tagged, look: ["bad", "tint"], score: scoreText(score, metric) }
+    : tagged;
   const ballot = marks.ballots[name];
   if (ballot == null) return scored;
   const { sign, text } = BALLOT_MARKS[ballot];
@@ -160,42 +181,49 @@ const PAUSED = { state: "paused with its node", look: ["quiet", "tint"] } as con
 function figureOf(
   { status, isHung, byzantine, movedFrom, isRestarted, score }: PictureAgent,
   metric: ClusterPictureData["metric"],
-): Omit<Figure, "name" | "text"> & { readonly text?: string } {
+): Omit<Figure, "name" | "text"> {
   if (isHung) return { state: "hung", look: ["bad", "tint"], sign: "pause" };
   if (status === "failed") return { state: status, look: ["bad", "down"], sign: "cross" };
   if (status === "suspended") return { state: status, look: ["quiet", "tint"], sign: "pause" };
   if (status !== "running") return { state: status, look: ["quiet", "dashed"] };
   if (byzantine !== null) return { state: `Byzantine (${byzantine})`, look: ["bad", "solid"], sign: "alert" };
   if (movedFrom !== null || isRestarted)
-    return { state: isRestarted ? "restarted" : "moved here", look: ["accent", "solid"] };
+    return { state: isRestarted ? "restarted" : "moved here", look: ["accent", "solid"], isNew: true };
   if (score === null) return { state: status, look: ["accent", "tint"] };
   const text = scoreText(score, metric);
-  return { text, state: `${status}, ${metric === "r2" ? "R²" : metric} ${text}`, look: ["accent", "tint"] };
+  return { state: `${status}, ${metric === "r2" ? "R²" : metric} ${text}`, look: ["accent", "tint"] };
 }
 
 function Agent(
   props: Figure & Pick<NodeProps, "selection" | "onAgent"> & { readonly at: Point; readonly radius: number },
 ): ReactNode {
   const { name, text, state, look, sign, signTone, interest, at, radius, selection, onAgent } = props;
-  const hasText = radius >= AGENT_TEXT_RADIUS;
+  const hasText = radius >= AGENT_RADIUS_MIN.number;
+  const score = radius >= AGENT_RADIUS_MIN.score ? props.score : undefined;
   const shape = (
     <AgentShape {...{ at, radius }} tone={look[0]} fill={look[1]}>
       {selection === name ? <circle className="cluster-selected" r={radius + 2} /> : null}
+      {props.isNew ? <circle className="cluster-selected" r={radius + 2} strokeDasharray="3 3" /> : null}
       {hasText ? (
-        <Label at={ORIGIN} size={Math.max(8.5, 0.58 * radius)} isBold>
-          {text}
+        <Label at={ORIGIN} size={Math.max(13, (score ? 0.55 : 0.68) * radius)} isBold>
+          {score ?? text}
         </Label>
       ) : null}
       {sign && hasText ? (
-        <Badge at={{ x: 0.6 * radius, y: -0.8 * radius }} sign={sign} tone={signTone} radius={7} />
+        <Badge
+          at={{ x: 0.6 * radius, y: -0.9 * radius }}
+          sign={sign}
+          tone={signTone}
+          radius={Math.max(5, 0.4 * radius)}
+        />
       ) : null}
-      {interest !== undefined && hasText ? (
-        <InterestTag index={interest} at={{ x: 0, y: 0.84 * radius }} radius={5} />
+      {interest !== undefined && props.hasLetter && radius >= AGENT_RADIUS_MIN.score ? (
+        <InterestTag index={interest} at={{ x: -0.45 * radius, y: -0.95 * radius }} radius={8.7} />
       ) : null}
     </AgentShape>
   );
   const drawn =
-    onAgent === undefined || !hasText ? (
+    onAgent === undefined || radius < AGENT_RADIUS_MIN.press ? (
       <g pointerEvents="none">{shape}</g>
     ) : (
       <Control label={`${name}, ${state}`} onPress={() => onAgent(name)}>

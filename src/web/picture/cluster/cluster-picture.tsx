@@ -4,14 +4,14 @@ import { memo, type ReactNode } from "react";
 import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import { Ring } from "../gauges.tsx";
 import type { Point } from "../geometry.ts";
-import { BALLOT_MARKS, InterestTag } from "../interest.tsx";
+import { BALLOT_MARKS, InterestColour, InterestTag } from "../interest.tsx";
 import { Link } from "../links.tsx";
 import { type LegendEntry, Picture } from "../picture.tsx";
 import { AgentShape, Badge, Box, Label } from "../shapes.tsx";
 import { HEARTBEAT, Links, Moves, Requests, SideGrounds, VOTE_REQUEST, Votes } from "./cluster-links.tsx";
-import { ClusterNode, type NodeProps } from "./cluster-node.tsx";
+import { ClusterNode, fitsInNode, interestFill, type NodeProps } from "./cluster-node.tsx";
 import { sidesOf } from "./cuts.ts";
-import { Clients, Lanes } from "./lanes.tsx";
+import { Clients, hasLaneLabels, Lanes } from "./lanes.tsx";
 import {
   type ClusterLayout,
   layoutBetween,
@@ -21,9 +21,9 @@ import {
   NOTE_HEIGHT,
   type Sides,
 } from "./layout.ts";
-import { MEASUREMENT, TuningLayer } from "./tuning-layer.tsx";
+import { TuningLayer } from "./tuning-layer.tsx";
 import { useGlide } from "./use-glide.ts";
-import { describeCluster, type Note, notesOn } from "./wording.ts";
+import { describeCluster, type Note, notesOn, stateOf } from "./wording.ts";
 import "./cluster.css";
 
 interface ClusterPictureProps extends Pick<NodeProps, "data" | "marks" | "selection" | "onNode" | "onAgent"> {
@@ -47,12 +47,16 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
   const clients = requests?.clients;
   const sides = sidesOf(data.nodes.length, data.cuts);
   const glide = useGlide(sides);
-  const hasHeartbeats = marks === undefined || (marks.measuring.length === 0 && !marks.isVoting);
+  const hasHeartbeats = marks?.isVoting !== true;
   return (
     <Picture
       label={props.label ?? "Nodes and agents"}
-      description={describeCluster(data, marks?.notes, clients)}
-      legend={props.isCompact ? [] : legendOf(props, hasHeartbeats)}
+      description={describeCluster(
+        data,
+        data.nodes.map((_, index) => [...trialNotesOn(marks, index), ...(marks?.notes[index] ?? [])]),
+        clients,
+      )}
+      legend={props.isCompact ? [] : legendOf(props)}
       isFluid
       wide={{ width: 700, height: 340 }}
       {...{ playing, drawTimeUs }}
@@ -78,7 +82,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
             {marks && <TuningLayer {...{ data, layout, marks, speed }} />}
             {sides.length === 1 && <Moves {...{ data, layout }} />}
             {props.ground?.(layout)}
-            {clients && lanes && <Clients {...{ data, layout, lanes, clients, onNode }} />}
+            {clients && lanes && <Clients {...{ data, layout, lanes, onNode }} />}
             {data.nodes.map(({ name }, index) => (
               <ClusterNode key={name} {...{ data, layout, index, marks, selection, onNode, onAgent }} />
             ))}
@@ -93,18 +97,35 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
   );
 });
 
+function trialNotesOn(marks: NodeProps["marks"], index: number): readonly Note[] {
+  return marks?.trials.flatMap(({ nodes, note }) => (nodes.includes(index) ? note : [])) ?? [];
+}
+
+const STATE_TONES: Readonly<Record<string, Note["tone"]>> = {
+  leader: "accent",
+  crashed: "bad",
+  paused: "warning",
+};
+
 function Notes(
   props: Pick<NodeProps, "data" | "layout" | "marks"> & Pick<ClusterPictureProps, "moreNotes">,
 ): ReactNode {
   const { data, layout, marks, moreNotes } = props;
-  const notes = data.nodes.map((_, index) => [
-    ...(moreNotes?.(index) ?? []),
-    ...notesOn(data, index),
-    ...(marks?.notes[index] ?? []),
-  ]);
+  // A state is written once: inside its node, or on the rim of one that is too small for it.
+  const notes = data.nodes.map(({ name }, index) => {
+    const state = stateOf(data, index);
+    const [isInside, tone] = [fitsInNode(name, state, layout.radius), STATE_TONES[state]];
+    return [
+      ...(moreNotes?.(index) ?? []),
+      ...(tone && !isInside ? [{ tone, text: state, short: state }] : []),
+      ...notesOn(data, index).filter(({ text }) => !isInside || text !== state),
+      ...(hasLaneLabels(layout.lanes) ? [] : trialNotesOn(marks, index)),
+      ...(marks?.notes[index] ?? []),
+    ];
+  });
   return layoutNotes(layout, notes).map(({ key, at, width, text, note: { tone } }) => (
     <Box key={key} height={NOTE_HEIGHT} radius={9} {...{ at, width, tone }}>
-      <Label at={{ x: width / 2, y: NOTE_HEIGHT / 2 }} size={11} tone={tone} isBold>
+      <Label at={{ x: width / 2, y: NOTE_HEIGHT / 2 }} tone={tone} isBold>
         {text}
       </Label>
     </Box>
@@ -114,69 +135,51 @@ function Notes(
 const ORIGIN: Point = { x: 0, y: 0 };
 const ACROSS = { from: { x: -10, y: 0 }, to: { x: 10, y: 0 } };
 
-/** Only what the picture shows now. */
-function legendOf(
-  { data, requests, marks, ground }: ClusterPictureProps,
-  hasHeartbeats: boolean,
-): readonly LegendEntry[] {
-  const { metric, nodes, agents, cuts, leader } = data;
-  const isUndisturbed = marks !== undefined && hasHeartbeats && leader !== null && cuts.length === 0;
+function agentEntries(marks: NodeProps["marks"]): readonly LegendEntry[] {
+  const { interests = [] } = marks ?? {};
+  if (interests.length === 0) return [{ text: "agent", mark: <AgentShape at={ORIGIN} radius={9} /> }];
+  const markOf = (index: number): ReactNode =>
+    interests.length > 2 ? (
+      <InterestTag index={index} at={ORIGIN} radius={10.6} />
+    ) : (
+      <InterestColour index={index}>
+        <AgentShape at={ORIGIN} radius={10} fill={interestFill(index)} />
+      </InterestColour>
+    );
+  return [
+    { text: "Agents’ goals:", mark: null },
+    ...interests.map(({ title }, index) => ({ text: title, mark: markOf(index) })),
+  ];
+}
+
+/** Only what the picture shows now and does not label itself. */
+function legendOf({ data, requests, marks }: ClusterPictureProps): readonly LegendEntry[] {
+  const { nodes, cuts, leader } = data;
   const entry = (isShown: boolean, text: string, mark: ReactNode): LegendEntry | [] =>
     isShown ? { text, mark } : [];
+  const hasTimers = nodes.some(({ timer }) => timer !== null);
+  const hasLanes = requests?.clients !== undefined;
+  const isPartitionLabelled = hasLanes && sidesOf(nodes.length, cuts).length > 1;
+  const ballots = new Set(Object.values(marks?.ballots ?? {}));
+  // During a fault, the agents' goals matter only for a vote.
+  const isCalm = cuts.length === 0 && nodes.every(({ status }) => status === "up");
   return [
-    entry(true, `agent, ${metric === "r2" ? "R²" : metric}`, <AgentShape at={ORIGIN} radius={9} />),
-    (marks?.interests ?? []).map(({ title }, index) => ({
-      text: title,
-      mark: <InterestTag index={index} at={ORIGIN} radius={8} />,
-    })),
+    agentEntries(isCalm || ballots.size > 0 ? marks : undefined),
     entry(
-      requests !== undefined,
+      requests !== undefined && !hasLanes,
       "request",
-      <rect
-        className="picture-dot"
-        data-tone="accent"
-        x={-6}
-        y={-6}
-        width={12}
-        height={12}
-        rx={requests?.clients ? 2 : 6}
-      />,
+      <circle className="picture-dot" data-tone="accent" r={6} />,
     ),
-    entry(leader !== null && hasHeartbeats, "heartbeat", <g data-tone="neutral">{HEARTBEAT}</g>),
-    entry(
-      marks !== undefined && marks.measuring.length > 0,
-      "measurements, pooled by the leader",
-      <g data-tone="neutral">{MEASUREMENT}</g>,
-    ),
-    entry(
-      marks?.isVoting === true && leader !== null,
-      "vote on its way",
-      <g data-tone="vote">{VOTE_REQUEST}</g>,
-    ),
-    [...new Set(Object.values(marks?.ballots ?? {}))]
+    entry(leader !== null && !(hasLanes && marks), "heartbeat", <g data-tone="neutral">{HEARTBEAT}</g>),
+    [...ballots]
       .flatMap((ballot) => (ballot ? BALLOT_MARKS[ballot] : []))
       .map(({ text, sign }) => ({ text, mark: <Badge at={ORIGIN} sign={sign} tone="vote" /> })),
+    entry(hasTimers, "election timer", <Ring at={ORIGIN} radius={7} share={0.7} tone="warning" />),
     entry(
-      nodes.some(({ timer }) => timer !== null),
-      "election timer",
-      <Ring at={ORIGIN} radius={7} share={0.7} tone="warning" />,
-    ),
-    entry(
-      leader === null && nodes.some(({ timer }) => timer !== null),
+      leader === null && nodes.some(({ ballot }) => ballot !== null),
       "vote request",
       <g data-tone="vote">{VOTE_REQUEST}</g>,
     ),
-    entry(cuts.length > 0, "cut link", <Link {...ACROSS} isBroken />),
-    entry(isUndisturbed && ground !== undefined, "drag across links to cut them", <Link {...ACROSS} />),
-    entry(
-      agents.some(({ movedFrom }) => movedFrom !== null) && sidesOf(nodes.length, cuts).length === 1,
-      "agent moved",
-      <Link {...ACROSS} tone="accent" hasArrow />,
-    ),
-    entry(
-      agents.some(({ staleCopies }) => staleCopies.length > 0),
-      "stale copy",
-      <AgentShape at={ORIGIN} radius={9} tone="warning" fill="dashed" />,
-    ),
+    entry(cuts.length > 0 && !isPartitionLabelled, "cut link", <Link {...ACROSS} isBroken />),
   ].flat();
 }

@@ -26,13 +26,14 @@ export interface Lanes {
   /** Of the queues. */
   readonly left: number;
   readonly width: number;
-  readonly workX: number;
+  readonly batchLeft: number;
+  readonly batchWidth: number;
   readonly ringLeft: number;
   /** The y of the gaps between the sides of a partition. */
   readonly borders: readonly number[];
   /** From one row to the next. */
   readonly pitch: number;
-  /** The clients are above the queues, and there is no room for the requests in service. */
+  /** The clients are above the queues. */
   readonly isNarrow: boolean;
 }
 
@@ -97,7 +98,7 @@ function shareAmong(values: readonly number[]): (value: number) => number {
   return (value) => (high - low < 1e-6 ? 0.5 : (value - low) / (high - low));
 }
 
-const LANE_RADIUS_MAX = 52;
+const LANE_RADIUS_MAX = 62;
 const NARROW_PX = 520;
 /** In rows. */
 const LANE_GAP = 1.6;
@@ -105,7 +106,7 @@ const LANE_GAP = 1.6;
 /** The nodes stand on an ellipse, to the left and the right in turn, so that a stroke can separate any two rows. */
 export function layoutLanes({ width, height }: Size, sides: Sides): ClusterLayout {
   const isNarrow = width < NARROW_PX;
-  const ringLeft = Math.round(isNarrow ? 0.36 * width : width - Math.max(240, Math.min(420, 0.45 * width)));
+  const ringLeft = Math.round(isNarrow ? 0.36 * width : width - Math.max(240, Math.min(520, 0.46 * width)));
   const [rows, order] = [placesOf(sides, LANE_GAP), sides.flat()];
   const shareY = shareAmong(rows);
   const across = rows.map(
@@ -114,9 +115,10 @@ export function layoutLanes({ width, height }: Size, sides: Sides): ClusterLayou
   );
   const shareX = shareAmong(across);
   const left = isNarrow ? 12 : 132;
-  const queueWidth = isNarrow ? ringLeft - left - 14 : Math.min(200, ringLeft - left - 88);
+  const [batchWidth, gap] = isNarrow ? [36, 8] : [56, 24];
+  const queueWidth = Math.min(300, ringLeft - left - batchWidth - 2 * gap);
   for (let radius = LANE_RADIUS_MAX; ; radius--) {
-    const top = Math.max(radius + MARGIN.y, isNarrow ? 46 : 0);
+    const top = Math.max(radius + MARGIN.y, isNarrow ? 62 : 56);
     const [spanX, spanY] = [
       width - ringLeft - 2 * radius - MARGIN.x,
       height - top - Math.max(radius + MARGIN.y, 30),
@@ -135,7 +137,8 @@ export function layoutLanes({ width, height }: Size, sides: Sides): ClusterLayou
       borders,
       left,
       width: queueWidth,
-      workX: Math.round((left + queueWidth + ringLeft) / 2),
+      batchLeft: left + queueWidth + gap,
+      batchWidth,
       pitch,
       isNarrow,
     };
@@ -188,7 +191,7 @@ export function movePath({ points, radius, client }: ClusterLayout, from: number
 }
 
 export const NOTE_HEIGHT = 18;
-const CHARACTER_WIDTH = 6.7;
+const CHARACTER_WIDTH = 7.2;
 
 interface PlacedNote<Note> {
   readonly key: string;
@@ -220,7 +223,7 @@ export function layoutNotes<Note extends { readonly text: string; readonly short
       const nearest = { x: Math.max(at.x, Math.min(at.x + width, x)), y: at.y + NOTE_HEIGHT / 2 };
       return node !== own && apart(nearest, { x, y }) < (isNarrow ? radius + NOTE_HEIGHT / 2 : 0.85 * radius);
     });
-  const leftMin = lanes?.isNarrow ? lanes.left + lanes.width + 4 : 1;
+  const leftMin = lanes ? lanes.batchLeft + lanes.batchWidth + 4 : 1;
   for (const rank of [0, 1])
     for (const [node, { x, y }] of points.entries()) {
       const note = notes[node]?.[rank];
@@ -256,7 +259,7 @@ export function linkPath({ points, radius, isRegular }: ClusterLayout, from: num
   return betweenRims({ from: points[from] as Point, to: points[to] as Point, bend }, radius + 3);
 }
 
-const AGENT_RADIUS_MAX = 22;
+const AGENT_RADIUS_MAX = 25;
 
 /** The largest hexagons that fit above the node's name, relative to its centre. */
 export function layoutAgents(

@@ -6,9 +6,7 @@ import type { Note } from "./wording.ts";
 
 export interface TuningMarks {
   /** The nodes that run another value than the rest. */
-  readonly trials: readonly { readonly nodes: readonly number[]; readonly text: string }[];
-  /** The nodes whose measurements go to the leader. */
-  readonly measuring: readonly number[];
+  readonly trials: readonly { readonly nodes: readonly number[]; readonly note: Note }[];
   readonly votes: readonly (Pick<VoteReading, "agent" | "decision"> & {
     readonly stage: VoteReading["stage"] | "sent";
   })[];

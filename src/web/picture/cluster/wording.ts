@@ -7,7 +7,6 @@ import type {
   PictureNode,
 } from "../../../analysis/cluster/picture-data.ts";
 import { percentText, pluralize } from "../../../engine/base/index.ts";
-import { formatCount } from "../../widgets/format.ts";
 import type { Tone } from "../tone.ts";
 
 export interface Note {
@@ -17,9 +16,9 @@ export interface Note {
   readonly tone: Tone;
 }
 
-/** "03" for agent_03. */
+/** "3" for agent_03. */
 export function numberOf({ name }: PictureAgent): string {
-  return name.replace(/^agent_/, "");
+  return name.replace(/^agent_0*(?=\d)/, "");
 }
 
 export function scoreText(score: number, metric: ClusterPictureData["metric"]): string {
@@ -39,7 +38,8 @@ function note(tone: Tone, text: string, short: string = text): Note {
 }
 
 function agentsText(agents: readonly PictureAgent[]): string {
-  return agents.length > 2 ? `${agents.length} agents` : agents.map(numberOf).join(", ");
+  if (agents.length > 2) return `${agents.length} agents`;
+  return `${agents.length === 1 ? "agent" : "agents"} ${agents.map(numberOf).join(", ")}`;
 }
 
 function namesText([first, ...others]: readonly string[]): string {
@@ -50,7 +50,7 @@ function electionNote(
   { ballot, timer, term, electedWith, isCutOff }: PictureNode,
   hasQuorum: boolean,
 ): Note | false {
-  if (isCutOff) return note("warning", hasQuorum ? "cut off from majority" : "cut off", "cut off");
+  if (isCutOff) return note("warning", "cut off");
   if (ballot !== null && !hasQuorum)
     return note("bad", `only ${ballot.granted} of ${pluralize(ballot.needed, "vote")}`, "no majority");
   if (ballot !== null) {
@@ -62,7 +62,7 @@ function electionNote(
     const left = `${10 * Math.ceil(timer.leftUs / 10_000)} ms`;
     return note("warning", `timeout in ${left}`, left);
   }
-  return electedWith !== null && note("vote", "elected by a majority", "elected");
+  return electedWith !== null && note("vote", "elected");
 }
 
 /** What is unusual about a node, the most important first. */
@@ -96,7 +96,7 @@ export function notesOn(data: ClusterPictureData, index: number): readonly Note[
           hung.length === 0 &&
             unhealthy.length > 0 &&
             note("warning", `${namesText(unhealthy)} unhealthy`, "unhealthy"),
-          about(arrived, "accent", "moved here", "moved in"),
+          about(arrived, "accent", "arrived", "arrived"),
           about(restarted, "accent", "restarted", "restarted"),
           orphans > 0 && note("warning", pluralize(orphans, "orphan process", "orphan processes"), "orphans"),
         ];
@@ -129,8 +129,4 @@ export function describeCluster(
   return [...nodes, ...(trouble ? [`Clients: ${trouble}.`] : []), `Links cut: ${data.cuts.length}.`].join(
     " ",
   );
-}
-
-export function rateText(perSecond: number): string {
-  return `${formatCount(perSecond)} req/s`;
 }

@@ -15,6 +15,8 @@ export interface PlotLine {
   readonly tone: Tone;
   readonly points: readonly CurvePoint[];
   readonly isDashed?: boolean;
+  /** In place of the plot's. */
+  readonly gapS?: number;
   /** The caller draws it in another form, and the plot only names it. */
   readonly isLabelOnly?: boolean;
 }
@@ -62,7 +64,7 @@ export function pathOf(points: readonly CurvePoint[], { xOf, yOf }: Scales, gapS
 }
 
 function Scene(props: LinePlotProps & { readonly canvas: Canvas }): ReactNode {
-  const { canvas, spanS, range, ticks, gapS, hasTimes = true } = props;
+  const { canvas, spanS, range, ticks, hasTimes = true } = props;
   const lines = props.lines.filter(({ points }) => points.length > 0);
   const right = canvas.width - Math.max(RIGHT_MIN, ...lines.map(({ label }) => textWidth(label, 13) + 4));
   const bottom = canvas.height - (hasTimes ? 20 : TOP);
@@ -101,7 +103,7 @@ function Scene(props: LinePlotProps & { readonly canvas: Canvas }): ReactNode {
       {props.children?.(scales)}
       {lines
         .toReversed()
-        .map(({ label, tone, points, isDashed, isLabelOnly }) =>
+        .map(({ label, tone, points, isDashed, isLabelOnly, gapS = props.gapS }) =>
           isLabelOnly ? null : (
             <path
               key={label}

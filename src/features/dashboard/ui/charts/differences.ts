@@ -1,0 +1,105 @@
+/** What tuning has gained and cost, over the whole period that the runs with and without it have both covered. */
+
+import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
+import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
+import { figureText } from "../../../../analysis/tuning/wording.ts";
+import { sum, sumBy } from "../../../../engine/numeric/index.ts";
+import type { CurvePoint } from "../../../../platform/cluster/index.ts";
+import type { Curves } from "./curve-chart.tsx";
+
+export interface Difference {
+  readonly name: string;
+  readonly verdict: "gain" | "cost" | "same";
+  readonly tuned: string;
+  readonly untuned: string;
+}
+
+interface Measure {
+  readonly name: string;
+  readonly format: (value: number) => string;
+  readonly isMaximized?: boolean;
+  /** A smaller relative difference counts as none. */
+  readonly tolerance?: number;
+}
+
+/** Two runs with equal settings differ by about this much in their timings. */
+const TIMING_NOISE = 0.02;
+
+function meanOf(values: readonly (number | null)[]): number {
+  const known = values.filter((value) => value !== null);
+  return sum(known) / known.length;
+}
+
+/** Empty if either run has no figure, or both have zero. */
+function compare(
+  { name, format, isMaximized = false, tolerance = 0 }: Measure,
+  [own = Number.NaN, other = Number.NaN]: readonly number[],
+): readonly Difference[] {
+  if (Number.isNaN(own + other) || (own === 0 && other === 0)) return [];
+  const [tuned, untuned] = [format(own), format(other)];
+  const isSame = tuned === untuned || Math.abs(own - other) <= tolerance * Math.abs(other);
+  return [{ name, tuned, untuned, verdict: isSame ? "same" : own > other === isMaximized ? "gain" : "cost" }];
+}
+
+/**
+ * Capacity matters when traffic is above its mean. Its price is latency, which an overload would hide, so latency is compared
+ * in the seconds in which both runs met the objective.
+ */
+export function trafficDifferences(
+  tuned: readonly TrafficSecond[],
+  untuned: readonly TrafficSecond[],
+  objectiveMs: number,
+): readonly Difference[] {
+  const others = new Map(untuned.map((second) => [second.atS, second]));
+  const pairs = tuned.flatMap((own) => {
+    const other = others.get(own.atS);
+    return other === undefined ? [] : [[own, other] as const];
+  });
+  const meanSent = meanOf(pairs.map(([{ sent }]) => sent));
+  const busy = pairs.filter(([{ sent }]) => sent >= meanSent);
+  const calm = pairs.filter((pair) =>
+    pair.every(({ failed, p95Ms }) => failed === 0 && (p95Ms ?? Infinity) <= objectiveMs),
+  );
+  const sides = [0, 1] as const;
+  const totals = (field: "failed" | "late") =>
+    sides.map((side) => sumBy(pairs, (pair) => pair[side][field] ?? 0));
+  const means = (some: typeof pairs, field: "capacity" | "p95Ms") =>
+    sides.map((side) => meanOf(some.map((pair) => pair[side][field])));
+  const tolerance = TIMING_NOISE;
+  return [
+    ...compare({ name: "Requests that failed", format: formatCount }, totals("failed")),
+    ...compare({ name: "Late answers", format: formatCount }, totals("late")),
+    ...compare(
+      { name: "Capacity in busy times", format: formatCount, isMaximized: true, tolerance },
+      means(busy, "capacity"),
+    ),
+    ...compare({ name: "Usual p95 latency", format: formatLatency, tolerance }, means(calm, "p95Ms")),
+  ];
+}
+
+/** The runs measure at different times, so the tuned one is read at the times of the other, which are evenly spaced. */
+export function curveDifferences({ own, untuned, unit, isMaximized }: Curves): readonly Difference[] {
+  const shared = untuned.filter(([atS]) => atS >= (own[0]?.[0] ?? Infinity));
+  const both = [shared.map(([atS]) => valueAt(own, atS)), shared.map(([, value]) => value)];
+  const measure = { format: (value: number) => figureText(value, unit), isMaximized };
+  return compare({ ...measure, name: `Mean since ${Math.floor(shared[0]?.[0] ?? 0)} s` }, both.map(meanOf));
+}
+
+/** Between two points it is interpolated, as the chart draws it. */
+function valueAt(points: readonly CurvePoint[], atS: number): number {
+  const index = points.findLastIndex(([pointS]) => pointS <= atS);
+  const [fromS, from] = points[index] as CurvePoint;
+  const [toS, to] = points[index + 1] ?? [Infinity, from];
+  return from + ((to - from) * (atS - fromS)) / (toS - fromS);
+}
+
+/** The first gain and the first cost, for a caption. */
+export function differencesText(differences: readonly Difference[]): string {
+  const told = ["gain", "cost"].flatMap(
+    (wanted) => differences.find(({ verdict }) => verdict === wanted) ?? [],
+  );
+  return (
+    told.map(({ name, tuned, untuned }) => `${name}: ${tuned} with tuning, ${untuned} without.`).join(" ") ||
+    "Tuning has made no difference yet."
+  );
+}

@@ -1,0 +1,64 @@
+/** The Overview's introduction and its line on the cluster's health. */
+
+import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
+import { FIGURES } from "../../../analysis/figures/named-figures.ts";
+import { fileNameOf } from "../../../engine/world/attachments.ts";
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
+import { shortened } from "../../../web/widgets/words.ts";
+import type { Figures, OverviewData } from "../view/assigns.ts";
+
+const NUMBERS = "No One Two Three Four Five Six Seven Eight Nine Ten Eleven Twelve".split(" ");
+const FILE_NAME_MAX = 24;
+/** An objective that is still missed this long after the last harm to clients has another cause. */
+const RECOVERY_S = 15;
+
+export function introductionOf(parameters: PlatformParameters, { agents, health }: Figures): string {
+  const { nodes, agentsPerNode, data, tuning, trialEveryTasks } = parameters;
+  // The roster is in the Raft log, so it is unknown at the start and while every node is down.
+  const count = health.word === "Starting" || agents === 0 ? Number(nodes) * Number(agentsPerNode) : agents;
+  const file = fileNameOf(String(data ?? ""));
+  const model = file === "" ? "a digit reader" : `a model on ${shortened(file, FILE_NAME_MAX)}`;
+  const [train, vote] = count === 1 ? ["agent trains", "tunes"] : ["agents train", "vote on"];
+  const settings =
+    tuning === "off" || trialEveryTasks === 0 ? "with tuning switched off" : `and ${vote} its settings`;
+  return `A simulated Elixir/OTP cluster. ${NUMBERS[count] ?? count} ${train} ${model}, ${settings}.`;
+}
+
+interface HealthLine {
+  readonly word: string;
+  readonly tone: "neutral" | "good" | "warning" | "bad";
+  /** The worst thing that is wrong now. */
+  readonly detail: string | null;
+}
+
+const SHORT_CAUSES: Partial<Record<NonNullable<Figures["health"]["causeKind"]>, string>> = {
+  objective: "objective missed",
+  model: "accuracy lost",
+  rollback: "change rolled back",
+};
+
+/** Objectives are judged over a window, so the platform's health lags what the clients get, both into trouble and out of it. */
+export function healthLineOf({
+  figures: { health },
+  chart: { traffic },
+}: Pick<OverviewData, "figures" | "chart">): HealthLine {
+  const { word, cause, causeKind } = health;
+  if (word === "Starting") return { word, tone: "neutral", detail: null };
+  const { seconds = [], objectiveMs = Infinity } = traffic ?? {};
+  const harmIn = (second: (typeof seconds)[number] | undefined): string | null => {
+    if (second?.failed) return `${FIGURES.failed.format(failedShareOf(second))} of requests fail`;
+    return (second?.p95Ms ?? 0) > objectiveMs ? "answers are late" : null;
+  };
+  const harm = harmIn(seconds.at(-1));
+  if (word === "Healthy")
+    return harm === null
+      ? { word, tone: "good", detail: null }
+      : { word: "At risk", tone: "warning", detail: harm };
+  if (causeKind === "objective" && harm === null && seconds.slice(-RECOVERY_S).some(harmIn))
+    return { word: "Recovering", tone: "neutral", detail: null };
+  return {
+    word,
+    tone: word === "Critical" ? "bad" : "warning",
+    detail: harm ?? (causeKind && SHORT_CAUSES[causeKind]) ?? cause,
+  };
+}

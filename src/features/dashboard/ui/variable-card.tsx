@@ -1,0 +1,113 @@
+/** One variable on a track: its value, the one before, and what became of the others that were tried. */
+
+import { type CSSProperties, memo, type ReactNode } from "react";
+import type { VariableWords } from "../../../analysis/tuning/variable-wording.ts";
+import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
+import { placeText, textWidth, variableAxis, withoutOverlap } from "../../../web/picture/search/scales.ts";
+import { capitalised } from "../view/messages.ts";
+import type { TriedMark, VariableTrack } from "../view/variable-track.ts";
+import "./variable-card.css";
+
+interface VariableCardProps {
+  readonly track: VariableTrack | null;
+  readonly push: (params: { readonly variable: string }) => void;
+}
+
+interface Mark {
+  readonly value: VariableValue;
+  readonly kind: TriedMark["outcome"] | "current" | "previous";
+  readonly label: string;
+}
+
+/** Marks and labels are kept apart on the narrowest track, so that nothing has to be measured. */
+const TRACK_MIN_PX = 290;
+const LABELS_MAX = 3;
+
+function titleOf({ name, title, unit }: VariableWords): string {
+  return `${title === undefined ? name : capitalised(title)}${unit === undefined ? "" : ` (${unit})`}`;
+}
+
+export const VariableCard = memo(function VariableCard({ track, push }: VariableCardProps): ReactNode {
+  return (
+    <section className="part-card variable-card" aria-label="Setting">
+      <header>
+        {track === null ? (
+          <h3>Settings</h3>
+        ) : (
+          <select
+            aria-label="Setting shown"
+            value={track.words.name}
+            onChange={({ target }) => push({ variable: target.value })}
+          >
+            {track.choices.map((words) => (
+              <option key={words.name} value={words.name}>
+                {titleOf(words)}
+              </option>
+            ))}
+          </select>
+        )}
+      </header>
+      <ul className="variable-track">{track && <Marks track={track} />}</ul>
+    </section>
+  );
+});
+
+/** The most important first. */
+function marksOf({ value: current, previous, tried }: VariableTrack): readonly Mark[] {
+  const others = tried.map(({ value, outcome }): Mark => {
+    const isOrdered = outcome === "worse" && typeof value === "number";
+    return {
+      value,
+      kind: outcome,
+      label: isOrdered ? `too ${value < Number(current) ? "small" : "large"}` : outcome,
+    };
+  });
+  return [
+    { value: current, kind: "current", label: "now" },
+    ...others.filter(({ kind }) => kind === "trying"),
+    ...(previous === null ? [] : [{ value: previous, kind: "previous", label: "before" } as const]),
+    ...others.filter(({ kind }) => kind !== "trying"),
+  ];
+}
+
+function Marks({ track }: { readonly track: VariableTrack }): ReactNode {
+  const marks = marksOf(track);
+  const { shareOf } = variableAxis(track.spec, [], marks.map(({ value }) => value).toSorted());
+  const spanOf = (share: number, width: number) => {
+    const from = Math.max(0, Math.min(TRACK_MIN_PX - width, share * TRACK_MIN_PX - width / 2));
+    return { from, to: from + width, share: (from + width / 2) / TRACK_MIN_PX };
+  };
+  const placed = withoutOverlap(
+    marks.map((mark) => {
+      const text = placeText([mark.value]);
+      return {
+        ...mark,
+        text,
+        ...spanOf(
+          0.06 + 0.88 * shareOf(mark.value),
+          textWidth(text, 13) + (mark.kind === "current" ? 16 : 8),
+        ),
+      };
+    }),
+  );
+  const labelled = withoutOverlap(
+    placed
+      .filter(
+        ({ kind, label }, at) => kind !== "current" && placed.findIndex((one) => one.label === label) === at,
+      )
+      .map(({ value, share, label }) => ({ value, ...spanOf(share, textWidth(label, 13)) })),
+  ).slice(0, LABELS_MAX);
+  return placed.map(({ value, kind, label, text, share }) => (
+    <li
+      key={kind === "current" ? kind : `at ${value}`}
+      data-kind={kind}
+      title={label}
+      style={{ "--share": share } as CSSProperties}
+    >
+      <b>{text}</b>{" "}
+      <span className={labelled.some((one) => one.value === value) ? undefined : "visually-hidden"}>
+        {label}
+      </span>
+    </li>
+  ));
+}

@@ -1,0 +1,71 @@
+/** What the Overview's charts and its comparison draw. */
+
+import { readTrafficSeconds, type TrafficSecond } from "../../../analysis/cluster/traffic.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
+import {
+  type ObjectiveSeries,
+  type PlatformParameters,
+  readClientFigures,
+  readObjectiveSeries,
+} from "../../../platform/cluster/index.ts";
+import type { History } from "./assigns.ts";
+import type { Focus } from "./focus.ts";
+import { readHistory } from "./history.ts";
+
+export type ChartSubject =
+  | { readonly kind: "traffic" }
+  | { readonly kind: "objective"; readonly objective: ObjectiveSeries }
+  /** The single learner beside the run knows nothing of a change of the data. */
+  | { readonly kind: "score"; readonly history: History; readonly hasDrifted: boolean };
+
+export interface OverviewChart {
+  readonly subject: ChartSubject;
+  readonly spanS: readonly [from: number, to: number];
+  /** Present in every run that serves requests, because failures are drawn under any subject. */
+  readonly traffic: { readonly seconds: readonly TrafficSecond[]; readonly objectiveMs: number } | null;
+  /** False in a run whose tuning is off already. */
+  readonly canCompare: boolean;
+  /** The user has proposed or forced a value, which the run without tuning gets too. */
+  readonly hasOwnChange: boolean;
+}
+
+const NETWORK_VARIABLES = ["learning_rate", "momentum", "batch_size", "optimiser", "hidden_units"];
+/** The span grows beyond the usual one to keep the user's action in view, since the cards still tell of it. */
+const SPAN_S = { min: 20, usual: 40, max: 150, beforeAction: 10 } as const;
+
+export function readOverviewChart(run: Run, focus: Focus, wantsComparison: boolean): OverviewChart {
+  const { nodes, parameters } = run.world;
+  const canCompare = (parameters as PlatformParameters).tuning === "on";
+  const spanS = spanOf(run, focus, wantsComparison && canCompare);
+  const clients = readClientFigures(nodes);
+  return {
+    subject: subjectOf(run, focus),
+    spanS,
+    traffic: clients
+      ? { seconds: readTrafficSeconds(run, spanS[0]), objectiveMs: clients.objectiveMs }
+      : null,
+    canCompare,
+    hasOwnChange: run.notes.some(({ record }) => /^(propose|force)$/.test(record.action.kind)),
+  };
+}
+
+function spanOf({ world, samples }: Run, { actionUs }: Focus, isWhole: boolean): OverviewChart["spanS"] {
+  const nowS = Math.floor(world.nowUs / SECOND_US);
+  // A long run keeps its first sample, and drops those that follow it.
+  if (isWhole) return [Math.floor((samples[1]?.atUs ?? SECOND_US) / SECOND_US) - 1, Math.max(1, nowS)];
+  const wantedS = Math.min(
+    nowS - SPAN_S.usual,
+    Math.floor((actionUs ?? Infinity) / SECOND_US) - SPAN_S.beforeAction,
+  );
+  return [Math.max(0, nowS - SPAN_S.max, wantedS), Math.max(SPAN_S.min, nowS)];
+}
+
+function subjectOf(run: Run, { variable, isTraffic }: Focus): ChartSubject {
+  if (isTraffic) return { kind: "traffic" };
+  const { nodes, actions } = run.world;
+  const objective = variable === undefined ? undefined : readObjectiveSeries(nodes, variable);
+  if (objective !== undefined) return { kind: "objective", objective };
+  const hasDrifted = run.notes.some(({ record }) => actions.find(record.action.kind)?.retunes === "training");
+  return { kind: "score", history: readHistory(run, NETWORK_VARIABLES), hasDrifted };
+}

@@ -1,0 +1,80 @@
+/** The Overview's variable card: the value in force, the one before it, and the others that the agents have tried. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
+import { type VariableWords, variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { readTeam, readTuning } from "../../../platform/cluster/index.ts";
+import {
+  type VariableSpec,
+  type VariableValue,
+  variableOf,
+} from "../../../platform/mabeam/variables/index.ts";
+import type { Trial } from "../../../platform/tuning/model/index.ts";
+
+export interface TriedMark {
+  readonly value: VariableValue;
+  readonly outcome: "trying" | "worse" | "rejected" | "tried";
+}
+
+export interface VariableTrack {
+  readonly words: VariableWords;
+  readonly spec: VariableSpec;
+  readonly value: VariableValue;
+  readonly previous: VariableValue | null;
+  /** Newest first, each value once. */
+  readonly tried: readonly TriedMark[];
+  /** The variables that the card can show. */
+  readonly choices: readonly VariableWords[];
+}
+
+const TRIED_MAX = 4;
+
+export function readVariableTrack(run: Run, name: string): VariableTrack | null {
+  const { nodes, scenario } = run.world;
+  const { spec, history = [] } = variableOf(readTeam(nodes), name) ?? {};
+  const current = history.at(-1);
+  if (spec === undefined || current === undefined) return null;
+  const tried = comparableTrials(run, name, current.value)
+    .flatMap((trial) =>
+      trial.changes.flatMap(({ variable, value }) =>
+        variable === name ? { value, outcome: outcomeOf(trial) } : [],
+      ),
+    )
+    .toReversed()
+    .filter(
+      ({ value }, at, all) => value !== current.value && all.findIndex((one) => one.value === value) === at,
+    );
+  const names = new Set([...readSearchedVariables(run).searched, name]);
+  return {
+    words: variableWords(scenario, name),
+    spec,
+    value: current.value,
+    previous: history.findLast(({ value }) => value !== current.value)?.value ?? null,
+    tried: tried.slice(0, TRIED_MAX),
+    choices: Array.from(names, (one) => variableWords(scenario, one)),
+  };
+}
+
+/** The trials that ran against the value in force or beside it, since the conditions last changed. */
+function comparableTrials({ world, notes }: Run, name: string, value: VariableValue): readonly Trial[] {
+  const changeIn = ({ changes }: Trial) => changes.find(({ variable }) => variable === name);
+  const trials = readTuning(world.nodes).trials.filter(
+    (one) => changeIn(one) && one.purpose !== "probation" && one.purpose !== "holdback",
+  );
+  const wonUs = trials.findLast((one) => changeIn(one)?.value === value)?.startedUs ?? 0;
+  const changedUs =
+    notes.findLast(({ record }) => world.actions.find(record.action.kind)?.retunes)?.record.atUs ?? 0;
+  return trials.filter(
+    (one) =>
+      one.verdict === null ||
+      (one.epoch === trials.at(-1)?.epoch &&
+        (one.startedUs ?? 0) >= Math.max(wonUs, changedUs) &&
+        (one.startedUs === wonUs || changeIn(one)?.baseValue === value)),
+  );
+}
+
+function outcomeOf({ verdict, vote }: Trial): TriedMark["outcome"] {
+  if (verdict === null) return "trying";
+  if (vote === "rejected") return "rejected";
+  return verdict === "worse" || verdict === "harmful" ? "worse" : "tried";
+}
