@@ -9,7 +9,7 @@ import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { inspectProposal } from "../../../host/views/inspect-variable.ts";
 import { readVariableValues } from "../../../platform/cluster/index.ts";
 import { readHistory } from "../view/history.ts";
-import { createTuningReading } from "../view/tuning.ts";
+import { createSearchReading } from "../view/search-view.ts";
 
 const SMALL = {
   nodes: 3,
@@ -24,7 +24,7 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
   const plan = "at 5 s: force learning_rate = 1 together with momentum = 0.99";
   const { run, summaryAt } = playFeatures({ ...SMALL, edition: NEWEST_EDITION }, plan);
   const card = () => {
-    const { search } = createTuningReading()(run, {});
+    const { search } = createSearchReading()(run, {});
     const { standing } = readVariableValues(run.world.nodes).find(({ name }) => name === "momentum");
     return [standing, search.candidate];
   };
@@ -47,7 +47,7 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
     tone: "warning",
     text: expect.stringMatching(/was forced, did harm, and was rolled back after .*: a learning rate of 0.1/),
   });
-  const id = createTuningReading()(run, {}).proposal;
+  const id = createSearchReading()(run, {}).proposal;
   const { subtitle, facts } = inspectProposal({ run, timeline: undefined, params: {} }, id);
   const factsByName = Object.fromEntries(facts.map(({ name, value }) => [name, value]));
   expect([subtitle, factsByName["Decided after"]]).toEqual(["rolled back", undefined]);
@@ -58,7 +58,7 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
 test("the card offers the live variables, and the settings that can be proposed", () => {
   const { run, summaryAt } = playFeatures({ ...SMALL, edition: NEWEST_EDITION, with: "serving" }, "");
   summaryAt(1.5);
-  const { variables } = createTuningReading()(run, {});
+  const { variables } = createSearchReading()(run, {});
   const names = variables.map(({ name }) => name);
   expect(names).toEqual(
     expect.arrayContaining([

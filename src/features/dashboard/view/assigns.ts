@@ -27,7 +27,7 @@ import type { Verb } from "./lifecycle.ts";
 import type { Offers } from "./offers.ts";
 import type { OverviewChart } from "./overview-chart.ts";
 import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
-import type { Tuning } from "./tuning.ts";
+import type { SearchReading } from "./search-view.ts";
 import type { VariableTrack } from "./variable-track.ts";
 
 type Values = readonly (number | null)[];
@@ -41,7 +41,7 @@ export interface OverviewAssigns extends PageAssigns<OverviewData>, OverviewAddi
   /** Added by a feature that serves requests. */
   readonly requests?: PictureRequests;
   /** Only for the figure of the search. */
-  readonly tuning: Tuning | null;
+  readonly tuning: SearchReading | null;
 }
 
 export interface OverviewData {

@@ -6,7 +6,7 @@ import { readAccuracy, taskOf } from "../../../platform/cluster/index.ts";
 import { platformPreset } from "../index.ts";
 import { readHistory } from "./history.ts";
 import { referenceScores } from "./reference-learner.ts";
-import { createTuningReading } from "./tuning.ts";
+import { createSearchReading } from "./search-view.ts";
 
 function runUntil(seconds: number, parameters = {}) {
   const run = new Run(optionsFor("platform", 1, { nodes: 3, trialEveryTasks: 0, ...parameters }));
@@ -43,7 +43,7 @@ test.each([
 ])("the suggested value wins the vote when the learning rate is %s", (_, parameters) => {
   const run = runUntil(5, parameters);
   const hash = run.world.hash();
-  const read = createTuningReading();
+  const read = createSearchReading();
   const { variable, value, outlook } = read(run, { suggest: "1 learning_rate" }).suggestion.forecast;
   expect(outlook).toBe("likely");
   expect(run.world.hash()).toBe(hash);
@@ -65,7 +65,7 @@ test("where no value is better than the current one, the suggestion says that it
   const scenario = platformPreset({ features: [{ id: "cache", title: "Cache", summary: "", variables }] });
   const run = new Run({ ...optionsFor("platform", 1, { nodes: 1, trialEveryTasks: 0 }), scenario });
   run.advance(1_500_000, Number.POSITIVE_INFINITY);
-  const { suggestion } = createTuningReading()(run, { suggest: "1 ttl" });
+  const { suggestion } = createSearchReading()(run, { suggest: "1 ttl" });
   expect(suggestion.forecast).toMatchObject({ inFavour: 0, outlook: "unlikely" });
 });
 
@@ -75,7 +75,7 @@ test("where agents tune a feature's variable, the card and its suggestion are ab
   const scenario = platformPreset({ features: [{ id: "cache", title: "Cache", summary: "", variables }] });
   const run = new Run({ ...optionsFor("platform", 1, { nodes: 1, trialEveryTasks: 0 }), scenario });
   run.advance(1_500_000, Number.POSITIVE_INFINITY);
-  const { inPlay, suggestion } = createTuningReading()(run, { suggest: "1 ttl" });
+  const { inPlay, suggestion } = createSearchReading()(run, { suggest: "1 ttl" });
   expect(inPlay.variable).toBe("ttl");
   expect(suggestion.forecast).toMatchObject({ variable: "ttl", inFavour: 2, asked: 2 });
   expect(Math.abs(suggestion.forecast.value - 300)).toBeLessThan(600);

@@ -24,14 +24,14 @@ import { hasPlatform } from "./has-platform.ts";
 import { readOffers } from "./offers.ts";
 import { readOverviewChart } from "./overview-chart.ts";
 import { healthFigure, predictionsOf } from "./rows.ts";
-import { createTuningReading } from "./tuning.ts";
+import { createSearchReading } from "./search-view.ts";
 import { readVariableTrack } from "./variable-track.ts";
 
 const PREDICTIONS_SHOWN = 10;
 
 /** Parameters: `agent`, whose predictions are shown; `variable`, the one on the card; and `untuned`, for the comparison. */
 export function createOverviewView(): LiveView<"overview"> {
-  const readTuning = createTuningReading();
+  const readTuning = createSearchReading();
   return {
     name: "overview",
     render(run, _driving, params) {

@@ -2,13 +2,13 @@
 
 import { expect, test } from "vitest";
 import { openTuned, workFeature } from "../../../dev/testkit/sim/tuned-platform.ts";
-import { createTuningReading } from "./tuning.ts";
+import { createSearchReading } from "./search-view.ts";
 
 async function open(...plan: readonly string[]) {
   const tuned = await openTuned([workFeature()], { faults: plan.join("\n"), parameters: { nodes: 3 } });
   const read = (seconds: number, params = {}) => {
     tuned.at(seconds);
-    return createTuningReading()(tuned.run, params);
+    return createSearchReading()(tuned.run, params);
   };
   return { ...tuned, read };
 }

@@ -34,10 +34,14 @@ export function readVariableTrack(run: Run, name: string): VariableTrack | null 
   const { spec, history = [] } = variableOf(readTeam(nodes), name) ?? {};
   const current = history.at(-1);
   if (spec === undefined || current === undefined) return null;
-  const tried = comparableTrials(run, name, current.value)
+  const trials = comparableTrials(run, name, current.value);
+  const winner = trials.findLast(({ changes }) =>
+    changes.some(({ variable, value }) => variable === name && value === current.value),
+  );
+  const tried = trials
     .flatMap((trial) =>
       trial.changes.flatMap(({ variable, value }) =>
-        variable === name ? { value, outcome: outcomeOf(trial) } : [],
+        variable === name ? { value, outcome: outcomeOf(trial, winner) } : [],
       ),
     )
     .toReversed()
@@ -73,8 +77,14 @@ function comparableTrials({ world, notes }: Run, name: string, value: VariableVa
   );
 }
 
-function outcomeOf({ verdict, vote }: Trial): TriedMark["outcome"] {
+function outcomeOf(
+  { verdict, vote, startedUs, pooled }: Trial,
+  winner: Trial | undefined,
+): TriedMark["outcome"] {
   if (verdict === null) return "trying";
   if (vote === "rejected") return "rejected";
-  return verdict === "worse" || verdict === "harmful" ? "worse" : "tried";
+  // In a race, a verdict is against the old value, and the card compares with the new one.
+  const hasLost =
+    startedUs === winner?.startedUs && pooled && winner.pooled && pooled.gain < winner.pooled.gain;
+  return hasLost || verdict === "worse" || verdict === "harmful" ? "worse" : "tried";
 }

@@ -68,7 +68,11 @@ export function ClusterNode({
   const body = (
     <NodeShape at={ORIGIN} {...{ radius, fill, tone }}>
       {selection === name ? <circle className="cluster-selected" r={radius - 4} /> : null}
-      <Label at={{ x: 0, y: 0.54 * radius }} size={Math.max(9, Math.min(13, 0.7 * radius))} isBold>
+      <Label
+        at={{ x: 0, y: 0.52 * radius }}
+        size={Math.max(9, Math.min(13, 0.7 * radius))}
+        isBold={!isNamed || fitsInNode(name, state, 0.88 * radius)}
+      >
         {isNamed ? `${name} ${state}` : name}
       </Label>
     </NodeShape>

@@ -131,7 +131,7 @@ interface BoxProps {
 function Queue({ queue, height, lanes: { left, width } }: BoxProps): ReactNode {
   const { waiting = 0, capacity = 1, concurrency = 1, failedShare = 0 } = queue ?? {};
   const room = Math.max(1, waiting, capacity - concurrency);
-  const rows = Math.max(1, Math.round(Math.sqrt((room * (height - 4)) / (width - 6))));
+  const rows = Math.max(1, Math.round(Math.sqrt((capacity * (height - 4)) / (width - 6))));
   const step = { x: (width - 6) / Math.ceil(room / rows), y: (height - 4) / rows };
   const isLong = waiting > 3 * concurrency + 2;
   const trouble = failedShare > 0 && waiting > 2 * concurrency ? "bad" : isLong ? "warning" : undefined;

@@ -60,12 +60,12 @@ function LatencyCard({
   const { atS = 0, p95Ms = null } = seconds.at(-1) ?? {};
   const worstMs = Math.max(objectiveMs, ...points.map(([, ms]) => ms));
   return (
-    <Card title={name}>
+    <Card title={name} action={p95Ms !== null && <b>{format(p95Ms)}</b>}>
       <LinePlot
         label={`${name} over time`}
         description={`The ${name} is ${format(p95Ms)}, and the objective is ${format(objectiveMs)}.`}
         lines={[
-          { label: format(p95Ms), tone: (p95Ms ?? 0) > objectiveMs ? "bad" : "accent", points },
+          { label: "", tone: (p95Ms ?? 0) > objectiveMs ? "bad" : "accent", points },
           {
             label: "objective",
             tone: "neutral",

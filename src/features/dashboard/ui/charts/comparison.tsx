@@ -19,7 +19,7 @@ interface ComparisonProps {
 
 /** While the run plays, the copy is often a step or two behind. A paused moment has one result, so it waits for the copy. */
 const LAG_MAX_S = 3;
-const VERDICTS = { gain: "Gain", cost: "Cost", same: "Same" } as const;
+const VERDICTS = { gain: "Gain", cost: "Cost", same: "Similar" } as const;
 
 export const Comparison = memo(function Comparison({
   chart,
@@ -47,7 +47,7 @@ export const Comparison = memo(function Comparison({
   return (
     <section className="part-card comparison" aria-label="Comparison">
       <header>
-        <h3>{curves?.title ?? "Requests a second"}</h3>
+        <h3>{curves?.title ?? "What tuning changed"}</h3>
         <span className="part-hint">{hasOwnChange ? "Your own changes are in both runs." : ""}</span>
         {toggle}
       </header>
@@ -100,7 +100,9 @@ function TrafficPair({
   );
   return Object.entries(runs).map(([label, seconds]) => (
     <div key={label}>
-      <h4>{label}</h4>
+      <h4>
+        {label} <small>requests a second</small>
+      </h4>
       <TrafficChart {...{ label, seconds, spanS, topMin }} />
     </div>
   ));

@@ -73,7 +73,7 @@ export function trafficDifferences(
       { name: "Capacity in busy times", format: formatCount, isMaximized: true, tolerance },
       means(busy, "capacity"),
     ),
-    ...compare({ name: "Usual p95 latency", format: formatLatency, tolerance }, means(calm, "p95Ms")),
+    ...compare({ name: "p95 latency in calm times", format: formatLatency, tolerance }, means(calm, "p95Ms")),
   ];
 }
 

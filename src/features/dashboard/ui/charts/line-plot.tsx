@@ -43,7 +43,7 @@ interface LinePlotProps {
   readonly children?: (scales: Scales) => ReactNode;
 }
 
-const [LEFT, TOP, RIGHT_MIN, LINE_HEIGHT] = [50, 8, 76, 15];
+const [LEFT, TOP, RIGHT_MIN, LINE_HEIGHT] = [56, 8, 76, 15];
 const STILL = { playing: false, drawTimeUs: (): number => 0 } as const;
 
 export function LinePlot(props: LinePlotProps): ReactNode {
@@ -75,7 +75,9 @@ function Scene(props: LinePlotProps & { readonly canvas: Canvas }): ReactNode {
     yOf: (value) => bottom - (bottom - TOP) * shareOf(value, range),
   };
   const { xOf, yOf } = scales;
-  const ends = lines.map((line) => ({ ...line, y: yOf(line.points.at(-1)?.[1] ?? 0) }));
+  const ends = lines
+    .filter(({ label }) => label !== "")
+    .map((line) => ({ ...line, y: yOf(line.points.at(-1)?.[1] ?? 0) }));
   const endX = xOf(Math.max(...lines.map(({ points }) => points.at(-1)?.[0] ?? 0)));
   const readable = ticks.filter(([value], at) =>
     ticks.slice(0, at).every(([other]) => Math.abs(yOf(other) - yOf(value)) >= LINE_HEIGHT),

@@ -124,7 +124,15 @@ function Failures({ steps, scales: { xOf, yOf } }: LayerProps): ReactNode {
       ({ atS, failed }) =>
         `M${xOf(atS - 1 + SLOPE_S)} ${yOf(0)}V${Math.min(yOf(failed), yOf(0) - FAILED_HEIGHT_MIN)}H${xOf(atS - SLOPE_S)}V${yOf(0)}z`,
     );
-  return <path className="line-plot-failed" d={bars.join("")} />;
+  const crossed = pointsOf(steps, ({ failed, capacity }) =>
+    capacity && capacity < failed ? capacity : null,
+  );
+  return (
+    <>
+      <path className="line-plot-failed" d={bars.join("")} />
+      <path className="line-plot-halo" d={pathOf(crossed, { xOf, yOf }, 1)} />
+    </>
+  );
 }
 
 function Overload({ steps, scales }: LayerProps): ReactNode {

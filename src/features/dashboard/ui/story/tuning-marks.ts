@@ -24,8 +24,9 @@ export function marksOf(
   const vote = loop.vote ?? (request ?? loop.inPlay)?.vote ?? null;
   const ageUs = nowUs - (vote?.decided?.atUs ?? nowUs);
   const isRequested = vote?.id === request?.vote?.id;
-  // The ballots on the user's action stay with its result, unless a rule has decided against their count.
-  const isKept = isRequested && !vote?.byInterest?.isOverruled && vote?.rolledBack === null;
+  // The ballots on the user's action stay with its result, unless a fault has followed or a rule has overruled them.
+  const isCalm = nodes.every(({ status, isCutOff }) => status === "up" && !isCutOff);
+  const isKept = isRequested && isCalm && !vote?.byInterest?.isOverruled && vote?.rolledBack === null;
   const votes = vote !== null && vote.needed > 0 && (isKept || ageUs < SHOWN_US.ballots) ? vote.votes : [];
   const noteOf = (verb: string, { variable, words }: ChangeData, value: string): Note => {
     const short = shortened(value, VALUE_LENGTH_MAX);
