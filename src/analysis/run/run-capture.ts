@@ -5,8 +5,10 @@ import type { ChecksCapture } from "../../engine/world/checks.ts";
 import type { DomainEvent, DomainLogCapture } from "../../engine/world/domain-log.ts";
 import type { FlightsCapture } from "../../engine/world/flights.ts";
 import type { WorldSnapshot } from "../../engine/world/world-snapshot.ts";
+import type { Election } from "./elections.ts";
 import type { FaultEffects } from "./fault-effects.ts";
 import type { InputNote, SkippedInput } from "./input-note.ts";
+import type { NameRecord } from "./ownership-log.ts";
 import type { Report } from "./reports.ts";
 import type { Sample } from "./samples.ts";
 import type { ScoreboardCapture } from "./scoreboard.ts";
@@ -23,6 +25,8 @@ export interface RunCapture {
   /** The newest records of each node, for those who look at what led to this moment. */
   readonly traces: readonly TraceTail[];
   readonly samples: readonly Sample[];
+  readonly owners: readonly NameRecord[];
+  readonly elections: readonly Election[];
   readonly notes: readonly InputNote[];
   readonly skipped: readonly SkippedInput[];
   readonly reports: readonly Report[];

@@ -27,9 +27,12 @@ import {
   readMetrics,
   totalsOf,
 } from "../../platform/foundation/telemetry/index.ts";
+import { type Election, withElection } from "./elections.ts";
 import { type FaultEffects, startedBy, withEffect } from "./fault-effects.ts";
 import { InputEffects } from "./input-effects.ts";
 import { type InputNote, noteInput, type SkippedInput } from "./input-note.ts";
+import { NameRecorder } from "./name-recorder.ts";
+import { OwnershipLog } from "./ownership-log.ts";
 import { Reports } from "./reports.ts";
 import type { RunCapture } from "./run-capture.ts";
 import { processesOf, type Sample, takeSample } from "./samples.ts";
@@ -74,6 +77,10 @@ export class Run {
   /** What processes have reported about users' requests; `outcomesOf` gives the outcome of every input. */
   readonly reports = new Reports();
   readonly checks: Checks;
+  /** Who has held each name. A lean run leaves it empty. */
+  readonly owners: OwnershipLog;
+  readonly #names: NameRecorder | undefined;
+  elections: readonly Election[] = [];
   hash: string;
   hashAtUs = 0;
   /** Whether `hash` is refreshed with each sample. That walks the whole state, so set it only while somebody reads it. */
@@ -94,7 +101,14 @@ export class Run {
     const { world } = this;
     const checkers = options.checks === false ? [] : options.scenario.checkers;
     this.checks = createChecks(checkers, world, world.scenario.whyExpected, this.domain);
-    if (options.checks !== false) world.observer = (node) => this.checks.afterEvent(node);
+    this.owners = new OwnershipLog(world);
+    this.#names = this.#isLean ? undefined : new NameRecorder(world, this.owners);
+    const isChecked = options.checks !== false;
+    if (isChecked || !this.#isLean)
+      world.observer = (node) => {
+        this.#names?.afterEvent();
+        if (isChecked) this.checks.afterEvent(node);
+      };
     for (const node of world.nodes) {
       node.onEmit = (name, data, seq) =>
         this.#hear({ atUs: world.nowUs, node: node.index, seq, name, data } as DomainEvent);
@@ -234,6 +248,8 @@ export class Run {
       flights: world.flights.capture(world.nowUs - FLIGHTS_KEPT_US),
       traces: traceTailsOf(world),
       samples: this.#samples,
+      owners: this.owners.capture(),
+      elections: this.elections,
       notes: this.#notes.capture(),
       skipped: this.#skipped.capture(),
       reports: this.reports.capture(),
@@ -254,6 +270,8 @@ export class Run {
     this.checks.restore(capture.checks);
     this.world.flights.restore(capture.flights);
     this.#samples = capture.samples;
+    this.owners.restore(capture.owners);
+    this.elections = capture.elections;
     this.#notes.restore(capture.notes);
     this.#skipped.restore(capture.skipped);
     this.reports.restore(capture.reports);
@@ -277,6 +295,8 @@ export class Run {
 
   #hear(event: DomainEvent): void {
     this.domain.add(event);
+    this.#names?.addEvent(event);
+    this.elections = withElection(this.elections, event, this.world);
     this.#inputEffects.add(event);
     this.faultEffects &&= withEffect(this.faultEffects, event);
     this.scoreboard.add(event);

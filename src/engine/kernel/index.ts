@@ -58,6 +58,7 @@ export {
 } from "./faults-from-outside.ts";
 export { replayFrame } from "./frame.ts";
 export type { Limits } from "./limits.ts";
+export type { NameChange, ProcessName } from "./name-observer.ts";
 export { NODE_NAMES, Node } from "./node.ts";
 export {
   breakLinksTo,
@@ -85,6 +86,7 @@ export type { NodeSnapshot } from "./snapshot.ts";
 export { restoreSnapshot, SNAPSHOT_CLASSES, takeSnapshot } from "./snapshot.ts";
 export { snapshotBytes } from "./snapshot-size.ts";
 export { mixNode, mixSignal } from "./state-digest.ts";
+export { reportName } from "./table-context.ts";
 export type { TableKey } from "./table-key.ts";
 export type { Address, RemoteName, TableContents, Term, TypedField } from "./term.ts";
 export {

@@ -58,6 +58,7 @@ export function terminate(node: Node, process: Process, reason: Term): void {
   if (pid === node.initPid) node.halting = true;
   if (rare?.tables !== undefined) passToHeirs(node, process, rare.tables);
   bury(node, process);
+  node.nameObserver?.exited(process, reason);
   if (process.links !== undefined) tellLinks(node, process, reason);
   if (process.firstWatcher !== undefined) tellWatchers(node, process, reason);
   if (process.firstOwned !== undefined) dropOwned(node, process);

@@ -189,6 +189,7 @@ export function register(node: Node, name: string, pid: Pid): void {
   }
   process.parts().name = name;
   node.names.set(name, pid);
+  node.nameObserver?.changed({ kind: "local", registry: "", key: name, pid, isHeld: true });
   node.dirtyProcesses.note(pid.slot);
 }
 
@@ -197,6 +198,7 @@ export function unregister(node: Node, name: string): void {
   const pid = node.names.get(name) ?? refuse(node, "badarg");
   const process = node.find(pid);
   node.names.delete(name);
+  node.nameObserver?.changed({ kind: "local", registry: "", key: name, pid, isHeld: false });
   node.dirtyProcesses.note(pid.slot);
   if (process !== undefined) process.parts().name = undefined;
 }

@@ -23,6 +23,7 @@ export function crashNode(node: Node, inputSeq: number): void {
   node.up = false;
   node.paused = false;
   node.names.clear();
+  node.nameObserver?.crashed();
   // Tables that outlive their owners still need deleting.
   node.tables.delete(Array.from(node.tables.values(), ({ name }) => name));
   node.watches.clear();

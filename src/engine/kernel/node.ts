@@ -25,6 +25,7 @@ import type { Frame } from "./frame.ts";
 import { Inbound } from "./inbound.ts";
 import type { Later } from "./later.ts";
 import { spawnProcess } from "./lifecycle.ts";
+import type { NameObserver } from "./name-observer.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { ObservationStore } from "./observations.ts";
 import { type Process, STATUS } from "./process.ts";
@@ -73,6 +74,7 @@ export class Node {
   /** An observer called for every new process. It must not modify the node. */
   onSpawn: ((process: Process) => void) | undefined = undefined;
   observations = new ObservationStore();
+  nameObserver: NameObserver | undefined = undefined;
 
   nowUs = 0;
   up = false;

@@ -1,6 +1,7 @@
 /** The part of the `Context` implementation (`process-context.ts`) that is about tables. */
 
-import type { TableOptions } from "./context.ts";
+import type { Context, TableOptions } from "./context.ts";
+import type { NameChange } from "./name-observer.ts";
 import type { Node } from "./node.ts";
 import { answer, isReplaying, replay } from "./syscall-results.ts";
 import type { Heir } from "./table.ts";
@@ -13,6 +14,10 @@ export class TableContext {
 
   constructor(node: Node) {
     this.home = node;
+  }
+
+  static reportName(ctx: Context, change: NameChange): void {
+    if (ctx instanceof TableContext && !isReplaying(ctx.home)) ctx.home.nameObserver?.changed(change);
   }
 
   tableNew(name: string, options: TableOptions = {}): boolean {
@@ -85,3 +90,6 @@ export class TableContext {
     else answer(node, tables.setHeir(node, node.running, name, heir));
   }
 }
+
+/** With it, a registry that is built on tables tells the node's `nameObserver` of a change. It is no part of the users' `Context`. */
+export const reportName: (ctx: Context, change: NameChange) => void = TableContext.reportName;

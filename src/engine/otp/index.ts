@@ -106,6 +106,7 @@ export type {
   RestartType,
   Shutdown,
 } from "./supervisor/child-spec.ts";
+export { isOrderly } from "./supervisor/child-spec.ts";
 export type { DynamicOptions } from "./supervisor/dynamic-supervisor.ts";
 export { dynamicSupervisor } from "./supervisor/dynamic-supervisor.ts";
 export { isRestartedManually, isStoppedOnPurpose } from "./supervisor/manual-changes.ts";

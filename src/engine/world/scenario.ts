@@ -202,7 +202,7 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
    * and returns the next immutable value of `world.measured`. Must not touch the world.
    */
   readonly measure?: (world: World) => unknown;
-  /** Where its nodes keep cluster-wide process names, for the Nodes and names page. */
+  /** Where its nodes keep cluster-wide process names, for pages that show what a lookup returns. */
   readonly nameTables?: NameTables;
   /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */
   readonly summarize?: (nodes: readonly Node[], given: SummaryInput) => unknown;
@@ -336,8 +336,5 @@ function problemWith(spec: ParameterSpec, value: ParameterValue): string | undef
 
 /** Reads each node's copy of the cluster-wide registries. Must not touch the nodes. */
 export interface NameTables {
-  /** By registry. A table is immutable, and stays identical until it changes. */
-  readonly on: (node: Node) => Readonly<Record<string, Term>>;
-  readonly namesIn: (table: Term) => readonly Term[];
-  readonly lookup: (table: Term, name: Term) => Pid | undefined;
+  readonly lookup: (node: Node, registry: string, name: Term) => Pid | undefined;
 }

@@ -24,6 +24,7 @@ import type { EventsAssigns } from "./events.ts";
 import type { ClusterFacts, RequestFacts } from "./incident.ts";
 import type { InspectorAssigns } from "./inspector.ts";
 import type { LabAssigns } from "./lab.ts";
+import type { OwnershipAssigns } from "./ownership.ts";
 import type { TelemetryAssigns, VariablesAssigns } from "./platform.ts";
 import type { SpacetimeAssigns } from "./spacetime.ts";
 import type { SupervisionAssigns } from "./supervision.ts";
@@ -318,6 +319,7 @@ export interface AssignsByView {
   readonly spacetime: SpacetimeAssigns;
   readonly lab: LabAssigns;
   readonly distribution: DistributionAssigns;
+  readonly ownership: OwnershipAssigns;
   readonly diagnosis: DiagnosisAssigns;
   readonly inspector: InspectorAssigns;
   readonly console: ConsoleAssigns;

@@ -1,6 +1,6 @@
 /** The scenario in which each node runs a user's Elixir application. */
 
-import { recordCluster } from "../../analysis/cluster/name-history.ts";
+import { recordCluster } from "../../analysis/cluster/connection-history.ts";
 import { defineScenario } from "../../api/define-scenario.ts";
 import {
   type Application,

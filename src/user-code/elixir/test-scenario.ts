@@ -1,6 +1,6 @@
 /** The scenario in which the first node runs a user's ExUnit tests under the schedule of the run's seed. */
 
-import { recordCluster } from "../../analysis/cluster/name-history.ts";
+import { recordCluster } from "../../analysis/cluster/connection-history.ts";
 import { defineScenario } from "../../api/define-scenario.ts";
 import {
   DEADLOCK,

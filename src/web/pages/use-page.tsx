@@ -17,6 +17,7 @@ const GENERIC_PAGES: PageLoaders = {
   variables: () => import("./variables/variables-page.tsx"),
   telemetry: () => import("./telemetry/telemetry-page.tsx"),
   events: () => import("./events/events-page.tsx"),
+  ownership: () => import("./ownership/ownership-page.tsx"),
   density: () => import("./density/density-page.tsx"),
   spacetime: () => import("./spacetime/spacetime-page.tsx"),
   lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),

@@ -9,6 +9,7 @@ import { badArgument } from "../../runtime/errors.ts";
 import { atomName, isAtom, isRef, type Treap, type Tuple } from "../../terms/kinds.ts";
 import { collectItems, EMPTY, lengthOf, listOf } from "../../terms/lists.ts";
 import { treapDelete, treapGet, treapPut } from "../../terms/treap.ts";
+import { reportClusterNames } from "./cluster-names.ts";
 
 export type Operations = Readonly<Record<string, (ctx: Context, ...args: Term[]) => Term>>;
 
@@ -45,11 +46,13 @@ export class EtsTable {
   /** From each key to the list of its objects, newest first. */
   root: Treap;
   readonly owner: Pid;
+  private savedRoot: Treap;
 
   constructor([options, size, root]: Stored, owner: Pid) {
     this.options = options;
     this.size = size;
     this.root = root;
+    this.savedRoot = root;
     this.owner = owner;
   }
 
@@ -97,6 +100,10 @@ export class EtsTable {
 
   save(ctx: Context): true {
     ctx.tablePut(this.store, ROW, [this.options, this.size, this.root]);
+    const { name, named_table } = this.options;
+    if (named_table && typeof name === "string")
+      reportClusterNames(ctx, name, this.owner, [this.savedRoot, this.root]);
+    this.savedRoot = this.root;
     return true;
   }
 }

@@ -7,7 +7,7 @@
  * entry; registered processes are linked to the registry and die with it.
  */
 
-import { type Context, error, Pid, type Term } from "../../kernel/index.ts";
+import { type Context, error, Pid, reportName, type Term } from "../../kernel/index.ts";
 import { sameTerm } from "../same-term.ts";
 import { checkClauses } from "./match-check.ts";
 import { type Bindings, holds } from "./match-expression.ts";
@@ -41,6 +41,14 @@ export function registerKey(ctx: Context, registry: string, key: Term, value: Te
   } else addEntry(ctx, registry, key, entry);
   ctx.link(options.partition);
   addKey(ctx, registry, ctx.self, key);
+  reportName(ctx, {
+    kind: options.keys,
+    registry,
+    key,
+    pid: ctx.self,
+    isHeld: true,
+    tableOwner: options.partition,
+  });
   if (options.listeners.length > 0) tell(ctx, options, ["register", registry, key, ctx.self, value]);
   return ["ok", options.partition];
 }
@@ -73,7 +81,9 @@ export function unregisterWhere(
     putKeys(ctx, registry, ctx.self, [...Array<Term>(kept).fill(key), ...others]);
   }
   if (others.length + kept === 0) ctx.unlink(options.partition);
-  if (kept === 0) tell(ctx, options, ["unregister", registry, key, ctx.self]);
+  if (kept > 0) return "ok";
+  reportName(ctx, { kind: options.keys, registry, key, pid: ctx.self, isHeld: false });
+  tell(ctx, options, ["unregister", registry, key, ctx.self]);
   return "ok";
 }
 

@@ -28,13 +28,9 @@ test("the news of each debt follows the stage and the latest probe", () => {
       callsOutcome(ensure(createCallsView().render(...args).data ?? undefined, "calls")),
     ].map(({ tone, text }) => `${tone}: ${text}`);
   };
-  const listed = () => createRegistryView().render(run, { playing: false } as never, {}).data?.names;
   const like = (...patterns: RegExp[]) => patterns.map((pattern) => expect.stringMatching(pattern));
   expect(newsAt(0.9)).toEqual(
     like(/^neutral: On 2 of 2/, /^neutral: All \d+ processes/, /^neutral: None of the 12/),
-  );
-  expect(listed()).toContainEqual(
-    expect.objectContaining({ node: "n2", key: "telemetry", namespace: "services" }),
   );
   expect(newsAt(2.9)).toEqual(like(/^good: .* passed 1 drill/, /^good: All 12 tests/, /^neutral/));
   expect(newsAt(6.9)).toEqual(

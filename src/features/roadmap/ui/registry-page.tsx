@@ -8,20 +8,11 @@ import { Details } from "../../../web/picture/topic.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { Debt, NoPlatform } from "./debt.tsx";
 import { isMigrating, registryOutcome } from "./debt-outcomes.ts";
-import { RegisteredNames } from "./registered-names.tsx";
 import { RegistryBackends } from "./registry-backends.tsx";
-import { ReplicatedNames } from "./replicated-names.tsx";
 
 const FAULTS = Object.keys(LEGACY_FAULTS) as readonly LegacyFault[];
 
-export function PageComponent({
-  assigns,
-  act,
-  params,
-  setParams,
-  selection,
-  select,
-}: PageProps<"registry">): ReactNode {
+export function PageComponent({ assigns, act, params, setParams }: PageProps<"registry">): ReactNode {
   const { data } = assigns;
   if (data === null) return <NoPlatform />;
   const target = data.backends.find(({ status }) => status !== null)?.node;
@@ -32,7 +23,6 @@ export function PageComponent({
   const probe = { label: "Try to take a service's name", onPress: drill("split_stores") };
   return (
     <Page label="Registry">
-      <ReplicatedNames replicas={data.replicas} />
       <Debt
         debt="Processes find each other by name in a registry. It has backends to store the names, but ignores them and writes to two stores of its own, which can disagree."
         fix="From stage 1 every operation goes through one backend, which is monitored and can be replaced under load."
@@ -71,7 +61,6 @@ export function PageComponent({
           })}
         </ul>
       </Debt>
-      <RegisteredNames names={data.names} {...{ selection, select }} />
       <Details title="Backends and test bench">
         <RegistryBackends {...{ data, act, params, setParams }} />
       </Details>

@@ -84,21 +84,9 @@ export interface DebtAssigns<Data> {
   readonly data: (Data & { readonly running: StageReading }) | null;
 }
 
-export interface RegisteredName {
-  readonly node: string;
-  readonly namespace: string;
-  readonly key: string;
-  readonly pid: string;
-  readonly registeredUs: number;
-  readonly metadata: string;
-}
-
 export interface RegistryData {
-  readonly names: readonly RegisteredName[];
   /** One for each node; the status is null while its registry is down. */
   readonly backends: readonly { readonly node: string; readonly status: RegistryStatus | null }[];
-  /** Of each node where the replicated backend answers: the node on which a lookup finds each agent. */
-  readonly replicas: readonly { readonly node: string; readonly homes: Readonly<Record<string, string>> }[];
   /** Results of the test bench, newest first. */
   readonly reports: readonly { readonly node: string; readonly atUs: number; readonly text: string }[];
   /** The latest result of each drill since the stage or the backend changed, newest first. */

@@ -5,7 +5,7 @@
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import { type Blocking, type Context, Pid, type Term } from "../../../engine/kernel/index.ts";
+import { type Blocking, type Context, Pid, reportName, type Term } from "../../../engine/kernel/index.ts";
 import { record } from "../telemetry/index.ts";
 import type { Place, Routing } from "./backend.ts";
 import { backendNamed } from "./backends/backend-module.ts";
@@ -59,7 +59,7 @@ export function register(
     return [calm, err(["already_registered", holder.pid])];
   }
   addPlace(ctx, entry.pid, place);
-  record(ctx, "registry.registered", { namespace, key, pid: entry.pid });
+  recordRegistered(ctx, entry);
   const next = { ...calm, data, registrations: entry.serial };
   return [holder === undefined ? next : overwritten(ctx, next, entry), ok("registered")];
 }
@@ -75,7 +75,7 @@ export function* registerInCaller(
   const entry = { namespace, key, pid, metadata, registeredUs: ctx.now(), serial: 0 };
   const holder = yield* routing.insertInCaller(ctx, entry);
   if (holder === "inserted") {
-    record(ctx, "registry.registered", { namespace, key, pid });
+    recordRegistered(ctx, entry);
     return ok("registered");
   }
   if (holder === undefined || holder.pid === pid || !isHeld(ctx, holder)) return undefined;
@@ -158,9 +158,15 @@ function overwritten(ctx: Context, state: RegistryState, entry: RegistryEntry): 
   return { ...state, data };
 }
 
+function recordRegistered(ctx: Context, { namespace, key, pid }: RegistryEntry): void {
+  record(ctx, "registry.registered", { namespace, key, pid });
+  reportName(ctx, { kind: "platform", registry: namespace, key, pid, isHeld: true });
+}
+
 function recordFreed(ctx: Context, entry: RegistryEntry, cause: "request" | "down", reason: Term): void {
   const { namespace, key, pid } = entry;
   record(ctx, "registry.unregistered", { namespace, key, pid, cause, reason });
+  reportName(ctx, { kind: "platform", registry: namespace, key, pid, isHeld: false });
 }
 
 function problemWith(ctx: Context, place: Place, pid: Term, metadata: Term): RegisterError | undefined {

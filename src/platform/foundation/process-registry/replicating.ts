@@ -1,6 +1,6 @@
 /** The registry server's work for a replicated backend: heartbeats, peer updates and lost names. */
 
-import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { type Context, reportName, type Term } from "../../../engine/kernel/index.ts";
 import { record } from "../telemetry/index.ts";
 import { type LostName, PROCESS_REGISTRY } from "./backend.ts";
 import { backendNamed } from "./backends/backend-module.ts";
@@ -27,7 +27,10 @@ export function hearReplica(ctx: Context, state: RegistryState, message: readonl
   const { replication } = backendNamed(ctx.code, state.backend);
   if (replication === undefined) return state;
   const { state: data, lost, regained } = replication.receive(ctx, state.data, message);
-  for (const { pid, namespace, key } of regained) addPlace(ctx, pid, [namespace, key]);
+  for (const { pid, namespace, key } of regained) {
+    addPlace(ctx, pid, [namespace, key]);
+    reportName(ctx, { kind: "platform", registry: namespace, key, pid, isHeld: true });
+  }
   const newest = regained.reduce((last, { serial }) => Math.max(last, serial), state.registrations);
   return lost.reduce((next, name) => giveUp(ctx, next, name), { ...state, data, registrations: newest });
 }
@@ -38,6 +41,7 @@ export function giveUp(ctx: Context, state: RegistryState, { entry, winner }: Lo
   dropPlace(ctx, pid, [namespace, key]);
   ctx.send(pid, [PROCESS_REGISTRY, "name_lost", namespace, key, winner]);
   record(ctx, "registry.name_lost", { namespace, key, pid, winner });
+  reportName(ctx, { kind: "platform", registry: namespace, key, pid, isHeld: false, isConflict: true });
   const [data] = backendNamed(ctx.code, state.backend).remove(ctx, state.data, [namespace, key]);
   return { ...state, data };
 }

@@ -1,17 +1,15 @@
 /**
- * The history of a cluster's nodes, connections and name tables. It is kept in `world.measured`, so it rewinds with the run
- * and is no part of its hash. The tables are persistent, so a state costs the same however many names they have.
+ * The history of a cluster's nodes and connections. It is kept in `world.measured`, so it rewinds with the run and is no part
+ * of its hash.
  */
 
-import type { Node, Term } from "../../engine/kernel/index.ts";
+import type { Node } from "../../engine/kernel/index.ts";
 import type { World } from "../../engine/world/world.ts";
 
 export interface NodeState {
   /** A node of a test is `absent` until it has been started and has a name. */
   readonly status: "up" | "paused" | "down" | "absent";
   readonly peers: readonly number[];
-  /** By registry. */
-  readonly tables: Readonly<Record<string, Term>>;
 }
 
 export interface ClusterState {
@@ -20,7 +18,7 @@ export interface ClusterState {
 }
 
 /** The history has the last state of each interval of this length. */
-export const INTERVAL_US = 20_000;
+const INTERVAL_US = 20_000;
 const STATES_MAX = 500;
 
 const intervalStartUs = (us: number): number => INTERVAL_US * Math.floor(us / INTERVAL_US);
@@ -31,12 +29,10 @@ function statusOf(node: Node): NodeState["status"] {
 }
 
 /** What has not changed keeps its identity. */
-function stateOf(node: Node, { scenario }: World, before: NodeState | undefined): NodeState {
+function stateOf(node: Node, before: NodeState | undefined): NodeState {
   const status = statusOf(node);
   const peers = node.up ? [...node.connected] : [];
-  const tables = (node.up && status !== "absent" && scenario.nameTables?.on(node)) || {};
-  if (before?.status !== status || !areSame(peers, before.peers)) return { status, peers, tables };
-  return areSame(Object.values(tables), Object.values(before.tables)) ? before : { ...before, tables };
+  return before?.status === status && areSame(peers, before.peers) ? before : { status, peers };
 }
 
 const areSame = <T>(a: readonly T[], b: readonly T[]): boolean =>
@@ -47,7 +43,7 @@ export function clusterHistoryOf(world: World): readonly ClusterState[] {
   const isRecorded = world.scenario.measure === recordCluster;
   const history = ((isRecorded && world.measured) || []) as readonly ClusterState[];
   const last = history.at(-1);
-  const nodes = world.nodes.map((node) => stateOf(node, world, last?.nodes[node.index]));
+  const nodes = world.nodes.map((node) => stateOf(node, last?.nodes[node.index]));
   if (last !== undefined && areSame(nodes, last.nodes)) return history;
   const fromUs = intervalStartUs(world.nowUs);
   // A live input may follow what seemed to be the interval's last event.

@@ -1,0 +1,67 @@
+/** The assigns of the Registry page: for each name, the processes that have held it and the gaps between them. */
+
+import type { EndCause } from "../../analysis/run/ownership-log.ts";
+
+/** A time in which a name's holders stayed the same. */
+export interface NamePeriod {
+  /** The event that began it, such as "n1#2041". */
+  readonly event: string;
+  readonly fromUs: number;
+  /** Null while it lasts. */
+  readonly toUs: number | null;
+  /** The first few of `holderCount`, oldest first. */
+  readonly pids: readonly string[];
+  readonly holderCount: number;
+  /** `free` follows a voluntary end and `lost` any other. `regained` follows `lost` or `conflict`. */
+  readonly state: "held" | "regained" | "free" | "lost" | "conflict";
+  /** The holder that left at its start, if one did. */
+  readonly left: { readonly pid: string; readonly node: string; readonly cause: EndCause } | null;
+}
+
+export interface NameLane {
+  /** For the parameter `name`, which also takes a label. */
+  readonly id: string;
+  readonly label: string;
+  /** Its registry, and its node if each node has such a name of its own. */
+  readonly group: string;
+  /** The latest few, oldest first. */
+  readonly periods: readonly NamePeriod[];
+}
+
+/** The latest time that a name lost a holder or had too many. */
+export interface NameStory {
+  readonly before: NamePeriod;
+  readonly during: NamePeriod;
+  readonly after: NamePeriod | null;
+  /** Who gave the input that killed the holder, if one did. */
+  readonly killedBy: "user" | "script" | null;
+  /** Whether links were cut when it began. */
+  readonly wasPartitioned: boolean;
+}
+
+export interface ChosenName extends NameLane {
+  readonly story: NameStory | null;
+  /** The oldest of its present holders. */
+  readonly holder: { readonly pid: string; readonly node: string; readonly isCutOff: boolean } | null;
+  readonly isClusterWide: boolean;
+  /** Of a cluster-wide name: what a lookup returns now, with the nodes on which it does. */
+  readonly answers: readonly { readonly nodes: readonly string[]; readonly pid: string | null }[];
+  readonly metadata: string;
+}
+
+/** Parameters: `name` (the chosen one), `filter` and `count` (of lanes). */
+export interface OwnershipAssigns {
+  readonly lanes: readonly NameLane[];
+  readonly matchCount: number;
+  readonly canShowMore: boolean;
+  /** How many names are recorded, once that limit has been reached. */
+  readonly reachedLimit: number | null;
+  readonly chosen: ChosenName | null;
+  /** Of the platform's registry, on the chosen name's node. `next` is the target of a migration. */
+  readonly backend: {
+    readonly active: string;
+    readonly next: string | null;
+    readonly choices: readonly string[];
+  } | null;
+  readonly hasCut: boolean;
+}

@@ -1,0 +1,203 @@
+/** The view of the Registry page: the lanes of the names that match a search, and the story of one name. */
+
+import type { InputNote } from "../../analysis/run/input-note.ts";
+import { type Holding, isVoluntary, NAMES_MAX } from "../../analysis/run/ownership-log.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import { groupBy, nodeName } from "../../engine/base/index.ts";
+import { formatTerm, type Node, type Pid, type Term } from "../../engine/kernel/index.ts";
+import { isSupervisor } from "../../engine/otp/index.ts";
+import { clusterNodes } from "../../engine/world/scenario.ts";
+import type { World } from "../../engine/world/world.ts";
+import { readClusterNames, readRegistryStatus } from "../../platform/foundation/managed-registry/index.ts";
+import {
+  backendsIn,
+  type RegistryEntry,
+  readRegistry,
+} from "../../platform/foundation/process-registry/index.ts";
+import type { ChosenName, NamePeriod, NameStory, OwnershipAssigns } from "../assigns/ownership.ts";
+import { type LiveView, numberParam, textParam } from "../live-view.ts";
+import { createNodeReading } from "./moment.ts";
+import { holdersOf, laneOf, periodsOf, type RecordedName, recordedNames } from "./name-lanes.ts";
+import { outageWindowOf } from "./outages.ts";
+
+const LANES = { initial: 10, max: 500 } as const;
+const NOTES_MAX = 20;
+
+const entriesOn = createNodeReading((node) => groupBy(readRegistry(node)?.entries ?? [], ({ key }) => key));
+
+function entryOn(node: Node | undefined, { kind, registry, key }: RecordedName): RegistryEntry | undefined {
+  if (node === undefined || kind !== "platform") return undefined;
+  return entriesOn(node)
+    .get(String(key))
+    ?.find(({ namespace }) => namespace === registry);
+}
+
+function plainText(value: Term): string {
+  if (Array.isArray(value)) return value.map(plainText).join(", ") || "none";
+  return typeof value === "string" ? value : formatTerm(value);
+}
+
+function metadataOf(name: RecordedName, { nodes }: World): string {
+  const metadata = entryOn(nodes[holdersOf(name)[0]?.node ?? -1], name)?.metadata ?? {};
+  return Object.entries(metadata)
+    .map(([field, value]) => `${field}: ${plainText(value)}`)
+    .join("; ");
+}
+
+function lookUp(node: Node, name: RecordedName, { scenario }: World): Pid | undefined {
+  if (name.kind === "global") return scenario.nameTables?.lookup(node, name.registry, name.key);
+  const shared = readClusterNames(node, name.registry);
+  return (shared === undefined ? entryOn(node, name) : shared.find(({ key }) => key === name.key))?.pid;
+}
+
+/** Without replicas a node knows only its own processes, which is worth showing only while two nodes have a holder. */
+function answersOf(name: RecordedName, world: World): ChosenName["answers"] {
+  if (!name.isClusterWide) return [];
+  const holders = holdersOf(name);
+  const isAsked = (node: Node): boolean =>
+    name.kind === "global" ||
+    backendOn(node, world)?.active === "replicated" ||
+    (holders.length > 1 && holders.some((pid) => pid.node === node.index));
+  const byAnswer = groupBy(
+    clusterNodes(world).filter((node) => node.up && isAsked(node)),
+    (node) => {
+      const pid = lookUp(node, name, world);
+      return pid === undefined || (pid.node === node.index && !node.find(pid)) ? null : pid.toString();
+    },
+  );
+  return Array.from(byAnswer, ([pid, nodes]) => ({ pid, nodes: nodes.map((node) => node.name) }));
+}
+
+function backendOn(node: Node, { scenario }: World): OwnershipAssigns["backend"] {
+  const status = readRegistryStatus(node);
+  const active = status?.active ?? readRegistry(node)?.backend;
+  if (active === undefined || active === "switchable") return null;
+  const canSwitch = active !== "legacy" && scenario.actions?.some(({ kind }) => kind === "switch_registry");
+  const choices = canSwitch
+    ? backendsIn(node.code).filter((one) => one !== "switchable" && one !== "legacy")
+    : [];
+  const next = status?.migration?.to ?? active;
+  return { active, next: next === active ? null : next, choices };
+}
+
+/** Trouble stays on the page when an orderly handover follows it, such as an agent's return to its node. */
+function storyOf(name: RecordedName, run: Run): NameStory | null {
+  const periods = periodsOf(name);
+  const killOf = ({ left }: NamePeriod): InputNote | undefined =>
+    run.notes.findLast(({ killed, pid }) => killed !== undefined && pid === left?.pid);
+  const beginsTrouble = (period: NamePeriod, index: number): boolean =>
+    period.state === "conflict"
+      ? periods[index - 1]?.state !== "conflict"
+      : period.state === "lost" || (period.state !== "regained" && killOf(period) !== undefined);
+  const trouble = periods.findLastIndex(beginsTrouble);
+  const isFree = periods.at(-1)?.state === "free";
+  const index = trouble > 0 && !isFree ? trouble : periods.findLastIndex(({ state }) => state === "free");
+  const [before, during] = [periods[index - 1], periods[index]];
+  if (before === undefined || during === undefined) return null;
+  const kill = killOf(during);
+  const scripted = run.world.scenario.script?.length ?? 0;
+  return {
+    before,
+    during,
+    after: periods.slice(index + 1).find(({ state }) => state === "held" || state === "regained") ?? null,
+    killedBy: kill === undefined ? null : kill.number > scripted ? "user" : "script",
+    wasPartitioned: outageWindowOf(run, run.world.nowUs).outages.some(
+      ({ kind, fromUs, toUs }) =>
+        (kind === "cut off" || kind === "links cut") &&
+        fromUs <= during.fromUs &&
+        during.fromUs <= (toUs ?? during.fromUs),
+    ),
+  };
+}
+
+function isHitBy({ record: { atUs, action }, killed, pid }: InputNote, holding: Holding): boolean {
+  if (holding.start.atUs > atUs || (holding.end?.atUs ?? atUs) < atUs) return false;
+  if (killed !== undefined) return pid === holding.pid.toString() || pid === holding.tableOwner?.toString();
+  const node = nodeName(holding.pid.node);
+  return action.kind === "partition" ? action.group.includes(node) : action.target === node;
+}
+
+/** The first name that the latest fault has hit, or else the first of a worker that has never given it up. */
+function defaultName(names: readonly RecordedName[], { notes, world }: Run): RecordedName | undefined {
+  const faults = notes.filter(({ record }) =>
+    /^(kill_process|crash_node|partition)$/.test(record.action.kind),
+  );
+  for (const note of faults.slice(-NOTES_MAX).reverse()) {
+    const hit = names.find(({ holdings }) => holdings.some((holding) => isHitBy(note, holding)));
+    if (hit !== undefined) return hit;
+  }
+  const isWorker = (pid: Pid): boolean => {
+    const process = world.nodes[pid.node]?.find(pid);
+    return process !== undefined && !isSupervisor(process);
+  };
+  const isSteady = ({ holdings }: RecordedName): boolean =>
+    !holdings.some(({ end }) => isVoluntary(end?.cause));
+  return names.find((name) => isSteady(name) && holdersOf(name).some(isWorker)) ?? names[0];
+}
+
+function unreachableFrom(index: number, world: World): number {
+  return clusterNodes(world).filter(
+    (other) => other.index !== index && world.network.isBlocked(index, other.index),
+  ).length;
+}
+
+function chosenOf(name: RecordedName, run: Run): ChosenName {
+  const { world } = run;
+  const [pid] = holdersOf(name);
+  const nodeCount = clusterNodes(world).length;
+  return {
+    ...laneOf(name),
+    story: storyOf(name, run),
+    holder: pid
+      ? {
+          pid: pid.toString(),
+          node: nodeName(pid.node),
+          isCutOff: 2 * unreachableFrom(pid.node, world) >= nodeCount,
+        }
+      : null,
+    isClusterWide: name.isClusterWide && nodeCount > 1,
+    answers: answersOf(name, world),
+    metadata: metadataOf(name, world),
+  };
+}
+
+function search(names: readonly RecordedName[], filter: string, world: World): readonly RecordedName[] {
+  if (filter === "") return names;
+  const words = filter.toLowerCase().split(/\s+/);
+  return names.filter((name) => {
+    const pids = name.holdings.map(({ pid }) => pid);
+    const text = `${name.label} ${name.group} ${pids} ${metadataOf(name, world)}`.toLowerCase();
+    return words.every((word) => text.includes(word));
+  });
+}
+
+export function createOwnershipView(): LiveView<"ownership"> {
+  return {
+    name: "ownership",
+    render(run, _driving, params) {
+      const { world } = run;
+      const names = recordedNames(run);
+      const [wanted, filter] = [textParam(params, "name"), textParam(params, "filter").trim()];
+      const matching = search(names, filter, world);
+      const asked = matching.filter(({ id, label }) => id === wanted || label === wanted);
+      const chosen = defaultName(asked.length > 0 ? asked : matching, run);
+      const shown = matching.slice(
+        0,
+        Math.min(LANES.max, Math.max(1, numberParam(params, "count", LANES.initial))),
+      );
+      const nodes = clusterNodes(world);
+      const home = nodes[(chosen && holdersOf(chosen)[0]?.node) ?? -1] ?? nodes.find(({ up }) => up);
+      return {
+        lanes: (chosen === undefined || shown.includes(chosen) ? shown : [chosen, ...shown.slice(0, -1)]).map(
+          laneOf,
+        ),
+        matchCount: matching.length,
+        canShowMore: shown.length < Math.min(LANES.max, matching.length),
+        reachedLimit: run.owners.capture().length >= NAMES_MAX ? NAMES_MAX : null,
+        chosen: chosen === undefined ? null : chosenOf(chosen, run),
+        backend: home === undefined ? null : backendOn(home, world),
+        hasCut: nodes.some(({ index }) => unreachableFrom(index, world) > 0),
+      };
+    },
+  };
+}

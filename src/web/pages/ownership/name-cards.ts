@@ -1,0 +1,115 @@
+/** The three cards of the Registry page: how a name lost its holder, who took it, and what a lookup finds since. */
+
+import type { ChosenName, NamePeriod, NameStory } from "../../../host/assigns/ownership.ts";
+import type { StoryCard } from "../../parts/story-cards.tsx";
+import { formatDuration } from "../../widgets/format.ts";
+import { counted, shortened } from "../../widgets/words.ts";
+
+const NAME_LENGTH_MAX = 32;
+
+export const shortName = ({ label }: ChosenName): string => shortened(label, NAME_LENGTH_MAX);
+
+/** Several events can happen at one virtual instant. */
+function delayText({ during }: NameStory, after: NamePeriod): string {
+  return after.fromUs === during.fromUs ? "at once" : `after ${formatDuration(after.fromUs - during.fromUs)}`;
+}
+
+function lossCard(name: string, { during: { left, holderCount }, killedBy }: NameStory): StoryCard {
+  const card = (
+    tone: StoryCard["tone"],
+    title: string,
+    detail = "Its name was unregistered.",
+  ): StoryCard => ({ tone, title, detail });
+  const holder = holderCount > 0 ? `a holder of ${name}` : name;
+  if (killedBy !== null)
+    return card("problem", `${killedBy === "user" ? "You" : "The scenario"} killed ${holder}.`);
+  switch (left?.cause) {
+    case "node_down":
+      return card("problem", `${left.node} went down.`, `The holder of ${name} ran there.`);
+    case "table_lost":
+      return card("problem", "The registry lost its entries.", `${name} was among them.`);
+    case "conflict":
+      return card("problem", `${name} was registered twice.`, "Its holder had to give way.");
+    case "crashed":
+      return card("problem", `The holder of ${name} crashed.`);
+    case "stopped":
+      return card("neutral", `The holder of ${name} stopped.`);
+    default:
+      return { tone: "neutral", title: `${name} was unregistered.` };
+  }
+}
+
+function gapCards(name: string, story: NameStory): readonly StoryCard[] {
+  const { during, after } = story;
+  const loss = lossCard(name, story);
+  if (during.holderCount > 0)
+    return [
+      loss,
+      { tone: "good", title: `Lookups still found ${counted(during.holderCount, "process", "processes")}.` },
+    ];
+  if (after === null) {
+    const tone = loss.tone === "neutral" ? "neutral" : "warning";
+    return [
+      loss,
+      { tone, title: "No process has registered it since.", detail: "Every lookup fails until one does." },
+    ];
+  }
+  const isSame = after.pids[0] === during.left?.pid;
+  return [
+    loss,
+    isSame
+      ? { tone: "response", title: "The same process got the name back." }
+      : {
+          tone: "response",
+          title: "A new process registered the same name.",
+          detail: "It has a different process id.",
+        },
+    {
+      tone: "good",
+      title: `Found again ${delayText(story, after)}.`,
+      detail: isSame ? undefined : "Others ask by name, and get the new process.",
+    },
+  ];
+}
+
+function conflictCards(name: string, story: NameStory): readonly StoryCard[] {
+  const { during, after, wasPartitioned } = story;
+  return [
+    wasPartitioned
+      ? {
+          tone: "problem",
+          title: "The network was partitioned.",
+          detail: `${name} kept running on its side.`,
+        }
+      : { tone: "problem", title: `${name} already had a holder.` },
+    {
+      tone: "response",
+      title: `${wasPartitioned ? "The other side" : "Another process"} registered the name too.`,
+    },
+    after === null
+      ? {
+          tone: "warning",
+          title: `One name has ${during.holderCount} holders.`,
+          detail: "The answer depends on who asks.",
+        }
+      : {
+          tone: "good",
+          title: `One holder again ${delayText(story, after)}.`,
+          detail: `${after.pids[0]} kept the name.`,
+        },
+  ];
+}
+
+export function cardsOf(chosen: ChosenName): readonly StoryCard[] {
+  const { story, holder, isClusterWide, periods } = chosen;
+  const name = shortName(chosen);
+  if (isClusterWide && holder?.isCutOff && periods.at(-1)?.state !== "conflict" && !story?.wasPartitioned)
+    return [
+      { tone: "problem", title: `${holder.node} is cut off.`, detail: `${name} keeps running there.` },
+      { tone: "warning", title: "The other side has no holder so far." },
+    ];
+  if (story !== null)
+    return story.during.state === "conflict" ? conflictCards(name, story) : gapCards(name, story);
+  if (holder === null) return [{ tone: "neutral", title: `No process holds ${name}.` }];
+  return [{ tone: "prompt", title: `Press “Kill ${name}”.`, detail: "Then watch where its name leads." }];
+}
