@@ -161,14 +161,18 @@ function chosenOf(name: RecordedName, run: Run): ChosenName {
   };
 }
 
+/** Names that match by their registry, holder or metadata alone come last. */
 function search(names: readonly RecordedName[], filter: string, world: World): readonly RecordedName[] {
   if (filter === "") return names;
   const words = filter.toLowerCase().split(/\s+/);
-  return names.filter((name) => {
+  const isNamed = ({ label }: RecordedName): boolean =>
+    words.some((word) => label.toLowerCase().includes(word));
+  const found = names.filter((name) => {
     const pids = name.holdings.map(({ pid }) => pid);
     const text = `${name.label} ${name.group} ${pids} ${metadataOf(name, world)}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
+  return found.sort((a, b) => Number(isNamed(b)) - Number(isNamed(a)));
 }
 
 export function createOwnershipView(): LiveView<"ownership"> {

@@ -156,13 +156,21 @@ export const manifest = {
       page: "Overview",
     },
     {
+      id: "decision-log",
+      title: "Consensus",
+      hint: "The decisions in the Raft log, and what a leader's crash does to them",
+      page: "Consensus",
+      position: 1,
+      linkedParams: ["proposal"],
+    },
+    {
       id: "consensus",
       title: "Replication",
       hint: "Raft logs, terms and votes, or replicas compared by protocol",
       keywords: ["Raft log", "consensus", "term", "commit index", "election"],
       key: "9",
       page: "Consensus",
-      position: 1,
+      position: 2,
     },
     {
       id: "client-history",

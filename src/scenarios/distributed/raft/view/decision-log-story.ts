@@ -1,0 +1,107 @@
+/** What the latest fault did to the Raft log: who was elected, which vote went on, and which entries were overwritten. */
+
+import { eventIdText } from "../../../../analysis/narration/why.ts";
+import type { InputNote } from "../../../../analysis/run/input-note.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
+import { outageWindowOf } from "../../../../host/views/outages.ts";
+import type { Proposal } from "../../../../platform/mabeam/variables/index.ts";
+import type { Context } from "./consensus-context.ts";
+import type { Lane } from "./consensus-reading.ts";
+import type { InterruptedVote, LogServer, LogStory } from "./decision-log-assigns.ts";
+import { termAt } from "./decision-log-columns.ts";
+
+export interface Fault extends Pick<LogStory, "kind" | "nodes"> {
+  readonly note: InputNote;
+  readonly toUs: number | null;
+}
+
+/** An election that a short fault has set off ends within this time of the repair. */
+const ELECTION_US = 2_000_000;
+
+/** Of nodes, links or the leader's Raft process. */
+export function latestFault({ run }: Context): Fault | undefined {
+  const outage = outageWindowOf(run, run.world.nowUs).outages.findLast(({ kind }) => kind !== "killed");
+  const ofProcess = run.notes.findLast(
+    ({ isLeaderProcess, record }) =>
+      isLeaderProcess && /^(kill|hang|suspend)_process$/.test(record.action.kind),
+  );
+  if (ofProcess !== undefined && ofProcess.record.atUs > (outage?.fromUs ?? -1)) {
+    const kind = ofProcess.killed ? "killed" : "hung";
+    return { kind, nodes: [nodeName(ofProcess.leaderNode ?? 0)], note: ofProcess, toUs: null };
+  }
+  const note = run.notes.find(({ record }) => record.atUs === outage?.fromUs);
+  return outage && note && { kind: outage.kind, nodes: outage.nodes, note, toUs: outage.toUs };
+}
+
+function outcomeOf({ transitions }: Proposal): InterruptedVote["outcome"] {
+  const state = transitions[1]?.state ?? "open";
+  return state === "open" || state === "accepted" || state === "rejected" ? state : "undecided";
+}
+
+export function storyOf(
+  context: Context,
+  { kind, nodes, note, toUs }: Fault,
+  proposals: readonly Proposal[],
+): LogStory {
+  const { run, situation } = context;
+  const { atUs } = note.record;
+  const elected = run.elections.find(
+    (one) => one.atUs > atUs && one.atUs <= (toUs ?? one.atUs) + ELECTION_US,
+  );
+  const isLost = elected !== undefined || situation.quorum?.state !== "committing";
+  // A proposal that was overwritten and sent again has its entry in the new term.
+  const inherited = Math.min(note.lastIndex, (elected?.firstIndex ?? Number.POSITIVE_INFINITY) - 1);
+  const vote = proposals.findLast(
+    ({ transitions: [opened, decided] }) =>
+      opened !== undefined &&
+      opened.index <= inherited &&
+      (decided === undefined || decided.index > Math.max(note.committed, opened.index)),
+  );
+  return {
+    kind,
+    nodes,
+    isOver: toUs !== null,
+    lostLeader: isLost && note.leaderNode !== undefined ? nodeName(note.leaderNode) : null,
+    election: elected
+      ? {
+          leader: nodeName(elected.leader),
+          afterUs: elected.atUs - atUs,
+          event: eventIdText(elected.leader, elected.seq),
+          firstIndex: elected.firstIndex,
+          hasAllCommitted: elected.firstIndex > note.committed,
+        }
+      : null,
+    vote: isLost && vote ? { id: vote.id, outcome: outcomeOf(vote) } : null,
+  };
+}
+
+/** Entries that are gone are known from the notes of the fault and its repair, which list what was not committed then. */
+export function compareWithLeader(
+  context: Context,
+  lane: Lane,
+  fault: Fault | undefined,
+): Pick<LogServer, "matchIndex" | "stale"> {
+  const conflicts = (index: number, term: number | undefined): boolean =>
+    (termAt(context, index) ?? term) !== term;
+  const shared = Math.min(lane.lastIndex, Math.max(context.committed, context.reference?.lastIndex ?? 0));
+  let matchIndex = shared;
+  while (matchIndex > lane.baseIndex && conflicts(matchIndex, lane.entryAt(matchIndex)?.term)) matchIndex--;
+  if (matchIndex < shared)
+    return {
+      matchIndex,
+      stale: { from: matchIndex + 1, count: lane.lastIndex - matchIndex, isOverwritten: false },
+    };
+  const { notes } = context.run;
+  const [lost = []] = notes
+    .slice(fault === undefined ? notes.length : notes.lastIndexOf(fault.note))
+    .map(({ open }) => {
+      const own = open.filter(({ nodes }) => nodes.includes(lane.node.index));
+      const first = own.findIndex(({ index, term }) => conflicts(index, term));
+      return first < 0 ? [] : own.slice(first);
+    })
+    .sort((a, b) => b.length - a.length);
+  return {
+    matchIndex,
+    stale: lost[0] ? { from: lost[0].index, count: lost.length, isOverwritten: true } : null,
+  };
+}

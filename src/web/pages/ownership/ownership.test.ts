@@ -1,0 +1,131 @@
+// The record of ownership against the registries themselves, and the cards that the page makes of it.
+import { expect, test } from "vitest";
+import { NAMES_MAX } from "../../../analysis/run/ownership-log.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import type { Action } from "../../../host/protocol.ts";
+import { lanesFor } from "../../../host/views/name-lanes.ts";
+import { createOwnershipView } from "../../../host/views/ownership-view.ts";
+import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
+import { cardsOf } from "./name-cards.ts";
+
+const SLOW = { timeout: 120_000 };
+
+const read = (run: Run, params = {}) => createOwnershipView().render(run, {} as never, params);
+const told = (run: Run): string =>
+  cardsOf(read(run).chosen)
+    .map(({ title }) => title)
+    .join(" ");
+const kill = (target: string): Action => ({ kind: "kill_process", target, reason: "kill" });
+
+function give(run: Run, action: Action, seconds: number): void {
+  run.world.take(action);
+  run.advance(run.world.nowUs + 1e6 * seconds, Number.POSITIVE_INFINITY);
+}
+
+function platform(parameters = {}, isLean = false): Run {
+  const options = optionsFor("platform", 42, {
+    nodes: 3,
+    agentsPerNode: 1,
+    taskEveryMs: 1_000,
+    ...parameters,
+  });
+  const run = new Run({ ...options, checks: false, isLean });
+  run.advance(1_500_000, Number.POSITIVE_INFINITY);
+  return run;
+}
+
+function expectTrueRecord({ world, owners }: Run): void {
+  const real = world.nodes.flatMap((node) => [
+    ...Array.from(node.names, ([key, pid]) => `/${key} ${pid}`),
+    ...(readRegistry(node)?.entries ?? [])
+      .filter(({ pid }) => node.find(pid))
+      .map(({ namespace, key, pid }) => `${namespace}/${key} ${pid}`),
+  ]);
+  const recorded = owners
+    .capture()
+    .filter(({ kind }) => kind === "local" || kind === "platform")
+    .flatMap(({ registry, key, holdings }) =>
+      holdings.flatMap(({ pid, end }) => (end ? [] : `${registry}/${key} ${pid}`)),
+    );
+  expect(recorded.sort().join("\n")).toBe(real.sort().join("\n"));
+}
+
+test("a restart within a millisecond leaves its gap, rewinds with the run and changes no hash", SLOW, () => {
+  const [run, unobserved] = [platform(), platform({}, true)];
+  const [capture, before, old] = [run.capture(), read(run), String(run.world.nodes[1].names.get("agent_02"))];
+  for (const one of [run, unobserved]) give(one, kill("n2:agent_02"), 1);
+  const after = read(run);
+  expect(after.chosen.periods.map(({ pids }) => pids)).toEqual([
+    [old],
+    [],
+    [String(run.world.nodes[1].names.get("agent_02"))],
+  ]);
+  expect(told(run)).toMatch(/^You killed agent_02. A new process .* Found again after \d+\sµs.$/);
+  expect(lanesFor(run, [old], 3).map(({ id }) => id)).toEqual([after.chosen.id]);
+  expect(read(run, { filter: "services n2 telemetry" }).lanes[0].id).toBe("services on n2/telemetry");
+  expect(run.world.hash()).toBe(unobserved.world.hash());
+  run.restore(capture);
+  expect(read(run)).toEqual(before);
+  give(run, kill("n2:agent_02"), 1);
+  expect(read(run)).toEqual(after);
+});
+
+test.each([
+  ["the platform", () => platform()],
+  ["the legacy backend", () => platform({ stage: 0 })],
+  ["the replicated registry", () => openRun("split-heal-registry", 1, { checks: false })],
+])("the record equals the tables of %s through crashes of the registry", SLOW, (_, open) => {
+  const run = open();
+  run.advance(2_000_000, Number.POSITIVE_INFINITY);
+  const faults: Action[] = [
+    kill("n1:process_registry"),
+    kill("n2:registry_tables"),
+    { kind: "crash_node", target: "n3" },
+    { kind: "restart_node", target: "n3" },
+  ];
+  for (const fault of faults) {
+    give(run, fault, 0.01);
+    expectTrueRecord(run);
+    run.advance(run.world.nowUs + 1_000_000, Number.POSITIVE_INFINITY);
+    expectTrueRecord(run);
+  }
+});
+
+test("a partition gives a name a holder on each side, until it heals", SLOW, () => {
+  const run = platform();
+  give(run, { kind: "switch_registry", target: "network", backend: "replicated" }, 3);
+  expect(read(run)).toMatchObject({
+    backend: { active: "replicated" },
+    chosen: { answers: [{ nodes: ["n1", "n2", "n3"] }] },
+  });
+  give(run, { kind: "partition", target: "network", group: ["n3"] }, 7);
+  const { answers, periods } = read(run).chosen;
+  const [old, next] = periods.at(-1).pids;
+  expect(answers).toEqual([
+    { nodes: ["n1", "n2"], pid: next },
+    { nodes: ["n3"], pid: old },
+  ]);
+  expect(told(run)).toMatch(/partitioned.* 2 holders/);
+  give(run, { kind: "heal_all", target: "network" }, 7);
+  expect(told(run)).toMatch(/partitioned.* One holder again/);
+  expectTrueRecord(run);
+});
+
+test("the record is bounded, and released names do not evict a lost one", SLOW, () => {
+  const run = openRun("registers", 1);
+  run.advance(100_000, Number.POSITIVE_INFINITY);
+  give(run, { kind: "crash_node", target: "n2" }, 0.1);
+  const [[node], lost] = [run.world.nodes, read(run).chosen];
+  const change = (key: number, isHeld: boolean): void =>
+    run.owners.change(node, { kind: "unique", registry: "jobs", key, pid: node.initPid, isHeld });
+  for (let job = 0; job < 2_000; job++)
+    for (const isHeld of [true, false]) {
+      run.step();
+      for (const key of [job, -1]) change(key, isHeld);
+    }
+  expect(run.owners.capture().flatMap(({ holdings }) => holdings).length).toBeLessThan(300);
+  expect(read(run).chosen).toEqual(lost);
+  for (let job = 0; job < NAMES_MAX + 10; job++) change(job, true);
+  expect(read(run)).toMatchObject({ matchCount: NAMES_MAX, reachedLimit: NAMES_MAX });
+});
