@@ -32,12 +32,14 @@ async function expectCalm(page: Page): Promise<void> {
   expect(controls.length - NODES_AND_AGENTS, controls.join(" | ")).toBeLessThanOrEqual(CONTROLS_MAX);
   const overview = page.getByRole("region", { name: "Overview", exact: true });
   for (const size of [
+    { width: 1366, height: 650 },
     { width: 1280, height: 720 },
     { width: 1440, height: 900 },
   ]) {
     await page.setViewportSize(size);
     await expect.poll(() => overview.evaluate((area) => area.scrollHeight - area.clientHeight)).toBe(0);
     await expect(page.getByRole("region", { name: "Draw a digit" })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole("region", { name: "p95 latency" })).toHaveCount(size.height === 900 ? 1 : 0);
   }
 }
 
@@ -46,7 +48,7 @@ test("at most 40 controls and no scrolling, at rest and during a surge; on a pho
 }, async ({ page }) => {
   await openPaused(page, "");
   await seek(page, 3);
-  await expect(page.locator(".headline-sentence")).not.toContainText(/OTP|Raft|Elixir|supervis|hyperparam/i);
+  await expect(page.locator(".page-intro")).toContainText("A simulated Elixir/OTP cluster. Ten agents");
   await expectCalm(page);
 
   await page.setViewportSize({ width: 390, height: 844 });
@@ -62,6 +64,12 @@ test("at most 40 controls and no scrolling, at rest and during a surge; on a pho
   await advance(page, 1.5);
   await expectCalm(page);
 
+  await advance(page, 5);
+  await page.setViewportSize({ width: 390, height: 844 });
+  const result = page.getByRole("list", { name: "What happened" }).getByRole("listitem").nth(2);
+  for (const part of [result, ...(await agents.all())]) await expect(part).toBeInViewport({ ratio: 0.99 });
+
+  await page.setViewportSize({ width: 1440, height: 900 });
   await page.getByRole("button", { name: "Wrong?" }).click();
   await page.getByRole("button", { name: /^Label it 7/ }).click();
   await advance(page, 0.5);

@@ -40,11 +40,11 @@ function watchTakeover(): void {
   const edgesIn = (selector: string): number[] =>
     [...document.querySelectorAll(selector)].flatMap((element) => {
       const { left, top, right, bottom } = element.getBoundingClientRect();
-      return [left, top, right, bottom];
+      return element.checkVisibility() ? [left, top, right, bottom] : [];
     });
   const measure = (within: string) => ({
     boxes: edgesIn(
-      `${within} :is(.top-bar, nav, .headline, main, .transport, .part-card, .picture, .button-primary)`,
+      `${within} :is(.top-bar, nav, .page-intro, .story-cards, main, .transport, .part-card, .picture, .button-primary)`,
     ),
     nodes: edgesIn(`${within} [data-node] circle.picture-body`),
   });
@@ -71,7 +71,7 @@ async function crashesAfterElection(page: Page): Promise<number> {
 
 for (const [viewport, colorScheme] of [
   [{ width: 1440, height: 900 }, "light"],
-  [{ width: 1280, height: 720 }, "dark"],
+  [{ width: 1366, height: 650 }, "dark"],
   [PHONE, "dark"],
 ] as const)
   test(`at ${viewport.width} px, ${colorScheme}, it is accessible, and the live page takes its place`, {
@@ -104,11 +104,14 @@ test("an impatient double press crashes one machine", async ({ page }) => {
 
 test("the three actions are kept together", async ({ page }) => {
   const { screen, start } = await openHeld(page);
-  for (const name of ["10× traffic", "Change the handwriting", CRASH.name])
+  for (const name of ["10× traffic", "Kill an agent", CRASH.name])
     await screen.getByRole("button", { name }).click();
   await start();
-  for (const name of ["End the surge", "Restore the handwriting", /^Restart n\d$/])
+  for (const name of ["End the surge", /^Restart n\d$/])
     await expect(page.getByRole("button", { name })).toBeVisible();
+  await expect
+    .poll(() => inPage(page, "client.inputs().map(({ action }) => action.kind)"))
+    .toContain("kill_process");
 });
 
 test("presses by key are kept in order, and so is the focus", { tag: "@gate" }, async ({ page }) => {
@@ -148,16 +151,16 @@ test.describe("on a touch screen", () => {
   });
 });
 
-test("a stored theme wins over the system's, and a stored language shows no English narration", async ({
+test("a stored theme wins over the system's, and the introduction is there in any narration style", async ({
   page,
 }) => {
   const stored = JSON.stringify({ themeChoice: "dark", level: "operator_de" });
   await page.addInitScript((text) => localStorage.setItem("mabeam.preferences", text), stored);
   const { screen, start } = await openHeld(page);
   await expect(screen.locator(".top-bar")).toHaveCSS("color-scheme", "dark");
-  await expect(screen.locator(".headline-sentence")).toBeHidden();
+  await expect(screen.locator(".page-intro > p")).toBeVisible();
   await start();
-  await expect(page.locator(".headline-sentence")).toBeVisible();
+  await expect(page.locator(".page-intro > p")).toBeVisible();
 });
 
 test("other links get the skeleton", async ({ page }) => {

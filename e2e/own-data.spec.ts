@@ -44,7 +44,7 @@ test("a dropped table is corrected, learnt, compared and asked for by its link",
   expect((await seek(page, 2.5)).parameters).toMatchObject({ edition: NEWEST_EDITION });
   await expect(page.getByRole("region", { name: "Predictions" })).toContainText("<b>Gentoo</b>");
 
-  await expect(page.getByText(/majority\s43\.5%, linear\s\d+/).first()).toBeVisible();
+  await expect(page.getByText(/linear\s[\d.]+%; majority\s43\.5%/).first()).toBeVisible();
   await page.keyboard.press("b");
   const compare = page.getByRole("main", { name: "Compare" });
   await compare.getByLabel("Change in B").selectOption({ label: "Initial learning rate" });

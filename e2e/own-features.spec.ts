@@ -85,9 +85,15 @@ test("an agent's action is read from a plan, and its event is told", async ({ pa
 test("agents tune an Elixir GenServer, and the Decisions page lists its trials", async ({ page }) => {
   await runTemplate(page, "tuned-cache.ex");
   await seek(page, 7);
-  await show(page, "Overview", /hit rate against cache_ttl_ms\..*Measured: \d+: [\d.]+;/);
+  await goTo(page, "Decisions", "Trials");
+  await expect(page.getByRole("main")).toContainText(
+    /hit rate against cache_ttl_ms\..*Measured: \d+: [\d.]+;/,
+  );
+  await show(page, "Overview", /Hit rate.*agents [\d.]+/);
   await page.getByRole("button", { name: "Compare without tuning" }).click();
-  await expect(page.getByText(/^Last 3 s: [\d.]+ with/)).toBeVisible();
+  await expect(page.getByRole("list", { name: "Gain and cost of tuning" })).toContainText(
+    /Mean since \d+ s [\d.]+/,
+  );
   await goTo(page, "Decisions", "Proposals");
   await expect(page.getByRole("region", { name: "Trials" }).first()).toContainText(
     /cache_ttl_ms \d+ → \d+Betterhit rate [\d.]+ → [\d.]+ \([\d.]+% ± [\d.]+% better\)Searchn\d, n\d/,

@@ -9,7 +9,7 @@ test.use({ viewport: { width: 1440, height: 900 } });
 
 const cluster = (page: Page) => page.getByRole("region", { name: "Cluster", exact: true });
 const agentsOn = (page: Page) => cluster(page).getByRole("button", { name: /^agent_\d+,/ });
-const stat = (page: Page, label: string) => page.getByRole("listitem").filter({ hasText: label });
+const health = (page: Page) => page.getByRole("list", { name: "Summary" });
 
 const openPlatform = (page: Page) => openPaused(page, "#/run/platform?seed=42&t=2");
 
@@ -18,7 +18,7 @@ test("the overview needs no scrolling, and its agents and pages stay in view on 
 }, async ({ page }) => {
   await openPlatform(page);
   await expect(page.getByRole("region", { name: "Predictions" })).toBeInViewport({ ratio: 1 });
-  await expect(stat(page, "System health")).toContainText("Healthy");
+  await expect(health(page)).toContainText("Healthy");
   for (const [width, height] of [
     [1440, 900],
     [1280, 720],
@@ -80,7 +80,7 @@ test("the leader's crash is told in slow motion, and the speed returns", { tag: 
   await crash.click();
   await expect(page.getByText(/^Slow motion 0/)).toBeVisible();
   await expect(page.getByRole("button", { name: `${leader} crashed` })).toBeVisible();
-  await expect(stat(page, "Raft leader")).toContainText("None");
+  await expect(cluster(page).getByRole("button", { name: /^n\d leader/ })).toHaveCount(0);
   await page.getByRole("button", { name: "Play", exact: true }).click();
   const story = page.getByRole("list", { name: "What happened" });
   await expect(story).toContainText("2 agents moved");

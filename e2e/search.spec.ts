@@ -79,21 +79,24 @@ test("a dragged value is tried on two nodes and voted on, unless the variable is
 
 test("the run without tuning follows the run, also back in time", { tag: "@gate" }, async ({ page }) => {
   await openPaused(page, "");
-  await seek(page, 4);
-  await card(page).getByRole("combobox", { name: "Variable" }).selectOption("optimiser");
-  await page.getByRole("button", { name: "Compare without tuning" }).click();
-  const difference = page.getByText(/^Last 3 s/);
+  await seek(page, 7);
+  await page.getByRole("combobox", { name: "Setting shown" }).selectOption("optimiser");
+  const compare = page.getByRole("button", { name: "Compare without tuning" });
+  await compare.press("Enter");
+  const difference = page.getByRole("list", { name: "Gain and cost of tuning" });
   const figures = async (): Promise<number[]> =>
     [...((await difference.textContent()) ?? "").matchAll(/([\d.]+)%/g)].map(([, one]) => Number(one));
-  await expect(difference).toContainText(/% with tuning, [\d.]+% without/);
-  await advance(page, 3);
+  await expect(difference).toContainText(/^Gain .*% instead of [\d.]+%/);
   await expect(page.getByRole("figure", { name: "Validation accuracy over time" })).toContainText(
-    "without tuning at",
+    "without tuning",
   );
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
   const [tuned = 0, untuned = 0] = await figures();
   expect(tuned).toBeGreaterThan(untuned + 3);
   await seek(page, 1);
   await expect.poll(async () => (await figures())[0]).toBeLessThan(untuned);
-  await page.getByRole("button", { name: "Compare without tuning" }).click();
+  await expect(page.getByRole("button", { name: "Back to the cluster" })).toBeFocused();
+  await page.keyboard.press("Enter");
   await expect(difference).toBeHidden();
+  await expect(compare).toBeFocused();
 });

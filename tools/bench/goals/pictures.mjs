@@ -57,7 +57,13 @@ async function frameRates(executablePath, url, cases) {
     for (const { name, scenario, button } of cases) {
       await choose(page, scenario);
       await page.waitForTimeout(2_000);
-      await (button === undefined ? primaryButton(page) : page.getByRole("button", { name: button })).click();
+      const isInMenu =
+        button !== undefined && (await page.getByRole("button", { name: button }).count()) === 0;
+      if (isInMenu) await page.getByRole("button", { name: "Other faults" }).click();
+      await (button === undefined
+        ? primaryButton(page)
+        : page.getByRole(isInMenu ? "menuitem" : "button", { name: button })
+      ).click();
       const rates = [];
       for (let i = 0; i < ROUNDS; i++) rates.push(await framesWhile(page, () => page.waitForTimeout(100)));
       rows.push(framesRow(name, rates, FRAMES_MIN));

@@ -55,6 +55,7 @@ export function ClusterCard(props: ClusterCardProps): ReactNode {
         <ClusterPicture
           data={picture}
           onNode={select}
+          hasLaneFigures={false}
           {...{ requests, marks, onAgent, selection, playing, drawTimeUs, speed, ground }}
         />
       </div>

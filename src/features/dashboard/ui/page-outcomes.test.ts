@@ -14,13 +14,10 @@ import {
   supervisionOutcome,
 } from "../../../web/pages/supervision/restarted-part.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
-import { servingTiles } from "../../serving/ui/tiles.ts";
 import { createAgentsView } from "../view/agents-view.ts";
 import { createServicesView } from "../view/foundation-views.ts";
-import { createOverviewView } from "../view/overview-view.ts";
 import { agentsOutcome } from "./agents-outcome.ts";
 import { healthOutcome } from "./health-outcome.ts";
-import { tilesOf } from "./overview-tiles.ts";
 
 const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
@@ -46,20 +43,6 @@ test("the inspector says what a node is, and which one has the clients", () => {
   expect(inspect(0).about).toMatch(/^A simulated machine\./);
   expect(inspect(0).facts.find(({ name }) => name === "Connected to").value).toBe("n2, n3, n4 (clients)");
   expect(inspect(3).about).toContain("outside the cluster");
-});
-
-test("the Overview's health tile admits failing requests, which come first on a phone", () => {
-  const figures = { ...show(createOverviewView).data.figures, running: 200, agents: 200 };
-  const tiles = (failed: number, isPhone = false) =>
-    tilesOf(
-      figures,
-      servingTiles({ failed, clients: { p95Ms: 90, objectiveMs: 150, succeeded: 40, failed } }),
-      undefined,
-      isPhone,
-    );
-  expect(tiles(0)[0]).toMatchObject({ value: "Healthy", tone: undefined });
-  expect(tiles(60)[0]).toMatchObject({ value: "At risk", detail: "requests fail", tone: "warning" });
-  expect(tiles(60, true).map(({ value }) => value)).toEqual(["60%", "90\u00a0ms", "At risk", "200/200"]);
 });
 
 test("Agents names the largest wrong cell of the confusion matrix", () => {

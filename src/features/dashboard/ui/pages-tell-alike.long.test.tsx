@@ -58,7 +58,7 @@ test("every page states a forced value, a surge and a crash, each once", async (
   await session.act({ kind: "set_inference_load", target: "network", requests: 1_000 });
   await seek(12_500_000);
   await open("overview");
-  const [, share] = /Failed requests\D*(\d+%)/.exec(textOf("main")) ?? [];
+  const [, share] = /(\d+%) of requests fail/.exec(textOf(".cluster-health")) ?? [];
   await expectOnEveryPage(/Traffic is 10 times/, new RegExp(`${share} of (the )?requests fail`));
   expect(textOf(".picture svg")).toMatch(/\d{3} failed.*failed requests/);
   const alerts = (withRoutine: boolean) =>

@@ -69,7 +69,6 @@ export interface HealthFigure extends Pick<ClusterStatus, "word" | "cause" | "ca
 export interface Figures {
   readonly metric: Metric;
   readonly health: HealthFigure;
-  readonly alertsFiring: number;
   readonly accuracy: number | null;
   readonly baseline: number | null;
   readonly running: number;

@@ -11,6 +11,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
 import {
   clientFiguresOf,
+  type PlatformParameters,
   readClientFigures,
   readLiveStudy,
   readSource,
@@ -28,7 +29,7 @@ export interface Focus {
 }
 
 export function readFocus(run: Run, chosen: string): Focus {
-  const { nodes, actions } = run.world;
+  const { nodes, actions, parameters } = run.world;
   const { action, atUs: actionUs = null } = run.notes.findLast((note) => turnsChart(run, note))?.record ?? {};
   const spec = action && actions.find(action.kind);
   const { searched, own } = readSearchedVariables(run);
@@ -49,7 +50,10 @@ export function readFocus(run: Run, chosen: string): Focus {
     ({ variable, version }) => version > 1 && training.includes(variable),
   );
   const ofModel = changed?.variable ?? training[0];
-  if (spec?.retunes === "training") return { variable: ofModel, isTraffic: false, actionUs };
+  // A user who brings a table first wants to know how well it is learned.
+  const isAboutTable =
+    action === undefined && own.length === 0 && Boolean((parameters as PlatformParameters).data);
+  if (isAboutTable || spec?.retunes === "training") return { variable: ofModel, isTraffic: false, actionUs };
   const usual = (action && live.find(isForClients)) ?? own[0] ?? live[0];
   return usual === undefined ? { variable: ofModel, isTraffic: hasClients, actionUs } : focusOn(usual);
 }

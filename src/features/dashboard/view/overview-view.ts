@@ -8,7 +8,6 @@ import {
   type ClusterStatus,
   readAccuracy,
   readAgents,
-  readAlertHistory,
   readMetric,
   readPlacement,
   readRestarts,
@@ -70,7 +69,6 @@ function figuresOf({ world }: Run, health: ClusterStatus, agents: readonly Agent
   return {
     metric: readMetric(nodes),
     health: healthFigure(health),
-    alertsFiring: readAlertHistory(nodes).filter(({ resolvedAtUs }) => resolvedAtUs === null).length,
     accuracy: accuracy?.mean ?? null,
     baseline: baseline?.mean ?? null,
     running: placement.running,

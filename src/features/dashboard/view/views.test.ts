@@ -60,7 +60,8 @@ describe("three seconds after the user's proposal", () => {
 
   test("the overview's figures are those of the summary", () => {
     const { accuracy, baselineAccuracy } = summarizePlatform(run.world.nodes);
-    const { figures, history } = show(createOverviewView, run).data ?? {};
+    const { figures, chart } = show(createOverviewView, run).data;
+    const { history } = chart.subject;
     expect(figures).toMatchObject({
       accuracy,
       baseline: baselineAccuracy,
@@ -72,7 +73,7 @@ describe("three seconds after the user's proposal", () => {
   });
 
   test("every accepted change has a marker", () => {
-    const history = show(createOverviewView, run).data?.history;
+    const { history } = show(createOverviewView, run).data.chart.subject;
     const variables = Object.values(readTeam(run.world.nodes).variables).filter(
       ({ spec }) => !spec.conflictRule,
     );
@@ -82,7 +83,7 @@ describe("three seconds after the user's proposal", () => {
   });
 
   test("the user's proposal stays in view, with every agent's evaluation, although agents have proposed since", () => {
-    const { proposal, search, status } = show(createOverviewView, run).tuning;
+    const { proposal, search, status } = show(createOverviewView, run, { picture: "search" }).tuning;
     expect(status.text).toMatch(/^You proposed 128\./);
     expect(search).toMatchObject({ specs: [{ name: "batch_size" }], candidate: { place: [128] } });
     expect(proposal).not.toBe(readTeam(run.world.nodes).proposals.at(-1)?.id);
@@ -90,7 +91,7 @@ describe("three seconds after the user's proposal", () => {
   });
 
   test("the proposal's correlation id leads from its opening through all votes", () => {
-    const correlation = show(createOverviewView, run).tuning.proposal;
+    const correlation = show(createOverviewView, run, { picture: "search" }).tuning.proposal;
     const { rows = [], isProposal } =
       createEventsExtension()(run, { tab: "store", correlation }, context).store ?? {};
     expect(isProposal).toBe(true);

@@ -24,9 +24,7 @@ type Shown = readonly [name: string, value: string];
 /** Statements about the present. Each captures its figure. */
 const SENTENCES: readonly (readonly [string, RegExp])[] = [
   ["p95 latency", /p95 latency(?: \(ms\))?:? (?:is |of )?([+−]?[\d.]+(?: m?s)?)/gi],
-  ["p95 latency", /last second at ([\d.]+ m?s)/g],
   ["failed requests", /([\d.]+%) of (?:the |all )?requests (?:fail|are failing)\b/g],
-  ["failed requests", /last second: ([\d.]+%) failed/g],
   ["requests", /Predictions ([\d ]+)\/s/g],
   ["requests", /(\d[\d ]*) answers a second/g],
   ["alerts", /Firing alerts: (\d+)/g],
@@ -70,6 +68,9 @@ function shownOnPage(): Shown[] {
   return [
     ...labelled(".stat-card", ".stat-label", ".stat-value"),
     ...rows(),
+    ...[...document.querySelectorAll<HTMLElement>(".cluster-health > :first-child")].map(
+      ({ title }): Shown => ["agents running", title.split(" ")[0]],
+    ),
     ...queuesIn(text),
     ...SENTENCES.flatMap(([name, pattern]) =>
       [...text.matchAll(pattern)].map(([, value]): Shown => [name, value]),

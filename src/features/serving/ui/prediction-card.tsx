@@ -2,6 +2,7 @@
  * The user draws a digit or types a row, the cluster answers, and goes on answering as new models are released. Pressing a
  * class labels the input, which adds it to the agents' training. `--predict-pad` sets the card's size.
  */
+
 import { type CSSProperties, memo, type ReactNode, useCallback, useState } from "react";
 import { create } from "zustand";
 import { percentText } from "../../../engine/base/index.ts";
@@ -9,6 +10,7 @@ import type { Action } from "../../../host/protocol.ts";
 import { pixelsOf, SIDE, type Stroke } from "../../../platform/drawing.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
+import { setPage } from "../../../web/state/ui-store.ts";
 import type { PredictionAssigns, WatchedPrediction } from "../view/prediction.ts";
 import { DrawingPad } from "./drawing-pad.tsx";
 import { firstAnswerText, resultText, statusOf } from "./prediction-status.ts";
@@ -112,7 +114,10 @@ function DigitCard({ prediction, act, playing, isCompact, hasScore }: Prediction
       ) : null}
       <StatusLine {...{ watched, playing }}>
         {request === null ? (
-          hasScore && score !== null && `${percentText(score)} accuracy`
+          <>
+            {hasScore && score !== null && <span>{`${percentText(score)} accuracy`}</span>}
+            <LinkButton onPress={() => setPage(uiStore, "data")}>Use your own data</LinkButton>
+          </>
         ) : (
           <>
             {playing ? "" : "Paused. "}

@@ -35,6 +35,8 @@ interface ClusterPictureProps extends Pick<NodeProps, "data" | "marks" | "select
   readonly speed?: number;
   /** Without a legend. */
   readonly isCompact?: boolean;
+  /** Whether each lane states its batch size and failures. False beside charts that do, and by default in a compact picture. */
+  readonly hasLaneFigures?: boolean;
   /** Drawn above the links and below the nodes. */
   readonly ground?: ((layout: ClusterLayout) => ReactNode) | undefined;
   /** The caller's own notes on the node with this index. They come first. */
@@ -75,7 +77,11 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
           <>
             <SideGrounds {...{ data, layout, sides }} />
             {requests && clients && lanes && (
-              <Lanes {...{ data, layout, lanes, requests, clients, speed }} trials={marks?.trials} />
+              <Lanes
+                {...{ data, layout, lanes, requests, clients, speed }}
+                trials={marks?.trials}
+                hasFigures={props.hasLaneFigures ?? !props.isCompact}
+              />
             )}
             <Links {...{ data, layout, speed, hasHeartbeats }} />
             {requests && !clients && <Requests {...{ data, layout, speed, requests, onNode }} />}

@@ -64,7 +64,9 @@ test.each([
           sidesOf(count, cutOff(group, count)),
         );
         for (const [index, { x, y }] of points.entries()) {
-          expect(Math.min(x - lanes.left - lanes.width, y, width - x, height - y)).toBeGreaterThan(radius);
+          expect(Math.min(x - lanes.batchLeft - lanes.batchWidth, y, width - x, height - y)).toBeGreaterThan(
+            radius,
+          );
           for (const other of points.slice(0, index)) {
             expect(Math.abs(y - other.y)).toBeGreaterThan(radius);
             expect(Math.hypot(x - other.x, y - other.y)).toBeGreaterThan(2 * radius);
@@ -99,7 +101,7 @@ test("on a phone every node has room for a note, clear of the queues and of the 
   );
   expect(placed).toHaveLength(points.length);
   for (const [own, { at, width }] of placed.entries()) {
-    expect(at.x).toBeGreaterThan((lanes?.left ?? 0) + (lanes?.width ?? 0));
+    expect(at.x).toBeGreaterThan(lanes.batchLeft + lanes.batchWidth);
     for (const { x, y } of points.toSpliced(own, 1)) {
       const across = Math.max(at.x - x, 0, x - at.x - width);
       expect(Math.hypot(across, Math.max(at.y - y, 0, y - at.y - NOTE_HEIGHT))).toBeGreaterThan(radius);
@@ -116,5 +118,5 @@ test("on a phone a wide note is moved off the queues", () => {
     layout,
     points.map((_, node) => (node === leftmost ? [note] : [])),
   );
-  expect(placed.at.x).toBeGreaterThan(lanes.left + lanes.width);
+  expect(placed.at.x).toBeGreaterThan(lanes.batchLeft + lanes.batchWidth);
 });

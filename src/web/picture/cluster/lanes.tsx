@@ -7,6 +7,7 @@ import type {
   PictureQueue,
   PictureRequests,
 } from "../../../analysis/cluster/picture-data.ts";
+import { formatShare } from "../../../analysis/figures/numbers.ts";
 import { shortened } from "../../widgets/words.ts";
 import { Control } from "../control.tsx";
 import type { Point } from "../geometry.ts";
@@ -15,7 +16,7 @@ import { Badge, Box, Label } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
 import type { ClusterLayout, Lanes as LaneLayout } from "./layout.ts";
 import type { TuningMarks } from "./marks.ts";
-import { outsideTrouble } from "./wording.ts";
+import { type Note, outsideTrouble } from "./wording.ts";
 
 interface LanesProps {
   readonly data: ClusterPictureData;
@@ -25,6 +26,7 @@ interface LanesProps {
   readonly clients: PictureClients;
   readonly trials: TuningMarks["trials"] | undefined;
   readonly speed: number;
+  readonly hasFigures: boolean;
 }
 
 const CLIENTS = { width: 80, height: 56 } as const;
@@ -72,9 +74,7 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
   const source = isNarrow
     ? `M4 ${22 - y}V0`
     : `M${CLIENTS.width} ${clientY}C${left - 12} ${clientY} ${CLIENTS.width + 12} 0 ${left} 0`;
-  const length = Math.floor((right - left) / CHARACTER_WIDTH);
-  const isLabelled =
-    hasLaneLabels(lanes) && trial?.nodes.find((node) => requests.answered[node] !== null) === index;
+  const isFirst = trial?.nodes.find((node) => requests.answered[node] !== null) === index;
   return (
     <g data-lane={data.nodes[index]?.name} data-trial={trial && true} transform={`translate(0 ${y})`}>
       <path
@@ -103,12 +103,44 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
           />
         </>
       )}
-      {trial && isLabelled && (
-        <Label at={{ x: right, y: height / 2 + 10 }} anchor="end" tone={trial.note.tone} isBold>
-          {trial.note.text.length <= length ? trial.note.text : shortened(trial.note.short, length)}
-        </Label>
+      {hasLaneLabels(lanes) && !isLost && (
+        <LaneLabels
+          queue={props.hasFigures ? queue : null}
+          note={isFirst ? trial?.note : undefined}
+          {...{ height, lanes }}
+        />
       )}
     </g>
+  );
+}
+
+/** A trial's note takes the place of the batch size, and the share of failures gets the room that is left. */
+function LaneLabels({
+  queue,
+  note,
+  height,
+  lanes,
+}: BoxProps & { readonly note: Note | undefined }): ReactNode {
+  const [right, y] = [lanes.batchLeft + lanes.batchWidth, height / 2 + 10];
+  const length = Math.floor((right - lanes.left) / CHARACTER_WIDTH);
+  const failures = queue?.failedShare ? `${formatShare(queue.failedShare)} fail` : "";
+  const size =
+    queue?.p95Ms == null || (lanes.isNarrow && failures !== "") ? "" : `${queue.concurrency} at a time`;
+  const batch =
+    note === undefined ? size : note.text.length <= length ? note.text : shortened(note.short, length);
+  return (
+    <>
+      {failures !== "" && failures.length + batch.length < length - 1 && (
+        <Label at={{ x: lanes.left, y }} anchor="start" tone="bad">
+          {failures}
+        </Label>
+      )}
+      {batch !== "" && (
+        <Label at={{ x: right, y }} anchor="end" tone={note?.tone ?? "neutral"} isBold={note !== undefined}>
+          {batch}
+        </Label>
+      )}
+    </>
   );
 }
 

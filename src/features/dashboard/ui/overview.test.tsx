@@ -1,0 +1,144 @@
+// What the Overview says and draws of real runs.
+
+import { renderToStaticMarkup } from "react-dom/server";
+import { beforeAll, describe, expect, test } from "vitest";
+import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
+import { formatCount } from "../../../analysis/figures/numbers.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
+import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import { PictureWidth } from "../../../web/picture/picture.tsx";
+import { readClients } from "../../serving/read-clients.ts";
+import { createOverviewView } from "../view/overview-view.ts";
+import { curveDifferences, trafficDifferences } from "./charts/differences.ts";
+import { TrafficChart } from "./charts/traffic-chart.tsx";
+import { healthLineOf, introductionOf } from "./overview-words.ts";
+import { marksOf } from "./story/tuning-marks.ts";
+
+function open(parameters = {}): Run {
+  const small = {
+    nodes: 3,
+    agentsPerNode: 1,
+    requestsPerSecond: 50,
+    trafficPattern: "steady",
+    networkVariables: "off",
+  };
+  return new Run(optionsFor("platform", 42, { ...DEFAULT_SCENARIO.preset, ...small, ...parameters }));
+}
+
+function showAt(run: Run, atS: number, params = {}) {
+  run.advance(atS * 1_000_000, Number.POSITIVE_INFINITY);
+  return createOverviewView().render(run, { playing: false }, params).data;
+}
+
+function chartOf(seconds): string {
+  return renderToStaticMarkup(
+    <PictureWidth value={960}>
+      <TrafficChart seconds={seconds} spanS={[0, 20]} />
+    </PictureWidth>,
+  );
+}
+
+describe("a surge from 4 s to 9 s", () => {
+  const runs: Run[] = [];
+  const moments = [];
+  beforeAll(() => {
+    for (const tuning of ["on", "off"]) {
+      const run = open({ tuning });
+      runs.push(run);
+      for (let atS = 0.5; atS <= 13; atS += 0.5) {
+        const data = showAt(run, atS);
+        if (tuning === "on") moments.push(data);
+        if (atS === 4 || atS === 9) giveInput(run.world, data.offers.traffic.action);
+      }
+    }
+  }, 60_000);
+
+  test("the comparison counts every failure although the surge is over, and names the price", () => {
+    const differences = trafficDifferences(...runs.map((run) => readTrafficSeconds(run)), 150);
+    const [tuned, untuned] = runs.map(({ world }) => formatCount(readClients(world.nodes).failed));
+    expect(differences[0]).toEqual({ name: "Requests that failed", verdict: "gain", tuned, untuned });
+    expect(differences.map(({ verdict }) => verdict)).toEqual(["gain", "gain", "gain", "cost"]);
+    const same = readTrafficSeconds(runs[0]);
+    expect(trafficDifferences(same, same.slice(0, 7), 150).map(({ verdict }) => verdict)).toEqual(
+      Array(4).fill("same"),
+    );
+  });
+
+  test("the health line states failures in exactly the seconds that had some", () => {
+    const failing = moments.map(({ chart }) => chart.traffic.seconds.at(-1).failed > 0);
+    expect(failing).toContain(true);
+    expect(moments.map((one) => /% of requests fail/.test(healthLineOf(one).detail))).toEqual(failing);
+    const beforeAlert = { ...moments[failing.indexOf(true)], figures: moments[6].figures };
+    expect(healthLineOf(moments[6]).word).toBe("Healthy");
+    expect(healthLineOf(beforeAlert)).toMatchObject({ word: "At risk", tone: "warning" });
+  });
+
+  test("the picture and the card show the same race, and the card keeps its result", () => {
+    const { picture, loop, variable } = moments.find((one) => one.loop.leases.length > 1);
+    const onCard = variable.tried
+      .filter(({ outcome }) => outcome === "trying")
+      .map(({ value }) => `trying ${value}`);
+    expect(
+      marksOf(picture, loop, variable.words.name)
+        .trials.map(({ note }) => note.text)
+        .sort(),
+    ).toEqual(onCard.sort());
+    const cured = moments.find((one) => one.variable?.value > variable.value);
+    expect(cured.variable).toMatchObject({ previous: variable.value, tried: [{ outcome: "worse" }] });
+    expect(Object.values(marksOf(cured.picture, cured.loop).ballots)).toContain("accept");
+  });
+
+  test("overload and failures are drawn once they have happened, and failures also without a capacity", () => {
+    const seconds = readTrafficSeconds(runs[1]);
+    expect(chartOf(seconds.slice(0, 5))).not.toMatch(/line-plot-(failed|overload)/);
+    expect(chartOf(seconds)).toMatch(/line-plot-failed.*line-plot-overload.*overload for 5 s/);
+    const unmeasured = chartOf(seconds.map((one) => ({ ...one, capacity: null })));
+    expect(unmeasured).toMatch(/line-plot-failed.*answered in time/);
+    expect(unmeasured).not.toMatch(/capacity|overload/);
+  });
+});
+
+test("only the visitor changes the subject of the chart", { timeout: 60_000 }, () => {
+  const run = open({ nodes: 1, agentsPerNode: 2, requestsPerSecond: 10 });
+  const subjectsIn = (fromS: number, toS: number) => [
+    ...new Set(
+      Array.from({ length: toS - fromS + 1 }, (_, at) => showAt(run, fromS + at).chart.subject.kind),
+    ),
+  ];
+  expect(subjectsIn(0, 5)).toEqual(["traffic"]);
+  expect(showAt(run, 5, { variable: "momentum" }).chart.subject.kind).toBe("score");
+  expect(showAt(run, 5, { variable: "constructor" }).chart.subject.kind).toBe("traffic");
+  giveInput(run.world, showAt(run, 5).offers.handwriting.action);
+  expect(subjectsIn(6, 50)).toEqual(["score"]);
+  expect(showAt(run, 50).chart.spanS).toEqual([0, 50]);
+  giveInput(run.world, showAt(run, 50).offers.kill.action);
+  expect(subjectsIn(51, 52)).toEqual(["traffic"]);
+  expect(showAt(run, 52).chart.spanS).toEqual([12, 52]);
+  expect(showAt(run, 52, { untuned: true }).chart.spanS).toEqual([0, 52]);
+});
+
+test.each([
+  [{}, "Three agents train a digit reader, and vote on its settings."],
+  [{ nodes: 1, tuning: "off" }, "One agent trains a digit reader, with tuning switched off."],
+])("the introduction is true of a run with %o from its first moment", (parameters, text) => {
+  const run = open(parameters);
+  for (const atS of [0, 1.5])
+    expect(introductionOf(run.world.parameters, showAt(run, atS).figures)).toBe(
+      `A simulated Elixir/OTP cluster. ${text}`,
+    );
+});
+
+test("curves are compared over all of their time, not by their ends", () => {
+  const [own, untuned] = [
+    [
+      [0, 10],
+      [4, 50],
+    ],
+    [0, 1, 2, 3, 4].map((atS) => [atS, 40]),
+  ];
+  expect(curveDifferences({ own, untuned, unit: "%", isMaximized: true })).toMatchObject([
+    { verdict: "cost", tuned: "30%", untuned: "40%" },
+  ]);
+});
