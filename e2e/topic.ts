@@ -36,7 +36,7 @@ export async function tryTopic(page: Page, id: string): Promise<void> {
   await advance(page, 4 * speed);
   const caption = page.locator("main figcaption").first();
   const before = await caption.textContent();
-  const outcome = page.locator(".topic-outcome, .headline:visible").first();
+  const outcome = page.locator(".topic-outcome, .story-cards, .headline:visible").first();
   const said = await outcome.textContent();
   await (STAY_PAUSED.includes(id) ? primaryButton(page).press("Enter") : pressToPlay(primaryButton(page)));
   await advance(page, 5 * speed);

@@ -94,8 +94,8 @@ export const pageChunks = [
     name: "parts",
     test: anyOf(
       /^src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster|search)\/)/,
-      /^src\/web\/picture\/(picture|score|segments|use-cut-drag)\./,
-      /^src\/web\/parts\/(form|form-fields|page|stat-cards|time-series)\./,
+      /^src\/web\/picture\/(picture|score|segments|use-cut-drag|use-early-press)\./,
+      /^src\/web\/parts\/(form|form-fields|page|stat-cards|story-cards|time-series)\./,
       /^src\/web\/report\/(score-series|use-baselines)\./,
       /^src\/web\/pages\/(prediction-slot|variables\/variable-values)\./,
       /^src\/(platform\/drawing|engine\/base\/(listed|node-name|percent|pluralize))\./,

@@ -11,7 +11,7 @@ import { ensureInstalled } from "../install.mjs";
 import { serve } from "../static-server.mjs";
 import { openGallery, outcomeText, pressPrimary } from "./topics.mjs";
 
-const COVER = `.topic-text, .topic-bar > svg, .headline > *, .narration > *, .topology-lead { visibility: hidden }
+const COVER = `.topic-text, .topic-bar > svg, .headline > *, .story-cards, .narration > *, .topology-lead { visibility: hidden }
 .topic-bar { background: var(--surface-raised) !important }`;
 
 const { values, positionals } = parseArgs({

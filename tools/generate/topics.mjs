@@ -61,12 +61,14 @@ export function primaryButton(page) {
 }
 
 /**
- * The sentence at the top of the page. The Overview has it in the shell's headline.
+ * The sentence at the top of the page. A page with an introduction has three cards instead.
  *
  * @param {import("playwright").Page} page
  */
 export async function outcomeText(page) {
-  return (await page.locator(".topic-outcome, .headline:visible p").first().textContent()) ?? "";
+  return (
+    (await page.locator(".topic-outcome, .story-cards, .headline:visible p").first().textContent()) ?? ""
+  );
 }
 
 /**

@@ -217,11 +217,11 @@ export function layoutNotes<Note extends { readonly text: string; readonly short
     );
   const isNarrow = lanes?.isNarrow === true;
   // Beside lanes, the nodes stand so close that a note could hide a neighbour's agents, or seem to be that neighbour's.
-  const hidesNode = ({ at, width }: PlacedNote<Note>, own: number): boolean =>
+  const isNearOther = ({ at, width }: PlacedNote<Note>, own: number, distance: number): boolean =>
     lanes !== undefined &&
     points.some(({ x, y }, node) => {
       const nearest = { x: Math.max(at.x, Math.min(at.x + width, x)), y: at.y + NOTE_HEIGHT / 2 };
-      return node !== own && apart(nearest, { x, y }) < (isNarrow ? radius + NOTE_HEIGHT / 2 : 0.85 * radius);
+      return node !== own && apart(nearest, { x, y }) < distance;
     });
   const leftMin = lanes ? lanes.batchLeft + lanes.batchWidth + 4 : 1;
   for (const rank of [0, 1])
@@ -241,12 +241,16 @@ export function layoutNotes<Note extends { readonly text: string; readonly short
       };
       const isTooLong = isNarrow && placeOf(outer, note.text).width > 2.2 * radius;
       const texts = isTooLong ? [note.short] : [note.text, note.short];
-      const fitting = (lanes === undefined ? [outer] : [outer, -outer])
+      const free = (lanes === undefined ? [outer] : [outer, -outer])
         .flatMap((side) => texts.map((text) => placeOf(side, text)))
-        .find(
+        .filter(
           (one) =>
-            one.width <= (lanes === undefined ? 3.6 : 4.2) * radius && isFree(one) && !hidesNode(one, node),
+            one.width <= (lanes === undefined ? 3.6 : 4.2) * radius &&
+            isFree(one) &&
+            !isNearOther(one, node, 0.85 * radius),
         );
+      const fitting =
+        free.find((one) => !isNarrow || !isNearOther(one, node, radius + NOTE_HEIGHT / 2)) ?? free[0];
       if (fitting !== undefined) placed.push(fitting);
     }
   return placed;
