@@ -33,7 +33,7 @@ test("the majority shrinks the buffer until the minority's limit vetoes it", asy
     ],
   });
   expect(briefLines(world, summarizePlatform(world.nodes)).join("\n")).toMatch(
-    /vetoed \(3 for, 2 against\)\n {4}"Few writes": .* rises from .* the limit of 0.18/,
+    /vetoed\n {4}"Few writes": .* rises from .* the limit of 0.18/,
   );
 });
 

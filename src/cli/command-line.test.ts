@@ -66,12 +66,12 @@ describe("the text of run", () => {
       /^ {2}momentum = 0.5 \(initially [\d.]+; on probation\)\nunchanged variables: inference_batch_size = /m,
     );
     expect(stdout).toContain("momentum = 0.5, by user: accepted\n");
-    expect(stdout).not.toMatch(/orphans|drained|gaps|promotions|past its limit/);
+    expect(stdout).not.toMatch(/orphans|drained|gaps|promotions|past its limit|its minimum/);
   });
 
   it("says when the printed headroom is past its limit, before the agents have noticed", async () => {
     const command = "run platform --preset --set nodes=1 --until 3500ms --summary";
-    expect((await cli(command)).stdout).toContain("is past its limit of 3× at the end");
+    expect((await cli(command)).stdout).toContain("is below its minimum of 3× at the end");
   });
 
   it("writes the full summary as text, before the invariants", async () => {

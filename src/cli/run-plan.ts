@@ -154,7 +154,7 @@ function identityOf(parameters: Parameters): string {
 }
 
 /** The run at its beginning. */
-export function openPlan(plan: RunPlan, how: Pick<RunOptions, "checks" | "isLean">): Run {
+export function openPlan(plan: RunPlan, how: Pick<RunOptions, "checks" | "isLean" | "isSampled">): Run {
   const { scenario, seed, parameters, inputs, defects } = plan;
   return new Run({
     scenario,

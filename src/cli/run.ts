@@ -2,13 +2,13 @@
 
 import { existsSync } from "node:fs";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
+import type { Run } from "../analysis/run/run.ts";
 import { reportOf } from "../api/run-report.ts";
 import { isElixirFile } from "../elixir/project/files.ts";
 import { err, ok, pluralize, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
 import { settled } from "../engine/world/scenario.ts";
-import type { World } from "../engine/world/world.ts";
 import { userPath } from "../host/node/files.ts";
 import { withElapsedTime } from "../host/node/progress.ts";
 import { readResources } from "../host/node/resources.ts";
@@ -30,7 +30,7 @@ import {
 } from "./run-plan.ts";
 import { runText } from "./run-text.ts";
 import { impliedScenario, runName } from "./settings.ts";
-import { briefLines } from "./summary-brief.ts";
+import { briefLines, incidentLines } from "./summary-brief.ts";
 import { summaryLines, tableResultLines } from "./summary-text.ts";
 import { withTreePaths } from "./tree-option.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
@@ -134,7 +134,8 @@ function hasElixirLog({ scenario, parameters }: Plan): boolean {
 }
 
 async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> {
-  const run = openPlan(plan, { checks: !flags.has("no-checks"), isLean: true });
+  const isSampled = plan.scenario.features !== undefined && asksForSummary(flags) && !flags.has("json");
+  const run = openPlan(plan, { checks: !flags.has("no-checks"), isLean: true, isSampled });
   const stream = flags.has("json") ? process.stderr : process.stdout;
   const endLog = hasElixirLog(plan)
     ? await printLog(run, (line) => stream.write(line), flags.has("verbose"))
@@ -156,7 +157,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const read = tryReading(world, () => {
     const summary = hasSummary || hasScore ? world.scenario.summarize?.(world.nodes, world) : undefined;
     if (summary === undefined || flags.has("json")) return { summary };
-    return { lines: hasSummary ? summaryText(world, summary, flags) : tableResultLines(summary) };
+    return { lines: hasSummary ? summaryText(run, summary, flags) : tableResultLines(summary) };
   });
   const outcomes = outcomesOf(run);
   const scripted = run.world.scenario.script?.length ?? 0;
@@ -185,9 +186,11 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
 }
 
 /** The summary as lines. Only the platform's is long enough to need a short form. */
-function summaryText(world: World, summary: unknown, flags: ReadonlySet<string>): string[] {
-  const isBrief = world.scenario.features !== undefined && !flags.has("details");
-  return isBrief ? briefLines(world, summary) : summaryLines(summary);
+function summaryText(run: Run, summary: unknown, flags: ReadonlySet<string>): string[] {
+  if (run.world.scenario.features === undefined) return summaryLines(summary);
+  return flags.has("details")
+    ? [...incidentLines(run, Infinity), ...summaryLines(summary)]
+    : [...incidentLines(run), ...briefLines(run.world, summary)];
 }
 
 /** Hashes are comparable only within one engine version. */

@@ -1,6 +1,9 @@
 /** What `run --summary` prints for a run on the platform: its main results, on about one screen. */
 
-import { formatNumber, formatSeconds } from "../analysis/figures/numbers.ts";
+import { formatNumber, formatSeconds, NBSP } from "../analysis/figures/numbers.ts";
+import { cardText, incidentCards } from "../analysis/incident/cards.ts";
+import { readIncidents } from "../analysis/incident/read-incident.ts";
+import type { Run } from "../analysis/run/run.ts";
 import { percentText } from "../engine/base/index.ts";
 import type { World } from "../engine/world/world.ts";
 import {
@@ -16,6 +19,7 @@ import { compactLines, printable, tableResultLines, wrappedLines } from "./summa
 import { effectText, valuesText, valueText } from "./summary-tuning.ts";
 
 const PROPOSALS_SHOWN = 3;
+const INCIDENTS_SHOWN = 3;
 
 type Summary = PlatformSummary & { readonly data?: object; readonly coordination?: object };
 type Sections = ReturnType<typeof featureSections>;
@@ -38,6 +42,22 @@ export function briefLines(world: World, given: unknown): string[] {
     .flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines]))
     .slice(1)
     .map(printable);
+}
+
+/** The newest incidents in the words of the dashboard's cards, and an empty line. Commands that did no harm are left out. */
+export function incidentLines(run: Run, countMax = INCIDENTS_SHOWN): string[] {
+  const all = readIncidents(run).filter(
+    ({ cause, impact, status }) =>
+      cause.kind !== "action" || cause.role !== "order" || status === "fixed" || impact?.harmedSeconds,
+  );
+  const lines = all
+    .slice(-countMax)
+    .flatMap((incident) => [
+      `incident at ${formatSeconds(incident.atUs / 1e6)}:`,
+      ...incidentCards(incident).map((card) => printable(`  ${cardText(card).replaceAll(NBSP, " ")}`)),
+    ]);
+  const earlier = all.length > countMax ? [`earlier incidents: ${all.length - countMax}`] : [];
+  return lines.length === 0 ? [] : [...earlier, ...lines, ""];
 }
 
 /** The platform's own fields. A user's feature may have the name of an optional one, such as `errors`. */
@@ -168,12 +188,21 @@ function tuningLines(
   ];
 }
 
+/** By outcome and deciding rule. A veto has lines of its own. */
+const RULE_TEXTS: Readonly<Record<string, string>> = {
+  "accepted limit": ", because an interest was past its limit",
+  "accepted slo": ", because it improves a missed objective",
+  "rejected harm": ", because it did harm in its trial",
+};
+
 function proposalLine(proposal: Proposal): string {
   const { variable, value, by, outcome, against, decidedBy } = proposal;
   const result = outcome === "rejected" && decidedBy === "veto" ? "vetoed" : outcome.replaceAll("_", " ");
-  const votes = proposal.for + against === 0 ? "" : ` (${proposal.for} for, ${against} against)`;
-  const why =
-    outcome === "accepted" && decidedBy === "limit" ? ", because an interest was past its limit" : "";
+  const votes =
+    proposal.for + against === 0 || (decidedBy ?? "protocol") !== "protocol"
+      ? ""
+      : ` (${proposal.for} for, ${against} against)`;
+  const why = RULE_TEXTS[`${outcome} ${decidedBy}`] ?? "";
   return `  ${variable} = ${valueText(value)}, by ${by}: ${result}${votes}${why}`;
 }
 
@@ -186,9 +215,9 @@ function vetoLines({ decidedBy, ballots = [] }: Proposal, interests: readonly In
 
 /** The interests that are past their limits. The agents need some seconds of evidence, so the printed headroom can be ahead of them. */
 function limitLines({ interests = [] }: Summary, { serving }: WithServing): string[] {
-  return interests.flatMap(({ id, title, limit, unit, isPastLimit }) => {
+  return interests.flatMap(({ id, title, limit, unit, direction, isPastLimit }) => {
     if (limit === null) return [];
-    const text = `"${title}" is past its limit of ${formatNumber(limit, unit)}`;
+    const text = `"${title}" is ${direction === "maximize" ? "below its minimum" : "past its limit"} of ${formatNumber(limit, unit)}`;
     if (isPastLimit) return text;
     const isPastNow = id === "headroom" && (serving?.headroom ?? limit) < limit;
     return isPastNow ? `${text} at the end; the agents have not confirmed that yet` : [];

@@ -9,7 +9,7 @@
  * - A programmer error inside the run stops that run and is reported with seed, time and last events; the host lives.
  */
 
-import { roleOf } from "../analysis/run/fault-effects.ts";
+import { roleOf } from "../analysis/run/action-role.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { needsConsole } from "../engine/world/console.ts";
 import { meansLatest, NEWEST_EDITION } from "../engine/world/edition.ts";

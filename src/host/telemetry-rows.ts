@@ -5,6 +5,7 @@
  */
 
 import type { FIGURES } from "../analysis/figures/named-figures.ts";
+import type { Incident } from "../analysis/incident/incident.ts";
 import type { Run } from "../analysis/run/run.ts";
 import type { Sample } from "../analysis/run/samples.ts";
 import type { DomainEvent } from "../engine/world/domain-log.ts";
@@ -56,18 +57,17 @@ export interface ColumnSpec extends Pick<RowHeading, "title" | "hint" | "unit"> 
 export interface Aftermath {
   readonly action: Action;
   readonly atUs: number;
+  readonly incident: Incident;
   /** The last sample that the action had no part in. */
   readonly before: Sample;
-  /** Up to the next action or the present, oldest first. */
+  /** Up to the next action, the present, or shortly after the incident's end, oldest first. */
   readonly after: readonly Sample[];
   /** Of the same time. */
   readonly events: readonly DomainEvent[];
 }
 
-/** Why? tells all causes first, then the effects, the system's responses, and the results. */
-export type Mechanism = Readonly<
-  Partial<Record<"cause" | "effect" | "response" | "result", string | undefined>>
->;
+/** Why? tells all causes first, then the effects and the system's responses. It ends with the incident's result. */
+export type Mechanism = Readonly<Partial<Record<"cause" | "effect" | "response", string | undefined>>>;
 
 export interface TelemetryDeclaration {
   /** The page opens on them. */

@@ -67,16 +67,16 @@ export const MUTATIONS = [
   {
     id: "story-time",
     what: "the story gives absolute time as the time after the fault",
-    file: "src/features/dashboard/story/story-steps.ts",
-    replace: ["atUs - note.record.atUs", "atUs"],
-    tests: ["src/features/dashboard/story/story-steps.test.ts"],
+    file: "src/analysis/incident/response-text.ts",
+    replace: ["atUs - incident.atUs", "atUs"],
+    tests: ["src/features/dashboard/view/incident.test.ts"],
   },
   {
     id: "story-recovery",
     what: "the story reports recovery after the first moved agent",
-    file: "src/features/dashboard/story/story-steps.ts",
-    replace: ["stranded + telling.waiting === 0", "starts.length > 0"],
-    tests: ["src/features/dashboard/story/story-steps.test.ts"],
+    file: "src/analysis/incident/cluster-responses.ts",
+    replace: ["starts.length >= agents", "starts.length > 0"],
+    tests: ["src/features/dashboard/view/incident.test.ts"],
   },
   {
     id: "grader-seed",

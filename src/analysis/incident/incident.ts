@@ -1,6 +1,7 @@
 /** The record of an incident: its cause, its effect on clients, the response, its end and its cost. It is plain data. */
 
 import type { Action } from "../../engine/world/input.ts";
+import type { TelemetrySample } from "../../platform/cluster/index.ts";
 import type { Priority } from "../../platform/mabeam/variables/index.ts";
 import type { VariableWords } from "../tuning/variable-wording.ts";
 
@@ -11,14 +12,16 @@ export interface Incident {
   readonly cause: Cause;
   /** Earlier faults that were still in force, each as a clause: "n1 was down". */
   readonly alongside: readonly string[];
+  /** The state of each node now, or before the next action. */
+  readonly nodes: TelemetrySample["nodes"];
   /** In order of time. Those that have not happened come last. */
   readonly responses: readonly Response[];
-  /** Null in a run without clients, and for a routine decision. */
+  /** Null in a run without clients. */
   readonly impact: Impact | null;
   /** Present after a change of the data. */
-  readonly dip?: Dip & { readonly metric: string };
+  readonly dip?: Dip & { readonly metric: string; readonly sinceUs: number };
   readonly status: Status;
-  /** When the harm ended, or without harm the last response. Null until then. */
+  /** When the harm and the repairs had ended. Null until then. */
   readonly endUs: number | null;
   /** Null when the cluster has nothing more to do about it. */
   readonly phase: Phase | null;
@@ -31,8 +34,18 @@ export interface Incident {
  * - `ongoing`: the harm goes on, and so does the response.
  * - `unresolved`: the harm goes on, and nothing has helped.
  * - `interrupted`: the next action came before the result, and its record continues the count.
+ * - `harmless`: no client was harmed, and nothing had to be repaired.
+ * - `routine`: nothing went wrong; the agents changed a value by themselves.
  */
-export type Status = "pending" | "ongoing" | "unresolved" | "interrupted" | "fixed" | "harmless" | "refused";
+export type Status =
+  | "pending"
+  | "ongoing"
+  | "unresolved"
+  | "interrupted"
+  | "fixed"
+  | "harmless"
+  | "refused"
+  | "routine";
 
 /** `timeout` and `voting` belong to an election. In `racing`, several values are tried at once. */
 export type Phase =
@@ -52,7 +65,7 @@ export type Cause =
   /** The agents tried or agreed on values that they then measured as harmful. */
   | { readonly kind: "trial" | "change"; readonly changes: readonly Change[] }
   /** The agents' search found other values without being pressed. */
-  | { readonly kind: "search"; readonly interest: string | null }
+  | { readonly kind: "search"; readonly interest: string | null; readonly isTraining: boolean }
   | { readonly kind: "unknown" };
 
 export interface ActionCause {
@@ -64,6 +77,8 @@ export interface ActionCause {
   readonly retunes: string | null;
   /** A sentence in the action's own words, without a full stop. */
   readonly text: string;
+  /** Whether it is a fault that only another action ends. */
+  readonly lasts: boolean;
   /** The agents on the nodes that it took out. */
   readonly agentsLost: number;
 }
@@ -72,12 +87,16 @@ export interface ActionCause {
 export interface Impact {
   /** The start of the harm, which may be an earlier action's time. */
   readonly sinceUs: number;
+  /** False until a second has ended since. */
+  readonly isMeasured: boolean;
   readonly failed: number;
+  /** The late answers of the harmed seconds; null where the clients do not count them. */
+  readonly late: number | null;
   /** The seconds in which a request failed or the latency objective was missed. */
   readonly harmedSeconds: number;
   readonly worstP95Ms: number | null;
-  readonly objectiveMs: number | null;
-  /** Requests a second that the cluster could answer before the incident, and at its end or now. */
+  readonly objectiveMs: number;
+  /** Requests a second that the cluster could answer before the incident, and after the change of a value that followed. */
   readonly capacityBefore: number | null;
   readonly capacityAfter: number | null;
   /** Whether the clients sent nothing in its last second. */
@@ -111,7 +130,6 @@ export interface Change {
 /** One figure with the old and with the new values, as their trial measured it. */
 export interface Effect {
   readonly name: string;
-  readonly unit: string;
   readonly before: number;
   readonly after: number;
   readonly isGain: boolean;
@@ -129,15 +147,23 @@ export type Response = { readonly atUs: number | null } & (
       readonly isAgent: boolean;
       readonly wasHung: boolean;
       readonly pid: string | null;
+      /** Whether the registry has the new process under the old name. */
+      readonly isRegistered: boolean;
     }
-  | { readonly kind: "health_check"; readonly service: string; readonly node: number; readonly status: string }
+  | {
+      readonly kind: "health_check";
+      readonly service: string;
+      readonly node: number;
+      readonly status: string;
+    }
   | { readonly kind: "false_vote"; readonly isSilent: boolean }
   | { readonly kind: "trials"; readonly words: readonly VariableWords[]; readonly count: number }
   | Decision
   | { readonly kind: "probation"; readonly isQueued: boolean }
   | { readonly kind: "rollback"; readonly changes: readonly Change[] }
   /** A step or an outcome in the words of the action's feature. */
-  | { readonly kind: "report"; readonly text: string }
+  | { readonly kind: "report"; readonly text: string; readonly isFailure: boolean }
+  | { readonly kind: "refusal"; readonly reason: string }
 );
 
 export interface Decision {
@@ -164,4 +190,9 @@ export function findResponse<Kind extends Response["kind"]>(
   kind: Kind,
 ): ResponseOf<Kind> | undefined {
   return responses.findLast((one): one is ResponseOf<Kind> => one.kind === kind);
+}
+
+/** The selection whose inspector explains the input with this number. */
+export function actionTarget(number: number): string {
+  return `action.${number}`;
 }

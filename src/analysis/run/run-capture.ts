@@ -5,8 +5,8 @@ import type { ChecksCapture } from "../../engine/world/checks.ts";
 import type { DomainEvent, DomainLogCapture } from "../../engine/world/domain-log.ts";
 import type { FlightsCapture } from "../../engine/world/flights.ts";
 import type { WorldSnapshot } from "../../engine/world/world-snapshot.ts";
+import type { ActionEffects } from "./action-effects.ts";
 import type { Election } from "./elections.ts";
-import type { FaultEffects } from "./fault-effects.ts";
 import type { InputNote, SkippedInput } from "./input-note.ts";
 import type { NameRecord } from "./ownership-log.ts";
 import type { Report } from "./reports.ts";
@@ -18,7 +18,7 @@ export interface RunCapture {
   readonly world: WorldSnapshot;
   readonly domain: DomainLogCapture;
   readonly inputEffects: readonly DomainEvent[];
-  readonly faultEffects: FaultEffects | undefined;
+  readonly actionEffects: readonly ActionEffects[];
   readonly scoreboard: ScoreboardCapture;
   readonly checks: ChecksCapture;
   readonly flights: FlightsCapture;

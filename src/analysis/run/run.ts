@@ -27,8 +27,8 @@ import {
   readMetrics,
   totalsOf,
 } from "../../platform/foundation/telemetry/index.ts";
+import { type ActionEffects, withAction, withEffect } from "./action-effects.ts";
 import { type Election, withElection } from "./elections.ts";
-import { type FaultEffects, startedBy, withEffect } from "./fault-effects.ts";
 import { InputEffects } from "./input-effects.ts";
 import { type InputNote, noteInput, type SkippedInput } from "./input-note.ts";
 import { NameRecorder } from "./name-recorder.ts";
@@ -56,8 +56,10 @@ const HASH_EACH_SECOND_MAX = 20_000;
 const HASH_AT_REST_MAX = 250_000;
 
 export interface RunOptions extends WorldOptions {
-  /** Inputs of a journal, applied at their own times. With `isLean` no samples are taken at whole seconds. */
+  /** Inputs of a journal, applied at their own times. */
   readonly inputs?: readonly InputRecord[];
+  /** Whether it keeps samples and the effects of actions, which charts and incidents need. On unless `isLean`. */
+  readonly isSampled?: boolean;
   /** Whether invariants are checked after every event. On unless speed alone is measured. */
   readonly checks?: boolean;
 }
@@ -71,8 +73,8 @@ export class Run {
   /** Called for every domain event, including those that the log soon evicts. */
   onDomainEvent: ((event: DomainEvent) => void) | undefined = undefined;
   readonly #inputEffects = new InputEffects();
-  /** Undefined before the user's first fault. */
-  faultEffects: FaultEffects | undefined = undefined;
+  /** Oldest first; empty unless the run is on the platform. */
+  actionEffects: readonly ActionEffects[] = [];
   readonly scoreboard = new Scoreboard();
   /** What processes have reported about users' requests; `outcomesOf` gives the outcome of every input. */
   readonly reports = new Reports();
@@ -93,18 +95,18 @@ export class Run {
   /** The next whole second that has not been sampled. */
   #sampleDueUs = SECOND_US;
   #stopAtViolation = true;
-  readonly #isLean: boolean;
+  readonly #isSampled: boolean;
 
   constructor(options: RunOptions) {
-    this.#isLean = options.isLean === true;
+    this.#isSampled = options.isSampled ?? options.isLean !== true;
     this.world = new World(options);
     const { world } = this;
     const checkers = options.checks === false ? [] : options.scenario.checkers;
     this.checks = createChecks(checkers, world, world.scenario.whyExpected, this.domain);
     this.owners = new OwnershipLog(world);
-    this.#names = this.#isLean ? undefined : new NameRecorder(world, this.owners);
+    this.#names = options.isLean ? undefined : new NameRecorder(world, this.owners);
     const isChecked = options.checks !== false;
-    if (isChecked || !this.#isLean)
+    if (isChecked || !options.isLean)
       world.observer = (node) => {
         this.#names?.afterEvent();
         if (isChecked) this.checks.afterEvent(node);
@@ -242,7 +244,7 @@ export class Run {
       world: world.snapshot(),
       domain: this.domain.capture(),
       inputEffects: this.#inputEffects.capture(),
-      faultEffects: this.faultEffects,
+      actionEffects: this.actionEffects,
       scoreboard: this.scoreboard.capture(),
       checks: this.checks.capture(),
       flights: world.flights.capture(world.nowUs - FLIGHTS_KEPT_US),
@@ -265,7 +267,7 @@ export class Run {
     for (const [i, node] of this.world.nodes.entries()) node.trace.putBack(capture.traces[i] as TraceTail);
     this.domain.restore(capture.domain);
     this.#inputEffects.restore(capture.inputEffects);
-    this.faultEffects = capture.faultEffects;
+    this.actionEffects = capture.actionEffects;
     this.scoreboard.restore(capture.scoreboard);
     this.checks.restore(capture.checks);
     this.world.flights.restore(capture.flights);
@@ -290,7 +292,8 @@ export class Run {
     this.#inputEffects.begin();
     const note = noteInput(this.world, record, number, this.domain.count);
     this.#notes.add(note);
-    this.faultEffects = startedBy(note, this.world) ?? this.faultEffects;
+    if (this.#isSampled)
+      this.actionEffects = withAction(this.actionEffects, note, this.world, this.scoreboard);
   }
 
   #hear(event: DomainEvent): void {
@@ -298,8 +301,8 @@ export class Run {
     this.#names?.addEvent(event);
     this.elections = withElection(this.elections, event, this.world);
     this.#inputEffects.add(event);
-    this.faultEffects &&= withEffect(this.faultEffects, event);
     this.scoreboard.add(event);
+    this.actionEffects = withEffect(this.actionEffects, event, this.scoreboard);
     this.onDomainEvent?.(event);
   }
 
@@ -307,7 +310,7 @@ export class Run {
   #sampleUpTo(untilUs: number): void {
     if (untilUs < this.#sampleDueUs) return;
     this.#sampleDueUs = untilUs + SECOND_US;
-    if (this.#isLean) return;
+    if (!this.#isSampled) return;
     const sample =
       this.knownSample?.(untilUs) ??
       tryReading(this.world, () => takeSample(this.world, this.scoreboard.accuracy()));

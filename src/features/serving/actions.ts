@@ -92,6 +92,7 @@ export const ACTIONS: readonly ActionSpec[] = [
   defineAction({
     ...inference,
     kind: "infer",
+    isOrdinaryUse: true,
     role: "order",
     title: "Request a prediction",
     what: "Sends an inference request to the load balancer or, without one, to the first running gateway.",
@@ -110,9 +111,9 @@ export const ACTIONS: readonly ActionSpec[] = [
     phrases: [{ words: "deploy a {flaw} model" }],
     aliases: [{ words: "deploy a {flaw} version" }],
     steps: {
-      "serving.canary_started": ["fault", "Canary started"],
-      "serving.promoted": ["fault", "Promoted"],
-      "serving.rolled_back": ["recovery", "Rolled back"],
+      "serving.canary_started": ["detection", "It was tried on a share of the requests"],
+      "serving.promoted": ["fault", "It then replaced the stable model"],
+      "serving.rolled_back": ["recovery", "It was then rolled back"],
     },
     narration: { en: ({ flaw }, who) => `${who} deployed a ${flaw} model` },
   }),
@@ -160,7 +161,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     keywords: ["traffic", "load", "requests", "request rate", "surge"],
     what: "Sets how many requests the load generators send in all, in place of a varying pattern. One that restarts returns to the initial traffic.",
     retunes: "live",
-    opening: ({ requests }, parameters) => loadOpening(requests, parameters),
+    opening: ({ requests }, parameters, sent) => loadOpening(requests, parameters, sent),
     fields: [
       numberField("requests", "Requests per second", [0, 400, REQUESTS_PER_SECOND_MAX], { whole: true }),
     ],
@@ -177,6 +178,7 @@ export const ACTIONS: readonly ActionSpec[] = [
   defineAction({
     ...inference,
     kind: "watch_prediction",
+    isOrdinaryUse: true,
     role: "order",
     title: "Watch a prediction",
     what: "Sends an inference request, which the clients then repeat in turn until another takes its place.",
@@ -198,6 +200,7 @@ export const ACTIONS: readonly ActionSpec[] = [
       String(label),
     ]),
     kind: "label_example",
+    isOrdinaryUse: true,
     role: "order",
     title: "Label an example",
     what: "Adds one input and its right answer to the training of every agent.",

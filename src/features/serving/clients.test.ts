@@ -2,11 +2,12 @@
 
 import { expect, test } from "vitest";
 import { readClusterPicture } from "../../analysis/cluster/read-picture.ts";
+import { incidentText } from "../../analysis/incident/cards.ts";
+import { readIncident } from "../../analysis/incident/read-incident.ts";
 import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/play-features.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { readAlertHistory, readServerState, readStatus } from "../../platform/cluster/index.ts";
-import { readStory } from "../dashboard/story/story.ts";
 import { GATEWAY } from "./model/names.ts";
 import { countFailure, countSuccess, NO_COUNTS } from "./model/traffic.ts";
 import { countsBetween, latencyQuantileMs, readClients } from "./read-clients.ts";
@@ -40,7 +41,7 @@ const firing = (alerts) => alerts.filter(({ resolvedAtUs }) => resolvedAtUs === 
 test("a partition spares the clients' links unless it names their node", () => {
   const plan = "at 4 s: cut off n1 for 2 s\nat 7 s: cut n2-n4 for 2 s\nat 10 s: cut off n4";
   const { run, servingAt, received, alerts } = play(plan);
-  const story = () => readStory(run, readClusterPicture(run)).text;
+  const story = () => incidentText(readIncident(run));
   servingAt(3.9);
   expect(alerts()).toEqual([]);
   expect(servingAt(5.9)).toMatchObject({ failed: 0, late: 0 });
@@ -53,7 +54,9 @@ test("a partition spares the clients' links unless it names their node", () => {
   expect(received()[1]).toBe(before);
   expect(story()).toContain("The clients cannot reach n2.");
   expect(servingAt(13.5).lastSecond.succeeded).toBe(0);
-  expect(story()).toBe("The clients cannot reach the cluster. Every request fails.");
+  expect(story()).toMatch(
+    /^The clients cannot reach the cluster\..* Not fixed yet\. \d+ requests have failed/,
+  );
   expect(firing(alerts())).toContain("service_unhealthy n4");
 });
 

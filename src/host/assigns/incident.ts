@@ -2,26 +2,12 @@
 
 import type { PictureClients, PictureQueue } from "../../analysis/cluster/picture-data.ts";
 import type { ClusterStatus } from "../../platform/cluster/index.ts";
-import type { VariableValue } from "../../platform/mabeam/variables/index.ts";
 
 export interface ClusterFacts {
   readonly nodes: ClusterStatus["nodes"];
   readonly hasQuorum: boolean;
   /** The titles of those that are firing. */
   readonly alerts: readonly string[];
-  readonly changes: readonly RiskyChange[];
-}
-
-/** A value that was forced or rolled back a short while ago. */
-export interface RiskyChange {
-  readonly kind: "forced" | "rolled_back";
-  /** The variable's name within a sentence. */
-  readonly title: string;
-  /** Of a rollback: whether the value had failed its probation, and had been forced. */
-  readonly harm: "forced" | "agreed" | null;
-  readonly from: VariableValue;
-  readonly to: VariableValue;
-  readonly atUs: number;
 }
 
 export interface RequestFacts extends Pick<PictureClients, "succeeded" | "failed" | "p95Ms" | "objectiveMs"> {

@@ -1,6 +1,6 @@
 /** The faults of a run so far, each with the time until its cure, as charts mark them. */
 
-import { roleOf } from "../../analysis/run/fault-effects.ts";
+import { isEndOf, roleOf } from "../../analysis/run/action-role.ts";
 import type { InputNote } from "../../analysis/run/input-note.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Action } from "../../engine/world/input.ts";
@@ -35,7 +35,7 @@ export function faultActionsOf({ notes, world: { actions } }: Run, countMax: num
   const spans: FaultAction[] = [];
   for (const note of notes) {
     const { atUs, action } = note.record;
-    const ended = spans.filter(({ toUs, end }) => toUs === null && end !== undefined && ends(action, end));
+    const ended = spans.filter(({ toUs, end }) => toUs === null && end !== undefined && isEndOf(action, end));
     for (const span of ended) spans[spans.indexOf(span)] = { ...span, toUs: atUs };
     if (ended.length > 0 || roleOf(action, actions) !== "fault") continue;
     const spec = actions.find(action.kind);
@@ -50,15 +50,6 @@ export function faultActionsOf({ notes, world: { actions } }: Run, countMax: num
     if (spans.length > countMax) spans.shift();
   }
   return spans;
-}
-
-function ends(action: Action, end: Action): boolean {
-  if (action.kind === "heal_all") return /^(heal_links?|rejoin|unclog_link)$/.test(end.kind);
-  if (action.kind === "calm_all") return end.kind === "calm_link" || end.kind === "loss";
-  if (action.kind === "restart_node" && end.kind === "resume_node") return action.target === end.target;
-  return Object.entries(end).every(
-    ([field, value]) => String(value) === String(action[field as keyof Action]),
-  );
 }
 
 function labelOf({ record: { action }, processLabel }: InputNote, title = "fault"): string {

@@ -1,8 +1,11 @@
 /** The open run's incident as three cards: problem, response and result. */
-import type { ReactNode } from "react";
-import type { Incident } from "../../analysis/incident/incident.ts";
-import { useRun } from "../state/hooks.ts";
-import { StoryCards } from "./story-cards.tsx";
+import { memo, type ReactNode } from "react";
+import { incidentCards } from "../../analysis/incident/cards.ts";
+import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import { select, setPage, setParams } from "../state/ui-store.ts";
+import { unbroken } from "../widgets/format.ts";
+import { type StoryCard, StoryCards } from "./story-cards.tsx";
 
 interface IncidentCardsProps {
   /** The label of the page's main fault button, which the cards suggest until something has happened. */
@@ -13,7 +16,74 @@ interface IncidentCardsProps {
   readonly onReplay?: (atUs: number) => void;
 }
 
-export function IncidentCards({ suggestion }: IncidentCardsProps): ReactNode {
-  const title = useRun((run) => run.outcome?.text) ?? `Press “${suggestion}”.`;
-  return <StoryCards cards={[{ tone: "prompt", title }]} />;
+const PAUSED: StoryCard = { tone: "prompt", title: "The run is paused.", detail: "Press Play to go on." };
+
+export const IncidentCards = memo(function IncidentCards(props: IncidentCardsProps): ReactNode {
+  const { suggestion, resultActions, onReplay } = props;
+  const incident = useRun((run) => run.incident);
+  const isPaused = useRun((run) => !run.playing && run.seekPercent === null);
+  const locks = useUi((state) => state.display.lock);
+  // A lesson gives its own next step.
+  const isInLesson = useUi((state) => state.lesson !== null);
+  if (incident == null)
+    return (
+      <StoryCards cards={[promptCard(isInLesson || locks.includes("faults") ? undefined : suggestion)]} />
+    );
+  const { why, cause, atUs } = incident;
+  const restart = findResponse(incident, "restart");
+  const canReplay = onReplay && cause.kind === "action" && !isInLesson && !locks.includes("time");
+  const actions = [
+    canReplay ? <CardButton key="replay" label="Replay" onPress={() => onReplay(atUs)} /> : undefined,
+    restart?.pid && !locks.includes("lens") ? <RestartLinks key="links" {...restart} /> : undefined,
+    <>
+      {why !== null && <CardButton label="Why?" onPress={() => select(uiStore, why)} />}
+      {resultActions?.(incident)}
+    </>,
+  ];
+  const cards = incidentCards(incident).map(
+    ({ tone, title, detail }, place): StoryCard => ({
+      tone,
+      title: unbroken(title),
+      detail: detail && unbroken(detail),
+      actions: actions[place],
+    }),
+  );
+  return <StoryCards cards={isPaused && !isInLesson && cards.length < 3 ? [...cards, PAUSED] : cards} />;
+});
+
+function promptCard(suggestion: string | undefined): StoryCard {
+  return suggestion === undefined
+    ? { tone: "neutral", title: "Nothing has gone wrong yet." }
+    : {
+        tone: "prompt",
+        title: `Press “${suggestion}” and watch the response.`,
+        detail: "Nothing has gone wrong yet.",
+      };
+}
+
+function CardButton({ label, onPress }: { readonly label: string; readonly onPress: () => void }): ReactNode {
+  return (
+    <button type="button" onClick={onPress}>
+      {label}
+    </button>
+  );
+}
+
+function RestartLinks({
+  process,
+  isRegistered,
+}: {
+  readonly process: string;
+  readonly isRegistered: boolean;
+}): ReactNode {
+  const showName = (): void => {
+    setParams(uiStore, "ownership", { name: process });
+    setPage(uiStore, "ownership");
+  };
+  return (
+    <>
+      <CardButton label="Supervisors" onPress={() => setPage(uiStore, "supervision")} />
+      {isRegistered && <CardButton label="Registry" onPress={showName} />}
+    </>
+  );
 }

@@ -4,7 +4,7 @@
  */
 
 import { type RefObject, useLayoutEffect, useRef, useState } from "react";
-import { useStore } from "zustand";
+import { incidentText, incidentTone } from "../../analysis/incident/cards.ts";
 import { languageOf } from "../../analysis/narration/language.ts";
 import type { Outcome } from "../../host/assigns/views.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
@@ -13,7 +13,6 @@ import { useAssigns, useRun, useUi } from "../state/hooks.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { IncidentLine } from "./incident-line.tsx";
-import { pageActivity, pageOutcome } from "./page-outcome.ts";
 import "./headline.css";
 
 /** What fits on one line of a usual window. */
@@ -37,12 +36,22 @@ export function Headline({ isInPage = false }: { readonly isInPage?: boolean }) 
 
 function HeadlineBar() {
   const language = languageOf(useUi((state) => state.level));
-  const activity = useStore(pageActivity, (text) => (language === "en" ? text : null));
-  const headline = useRun((run) => activity ?? run.headline) ?? "";
-  const general = useRun((run) => (activity === null ? run.outcome : null));
-  const own = useStore(pageOutcome);
-  const told = language === "en" && own?.id === general?.id ? own : null;
-  const outcome = general && told ? { ...general, ...told } : general;
+  const headline = useRun((run) => run.headline) ?? "";
+  const general = useRun((run) => run.outcome);
+  const incident = useRun((run) => (language === "en" ? run.incident : null));
+  // A command's own sentence says more than its incident.
+  const isTold =
+    incident?.id === general?.id && incident?.cause.kind === "action" && incident.cause.role !== "order";
+  const outcome =
+    general && isTold
+      ? {
+          ...general,
+          eventAtUs: incident.atUs,
+          text: incidentText(incident),
+          tone: incidentTone(incident),
+          pending: /^(pending|ongoing)$/.test(incident.status),
+        }
+      : general;
   const isPaused = useRun((run) => !run.playing && run.seekPercent === null);
   const isInLesson = useUi((state) => state.lesson !== null);
   const isVoting = useAssigns("classroom", ({ holds, held }) => holds && held !== null);
@@ -58,19 +67,18 @@ function HeadlineBar() {
       ref={section}
       className="headline"
       data-whole={isWhole}
-      data-story={told !== null}
       aria-label="Scenario summary and result of your last intervention"
       lang={language}
     >
-      <IncidentLine />
+      {isTold ? null : <IncidentLine />}
       {outcome === null ? (
         <p className="headline-sentence" data-long={headline.length > LINE_CHARS}>
           {headline}
         </p>
       ) : (
         <>
-          <OutcomeSentence {...{ outcome, hint }} isStory={told !== null} />
-          {outcome.pending && told === null ? null : <ReplayButton outcome={outcome} replay={told?.replay} />}
+          <OutcomeSentence {...{ outcome, hint }} />
+          {outcome.pending ? null : <ReplayButton outcome={outcome} />}
         </>
       )}
       {isClipped || isWhole ? (
@@ -105,22 +113,14 @@ function useIsClipped(section: RefObject<HTMLElement | null>, text: string): boo
   return isClipped;
 }
 
-/** A story's first sentence says what went wrong, and stands out. */
-function OutcomeSentence(props: {
-  readonly outcome: Outcome;
-  readonly hint: string;
-  readonly isStory: boolean;
-}) {
-  const { outcome, hint, isStory } = props;
+function OutcomeSentence(props: { readonly outcome: Outcome; readonly hint: string }) {
+  const { outcome, hint } = props;
   const text = unbroken(outcome.text);
-  const end = isStory ? text.indexOf(". ") + 1 : 0;
   return (
     <p className="headline-outcome" data-pending={outcome.pending} data-tone={outcome.tone} role="status">
       <Icon name={ICONS[outcome.tone]} size={18} />
       <span>
-        <span className="headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span>{" "}
-        {end > 0 ? <b>{text.slice(0, end)}</b> : null}
-        {text.slice(end)}
+        <span className="headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span> {text}
         {hint === "" ? null : <b> {hint}</b>}
       </span>
     </p>

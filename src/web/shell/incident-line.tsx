@@ -1,13 +1,13 @@
-/** The line of a headline bar that says what is wrong in the open run, in the same words on every page. */
+/** The open run's incident and lost nodes in one line, for pages that have no cards. */
 
 import { createContext, type ReactNode, use } from "react";
-import { failedShareOf } from "../../analysis/cluster/picture-data.ts";
-import { FIGURES } from "../../analysis/figures/named-figures.ts";
-import { formatSeconds, formatVariableValue } from "../../analysis/figures/numbers.ts";
-import { listedUpTo, nodeName } from "../../engine/base/index.ts";
-import type { ClusterFacts, RequestFacts, RiskyChange } from "../../host/assigns/incident.ts";
+import { cardText, incidentCards } from "../../analysis/incident/cards.ts";
+import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
+import { absenceClauses } from "../../analysis/incident/words.ts";
+import { listedUpTo } from "../../engine/base/index.ts";
+import type { RunAssigns } from "../../host/assigns/views.ts";
 import { useRun } from "../state/hooks.ts";
-import { formatNumber, unbroken } from "../widgets/format.ts";
+import { unbroken } from "../widgets/format.ts";
 import "./incident-line.css";
 
 /** True around a page of the dashboard's own run. Figures and comparisons show other runs. */
@@ -21,63 +21,41 @@ interface IncidentLineProps {
   readonly prefix?: string;
 }
 
-/** The multiple of the normal request rate from which the incident line mentions the traffic. */
-const HEAVY_TRAFFIC = 1.5;
+/** How long the line keeps an incident that is over. */
+const SHOWN_US = 10_000_000;
 
-const NODE_STATES = { down: "down", paused: "paused", cut_off: "cut off" } as const;
-
-function nodeSentences({ nodes, hasQuorum }: ClusterFacts): readonly string[] {
-  const lost = Object.entries(NODE_STATES).flatMap(([wanted, word]) => {
-    const names = nodes.flatMap((state, index) => (state === wanted ? nodeName(index) : []));
-    return names.length === 0 ? [] : `${listedUpTo(3, names)} ${names.length === 1 ? "is" : "are"} ${word}.`;
-  });
-  return hasQuorum ? lost : [...lost, "The cluster has no quorum."];
-}
-
-function changeSentence({ kind, title, from, to, atUs, harm }: RiskyChange): string {
-  const [before, after] = [from, to].map(formatVariableValue);
-  const verb = kind === "forced" ? "forced" : "rolled back";
-  return `At ${unbroken(formatSeconds(atUs / 1e6))}, ${title} was ${verb} from ${before} to ${after}${harm ? `, because the ${harm} value did harm` : ""}.`;
-}
-
-function harmSentences(requests: RequestFacts): readonly string[] {
-  const { failed, p95Ms, objectiveMs } = requests;
-  const { name, format } = FIGURES.latency;
-  if (failed > 0) return [`${FIGURES.failed.format(failedShareOf(requests))} of requests fail.`];
-  if (p95Ms === null || p95Ms <= objectiveMs) return [];
-  return [`The ${name} is ${format(p95Ms)}, above its objective of ${format(objectiveMs)}.`];
-}
-
-/** Causes come before their effects. Alerts lag behind both, so they are named only when nothing else is. */
-function incidentText(
-  cluster: ClusterFacts,
-  requests: RequestFacts | undefined,
-  omit: readonly Subject[],
-): string {
-  const [lost, harm] = [nodeSentences(cluster), requests ? harmSentences(requests) : []];
-  const { perSecond = 0, normalPerSecond = 0 } = requests?.traffic ?? {};
-  const factor = normalPerSecond > 0 ? perSecond / normalPerSecond : 0;
-  const alerts = lost.length + harm.length > 0 || omit.includes("alerts") ? [] : cluster.alerts;
+/** The titles of the cards and the cost, while clients are harmed or a value of the user's is in doubt. */
+function incidentSentences(incident: Incident, nowUs: number, omit: readonly Subject[]): readonly string[] {
+  const { cause, impact, endUs } = incident;
+  const isHarmed = (impact?.harmedSeconds ?? 0) > 0;
+  const isRolledBack = findResponse(incident, "rollback") !== undefined;
+  const isForced = cause.kind === "action" && cause.action.kind === "force";
+  if (!(isHarmed || isRolledBack || isForced) || nowUs - (endUs ?? nowUs) > SHOWN_US) return [];
+  // The state of the nodes has a sentence of its own.
+  const isOfNodes = cause.kind === "action" && cause.agentsLost > 0;
+  if (isOfNodes && endUs !== null) return [];
+  const [problem, response, result] = incidentCards({ ...incident, nodes: [] });
   return [
-    omit.includes("nodes") ? [] : lost,
-    cluster.changes.map(changeSentence),
-    harm.length > 0 && factor >= HEAVY_TRAFFIC
-      ? `Traffic is ${formatNumber(factor)} times the normal rate.`
-      : [],
-    omit.includes("failures") && requests?.failed ? [] : harm,
-    alerts.length === 0
-      ? []
-      : `${alerts.length === 1 ? "Alert" : "Alerts"}: ${listedUpTo(
-          2,
-          alerts.map((title) => `“${title}”`),
-        )}.`,
-  ]
-    .flat()
-    .join(" ");
+    !isOfNodes && problem?.title,
+    isRolledBack && response?.title,
+    isHarmed && result && (omit.includes("failures") ? result.title : cardText(result)),
+  ].filter((one) => typeof one === "string");
+}
+
+/** Alerts lag behind their causes, so they are named only when nothing else is. */
+function lineText({ cluster, incident, nowUs }: RunAssigns, omit: readonly Subject[]): string {
+  if (cluster === undefined) return "";
+  const lost = absenceClauses(cluster.nodes, ["is", "are"]).map((clause) => `${clause}.`);
+  if (!cluster.hasQuorum) lost.push("The cluster has no quorum.");
+  const told = incident ? incidentSentences(incident, nowUs, omit) : [];
+  const alerts = omit.includes("alerts") ? [] : cluster.alerts.map((title) => `“${title}”`);
+  if (lost.length + told.length === 0 && alerts.length > 0)
+    return `${alerts.length === 1 ? "Alert" : "Alerts"}: ${listedUpTo(2, alerts)}.`;
+  return unbroken([...(omit.includes("nodes") ? [] : lost), ...told].join(" "));
 }
 
 export function IncidentLine({ omit = [], prefix }: IncidentLineProps): ReactNode {
-  const text = useRun(({ cluster, requests }) => cluster && incidentText(cluster, requests, omit));
+  const text = useRun((run) => lineText(run, omit));
   const isSevere = useRun(({ cluster, requests }) => !cluster?.hasQuorum || (requests?.failed ?? 0) > 0);
   if (!use(ShowsOpenRun) || !text) return null;
   return (

@@ -12,35 +12,23 @@ const SLOW_MOTION = 0.1;
 
 /** Label and hint. */
 const WORDS = {
-  en: {
-    slow: ["Slow motion", "Replay the same events ten times slower"],
-    replay: ["Replay", "Go back and play the same events in slow motion"],
-  },
-  de: {
-    slow: ["Zeitlupe", "Dieselben Ereignisse noch einmal, zehnmal langsamer"],
-    replay: ["Noch einmal", "Dieselben Ereignisse noch einmal in Zeitlupe"],
-  },
+  en: ["Slow motion", "Replay the same events ten times slower"],
+  de: ["Zeitlupe", "Dieselben Ereignisse noch einmal, zehnmal langsamer"],
 } as const;
 
 /** A replay starts this much virtual time before the intervention, to show the lead-up. */
 const RUN_UP_US = 20_000;
 
-interface ReplayButtonProps {
-  readonly outcome: Outcome;
-  /** The page's own way to play it again slowly. */
-  readonly replay?: (() => void) | undefined;
-}
-
-export function ReplayButton({ outcome, replay }: ReplayButtonProps) {
+export function ReplayButton({ outcome }: { readonly outcome: Outcome }) {
   const session = useSession();
   const isInLesson = useUi((state) => state.lesson !== null);
   const language = languageOf(useUi((state) => state.level));
   // A lesson gives its own next step.
   if (isInLesson) return null;
-  const [label, hint] = WORDS[language][replay ? "replay" : "slow"];
+  const [label, hint] = WORDS[language];
   return (
     <div className="headline-replay">
-      <Button onPress={replay ?? (() => void playSlowly(session, outcome.atUs))} hint={hint}>
+      <Button onPress={() => void playSlowly(session, outcome.atUs)} hint={hint}>
         {label}
       </Button>
     </div>

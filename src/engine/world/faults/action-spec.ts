@@ -79,8 +79,10 @@ export interface ActionSpec<A = Action> {
   readonly what: string;
   /** Words by which the search finds it. With them, the fault panel offers it even if it is no fault. */
   readonly keywords?: readonly string[];
-  /** For an action that makes the agents retune: how its story begins. By default the story begins with its title. */
-  opening?(action: A, parameters: World["parameters"]): StoryOpening;
+  /** For an action that makes the agents retune: how its incident names it. `sent` is the clients' rate just before. */
+  opening?(action: A, parameters: World["parameters"], sent: number): IncidentOpening;
+  /** It uses the system as a client does, so it begins no incident. */
+  readonly isOrdinaryUse?: boolean;
   readonly target: TargetKind;
   readonly fields: readonly FieldSpec[];
   /** True when at least one of the optional fields has to be given. */
@@ -104,7 +106,7 @@ export interface ActionSpec<A = Action> {
   readonly isAnnotation?: boolean;
   /** The action that ends it; absent when it does not last. */
   readonly end?: (action: A) => Action;
-  /** For a feature's fault: the events that may follow it, by name, as steps of the Overview's story line. It waits for the first. */
+  /** For a feature's fault: the events that may follow it, by name, with their sentences in its incident. They count from the first one up to a `recovery`, or up to a `fault`, which means that the response has failed. */
   readonly steps?: ByEvent<readonly [kind: "fault" | "detection" | "recovery", label: string]>;
 
   /** Checks the fields against each other, when the action is parsed. */
@@ -184,11 +186,10 @@ export function choiceField(
   return { name, title, unit: "", type: { is: "choice", of }, isOptional, initial: of[0] as string };
 }
 
-/** The first step of an action's story, and its first sentence: in the past tense, and without a full stop. */
-export interface StoryOpening {
-  readonly label: string;
-  readonly detail?: string;
+/** Both are in the past tense, and have no full stop. */
+export interface IncidentOpening {
+  /** "Traffic rose to 900 requests a second". */
   readonly text: string;
-  /** Their replacements once an objective has been missed. */
-  readonly missed?: { readonly detail: string; readonly text: string };
+  /** Present if the action is a strain. Later incidents mention it while it lasts: "the traffic surge went on". */
+  readonly lasting?: string;
 }

@@ -38,10 +38,10 @@ import {
   readTuning,
 } from "../../../platform/cluster/index.ts";
 import { holdsLease, type Source, type Trial } from "../../../platform/tuning/model/index.ts";
-import { HELD_US } from "./subject.ts";
 import type { ChangeData, Dip, Episode, Moment, TrialData, TuningData, VoteData } from "./tuning-data.ts";
 
 /** How long an action has an account, and how long a proposal counts as its effect. */
+const HELD_US = 12_000_000;
 const TOLD_US = 60_000_000;
 const EFFECT_US = { live: 40_000_000, training: 12_000_000 } as const;
 /** How long an agent's own trial stays marked. */
@@ -122,7 +122,7 @@ function isOvertaken({ vote }: Episode, proposals: readonly ProposalReading[]): 
 function cueOf({ world }: Run, { number, record: { atUs, action } }: InputNote): Episode["cue"] {
   const spec = world.actions.find(action.kind);
   const opening = spec?.retunes
-    ? (spec.opening?.(action, world.parameters) ?? { label: spec.title, text: `You chose “${spec.title}”` })
+    ? (spec.opening?.(action, world.parameters, 0) ?? { text: `You chose “${spec.title}”` })
     : null;
   return { id: `input ${number}`, atUs, kind: action.kind, opening };
 }

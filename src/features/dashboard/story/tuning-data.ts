@@ -1,7 +1,7 @@
 /** What the overview tells and draws of the tuning loop: one moment, as plain data. The page words it. */
 
 import type { VariableWords } from "../../../analysis/tuning/variable-wording.ts";
-import type { StoryOpening } from "../../../engine/world/faults/action-spec.ts";
+import type { IncidentOpening } from "../../../engine/world/faults/action-spec.ts";
 import type { InterestRow, ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
 import type { Finding, Source, Trial } from "../../../platform/tuning/model/index.ts";
 
@@ -109,7 +109,7 @@ export interface Episode {
     readonly atUs: number;
     readonly kind: string;
     /** As the action declares it. Null for a proposed or forced value. */
-    readonly opening: StoryOpening | null;
+    readonly opening: IncidentOpening | null;
   } | null;
   /** When it began. */
   readonly sinceUs: number;

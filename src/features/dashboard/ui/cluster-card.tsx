@@ -3,6 +3,7 @@
 import { type ReactNode, useCallback, useMemo } from "react";
 import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
+import { nodesText } from "../../../analysis/incident/words.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
 import { CutLayer } from "../../../web/picture/cluster/cut-layer.tsx";
@@ -12,7 +13,6 @@ import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatSpeed } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
-import { nodesText } from "../story/story-steps.ts";
 import type { OverviewData } from "../view/assigns.ts";
 import { healthLineOf } from "./overview-words.ts";
 import { marksOf } from "./story/tuning-marks.ts";

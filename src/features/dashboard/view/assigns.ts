@@ -21,7 +21,6 @@ import type { QuorumStatus } from "../../../platform/foundation/consensus/index.
 import type { ErrorReading } from "../../../platform/foundation/errors/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import type { Story } from "../story/story.ts";
 import type { TuningData } from "../story/tuning-data.ts";
 import type { Verb } from "./lifecycle.ts";
 import type { Offers } from "./offers.ts";
@@ -53,8 +52,6 @@ export interface OverviewData {
   readonly debt: { readonly stage: number; readonly flagsOff: number } | null;
   readonly picture: ClusterPictureData;
   readonly offers: Offers;
-  /** Of the newest fault or cure. */
-  readonly story: Story | null;
   /** Null in edition 1. */
   readonly loop: TuningData | null;
   readonly predictions: Predictions | null;

@@ -5,7 +5,7 @@
  */
 
 import { isScripted } from "../../../analysis/narration/outcome.ts";
-import { roleOf } from "../../../analysis/run/fault-effects.ts";
+import { roleOf } from "../../../analysis/run/action-role.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";

@@ -1,4 +1,4 @@
-/** The overview: headline figures, the cluster with the story of its last fault, variables and predictions. */
+/** The overview: headline figures, the cluster, variables and predictions. */
 
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -16,7 +16,6 @@ import {
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { readTuningData } from "../story/read-tuning-data.ts";
-import { readStory } from "../story/story.ts";
 import type { Figures, OverviewData } from "./assigns.ts";
 import { readFocus } from "./focus.ts";
 import { hasPlatform } from "./has-platform.ts";
@@ -56,7 +55,6 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     variable: focus.variable === undefined ? null : readVariableTrack(run, focus.variable),
     picture,
     offers: readOffers(run, health, picture),
-    story: readStory(run, picture),
     loop: readTuningData(run),
     predictions: predictionsOf(nodes, agents, textParam(params, "agent"), PREDICTIONS_SHOWN),
   };

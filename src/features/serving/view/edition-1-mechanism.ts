@@ -21,8 +21,7 @@ export function explainEdition1Load(
   return [
     capacity,
     {
-      effect: `By ${atS} s, the requests had gone from ${formatCount(secondOf(before).sent)} to ${formatCount(sent)} a second: ${formatCount(succeeded)} were served and ${formatCount(failed)} failed.`,
-      result: outcomeText(worst),
+      effect: `By ${atS} s, the requests had gone from ${formatCount(secondOf(before).sent)} to ${formatCount(sent)} a second: ${formatCount(succeeded)} were served and ${formatCount(failed)} failed. ${outcomeText(worst)}`,
     },
   ];
 }

@@ -86,15 +86,15 @@ test("a crash of the leader, a partition, and the loss of the majority", async (
   const old = leader();
   const crash = after({ kind: "crash_node", target: old }, 4);
   expect(crash).toMatch(
-    new RegExp(`${old} stopped.* 4 of 5 nodes.* elected ${leader()}\\..* restarted 1 agent `),
+    new RegExp(`${old} stopped.* 4 of 5 nodes.* ${leader()} was elected.* 1 agent restarted `),
   );
   expect(whyEvent("raft.leader_elected")).toBe(crash);
   const other = ["n1", "n2", "n3"].find((name) => name !== old && name !== leader());
   const stranded = readAgents(run.world.nodes).filter(({ node }) => `n${node + 1}` === other).length;
   expect(after({ kind: "partition", target: "network", group: [other] }, 4)).toMatch(
-    new RegExp(`${other} kept running.* 3 of 5 nodes.* no election.* restarted ${stranded} agent`),
+    new RegExp(`${other} kept running.* 3 of 5 nodes.* no election.* ${stranded} agents? restarted`),
   );
-  expect(after({ kind: "crash_node", target: leader() }, 0.1)).toContain("No leader reached a majority");
+  expect(after({ kind: "crash_node", target: leader() }, 0.1)).toContain("No majority is left");
   expect(after({ kind: "set_inference_load", target: "network", requests: 50 }, 0.1)).toMatch(
     /^You crashed n\d.* You set /,
   );
@@ -152,6 +152,7 @@ test.each([2, 16])(
     const after = [sample(5, size, 140, 5), sample(6, 16, 140, 14), sample(7, 16, 140, 0)];
     const parts = explainServing({
       action: { kind: "set_inference_load" },
+      incident: {},
       before: sample(4, 2, 20, 0),
       after,
     });

@@ -36,12 +36,12 @@ export function secondOf({ atUs, telemetry }: Sample): Second {
 
 const batchMs = ({ batchSize }: Second): number => Math.round(batchCostUs(batchSize) / 1_000);
 
-/** Requests a second, in full batches. */
-const capacityOf = (second: Second): number =>
+/** Requests a second, in full batches of the agreed size. It is quoted only in editions that measure no capacity. */
+const nominalRate = (second: Second): number =>
   Math.round((1_000 * second.gateways * second.batchSize) / batchMs(second));
 
 function capacityText(second: Second): string {
-  return `A batch of ${second.batchSize} takes about ${batchMs(second)} ms, so ${second.gateways} ${second.gateways === 1 ? "node" : "nodes"} can serve about ${formatCount(capacityOf(second))} requests a second.`;
+  return `A batch of ${second.batchSize} takes about ${batchMs(second)} ms, so ${second.gateways} ${second.gateways === 1 ? "node" : "nodes"} can serve about ${formatCount(second.capacity ?? nominalRate(second))} requests a second.`;
 }
 
 export function outcomeText(second: Second): string {
@@ -57,13 +57,13 @@ export function outcomeText(second: Second): string {
 /** A count of one second can exceed the capacity by this factor, because batches straddle its ends. */
 const MARGIN = 1.1;
 
-function overload(worst: Second): readonly Mechanism[] {
+function overload(worst: Second, capacity: number | null): readonly Mechanism[] {
   const { atS, sent, succeeded, failed, queues } = worst;
   const waiting = FIGURES.queue.format(sumBy(queues, (queue) => queue?.waiting ?? 0));
   const refusal = failed > 0 ? " A request that finds its queue full, or waits too long, fails." : "";
   const isHelped =
     queues.some((queue) => (queue?.concurrency ?? 0) > worst.batchSize) ||
-    succeeded > MARGIN * capacityOf(worst);
+    succeeded > MARGIN * nominalRate(worst);
   const help = isHelped ? " Some nodes were already on larger batches." : "";
   const rest = sent - succeeded - failed;
   const arrived = `${formatCount(sent)} requests arrived${rest < 0 ? ` and ${formatCount(-rest)} came from the backlog` : ""}`;
@@ -73,7 +73,7 @@ function overload(worst: Second): readonly Mechanism[] {
     ...(rest > 0 ? [`${formatCount(rest)} joined the backlog`] : []),
   ];
   return [
-    { cause: capacityText(worst) },
+    { cause: capacityText({ ...worst, capacity }) },
     {
       cause: `In the second up to ${atS} s, ${arrived}: ${listed(ends)}.${help}`,
       effect: `By then the queues had filled: ${waiting} requests waited there, and more were in batches or on the network.${refusal}`,
@@ -82,7 +82,7 @@ function overload(worst: Second): readonly Mechanism[] {
 }
 
 /** Why the worst second differs from the one before the action. Empty if the action has not touched serving. */
-function causesOf({ action }: Aftermath, before: Second, worst: Second): readonly Mechanism[] {
+function causesOf({ action, incident }: Aftermath, before: Second, worst: Second): readonly Mechanism[] {
   const causes: Mechanism[] = [];
   if (worst.gateways < before.gateways)
     causes.push({
@@ -95,8 +95,11 @@ function causesOf({ action }: Aftermath, before: Second, worst: Second): readonl
     });
   const isResized = action.target === "inference_batch_size" && worst.batchSize !== before.batchSize;
   const isLoad = action.kind === "set_inference_load";
-  if (worst.gateways > 0 && worst.sent > capacityOf(worst) && (isLoad || isResized || causes.length > 0))
-    return [...overload(worst), ...causes];
+  if (worst.gateways > 0 && worst.sent > nominalRate(worst) && (isLoad || isResized || causes.length > 0))
+    return [
+      ...overload(worst, isLoad ? (incident.impact?.capacityBefore ?? null) : worst.capacity),
+      ...causes,
+    ];
   if (isResized)
     causes.push({
       cause: `A batch is padded to its full size, so each took about ${batchMs(worst)} ms instead of ${batchMs(before)} ms. A request waits for the running batch, and then for its own.`,
@@ -138,21 +141,17 @@ export function explainServing(aftermath: Aftermath): readonly Mechanism[] {
   const uncured =
     worst.failed > 0 && withValue.length === 0 ? [{ ...worst, batchSize: before.batchSize }] : [];
   const strained =
-    [...ranked, ...uncured].find((one) => one.atS <= worst.atS && one.sent > capacityOf(one)) ?? worst;
+    [...ranked, ...uncured].find((one) => one.atS <= worst.atS && one.sent > nominalRate(one)) ?? worst;
   const causes = causesOf(aftermath, before, strained);
   const hasNewFailures = worst.failed > 0 && before.failed === 0;
   if (causes.length === 0 && !hasNewFailures) return staleModel(aftermath);
   const isRetuned =
-    action.kind !== "force" && strained.sent > capacityOf(strained) && last.batchSize > strained.batchSize;
+    action.kind !== "force" && strained.sent > nominalRate(strained) && last.batchSize > strained.batchSize;
   return [
     ...causes,
     {
       effect: outcomeText(worst),
-      response: isRetuned ? `The agents raised the batch size. ${capacityText(last)}` : undefined,
-      result:
-        last === worst || (worst.failed === 0 && worst.cutOff > before.cutOff)
-          ? undefined
-          : outcomeText(last),
+      response: isRetuned ? capacityText(last) : undefined,
     },
   ];
 }

@@ -56,9 +56,9 @@ function onNodeWith(process: string) {
 }
 
 const SWITCH_STEPS = {
-  "registry.migration_started": ["detection", "Migration started"],
-  "registry.cut_over": ["recovery", "Cut over"],
-  "registry.rolled_back": ["recovery", "Rolled back"],
+  "registry.migration_started": ["detection", "The registry began to migrate"],
+  "registry.cut_over": ["recovery", "The new backend took over"],
+  "registry.rolled_back": ["recovery", "The migration was rolled back"],
 } as const satisfies ByEvent<unknown>;
 
 export const REGISTRY_ACTIONS: readonly ActionSpec[] = [
@@ -93,7 +93,10 @@ export const REGISTRY_ACTIONS: readonly ActionSpec[] = [
     what: "The active backend refuses new entries. The monitor fails over after three failed checks.",
     phrases: [{ words: "make the registry backend of {target} sick" }],
     end: ({ target }) => ({ kind: "cure_registry", target }),
-    steps: { "registry.health_changed": ["detection", "Backend check failed"], ...SWITCH_STEPS },
+    steps: {
+      "registry.health_changed": ["detection", "The backend failed its health check"],
+      ...SWITCH_STEPS,
+    },
     apply: (world, { target }, inputSeq) => order([nodeNamed(world, target)], ["sick", true], inputSeq),
     narration: { en: (_, who, target) => `${who} made the registry backend of ${target} sick` },
   }),

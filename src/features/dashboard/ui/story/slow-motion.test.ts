@@ -1,11 +1,10 @@
-// When slow motion begins, follows the story, and ends.
+// When slow motion begins, follows the incident, and ends.
 import { expect, test } from "vitest";
 import { runFixture } from "../../../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
 import type { RunAssigns, TimelineAssigns } from "../../../../host/assigns/views.ts";
 import type { Action, InputRecord } from "../../../../host/protocol.ts";
 import { createRunStore } from "../../../../web/state/run-store.ts";
-import type { Story } from "../../story/story.ts";
 import { createSlowMotion } from "./slow-motion.ts";
 
 const CRASH: Action = { kind: "crash_node", target: "n2" };
@@ -13,25 +12,24 @@ const FAULT_US = 1_000_001;
 
 function setUp({ isAutomatic = true, inputs = [] as readonly InputRecord[] } = {}) {
   const [runStore, { subject: session, calls }] = [createRunStore(), recordingSession()];
-  let story: Story | null = null;
+  let incident = null;
   let timeline = { inputs } as TimelineAssigns;
-  const frame = (run: Partial<RunAssigns>, phase?: Story["phase"], more: Partial<Story> = {}): void => {
+  const frame = (run: Partial<RunAssigns>, phase?: string | null): void => {
     if (phase !== undefined)
-      story = { id: "input 1", atUs: FAULT_US, steps: [], text: "", tone: "bad", phase, ...more };
+      incident = { atUs: FAULT_US, cause: { kind: "action", role: "fault" }, responses: [], phase };
     runStore.setState({
-      assigns: { run: { ...runFixture(), seekPercent: null, speed: 1, ...run }, timeline },
+      assigns: { run: { ...runFixture(), seekPercent: null, speed: 1, incident, ...run }, timeline },
     });
   };
   const controller = createSlowMotion({
     session,
     runStore,
-    storyIn: () => story,
     isAutomatic: () => isAutomatic,
   });
   frame({ nowUs: 1_000_000 });
-  const give = (action: Action): void => {
+  const give = (action: Action, phase: string | null = "timeout"): void => {
     timeline = { inputs: [{ atUs: FAULT_US, action }] } as unknown as TimelineAssigns;
-    frame({ nowUs: 1_010_000 });
+    frame({ nowUs: 1_010_000 }, phase);
   };
   return {
     controller,
@@ -42,7 +40,7 @@ function setUp({ isAutomatic = true, inputs = [] as readonly InputRecord[] } = {
   };
 }
 
-test("a fault slows the run at once, most of all for the votes, and the story's end restores the speed", () => {
+test("a fault slows the run at once, most of all for the votes, and the response's end restores the speed", () => {
   const { frame, give, speeds } = setUp();
   give(CRASH);
   frame({ nowUs: 1_100_000 }, "timeout");
@@ -80,40 +78,36 @@ test("a link's fault, a command, and any fault while it is turned off leave the 
     setUp({ isAutomatic: false }),
   ];
   linked.frame({ nowUs: 1_010_000 }, "timeout");
-  ordered.give({ kind: "freeze", target: "batch_size" });
+  ordered.give({ kind: "freeze", target: "batch_size" }, null);
   off.give(CRASH);
   expect([linked, ordered, off].flatMap(({ speeds }) => speeds())).toEqual([]);
 });
 
 const SURGE: Action = { kind: "set_inference_load", target: "network", requests: 1_000 };
-const from = { name: "variables.proposal_opened", data: { variable: "size" } } as const;
 
-test("after a surge the worker is told at which event to slow down, and only for the first vote", () => {
-  const { frame, give, commands } = setUp();
-  give(SURGE);
-  frame({ nowUs: 3_000_000 }, "searching", { decidingEvent: from });
-  frame({ nowUs: 9_000_000, slowMotion: 0.025 }, "deciding");
-  frame({ nowUs: 9_120_000, slowMotion: 0.025 }, "watching", { decidingEvent: from });
+test("a surge is slowed while the queues fill, the trials race and the agents vote, and only for the first vote", () => {
+  const { frame, give, speeds } = setUp();
+  give(SURGE, "searching");
+  frame({ nowUs: 1_700_000 }, "racing");
+  frame({ nowUs: 2_600_000 }, "deciding");
+  frame({ nowUs: 2_800_000 }, "watching");
   frame({ nowUs: 20_000_000 }, "deciding");
-  expect(commands()).toEqual(
-    [{ speed: 0.025, from }, { speed: 0.025 }, { speed: null }].map((one) => ({
-      kind: "slow_motion",
-      ...one,
-    })),
-  );
+  expect(speeds()).toEqual([0.25, 0.2, 0.04, null]);
 });
 
 test("an event that decides nothing is awaited again, and a stalled vote ends the slow motion", () => {
   const { frame, give, commands } = setUp();
-  give(SURGE);
-  frame({ nowUs: 3_000_000 }, "searching", { decidingEvent: from });
-  frame({ nowUs: 4_000_000, slowMotion: 0.025 }, "searching", { decidingEvent: from });
+  give(SURGE, "searching");
+  frame({ nowUs: 3_000_000 });
+  frame({ nowUs: 4_000_000, slowMotion: 0.04 });
   frame({ nowUs: 9_000_000 }, "deciding");
-  frame({ nowUs: 9_300_000 }, "deciding");
+  frame({ nowUs: 9_300_000 });
+  const opened = "variables.proposal_opened";
   expect(commands().map(({ speed, from }) => from?.name ?? speed)).toEqual([
-    from.name,
-    from.name,
-    0.025,
+    0.25,
+    opened,
+    opened,
+    0.04,
     null,
   ]);
 });

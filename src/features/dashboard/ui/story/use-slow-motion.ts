@@ -3,7 +3,6 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";
-import { storyOf } from "./overview-story.ts";
 import {
   createSlowMotion,
   isSlowMotionWanted,
@@ -27,7 +26,6 @@ export function useSlowMotion(): SlowMotionControls {
     const controller = createSlowMotion({
       session,
       runStore,
-      storyIn: ({ assigns }) => storyOf(assigns.overview),
       isAutomatic: () => wanted.current && !uiStore.getState().display.lock.includes("speed"),
     });
     slowMotion.current = controller;

@@ -5,6 +5,7 @@
  */
 
 import { memo, type ReactNode, useState } from "react";
+import { actionTarget } from "../../../../analysis/incident/incident.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { ExtensionProps, PageProps } from "../../../../web/page.ts";
 import { AlertsPanel } from "../../../../web/pages/telemetry/alerts-panel.tsx";
@@ -14,7 +15,7 @@ import { Details, type TopicAction, TopicBar } from "../../../../web/picture/top
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore } from "../../../../web/state/hooks.ts";
 import type { Board } from "../../view/telemetry/assigns.ts";
-import { actionTarget, idsIn, RANGE_S } from "../../view/telemetry/params.ts";
+import { idsIn, RANGE_S } from "../../view/telemetry/params.ts";
 import { covers, incidentMomentS, inputBehind, outcomeAt, timeText } from "./readings.ts";
 import { type ListRow, Rows } from "./rows.tsx";
 import { AddRowCard, HappeningsCard, NodesCard, ServicesCard } from "./side-cards.tsx";

@@ -32,8 +32,3 @@ export function rangeAround(centreS: number, lengthS: number, latestS: number): 
   const fromS = Math.max(0, Math.min(Math.round(centreS - wholeS / 2), Math.ceil(latestS) - wholeS));
   return `${fromS}-${fromS + wholeS}`;
 }
-
-/** The selection whose inspector explains the input with this number. */
-export function actionTarget(number: number): string {
-  return `action.${number}`;
-}

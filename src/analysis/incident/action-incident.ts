@@ -1,0 +1,123 @@
+/**
+ * The incident that an action began.
+ *
+ * Invariant: it has no figure from after the next action. If the harm outlasts that, the next record continues the count.
+ */
+
+import { SECOND_US } from "../../engine/base/index.ts";
+import { eventsNamed } from "../../engine/world/domain-log.ts";
+import { readMetric } from "../../platform/cluster/index.ts";
+import { outcomeOf } from "../narration/outcome.ts";
+import type { ActionEffects } from "../run/action-effects.ts";
+import { statusOf } from "../run/input-outcomes.ts";
+import { describeCause, findStanding } from "./causes.ts";
+import { type Aftermath, followCluster } from "./cluster-responses.ts";
+import { readDecision } from "./decisions.ts";
+import { endUsOf, harmUntil, isOverAt, measureImpact } from "./harm.ts";
+import { type History, readNodeStates } from "./history.ts";
+import { actionTarget, findResponse, type Incident, type Response } from "./incident.ts";
+import { judge } from "./status.ts";
+import { findOwnProposal, followAgents, followProposal, type Reaction } from "./tuning-responses.ts";
+
+export function readActionIncident(history: History, effects: ActionEffects): Incident {
+  const { run, actions, clients, harms, proposals } = history;
+  const { note } = effects;
+  const { action, atUs } = note.record;
+  const soFar = actions.slice(0, actions.indexOf(effects) + 1);
+  const untilUs = actions[soFar.length]?.note.record.atUs ?? Infinity;
+  const nodes = actions[soFar.length]?.nodesBefore ?? readNodeStates(run, untilUs);
+  const sent = clients?.seconds.findLast((one) => endUsOf(one) <= atUs)?.sent ?? 0;
+  const cause = describeCause(run, note, nodes, sent);
+  const whole = harms.findLast(
+    (one) =>
+      one.note === note || ((one.note?.record.atUs ?? one.fromUs) <= atUs && atUs < one.toUs + SECOND_US),
+  );
+  const harm = whole && harmUntil(whole, untilUs);
+  const sinceUs = whole?.note?.record.atUs ?? whole?.fromUs ?? atUs;
+  const harmEndUs = harm && clients && (isOverAt(clients, harm, untilUs) ? harm.toUs : Infinity);
+  const aftermath = { ...effects, run, role: cause.role, untilUs, nodes };
+  const cluster = followCluster(aftermath);
+  const retunes = cause.retunes ?? ("interest" in action ? "live" : null);
+  const request = followRequest(history, aftermath);
+  const tuning = request ?? followAgents(run, proposals, { sinceUs, untilUs, harmEndUs, retunes });
+  const found = [...cluster.responses, ...tuning.responses, ...falseVote(history, aftermath)];
+  const answer = statusOf(run, note);
+  const timeOf = (one: Response): number => one.atUs ?? Number.MAX_VALUE;
+  const responses: readonly Response[] =
+    answer.status === "refused" && findResponse({ responses: found }, "decision") === undefined
+      ? [{ kind: "refusal", atUs, reason: answer.reason }]
+      : found.length === 0 && retunes === null
+        ? ownOutcome(aftermath)
+        : found.sort((a, b) => timeOf(a) - timeOf(b));
+  const drift = soFar.findLast(({ dip }) => dip !== undefined);
+  const isUnrecovered = drift?.dip?.fell != null && (drift.dip.recovered?.atUs ?? Infinity) > atUs;
+  const dip = drift === effects || isUnrecovered ? drift?.dip : null;
+  const metric = readMetric(run.world.nodes);
+  const facts = {
+    id: `input ${note.number}`,
+    atUs,
+    cause,
+    alongside: findStanding(
+      run,
+      soFar.map((one) => one.note),
+      nodes,
+      note,
+    ),
+    nodes,
+    responses,
+    impact: clients
+      ? measureImpact(clients, { atUs, untilUs, sinceUs, harm, changedUs: tuning.changedUs })
+      : null,
+    ...(dip && drift && { dip: { ...dip, metric, sinceUs: drift.note.record.atUs } }),
+    why: actionTarget(note.number),
+  };
+  const isWaiting = cluster.phase !== null || request?.phase != null || answer.status === "pending";
+  const isQuick = tuning.phase === "racing" || tuning.phase === "deciding";
+  const phase = cluster.phase === "detection" && isQuick ? tuning.phase : (cluster.phase ?? tuning.phase);
+  return {
+    ...facts,
+    ...judge(facts, { nowUs: run.world.nowUs, untilUs, harmEndUs, isWaiting }),
+    phase: untilUs === Infinity ? phase : null,
+  };
+}
+
+/** Undefined unless the action proposes or forces a value. */
+function followRequest({ run, proposals }: History, { note, untilUs }: Aftermath): Reaction | undefined {
+  const { action, atUs } = note.record;
+  if (action.kind !== "propose" && action.kind !== "force") return undefined;
+  const own = findOwnProposal(proposals, action, atUs);
+  if (own !== undefined && own.openedUs < untilUs) return followProposal(run, own, untilUs);
+  if (statusOf(run, note).status !== "pending") return undefined;
+  const isQueued = proposals.some(
+    ({ proposal: { state, probation = "passed", changes } }) =>
+      state === "active" &&
+      probation !== "passed" &&
+      changes.some(({ variable }) => variable === action.target),
+  );
+  return { responses: isQueued ? [{ kind: "probation", atUs: null, isQueued }] : [], phase: "searching" };
+}
+
+/** A Byzantine agent shows only in the next vote. */
+function falseVote({ run, proposals }: History, { note, events, untilUs }: Aftermath): readonly Response[] {
+  const { action, atUs } = note.record;
+  if (action.kind !== "set_agent_behaviour" || action.behaviour === "correct") return [];
+  const [vote] = eventsNamed(events, "variables.vote_cast");
+  const next = proposals.find(
+    ({ proposal, openedUs, decidedUs = Infinity }) =>
+      proposal.electorate.length > 0 &&
+      (openedUs > atUs || proposal.id === vote?.data.proposal) &&
+      decidedUs < untilUs,
+  );
+  if (next === undefined) return [{ kind: "false_vote", atUs: null, isSilent: false }];
+  const isSilent = vote?.data.proposal !== next.proposal.id;
+  return [{ kind: "false_vote", atUs: next.openedUs, isSilent }, readDecision(run, next, untilUs)];
+}
+
+/** The sentence that a command has for its outcome, once that is final and says more than that it was given. */
+function ownOutcome({ run, note, role }: Aftermath): readonly Response[] {
+  if (role !== "order" || run.notes.at(-1)?.number !== note.number) return [];
+  const { text, pending, isAcknowledgement } = outcomeOf(run.world, note, run.inputEffects);
+  return isAcknowledgement || pending
+    ? []
+    : [{ kind: "report", atUs: note.record.atUs, text, isFailure: false }];
+}

@@ -1,0 +1,249 @@
+/**
+ * An incident in words: its problem, the response and the result. Pages, figures, Why? and the command line all use these.
+ *
+ * Invariant: a card has at most `CARD_WORDS_MAX` words. Sentences are listed by importance, and those that do not fit are left out.
+ */
+
+import { pluralize, SECOND_US } from "../../engine/base/index.ts";
+import type { OutcomeTone } from "../../engine/world/messages.ts";
+import { formatCount, formatLatency, formatNumber, formatShare } from "../figures/numbers.ts";
+import { withCapitalArticle } from "../tuning/variable-wording.ts";
+import { type Effect, findResponse, type Impact, type Incident } from "./incident.ts";
+import { responseSentences } from "./response-text.ts";
+import { absenceClauses, delayText, settingsText } from "./words.ts";
+
+export interface IncidentCard {
+  readonly tone: "neutral" | "problem" | "response" | "good" | "warning";
+  readonly title: string;
+  readonly detail?: string;
+}
+
+type Sentences = readonly (string | false | null | undefined)[];
+
+const CARD_WORDS_MAX = 20;
+/** A smaller change of the capacity may come from a trial on a few nodes. */
+const CAPACITY_CHANGE_MIN = 0.05;
+
+/** One to three cards, as far as the incident has come. */
+export function incidentCards(incident: Incident): readonly IncidentCard[] {
+  const { status, impact, responses, dip } = incident;
+  const hasResult = status !== "pending" || (impact?.isMeasured === true && responses.length > 0);
+  const hasResponse = hasResult || responses.length > 0 || dip?.fell != null;
+  return [
+    problemCard(incident),
+    ...(hasResponse ? [responseCard(incident)] : []),
+    ...(hasResult ? [resultCard(incident)] : []),
+  ];
+}
+
+export function cardText({ title, detail }: IncidentCard): string {
+  return detail === undefined ? title : `${title} ${detail}`;
+}
+
+export function incidentText(incident: Incident): string {
+  return incidentCards(incident).map(cardText).join(" ");
+}
+
+const OUTCOME_TONES = {
+  neutral: "pending",
+  response: "pending",
+  problem: "bad",
+  warning: "warning",
+  good: "good",
+} as const;
+
+/** The tone of `incidentText`, which is that of the result. */
+export function incidentTone(incident: Incident): OutcomeTone {
+  return OUTCOME_TONES[resultCard(incident).tone];
+}
+
+function card(tone: IncidentCard["tone"], ...sentences: Sentences): IncidentCard {
+  const [title = "", ...others] = sentences.filter((one) => typeof one === "string");
+  const words = title.split(" ");
+  if (words.length > CARD_WORDS_MAX) return { tone, title: `${words.slice(0, CARD_WORDS_MAX).join(" ")}…` };
+  const kept: string[] = [];
+  for (const sentence of others)
+    if ([title, ...kept, sentence].join(" ").split(" ").length <= CARD_WORDS_MAX) kept.push(sentence);
+  return { tone, title, ...(kept.length > 0 && { detail: kept.join(" ") }) };
+}
+
+function problemCard(incident: Incident): IncidentCard {
+  const { cause, impact, alongside, dip, atUs, status } = incident;
+  const isHarmed = (impact?.harmedSeconds ?? 0) > 0;
+  const others = alongside.length > 0 && `Meanwhile ${alongside.slice(0, 2).join(", and ")}.`;
+  const capacity =
+    impact?.capacityBefore != null && `The cluster could answer ${formatCount(impact.capacityBefore)}.`;
+  switch (cause.kind) {
+    case "action": {
+      const { text, role, retunes, agentsLost } = cause;
+      const isEarlier = isHarmed && role !== "cure" && (impact?.sinceUs ?? atUs) < atUs;
+      return card(
+        role === "fault" || (role === "order" && isHarmed) || dip?.fell ? "problem" : "neutral",
+        `${text}.`,
+        retunes === "training" && dipSentence(incident),
+        retunes === "live" && role === "fault" && capacity,
+        others || (isEarlier && "Clients were already affected."),
+        !others && agentsLost > 0 && `${pluralize(agentsLost, "agent")} ran there.`,
+      );
+    }
+    case "load": {
+      const rate = formatCount(Math.round(Number(cause.toPerSecond.toPrecision(2))));
+      const verb = cause.toPerSecond > cause.fromPerSecond ? "rose" : "fell";
+      const title = `Traffic ${verb} to about ${rate} requests a second.`;
+      return status === "routine" ? card("neutral", title) : card("problem", title, capacity, others);
+    }
+    case "trial":
+      return card("problem", `A trial of ${settingsText(cause.changes)} did harm.`, others);
+    case "change":
+      return card("problem", `The change to ${settingsText(cause.changes)} did harm.`, others);
+    case "search":
+      return card(
+        "neutral",
+        cause.interest === null
+          ? `The agents looked for ${cause.isTraining ? "a better way to train their models" : "better settings"}.`
+          : `Some agents wanted ${cause.interest.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase())}.`,
+      );
+    case "unknown":
+      return card(
+        "problem",
+        impact?.failed ? "Requests began to fail." : "Answers became slow.",
+        "The cause is unknown.",
+        others,
+      );
+  }
+}
+
+function scoreName({ metric }: NonNullable<Incident["dip"]>): string {
+  return `The agents' ${metric === "r2" ? "R²" : metric}`;
+}
+
+export function dipSentence({ dip }: Incident): string | undefined {
+  if (dip?.fell == null) return undefined;
+  const format = dip.metric === "r2" ? formatNumber : formatShare;
+  return `${scoreName(dip)} fell from ${format(dip.before)} to ${format(dip.lowest)}.`;
+}
+
+function responseCard(incident: Incident): IncidentCard {
+  const { responses, dip, cause } = incident;
+  const isTuning = ({ kind }: { readonly kind: string }): boolean =>
+    kind === "trials" || kind === "tuning_off";
+  const isRepaired = responses.some(({ kind }) => /^(election|failover|restart|no_majority)$/.test(kind));
+  // Where several things happened, the decision matters more than the trials before it.
+  const isBrief =
+    isRepaired && (findResponse(incident, "decision") !== undefined || incident.status === "fixed");
+  const told = { ...incident, responses: responses.filter((one) => !(isBrief && isTuning(one))) };
+  const parts = told.responses.map((one) => responseSentences(one, told));
+  if (dip?.fell && cause.kind === "action" && cause.retunes === "training")
+    parts.unshift([
+      `The models ${dip.recovered ? "were retrained" : "are being retrained"} on the new data.`,
+    ]);
+  if (parts.length === 0) return card("neutral", idleSentence(incident));
+  const isWhole = parts.flat().join(" ").split(" ").length <= CARD_WORDS_MAX;
+  return card("response", ...(isWhole || parts.length === 1 ? parts.flat() : parts.map(([first]) => first)));
+}
+
+function idleSentence({ cause, status, impact }: Incident): string {
+  if (cause.kind === "trial") return "The agents stopped that trial.";
+  if (cause.kind === "action" && cause.role === "order" && !impact?.harmedSeconds && status !== "interrupted")
+    return "The cluster carried it out.";
+  if (status === "ongoing") return "The cluster has not responded yet.";
+  const isFault = cause.kind === "action" && cause.retunes === null && cause.role !== "order";
+  return isFault ? "No restart or election followed." : "The agents changed no setting.";
+}
+
+export function resultCard(incident: Incident): IncidentCard {
+  const { status, impact, nodes, cause } = incident;
+  const remaining = absenceClauses(nodes, ["is still", "are still"]).map((clause) => `${clause}.`);
+  if (remaining.length === 0 && cause.kind === "action" && cause.lasts)
+    remaining.push("The fault is still on.");
+  const cost = (suffix = ""): string | null => impact && costSentence(impact, suffix);
+  switch (status) {
+    case "routine":
+      return card("good", ...gainAndCost(incident));
+    case "refused":
+      return card("warning", "Nothing changed.");
+    case "pending":
+      return card(
+        impact?.harmedSeconds ? "warning" : "neutral",
+        cost(" so far") ?? "It is too early to tell.",
+      );
+    case "ongoing":
+      return card("warning", "Not fixed yet.", cost(" so far"));
+    case "unresolved":
+      return card(
+        "problem",
+        impact?.harmedSeconds ? "Nothing has fixed it." : "Not fixed.",
+        cost(" so far"),
+        ...remaining,
+      );
+    case "interrupted":
+      return card(
+        "neutral",
+        "The next action came before the end.",
+        impact?.isMeasured && cost(" until then"),
+      );
+    case "harmless": {
+      const decision = findResponse(incident, "decision");
+      const isChanged = decision?.outcome === "accepted" && !findResponse(incident, "false_vote");
+      const tone = remaining.length > 0 || impact?.isSilent ? "warning" : "good";
+      if (isChanged) return card(tone, ...gainAndCost(incident), cost(), ...remaining);
+      return card(tone, cost() ?? "Nothing had to be repaired.", ...remaining);
+    }
+    case "fixed":
+      return card(
+        remaining.length > 0 || impact?.isSilent ? "warning" : "good",
+        endSentence(incident),
+        cost(),
+        ...remaining,
+      );
+  }
+}
+
+/** Only a change of a value is said to have fixed something. Harm may also just end. */
+function endSentence(incident: Incident): string {
+  const { atUs, endUs, impact, dip, cause, responses } = incident;
+  if (dip?.recovered && dip.recovered.atUs === endUs)
+    return `${scoreName(dip)} recovered in ${delayText(endUs - dip.sinceUs)}.`;
+  const us = (endUs ?? atUs) - (impact?.sinceUs ?? atUs);
+  // The clients count in whole seconds.
+  const time = impact?.harmedSeconds ? `${Math.max(1, Math.round(us / SECOND_US))} s` : delayText(us);
+  if (impact?.harmedSeconds && cause.kind === "action" && cause.role === "cure")
+    return `The trouble ended after ${time}.`;
+  if (findResponse(incident, "decision")?.outcome === "accepted" || findResponse(incident, "rollback"))
+    return `Fixed in ${time}.`;
+  return responses.some(({ kind }) => /^(election|failover|rejoin|restart|report)$/.test(kind))
+    ? `Recovered in ${time}.`
+    : `The trouble ended after ${time}.`;
+}
+
+function costSentence({ failed, late, harmedSeconds, worstP95Ms, isSilent }: Impact, suffix: string): string {
+  const verb = suffix === " so far" ? (failed > 1 ? "have failed" : "has failed") : "failed";
+  if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}.`;
+  if (harmedSeconds === 0)
+    return isSilent ? "The clients are sending no requests." : `No request ${verb}${suffix}.`;
+  if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}.`;
+  return `${formatCount(late)} ${late === 1 ? "answer" : "answers"} came late${suffix}.`;
+}
+
+/** What a change has gained, and what it has cost. The capacity is preferred, because the chart shows it. */
+function gainAndCost(incident: Incident): Sentences {
+  const { effects = [] } = findResponse(incident, "decision") ?? {};
+  const { capacityBefore: before, capacityAfter: after = null } = incident.impact ?? {};
+  const change = before && after ? after / before - 1 : 0;
+  const [gain, loss] = [true, false].map((wanted) => effects.find(({ isGain }) => isGain === wanted));
+  const price =
+    change < -CAPACITY_CHANGE_MIN ? `capacity fell to ${formatCount(after)}` : loss && effectClause(loss);
+  const gained =
+    change > CAPACITY_CHANGE_MIN
+      ? `Capacity rose to ${formatCount(after)} requests a second.`
+      : gain && `${withCapitalArticle(effectClause(gain))}.`;
+  return [gained ?? "The new value took effect.", price && `In return, ${price}.`];
+}
+
+function effectClause({ name, before, after, isGain }: Effect): string {
+  const verb = isGain ? "improved" : after > before ? "rose" : "fell";
+  const share = Math.abs(after / before - 1);
+  return before > 0 && share < 1
+    ? `the ${name} ${verb} by ${formatShare(share)}`
+    : `the ${name} ${verb} from ${formatNumber(before)} to ${formatNumber(after)}`;
+}

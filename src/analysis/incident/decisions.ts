@@ -1,0 +1,143 @@
+/** The tuning loop's part in an incident: its trials, its decision, and the probation or rollback that followed. */
+
+import { sumBy } from "../../engine/numeric/index.ts";
+import {
+  type InterestVote,
+  readEvidence,
+  readInterestVote,
+  readProposals,
+  readSource,
+  readTeam,
+  readTuning,
+} from "../../platform/cluster/index.ts";
+import { isVeto, type Proposal, servesLimit, variableOf } from "../../platform/mabeam/variables/index.ts";
+import { findInterest, metricText } from "../../platform/tuning/interests/index.ts";
+import { LOOP, type Source, type Trial } from "../../platform/tuning/model/index.ts";
+import type { Run } from "../run/run.ts";
+import { trialTimesIn } from "../tuning/trial-times.ts";
+import { variableWords } from "../tuning/variable-wording.ts";
+import { decidingRule, isAccepted, isByInterest } from "../tuning/vote-wording.ts";
+import type { Change, Decision, Effect, ResponseOf } from "./incident.ts";
+
+/** The replicated state holds no times, so they come from the run's scoreboard. */
+export interface TimedProposal {
+  readonly proposal: Proposal;
+  readonly source: Source | undefined;
+  readonly isUsers: boolean;
+  readonly openedUs: number;
+  readonly decidedUs: number | undefined;
+  readonly activeUs: number | undefined;
+  readonly rolledBackUs: number | undefined;
+}
+
+/** Oldest first. A limit that agents write without a vote is left out. */
+export function readTimedProposals({ world: { nodes, nowUs }, scoreboard }: Run): readonly TimedProposal[] {
+  const team = readTeam(nodes);
+  return team.proposals.flatMap((proposal) => {
+    const { id, state, changes, electorate, proposer } = proposal;
+    const [isUsers, name] = [proposer === "person", changes[0]?.variable ?? ""];
+    if (electorate.length === 0 && !isUsers) return [];
+    const times = scoreboard.proposals.get(id);
+    // A leader that crashes takes its events with it.
+    const isMissing =
+      !times || (state !== "open" && electorate.length > 0 && times.decidedAtUs === undefined);
+    const [witnessed] = isMissing ? readProposals(nodes, 1, id) : [];
+    const openedUs = times?.openedAtUs ?? witnessed?.openedUs ?? nowUs;
+    const decidedUs = state === "open" ? undefined : (times?.decidedAtUs ?? witnessed?.decidedUs ?? openedUs);
+    const history = variableOf(team, name)?.history ?? [];
+    const own = history.find((one) => one.proposal === id && !one.rollback);
+    const undoing = own && history.find((one) => one.version === own.version + 1 && one.rollback);
+    const timeOf = ({ version }: { readonly version: number }): number | undefined =>
+      scoreboard.activations.findLast((one) => one.variable === name && one.version === version)?.atUs ??
+      decidedUs;
+    return {
+      ...{ proposal, source: readSource(nodes, name), isUsers, openedUs, decidedUs },
+      activeUs: own && timeOf(own),
+      rolledBackUs: undoing && timeOf(undoing),
+    };
+  });
+}
+
+export function changesOf({ world }: Run, { changes }: Pick<Trial, "changes">): readonly Change[] {
+  return changes.map(({ variable, baseValue, value }) => ({
+    words: variableWords(world.scenario, variable),
+    from: String(baseValue),
+    to: String(value),
+  }));
+}
+
+/** The decision as it stood at `untilUs`. */
+export function readDecision(run: Run, timed: TimedProposal, untilUs: number): ResponseOf<"decision"> {
+  const { proposal, decidedUs } = timed;
+  const { state, protocol = "majority" } = proposal;
+  const isOpen = decidedUs === undefined || decidedUs > untilUs;
+  const vote = readInterestVote(run.world.nodes, proposal.id);
+  const decidedBy = vote && decidingRule(vote, state) ? vote.decidedBy : "protocol";
+  const ended = isAccepted(proposal) ? "accepted" : state === "rejected" ? state : "undecided";
+  return {
+    kind: "decision",
+    atUs: isOpen ? null : decidedUs,
+    proposal: proposal.number,
+    changes: changesOf(run, proposal),
+    outcome: isOpen ? "open" : ended,
+    decidedBy,
+    tally: decidedBy === "protocol" && protocol === "majority" && !isOpen ? countVotes(proposal, vote) : null,
+    ...measuredFor(run, proposal),
+    laterValue: null,
+  };
+}
+
+function countVotes({ votes }: Proposal, vote: InterestVote | undefined): Decision["tally"] {
+  const sides = isByInterest(vote) && vote.sides;
+  const count = (side: "accept" | "reject"): number =>
+    sides ? sumBy(sides, ({ counts }) => counts[side]) : votes.filter((one) => one.decision === side).length;
+  return { for: count("accept"), against: count("reject") };
+}
+
+/** What each interest has measured or, without interests, the pooled result of the proposal's trial. */
+function measuredFor(
+  { world: { nodes } }: Run,
+  { id, stakes }: Proposal,
+): Pick<Decision, "effects" | "limit"> {
+  const [loop] = nodes.slice(0, 1).flatMap(LOOP.valuesIn);
+  const sides = (stakes?.stances ?? []).flatMap((stance) => {
+    const interest = loop && findInterest(loop, stance.interest);
+    return interest ? { stance, name: metricText(interest), isMaximized: interest.goal.isMaximized } : [];
+  });
+  const effects = sides.flatMap(({ stance: { current, candidate, decision }, ...quantity }) =>
+    current === null || candidate === null || decision === "abstain"
+      ? []
+      : effect(quantity, current, candidate),
+  );
+  const bound = sides.find(({ stance }) =>
+    stakes?.priority === "veto" ? isVeto(stance) : stakes?.priority === "limit" && servesLimit(stance.cause),
+  );
+  const limit = bound ? { name: bound.name, isMinimum: bound.isMaximized } : null;
+  const trial = readTuning(nodes).trials.findLast(
+    ({ proposal, purpose, verdict }) =>
+      proposal === id && verdict && (purpose === "search" || purpose === "vote"),
+  );
+  if (effects.length > 0 || trial === undefined) return { effects, limit };
+  const { quantity, pooled } = readEvidence(nodes, trial);
+  return { effects: pooled ? effect(quantity, pooled.before, pooled.after) : [], limit };
+}
+
+function effect(
+  { name, isMaximized }: { readonly name: string; readonly isMaximized: boolean },
+  before: number,
+  after: number,
+): readonly Effect[] {
+  const isMeasured = before !== after && Number.isFinite(after - before);
+  return isMeasured ? [{ name, before, after, isGain: after > before === isMaximized }] : [];
+}
+
+/** The search's trials on running nodes, with the times that pages show. */
+export function readLiveTrials(run: Run): readonly (Trial & { readonly startedUs: number })[] {
+  const timesOf = trialTimesIn(run);
+  return readTuning(run.world.nodes).trials.flatMap((trial) => {
+    if (trial.source !== "live" || trial.purpose !== "search" || trial.finding?.kind === "recalled")
+      return [];
+    const { startedUs, endedUs } = timesOf(trial);
+    return startedUs === null ? [] : { ...trial, startedUs, endedUs };
+  });
+}

@@ -1,0 +1,102 @@
+/** The periods in which clients were harmed, and what each cost. A second is harmed if a request failed or the latency objective was missed. */
+
+import { SECOND_US } from "../../engine/base/index.ts";
+import { sumBy } from "../../engine/numeric/index.ts";
+import type { TrafficSecond } from "../cluster/traffic.ts";
+import type { Impact } from "./incident.ts";
+
+export interface Clients {
+  readonly seconds: readonly TrafficSecond[];
+  readonly objectiveMs: number;
+}
+
+export interface Harm {
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** Only the harmed ones. */
+  readonly seconds: readonly TrafficSecond[];
+}
+
+/** Harm that returns within this time was not over. */
+const RELAPSE_US = 2 * SECOND_US;
+/** Without an action, less than this is no incident. */
+const NOTABLE = { failed: 3, seconds: 3 } as const;
+
+export function endUsOf({ atS }: TrafficSecond): number {
+  return atS * SECOND_US;
+}
+
+/** Oldest first. Harm that returns after an action is a new period. */
+export function findHarms({ seconds, objectiveMs }: Clients, actionsUs: readonly number[]): readonly Harm[] {
+  const harms: { fromUs: number; toUs: number; seconds: TrafficSecond[] }[] = [];
+  for (const second of seconds) {
+    if (second.failed === 0 && (second.p95Ms ?? 0) <= objectiveMs) continue;
+    const [last, toUs] = [harms.at(-1), endUsOf(second)];
+    const fromUs = toUs - SECOND_US;
+    const hasAction = last !== undefined && actionsUs.some((us) => us >= last.toUs && us < toUs);
+    if (last !== undefined && fromUs - last.toUs <= (hasAction ? 0 : RELAPSE_US)) {
+      last.toUs = toUs;
+      last.seconds.push(second);
+    } else harms.push({ fromUs, toUs, seconds: [second] });
+  }
+  return harms;
+}
+
+/** When the harm had grown into an incident of its own. Undefined if it has not. */
+export function notableSinceUs({ seconds }: Harm): number | undefined {
+  let failed = 0;
+  for (const [at, second] of seconds.entries()) {
+    failed += second.failed;
+    if (failed >= NOTABLE.failed || at + 1 >= NOTABLE.seconds) return endUsOf(second);
+  }
+  return undefined;
+}
+
+/** The part of a period that had been measured by then. */
+export function harmUntil(harm: Harm, untilUs: number): Harm | undefined {
+  const seconds = harm.seconds.filter((one) => endUsOf(one) <= untilUs);
+  const last = seconds.at(-1);
+  return last && { ...harm, toUs: endUsOf(last), seconds };
+}
+
+/** Whether an unharmed second had followed by then. */
+export function isOverAt({ seconds }: Clients, { toUs }: Harm, untilUs: number): boolean {
+  return toUs + SECOND_US <= Math.min(untilUs, (seconds.at(-1)?.atS ?? 0) * SECOND_US);
+}
+
+export interface ImpactWindow {
+  readonly atUs: number;
+  readonly untilUs: number;
+  readonly sinceUs: number;
+  readonly harm: Harm | undefined;
+  /** When a value was changed in response. */
+  readonly changedUs?: number | undefined;
+}
+
+/** Time for a new value to reach every node, and to be measured there. */
+export const MEASURED_AFTER_US = 300_000;
+
+export function measureImpact({ seconds, objectiveMs }: Clients, window: ImpactWindow): Impact {
+  const { atUs, untilUs, sinceUs, harm, changedUs = Infinity } = window;
+  const after = seconds.filter((one) => endUsOf(one) > atUs && endUsOf(one) <= untilUs);
+  const harmed = harm?.seconds ?? [];
+  // A second's figures outlast a cure that came within it, and a rewind should show this incident uncured.
+  const own = harmed.filter((one) => endUsOf(one) > atUs);
+  const shown =
+    [own.filter((one) => endUsOf(one) <= changedUs), own].find(({ length }) => length > 0) ?? harmed;
+  const [worst] = shown.toSorted((a, b) => b.failed - a.failed || (b.p95Ms ?? 0) - (a.p95Ms ?? 0));
+  const latenciesMs = harmed.flatMap(({ p95Ms }) => p95Ms ?? []);
+  return {
+    sinceUs,
+    isMeasured: after.length > 0 || harm !== undefined,
+    failed: sumBy(harmed, ({ failed }) => failed),
+    late: harmed.some(({ late }) => late === null) ? null : sumBy(harmed, ({ late }) => late ?? 0),
+    harmedSeconds: harmed.length,
+    worstP95Ms: latenciesMs.length === 0 ? null : Math.max(...latenciesMs),
+    objectiveMs,
+    capacityBefore: seconds.findLast((one) => endUsOf(one) <= atUs)?.capacity ?? null,
+    capacityAfter: after.find((one) => endUsOf(one) >= changedUs + MEASURED_AFTER_US)?.capacity ?? null,
+    isSilent: after.at(-1)?.sent === 0,
+    worstUs: worst ? endUsOf(worst) : null,
+  };
+}

@@ -1,0 +1,172 @@
+/**
+ * The incidents of a run on the platform, and the one that its pages tell now.
+ *
+ * Invariant: both depend only on the run's present state, so they are the same after a seek.
+ */
+
+import { SECOND_US } from "../../engine/base/index.ts";
+import { readInterests } from "../../platform/cluster/index.ts";
+import { eventIdText } from "../narration/why.ts";
+import { eventsOfNames } from "../run/event-index.ts";
+import type { Run } from "../run/run.ts";
+import { readActionIncident } from "./action-incident.ts";
+import { explainHarm, findLoadChange, findStanding } from "./causes.ts";
+import { changesOf, readDecision, type TimedProposal } from "./decisions.ts";
+import { type Harm, harmUntil, isOverAt, MEASURED_AFTER_US, measureImpact, notableSinceUs } from "./harm.ts";
+import { type History, readHistory, readNodeStates } from "./history.ts";
+import { findResponse, type Incident } from "./incident.ts";
+import { judge } from "./status.ts";
+import { followAgents } from "./tuning-responses.ts";
+
+/** Time for 48 words, at four a second. */
+const READING_US = 12 * SECOND_US;
+/** A change of the load this long before a decision can be its reason. */
+const LOAD_LEAD_US = 20 * SECOND_US;
+
+/** Something to tell. Only the one that is told is read in full. */
+interface Candidate {
+  readonly dueUs: number;
+  /** When its cards stop changing. */
+  readonly finalUs: number;
+  /** Failing requests do not wait until the cards before them have been read. */
+  readonly isUrgent?: boolean;
+  readonly read: () => Incident;
+}
+
+/** Each action, and all notable harm that no action began; oldest first. */
+export function readIncidents(run: Run): readonly Incident[] {
+  const history = readHistory(run);
+  return [
+    ...history.actions.map((effects) => readActionIncident(history, effects)),
+    ...unpromptedHarms(history).map(({ read }) => read()),
+  ].sort((a, b) => a.atUs - b.atUs);
+}
+
+/** The incident of the input with this number, while the run keeps it. */
+export function readIncidentOf(run: Run, input: number): Incident | undefined {
+  const history = readHistory(run);
+  const effects = history.actions.find(({ note }) => note.number === input);
+  return effects && readActionIncident(history, effects);
+}
+
+/** The newest incident. Until the first action, the agents' changes are told too, and each for long enough to be read. */
+export function readIncident(run: Run): Incident | null {
+  const history = readHistory(run);
+  const [action, harms] = [history.actions.at(-1), unpromptedHarms(history)];
+  if (action === undefined)
+    return chooseInTurn([...harms, ...changes(history)], run.world.nowUs)?.read() ?? null;
+  const harm = harms.at(-1);
+  return harm && harm.dueUs > action.note.record.atUs ? harm.read() : readActionIncident(history, action);
+}
+
+/** Each stays for the reading time, as does the prompt before the first. The newest of those that came meanwhile follows it. */
+function chooseInTurn(candidates: readonly Candidate[], nowUs: number): Candidate | undefined {
+  const queue = candidates.toSorted((a, b) => a.dueUs - b.dueUs);
+  let [chosen, freeUs]: [Candidate | undefined, number] = [undefined, READING_US];
+  for (const [at, one] of queue.entries()) {
+    const fromUs = one.isUrgent ? one.dueUs : Math.max(one.dueUs, freeUs);
+    const isOvertaken = !one.isUrgent && (queue[at + 1]?.dueUs ?? Infinity) <= fromUs;
+    if (fromUs <= nowUs && !isOvertaken) [chosen, freeUs] = [one, Math.max(fromUs, one.finalUs) + READING_US];
+  }
+  return chosen;
+}
+
+function unpromptedHarms(history: History): readonly Candidate[] {
+  return history.harms.flatMap((whole) => {
+    const untilUs =
+      history.actions.find(({ note }) => note.record.atUs >= whole.fromUs)?.note.record.atUs ?? Infinity;
+    const harm = whole.note === undefined ? harmUntil(whole, untilUs) : undefined;
+    const dueUs = harm && notableSinceUs(harm);
+    if (harm === undefined || dueUs === undefined) return [];
+    const isUrgent = harm.seconds.some(({ failed }) => failed > 0);
+    return { dueUs, finalUs: harm.toUs + SECOND_US, isUrgent, read: () => readHarm(history, harm, untilUs) };
+  });
+}
+
+function readHarm({ run, actions, clients, proposals }: History, harm: Harm, untilUs: number): Incident {
+  const atUs = harm.fromUs;
+  const harmEndUs = clients && isOverAt(clients, harm, untilUs) ? harm.toUs : Infinity;
+  const window = { atUs, sinceUs: atUs, untilUs, harm, harmEndUs, retunes: null };
+  const cause = explainHarm(run, harm, clients?.seconds ?? [], proposals);
+  const tuning = followAgents(run, proposals, window);
+  // The trial that did the harm is no response to it.
+  const responses = tuning.responses.filter(({ kind }) => kind !== "trials" || cause.kind !== "trial");
+  const nodes = readNodeStates(run, untilUs);
+  const notes = actions.flatMap(({ note }) => (note.record.atUs < atUs ? note : []));
+  const impact = clients ? measureImpact(clients, { ...window, changedUs: tuning.changedUs }) : null;
+  return {
+    ...{ id: `harm ${atUs}`, atUs, cause, nodes, responses, impact },
+    alongside: findStanding(run, notes, nodes),
+    ...judge({ atUs, responses, impact }, { ...window, nowUs: run.world.nowUs, isWaiting: false }),
+    phase: untilUs === Infinity ? tuning.phase : null,
+    why: findEvent(run, "variables.proposal_decided", findResponse(tuning, "decision")?.proposal),
+  };
+}
+
+/** The agents' changes and rollbacks, except those that an incident tells as its response. */
+function changes(history: History): readonly Candidate[] {
+  const told = history.harms.filter((harm) => notableSinceUs(harm) !== undefined);
+  const candidate = (atUs: number | undefined, read: (atUs: number) => Incident): Candidate | [] => {
+    if (atUs === undefined || told.some(({ fromUs, toUs }) => atUs >= fromUs && atUs <= toUs)) return [];
+    const dueUs = Math.ceil((atUs + MEASURED_AFTER_US) / SECOND_US) * SECOND_US + 1;
+    return { dueUs, finalUs: dueUs, read: () => read(atUs) };
+  };
+  return history.proposals
+    .filter(({ isUsers }) => !isUsers)
+    .flatMap((timed) =>
+      [
+        candidate(timed.activeUs, (atUs) => readChange(history, timed, atUs)),
+        candidate(timed.rolledBackUs, (atUs) => readRollback(history, timed, atUs)),
+      ].flat(),
+    );
+}
+
+const SETTLED = { alongside: [], nodes: [], status: "routine", phase: null } as const;
+
+function readChange({ run, clients, proposals }: History, timed: TimedProposal, atUs: number): Incident {
+  const { proposal, source } = timed;
+  const served = source === "live" ? clients : undefined;
+  const previous = proposals.findLast((one) => one.source === source && (one.activeUs ?? atUs) < atUs);
+  const fromUs = Math.max(atUs - LOAD_LEAD_US, (previous?.activeUs ?? 0) - 3 * SECOND_US);
+  const winner = proposal.stakes?.stances.find(({ decision }) => decision === "accept")?.interest;
+  const interest = readInterests(run.world.nodes).find(({ id }) => id === winner)?.title ?? null;
+  const window = { atUs, sinceUs: atUs, untilUs: atUs + 2 * SECOND_US, harm: undefined, changedUs: atUs };
+  return {
+    ...SETTLED,
+    id: `change ${proposal.number}`,
+    atUs,
+    cause: findLoadChange(served?.seconds ?? [], fromUs, atUs) ?? {
+      kind: "search",
+      interest,
+      isTraining: source === "training",
+    },
+    responses: [readDecision(run, timed, Infinity)],
+    impact: served ? measureImpact(served, window) : null,
+    endUs: atUs,
+    why: findEvent(run, "variables.proposal_decided", proposal.number),
+  };
+}
+
+function readRollback({ run }: History, { proposal, activeUs }: TimedProposal, atUs: number): Incident {
+  const undone = changesOf(run, proposal);
+  return {
+    ...SETTLED,
+    id: `rollback ${proposal.number}`,
+    atUs: activeUs ?? atUs,
+    cause: { kind: "change", changes: undone },
+    responses: [{ kind: "rollback", atUs, changes: undone }],
+    impact: null,
+    status: "fixed",
+    endUs: atUs,
+    why: findEvent(run, "variables.rolled_back", proposal.number),
+  };
+}
+
+function findEvent(
+  { domain }: Run,
+  name: "variables.proposal_decided" | "variables.rolled_back",
+  proposal: number | undefined,
+): string | null {
+  const event = eventsOfNames(domain, name).find(({ data }) => data.number === proposal);
+  return event ? eventIdText(event.node, event.seq) : null;
+}

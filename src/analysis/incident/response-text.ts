@@ -1,0 +1,129 @@
+/** The sentences for the responses to an incident. */
+
+import { nodeName, pluralize } from "../../engine/base/index.ts";
+import { variableTitle, withCapitalArticle } from "../tuning/variable-wording.ts";
+import { type Decision, findResponse, type Incident, type Response, type ResponseOf } from "./incident.ts";
+import { delayText, nodesText, settingsText, shortValue } from "./words.ts";
+
+/** The first sentence says what happened. The others add to it, and are the first to go when a card is full. */
+export function responseSentences(response: Response, incident: Incident): readonly string[] {
+  const { atUs } = response;
+  switch (response.kind) {
+    case "election":
+      return atUs === null
+        ? ["The nodes are electing a new leader."]
+        : [`${response.leader} was elected leader after ${delayText(atUs - incident.atUs)}.`];
+    case "failover":
+      return [
+        `${pluralize(response.agents, "agent")} ${atUs === null ? "can restart elsewhere after a timeout" : `restarted on ${nodesText(response.nodes)}`}.`,
+      ];
+    case "rejoin":
+      return atUs === null
+        ? ["The agents are returning to their own nodes."]
+        : [`${pluralize(response.agents, "agent")} returned to ${nodesText(response.nodes)}.`];
+    case "no_majority":
+      return ["No majority is left to elect a leader.", "Nothing can be decided, and no agent can move."];
+    case "no_failover":
+      return ["Distributed supervision is off, so no agent moves."];
+    case "no_restart":
+      return ["Nothing has restarted it."];
+    case "tuning_off":
+      return ["Tuning is off, so the agents change nothing."];
+    case "restart":
+      return restartSentences(response, incident);
+    case "health_check":
+      return [`A health check found ${response.service} on ${nodeName(response.node)} ${response.status}.`];
+    case "false_vote":
+      if (atUs === null) return ["It can do harm only in the next vote."];
+      return [response.isSilent ? "A vote ended without it." : "It took part in a vote."];
+    case "trials":
+      return [trialsSentence(response, incident)];
+    case "decision":
+      return decisionSentences(response, incident);
+    case "probation":
+      if (response.isQueued) return ["It waits until the last change has been checked for harm."];
+      return [
+        atUs === null
+          ? "The cluster is checking whether it does harm."
+          : "The cluster checked it for harm, and kept it.",
+      ];
+    case "rollback":
+      return [
+        `The cluster rolled back to ${settingsText(response.changes, "from")}.`,
+        "The old value had measured better.",
+      ];
+    case "refusal":
+      return ["The cluster refused it.", `The reason: ${response.reason.replace(/\.$/, "")}.`];
+    case "report":
+      return response.text.split(/(?<=\.) /);
+  }
+}
+
+function restartSentences(restart: ResponseOf<"restart">, { cause }: Incident): readonly string[] {
+  const { atUs, isAgent, wasHung, isRegistered, process } = restart;
+  const supervisor = isAgent ? "The distributed supervisor" : "Its supervisor";
+  if (atUs === null)
+    return wasHung
+      ? ["It is alive, so its supervisor notices nothing.", "Only a health check can."]
+      : [isAgent ? `${supervisor} is starting it again.` : "It has not been restarted yet."];
+  if (wasHung) return ["It was killed for not answering.", `${supervisor} started it again.`];
+  const isTarget = cause.kind === "action" && /^(kill|exit)_process$/.test(cause.action.kind);
+  if (!isTarget) return [`A supervisor restarted ${process}.`];
+  return [`${supervisor} started it again.`, ...(isRegistered ? ["Its name leads to the new process."] : [])];
+}
+
+function trialsSentence({ words, count }: ResponseOf<"trials">, { phase }: Incident): string {
+  const noun = (words.length === 1 && words[0]?.title) || "setting";
+  const values = count === 1 ? `another ${noun}` : pluralize(count, noun);
+  return phase === "racing"
+    ? `The agents are trying ${values}${count > 1 ? " at once" : ""}.`
+    : `The agents tried ${values}.`;
+}
+
+function decisionSentences(decision: Decision, incident: Incident): readonly string[] {
+  const { changes, outcome, laterValue } = decision;
+  const { cause, phase } = incident;
+  const [first] = changes;
+  const trials = findResponse(incident, "trials");
+  const isOwn = cause.kind === "action" && cause.action.kind === "propose";
+  const isNamed =
+    first?.words.title &&
+    changes.length === 1 &&
+    trials?.words.every(({ name }) => name === first.words.name);
+  const values = isOwn ? "it" : isNamed ? shortValue(first.to) : settingsText(changes);
+  const agents = trials ? "They" : "The agents";
+  if (outcome === "open")
+    return [`${agents} are ${phase === "searching" ? "trying" : "voting on"} ${values}.`];
+  if (outcome === "undecided") return [`The vote on ${values} ended without a decision.`];
+  if (outcome === "rejected") return [`${agents} rejected ${values}.`, ...reasonSentences(decision)];
+  const later = laterValue === null || changes.length > 1 ? [] : [`It is now ${shortValue(laterValue)}.`];
+  if (trials) return [`They ${decision.decidedBy === "limit" ? "chose" : "voted for"} ${values}.`, ...later];
+  const deed = isOwn ? "accepted it" : changeText(decision);
+  return [`${agents} ${deed}.`, ...(later.length > 0 ? later : reasonSentences(decision))];
+}
+
+function changeText({ changes }: Decision): string {
+  const [first] = changes;
+  const step = Number(first?.to) - Number(first?.from);
+  if (first === undefined || changes.length > 1 || !step) return `switched to ${settingsText(changes)}`;
+  const { words, to } = first;
+  const subject = `${words.title ? "the " : ""}${variableTitle(words)}`;
+  return `${step > 0 ? "raised" : "lowered"} ${subject} to ${to}${words.unit ? ` ${words.unit}` : ""}`;
+}
+
+/** The rule that decided, or else the tally. */
+function reasonSentences({ decidedBy, tally, limit }: Decision): readonly string[] {
+  const bound = limit ? `the ${limit.name} ${limit.isMinimum ? "minimum" : "limit"}` : "a limit";
+  switch (decidedBy) {
+    case "slo":
+      return ["A missed objective comes first."];
+    case "harm":
+      return ["It did harm in its trial."];
+    case "veto":
+      return [`A veto protected ${limit ? `the ${limit.name}` : "a limit"}.`];
+    case "limit":
+      return [`${withCapitalArticle(bound)} required it.`];
+    case "protocol":
+      return tally ? [`The vote was ${tally.for} for, ${tally.against} against.`] : [];
+  }
+}

@@ -1,0 +1,42 @@
+/** Phrases for the nodes, times and values of an incident. */
+
+import { nodeName } from "../../engine/base/index.ts";
+import { formatSeconds } from "../figures/numbers.ts";
+import { settingText } from "../tuning/variable-wording.ts";
+import type { Change, Incident } from "./incident.ts";
+
+const ABSENCES = { down: "down", paused: "paused", cut_off: "cut off" } as const;
+const VALUE_LENGTH_MAX = 24;
+
+/** "n1", "n1 and n2", or "3 nodes". */
+export function nodesText(nodes: readonly number[]): string {
+  const names = [...new Set(nodes)].sort((a, b) => a - b).map(nodeName);
+  return names.length > 2 ? `${names.length} nodes` : names.join(" and ");
+}
+
+/** "n1 is down", "n2 and n3 are cut off". */
+export function absenceClauses(
+  nodes: Incident["nodes"],
+  [singular, plural]: readonly [string, string],
+): readonly string[] {
+  return Object.entries(ABSENCES).flatMap(([wanted, word]) => {
+    const absent = nodes.flatMap((state, node) => (state === wanted ? node : []));
+    return absent.length === 0
+      ? []
+      : `${nodesText(absent)} ${absent.length === 1 ? singular : plural} ${word}`;
+  });
+}
+
+export function delayText(us: number): string {
+  return us < 999_500 ? `${Math.max(1, Math.round(us / 1_000))} ms` : formatSeconds(us / 1_000_000);
+}
+
+export function shortValue(value: string): string {
+  return value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX - 1)}…` : value;
+}
+
+/** "a batch size of 12", or for many variables "3 settings". */
+export function settingsText(changes: readonly Change[], field: "from" | "to" = "to"): string {
+  if (changes.length > 2) return `${changes.length} ${field === "to" ? "new" : "earlier"} settings`;
+  return changes.map((one) => settingText(one.words, shortValue(one[field]))).join(" with ");
+}

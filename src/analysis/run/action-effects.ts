@@ -1,0 +1,110 @@
+/**
+ * The newest actions on the platform, each with the events that followed it. Incidents are read from these, because the
+ * domain log soon evicts them.
+ *
+ * Invariant: bounded; the earliest events are kept, so that a response keeps its time.
+ */
+
+import type { EventName } from "../../engine/kernel/index.ts";
+import { tryReading } from "../../engine/world/console-errors.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
+import type { World } from "../../engine/world/world.ts";
+import type { TelemetrySample } from "../../platform/cluster/index.ts";
+import type { Dip } from "../incident/incident.ts";
+import type { InputNote } from "./input-note.ts";
+import type { Scoreboard } from "./scoreboard.ts";
+
+export interface ActionEffects {
+  readonly note: InputNote;
+  readonly steps: ActionSpec["steps"];
+  /** The state of each node just before it. */
+  readonly nodesBefore: TelemetrySample["nodes"];
+  /** Up to the next action. */
+  readonly events: readonly DomainEvent[];
+  /** Present for a change of the data, and null until an agent has been validated. */
+  readonly dip?: Dip | null;
+}
+
+/**
+ * Actions whose incidents the pages and `--summary` can tell: the newest.
+ * @limit Size of a world
+ */
+const INCIDENT_ACTIONS_MAX = 40;
+const KEPT_PER_NAME = 200;
+const KEPT_NAMES = new Set<EventName>([
+  "raft.leader_elected",
+  "otp.child_restarted",
+  "health.changed",
+  "placement.node_lost",
+  "placement.lease_gained",
+  "placement.copy_started",
+]);
+/** Shares of the validation rows: a fall that is no noise, and the distance from the earlier score that counts as recovered. */
+const DIP = { fall: 0.05, recovery: 0.03 } as const;
+/** A later fall has another cause. */
+const FALL_WITHIN_US = 10_000_000;
+
+export function withAction(
+  all: readonly ActionEffects[],
+  note: InputNote,
+  world: World,
+  scoreboard: Scoreboard,
+): readonly ActionEffects[] {
+  const { scenario, actions } = world;
+  const spec = actions.find(note.record.action.kind);
+  if (scenario.features === undefined || spec === undefined || spec.isOrdinaryUse) return all;
+  const dip = spec.retunes === "training" && { dip: startDip(scoreboard, note.record.atUs) };
+  const sample = tryReading(world, () => scenario.sampleTelemetry?.(world) as TelemetrySample | undefined);
+  return [
+    ...all.slice(1 - INCIDENT_ACTIONS_MAX),
+    { note, steps: spec.steps, nodesBefore: sample?.nodes ?? [], events: [], ...dip },
+  ];
+}
+
+/** The scoreboard has to have the event already. */
+export function withEffect(
+  all: readonly ActionEffects[],
+  event: DomainEvent,
+  scoreboard: Scoreboard,
+): readonly ActionEffects[] {
+  const newest = all.at(-1);
+  if (newest === undefined) return all;
+  if (event.name === "agent.evaluated") {
+    const at = all.findLastIndex(({ dip }) => dip !== undefined);
+    const drift = all[at];
+    return drift ? all.with(at, { ...drift, dip: followDip(drift, scoreboard, event.atUs) }) : all;
+  }
+  if (
+    !isKept(newest, event) ||
+    newest.events.filter(({ name }) => name === event.name).length >= KEPT_PER_NAME
+  )
+    return all;
+  return all.with(-1, { ...newest, events: [...newest.events, event] });
+}
+
+function isKept({ note, steps }: ActionEffects, { name, data }: DomainEvent): boolean {
+  if (name === "variables.vote_cast") return data.agent === note.record.action.target;
+  if (name === "registry.registered") return data.key === note.processLabel;
+  return KEPT_NAMES.has(name) || (steps !== undefined && Object.hasOwn(steps, name));
+}
+
+function startDip(scoreboard: Scoreboard, lowestUs: number): Dip | null {
+  const now = scoreboard.accuracy()?.mean;
+  return now === undefined ? null : { before: now, lowest: now, lowestUs, now, fell: null, recovered: null };
+}
+
+/** It follows each validation, because the run's samples are a second apart and would miss the lowest point. */
+function followDip({ dip, note }: ActionEffects, scoreboard: Scoreboard, atUs: number): Dip | null {
+  if (dip == null) return startDip(scoreboard, atUs);
+  const now = scoreboard.accuracy()?.mean ?? dip.now;
+  const { before, lowest, fell, recovered } = dip;
+  if (fell === null ? atUs - note.record.atUs > FALL_WITHIN_US : recovered !== null) return { ...dip, now };
+  return {
+    ...dip,
+    now,
+    ...(now < lowest && { lowest: now, lowestUs: atUs }),
+    fell: fell ?? (before - now > DIP.fall ? { atUs } : null),
+    recovered: fell && before - now < DIP.recovery ? { atUs } : null,
+  };
+}

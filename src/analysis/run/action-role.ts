@@ -1,0 +1,30 @@
+/** Whether an action is a fault, a cure or a command, and which fault a cure ends. */
+
+import { type Action, fieldOf, isSameAction } from "../../engine/world/faults/action.ts";
+import type { ActionSet } from "../../engine/world/faults/action-set.ts";
+
+/**
+ * An action's role as a user sees it. Its spec's role says whether the nemesis may draw it: a proposal is a fault there, and
+ * making an agent Byzantine is not.
+ */
+export function roleOf(action: Action, actions: ActionSet): "fault" | "cure" | "order" {
+  if (action.kind === "set_agent_behaviour")
+    return fieldOf(action, "behaviour") === "correct" ? "cure" : "fault";
+  if (action.kind === "set_coordinator_behaviour")
+    return fieldOf(action, "handling") === "count" ? "cure" : "fault";
+  const spec = actions.find(action.kind);
+  if (spec === undefined || (spec.family === "load" && spec.steps === undefined)) return "order";
+  // Some faults are ended by the same action with harmless values, such as a loss of 0%.
+  const end = spec.end?.(action);
+  return end !== undefined && isSameAction(end, action) ? "cure" : spec.role;
+}
+
+/** Whether `action` does what `end`, a fault's own cure, would do. */
+export function isEndOf(action: Action, end: Action): boolean {
+  if (action.kind === "heal_all") return /^(heal_links?|rejoin|unclog_link)$/.test(end.kind);
+  if (action.kind === "calm_all") return end.kind === "calm_link" || end.kind === "loss";
+  if (action.kind === "restart_node" && end.kind === "resume_node") return action.target === end.target;
+  return Object.entries(end).every(
+    ([field, value]) => String(value) === String(action[field as keyof Action]),
+  );
+}

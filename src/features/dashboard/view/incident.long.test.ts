@@ -1,0 +1,139 @@
+// The incident record and its cards on runs with clients.
+
+import { expect, test } from "vitest";
+import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
+import { cardText, incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
+import { findResponse } from "../../../analysis/incident/incident.ts";
+import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import { ALL_ACTIONS } from "../../../catalog/actions.ts";
+import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
+import { incidentLines } from "../../../cli/summary-brief.ts";
+import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { scriptOf } from "../../../engine/world/fault-script.ts";
+
+/** Each node gets as many requests as on the landing page. */
+const SMALL = { nodes: 3, agentsPerNode: 2, requestsPerSecond: 60 };
+const SURGE = "at 4 s: generate 600 inference requests per second";
+const WORDS_PER_SECOND = 4;
+
+/** Reads the cards four times a second, and returns each state of them with its first moment. */
+function watch(plan: string, untilS: number, parameters = {}, seed = 42) {
+  const options = optionsFor("platform", seed, { ...DEFAULT_SCENARIO.preset, ...parameters });
+  const run = new Run({ ...options, checks: false, inputs: scriptOf(plan, ALL_ACTIONS.specs) });
+  const states = [];
+  for (let atS = 0.25; atS <= untilS; atS += 0.25) {
+    run.advance(atS * 1e6, Number.POSITIVE_INFINITY);
+    const incident = readIncident(run);
+    const cards = incident ? incidentCards(incident).map(cardText) : [];
+    const text = cards.join(" | ");
+    if (text === (states.at(-1)?.text ?? "")) continue;
+    states.push({ atS, incident, cards, text });
+    for (const card of cards) expect(card.split(" ").length, card).toBeLessThanOrEqual(20);
+    expect(text).not.toMatch(/undefined|null|NaN|…|_size|_rate|_units|_ms/);
+  }
+  const failed = readTrafficSeconds(run).reduce((sum, second) => sum + second.failed, 0);
+  return { run, states, failed, last: states.at(-1) };
+}
+
+test("untouched for five minutes, the cards tell only changes, each for long enough to be read", () => {
+  const { states } = watch("", 300);
+  expect(states.length).toBeGreaterThan(8);
+  expect(states[0].atS).toBeGreaterThanOrEqual(10);
+  for (const [at, { atS, cards, text, incident }] of states.entries()) {
+    const shownS = (states[at + 1]?.atS ?? Infinity) - atS;
+    expect(shownS, text).toBeGreaterThanOrEqual(cards.join(" ").split(" ").length / WORDS_PER_SECOND);
+    expect(cards).toHaveLength(3);
+    const { outcome = "accepted", decidedBy } = findResponse(incident, "decision") ?? {};
+    expect([outcome, /\d against/.test(text)], text).toEqual(["accepted", decidedBy === "protocol"]);
+  }
+  expect(states.map(({ text }) => text).join()).toMatch(
+    /Traffic rose[^,]*minimum required it[^,]*Capacity rose/,
+  );
+}, 600_000);
+
+test("a surge's cards appear in turn, count what the clients lost, and stay", () => {
+  const { run, states, last, failed } = watch(`${SURGE}\nat 9 s: infer 0`, 24, SMALL, 5);
+  expect([...new Set(states.map(({ cards }) => cards.length))]).toEqual([1, 2, 3]);
+  expect(last.atS).toBeLessThan(12);
+  expect(last.text).toMatch(
+    /^Traffic rose to 600 .* could answer \d+\. \| The agents tried \d batch sizes\. They voted for \d+\. \| Fixed in \d s/,
+  );
+  expect(last.incident.impact.failed).toBe(failed);
+  expect(last.incident.impact.worstUs).toBeLessThan(findResponse(last.incident, "decision").atUs);
+  expect(incidentLines(run)).toEqual(["incident at 4.0 s:", ...last.cards.map((text) => `  ${text}`), ""]);
+});
+
+test("a crash during a surge continues its count, and has both responses", () => {
+  const { run, last, failed } = watch(
+    "at 4 s: generate 900 inference requests per second\nat 5.1 s: crash n2",
+    14,
+  );
+  expect(readIncidents(run).map(({ status }) => status)).toEqual(["interrupted", "fixed"]);
+  expect(last.cards[0]).toContain("Meanwhile the traffic surge went on.");
+  expect(last.incident.impact).toMatchObject({ failed, sinceUs: 4_000_000 });
+  for (const part of ["batch size", "2 agents restarted"]) expect(last.cards[1]).toContain(part);
+});
+
+test("with tuning off nothing helps, and the end of the surge is not called a fix", () => {
+  const plan = `${SURGE}\nat 21 s: generate 60 inference requests per second`;
+  const { states, last, failed } = watch(plan, 25, { ...SMALL, tuning: "off" });
+  expect(states.findLast(({ atS }) => atS < 21).text).toMatch(/Tuning is off.*Nothing has fixed it/);
+  expect(last.cards[2]).toMatch(/^The trouble ended after 1[78] s/);
+  expect(last.incident.impact.failed).toBe(failed);
+});
+
+test("harm that no action began has an unknown cause, and a later action is not blamed", () => {
+  const { run, last } = watch("at 7 s: kill n1:agent_01", 9, {
+    ...SMALL,
+    tuning: "off",
+    requestsPerSecond: 400,
+  });
+  expect(incidentText(readIncidents(run)[0])).toMatch(/^Requests began to fail\. The cause is unknown\./);
+  expect(last.cards[0]).toBe("agent_01 was killed. Clients were already affected.");
+});
+
+test("an overload by the clients' own pattern is put down to the traffic, and not to an earlier action", () => {
+  const { states, last } = watch("at 12 s: kill n1:agent_01", 30, {
+    ...SMALL,
+    tuning: "off",
+    requestsPerSecond: 170,
+  });
+  expect(states.findLast(({ atS }) => atS < 26).cards[2]).toMatch(
+    /^Recovered in \d+ ms\. No request failed\.$/,
+  );
+  expect(last.cards[0]).toMatch(/^Traffic rose to about 3\d0 /);
+});
+
+test.each([2, 4])("a harmful forced value is told to its rollback: edition %i", (edition) => {
+  const { last } = watch("at 4 s: force inference_batch_size = 32", 12, { ...SMALL, edition });
+  expect(last.text).toMatch(/^You forced a batch size of 32\..*rolled back to a batch size of 2\..*Fixed in/);
+});
+
+test("a second forced value is told while it waits for the first one's probation", () => {
+  const plan = "at 3 s: force inference_batch_size = 32\nat 3.4 s: force inference_batch_size = 3";
+  const { states, last } = watch(plan, 16, SMALL);
+  expect(states.find(({ atS }) => atS > 3.4).text).toMatch(/^You forced a batch size of 3\..*It waits until/);
+  expect(last.cards[1]).toContain("kept it");
+});
+
+test("a change of the data is told by the agents' accuracy", () => {
+  const { last } = watch("at 6 s: change the handwriting", 18, SMALL);
+  expect(last.text).toMatch(
+    /^The digits began to slant\..* fell from \d+% to \d+%.*retrained.*accuracy recovered in/,
+  );
+});
+
+test("a joint proposal names each variable, and a flawed model its rollback", () => {
+  const plan =
+    "at 3 s: propose learning_rate = 0.1 together with batch_size = 32\nat 8 s: deploy a slow model";
+  const { states, last } = watch(plan, 16, { ...SMALL, tuning: "off" });
+  expect(states[0].text).toMatch(/^You proposed a learning rate of 0.1 and a training batch size of 32\./);
+  expect(last.cards[1]).toContain("It was then rolled back.");
+});
+
+test.each([1, 2])("a surge is counted in edition %i, which measures no capacity", (edition) => {
+  const { last, failed } = watch(SURGE, 14, { ...SMALL, edition, ...(edition === 1 && { maxBatchSize: 1 }) });
+  expect(last.cards[0]).toBe("Traffic rose to 600 requests a second.");
+  expect([failed > 100, last.incident.impact.failed]).toEqual([true, failed]);
+});
