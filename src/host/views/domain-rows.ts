@@ -26,7 +26,7 @@ const TOPICS: ReadonlyMap<string, string> = new Map(
   }).flatMap(([topic, parts]) => parts.map((part) => [part, topic])),
 );
 
-function topicOf({ name }: DomainEvent): string {
+export function topicOf({ name }: DomainEvent): string {
   const [part = ""] = name.split(".");
   return TOPICS.get(part) ?? `${part.charAt(0).toUpperCase()}${part.slice(1).replaceAll("_", " ")}`;
 }

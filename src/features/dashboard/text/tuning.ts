@@ -91,6 +91,7 @@ const FIELDS: { readonly [N in Name]?: NonNullable<WorldMessage<DomainEvent<N>>[
 
 const LIMIT_CROSSED: WorldMessage<DomainEvent<"tuning.limit_crossed">> = {
   importance: TUNING_MESSAGES["tuning.limit_crossed"].importance,
+  isRoutine: () => true,
   operator: "The interest “{interest}” is {side} its {limitName} of {limit}.",
   fieldsIn({ nodes }, { data: { interest, side, limit } }) {
     const interests = readInterests(nodes);

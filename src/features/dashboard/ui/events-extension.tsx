@@ -1,4 +1,4 @@
-/** The tabs that the platform adds to the Events page: the event store, its replay, and the errors. */
+/** The tabs that the platform adds to the Events page: the digest, the event store, its replay, and the errors. */
 
 import { type ReactNode, use } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
@@ -13,6 +13,7 @@ import { usePush } from "../../../web/widgets/use-push.ts";
 import { counted } from "../../../web/widgets/words.ts";
 import type { StoreData, StoredEventRow } from "../view/assigns.ts";
 import { ErrorsTab } from "./errors-tab.tsx";
+import { EventDigest } from "./event-digest.tsx";
 import { timeColumn } from "./page-elements.tsx";
 import { Replay } from "./stored-history.tsx";
 
@@ -28,9 +29,15 @@ const COLUMNS: readonly Column<StoredEventRow>[] = [
 ];
 
 export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNode {
-  const { store, replay } = props.assigns;
-  if (store === null || replay === null) return <Base {...props} />;
+  const { store, replay, digest } = props.assigns;
+  if (store === null || replay === null || digest === null) return <Base {...props} />;
   const sources: readonly EventSource[] = [
+    {
+      id: "digest",
+      title: "Incidents and decisions",
+      isDefault: true,
+      panel: digest && <EventDigest {...props} digest={digest} />,
+    },
     { id: "store", title: "Event store", panel: store && <Store {...props} store={store} /> },
     { id: "replay", title: "Replay", panel: replay && <Replay {...props} replay={replay} /> },
     { id: "errors", title: "Errors", panel: <ErrorsTab {...props} /> },

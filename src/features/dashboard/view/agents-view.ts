@@ -1,5 +1,6 @@
 /** The Agents page: all agents, and the votes and predictions of one. */
 
+import { formatVariableValue } from "../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
 import { nodeName } from "../../../engine/base/index.ts";
@@ -10,17 +11,18 @@ import {
   readAgents,
   readInterests,
   readMetric,
-  readOutage,
   readStatus,
   readTeam,
+  readTuning,
   readVotes,
 } from "../../../platform/cluster/index.ts";
+import { holdsLease } from "../../../platform/tuning/model/index.ts";
 import type { AgentsData, AgentVote } from "./assigns.ts";
 import { hasPlatform } from "./has-platform.ts";
 import { verbsFor } from "./lifecycle.ts";
 import { predictionsOf } from "./rows.ts";
 
-const PREDICTIONS_SHOWN = 30;
+const PREDICTIONS_SHOWN = 15;
 const POINTS_PLOTTED = 150;
 const VOTES_SHOWN = 8;
 
@@ -40,12 +42,16 @@ function readAgentsPage({ world }: Run, params: ViewParams): AgentsData {
   const titleOf = (variable: string): string => variableTitle(variableWords(world.scenario, variable));
   const voted = readTeam(nodes).proposals.findLast(({ electorate }) => electorate.length > 0);
   return {
-    outage: readOutage(world),
     metric,
     agents,
     interests: readInterests(nodes),
     votedOn:
-      voted?.changes.map(({ variable, value }) => `${titleOf(variable)} to ${value}`).join(" and ") ?? null,
+      voted?.changes
+        .map(({ variable, value }) => `${titleOf(variable)} ${formatVariableValue(value)}`)
+        .join(" and ") ?? null,
+    nodesOnTrial: readTuning(nodes)
+      .trials.filter(holdsLease)
+      .flatMap(({ leased }) => leased),
     nodesUp: readStatus(world).nodes.flatMap((state, index) => (state === "up" ? nodeName(index) : [])),
     detail:
       chosen === undefined

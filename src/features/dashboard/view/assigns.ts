@@ -11,7 +11,6 @@ import type {
   EventTotals,
   InterestRow,
   ObjectiveRow,
-  Outage,
   PredictionsReading,
   ProposalReading,
   ServiceRow,
@@ -114,13 +113,14 @@ export interface Predictions extends Pick<PredictionsReading, "agent" | "target"
 }
 
 export interface AgentsData {
-  readonly outage: Outage | null;
   readonly metric: Metric;
   readonly agents: readonly AgentReading[];
   /** Empty in a run without any. */
   readonly interests: readonly InterestRow[];
   /** The change that each agent's `vote` is about. */
   readonly votedOn: string | null;
+  /** The nodes that run the value of a live trial. */
+  readonly nodesOnTrial: readonly number[];
   /** The nodes that can take an agent: not down, paused or cut off. */
   readonly nodesUp: readonly string[];
   readonly detail: AgentDetail | null;

@@ -27,6 +27,7 @@ import { readNodeCounter } from "../../../platform/foundation/service/index.ts";
 import { FALLBACK_TURNS } from "../../../platform/mabeam/agents/index.ts";
 import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
 import { readErrorRows } from "./errors.ts";
+import { readDigest } from "./event-digest.ts";
 import { hasPlatform } from "./has-platform.ts";
 import { readReplay } from "./replay.ts";
 import { healthFigure } from "./rows.ts";
@@ -100,6 +101,7 @@ function readFallback(nodes: readonly Node[], config: ServicesData["config"]): F
 export function createEventsExtension(): ViewExtension<"events"> {
   return (run, params) => {
     const isThere = hasPlatform(run);
+    if ((params["tab"] ?? "digest") === "digest") return { digest: isThere ? readDigest(run, params) : null };
     if (params["tab"] === "errors") return { errors: isThere ? readErrorRows(run) : null };
     if (params["tab"] === "replay") return { replay: isThere ? readReplay(run, params) : null };
     return params["tab"] === "store" ? { store: isThere ? readStore(run, params) : null } : {};

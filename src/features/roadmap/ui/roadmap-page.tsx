@@ -5,6 +5,7 @@ import { useStore } from "zustand";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
+import { PageIntro } from "../../../web/parts/story-cards.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { uiStore, useRun } from "../../../web/state/hooks.ts";
 import { setParams } from "../../../web/state/ui-store.ts";
@@ -21,9 +22,6 @@ import { CrashReplay } from "./replay/crash-replay.tsx";
 import { FlagSwitches, Stepper } from "./stage-controls.tsx";
 import { showTourSlide, Tour, useTourSlide } from "./tour/tour.tsx";
 import "./roadmap.css";
-
-const LEAD =
-  "This page shows the platform before (stage 0) and after (stage 4) the repair of three design flaws, its technical debts: a registry that ignores its storage backends, processes that nothing restarts, and calls that block. It has short runs of its own; a hexagon is an agent with its accuracy.";
 
 const STAGES = [...STAGE_TITLES.keys()];
 const STAGE_PAIRS = STAGES.flatMap((before) =>
@@ -46,10 +44,9 @@ export function PageComponent({ assigns: { running, flags, report }, act }: Page
   const measurement = { before, after, seeds: chosen.seeds, bugs: chosen.bugs };
   const problem = useMeasurement(measurement, report.missing);
   const controls = (
-    <div className="roadmap-controls roadmap-pair-controls">
+    <div className="roadmap-controls">
       <Choice
         label="Seed of both runs"
-        isLabelHidden
         value={seed}
         options={[...new Set([runSeed, seed, 1, 2, 3, 4, 5])].sort((a, b) => a - b)}
         textOf={(one) => `Seed ${one}`}
@@ -57,20 +54,26 @@ export function PageComponent({ assigns: { running, flags, report }, act }: Page
       />
       <Choice
         label="Stages to compare"
-        isLabelHidden
         value={`${before} and ${after}`}
         options={STAGE_PAIRS}
         textOf={(pair) => `Stages ${pair}`}
         onChoose={(pair) => choices.setState({ before: Number(pair.at(0)), after: Number(pair.at(-1)) })}
       />
-      <Button onPress={() => showTourSlide(1)}>Tour</Button>
     </div>
   );
   return (
-    <Page label="Roadmap" lead={LEAD}>
+    <Page label="Roadmap">
       {slide === null ? null : <Tour {...{ slide, seed, measurement }} rows={report.rows} />}
-      <CrashReplay crash={{ ...CRASH, seed, stages: [before, after] }} controls={controls} />
-      <CriteriaChart rows={report.rows} measurement={measurement} />
+      <div className="roadmap-first">
+        <PageIntro text="The same crash, before and after the platform's design flaws were fixed.">
+          <Button onPress={() => showTourSlide(1)}>Tour</Button>
+        </PageIntro>
+        <CrashReplay crash={{ ...CRASH, seed, stages: [before, after] }} />
+      </div>
+      <Details title="Stages and their criteria">
+        {controls}
+        <CriteriaChart rows={report.rows} measurement={measurement} />
+      </Details>
       {problem === undefined ? null : (
         <p className="roadmap-controls" role="alert">
           {`An experiment failed: ${problem}`} <Button onPress={retryJobs}>Try again</Button>

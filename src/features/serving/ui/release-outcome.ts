@@ -62,7 +62,7 @@ function ofRelease(release: Release, requestsPerSecond: number): TopicOutcome {
   if (subject?.flaw == null) {
     const text =
       canary === null
-        ? `Model v${stable.version} answers every request. A new version first gets only a share of them, as the canary.`
+        ? `Model v${stable.version} answers every request.`
         : `Model v${canary.version} is on trial as the canary, with a share of the requests; v${stable.version} answers the rest.`;
     return { tone: "neutral", text };
   }

@@ -79,7 +79,7 @@ export function ReleaseScene(props: ReleasePictureProps): ReactNode {
           at={{ x, y: y + (isNarrow ? 10 : 2) }}
         >{`${FIGURES.requests.format(answersPerSecond)} ${answersPerSecond === 1 ? "answer" : "answers"} a second`}</Label>
         {isNarrow ? null : (
-          <Label at={{ x, y: y + 21 }} size={12} tone="quiet">
+          <Label at={{ x, y: y + 21 }} tone="quiet">
             checks every answer
           </Label>
         )}
@@ -93,13 +93,13 @@ export function ReleaseScene(props: ReleasePictureProps): ReactNode {
       </Control>
       {/* Once another canary has its place, an arrow would seem to come from that one. */}
       {wasCanary && canary !== null ? (
-        <Label at={{ x: layout.ended.x + 2, y: layout.ended.y - 11 }} anchor="start" size={12} tone="bad">
+        <Label at={{ x: layout.ended.x + 2, y: layout.ended.y - 11 }} anchor="start" tone="bad">
           {`An earlier canary, before v${canary.version}:`}
         </Label>
       ) : null}
       {wasCanary && canary === null ? <Link {...exit} tone="bad" width={2} isDashed hasArrow /> : null}
       {wasCanary && canary === null && !isNarrow ? (
-        <Label at={{ x: layout.ended.x - 34, y: 150 }} size={11} tone="bad">
+        <Label at={{ x: layout.ended.x - 34, y: 150 }} tone="bad">
           {`v${subject.version} out`}
         </Label>
       ) : null}
@@ -189,7 +189,7 @@ function Version({ release, track, isNarrow }: TrackProps): ReactNode {
         <Label at={{ x: width / 2, y: height / 2 - 10 }} tone="quiet" isBold>
           {track === "stable" ? "No model yet" : "No canary"}
         </Label>
-        <Label at={{ x: width / 2, y: height / 2 + 10 }} size={12} tone="quiet">
+        <Label at={{ x: width / 2, y: height / 2 + 10 }} tone="quiet">
           {track === "stable" ? "the agents are training" : "new versions are tried here"}
         </Label>
       </Box>
@@ -210,7 +210,7 @@ function Version({ release, track, isNarrow }: TrackProps): ReactNode {
   return (
     <Box at={layout[track]} {...{ width, height, tone }} fill="tint">
       <Label at={{ x: 12, y: 18 }} anchor="start" size={15} isBold>{`${title}: v${version.version}`}</Label>
-      <Label at={{ x: 12, y: 37 }} anchor="start" size={12}>
+      <Label at={{ x: 12, y: 37 }} anchor="start">
         {origin}
       </Label>
       <Gauge
@@ -257,7 +257,7 @@ function Ended({
       <Label at={{ x: 36, y: 18 }} anchor="start" size={15} isBold>
         {capitalised(nameOf(version))}
       </Label>
-      <Label at={{ x: 12, y: 40 }} anchor="start" size={12} tone="bad">
+      <Label at={{ x: 12, y: 40 }} anchor="start" tone="bad">
         {wasStable
           ? `All traffic; ${verb.toLowerCase()}${livedText(version)}`
           : `${verb}${livedText(version)}`}
@@ -267,7 +267,7 @@ function Ended({
         const figure = `${percentText(share)} ${FAULT_WORDS[wasStable ? "error" : fault]}`;
         return (
           <g key={name}>
-            <Label at={at} anchor="start" size={11}>
+            <Label at={at} anchor="start">
               {name}
             </Label>
             <Gauge
@@ -277,7 +277,7 @@ function Ended({
               share={share ?? 0}
               tone={row === 0 ? "bad" : "neutral"}
             />
-            <Label at={{ x: at.x + width, y: at.y + 17 }} anchor="end" size={12} isBold>
+            <Label at={{ x: at.x + width, y: at.y + 17 }} anchor="end" isBold>
               {figure}
             </Label>
           </g>

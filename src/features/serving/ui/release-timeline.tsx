@@ -15,7 +15,7 @@ interface TimelineProps {
   readonly isNarrow: boolean;
 }
 
-const LEFT = 42;
+const LEFT = 46;
 const TOP = 38;
 const AXIS = 18;
 /** A second that a bad model touched for less than this is not coloured. */
@@ -35,19 +35,13 @@ export function AnswersOverTime({ release, at, width, height, isNarrow }: Timeli
     );
   return (
     <g transform={translate(at)}>
-      <Label at={{ x: 0, y: 8 }} anchor="start" isBold size={isNarrow && failures.length > 0 ? 12 : 13}>
+      <Label at={{ x: 0, y: 8 }} anchor="start" isBold>
         {failures.length > 0
           ? "Wrong answers (solid), failed requests (outlined)"
           : "Wrong answers that users got, each second"}
       </Label>
       {[0, 1].map((share) => (
-        <Label
-          key={share}
-          at={{ x: LEFT - 6, y: TOP + plot * (1 - share) }}
-          anchor="end"
-          size={11}
-          tone="quiet"
-        >
+        <Label key={share} at={{ x: LEFT - 6, y: TOP + plot * (1 - share) }} anchor="end" tone="quiet">
           {percentText(share)}
         </Label>
       ))}
@@ -74,8 +68,8 @@ export function AnswersOverTime({ release, at, width, height, isNarrow }: Timeli
               tone={tone}
               fill="solid"
             />
-            {isNarrow || share > 0.85 || isCovered ? null : (
-              <Label at={{ x: left + (hasFailures ? 0.27 : 0.5) * column, y: top - 8 }} size={11} tone={tone}>
+            {isNarrow || tone === "neutral" || share > 0.85 || isCovered ? null : (
+              <Label at={{ x: left + (hasFailures ? 0.27 : 0.5) * column, y: top - 8 }} tone={tone}>
                 {percentText(share)}
               </Label>
             )}
@@ -84,7 +78,7 @@ export function AnswersOverTime({ release, at, width, height, isNarrow }: Timeli
       })}
       <FailureColumns {...{ release, x, plot, isNarrow }} />
       {ticks.map((atS) => (
-        <Label key={atS} at={{ x: x(atS), y: height - 7 }} size={11} tone="quiet">{`${atS} s`}</Label>
+        <Label key={atS} at={{ x: x(atS), y: height - 7 }} tone="quiet">{`${atS} s`}</Label>
       ))}
     </g>
   );
@@ -97,6 +91,7 @@ interface ReleasesProps extends Pick<TimelineProps, "release" | "width" | "isNar
 }
 
 function FailureColumns({ release, x, plot, isNarrow }: Omit<ReleasesProps, "width">): ReactNode {
+  const [worst] = release.failures.toSorted((a, b) => b.share - a.share);
   return release.failures.map(({ endS, share }) => {
     const at = { x: x(endS - 0.55), y: TOP + plot * (1 - share) };
     return (
@@ -109,8 +104,8 @@ function FailureColumns({ release, x, plot, isNarrow }: Omit<ReleasesProps, "wid
           tone="bad"
           fill="tint"
         />
-        {isNarrow ? null : (
-          <Label at={{ x: at.x, y: at.y - 8 }} anchor="start" size={11} tone="bad" isBold>
+        {isNarrow || endS !== worst?.endS ? null : (
+          <Label at={{ x: at.x, y: at.y - 8 }} anchor="start" tone="bad" isBold>
             {FIGURES.failed.format(share)}
           </Label>
         )}
@@ -145,7 +140,7 @@ function Releases({
         <Box at={{ x: left, y: TOP }} width={right - left} height={plot} radius={0} tone="bad" fill="tint" />
         {isCounted && error !== null
           ? [Math.round(requests * error), "wrong"].map((line, row) => (
-              <Label key={line} at={{ x: (left + right) / 2, y: TOP + 9 + 12 * row }} size={11} tone="bad">
+              <Label key={line} at={{ x: (left + right) / 2, y: TOP + 9 + 14 * row }} tone="bad">
                 {line}
               </Label>
             ))
@@ -154,7 +149,6 @@ function Releases({
           <Label
             at={{ x: isLeft ? right : left, y: TOP - 10 }}
             anchor={isLeft ? "end" : "start"}
-            size={12}
             tone="bad"
             isBold
           >

@@ -9,6 +9,7 @@ import { Form } from "../../../web/parts/form.tsx";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { PageIntro } from "../../../web/parts/story-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { baselinesText } from "../../../web/picture/score.ts";
@@ -116,7 +117,10 @@ function Serving(props: ServingProps): ReactNode {
   const { assigns, act, playing } = props;
   return (
     <Page label="Serving">
-      <ReleaseTopic {...props} />
+      <div className="serving-first">
+        <PageIntro text="A new model is first tried on a share of the requests, as a canary." />
+        <ReleaseTopic {...props} />
+      </div>
       <Details title="Try the model">
         <Grid columnMinPx={480}>
           <PredictionCard prediction={assigns.prediction} {...{ act, playing }} />

@@ -77,7 +77,7 @@ function requestRows(objectiveMs: number, hasClients: boolean): readonly RowSpec
       id: "latency",
       title: "Latency",
       figure: "latency",
-      hint: hasClients ? "as clients see it" : "of the answers",
+      hint: hasClients ? "at the clients" : "of the answers",
       unit: "latency",
       limit: {
         value: objectiveMs,
@@ -93,7 +93,7 @@ function requestRows(objectiveMs: number, hasClients: boolean): readonly RowSpec
       id: "failed",
       title: FIGURES.failed.name,
       figure: "failed",
-      hint: "share of each second",
+      hint: "",
       unit: "share",
       limit: { value: 0, clause: "{} of requests failed" },
       read: (moment) => ({ failed: failedShareOf(figuresAt(moment)) }),
@@ -113,7 +113,7 @@ function headroomRow(limit: number | null): RowSpec {
       limit: {
         value: limit,
         isMinimum: true,
-        label: `at least ${limit}×`,
+        label: `minimum ${limit}×`,
       },
     }),
     read(moment) {

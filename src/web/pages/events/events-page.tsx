@@ -4,9 +4,9 @@
  */
 import { type ReactNode, useEffect } from "react";
 import type { WhyAssigns } from "../../../host/assigns/views.ts";
-import { TabList, TabPanel, Tabs } from "../../aria/tabs.tsx";
 import { useWidth } from "../../charts/use-width.ts";
 import type { PageProps } from "../../page.ts";
+import { PageIntro } from "../../parts/story-cards.tsx";
 import { useSession } from "../../shell/session-context.tsx";
 import { useUi } from "../../state/hooks.ts";
 import { usePush } from "../../widgets/use-push.ts";
@@ -23,14 +23,16 @@ const NARROW_PX = 720;
 const TIGHT_PX = 1_080;
 
 const TABS = [
-  ["events", "What happened"],
+  ["events", "All events"],
   ["trace", "Raw trace"],
 ] as const;
 
-/** A further source of events, which a feature adds as a tab. */
+/** A further source of events, which a feature adds to the menu. */
 export interface EventSource {
   readonly id: string;
   readonly title: string;
+  /** The page opens on it. */
+  readonly isDefault?: boolean;
   readonly panel: ReactNode;
 }
 
@@ -39,22 +41,32 @@ export function PageComponent({
   ...props
 }: PageProps<"events"> & { readonly sources?: readonly EventSource[] }) {
   const push = usePush(props);
-  const source = sources.find(({ id }) => id === props.params["tab"]);
+  const first = sources.find(({ isDefault }) => isDefault);
+  const source = sources.find(({ id }) => id === (props.params["tab"] ?? first?.id));
   const tab = source?.id ?? (props.params["tab"] === "trace" ? "trace" : "events");
-  useSelectedEvent(props, readEventParams(props.params).select, push);
+  useSelectedEvent(props, readEventParams(props.params).select, push, source !== undefined);
   useLevel(props, push);
-  const { ref, width } = useWidth<HTMLDivElement>();
+  const choices = [...TABS, ...sources.map(({ id, title }) => [id, title] as const)].sort(
+    ([a], [b]) => Number(b === first?.id) - Number(a === first?.id),
+  );
+  const menu = (
+    <select
+      aria-label="Source of events"
+      value={tab}
+      onChange={({ target }) => push({ tab: target.value, kinds: [] })}
+    >
+      {choices.map(([id, title]) => (
+        <option key={id} value={id}>
+          {title}
+        </option>
+      ))}
+    </select>
+  );
   return (
-    <div className="events-sources" ref={ref} data-wide={width >= NARROW_PX}>
-      <Tabs tab={tab} onChoose={(chosen) => push({ tab: chosen, kinds: [] })}>
-        <TabList
-          label="Source of events"
-          tabs={[...TABS, ...sources.map(({ id, title }) => [id, title] as const)]}
-        />
-        <TabPanel key={tab} id={tab}>
-          {source ? source.panel : <EventList {...props} />}
-        </TabPanel>
-      </Tabs>
+    <div className="events-sources">
+      {/* Without a feature's digest, the shell's headline tells the outcome of an action. */}
+      <header>{first ? <PageIntro text="What has happened in this run.">{menu}</PageIntro> : menu}</header>
+      <div key={tab}>{source ? source.panel : <EventList {...props} />}</div>
     </div>
   );
 }
@@ -141,14 +153,15 @@ type Push = ReturnType<typeof usePush>;
  * not replace the chain.
  */
 function useSelectedEvent(
-  { selection, assigns, params }: PageProps<"events">,
+  { selection, assigns }: PageProps<"events">,
   asked: string | null,
   push: Push,
+  isAddedSource: boolean,
 ): void {
   const steps = [...(assigns.why?.story.steps ?? []), ...(assigns.why?.steps ?? [])];
   const isStep = steps.some((step) => !isFold(step) && step.id === selection);
   // A tab that a feature adds cannot explain an event.
-  const tab = params["tab"] === undefined || params["tab"] === "trace" ? {} : { tab: "events" };
+  const tab = isAddedSource ? { tab: "events" } : {};
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new selection asks; closing the chain must not.
   useEffect(() => {
     if (isEventId(selection) && selection !== asked && !(isStep && asked !== null))

@@ -1,6 +1,6 @@
 /**
- * The universal variables: what each is now, where it began, what its last trial showed, and how far the newest
- * version has got. One line per variable on a wide screen, one card on a phone; a table for a screen reader on both.
+ * The universal variables: what each is now, where it began, what its last trial showed, and how far a
+ * rollout has got. One line per variable on a wide screen, one card on a phone; a table for a screen reader on both.
  */
 
 import { Fragment, useRef, useState } from "react";
@@ -41,14 +41,11 @@ export function VariableTable({ assigns, shown, onShow, onPropose }: VariableTab
         <tr>
           <th scope="col">Variable</th>
           <th scope="col">Value</th>
-          {(assigns.tuning ? ["Objective", "Last trial", "Effect"] : ["Initial", "Version", "Allowed"]).map(
-            (title) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ),
-          )}
-          <th scope="col">Applied by</th>
+          {(assigns.tuning ? ["Goal", "Last trial"] : ["Initial", "Allowed"]).map((title) => (
+            <th key={title} scope="col">
+              {title}
+            </th>
+          ))}
           <th scope="col">
             <span className="visually-hidden">Change</span>
           </th>
@@ -67,7 +64,7 @@ export function VariableTable({ assigns, shown, onShow, onPropose }: VariableTab
             />
             {row.name === open ? (
               <tr className="variable-form-row">
-                <td colSpan={7}>
+                <td colSpan={5}>
                   <ProposeForm
                     variable={row}
                     others={rows.filter((other) => other !== row && !other.isFrozen)}
@@ -109,17 +106,17 @@ function VariableLine({ row, tuning, shown, open, onShow, onToggle }: LineProps)
         >
           {variableTitle(row)}
         </button>
-        {tuning ? (
-          <small className="variable-note">{` ${row.type}, ${row.bounds}`}</small>
-        ) : (
-          <span className="variable-type">{row.type}</span>
-        )}
       </th>
       <td className="variable-value data" data-long={valueText(row.value).length > LARGE_LENGTH_MAX}>
         {valueText(row.value)}
         {row.unit && `\u00a0${row.unit}`}
-        {tuning && (
-          <small className="variable-note">{` v${row.version}${row.version > 1 ? `, initially ${valueText(row.initialValue)}` : ""}`}</small>
+        {row.applied < row.agents ? (
+          <small className="variable-note">{` applied by ${row.applied} of ${pluralize(row.agents, "agent")}`}</small>
+        ) : (
+          tuning &&
+          row.value !== row.initialValue && (
+            <small className="variable-note">{` initially ${valueText(row.initialValue)}`}</small>
+          )
         )}
       </td>
       {tuning ? (
@@ -129,26 +126,15 @@ function VariableLine({ row, tuning, shown, open, onShow, onToggle }: LineProps)
           <td data-title="initial" className="data">
             {valueText(row.initialValue)}
           </td>
-          <td data-title="version">{`v${row.version}`}</td>
           <td data-title="allowed" className="variable-bounds">
             {row.bounds}
           </td>
         </>
       )}
-      <td data-title="applied by">
-        <span className="variable-applied">
-          {`${row.applied} of ${pluralize(row.agents, "agent")}`}
-          <span className="variable-bar" aria-hidden="true">
-            <span
-              style={{ width: `${row.agents === 0 ? 0 : Math.round((row.applied / row.agents) * 100)}%` }}
-            />
-          </span>
-        </span>
-      </td>
       <td className="variable-action" data-propose={row.name}>
         <Button onPress={onToggle} pressed={open}>
-          Propose a value
-          <span className="visually-hidden">{` for ${variableTitle(row)}`}</span>
+          Propose
+          <span className="visually-hidden">{` a value for ${variableTitle(row)}`}</span>
         </Button>
       </td>
     </tr>
@@ -158,8 +144,8 @@ function VariableLine({ row, tuning, shown, open, onShow, onToggle }: LineProps)
 function TuningCells({ objectives, trial }: VariableTuning) {
   return (
     <>
-      <td data-title="objective" className="variable-tuning">
-        {objectives.length === 0 ? "None" : null}
+      <td data-title="goal" className="variable-tuning">
+        {objectives.length === 0 ? "–" : null}
         {objectives.map(({ name, isMaximized, description }) => (
           <div
             key={`${name} ${isMaximized}`}
@@ -169,21 +155,20 @@ function TuningCells({ objectives, trial }: VariableTuning) {
       </td>
       <td data-title="last trial" className="variable-tuning">
         {trial === null ? (
-          "None"
+          "–"
         ) : (
-          <>
-            {[trial.from ?? [], trial.to]
+          <details>
+            <summary>{`${valueText(trial.to)}: ${trial.status}`}</summary>
+            {`${[trial.from ?? [], trial.to]
               .flat()
               .map((value) => valueText(value))
-              .join(" → ")}
-            {` at ${unbroken(formatSeconds(trial.atUs / 1e6))}`}
+              .join(" → ")} at ${unbroken(formatSeconds(trial.atUs / 1e6))}`}
             {trial.together.length > 0 ? `, with ${listed(trial.together)}` : ""}
-            <small className="variable-note">{` ${trial.status}`}</small>
-          </>
+            {trial.effects.map((effect) => (
+              <div key={effect}>{effect}</div>
+            ))}
+          </details>
         )}
-      </td>
-      <td data-title="effect" className="variable-tuning">
-        {trial?.effects.map((effect) => <div key={effect}>{effect}</div>) ?? "–"}
       </td>
     </>
   );

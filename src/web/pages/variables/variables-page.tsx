@@ -11,7 +11,9 @@ import { Chart } from "../../charts/chart.tsx";
 import { ChartGroup } from "../../charts/chart-group.tsx";
 import { useGhost } from "../../charts/ghost.ts";
 import type { PageProps } from "../../page.ts";
+import { PageIntro } from "../../parts/story-cards.tsx";
 import { baselinesText } from "../../picture/score.ts";
+import { Details } from "../../picture/topic.tsx";
 import { useBaselines } from "../../report/use-baselines.ts";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { formatNumber } from "../../widgets/format.ts";
@@ -42,8 +44,30 @@ function Agreement({ assigns, selection, select, act, params, setParams }: PageP
     select(variable);
     setParams({ ...params, variable });
   };
+  const history = (
+    <div className="variables-below">
+      <ProposalList
+        assigns={assigns}
+        selection={selection}
+        select={select}
+        filter={assigns.order.includes(filter) ? filter : ""}
+        onFilter={(variable) => setParams({ ...params, filter: variable })}
+      />
+      <div className="variables-side">
+        {shown?.hasOwnMetric ? (
+          <HistoryChart assigns={assigns} variable={shown} />
+        ) : (
+          <VariableCharts assigns={assigns} variable={shown} />
+        )}
+        {shown === undefined ? null : (
+          <VersionList assigns={assigns} variable={shown} select={select} act={act} />
+        )}
+      </div>
+    </div>
+  );
   return (
     <>
+      {assigns.tuning && <PageIntro text="The settings that all agents share." />}
       <VariableTable
         assigns={assigns}
         shown={shown?.name ?? null}
@@ -52,25 +76,12 @@ function Agreement({ assigns, selection, select, act, params, setParams }: PageP
           act({ kind: "propose", target, value, ...(also.length > 0 && { also }) })
         }
       />
-      <div className="variables-below">
-        <ProposalList
-          assigns={assigns}
-          selection={selection}
-          select={select}
-          filter={assigns.order.includes(filter) ? filter : ""}
-          onFilter={(variable) => setParams({ ...params, filter: variable })}
-        />
-        <div className="variables-side">
-          {shown?.hasOwnMetric ? (
-            <HistoryChart assigns={assigns} variable={shown} />
-          ) : (
-            <VariableCharts assigns={assigns} variable={shown} />
-          )}
-          {shown === undefined ? null : (
-            <VersionList assigns={assigns} variable={shown} select={select} act={act} />
-          )}
-        </div>
-      </div>
+      {/* The platform has its proposals on another tab. Choosing a variable brings its history back. */}
+      {assigns.tuning && selection === null ? (
+        <Details title="Proposals and history">{history}</Details>
+      ) : (
+        history
+      )}
     </>
   );
 }

@@ -25,7 +25,12 @@ export function Rows({ board, index, listRow }: MomentProps & { readonly listRow
     <>
       {board.rows.map((row) => (
         <figure key={row.id} className="board-row" aria-label={row.title}>
-          <Caption title={row.title} hint={row.hint} definition={row.figure && FIGURES[row.figure].hint}>
+          <Caption
+            title={row.title}
+            hint={row.hint}
+            limit={row.limit?.label}
+            definition={row.figure && FIGURES[row.figure].hint}
+          >
             <Figures {...{ board, index, row }} />
           </Caption>
           {row.fullness ? <HeatPlot {...{ board, row }} /> : <LinePlot {...{ board, row }} />}
@@ -33,7 +38,7 @@ export function Rows({ board, index, listRow }: MomentProps & { readonly listRow
         </figure>
       ))}
       <figure className="board-row" aria-label="Nodes">
-        <Caption title="Nodes" hint="leader and state">
+        <Caption title="Nodes" hint="">
           <b data-trouble={up < board.nodes.length}>
             {index < 0 ? "–" : `${up} of ${board.nodes.length} ${cutOff > 0 ? "connected" : "up"}`}
           </b>
@@ -41,7 +46,7 @@ export function Rows({ board, index, listRow }: MomentProps & { readonly listRow
         <NodesPlot board={board} />
       </figure>
       <figure className="board-row board-alerts" aria-label="Alerts">
-        <Caption title="Alerts" hint={board.alerts.length === 0 ? "" : "by rule"}>
+        <Caption title="Alerts" hint="">
           <b data-trouble={firing > 0}>{index < 0 ? "–" : `${firing} firing`}</b>
         </Caption>
         <AlertsPlot {...{ board, index }} />
@@ -52,6 +57,7 @@ export function Rows({ board, index, listRow }: MomentProps & { readonly listRow
 
 function Caption(
   props: Pick<Row, "title" | "hint"> & {
+    readonly limit?: string | undefined;
     readonly definition?: string | undefined;
     readonly children: ReactNode;
   },
@@ -59,7 +65,8 @@ function Caption(
   return (
     <figcaption>
       <p title={props.definition}>
-        <strong>{props.title}</strong> <span>{props.hint}</span>
+        <strong>{props.title}</strong> <span>{props.hint}</span>{" "}
+        {props.limit && <span className="board-limit-key">{props.limit}</span>}
       </p>
       <div className="board-figures">{props.children}</div>
     </figcaption>
@@ -80,7 +87,7 @@ function Figures({ board, index, row }: MomentProps & { readonly row: Row }): Re
           full
         </span>
         <span>
-          <i data-trial /> node runs a trial
+          <i data-trial /> trial
         </span>
       </>
     );
@@ -106,7 +113,6 @@ function Figures({ board, index, row }: MomentProps & { readonly row: Row }): Re
           {tried.length > 0 && <em> trying {tried.map(({ value }) => figureText(row, value)).join(", ")}</em>}
         </span>
       ))}
-      {row.limit?.label && <span className="board-limit-key">{row.limit.label}</span>}
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** The cards beside the rows: the nodes and events at the moment that is read, the failing services, and further rows. */
+/** The cards that open beside the rows: the nodes and events at the moment that is read, the failing services, and further rows. */
 
 import { type ReactNode, useRef, useState } from "react";
 import { Card } from "../../../../web/parts/page.tsx";
@@ -47,7 +47,7 @@ export function NodesCard({ board, index }: MomentProps): ReactNode {
 export function HappeningsCard({ board: { happenings, timeS }, index }: MomentProps): ReactNode {
   const newest = happenings.findLastIndex(({ atS }) => atS <= (timeS[index] ?? 0));
   const end = Math.max(SHOWN.happenings, newest + 1 + SHOWN.laterHappenings);
-  // The last action and decision explain the rest, so trials and alerts do not push them off the list.
+  // The last action and decision explain the rest, so alerts do not push them off the list.
   const causes = ["action", "decision"].map((kind) =>
     happenings.findLastIndex((one, at) => at <= newest && one.kind === kind),
   );
@@ -84,28 +84,20 @@ function failureLines({ failing }: NonNullable<Board["services"]>): readonly str
 export function ServicesCard({ board: { services, nowS, timeS }, index }: MomentProps): ReactNode {
   // Health checks are not recorded, and present failures would contradict the cards of an earlier moment.
   const isPast = timeS[index] !== nowS || index < timeS.length - 1;
+  if (isPast || !services?.failing.length) return null;
   const showAll = (
     <button type="button" className="button button-quiet" onClick={() => openPage("services")}>
       Show all
     </button>
   );
   return (
-    <Card title="Services" action={showAll}>
+    <Card title="Failing services" action={showAll}>
       <ul>
-        <li>
-          {isPast
-            ? "Rewind to see the health checks."
-            : services === null
-              ? "The services are starting."
-              : `${services.total - services.failing.length} of ${services.total} pass their health checks.`}
-        </li>
-        {!isPast &&
-          services &&
-          failureLines(services).map((line) => (
-            <li key={line} data-trouble>
-              {line}
-            </li>
-          ))}
+        {failureLines(services).map((line) => (
+          <li key={line} data-trouble>
+            {line}
+          </li>
+        ))}
       </ul>
     </Card>
   );

@@ -22,7 +22,7 @@ const DRAG_MIN_PX = 8;
 /** Below this width the style sheet has room for a third level of labels. */
 const NARROW_PX = 370;
 const CURSOR_CLEARANCE_PX = 44;
-const TICK_DISTANCE_PX = 70;
+const TICK_DISTANCE_PX = 120;
 const STEPS_S: Readonly<Record<string, number>> = {
   ...{ ArrowLeft: -1, ArrowDown: -1, PageDown: -10, Home: -Infinity },
   ...{ ArrowRight: 1, ArrowUp: 1, PageUp: 10, End: Infinity },
@@ -107,7 +107,7 @@ export function TimeLayer(props: TimeLayerProps): ReactNode {
       role="slider"
       tabIndex={0}
       aria-label="Moment to read"
-      aria-describedby="board-help"
+      aria-description="Arrow keys read a moment, Enter rewinds to it, and plus and minus zoom."
       aria-valuemin={span[0]}
       aria-valuemax={span[1]}
       aria-valuenow={cursorS ?? board.timeS.at(-1) ?? span[0]}
@@ -117,7 +117,7 @@ export function TimeLayer(props: TimeLayerProps): ReactNode {
     >
       {nowS < Math.min(latestS, span[1]) && (
         <div className="board-later" style={boxOf(span, [nowS, latestS])}>
-          <span>Rewound to {timeText(nowS)}. Play, or choose a later moment.</span>
+          <span>Rewound</span>
         </div>
       )}
       {marks.map(({ atS, kind, label }) => (

@@ -2,10 +2,12 @@
 
 import type { ColumnSpec, RowHeading } from "../../../../host/telemetry-rows.ts";
 import type { ServiceRow, TelemetrySample } from "../../../../platform/cluster/index.ts";
+import type { Offers } from "../offers.ts";
 
 declare module "../../../../host/assigns/platform.ts" {
   interface TelemetryAssigns {
     readonly board?: Board;
+    readonly offers?: Offers;
   }
 }
 
@@ -58,7 +60,7 @@ export interface AlertLane {
 
 export interface Happening {
   readonly atS: number;
-  readonly kind: "action" | "decision" | "trial" | "alert" | "recovery" | "context";
+  readonly kind: "action" | "decision" | "alert" | "recovery" | "context";
   readonly text: string;
   /** Of a change that was neither voted on nor a rollback. */
   readonly isUnvoted?: boolean;

@@ -11,6 +11,7 @@ import type { Moment, RowSpec, TelemetryDeclaration } from "../../../../host/tel
 import { readAccuracy, readPlacement, readStatus, readTeam } from "../../../../platform/cluster/index.ts";
 import { variableOf } from "../../../../platform/mabeam/variables/index.ts";
 import { hasPlatform } from "../has-platform.ts";
+import { readOffers } from "../offers.ts";
 import type { Board, Line, Row, Span } from "./assigns.ts";
 import { actionsOf, alertLanes, eventsOf, laneHappenings, nodeLanes } from "./lanes.ts";
 import { metricRows, platformRows, RUNTIME_COLUMNS } from "./metric-rows.ts";
@@ -25,6 +26,7 @@ export function createTelemetryExtension(): ViewExtension<"telemetry"> {
     if (!hasPlatform(run)) return {};
     const latestUs = Math.max(run.world.nowUs, timeline?.branch.frontier.nowUs ?? 0);
     return {
+      offers: readOffers(run),
       board: readBoard(
         run,
         params,

@@ -2,7 +2,7 @@
 
 import { formatVariableValue } from "../../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { listed, SECOND_US } from "../../../../engine/base/index.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Moment, RowHeading } from "../../../../host/telemetry-rows.ts";
 import { readSource, readTeam, type TelemetrySample } from "../../../../platform/cluster/index.ts";
 import {
@@ -33,7 +33,7 @@ export function variableRows(
     const title = Object.hasOwn(titles, name)
       ? String(titles[name])
       : capitalised(name.replace(/[_.]/g, " "));
-    return { id: variableRowId(name), title, hint: "in force, and trials", unit: "", variable };
+    return { id: variableRowId(name), title, hint: "and trials", unit: "", variable };
   });
 }
 
@@ -100,7 +100,7 @@ export function decisionsOf(
     .filter((one) => shownIds.includes(one.id) || isRelated(one))
     .flatMap(({ variable, title }) => {
       const name = title.toLowerCase();
-      const changes = changesOf(run, variable).map(
+      return changesOf(run, variable).map(
         ({ atS, value, rollback, proposal }): Happening => ({
           ...{ atS, kind: "decision", label: `${rollback ? "rolled back to" : name} ${valueText(value)}` },
           isUnvoted: !rollback && !voted.has(proposal ?? ""),
@@ -110,12 +110,5 @@ export function decisionsOf(
               : `The ${name} ${rollback ? "was rolled back" : "changed"} to ${valueText(value)}.`,
         }),
       );
-      const trials = readTrialSpans(run, variable.spec.name).map(
-        ({ span, value, nodes }): Happening => ({
-          ...{ atS: span[0], kind: "trial" },
-          text: `${listed(nodes) || "The agents"} tried ${name} ${valueText(value)}.`,
-        }),
-      );
-      return [...changes, ...trials];
     });
 }

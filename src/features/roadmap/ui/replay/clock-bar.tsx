@@ -40,7 +40,6 @@ export function ClockBar({ pair, scene, clock }: Props): ReactNode {
           icon={<Icon name={isPlaying ? "pause" : "play"} />}
           onPress={() => (isPlaying ? clock.pauseAt(atUs) : clock.playFrom(atUs < untilUs ? atUs : fromUs))}
         />
-        <span>One clock for both runs</span>
       </div>
       <div className="replay-stages" aria-hidden="true">
         {pair

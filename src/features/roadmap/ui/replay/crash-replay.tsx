@@ -1,7 +1,6 @@
 /** The same crash at two stages, side by side, under the sentence that says what happened. It does not touch the open run. */
 import { type ReactNode, useMemo } from "react";
 import { TopicBar, type TopicOutcome } from "../../../../web/picture/topic.tsx";
-import { IncidentLine } from "../../../../web/shell/incident-line.tsx";
 import { retryJobs } from "../background-jobs.ts";
 import { crashOutcome, crashScene } from "./crash-scene.ts";
 import { type Crash, orderOfCrash } from "./pair-order.ts";
@@ -10,13 +9,7 @@ import { useClock } from "./use-clock.ts";
 import { useRecordings } from "./use-recordings.ts";
 import "../roadmap.css";
 
-interface CrashReplayProps {
-  readonly crash: Crash;
-  /** They stand beside the button. */
-  readonly controls?: ReactNode;
-}
-
-export function CrashReplay({ crash, controls }: CrashReplayProps): ReactNode {
+export function CrashReplay({ crash }: { readonly crash: Crash }): ReactNode {
   const order = orderOfCrash(crash);
   const { fromUs, crashUs, untilUs, stages } = order;
   const { pair, problem } = useRecordings(order);
@@ -37,20 +30,16 @@ export function CrashReplay({ crash, controls }: CrashReplayProps): ReactNode {
     onPress: pair === null ? undefined : () => clock.playFrom(fromUs),
   };
   return (
-    <>
-      <IncidentLine prefix="In your open run, which is not drawn here: " />
-      <div className="roadmap-frame">
-        <TopicBar
-          outcome={pair === null ? waiting : crashOutcome(pair, crashUs)}
-          action={{
-            ...(problem === null ? replay : { label: "Try again", onPress: retryJobs }),
-            leavesClock: true,
-          }}
-          controls={controls}
-          incident={false}
-        />
-        <StagePair {...{ stages, pair, scene, clock }} />
-      </div>
-    </>
+    <div className="roadmap-frame">
+      <TopicBar
+        outcome={pair === null ? waiting : crashOutcome(pair, crashUs)}
+        action={{
+          ...(problem === null ? replay : { label: "Try again", onPress: retryJobs }),
+          leavesClock: true,
+        }}
+        incident={false}
+      />
+      <StagePair {...{ stages, pair, scene, clock }} />
+    </div>
   );
 }

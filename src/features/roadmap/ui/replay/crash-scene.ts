@@ -15,7 +15,7 @@ function recoveryUsOf({ frames }: Recording, crashUs: number): number | null {
 }
 
 /** Tasks are counted from this time on, so that the figure shows what the fault cost. */
-export function tasksSince(fromUs: number, detail: string): Scene["figureOf"] {
+export function tasksSince(fromUs: number, detail: string): NonNullable<Scene["figureOf"]> {
   return ({ tasks }, recording): Figure => ({
     id: "tasks",
     label: "Training tasks done",
@@ -27,30 +27,23 @@ export function tasksSince(fromUs: number, detail: string): Scene["figureOf"] {
 
 export function crashScene(victim: string, fromUs: number, crashUs: number, untilUs: number): Scene {
   const stateOf = (frame: Frame, recording: Recording): State => {
-    const { nowUs, leader, nodes, agents } = frame.picture;
-    const running = `${agents.length - deadIn(frame)} of ${agents.length} agents`;
-    if (nowUs < crashUs) return { tone: "neutral", text: running, verdict: "Before the crash" };
+    const { nowUs, leader } = frame.picture;
+    if (nowUs < crashUs) return { tone: "neutral", text: "running", verdict: "Before the crash" };
     const recoveryUs = recoveryUsOf(recording, crashUs);
     if (recoveryUs !== null && isWhole(frame))
       return {
         tone: "good",
-        text: `recovered: ${running}`,
+        text: "recovered",
         verdict: `Recovered in ${secondsText(recoveryUs)}`,
       };
     if (leader === null) return { tone: "warning", text: "no leader", verdict: "No leader" };
-    const [lead, dead] = [`${nodes[leader]?.name} leads`, counted(deadIn(frame), "agent")];
     return recoveryUs === null
-      ? { tone: "bad", text: `${lead}, but nobody restarts the ${dead}`, verdict: "Does not recover" }
-      : { tone: "warning", text: `${lead}; ${dead} still down`, verdict: "Recovering" };
+      ? { tone: "bad", text: "nobody restarts the agents", verdict: "Does not recover" }
+      : { tone: "warning", text: "agents still down", verdict: "Recovering" };
   };
   return {
     ...{ fromUs, untilUs, stateOf },
     event: { atUs: crashUs, text: `${victim} crashes` },
-    figureOf: tasksSince(crashUs, "since the crash"),
-    notesOf: (frame, recording, node) =>
-      frame.picture.nodes[node]?.name === victim && stateOf(frame, recording).tone === "bad"
-        ? [{ tone: "bad", text: "not restarted", short: "stay dead" }]
-        : [],
   };
 }
 

@@ -28,8 +28,8 @@ export interface Scene {
   /** The fault, from which the clock counts. Null in a scene without one. */
   readonly event: { readonly atUs: number; readonly text: string } | null;
   stateOf(frame: Frame, recording: Recording): State;
-  /** It stands below the two that every scene has. */
-  figureOf(frame: Frame, recording: Recording): Figure;
+  /** It follows the counts of agents and orphans. A scene without it counts only the agents. */
+  figureOf?(frame: Frame, recording: Recording): Figure;
   /** By default, `withoutOrphans`. */
   pictureOf?(frame: Frame): Frame["picture"];
   /** Labels on a node, beside those that the picture always has. */
@@ -53,7 +53,7 @@ export function bandsOf(scene: Scene, recording: Recording): readonly Band[] {
   return bands;
 }
 
-const [CHARACTER_PX, PADDING_PX] = [6.4, 7];
+const [CHARACTER_PX, PADDING_PX] = [6.9, 7];
 
 /** The longest wording that fits whole, or none. The panel's head names the state when the clock is there. */
 export function bandLabel({ text, verdict = text }: State, widthPx: number, linesMax: number): string {
@@ -97,14 +97,16 @@ export function figuresOf(scene: Scene, frame: Frame, recording: Recording): rea
   const [dead, blocked, orphans] = [deadIn(frame), frame.blocked.length, orphansIn(frame)];
   const working = agents.filter(({ status }) => status === "running").length - blocked;
   const idle = [dead > 0 && `${dead} dead`, blocked > 0 && `${blocked} blocked`].filter(Boolean).join(", ");
+  const team: Figure = {
+    id: "agents",
+    label: "Agents working",
+    value: `${working} / ${agents.length}`,
+    detail: idle,
+    tone: idle === "" ? "neutral" : "bad",
+  };
+  if (scene.figureOf === undefined) return [team];
   return [
-    {
-      id: "agents",
-      label: "Agents working",
-      value: `${working} / ${agents.length}`,
-      detail: idle || "none is stuck",
-      tone: idle === "" ? "neutral" : "bad",
-    },
+    team,
     {
       id: "orphans",
       label: "Orphan processes",

@@ -1,0 +1,153 @@
+/** The first tab of Events: one row for each incident or decision, and one for each stretch of other news on one topic. */
+
+import { incidentCards } from "../../../analysis/incident/cards.ts";
+import { findResponse, type Incident } from "../../../analysis/incident/incident.ts";
+import { readIncidents } from "../../../analysis/incident/read-incident.ts";
+import { field } from "../../../analysis/narration/facts.ts";
+import { languageOf } from "../../../analysis/narration/language.ts";
+import { isRoutine } from "../../../analysis/narration/narrate.ts";
+import { eventIdText } from "../../../analysis/narration/why.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { EventRow, Level } from "../../../host/assigns/events.ts";
+import { numberParam, textParam, type ViewParams } from "../../../host/live-view.ts";
+import { createAlertFilter } from "../../../host/views/domain-log-rows.ts";
+import { domainRow, inputRow, topicOf } from "../../../host/views/domain-rows.ts";
+import { levelOf } from "../../../host/views/names.ts";
+import { notableEvents } from "../../../host/views/why-subject.ts";
+import { readTeam, readTuning } from "../../../platform/cluster/index.ts";
+
+export interface DigestRow {
+  readonly id: string;
+  readonly atUs: number;
+  /** "Incident", "Action", "Decision", or the topic of its events. */
+  readonly kind: string;
+  readonly text: string;
+  /** The id of its proposal, while Decisions can show it. */
+  readonly proposal: string | null;
+  /** Oldest first. Null unless the row is expanded. */
+  readonly events: readonly EventRow[] | null;
+}
+
+export interface Digest {
+  /** Newest first. */
+  readonly rows: readonly DigestRow[];
+  readonly hasEarlier: boolean;
+}
+
+declare module "../../../host/assigns/events.ts" {
+  interface EventsAssigns {
+    readonly digest?: Digest | null;
+  }
+}
+
+interface Group extends Pick<DigestRow, "id" | "atUs" | "kind" | "proposal"> {
+  readonly incident?: Incident;
+  readonly events: DomainEvent[];
+}
+
+const ROWS_SHOWN = 7;
+const EVENTS_SHOWN = 100;
+/** Alerts resolve, and health checks pass again, for this long after an incident has ended. */
+const AFTERMATH_US = 10_000_000;
+/** The events that can stand for a decision, the most telling first. */
+const RESULTS = [
+  "variables.rolled_back",
+  "variables.proposal_decided",
+  "variables.activated",
+  "variables.proposal_opened",
+];
+
+/** Parameters `rows`: how many are listed; `open`: the id of the expanded one, which stays listed as newer ones come. */
+export function readDigest(run: Run, params: ViewParams): Digest {
+  const groups = groupsOf(run).sort((a, b) => b.atUs - a.atUs);
+  const [open, level] = [textParam(params, "open"), levelOf(params["level"])];
+  const count = Math.max(
+    numberParam(params, "rows", ROWS_SHOWN),
+    1 + groups.findIndex(({ id }) => id === open),
+  );
+  const { proposals } = readTeam(run.world.nodes);
+  return {
+    hasEarlier: groups.length > count,
+    rows: groups.slice(0, count).map((group) => ({
+      ...{ id: group.id, atUs: group.atUs, kind: group.kind, text: textOf(run, group, level) },
+      proposal: proposals.find(({ id }) => id === group.proposal)?.id ?? null,
+      events: group.id === open ? eventsOf(run, group, level) : null,
+    })),
+  };
+}
+
+/** The agents' own decisions have records too, but are listed with the rejected ones, as decisions. */
+function incidentGroups(run: Run): readonly Group[] {
+  const { proposals } = readTeam(run.world.nodes);
+  return readIncidents(run)
+    .flatMap((incident) => {
+      const { id, atUs, cause, impact } = incident;
+      const isHarmful = (impact?.harmedSeconds ?? 0) > 0;
+      if (cause.kind !== "action" && !isHarmful) return [];
+      const isFault = cause.kind === "action" && cause.role === "fault";
+      const proposal =
+        proposals.find(({ number }) => number === findResponse(incident, "decision")?.proposal)?.id ?? null;
+      return { id, atUs, incident, proposal, kind: isHarmful || isFault ? "Incident" : "Action", events: [] };
+    })
+    .sort((a, b) => a.atUs - b.atUs);
+}
+
+/** Every notable event is in one group, except routine ones that led to no decision. */
+function groupsOf(run: Run): Group[] {
+  const { nodes, scenario } = run.world;
+  const incidents = incidentGroups(run);
+  const groups = [...incidents];
+  const proposalOfTrial = new Map<unknown, string | null>(
+    readTuning(nodes).trials.map(({ number, proposal }) => [number, proposal]),
+  );
+  for (const event of notableEvents(run).filter(createAlertFilter())) {
+    const { atUs, name } = event;
+    const named = name.startsWith("tuning.")
+      ? proposalOfTrial.get(field(event, "trial"))
+      : field(event, "proposal");
+    const proposal = typeof named === "string" && named !== "" ? named : null;
+    if (proposal === null && isRoutine(event, scenario.messages)) continue;
+    const kind = proposal === null ? topicOf(event) : "Decision";
+    const [last, before] = [groups.at(-1), incidents.findLast((one) => one.atUs <= atUs)];
+    const isDuring = before !== undefined && atUs <= (before.incident?.endUs ?? Infinity) + AFTERMATH_US;
+    const isSameTopic = last?.kind === kind && last.atUs >= (before?.atUs ?? 0);
+    const group =
+      proposal !== null
+        ? groups.findLast((one) => one.proposal === proposal)
+        : isDuring
+          ? before
+          : isSameTopic
+            ? last
+            : undefined;
+    if (group) group.events.push(event);
+    else
+      groups.push({
+        id: proposal ?? eventIdText(event.node, event.seq),
+        atUs,
+        kind,
+        proposal,
+        events: [event],
+      });
+  }
+  return groups.map((group) => (group.incident ? group : { ...group, atUs: headOf(group).atUs }));
+}
+
+/** The event that stands for a group that is no incident. Such a group is never empty. */
+function headOf({ events }: Group): DomainEvent {
+  const [result] = RESULTS.flatMap((wanted) => events.findLast(({ name }) => name === wanted) ?? []);
+  return result ?? (events.at(-1) as DomainEvent);
+}
+
+function textOf(run: Run, group: Group, level: Level): string {
+  if (group.incident === undefined) return domainRow(run, headOf(group), level).text;
+  return incidentCards(group.incident)
+    .map(({ title }) => title)
+    .join(" ");
+}
+
+function eventsOf(run: Run, { incident, events }: Group, level: Level): readonly EventRow[] {
+  const input = incident?.cause.kind === "action" && inputRow(run, incident.cause.input, languageOf(level));
+  const shown = incident ? events.slice(0, EVENTS_SHOWN) : events.slice(-EVENTS_SHOWN);
+  return [...(input ? [input] : []), ...shown.map((event) => domainRow(run, event, level))];
+}
