@@ -47,6 +47,7 @@ test("the platform's rows are read, zoomed, added, downloaded and rewound, and t
   const layer = page.getByRole("slider", { name: "Moment to read" });
   await expect(page.locator(".recharts-area-curve").first()).toBeAttached();
   await expect(page.getByRole("figure", { name: "Validation accuracy" })).toHaveCount(0);
+  await page.getByRole("button", { name: "Details", exact: true }).click();
   const { width = 0 } = (await layer.boundingBox()) ?? {};
   const at = (share: number) => ({ x: share * width, y: 60 });
   await layer.hover({ position: at(0.5) });
@@ -54,6 +55,7 @@ test("the platform's rows are read, zoomed, added, downloaded and rewound, and t
   await layer.dragTo(layer, { sourcePosition: at(0.5), targetPosition: at(0.9) });
   await expect(layer).toHaveAttribute("aria-valuemin", "2");
 
+  await page.getByRole("button", { name: "Add a row" }).click();
   await page.getByLabel("Find a metric or variable").fill("mailb");
   for (const name of ["Mailboxes", "Options of Mailboxes", "Show by node"])
     await page.getByRole("button", { name, exact: true }).click();

@@ -21,10 +21,12 @@ test("the cap stops liars, and the run is switched to PBFT and compared", async 
   await advanceUntil(picture.getByText(/% for: accepted, liars win/));
   await pressToPlay(picture.getByRole("button", { name: "Vote again with agent_02 honest" }));
   await advanceUntil(picture.getByText(/^1 lying/));
-  await advanceUntil(page.getByRole("button", { name: /voters grew from . to 5/ }));
-  await page.getByRole("button", { name: /voters grew from . to 5/ }).press("Enter");
+  const picker = page.getByRole("combobox", { name: "Proposal", exact: true });
+  const grown = /voters grew from . to 5/;
+  await advanceUntil(picker, { text: grown });
+  await picker.selectOption(await picker.getByRole("option", { name: grown }).getAttribute("value"));
   await expect(picture.getByText(/^momentum/).first()).toBeVisible();
-  await page.getByRole("button", { name: "Follow the newest" }).press("Enter");
+  await picker.selectOption("newest");
   await openDetails(page, "make an agent Byzantine");
   await openDetails(page, "Protocol");
   await page.getByRole("combobox", { name: "Agent", exact: true }).selectOption("agent_03");

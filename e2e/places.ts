@@ -65,7 +65,7 @@ export const PLATFORM_PLACES: readonly Place[] = [
   platformPage("Roadmap", "Before and after"),
   ...["Registry debt", "Supervision debt", "Blocking-call debt"].map((tab) => platformTab("Roadmap", tab)),
   platformPage("Events"),
-  platformPage("Overview"),
+  platformTab("Decisions", "Trials"),
   {
     name: "Type a value",
     async open(page) {
@@ -75,6 +75,7 @@ export const PLATFORM_PLACES: readonly Place[] = [
     sign: (page) => page.getByRole("form", { name: /^Propose a value for/ }),
     leaveKey: "Escape",
   },
+  platformPage("Overview"),
   {
     name: "Inspector of an agent",
     open: (page) => page.getByRole("button", { name: /^agent_01,/ }).click(),

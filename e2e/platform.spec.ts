@@ -1,7 +1,7 @@
 // The platform as a user meets it: the overview, and the flows of variables, events, service discovery and agents.
 
 import { expect, type Page } from "playwright/test";
-import { openPage, readRun, waitForRun } from "./page.ts";
+import { goTo, openPage, readRun, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused } from "./virtual-time.ts";
 
@@ -36,6 +36,7 @@ test("a value out of bounds is refused, every agent votes on batch_size = 128, a
   tag: "@gate",
 }, async ({ page }) => {
   await openPlatform(page);
+  await goTo(page, "Decisions", "Trials");
   const search = page.getByRole("region", { name: "The search" });
   const choose = async (entry: RegExp): Promise<void> => {
     await search.getByRole("button", { name: "More for training batch size" }).click();
@@ -60,14 +61,14 @@ test("a value out of bounds is refused, every agent votes on batch_size = 128, a
     /validation loss\. (agent_\d+ [^,]+, ){9}agent_10 /,
   );
 
-  await page.getByRole("navigation", { name: "Pages" }).getByText("Overview").click();
+  await goTo(page, "Decisions", "Trials");
   await choose(/^Follow events/);
   await expect(page.getByRole("heading", { name: /^Proposal \d+/ })).toBeVisible();
   await expect(page.getByRole("main").getByText("You proposed a training batch size of 128")).toBeVisible();
   await expect(
     page.getByRole("main").getByText(/votes (for|against) a training batch size of 128/),
   ).toHaveCount(10);
-  await page.getByRole("tab", { name: "Raw trace" }).click();
+  await page.getByRole("combobox", { name: "Source of events" }).selectOption("Raw trace");
   await expect(page.getByRole("region", { name: "Events", exact: true })).toBeVisible();
 });
 

@@ -50,6 +50,7 @@ test("it opens on the crash at both stages, the chart fills by itself, and a cri
   });
   await page.getByRole("button", { name: "Replay the crash" }).click();
   await expect.poll(() => shown.evaluate((texts) => texts.join())).toContain("Recovering");
+  await openDetails(page, "Stages and their criteria");
   const chart = page.getByRole("region", { name: "What each phase fixed" });
   await expect(chart).toContainText("Stage 0: 0% of operations, not met. Stage 4: 100% of operations, met.");
   await openDetails(page, "All 39 criteria");

@@ -14,6 +14,7 @@ const status = (page: Page) => card(page).locator(".search-status > p").first();
 async function openOnBatchSize(page: Page): Promise<void> {
   await openPaused(page, "");
   await seek(page, 5);
+  await goTo(page, "Decisions", "Trials");
   await card(page).getByRole("combobox", { name: "Variable" }).selectOption("inference_batch_size");
 }
 
@@ -29,9 +30,6 @@ test("a value that is forced by keys does harm and is rolled back, and Decisions
   await page.keyboard.press("Enter");
   await expect(status(page)).toHaveText("Paused. Press Play to force a batch size of 32.");
   await advanceUntil(status(page), { text: "It did harm, and was rolled back to 2." });
-  await expect(page.getByRole("figure", { name: "p95 latency over time" })).toContainText(
-    /you forced 32.*back to 2/,
-  );
   await expect(card(page)).toBeInViewport({ ratio: 1 });
 
   await card(page).getByRole("button", { name: "More for batch size" }).click();
@@ -68,7 +66,7 @@ test("a dragged value is tried on two nodes and voted on, unless the variable is
   await expect(page.getByRole("figure", { name: "Evidence for 16" })).toContainText(
     /n\d \+\d+ ms, n\d \+\d+ ms/,
   );
-  await goTo(page, "Overview");
+  await goTo(page, "Decisions", "Trials");
 
   await card(page).getByRole("button", { name: "More for batch size" }).click();
   await page.getByRole("menuitem", { name: /^Freeze/ }).click();

@@ -77,7 +77,7 @@ test("of three interests, Decisions lists all and plots the first against the on
       "Cheap",
       "in force: 8",
       "proposed: 2",
-      "Rejected: 2 for, 1 veto",
+      expect.stringMatching(/^Veto\. Cost rises/),
     ]),
   );
   expect(axes({})).toEqual(["wait", "cost"]);
@@ -90,8 +90,8 @@ test("of three interests, Decisions lists all and plots the first against the on
   });
   run.advance(26_000_000, Number.POSITIVE_INFINITY);
   const blocked = topicOf({ assigns: render({}), params: {}, playing: false, drawTimeUs: () => 0 });
-  expect(blocked.outcome.text).toContain("Cost is now 10, above its limit of 5.");
-  expect(textsOf(blocked)).toContain("No tried value keeps every limit");
+  expect(blocked.outcome.text).toContain("Cost is now 10, above its maximum of 5.");
+  expect(blocked.outcome.text).toContain("No tried value keeps every limit");
 });
 
 test("the comparison shows where each protocol ends, and what that gives each interest", async () => {

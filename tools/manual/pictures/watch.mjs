@@ -31,10 +31,14 @@ export const RECIPES = {
   },
   "tuning.png": {
     link: SMALL_RUN,
-    act: surgeTraffic,
+    async act(page) {
+      await surgeTraffic(page);
+      await page.getByRole("navigation").getByText("Decisions", { exact: true }).click();
+      await page.getByRole("button", { name: "Trials", exact: true }).click();
+    },
     show: 'role=region[name="The search"s]',
-    width: 1440,
-    height: 800,
+    width: 900,
+    height: 600,
   },
   "objectives.png": {
     link: SMALL_RUN,

@@ -58,11 +58,7 @@ function Steps({
       {events.map((event) => (
         <li key={event.id}>
           <time>{formatSeconds(event.atUs / 1e6)}</time> <span>{event.text}</span>{" "}
-          {isEvent(event) && (
-            <Button variant="quiet" onPress={() => explain(event.id)}>
-              Why?
-            </Button>
-          )}
+          {isEvent(event) && <Button onPress={() => explain(event.id)}>Why?</Button>}
         </li>
       ))}
       {proposal !== null && (

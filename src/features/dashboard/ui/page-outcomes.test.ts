@@ -45,12 +45,11 @@ test("the inspector says what a node is, and which one has the clients", () => {
   expect(inspect(3).about).toContain("outside the cluster");
 });
 
-test("Agents names the largest wrong cell of the confusion matrix", () => {
-  const { data } = show(createAgentsView);
-  const [, label, predicted] = /takes (\d) for (\d)/.exec(agentsOutcome(data).text) ?? [];
-  const { confusion } = data.detail.predictions;
-  const wrong = confusion.flatMap((row, i) => row.filter((_, j) => i !== j));
-  expect(confusion[label][predicted]).toBe(Math.max(...wrong));
+test("Agents gives the chosen agent's score, and one row of its predictions", () => {
+  const { data } = show(createAgentsView, { agent: "agent_02" });
+  const [, percent] = /^agent_02 gets ([\d.]+)%/.exec(agentsOutcome(data).text) ?? [];
+  expect(Number(percent)).toBeCloseTo(100 * data.agents[1].accuracy, 0);
+  expect(data.detail.predictions).toMatchObject({ agent: "agent_02", samples: { length: 15 } });
 });
 
 test("the process table opens on the busiest, and can list the registry's names alone", () => {

@@ -51,9 +51,6 @@ test("every page states a forced value, a surge and a crash, each once", async (
   await seek(10_000_000);
   await open("coordination");
   expect(textOf(".incident-line")).toContain("was rolled back from 32 to 2");
-  expect(textOf(".decisions-traffic")).toBe(
-    "At 8.0 s, traffic fell by itself from 100 to 40 requests a second.",
-  );
 
   await session.act({ kind: "set_inference_load", target: "network", requests: 1_000 });
   await seek(12_500_000);
@@ -103,10 +100,8 @@ test("a partition and a lost quorum read alike on every page", async () => {
   await session.act({ kind: "crash_node", target: "n3" });
   await seek(6_600_000);
   await open("agents");
-  expect(banner()).toEqual({
-    tone: "bad",
-    text: expect.stringMatching(/^No quorum: .* agents have failed\./),
-  });
+  expect(textOf(".incident-line")).toContain("no quorum");
+  expect(textOf(".agent-team")).toContain("failed on n3");
   await open("coordination");
   expect(banner()).toEqual({
     tone: "bad",

@@ -8,7 +8,7 @@ import { languageOf } from "../../../analysis/narration/language.ts";
 import { isRoutine } from "../../../analysis/narration/narrate.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { AnyEvent, DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { EventRow, Level } from "../../../host/assigns/events.ts";
 import { numberParam, textParam, type ViewParams } from "../../../host/live-view.ts";
 import { createAlertFilter } from "../../../host/views/domain-log-rows.ts";
@@ -50,6 +50,19 @@ const ROWS_SHOWN = 7;
 const EVENTS_SHOWN = 100;
 /** Alerts resolve, and health checks pass again, for this long after an incident has ended. */
 const AFTERMATH_US = 10_000_000;
+/** The topics in which the platform reacts to an incident. A feature's own news keeps its row. */
+const REACTIONS = [
+  "Raft",
+  "Membership",
+  "Placement",
+  "Supervision",
+  "Agents",
+  "Proposals",
+  "Health",
+  "Services",
+  "Serving",
+  "Tuning",
+];
 /** The events that can stand for a decision, the most telling first. */
 const RESULTS = [
   "variables.rolled_back",
@@ -77,20 +90,16 @@ export function readDigest(run: Run, params: ViewParams): Digest {
   };
 }
 
-/** The agents' own decisions have records too, but are listed with the rejected ones, as decisions. */
 function incidentGroups(run: Run): readonly Group[] {
   const { proposals } = readTeam(run.world.nodes);
-  return readIncidents(run)
-    .flatMap((incident) => {
-      const { id, atUs, cause, impact } = incident;
-      const isHarmful = (impact?.harmedSeconds ?? 0) > 0;
-      if (cause.kind !== "action" && !isHarmful) return [];
-      const isFault = cause.kind === "action" && cause.role === "fault";
-      const proposal =
-        proposals.find(({ number }) => number === findResponse(incident, "decision")?.proposal)?.id ?? null;
-      return { id, atUs, incident, proposal, kind: isHarmful || isFault ? "Incident" : "Action", events: [] };
-    })
-    .sort((a, b) => a.atUs - b.atUs);
+  return readIncidents(run).map((incident) => {
+    const { id, atUs, cause, impact } = incident;
+    const isHarmful = (impact?.harmedSeconds ?? 0) > 0;
+    const isFault = cause.kind === "action" && cause.role === "fault";
+    const proposal =
+      proposals.find(({ number }) => number === findResponse(incident, "decision")?.proposal)?.id ?? null;
+    return { id, atUs, incident, proposal, kind: isHarmful || isFault ? "Incident" : "Action", events: [] };
+  });
 }
 
 /** Every notable event is in one group, except routine ones that led to no decision. */
@@ -104,13 +113,16 @@ function groupsOf(run: Run): Group[] {
   for (const event of notableEvents(run).filter(createAlertFilter())) {
     const { atUs, name } = event;
     const named = name.startsWith("tuning.")
-      ? proposalOfTrial.get(field(event, "trial"))
-      : field(event, "proposal");
+      ? proposalOfTrial.get(field(event as AnyEvent, "trial"))
+      : field(event as AnyEvent, "proposal");
     const proposal = typeof named === "string" && named !== "" ? named : null;
     if (proposal === null && isRoutine(event, scenario.messages)) continue;
     const kind = proposal === null ? topicOf(event) : "Decision";
     const [last, before] = [groups.at(-1), incidents.findLast((one) => one.atUs <= atUs)];
-    const isDuring = before !== undefined && atUs <= (before.incident?.endUs ?? Infinity) + AFTERMATH_US;
+    const isDuring =
+      before !== undefined &&
+      REACTIONS.includes(kind) &&
+      atUs <= (before.incident?.endUs ?? Infinity) + AFTERMATH_US;
     const isSameTopic = last?.kind === kind && last.atUs >= (before?.atUs ?? 0);
     const group =
       proposal !== null

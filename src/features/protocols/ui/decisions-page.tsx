@@ -9,6 +9,9 @@ import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { IncidentLine } from "../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
+import { uiStore } from "../../../web/state/hooks.ts";
+import { setPage, setParams as setPageParams } from "../../../web/state/ui-store.ts";
+import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import type { Conflict, CoordinationData } from "../view/assigns.ts";
 import { ConflictPicture } from "./conflict/conflict-picture.tsx";
@@ -88,6 +91,11 @@ function whileReplaying(
   return { ...parts, outcome: { tone: "pending", text: "The run is being replayed from its start…" } };
 }
 
+function openRaftEntry(proposal: string): void {
+  setPageParams(uiStore, "decision-log", { proposal });
+  setPage(uiStore, "decision-log");
+}
+
 export function PageComponent(props: PageProps<"coordination">): ReactNode {
   const { assigns, act, params, setParams, playing, drawTimeUs } = props;
   const session = useSession();
@@ -108,6 +116,9 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
       <div className="decisions-frame" data-conflict={conflict !== null} style={frameStyle(conflict)}>
         <PageIntro text="Agents measure each change, and then vote on it.">
           <ProposalPicker {...{ data, onShow }} held={isHeld ? shown.id : undefined} />
+          <Button disabled={shown === null} onPress={() => shown && openRaftEntry(shown.id)}>
+            Raft entry
+          </Button>
         </PageIntro>
         <PageTopic
           of={(input) => whileReplaying(topicOf(input, carryOut), input)}

@@ -11,7 +11,7 @@ import { readTuningData } from "../../dashboard/story/read-tuning-data.ts";
 import { decisionStory } from "../../dashboard/ui/story/decision-story.ts";
 import { createCoordinationView } from "../view/coordination-view.ts";
 import { outcomeOf, ruleText } from "./outcome.ts";
-import { bidsOf, weightsOf } from "./tally.ts";
+import { bidsOf, verdictOf, weightsOf } from "./tally.ts";
 
 const SERVICE = {
   ...{ ...SMALL_SERVICE, edition: NEWEST_EDITION, with: "serving", nodes: 5, agentsPerNode: 2 },
@@ -43,12 +43,14 @@ function vote(protocol: string, [from, to]: readonly number[], ...plan: readonly
 
 test("a veto is told with its reason, and the weights are not drawn as if they had decided", () => {
   const { run, data, text, story } = vote("weighted", [8, 1]);
-  expect(text).toMatch(
-    /was rejected: 6 for, 4 vetoes\. Headroom falls from \S+× to \S+×, past the limit of 3×\.$/,
+  expect(text).toBe("Changing batch size from 8 to 1 was rejected: a veto overrules any majority.");
+  expect(data.shown.byInterest.sides[1].reason).toMatch(
+    /^headroom falls from \S+× to \S+×, below the minimum of 3×$/,
   );
+  expect(data.shown.recount).toBeNull();
   expect([weightsOf(data.shown), ruleText(data.shown, data)]).toEqual([
     undefined,
-    "no majority overrides a veto",
+    "a veto overrules any majority",
   ]);
   expect(story.steps.find(({ id }) => id === "vote")).toMatchObject({
     label: "Vetoed",
@@ -73,7 +75,9 @@ test("a veto is told with its reason, and the weights are not drawn as if they h
     interests: [{}, { limit: 1 }],
   });
   run.advance(run.world.nowUs + 300_000, Number.POSITIVE_INFINITY);
-  expect(outcomeOf(render(run)).text).toBe("Batch size is 8. No trial is running.");
+  expect(outcomeOf(render(run)).text).toBe(
+    "Batch size is 8. The agents vote when a trial finds a better value.",
+  );
   expect(render(run, { proposal: data.shown.id }).conflict).toMatchObject({
     hasVote: true,
     isPastTeam: true,
@@ -94,9 +98,15 @@ test("a forced value keeps the interests in view, and is told with its author an
 
 test("a change that restores a limit passes against the majority, and no bid is said to have won", () => {
   const { run, data, text, story } = vote("auction", [1, 8]);
-  expect(text).toMatch(
-    /was accepted: 4 for, 6 against\. Headroom rises .* back within the limit of 3×, which comes before/,
+  expect(text).toMatch(/was accepted: keeping to the minimum comes before any majority\.$/);
+  const news = createNews()(run, "operator")
+    .map((line) => line.text)
+    .join(" ");
+  expect(news).toMatch(
+    /is accepted: a batch size of 8, because keeping to the minimum.* back above the minimum of 3×/,
   );
+  expect(news).not.toMatch(/\d against|limit of/);
+  expect(data.shown.byInterest.sides.map(({ limitName }) => limitName)).toEqual(["objective", "minimum"]);
   expect(bidsOf(data.shown)).toBeUndefined();
   expect(story.text).toContain("accepted because it restores a limit (4 for, 6 against)");
   // The plot has the figures of the ballots.
@@ -136,4 +146,39 @@ test("false ballots are shown as they were counted", () => {
     "Fast answers",
     expect.stringMatching(/^Counted as “for”/),
   ]);
+});
+
+test.each([
+  [[2, 6], { majority: "rejected", negotiation: "rejected", auction: "accepted" }],
+  [[8, 3], { majority: "accepted", negotiation: "rejected" }],
+])("the recount of the change %j gives what a run under each protocol decides", (change, expected) => {
+  const votes = ["majority", "negotiation", "auction"].map((protocol) => [
+    protocol,
+    vote(protocol, change).data.shown,
+  ]);
+  const decided = Object.fromEntries(votes.map(([protocol, shown]) => [protocol, verdictOf(shown)]));
+  expect(decided).toMatchObject(expected);
+  for (const [, shown] of votes) expect(shown.recount.verdicts).toEqual(decided);
+});
+
+test("a cure leads the page, although a minimum is not reached, until the user acts again", () => {
+  const { run } = playFeatures(
+    { ...SERVICE, tuning: "on", trialEveryTasks: 4, maxBatchSize: 2 },
+    "at 4 s: generate 1000 inference requests per second",
+  );
+  run.advance(22_000_000, Number.POSITIVE_INFINITY);
+  const data = render(run);
+  expect(data.conflict.recent.headroom).toBeLessThan(3);
+  expect(outcomeOf(data)).toEqual({
+    tone: "good",
+    text: expect.stringMatching(
+      /^The objectives are met again\. .* accepted: a missed objective comes before any interest\.$/,
+    ),
+  });
+  run.world.schedule({
+    atUs: run.world.nowUs + 1,
+    action: { kind: "set_limit", target: "network", interest: "headroom", limit: 9 },
+  });
+  run.advance(22_500_000, Number.POSITIVE_INFINITY);
+  expect(render(run).conflict).toMatchObject({ isCure: false, hasVote: false });
 });

@@ -4,7 +4,6 @@ import { type ReactNode, useId } from "react";
 interface ChoiceProps<T> {
   readonly label: string;
   /** For options whose text says what they are. */
-  readonly isLabelHidden?: boolean;
   readonly value: T;
   readonly options: readonly T[];
   readonly textOf?: (option: T) => string;
@@ -12,13 +11,11 @@ interface ChoiceProps<T> {
 }
 
 export function Choice<T extends string | number>(props: ChoiceProps<T>): ReactNode {
-  const { label, isLabelHidden, value, options, textOf = String, onChoose } = props;
+  const { label, value, options, textOf = String, onChoose } = props;
   const id = useId();
   return (
     <span className="roadmap-choice">
-      <label htmlFor={id} className={isLabelHidden ? "visually-hidden" : undefined}>
-        {label}
-      </label>
+      <label htmlFor={id}>{label}</label>
       <select
         id={id}
         value={value}

@@ -12,15 +12,13 @@ const told = (reason: string): string =>
     { en },
   );
 
-test("the promotion of a canary that measured worse names the tolerance, unless the user asked for it", () => {
+test("the promotion of a canary that measured worse credits the analysis, unless the user asked for it", () => {
   const tally = (errorSum: number) => ({ requests: 30, late: 0, scored: 30, errorSum });
   const verdict = judgeCanary(
     { stable: tally(1), canary: tally(3) },
     { canaryTest: "threshold", canaryRequests: 30 },
   );
   expect(verdict.isPromoted).toBe(true);
-  expect(told(verdict.reason)).toMatch(
-    /error 10% \(canary\) against 3% \(stable\).* at most 10 percentage points\.$/,
-  );
+  expect(told(verdict.reason)).toBe("Model version 3 was promoted: it passed its canary analysis.");
   expect(told(BY_USER)).toBe("Model version 3 was promoted: requested by the user.");
 });

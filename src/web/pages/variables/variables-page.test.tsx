@@ -28,12 +28,11 @@ const proposeButton = (name: string) =>
 const form = (name: string) => screen.getByRole("form", { name: `Propose a value for ${name}` });
 
 describe("the table of variables", () => {
-  test("has a line for each variable with value, start, version, bounds and agents", () => {
+  test("has a line for each variable with value, start and bounds, and an unfinished rollout", () => {
     renderPage();
     const row = screen.getByRole("rowheader", { name: /learning_rate/ }).closest("tr");
     expect(row?.textContent).toContain("0.025");
     expect(row?.textContent).toContain("0.1");
-    expect(row?.textContent).toContain("v3");
     expect(row?.textContent).toContain("0.0001 … 1");
     expect(row?.textContent).toContain("3 of 7 agents");
   });

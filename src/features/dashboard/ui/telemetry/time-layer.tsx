@@ -117,7 +117,7 @@ export function TimeLayer(props: TimeLayerProps): ReactNode {
     >
       {nowS < Math.min(latestS, span[1]) && (
         <div className="board-later" style={boxOf(span, [nowS, latestS])}>
-          <span>Rewound</span>
+          <span>{`Rewound to ${timeText(nowS)}`}</span>
         </div>
       )}
       {marks.map(({ atS, kind, label }) => (

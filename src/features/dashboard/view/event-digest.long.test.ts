@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import { playFeatures, SMALL_SERVICE } from "../../../dev/testkit/sim/play-features.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
+import { createDomainRows } from "../../../host/views/domain-log-rows.ts";
+import { readDigest } from "./event-digest.ts";
+
+test("a crash and a decision are one row each, which expands into its events, and trials are routine", () => {
+  const settings = {
+    ...SMALL_SERVICE,
+    edition: NEWEST_EDITION,
+    with: "serving",
+    nodes: 5,
+    agentsPerNode: 2,
+    requestsPerSecond: 100,
+    maxBatchSize: 1,
+    trialEveryTasks: 4,
+  };
+  const { run } = playFeatures(settings, "at 15 s: crash n2");
+  run.advance(22_000_000, Number.POSITIVE_INFINITY);
+  const hash = run.world.hash();
+  const { rows } = readDigest(run, { rows: 100 });
+  const expand = ({ id }) => readDigest(run, { open: id, rows: 1 }).rows.at(-1).events;
+  const told = (events) => events.map(({ text }) => text).join(" ");
+
+  const crashes = rows.filter(({ kind, text }) => kind === "Incident" && text.includes("n2"));
+  expect(crashes).toHaveLength(1);
+  expect(told(expand(crashes[0]))).toMatch(/agent_03 now runs on/);
+  const decision = rows.findLast(
+    ({ kind, text }) => kind === "Decision" && /accepted: a batch size/.test(text),
+  );
+  expect(told(expand(decision))).toMatch(/Trial \d+ tries .* is accepted/);
+
+  const listed = createDomainRows()(run, "operator", false);
+  expect(told(listed)).not.toMatch(/Trial \d+ tries|is the canary/);
+  const ids = rows.flatMap(expand).map(({ id }) => id);
+  expect(ids).toEqual([...new Set(ids)]);
+  expect(ids).toEqual(expect.arrayContaining(listed.map(({ id }) => id)));
+  expect(run.world.hash()).toBe(hash);
+});
