@@ -9,6 +9,7 @@ import { eventsNamed } from "../../engine/world/domain-log.ts";
 import { readMetric } from "../../platform/cluster/index.ts";
 import { outcomeOf } from "../narration/outcome.ts";
 import type { ActionEffects } from "../run/action-effects.ts";
+import type { Run } from "../run/run.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import { describeCause, findStanding } from "./causes.ts";
 import { type Aftermath, followCluster } from "./cluster-responses.ts";
@@ -40,19 +41,9 @@ export function readActionIncident(history: History, effects: ActionEffects): In
   const retunes = cause.retunes ?? ("interest" in action ? "live" : null);
   const request = followRequest(history, aftermath);
   const tuning = request ?? followAgents(run, proposals, { sinceUs, untilUs, harmEndUs, retunes });
-  const found = [...cluster.responses, ...tuning.responses, ...falseVote(history, aftermath)];
-  const answer = statusOf(run, note);
-  const timeOf = (one: Response): number => one.atUs ?? Number.MAX_VALUE;
-  const responses: readonly Response[] =
-    answer.status === "refused" && findResponse({ responses: found }, "decision") === undefined
-      ? [{ kind: "refusal", atUs, reason: answer.reason }]
-      : found.length === 0 && retunes === null
-        ? ownOutcome(aftermath)
-        : found.sort((a, b) => timeOf(a) - timeOf(b));
-  const drift = soFar.findLast(({ dip }) => dip !== undefined);
-  const isUnrecovered = drift?.dip?.fell != null && (drift.dip.recovered?.atUs ?? Infinity) > atUs;
-  const dip = drift === effects || isUnrecovered ? drift?.dip : null;
-  const metric = readMetric(run.world.nodes);
+  const tuned = tuning.responses.filter(({ kind }) => kind !== "tuning_off" || cluster.responses.length === 0);
+  const found = [...cluster.responses, ...tuned, ...falseVote(history, aftermath)];
+  const responses = completeResponses(found, aftermath, retunes);
   const facts = {
     id: `input ${note.number}`,
     atUs,
@@ -60,7 +51,7 @@ export function readActionIncident(history: History, effects: ActionEffects): In
     alongside: findStanding(
       run,
       soFar.map((one) => one.note),
-      nodes,
+      nodes.map((state, node) => (state === effects.nodesBefore[node] ? state : "up")),
       note,
     ),
     nodes,
@@ -68,10 +59,10 @@ export function readActionIncident(history: History, effects: ActionEffects): In
     impact: clients
       ? measureImpact(clients, { atUs, untilUs, sinceUs, harm, changedUs: tuning.changedUs })
       : null,
-    ...(dip && drift && { dip: { ...dip, metric, sinceUs: drift.note.record.atUs } }),
+    ...findDip(run, soFar, atUs),
     why: actionTarget(note.number),
   };
-  const isWaiting = cluster.phase !== null || request?.phase != null || answer.status === "pending";
+  const isWaiting = cluster.phase !== null || request?.phase != null || statusOf(run, note).status === "pending";
   const isQuick = tuning.phase === "racing" || tuning.phase === "deciding";
   const phase = cluster.phase === "detection" && isQuick ? tuning.phase : (cluster.phase ?? tuning.phase);
   return {
@@ -79,6 +70,24 @@ export function readActionIncident(history: History, effects: ActionEffects): In
     ...judge(facts, { nowUs: run.world.nowUs, untilUs, harmEndUs, isWaiting }),
     phase: untilUs === Infinity ? phase : null,
   };
+}
+
+/** Puts them in order. A refusal replaces them, and a command without any has its own outcome. */
+function completeResponses(found: readonly Response[], aftermath: Aftermath, retunes: string | null): readonly Response[] {
+  const answer = statusOf(aftermath.run, aftermath.note);
+  if (answer.status === "refused" && findResponse({ responses: found }, "decision") === undefined)
+    return [{ kind: "refusal", atUs: aftermath.note.record.atUs, reason: answer.reason }];
+  if (found.length === 0 && retunes === null) return ownOutcome(aftermath);
+  return found.toSorted((a, b) => (a.atUs ?? Number.MAX_VALUE) - (b.atUs ?? Number.MAX_VALUE));
+}
+
+/** That of the last action's own change of the data, or of an earlier one from which the models had not recovered. */
+function findDip({ world }: Run, actions: readonly ActionEffects[], atUs: number): Pick<Incident, "dip"> {
+  const drift = actions.findLast(({ dip }) => dip !== undefined);
+  if (drift?.dip == null) return {};
+  const { dip, note } = drift;
+  const isOpen = drift === actions.at(-1) || (dip.fell !== null && (dip.recovered?.atUs ?? Infinity) > atUs);
+  return isOpen ? { dip: { ...dip, metric: readMetric(world.nodes), sinceUs: note.record.atUs } } : {};
 }
 
 /** Undefined unless the action proposes or forces a value. */

@@ -8,8 +8,8 @@ import { pluralize, SECOND_US } from "../../engine/base/index.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import { formatCount, formatLatency, formatNumber, formatShare } from "../figures/numbers.ts";
 import { withCapitalArticle } from "../tuning/variable-wording.ts";
-import { type Effect, findResponse, type Impact, type Incident } from "./incident.ts";
-import { responseSentences } from "./response-text.ts";
+import { type Effect, findResponse, type Impact, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
+import { briefSentence, responseSentences } from "./response-text.ts";
 import { absenceClauses, delayText, settingsText } from "./words.ts";
 
 export interface IncidentCard {
@@ -29,11 +29,13 @@ export function incidentCards(incident: Incident): readonly IncidentCard[] {
   const { status, impact, responses, dip } = incident;
   const hasResult = status !== "pending" || (impact?.isMeasured === true && responses.length > 0);
   const hasResponse = hasResult || responses.length > 0 || dip?.fell != null;
-  return [
+  const cards = [
     problemCard(incident),
     ...(hasResponse ? [responseCard(incident)] : []),
     ...(hasResult ? [resultCard(incident)] : []),
   ];
+  const isTooLong = status === "routine" && countWords(cards.map(cardText)) > ROUTINE_WORDS_MAX;
+  return isTooLong ? cards.map((one) => (one.tone === "response" ? card(one.tone, one.title) : one)) : cards;
 }
 
 export function cardText({ title, detail }: IncidentCard): string {
@@ -45,7 +47,7 @@ export function incidentText(incident: Incident): string {
 }
 
 const OUTCOME_TONES = {
-  neutral: "pending",
+  neutral: "neutral",
   response: "pending",
   problem: "bad",
   warning: "warning",
@@ -54,7 +56,12 @@ const OUTCOME_TONES = {
 
 /** The tone of `incidentText`, which is that of the result. */
 export function incidentTone(incident: Incident): OutcomeTone {
-  return OUTCOME_TONES[resultCard(incident).tone];
+  const { tone } = resultCard(incident);
+  return tone === "neutral" && incident.status === "pending" ? "pending" : OUTCOME_TONES[tone];
+}
+
+function countWords(sentences: readonly string[]): number {
+  return sentences.join(" ").split(" ").length;
 }
 
 function card(tone: IncidentCard["tone"], ...sentences: Sentences): IncidentCard {
@@ -63,7 +70,7 @@ function card(tone: IncidentCard["tone"], ...sentences: Sentences): IncidentCard
   if (words.length > CARD_WORDS_MAX) return { tone, title: `${words.slice(0, CARD_WORDS_MAX).join(" ")}…` };
   const kept: string[] = [];
   for (const sentence of others)
-    if ([title, ...kept, sentence].join(" ").split(" ").length <= CARD_WORDS_MAX) kept.push(sentence);
+    if (countWords([title, ...kept, sentence]) <= CARD_WORDS_MAX) kept.push(sentence);
   return { tone, title, ...(kept.length > 0 && { detail: kept.join(" ") }) };
 }
 
@@ -117,29 +124,30 @@ function scoreName({ metric }: NonNullable<Incident["dip"]>): string {
   return `The agents' ${metric === "r2" ? "R²" : metric}`;
 }
 
+function scoreText({ metric }: NonNullable<Incident["dip"]>, score: number): string {
+  return metric === "r2" ? formatNumber(score) : formatShare(score);
+}
+
 export function dipSentence({ dip }: Incident): string | undefined {
   if (dip?.fell == null) return undefined;
-  const format = dip.metric === "r2" ? formatNumber : formatShare;
-  return `${scoreName(dip)} fell from ${format(dip.before)} to ${format(dip.lowest)}.`;
+  return `${scoreName(dip)} fell from ${scoreText(dip, dip.before)} to ${scoreText(dip, dip.lowest)}.`;
 }
 
 function responseCard(incident: Incident): IncidentCard {
   const { responses, dip, cause } = incident;
-  const isTuning = ({ kind }: { readonly kind: string }): boolean =>
-    kind === "trials" || kind === "tuning_off";
   const isRepaired = responses.some(({ kind }) => /^(election|failover|restart|no_majority)$/.test(kind));
   // Where several things happened, the decision matters more than the trials before it.
-  const isBrief =
-    isRepaired && (findResponse(incident, "decision") !== undefined || incident.status === "fixed");
-  const told = { ...incident, responses: responses.filter((one) => !(isBrief && isTuning(one))) };
-  const parts = told.responses.map((one) => responseSentences(one, told));
-  if (dip?.fell && cause.kind === "action" && cause.retunes === "training")
-    parts.unshift([
-      `The models ${dip.recovered ? "were retrained" : "are being retrained"} on the new data.`,
-    ]);
-  if (parts.length === 0) return card("neutral", idleSentence(incident));
-  const isWhole = parts.flat().join(" ").split(" ").length <= CARD_WORDS_MAX;
-  return card("response", ...(isWhole || parts.length === 1 ? parts.flat() : parts.map(([first]) => first)));
+  const omitsTrials = isRepaired && (findResponse(incident, "decision") !== undefined || incident.status === "fixed");
+  const told = { ...incident, responses: responses.filter(({ kind }) => !(omitsTrials && kind === "trials")) };
+  const training =
+    dip?.fell && (responses.length === 0 || (cause.kind === "action" && cause.retunes === "training"))
+      ? [`The models ${dip.recovered ? "were" : "are being"} retrained on the new data.`]
+      : [];
+  const whole = [...training, ...told.responses.flatMap((one) => responseSentences(one, told))];
+  if (whole.length === 0) return card("neutral", idleSentence(incident));
+  return countWords(whole) <= CARD_WORDS_MAX || told.responses.length === 1
+    ? card("response", ...whole)
+    : card("response", ...training, ...told.responses.map((one) => briefSentence(one, told)));
 }
 
 function idleSentence({ cause, status, impact }: Incident): string {
@@ -154,7 +162,7 @@ function idleSentence({ cause, status, impact }: Incident): string {
 export function resultCard(incident: Incident): IncidentCard {
   const { status, impact, nodes, cause } = incident;
   const remaining = absenceClauses(nodes, ["is still", "are still"]).map((clause) => `${clause}.`);
-  if (remaining.length === 0 && cause.kind === "action" && cause.lasts)
+  if (remaining.length === 0 && cause.kind === "action" && cause.lasts && cause.retunes === null)
     remaining.push("The fault is still on.");
   const cost = (suffix = ""): string | null => impact && costSentence(impact, suffix);
   switch (status) {
@@ -168,14 +176,8 @@ export function resultCard(incident: Incident): IncidentCard {
         cost(" so far") ?? "It is too early to tell.",
       );
     case "ongoing":
-      return card("warning", "Not fixed yet.", cost(" so far"));
     case "unresolved":
-      return card(
-        "problem",
-        impact?.harmedSeconds ? "Nothing has fixed it." : "Not fixed.",
-        cost(" so far"),
-        ...remaining,
-      );
+      return card(status === "ongoing" ? "warning" : "problem", ...openSentences(incident), ...remaining);
     case "interrupted":
       return card(
         "neutral",
@@ -186,6 +188,8 @@ export function resultCard(incident: Incident): IncidentCard {
       const decision = findResponse(incident, "decision");
       const isChanged = decision?.outcome === "accepted" && !findResponse(incident, "false_vote");
       const tone = remaining.length > 0 || impact?.isSilent ? "warning" : "good";
+      if (decision && !isChanged && cause.kind === "action" && cause.role === "order")
+        return card("neutral", "Nothing changed.", cost(), ...remaining);
       if (isChanged) return card(tone, ...gainAndCost(incident), cost(), ...remaining);
       return card(tone, cost() ?? "Nothing had to be repaired.", ...remaining);
     }
@@ -197,6 +201,15 @@ export function resultCard(incident: Incident): IncidentCard {
         ...remaining,
       );
   }
+}
+
+function openSentences({ status, impact, dip }: Incident): Sentences {
+  const isHarmed = impact !== null && impact.harmedSeconds > 0;
+  if (isHarmed && impact.failed > 0 && impact.isOnlyLate)
+    return ["Requests no longer fail, but answers are late.", costSentence(impact, "")];
+  const title = status === "ongoing" ? "Not fixed yet." : isHarmed ? "Nothing has fixed it." : "Not fixed.";
+  if (dip?.fell && dip.recovered === null && !isHarmed) return [title, `${scoreName(dip)} is ${scoreText(dip, dip.now)}.`];
+  return [title, impact?.isMeasured && costSentence(impact, " so far")];
 }
 
 /** Only a change of a value is said to have fixed something. Harm may also just end. */

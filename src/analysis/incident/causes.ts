@@ -125,10 +125,6 @@ export function findStanding(
   own?: InputNote,
 ): readonly string[] {
   const { actions, parameters } = world;
-  const { kind = "", target } = own?.record.action ?? {};
-  const others = nodes.map((state, node) =>
-    (state === "cut_off" ? CUTS.test(kind) : world.nodes[node]?.name === target) ? "up" : state,
-  );
   const clauses = notes.flatMap((note, at) => {
     const { action } = note.record;
     const spec = actions.find(action.kind);
@@ -142,7 +138,7 @@ export function findStanding(
     const end = cureOf(action, actions);
     return end && !later.some((one) => isEndOf(one, end)) ? `the fault “${spec.title}” was on` : [];
   });
-  return [...absenceClauses(others, ["was", "were"]), ...new Set(clauses.toReversed())];
+  return [...absenceClauses(nodes, ["was", "were"]), ...new Set(clauses.toReversed())];
 }
 
 /** The change of the clients' rate between two times, unless it is small or may be chance. */

@@ -3,7 +3,7 @@
 import { sumBy } from "../../engine/numeric/index.ts";
 import {
   type InterestVote,
-  readEvidence,
+  readEvidence, readClientFigures,
   readInterestVote,
   readProposals,
   readSource,
@@ -102,7 +102,10 @@ function measuredFor(
   const [loop] = nodes.slice(0, 1).flatMap(LOOP.valuesIn);
   const sides = (stakes?.stances ?? []).flatMap((stance) => {
     const interest = loop && findInterest(loop, stance.interest);
-    return interest ? { stance, name: metricText(interest), isMaximized: interest.goal.isMaximized } : [];
+    if (interest === undefined) return [];
+    const { metric, isMaximized } = interest.goal;
+    const name = metric.id === readClientFigures(nodes)?.metric ? "response time" : metricText(interest);
+    return { stance, name, isMaximized };
   });
   const effects = sides.flatMap(({ stance: { current, candidate, decision }, ...quantity }) =>
     current === null || candidate === null || decision === "abstain"

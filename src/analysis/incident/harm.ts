@@ -19,6 +19,8 @@ export interface Harm {
 
 /** Harm that returns within this time was not over. */
 const RELAPSE_US = 2 * SECOND_US;
+/** So few failures, so soon after the end, add to the cost but are no relapse. */
+const STRAY = { share: 0.01, withinUs: 5 * SECOND_US } as const;
 /** Without an action, less than this is no incident. */
 const NOTABLE = { failed: 3, seconds: 3 } as const;
 
@@ -34,8 +36,9 @@ export function findHarms({ seconds, objectiveMs }: Clients, actionsUs: readonly
     const [last, toUs] = [harms.at(-1), endUsOf(second)];
     const fromUs = toUs - SECOND_US;
     const hasAction = last !== undefined && actionsUs.some((us) => us >= last.toUs && us < toUs);
-    if (last !== undefined && fromUs - last.toUs <= (hasAction ? 0 : RELAPSE_US)) {
-      last.toUs = toUs;
+    const isStray = second.failed <= STRAY.share * second.sent && (second.p95Ms ?? 0) <= objectiveMs;
+    if (last !== undefined && fromUs - last.toUs <= (hasAction ? 0 : isStray ? STRAY.withinUs : RELAPSE_US)) {
+      if (!isStray || fromUs === last.toUs) last.toUs = toUs;
       last.seconds.push(second);
     } else harms.push({ fromUs, toUs, seconds: [second] });
   }
@@ -47,7 +50,7 @@ export function notableSinceUs({ seconds }: Harm): number | undefined {
   let failed = 0;
   for (const [at, second] of seconds.entries()) {
     failed += second.failed;
-    if (failed >= NOTABLE.failed || at + 1 >= NOTABLE.seconds) return endUsOf(second);
+    if (failed >= Math.max(NOTABLE.failed, STRAY.share * second.sent) || at + 1 >= NOTABLE.seconds) return endUsOf(second);
   }
   return undefined;
 }
@@ -56,7 +59,7 @@ export function notableSinceUs({ seconds }: Harm): number | undefined {
 export function harmUntil(harm: Harm, untilUs: number): Harm | undefined {
   const seconds = harm.seconds.filter((one) => endUsOf(one) <= untilUs);
   const last = seconds.at(-1);
-  return last && { ...harm, toUs: endUsOf(last), seconds };
+  return last && { ...harm, toUs: Math.min(harm.toUs, endUsOf(last)), seconds };
 }
 
 /** Whether an unharmed second had followed by then. */
@@ -92,6 +95,7 @@ export function measureImpact({ seconds, objectiveMs }: Clients, window: ImpactW
     failed: sumBy(harmed, ({ failed }) => failed),
     late: harmed.some(({ late }) => late === null) ? null : sumBy(harmed, ({ late }) => late ?? 0),
     harmedSeconds: harmed.length,
+    isOnlyLate: harmed.slice(-NOTABLE.seconds).every(({ failed }) => failed === 0),
     worstP95Ms: latenciesMs.length === 0 ? null : Math.max(...latenciesMs),
     objectiveMs,
     capacityBefore: seconds.findLast((one) => endUsOf(one) <= atUs)?.capacity ?? null,

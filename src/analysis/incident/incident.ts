@@ -94,6 +94,8 @@ export interface Impact {
   readonly late: number | null;
   /** The seconds in which a request failed or the latency objective was missed. */
   readonly harmedSeconds: number;
+  /** Whether requests have stopped failing for some seconds, in which answers were still late. */
+  readonly isOnlyLate: boolean;
   readonly worstP95Ms: number | null;
   readonly objectiveMs: number;
   /** Requests a second that the cluster could answer before the incident, and after the change of a value that followed. */
@@ -160,7 +162,7 @@ export type Response = { readonly atUs: number | null } & (
   | { readonly kind: "trials"; readonly words: readonly VariableWords[]; readonly count: number }
   | Decision
   | { readonly kind: "probation"; readonly isQueued: boolean }
-  | { readonly kind: "rollback"; readonly changes: readonly Change[] }
+  | { readonly kind: "rollback"; readonly changes: readonly Change[]; readonly isHarmful: boolean }
   /** A step or an outcome in the words of the action's feature. */
   | { readonly kind: "report"; readonly text: string; readonly isFailure: boolean }
   | { readonly kind: "refusal"; readonly reason: string }
@@ -181,6 +183,9 @@ export interface Decision {
   /** The first variable's present value, if it has changed again. */
   readonly laterValue: string | null;
 }
+
+/** The cards of a routine change have at most this many words together, which sets how long they stay. */
+export const ROUTINE_WORDS_MAX = 40;
 
 export type ResponseOf<Kind extends Response["kind"]> = Response & { readonly kind: Kind };
 

@@ -14,12 +14,12 @@ import { explainHarm, findLoadChange, findStanding } from "./causes.ts";
 import { changesOf, readDecision, type TimedProposal } from "./decisions.ts";
 import { type Harm, harmUntil, isOverAt, MEASURED_AFTER_US, measureImpact, notableSinceUs } from "./harm.ts";
 import { type History, readHistory, readNodeStates } from "./history.ts";
-import { findResponse, type Incident } from "./incident.ts";
+import { findResponse, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
 import { judge } from "./status.ts";
 import { followAgents } from "./tuning-responses.ts";
 
-/** Time for 48 words, at four a second. */
-const READING_US = 12 * SECOND_US;
+const WORDS_PER_SECOND = 4;
+const READING_US = (ROUTINE_WORDS_MAX / WORDS_PER_SECOND) * SECOND_US;
 /** A change of the load this long before a decision can be its reason. */
 const LOAD_LEAD_US = 20 * SECOND_US;
 
@@ -154,7 +154,7 @@ function readRollback({ run }: History, { proposal, activeUs }: TimedProposal, a
     id: `rollback ${proposal.number}`,
     atUs: activeUs ?? atUs,
     cause: { kind: "change", changes: undone },
-    responses: [{ kind: "rollback", atUs, changes: undone }],
+    responses: [{ kind: "rollback", atUs, changes: undone, isHarmful: true }],
     impact: null,
     status: "fixed",
     endUs: atUs,

@@ -50,13 +50,20 @@ export function responseSentences(response: Response, incident: Incident): reado
     case "rollback":
       return [
         `The cluster rolled back to ${settingsText(response.changes, "from")}.`,
-        "The old value had measured better.",
+        ...(response.isHarmful ? ["It had measured the harm."] : []),
       ];
     case "refusal":
       return ["The cluster refused it.", `The reason: ${response.reason.replace(/\.$/, "")}.`];
     case "report":
       return response.text.split(/(?<=\.) /);
   }
+}
+
+/** For a card that has several responses to tell. */
+export function briefSentence(response: Response, incident: Incident): string | undefined {
+  if (response.kind === "election" && response.leader !== null) return `${response.leader} was elected leader.`;
+  if (response.kind === "failover" && response.atUs !== null) return `${pluralize(response.agents, "agent")} moved.`;
+  return responseSentences(response, incident)[0];
 }
 
 function restartSentences(restart: ResponseOf<"restart">, { cause }: Incident): readonly string[] {

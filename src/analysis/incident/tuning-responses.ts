@@ -7,7 +7,7 @@ import type { Run } from "../run/run.ts";
 import { variableWords } from "../tuning/variable-wording.ts";
 import { isAccepted } from "../tuning/vote-wording.ts";
 import { changesOf, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
-import type { Phase, Response } from "./incident.ts";
+import type { Phase, Response, ResponseOf } from "./incident.ts";
 
 export interface TuningWindow {
   readonly sinceUs: number;
@@ -56,7 +56,7 @@ export function followProposal(run: Run, timed: TimedProposal, untilUs: number):
   const responses: Response[] = proposal.electorate.length === 0 ? [] : [readDecision(run, timed, untilUs)];
   const { nowUs, nodes } = run.world;
   if (rolledBackUs < untilUs) {
-    responses.push({ kind: "rollback", atUs: rolledBackUs, changes: changesOf(run, proposal) });
+    responses.push({ kind: "rollback", atUs: rolledBackUs, ...undoing(run, timed) });
     return {
       responses,
       phase: nowUs - rolledBackUs < SPREADING_US ? "deciding" : null,
@@ -70,6 +70,10 @@ export function followProposal(run: Run, timed: TimedProposal, untilUs: number):
     responses.push({ kind: "probation", atUs: passedUs < untilUs ? passedUs : null, isQueued: false });
   const isOpen = isWatched && passedUs === Infinity && proposal.state !== "settled";
   return { responses, phase: phaseOfVote(run, timed) ?? (isOpen ? "watching" : null), changedUs: activeUs };
+}
+
+function undoing(run: Run, { proposal }: TimedProposal): Pick<ResponseOf<"rollback">, "changes" | "isHarmful"> {
+  return { changes: changesOf(run, proposal), isHarmful: proposal.probation === "failed" };
 }
 
 function phaseOfVote({ world }: Run, { proposal, decidedUs }: TimedProposal): Phase | null {
@@ -101,12 +105,13 @@ export function followAgents(run: Run, proposals: readonly TimedProposal[], wind
   const trials =
     source === "live" ? findTrials(run, sinceUs, chosen?.openedUs ?? endUs, isHarmed) : undefined;
   const responses: Response[] = [...(trials?.responses ?? [])];
-  if (chosen) {
+  // Most proposals on training are rejected within a second or two, and could not be read.
+  if (chosen && (source === "live" || accepted.length > 0)) {
     const laterValue = untilUs === Infinity && undone !== chosen ? laterValueOf(run, chosen) : null;
     responses.push({ ...readDecision(run, chosen, untilUs), laterValue });
   }
   if (undone?.rolledBackUs !== undefined && undone.rolledBackUs > (chosen?.openedUs ?? 0))
-    responses.push({ kind: "rollback", atUs: undone.rolledBackUs, changes: changesOf(run, undone.proposal) });
+    responses.push({ kind: "rollback", atUs: undone.rolledBackUs, ...undoing(run, undone) });
   if (responses.length === 0 && isTuningOff(run))
     return {
       responses: retunes === "live" || harmEndUs === Infinity ? [{ kind: "tuning_off", atUs: null }] : [],

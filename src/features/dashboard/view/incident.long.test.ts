@@ -66,13 +66,13 @@ test("a surge's cards appear in turn, count what the clients lost, and stay", ()
 
 test("a crash during a surge continues its count, and has both responses", () => {
   const { run, last, failed } = watch(
-    "at 4 s: generate 900 inference requests per second\nat 5.1 s: crash n2",
+    "at 4 s: generate 700 inference requests per second\nat 5.1 s: crash n2",
     14,
   );
   expect(readIncidents(run).map(({ status }) => status)).toEqual(["interrupted", "fixed"]);
   expect(last.cards[0]).toContain("Meanwhile the traffic surge went on.");
   expect(last.incident.impact).toMatchObject({ failed, sinceUs: 4_000_000 });
-  for (const part of ["batch size", "2 agents restarted"]) expect(last.cards[1]).toContain(part);
+  for (const part of ["batch size", "2 agents moved", "elected"]) expect(last.cards[1]).toContain(part);
 });
 
 test("with tuning off nothing helps, and the end of the surge is not called a fix", () => {
@@ -112,7 +112,7 @@ test.each([2, 4])("a harmful forced value is told to its rollback: edition %i", 
 
 test("a second forced value is told while it waits for the first one's probation", () => {
   const plan = "at 3 s: force inference_batch_size = 32\nat 3.4 s: force inference_batch_size = 3";
-  const { states, last } = watch(plan, 16, SMALL);
+  const { states, last } = watch(plan, 24, SMALL);
   expect(states.find(({ atS }) => atS > 3.4).text).toMatch(/^You forced a batch size of 3\..*It waits until/);
   expect(last.cards[1]).toContain("kept it");
 });

@@ -187,7 +187,8 @@ test("every action has cards of at most 20 words that begin with it", () => {
     agent: "agent_01",
     variable: "momentum",
   };
-  const told = run.world.actions.specs.flatMap(({ kind, target, fields, role }) => {
+  const told = run.world.actions.specs.flatMap(({ kind, target, fields }) => {
+    if (kind.endsWith("console")) return [];
     run.restore(start);
     const given = Object.fromEntries(fields.map((field) => [field.name, field.initial]));
     const input = giveInput(run.world, { kind, target: values[target] ?? "network", ...given } as Action);

@@ -52,7 +52,7 @@ function paceOf({ phase, cause, atUs }: Incident, nowUs: number): number | undef
 function decidingEvent(incident: Incident): EventPattern | undefined {
   if (incident.phase === "watching") return { name: "tuning.trial_ended", data: { verdict: "harmful" } };
   if (incident.phase !== "searching" && incident.phase !== "racing") return undefined;
-  return findResponse(incident, "decision")
+  return incident.dip || findResponse(incident, "decision")
     ? { name: "tuning.trial_ended", data: { purpose: "vote" } }
     : { name: "variables.proposal_opened", data: {} };
 }
