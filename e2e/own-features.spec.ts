@@ -107,8 +107,8 @@ test("a proposal for a measured variable of one's own is told and drawn on the O
   await seek(page, 2);
   await goTo(page, "Overview");
   await inPage(page, 'session.act({ kind: "propose", target: "cache_ttl_ms", value: 123 })');
-  const cluster = page.getByRole("region", { name: "Cluster", exact: true });
-  await advanceUntil(cluster.locator('[data-step="vote"]'), { text: /Vote (won|lost)|No decision/ });
-  await expect(cluster).toContainText(/You proposed it.*123.*cache_ttl_mseffect on/);
-  await expect(page.locator(".headline-outcome")).toContainText("You proposed cache_ttl_ms");
+  const cards = page.getByRole("list", { name: "What happened" });
+  await advanceUntil(cards, { text: /The agents (accepted|rejected) it|without a decision/ });
+  await expect(cards).toContainText(/You proposed cache_ttl_ms.*123/);
+  await expect(page.locator(".overview-side")).toContainText("cache_ttl_ms");
 });

@@ -84,8 +84,8 @@ test("the leader's crash is told in slow motion, and the speed returns", { tag: 
   await expect(cluster(page).getByRole("button", { name: /^n\d leader/ })).toHaveCount(0);
   await page.getByRole("button", { name: "Play", exact: true }).click();
   const story = page.getByRole("list", { name: "What happened" });
-  await expect(story).toContainText("2 agents moved");
-  await expect(page.locator(".headline-outcome")).toContainText(/was elected leader after \d+\sms/);
+  await expect(story).toContainText("2 agents restarted");
+  await expect(story).toContainText(/was elected leader after \d+\sms/);
   await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
   expect(page.url()).toContain("speed=0.5");
 
@@ -94,7 +94,7 @@ test("the leader's crash is told in slow motion, and the speed returns", { tag: 
   await expect(page.getByRole("button", { name: `Restart ${leader}` })).toBeVisible();
   await page.getByRole("button", { name: "Other faults" }).click();
   await page.getByRole("menuitem", { name: /^Crash the leader too/ }).click();
-  await expect(story).toContainText("not yet");
+  await expect(story).toContainText("electing a new leader");
   await page.getByRole("button", { name: "Skip", exact: true }).click();
   await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
 });

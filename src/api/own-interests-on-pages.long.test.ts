@@ -3,10 +3,10 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { findResponse } from "../analysis/incident/incident.ts";
+import { readIncident } from "../analysis/incident/read-incident.ts";
 import { Run } from "../analysis/run/run.ts";
 import { textsOf } from "../dev/testkit/picture-texts.tsx";
-import { readTuningData } from "../features/dashboard/story/read-tuning-data.ts";
-import { comparisonOf } from "../features/dashboard/ui/story/decision-words.ts";
 import { createTelemetryExtension } from "../features/dashboard/view/telemetry/board.ts";
 import { runComparisonJob } from "../features/protocols/compare.ts";
 import { topicOf } from "../features/protocols/ui/decisions-page.tsx";
@@ -150,16 +150,15 @@ test("a user's metric keeps its unit, even if it is named accuracy", async () =>
     edition: "latest",
     features: [defineFeature({ id: "tree", variables: [variable] })],
   });
-  const run = new Run(
-    await settingsOf(await openScenario(platform, parameters), {
+  const run = new Run({
+    ...(await settingsOf(await openScenario(platform, parameters), {
       parameters,
       faults: ["at 1 s: propose depth = 6"],
-    }),
-  );
-  run.advance(3_000_000, Number.POSITIVE_INFINITY);
-  expect(comparisonOf(readTuningData(run).requested.trial)).toEqual({
-    metric: "accuracy",
-    current: "85",
-    candidate: "90",
+    })),
+    isSampled: true,
   });
+  run.advance(3_000_000, Number.POSITIVE_INFINITY);
+  expect(findResponse(readIncident(run), "decision").effects).toEqual([
+    { name: "accuracy", before: 85, after: 90, isGain: true },
+  ]);
 });

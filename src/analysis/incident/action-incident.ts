@@ -9,8 +9,8 @@ import { eventsNamed } from "../../engine/world/domain-log.ts";
 import { readMetric } from "../../platform/cluster/index.ts";
 import { outcomeOf } from "../narration/outcome.ts";
 import type { ActionEffects } from "../run/action-effects.ts";
-import type { Run } from "../run/run.ts";
 import { statusOf } from "../run/input-outcomes.ts";
+import type { Run } from "../run/run.ts";
 import { describeCause, findStanding } from "./causes.ts";
 import { type Aftermath, followCluster } from "./cluster-responses.ts";
 import { readDecision } from "./decisions.ts";
@@ -41,7 +41,9 @@ export function readActionIncident(history: History, effects: ActionEffects): In
   const retunes = cause.retunes ?? ("interest" in action ? "live" : null);
   const request = followRequest(history, aftermath);
   const tuning = request ?? followAgents(run, proposals, { sinceUs, untilUs, harmEndUs, retunes });
-  const tuned = tuning.responses.filter(({ kind }) => kind !== "tuning_off" || cluster.responses.length === 0);
+  const tuned = tuning.responses.filter(
+    ({ kind }) => kind !== "tuning_off" || cluster.responses.length === 0,
+  );
   const found = [...cluster.responses, ...tuned, ...falseVote(history, aftermath)];
   const responses = completeResponses(found, aftermath, retunes);
   const facts = {
@@ -62,7 +64,8 @@ export function readActionIncident(history: History, effects: ActionEffects): In
     ...findDip(run, soFar, atUs),
     why: actionTarget(note.number),
   };
-  const isWaiting = cluster.phase !== null || request?.phase != null || statusOf(run, note).status === "pending";
+  const isWaiting =
+    cluster.phase !== null || request?.phase != null || statusOf(run, note).status === "pending";
   const isQuick = tuning.phase === "racing" || tuning.phase === "deciding";
   const phase = cluster.phase === "detection" && isQuick ? tuning.phase : (cluster.phase ?? tuning.phase);
   return {
@@ -73,7 +76,11 @@ export function readActionIncident(history: History, effects: ActionEffects): In
 }
 
 /** Puts them in order. A refusal replaces them, and a command without any has its own outcome. */
-function completeResponses(found: readonly Response[], aftermath: Aftermath, retunes: string | null): readonly Response[] {
+function completeResponses(
+  found: readonly Response[],
+  aftermath: Aftermath,
+  retunes: string | null,
+): readonly Response[] {
   const answer = statusOf(aftermath.run, aftermath.note);
   if (answer.status === "refused" && findResponse({ responses: found }, "decision") === undefined)
     return [{ kind: "refusal", atUs: aftermath.note.record.atUs, reason: answer.reason }];
@@ -122,9 +129,14 @@ function falseVote({ run, proposals }: History, { note, events, untilUs }: After
   return [{ kind: "false_vote", atUs: next.openedUs, isSilent }, readDecision(run, next, untilUs)];
 }
 
-/** The sentence that a command has for its outcome, once that is final and says more than that it was given. */
+/** The sentence that a command or a feature's fault has for its outcome, once that is final and says more than that it was given. */
 function ownOutcome({ run, note, role }: Aftermath): readonly Response[] {
-  if (role !== "order" || run.notes.at(-1)?.number !== note.number) return [];
+  if (run.notes.at(-1)?.number !== note.number) return [];
+  if (
+    role !== "order" &&
+    !run.world.scenario.messages?.outcome?.(run.world, note.record, run.inputEffects, "en")
+  )
+    return [];
   const { text, pending, isAcknowledgement } = outcomeOf(run.world, note, run.inputEffects);
   return isAcknowledgement || pending
     ? []

@@ -137,8 +137,12 @@ function responseCard(incident: Incident): IncidentCard {
   const { responses, dip, cause } = incident;
   const isRepaired = responses.some(({ kind }) => /^(election|failover|restart|no_majority)$/.test(kind));
   // Where several things happened, the decision matters more than the trials before it.
-  const omitsTrials = isRepaired && (findResponse(incident, "decision") !== undefined || incident.status === "fixed");
-  const told = { ...incident, responses: responses.filter(({ kind }) => !(omitsTrials && kind === "trials")) };
+  const omitsTrials =
+    isRepaired && (findResponse(incident, "decision") !== undefined || incident.status === "fixed");
+  const told = {
+    ...incident,
+    responses: responses.filter(({ kind }) => !(omitsTrials && kind === "trials")),
+  };
   const training =
     dip?.fell && (responses.length === 0 || (cause.kind === "action" && cause.retunes === "training"))
       ? [`The models ${dip.recovered ? "were" : "are being"} retrained on the new data.`]
@@ -208,7 +212,8 @@ function openSentences({ status, impact, dip }: Incident): Sentences {
   if (isHarmed && impact.failed > 0 && impact.isOnlyLate)
     return ["Requests no longer fail, but answers are late.", costSentence(impact, "")];
   const title = status === "ongoing" ? "Not fixed yet." : isHarmed ? "Nothing has fixed it." : "Not fixed.";
-  if (dip?.fell && dip.recovered === null && !isHarmed) return [title, `${scoreName(dip)} is ${scoreText(dip, dip.now)}.`];
+  if (dip?.fell && dip.recovered === null && !isHarmed)
+    return [title, `${scoreName(dip)} is ${scoreText(dip, dip.now)}.`];
   return [title, impact?.isMeasured && costSentence(impact, " so far")];
 }
 

@@ -3,7 +3,8 @@
 import { sumBy } from "../../engine/numeric/index.ts";
 import {
   type InterestVote,
-  readEvidence, readClientFigures,
+  readClientFigures,
+  readEvidence,
   readInterestVote,
   readProposals,
   readSource,

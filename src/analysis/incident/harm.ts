@@ -50,7 +50,8 @@ export function notableSinceUs({ seconds }: Harm): number | undefined {
   let failed = 0;
   for (const [at, second] of seconds.entries()) {
     failed += second.failed;
-    if (failed >= Math.max(NOTABLE.failed, STRAY.share * second.sent) || at + 1 >= NOTABLE.seconds) return endUsOf(second);
+    if (failed >= Math.max(NOTABLE.failed, STRAY.share * second.sent) || at + 1 >= NOTABLE.seconds)
+      return endUsOf(second);
   }
   return undefined;
 }

@@ -61,8 +61,10 @@ export function responseSentences(response: Response, incident: Incident): reado
 
 /** For a card that has several responses to tell. */
 export function briefSentence(response: Response, incident: Incident): string | undefined {
-  if (response.kind === "election" && response.leader !== null) return `${response.leader} was elected leader.`;
-  if (response.kind === "failover" && response.atUs !== null) return `${pluralize(response.agents, "agent")} moved.`;
+  if (response.kind === "election" && response.leader !== null)
+    return `${response.leader} was elected leader.`;
+  if (response.kind === "failover" && response.atUs !== null)
+    return `${pluralize(response.agents, "agent")} moved.`;
   return responseSentences(response, incident)[0];
 }
 

@@ -72,7 +72,10 @@ export function followProposal(run: Run, timed: TimedProposal, untilUs: number):
   return { responses, phase: phaseOfVote(run, timed) ?? (isOpen ? "watching" : null), changedUs: activeUs };
 }
 
-function undoing(run: Run, { proposal }: TimedProposal): Pick<ResponseOf<"rollback">, "changes" | "isHarmful"> {
+function undoing(
+  run: Run,
+  { proposal }: TimedProposal,
+): Pick<ResponseOf<"rollback">, "changes" | "isHarmful"> {
   return { changes: changesOf(run, proposal), isHarmful: proposal.probation === "failed" };
 }
 

@@ -3,6 +3,7 @@
 
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { cardText, incidentCards } from "../../analysis/incident/cards.ts";
 import { openLivePage } from "../../dev/testkit/live-page.tsx";
 import { runStore } from "../state/hooks.ts";
 
@@ -26,13 +27,14 @@ test("a crash is drawn in the frame that announces it, and the votes play in slo
   while (frames.at(-1)?.phase !== "detection" && frames.length < 200) {
     await pass(1_000);
     const { run, overview } = runStore.getState().assigns;
-    const { picture, story, figures } = overview.data;
+    const { picture, figures } = overview.data;
+    const { incident } = run;
     expect(picture.nowUs).toBe(run.nowUs);
     expect(picture.nodes.find(({ name }) => name === leader).status).toBe("down");
     expect(figures.health.word).not.toBe("Healthy");
-    expect(textOf(".headline-outcome").replaceAll("\u00a0", " ")).toContain(story.text);
+    expect(textOf(".story-cards").replaceAll("\u00a0", " ")).toContain(cardText(incidentCards(incident)[1]));
     const votes = picture.votes.map(({ kind }) => kind);
-    frames.push({ phase: story.phase, ageUs: run.nowUs - story.atUs, speed: run.slowMotion, votes });
+    frames.push({ phase: incident.phase, ageUs: run.nowUs - incident.atUs, speed: run.slowMotion, votes });
   }
   expect(frames[0].ageUs).toBe(0);
   expect([...new Set(frames.map(({ phase }) => phase))]).toEqual(["timeout", "voting", "detection"]);

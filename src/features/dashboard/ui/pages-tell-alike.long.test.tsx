@@ -26,7 +26,7 @@ async function openLanding(atUs: number, set = {}) {
       await open(page);
       const shown = textOf(".topic-outcome")
         ? `${textOf(".topic-bar .incident-line")} ${banner().text}`
-        : textOf(".incident-line");
+        : textOf(".incident-line") || textOf(".headline-outcome");
       for (const fact of facts)
         expect(shown.match(new RegExp(fact, "g")) ?? [], `${page}: ${shown}`).toHaveLength(1);
     }
@@ -46,17 +46,18 @@ test("every page states a forced value, a surge and a crash, each once", async (
   expect(textOf(".incident-line")).toBe("");
   await session.act({ kind: "force", target: "inference_batch_size", value: 32 });
   await seek(4_000_000);
-  await expectOnEveryPage(/batch size was forced from 2 to 32/);
+  await expectOnEveryPage(/You forced a batch size of 32/);
 
   await seek(10_000_000);
   await open("coordination");
-  expect(textOf(".incident-line")).toContain("was rolled back from 32 to 2");
+  expect(textOf(".incident-line")).toContain("rolled back to a batch size of 2");
 
   await session.act({ kind: "set_inference_load", target: "network", requests: 1_000 });
   await seek(12_500_000);
   await open("overview");
-  const [, share] = /(\d+%) of requests fail/.exec(textOf(".cluster-health")) ?? [];
-  await expectOnEveryPage(/Traffic is 10 times/, new RegExp(`${share} of (the )?requests fail`));
+  const facts = [/Traffic rose to 1.000 requests a second/, /Not fixed yet/];
+  for (const fact of facts) expect(textOf(".story-cards")).toMatch(fact);
+  await expectOnEveryPage(...facts);
   expect(textOf(".picture svg")).toMatch(/\d{3} failed.*failed requests/);
   const alerts = (withRoutine: boolean) =>
     createDomainRows()(run(), "operator", withRoutine).filter(({ text }) =>
@@ -67,7 +68,7 @@ test("every page states a forced value, a surge and a crash, each once", async (
   await session.act({ kind: "set_inference_load", target: "network", requests: 100 });
   await session.act({ kind: "crash_node", target: "n2" });
   await seek(17_500_000);
-  await expectOnEveryPage(/n2 is down/);
+  await expectOnEveryPage(/n2 is (still )?down/);
   await open("consensus");
   expect(banner().text).not.toContain("behind");
   await open("supervision");
@@ -79,9 +80,9 @@ test("a partition and a lost quorum read alike on every page", async () => {
   await session.act({ kind: "partition", target: "network", group: ["n1", "n2"] });
   await seek(6_500_000);
 
-  expect(textOf(".headline-outcome")).toMatch(/n1 and n2 are cut off.* 4 agents restarted/);
-  expect(toneOf(".headline-outcome")).toBe("warning");
-  await expectOnEveryPage(/n1 and n2 are cut off\./);
+  expect(textOf(".story-cards")).toMatch(/cut off n1 and n2.* 4 agents restarted/);
+  expect(toneOf(".story-cards > :last-child")).toBe("warning");
+  await expectOnEveryPage(/n1 and n2 are (still )?cut off\./);
 
   await open("services");
   expect(textOf(".health-alerts")).toContain("No Raft leader: cluster, as seen by n1 and n2 (cut off)");

@@ -1,12 +1,13 @@
-// The story line and the search's picture on the landing run.
+// The incident and the search's picture on the landing run.
 
 import { expect, test } from "vitest";
+import { findResponse } from "../../../analysis/incident/incident.ts";
+import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { readInPlay } from "../../../analysis/tuning/in-play.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { readTeam } from "../../../platform/cluster/index.ts";
-import { readTuningData } from "../story/read-tuning-data.ts";
+import { readProposals, readTeam } from "../../../platform/cluster/index.ts";
 
 test("after a drift the picture shows the change on probation, not the proposal that it has overtaken", () => {
   const run = new Run({ ...optionsFor("platform", 5, DEFAULT_SCENARIO.preset), checks: false });
@@ -14,9 +15,11 @@ test("after a drift the picture shows the change on probation, not the proposal 
   const shown = [];
   for (let us = 6_500_000; us <= 14_000_000; us += 250_000) {
     run.advance(us, Number.POSITIVE_INFINITY);
-    const { vote } = readTuningData(run).requested;
-    if (vote?.state === "open") expect(shown, "a later proposal has replaced the accepted one").toEqual([]);
-    if (vote?.watches.at(-1)?.verdict === null) shown.push([vote.variable, readInPlay(run).variable]);
+    const decision = findResponse(readIncident(run), "decision");
+    if (decision?.outcome !== "accepted")
+      expect(shown, "a later proposal has replaced the accepted one").toEqual([]);
+    const told = readProposals(run.world.nodes).find(({ number }) => number === decision?.proposal);
+    if (told?.isOnProbation) shown.push([told.changes[0].variable, readInPlay(run).variable]);
   }
   expect(readTeam(run.world.nodes).proposals.map(({ state }) => state)).toContain("stale");
   expect(shown.length).toBeGreaterThan(0);

@@ -2,13 +2,13 @@
 
 import { expect, test } from "vitest";
 import { explain } from "../../../analysis/explanation/explain.ts";
+import { incidentText } from "../../../analysis/incident/cards.ts";
+import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { ballotOf } from "../../../analysis/tuning/vote-wording.ts";
 import { playFeatures, SMALL_SERVICE } from "../../../dev/testkit/sim/play-features.ts";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { createNews } from "../../../host/views/news.ts";
 import { readTeam, readTradeOff, readTuning } from "../../../platform/cluster/index.ts";
-import { readTuningData } from "../../dashboard/story/read-tuning-data.ts";
-import { decisionStory } from "../../dashboard/ui/story/decision-story.ts";
 import { createCoordinationView } from "../view/coordination-view.ts";
 import { outcomeOf, ruleText } from "./outcome.ts";
 import { bidsOf, verdictOf, weightsOf } from "./tally.ts";
@@ -31,14 +31,7 @@ function vote(protocol: string, [from, to]: readonly number[], ...plan: readonly
     run.advance(world.nowUs + 250_000, Number.POSITIVE_INFINITY);
   run.advance(world.nowUs + 100_000, Number.POSITIVE_INFINITY);
   const data = render(run);
-  const { requested, inPlay } = readTuningData(run);
-  const situation = {
-    nowUs: world.nowUs,
-    hasQuorum: true,
-    isSearching: false,
-    leases: [],
-  };
-  return { run, data, text: outcomeOf(data).text, story: decisionStory(requested ?? inPlay, situation) };
+  return { run, data, text: outcomeOf(data).text, story: incidentText(readIncident(run)) };
 }
 
 test("a veto is told with its reason, and the weights are not drawn as if they had decided", () => {
@@ -52,10 +45,7 @@ test("a veto is told with its reason, and the weights are not drawn as if they h
     undefined,
     "a veto overrules any majority",
   ]);
-  expect(story.steps.find(({ id }) => id === "vote")).toMatchObject({
-    label: "Vetoed",
-    detail: "6 for, 4 vetoes",
-  });
+  expect(story).toContain("The agents rejected it. A veto protected the headroom.");
   expect(ballotsIn(data.shown)).toEqual([...Array(6).fill("accept"), ...Array(4).fill("veto")]);
   expect(ballotOf({ ...data.shown.voters[0], stage: "late" }, data.shown.byInterest)).toBeNull();
   const lines = createNews()(run, "operator").filter((line) => /rejected|vetoed/.test(line.text));
@@ -108,7 +98,8 @@ test("a change that restores a limit passes against the majority, and no bid is 
   expect(news).not.toMatch(/\d against|limit of/);
   expect(data.shown.byInterest.sides.map(({ limitName }) => limitName)).toEqual(["objective", "minimum"]);
   expect(bidsOf(data.shown)).toBeUndefined();
-  expect(story.text).toContain("accepted because it restores a limit (4 for, 6 against)");
+  expect(story).toContain("The agents accepted it. The headroom minimum required it.");
+  expect(story).not.toContain("against");
   // The plot has the figures of the ballots.
   const [speed, headroom] = data.shown.byInterest.sides.map(({ ballot }) => ballot);
   expect(data.conflict.points).toMatchObject([
