@@ -73,13 +73,13 @@ test("supervision, processes and events are lists already: arrows move, Enter op
 }, async ({ page }) => {
   await openAtRest(page, "learning-cluster", 4);
   await enter(page, "2");
-  await tabTo(page, page.getByRole("button", { name: "Whole tree" }));
-  await press(page, "Enter");
   await tabTo(page, page.getByRole("tree"));
-  await press(page, "ArrowRight", "Enter");
-  await opened(page, /<n\d\.\d+>/);
-  await tabTo(page, page.getByRole("button", { name: "Show as table" }));
+  await press(page, "ArrowLeft", "Enter");
+  await tabTo(page, page.getByRole("button", { name: "State", exact: true }));
   await press(page, "Enter");
+  await opened(page, /<n\d\.\d+>/);
+  await tabTo(page, page.getByLabel("View", { exact: true }));
+  await press(page, "End");
   await tabTo(page, page.getByRole("treegrid").getByRole("row"));
   await press(page, "ArrowDown", "ArrowDown", "Enter");
   await opened(page, /<n\d\.\d+>|Node n\d/);

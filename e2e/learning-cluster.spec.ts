@@ -26,8 +26,8 @@ test("opens running, invites to kill the leader, and says what that did with the
 test("every page opens by its digit, and a selection stays while pages change", async ({ page }) => {
   await openPage(page, "#/run/learning-cluster?t=1&sel=n3");
   for (const [digit, title, opened] of [
-    ["2", "Processes", "Supervision"],
-    ["3", "Processes", "Processes"],
+    ["2", "Supervisors", "Supervision"],
+    ["3", "Supervisors", "Processes"],
     ["4", "Decisions", "Variables"],
     ["5", "Telemetry", "Telemetry"],
     ["6", "Events", "Events"],

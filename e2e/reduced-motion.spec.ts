@@ -76,7 +76,7 @@ test("reduce: nothing is animated while the cluster loses its leader and the sto
   await page.getByRole("button", { name: "Kill the leader" }).click();
   await waitForRun(page, (run) => run.outcome?.pending === false);
   await page.keyboard.press("2");
-  await expect(page.getByRole("figure", { name: "Supervision tree" })).toBeVisible();
+  await expect(page.getByRole("tree", { name: "Supervision tree" })).toBeVisible();
   await page.keyboard.press("4");
   await expect(page.getByRole("main", { name: "Variables page" })).toBeVisible();
   expect(

@@ -18,8 +18,20 @@ test("crashing a worker shows who restarted it, when, and how much of the budget
     /b was restarted by its supervisor .* \(restart \d+ of 4 allowed in 10 s\)/,
   );
   await page.keyboard.press("2");
-  await page.locator('[data-node$="/one_for_all/b"]').click();
+  await page.locator('[data-node$="/one_for_all/a"]').click();
   await expect(page.getByRole("treeitem", { name: /would restart/ })).toHaveText([/^a/, /^b/, /^c/]);
+  const inspector = page.getByRole("complementary", { name: "Inspector" });
+  await expect(inspector).toBeHidden();
+  await page.getByRole("button", { name: "Kill a", exact: true }).click();
+  await seek(page, 1.1);
+  await expect(page.getByRole("list", { name: "What happened" }).getByRole("listitem")).toHaveText([
+    /You killed a\. c and b stopped too/,
+    /one_for_all restarted it/,
+    /All back in/,
+  ]);
+  await expect(page.getByRole("treeitem", { name: /restarted/ })).toHaveText([/^a/, /^b/, /^c/]);
+  await page.getByRole("button", { name: "State", exact: true }).click();
+  await expect(inspector.getByRole("heading", { level: 2 })).toHaveText("a");
 });
 
 test("the inspector of a supervisor leads to its children", async ({ page }) => {
@@ -33,8 +45,7 @@ test("the inspector of a supervisor leads to its children", async ({ page }) => 
 test("beside the inspector, the tree still shows the names of the cluster whole", async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openPage(page, "#/run/learning-cluster?t=1&lens=supervision");
-  await page.getByRole("button", { name: "Whole tree" }).click();
-  await page.getByRole("button", { name: "Show as table" }).click();
+  await page.getByLabel("View", { exact: true }).selectOption("Table");
   const name = page.locator(".tree-label", { hasText: /^process_registry$/ }).first();
   await name.click();
   await expect(page.getByRole("complementary", { name: "Inspector" })).toContainText("process_registry");

@@ -1,4 +1,4 @@
-// The Supervision page shows which siblings restart with a child, at what cost, and what happens after too many restarts.
+// The Supervisors page shows which siblings restart with a child, at what cost, and what happens after too many restarts.
 
 import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
@@ -13,14 +13,12 @@ const part = (page: Page, name: string | RegExp) => page.getByRole("region", { n
 
 async function openTable(page: Page, query: string): Promise<void> {
   await openPaused(page, `${NAVIGATION}&${query}`);
-  await page.getByRole("button", { name: "Show as table" }).press("Enter");
+  await page.getByLabel("View", { exact: true }).selectOption("Table");
 }
 
 /** Selects a row as a user would, by clicking its name. */
 async function lookAt(page: Page, id: string): Promise<void> {
   await row(page, id).locator(".tree-label").click();
-  // The inspector opens and moves the rows, and a row under the pointer would take over the preview.
-  await page.mouse.move(0, 0);
   await expect(page.locator(".detail-toggle b")).toHaveText(id.split("/").at(-1) ?? "");
 }
 
@@ -30,7 +28,7 @@ test("foretells who goes down with b, then it comes to pass: rings, budget, stor
   for (const id of ["a", "b", "c"])
     await expect(row(page, `one_for_all/${id}`)).toContainText("would be: restarted");
   await expect(part(page, "If b exits now")).toContainText(
-    "c and a are stopped first, then a, b and c are started",
+    "Exit of c and a: shut down by one_for_all.Restart of a, b and c",
   );
   await part(page, "If b exits now").getByRole("button", { name: "Kill b" }).click();
   await advance(page, 0.1);
@@ -59,7 +57,9 @@ test("a spent budget: the supervisor gives up with reason shutdown, and its own 
     await advance(page, 0.1);
     await expect(row(page, "one_for_one")).toContainText(`${kill} of 4 restarts used`);
   }
-  await expect(exit).toContainText("one_for_one gives up: this would be restart 5 in 10 s, 4 allowed");
+  await expect(exit).toContainText(
+    "Exit of one_for_one: restart limit exceeded (5 restarts in 10 s, 4 allowed)",
+  );
   await expect(row(page, "one_for_one")).toContainText("would be: giving up, and restarted");
   await exit.getByRole("button", { name: "Kill b" }).click();
   await advance(page, 0.1);
@@ -117,10 +117,11 @@ for (const [room, size] of [
     await page.setViewportSize(size);
     await openPage(page, `${NAVIGATION}&t=6`);
     await waitForRun(page, (run) => !run.playing);
+    await expect(page.getByRole("tree")).toBeVisible();
+    expect(await axeFindingsInBothThemes(page)).toEqual([]);
+    await page.getByLabel("View", { exact: true }).selectOption("Table");
     if (room === "phone") await page.locator(".detail-toggle").click();
     await expect(page.getByRole("radio", { name: "killed" })).toBeVisible();
-    expect(await axeFindingsInBothThemes(page)).toEqual([]);
-    await page.getByRole("button", { name: "Show as table" }).click();
     expect(await axeFindingsInBothThemes(page)).toEqual([]);
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     expect(overflow).toBeLessThanOrEqual(0);

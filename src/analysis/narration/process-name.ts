@@ -6,6 +6,7 @@ import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 const LENGTH_MAX = 60;
 /** The label of a server that is named through a registry is its inspected key. */
 const KEY = /^[-\d":{[%#<~]/;
+const PLAIN = /^[a-z]/;
 /** The library's callback modules, by what a program calls their processes. */
 const BEHAVIOURS: ReadonlyMap<string, string> = new Map([
   ["Supervisor.Default", "Supervisor"],
@@ -31,6 +32,9 @@ export function hasRegistryKey({ label, loop }: Process): boolean {
 export function processName(process: Process, childId?: Term): string {
   const { name, label, entry, pid } = process;
   if (isAlias(name)) return written(name);
+  // The process table asks this of up to a million plain processes.
+  if (childId === undefined && name === undefined && entry.module !== "elixir" && PLAIN.test(label))
+    return label;
   const module = callbackStateOf(process)?.module;
   if (hasRegistryKey(process) && (isAlias(module) || isSupervisor(process))) {
     const kind = written(isAlias(childId) ? childId : isAlias(module) ? module : "Supervisor");

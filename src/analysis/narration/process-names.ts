@@ -4,9 +4,10 @@
  * Invariant: bounded; the oldest names are forgotten first.
  */
 
-import { formatTerm, Pid } from "../../engine/kernel/index.ts";
+import { formatTerm, type Node, Pid } from "../../engine/kernel/index.ts";
 import type { DomainLog } from "../../engine/world/domain-log.ts";
 import { field } from "./facts.ts";
+import { processName } from "./process-name.ts";
 
 const NAMES_MAX = 20_000;
 
@@ -15,11 +16,13 @@ export class ProcessNames {
   #read = 0;
 
   /** Reads the events added since the last call. If the log was rewound, it continues from the log's new end. */
-  read(domain: DomainLog): void {
+  read(domain: DomainLog, nodes: readonly Node[] = []): void {
     for (const event of domain.since(Math.min(this.#read, domain.count))) {
       if (event.name !== "otp.child_started" && event.name !== "otp.child_restarted") continue;
       const pid = field(event, "pid");
-      if (pid instanceof Pid) this.#names.set(pid.toString(), formatTerm(field(event, "id"), 60));
+      if (!(pid instanceof Pid)) continue;
+      const [process, id] = [nodes[pid.node]?.find(pid), field(event, "id")];
+      this.#names.set(pid.toString(), process === undefined ? formatTerm(id, 60) : processName(process, id));
     }
     this.#read = domain.count;
     for (const pid of this.#names.keys()) {

@@ -5,6 +5,7 @@ import type { ChecksCapture } from "../../engine/world/checks.ts";
 import type { DomainEvent, DomainLogCapture } from "../../engine/world/domain-log.ts";
 import type { FlightsCapture } from "../../engine/world/flights.ts";
 import type { WorldSnapshot } from "../../engine/world/world-snapshot.ts";
+import type { CrashLogCapture } from "../crash/crash-log.ts";
 import type { ActionEffects } from "./action-effects.ts";
 import type { Election } from "./elections.ts";
 import type { InputNote, SkippedInput } from "./input-note.ts";
@@ -20,6 +21,7 @@ export interface RunCapture {
   readonly inputEffects: readonly DomainEvent[];
   readonly actionEffects: readonly ActionEffects[];
   readonly scoreboard: ScoreboardCapture;
+  readonly crashes: CrashLogCapture;
   readonly checks: ChecksCapture;
   readonly flights: FlightsCapture;
   /** The newest records of each node, for those who look at what led to this moment. */

@@ -27,6 +27,7 @@ import {
   readMetrics,
   totalsOf,
 } from "../../platform/foundation/telemetry/index.ts";
+import { CrashLog } from "../crash/crash-log.ts";
 import { type ActionEffects, withAction, withEffect } from "./action-effects.ts";
 import { type Election, withElection } from "./elections.ts";
 import { InputEffects } from "./input-effects.ts";
@@ -78,6 +79,8 @@ export class Run {
   readonly scoreboard = new Scoreboard();
   /** What processes have reported about users' requests; `outcomesOf` gives the outcome of every input. */
   readonly reports = new Reports();
+  /** Empty in a lean run. */
+  readonly crashes: CrashLog;
   readonly checks: Checks;
   /** Who has held each name. A lean run leaves it empty. */
   readonly owners: OwnershipLog;
@@ -101,6 +104,7 @@ export class Run {
     this.#isSampled = options.isSampled ?? options.isLean !== true;
     this.world = new World(options);
     const { world } = this;
+    this.crashes = new CrashLog(world);
     const checkers = options.checks === false ? [] : options.scenario.checkers;
     this.checks = createChecks(checkers, world, world.scenario.whyExpected, this.domain);
     this.owners = new OwnershipLog(world);
@@ -114,6 +118,9 @@ export class Run {
     for (const node of world.nodes) {
       node.onEmit = (name, data, seq) =>
         this.#hear({ atUs: world.nowUs, node: node.index, seq, name, data } as DomainEvent);
+      if (options.isLean !== true)
+        node.onExit = (process, reason) =>
+          tryReading(world, () => this.crashes.recordExit(node, process, reason));
       node.onOutcome = (number, refusal) => this.reports.add({ number, atUs: world.nowUs, refusal });
     }
     world.onInput = (record, number) => this.#noteInput(record, number);
@@ -246,6 +253,7 @@ export class Run {
       inputEffects: this.#inputEffects.capture(),
       actionEffects: this.actionEffects,
       scoreboard: this.scoreboard.capture(),
+      crashes: this.crashes.capture(),
       checks: this.checks.capture(),
       flights: world.flights.capture(world.nowUs - FLIGHTS_KEPT_US),
       traces: traceTailsOf(world),
@@ -269,6 +277,7 @@ export class Run {
     this.#inputEffects.restore(capture.inputEffects);
     this.actionEffects = capture.actionEffects;
     this.scoreboard.restore(capture.scoreboard);
+    this.crashes.restore(capture.crashes);
     this.checks.restore(capture.checks);
     this.world.flights.restore(capture.flights);
     this.#samples = capture.samples;
@@ -303,6 +312,7 @@ export class Run {
     this.#inputEffects.add(event);
     this.scoreboard.add(event);
     this.actionEffects = withEffect(this.actionEffects, event, this.scoreboard);
+    this.crashes.recordEvent(event);
     this.onDomainEvent?.(event);
   }
 

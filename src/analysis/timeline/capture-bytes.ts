@@ -45,8 +45,8 @@ export function captureBytes(capture: RunCapture, previous: RunCapture | undefin
   return bytes + reachableBytes([capture.traces, capture.flights, observersOf(capture)], seen);
 }
 
-function observersOf({ scoreboard, checks, owners, world }: RunCapture): object {
-  return [scoreboard, checks, owners, world.nodes.map(({ observations }) => observations)];
+function observersOf({ scoreboard, checks, owners, crashes, world }: RunCapture): object {
+  return [scoreboard, checks, owners, crashes, world.nodes.map(({ observations }) => observations)];
 }
 
 function markFields(value: unknown, seen: Set<object>): void {

@@ -56,6 +56,7 @@ export function terminate(node: Node, process: Process, reason: Term): void {
   node.currentSeq = seq;
   const { pid, rare } = process;
   if (pid === node.initPid) node.halting = true;
+  node.onExit?.(process, reason);
   if (rare?.tables !== undefined) passToHeirs(node, process, rare.tables);
   bury(node, process);
   node.nameObserver?.exited(process, reason);

@@ -73,6 +73,8 @@ export class Node {
   onOutcome: ((inputSeq: number, refusal: string | undefined) => void) | undefined = undefined;
   /** An observer called for every new process. It must not modify the node. */
   onSpawn: ((process: Process) => void) | undefined = undefined;
+  /** An observer called when a process exits, before it loses its name and links. It must not modify the node. */
+  onExit: ((process: Process, reason: Term) => void) | undefined = undefined;
   observations = new ObservationStore();
   nameObserver: NameObserver | undefined = undefined;
 

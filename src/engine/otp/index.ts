@@ -112,10 +112,8 @@ export { dynamicSupervisor } from "./supervisor/dynamic-supervisor.ts";
 export { isRestartedManually, isStoppedOnPurpose } from "./supervisor/manual-changes.ts";
 export { namedServer, namedSupervisor } from "./supervisor/named-children.ts";
 export {
-  decideAutoShutdown,
   decideRestart,
   enterRestart,
-  restartGroup,
 } from "./supervisor/restart-decision.ts";
 export type { RestartDelay } from "./supervisor/restart-delay.ts";
 export type { SupervisorInit } from "./supervisor/supervisor.ts";

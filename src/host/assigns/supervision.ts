@@ -1,20 +1,59 @@
 /** Assigns of the supervision page. Conventions: host/assigns/views.ts. */
 
+import type { CrashCard } from "../../analysis/crash/crash-words.ts";
+import type { NameLane } from "./ownership.ts";
+
 /**
  * Every node's supervision tree, flattened for a tree grid, plus orphans and the details of the focused row. Parameters: `at`
- * (the focused row's id), `hover` (a row whose exit is previewed instead), `reason` (the previewed exit: `killed` or an exit reason).
+ * (the focused row's id), `pid` (a process to list even among thousands), `reason` (the previewed exit: `killed` or an exit reason).
  */
 export interface SupervisionAssigns {
   readonly order: readonly string[];
   readonly rows: Readonly<Record<string, SupervisionRow>>;
+  /** The rows of processes outside the trees. `order` leaves them out. */
+  readonly loose?: readonly string[];
+  /** By node, the number of further such processes. */
+  readonly unlisted?: Readonly<Record<string, number>>;
+  /** The names of the focused process and of those in the crash. */
+  readonly names?: readonly NameLane[];
+  readonly crash?: CrashStory | undefined;
   readonly orphans: readonly string[];
   /** By pid: the registered name or the label of each node's first orphans. */
   readonly orphanNames?: Readonly<Record<string, string>> | undefined;
-  /** What would follow if the hovered process, or else the focused one, exited now; null if that row has no process. */
+  /** What would follow if the focused process exited now; null if that row has no process. */
   readonly preview: ExitPreview | null;
   readonly focus: SupervisionFocus | null;
   readonly restart: Restart | null;
   readonly failover?: Failover | undefined;
+}
+
+/** The latest crash. */
+export interface CrashStory {
+  readonly atUs: number;
+  /** The event of the first exit. */
+  readonly event: string;
+  readonly isByUser: boolean;
+  /** The first ones, in the order of their exits. */
+  readonly exited: readonly ExitedRow[];
+  /** The row of the process that had the first one started again. */
+  readonly restarter: string | null;
+  readonly cards: readonly CrashCard[];
+  /** Everything that stopped and why, and what came back. */
+  readonly lines: readonly string[];
+}
+
+/** `rows` has its id only if it is back, or if its supervisor still lists it. `pid` is that of the process that exited. */
+export interface ExitedRow extends Pick<SupervisionRow, "id" | "parent" | "label" | "kind"> {
+  readonly pid: string;
+  readonly isBack: boolean;
+}
+
+/** A link or monitor of the focused process. */
+export interface Relation {
+  readonly kind: "link" | "monitors" | "monitored_by";
+  /** The other process; null if it is not listed. */
+  readonly row: string | null;
+  readonly label: string;
 }
 
 /** One exit and everything that followed from it. */
@@ -47,6 +86,8 @@ export interface RestartStep {
   readonly row: string;
   /** As OTP prints it. */
   readonly reason: string | null;
+  /** Why it exited, in words, if another exit caused that. */
+  readonly cause?: string;
   /** The restart intensity of the supervisor that restarted the child or gave up. */
   readonly budget: Omit<RestartBudget, "restartsUs"> | null;
 }
@@ -78,6 +119,12 @@ export interface SupervisionRow {
   readonly dueUs: number | null;
   readonly lastExit: { readonly atUs: number; readonly reason: string } | null;
   readonly budget: RestartBudget | null;
+  /** The length of its mailbox, if messages are piling up. */
+  readonly backlog?: number;
+  /** It belongs to the node itself, not to the program. */
+  readonly isRuntime?: boolean;
+  /** A supervisor whose children are added at run time. */
+  readonly isDynamic?: boolean;
   readonly childCount: number;
   /** Children that are not listed, because there are so many of one specification. */
   readonly hiddenCount: number;
@@ -105,7 +152,11 @@ export interface ExitPreview {
   readonly reason: string;
   readonly orderly: boolean;
   readonly explanation: string;
-  /** One sentence per decision, from its own supervisor upwards. */
+  /** The outcome in two sentences, or why there is no forecast. */
+  readonly summary: string;
+  /** When and for how long it was tried. */
+  readonly basis: string | null;
+  /** Everything that would stop and why, and what would come back. */
   readonly lines: readonly string[];
   readonly marks: Readonly<Record<string, PreviewMark>>;
 }
@@ -114,6 +165,9 @@ export interface SupervisionFocus {
   readonly row: string;
   /** What would follow if it ended now; null without a process. */
   readonly exit: ExitPreview | null;
+  /** What it does, in one sentence. */
+  readonly purpose?: string | undefined;
+  readonly relations?: readonly Relation[];
   /** The latest incarnations, newest first. */
   readonly incarnations: readonly Incarnation[];
   /** The steps that followed the last exit in this row; empty if there was none. */

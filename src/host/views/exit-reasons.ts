@@ -1,7 +1,6 @@
 /** Exit reasons in plain English: what OTP's term says about how a process ended. */
 
 import { describeElixirCrash, formatTerm, type Term } from "../../engine/kernel/index.ts";
-import { decideRestart } from "../../engine/otp/index.ts";
 
 /** Errors of the runtime by name (Erlang reference manual, "Exit Reasons"). */
 const ERRORS: Readonly<Record<string, string>> = {
@@ -40,11 +39,6 @@ export function explainReason(reason: Term): string {
   if (first === "timeout") return "Its call to another process timed out.";
   if (first === "nodedown" || first === "noconnection") return "It called a process on a disconnected node.";
   return abnormal(reason);
-}
-
-/** Whether the reason is a normal exit, after which a transient child is not restarted. */
-export function isOrderly(reason: Term): boolean {
-  return decideRestart("transient", reason) === "let_go";
 }
 
 function raised(error: Term): string {

@@ -90,7 +90,7 @@ function furtherRow(node: Node): InspectorSection["rows"] {
   const more = node.processCount - PROCESSES_MAX;
   return more <= 0
     ? []
-    : [{ text: `and ${more} more`, detail: "see the Processes page for all of them", target: null }];
+    : [{ text: `and ${more} more`, detail: "see Supervisors › Processes for all of them", target: null }];
 }
 
 function linksOf(run: Run, node: Node): InspectorSection {

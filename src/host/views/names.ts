@@ -5,6 +5,7 @@ import { ProcessNames } from "../../analysis/narration/process-names.ts";
 import type { NameOf } from "../../analysis/narration/template.ts";
 import { germanText } from "../../analysis/narration/translations.ts";
 import type { Run } from "../../analysis/run/run.ts";
+import { parsePid } from "../../engine/world/faults/targets.ts";
 import { factsOf } from "./process-facts.ts";
 
 /** The level a page asks for; anything else is the operator's. */
@@ -33,16 +34,20 @@ const known = new WeakMap<Run, ProcessNames>();
 export function namesOf(run: Run): Names {
   const told = known.get(run) ?? new ProcessNames();
   known.set(run, told);
-  told.read(run.domain);
+  told.read(run.domain, run.world.nodes);
+  const childName = (text: string): string | undefined => {
+    const pid = parsePid(text);
+    return (pid && run.crashes.nameOf(pid)) ?? told.of(text);
+  };
   const nameOf: NameOf = (pid) => {
     const node = run.world.nodes[pid.node];
     const process = node?.find(pid);
     if (node !== undefined && process !== undefined) return factsOf(node, process).label;
-    return told.of(pid.toString()) ?? pid.toString();
+    return childName(pid.toString()) ?? pid.toString();
   };
   const withName = (pid: string): string => {
-    const name = told.of(pid);
+    const name = childName(pid);
     return name === undefined ? pid : `${name} ${pid}`;
   };
-  return { nameOf, withName, childName: (pid) => told.of(pid) };
+  return { nameOf, withName, childName };
 }

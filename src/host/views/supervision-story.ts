@@ -3,16 +3,18 @@
  * If the supervisor exited too, the explanation continues with its parent.
  */
 
+import { whyLetGo, whyRestart } from "../../analysis/crash/crash-words.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { EVENT_KIND, formatTerm, type Pid, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
+import { listedUpTo } from "../../engine/base/index.ts";
+import { EVENT_KIND, formatTerm, type Pid, type TraceRecord } from "../../engine/kernel/index.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import type { StoryStep } from "../assigns/supervision.ts";
 import { formatUs } from "../format.ts";
 import { explainReason } from "./exit-reasons.ts";
+import { namesOf } from "./names.ts";
 import type { Episode, SupervisionHistory, Told } from "./supervision-history.ts";
-import { listOf, whyLetGo, whyRestart } from "./supervision-preview.ts";
 
 /** The steps of the latest exit that involves the row, from its first cause to the last supervisor that decided. */
 export function lastStory(run: Run, history: SupervisionHistory, row: string): StoryStep[] {
@@ -33,17 +35,17 @@ export function lastStory(run: Run, history: SupervisionHistory, row: string): S
     last = episodes.findLast(({ child }) => child.pid === ended);
     if (last !== undefined) line.push(last);
   }
-  return line.flatMap((episode) => stepsOf(run, history, episode));
+  return line.flatMap((episode) => stepsOf(run, episode));
 }
 
 function endsItself({ outcome }: Episode): boolean {
   return outcome === "give_up" || outcome === "auto_shutdown";
 }
 
-function stepsOf(run: Run, history: SupervisionHistory, episode: Episode): StoryStep[] {
+function stepsOf(run: Run, episode: Episode): StoryStep[] {
   const { child, causes, supervisor } = episode;
-  const name = nameOf(history, child);
-  const chief = nameOf(history, { id: undefined, pid: supervisor });
+  const name = nameOf(run, child);
+  const chief = nameOf(run, { id: undefined, pid: supervisor });
   const pid = child.pid?.toString() ?? "?";
   const exited = causes.find(({ kind, actor }) => kind === EVENT_KIND.exited && actor === child.pid?.serial);
   const heard = causes.find(({ kind, actor }) => kind === EVENT_KIND.message && actor === supervisor.serial);
@@ -58,7 +60,7 @@ function stepsOf(run: Run, history: SupervisionHistory, episode: Episode): Story
       detail: "A supervisor traps exits, so its child's exit signal arrives as a message.",
     }),
     decisionStep(episode, chief),
-    ...actionSteps(history, episode, chief),
+    ...actionSteps(run, episode, chief),
   ];
 }
 
@@ -83,10 +85,14 @@ function decisionStep(episode: Episode, chief: string): StoryStep {
   });
 }
 
-function actionSteps(history: SupervisionHistory, episode: Episode, chief: string): StoryStep[] {
+function actionSteps(run: Run, episode: Episode, chief: string): StoryStep[] {
   const { stopped, started, outcome, endEvent, failure, delayUs, child } = episode;
   const steps: StoryStep[] = [];
-  const names = (told: readonly Told[]) => listOf(told.map((one) => nameOf(history, one)));
+  const names = (told: readonly Told[]) =>
+    listedUpTo(
+      5,
+      told.map((one) => nameOf(run, one)),
+    );
   const end = () => {
     if (endEvent === undefined) return;
     const text =
@@ -117,7 +123,7 @@ function actionSteps(history: SupervisionHistory, episode: Episode, chief: strin
   if (failure !== undefined && started.length === 0)
     steps.push(
       step(failure.atUs, failure.event, {
-        text: `${nameOf(history, failure)} could not be started; ${chief} tries again`,
+        text: `${nameOf(run, failure)} could not be started; ${chief} tries again`,
         detail: "Each attempt counts as a restart.",
       }),
     );
@@ -141,9 +147,8 @@ function youDid(run: Run, { input, causes, child }: Episode): string {
   return record === undefined ? "" : `You: ${describeAction(record.action, run.world.actions)}. `;
 }
 
-function nameOf(history: SupervisionHistory, { id, pid }: Pick<Told, "id" | "pid">): string {
-  const row = pid === undefined ? undefined : history.lives.rowOf(pid);
-  return row?.split("/").at(-1) ?? formatTerm(id ?? (pid as Term), 40);
+function nameOf(run: Run, { id, pid }: Pick<Told, "id" | "pid">): string {
+  return pid === undefined ? formatTerm(id, 40) : namesOf(run).nameOf(pid);
 }
 
 function eventOf(record: TraceRecord | undefined): string | undefined {

@@ -1,8 +1,8 @@
 // The supervision page's data in real runs: exit forecasts, incarnations, explanations and restart budgets.
 
 import { beforeAll, describe, expect, test } from "vitest";
-import type { Run } from "../../analysis/run/run.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { Run } from "../../analysis/run/run.ts";
+import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { SupervisionAssigns } from "../assigns/views.ts";
@@ -21,7 +21,7 @@ function watched(seconds: number, id = "supervision-strategies") {
     for (let us = run.world.nowUs; us < untilS * SECOND_US; ) {
       us = Math.min(untilS * SECOND_US, us + 100_000);
       run.advance(us, Number.POSITIVE_INFINITY);
-      look();
+      look({ at: "n1/root/one_for_all/b" });
     }
   };
   advance(seconds);
@@ -108,7 +108,9 @@ describe("what would follow", () => {
     const { preview } = watched(1).look({ at: "n1/root/one_for_all/b" });
     expect(preview).toMatchObject({ reason: "killed", orderly: false });
     expect(preview?.lines).toEqual([
-      "one_for_all restarts b: a permanent child is always restarted. one_for_all: c and a are stopped first, then a, b and c are started. Restart intensity: restart 1 in 10 s, 4 allowed.",
+      "Exit of b: killed from outside.",
+      "Exit of c and a: shut down by one_for_all.",
+      "Restart of a, b and c: by one_for_all (1 restart in 10 s, 4 allowed).",
     ]);
     expect(preview?.marks).toEqual({
       "n1/root/one_for_all/a": "restarts",
@@ -126,17 +128,52 @@ describe("what would follow", () => {
     expect(look({ at, reason: "{shutdown, done}" }).preview?.marks).toEqual({ [at]: "ends" });
     expect(look({ at, reason: "not an exit reason" }).preview?.reason).toBe("killed");
   });
-  test("follows the hovered row, while the details stay with the focused one", () => {
-    const at = "n1/root/one_for_all/b";
-    const assigns = watched(1).look({ at, hover: "n1/root/rest_for_one/b" });
-    expect(assigns.preview?.row).toBe("n1/root/rest_for_one/b");
-    expect(assigns.focus?.row).toBe(at);
+  test.each([
+    ["one_for_one/b", "killed", "b restarts"],
+    ["rest_for_one/b", "killed", "b restarts, c restarts"],
+    ["simple_one_for_one/pool/connection 2", "killed", "connection 2 restarts"],
+    ["restart_types/permanent", "normal", "permanent restarts"],
+    ["restart_types/transient", "shutdown", "transient ends"],
+    ["restart_types/transient", "oops", "transient restarts"],
+    ["restart_types/temporary", "oops", "temporary ends"],
+    ["job/task", "normal", "task ends, helper stops, job stops"],
+    ["crew/left", "normal", "left ends"],
+  ])("from %s exiting with %s, and not from the crash loop beside it", (path, reason, expected) => {
+    const { marks } = watched(1).look({ at: `n1/root/${path}`, reason }).preview;
+    expect(
+      Object.entries(marks)
+        .map(([id, mark]) => `${id.split("/").at(-1)} ${mark}`)
+        .join(", "),
+    ).toBe(expected);
+  });
+  test("from the root is the end of the node", () => {
+    expect(watched(1).look({ at: "n1/root" }).preview?.summary).toBe("If it crashes, all of n1 stops.");
+  });
+  test("is tried again when the restart budget changes, also while the run plays", () => {
+    const { run, look } = watched(1);
+    const summary = () => look({ at: "n1/root/one_for_one/a" }).preview?.summary;
+    expect(summary()).toBe("If it crashes, no other process stops. one_for_one restarts it.");
+    for (let kills = 0; kills < 4; kills++) kill(run, look(), "n1/root/one_for_one/b");
+    expect(summary()).toBe("If it crashes, 3 processes stop too. All come back.");
+  });
+  test("is not tried in a world that is too large to copy", () => {
+    const run = new Run({ ...optionsFor("million", 1, { processes: 21_000 }), checks: false });
+    while (run.world.nodes[0].processCount <= 20_000) run.advance(60 * SECOND_US, 1_000);
+    const view = createView("supervision");
+    const at = view.render(run, DRIVING, {}).loose.at(-1);
+    expect(view.render(run, DRIVING, { at }).preview).toMatchObject({
+      summary: expect.stringContaining("too large"),
+      basis: null,
+    });
   });
   test("goes up the tree when the budget is spent", () => {
     const { preview } = watched(5).look({ at: "n1/root/escalation/fragile/crash_loop" });
     expect(preview?.lines).toEqual([
-      "fragile gives up: this would be restart 3 in 5 s, 2 allowed. It stops bystander and exits with reason shutdown.",
-      "escalation restarts fragile: a permanent child is always restarted. Restart intensity: restart 1 in 60 s, 3 allowed.",
+      "Exit of crash_loop: killed from outside.",
+      "Exit of bystander: shut down by fragile.",
+      "Exit of fragile: restart limit exceeded (3 restarts in 5 s, 2 allowed).",
+      "Restart of fragile: by escalation (1 restart in 60 s, 3 allowed).",
+      "Restart of crash_loop and bystander: by fragile.",
     ]);
     expect(preview?.marks).toMatchObject({
       "n1/root/escalation/fragile": "gives_up_restarts",
@@ -224,6 +261,28 @@ describe("what happened last", () => {
       "root decided: a transient child is not restarted after exit reason shutdown",
     );
   });
+});
+
+test("the story of a kill outlasts other crashes, and is the same after a rewind to any of its steps", () => {
+  const { run, look } = watched(1);
+  giveInput(run.world, {
+    kind: "kill_process",
+    target: look().rows["n1/root/one_for_all/b"].pid,
+    reason: "kill",
+  });
+  const captures = Array.from({ length: 25 }, () => run.step() && run.capture());
+  const storyAt7 = () => {
+    run.advance(7 * SECOND_US, Number.POSITIVE_INFINITY);
+    return createView("supervision").render(run, DRIVING, {}).crash;
+  };
+  const story = storyAt7();
+  expect(story.cards.map(({ title }) => title).join(" ")).toMatch(
+    /^You killed b\. one_for_all restarted it\. All back in /,
+  );
+  for (const capture of captures) {
+    run.restore(capture);
+    expect(storyAt7()).toEqual(story);
+  }
 });
 
 test("looking changes nothing: the same hash with and without the page", () => {

@@ -3,28 +3,35 @@
  * preview and history.
  */
 
+import { processName } from "../../analysis/narration/process-name.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
 import { formatTerm, type Node, type Pid, type Process } from "../../engine/kernel/index.ts";
+import { findProcess } from "../../engine/world/find-process.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import { readTree, type Tree, type TreeRow } from "../../engine/world/read-tree.ts";
-import {
-  type ExitPreview,
-  type RestartBudget,
-  RING,
-  type SupervisionAssigns,
-  type SupervisionRow,
-} from "../assigns/views.ts";
-import { type LiveView, textParam, type ViewParams } from "../live-view.ts";
+import { type RestartBudget, RING, type SupervisionAssigns, type SupervisionRow } from "../assigns/views.ts";
+import { type Driving, type LiveView, textParam, type ViewParams } from "../live-view.ts";
 import { Family } from "./family.ts";
+import { lanesFor } from "./name-lanes.ts";
+import { namesOf } from "./names.ts";
 import { kindOf } from "./process-facts.ts";
+import { purposeOf } from "./process-purpose.ts";
 import { type ChildRef, RestartLog } from "./restart-log.ts";
+import { readCrash, rowsByPid } from "./supervision-crash.ts";
 import { focusOf } from "./supervision-focus.ts";
 import { SupervisionHistory } from "./supervision-history.ts";
-import { previewOf } from "./supervision-preview.ts";
+import {
+  backlogOf,
+  type IsListed,
+  LISTED_MAX,
+  listing,
+  looseRows,
+  relationsOf,
+} from "./supervision-loose.ts";
+import { createPreviews } from "./supervision-preview.ts";
 
-/** Children of one specification that are listed; the rest is counted. */
-const LISTED_MAX = 200;
+const LANES_MAX = 3;
 const RINGS_MAX = 8;
 /** Restarts are still sent for this long after they leave the window, so that the page can show them leaving. */
 const LEAVING_S = 2;
@@ -33,14 +40,19 @@ const LEAVING_S = 2;
 const SMALL_NODE = 5_000;
 
 export function createSupervisionView(): LiveView<"supervision"> {
-  const known: Known = { history: new SupervisionHistory(), restarts: new RestartLog(), orphans: new Map() };
+  const known: Known = {
+    history: new SupervisionHistory(),
+    restarts: new RestartLog(),
+    orphans: new Map(),
+    previewOf: createPreviews(),
+  };
   return {
     name: "supervision",
-    render(run, _driving, params) {
-      const assigns = render(run, known, params);
+    render(run, driving, params) {
+      const assigns = render(run, known, driving, params);
       if (!known.history.lives.hasFalseRoot) return assigns;
       known.history = new SupervisionHistory();
-      return render(run, known, params);
+      return render(run, known, driving, params);
     },
   };
 }
@@ -48,6 +60,7 @@ export function createSupervisionView(): LiveView<"supervision"> {
 interface Known {
   history: SupervisionHistory;
   readonly restarts: RestartLog;
+  readonly previewOf: ReturnType<typeof createPreviews>;
   /** Cached orphans of each large node, keyed by its spawn count and process count at the time of the scan. */
   readonly orphans: Map<Node, Orphans>;
 }
@@ -65,49 +78,83 @@ interface Branch {
   readonly ids: ReadonlyMap<TreeRow, string>;
 }
 
-function render(run: Run, known: Known, params: ViewParams): SupervisionAssigns {
+function render(run: Run, known: Known, driving: Driving, params: ViewParams): SupervisionAssigns {
+  const { world } = run;
+  const forest = readForest(run, known, findProcess(world, textParam(params, "pid")));
+  const { rows } = forest;
+  const story = readCrash(run, rows, (pid) => namesOf(run).nameOf(pid));
+  const row = rows[textParam(params, "at")];
+  const process = row?.pid ? findProcess(world, row.pid) : undefined;
+  const reason = textParam(params, "reason") || "killed";
+  const preview = row && process ? known.previewOf(run, driving, { rows, row, process, reason }) : null;
+  const focus = row && {
+    ...focusOf(run, known.history, row),
+    exit: preview,
+    purpose: process && purposeOf(world, process),
+    relations: process ? relationsOf(world, process, row, rows) : [],
+  };
+  // The supervisors' events also have the restarts after an orderly exit, which are no crash.
+  const logged = restartOf(run, known, rows);
+  const failover = known.restarts.failover(world.nowUs);
+  const pids = [row, ...(story?.crash.exited ?? [])].flatMap((one) => one?.pid ?? []);
+  const names = lanesFor(run, pids, LANES_MAX);
+  return {
+    ...forest,
+    names,
+    preview,
+    focus: focus ?? null,
+    restart: logged,
+    ...story,
+    ...(failover && { failover }),
+  };
+}
+
+type Forest = Pick<SupervisionAssigns, "order" | "rows" | "loose" | "unlisted" | "orphans" | "orphanNames">;
+
+function readForest(run: Run, known: Known, selected: Process | undefined): Forest {
   const { history } = known;
+  const { nodes, nowUs } = run.world;
   const order: string[] = [];
+  const loose: string[] = [];
+  const unlisted: Record<string, number> = {};
   const rows: Record<string, SupervisionRow> = {};
   const orphans: string[] = [];
   const orphanNames: Record<string, string> = {};
-  const grown = run.world.nodes.map((node) => {
+  const grown = nodes.map((node) => {
     const tree = readTree(node);
     const family = new Family(tree);
-    history?.learn(tree.rows, family);
+    history.learn(tree.rows, family);
     return { node, family, tree };
   });
-  history?.read(run);
-  const branches = grown.map(({ node, family, tree }): Branch => {
+  history.read(run);
+  const restarted =
+    run.crashes.shown?.exits.slice(0, LISTED_MAX).map(({ successor }) => successor?.pid) ?? [];
+  const isListed = listing(nowUs, new Set([selected?.pid, selected?.parent, ...restarted]));
+  for (const { node, family, tree } of grown) {
     const { pids, names } = orphansOf(node, tree, known);
     orphans.push(...pids);
     Object.assign(orphanNames, names);
-    return { node, family, rows: tree.rows, ids: idsOf(tree.rows, family, history) };
-  });
-  for (const branch of branches) {
-    const { node, ids } = branch;
+    const branch = { node, family, rows: tree.rows, ids: idsOf(tree.rows, family, history, isListed) };
+    const top = nodeRow(branch);
     order.push(node.name);
-    rows[node.name] = nodeRow(branch);
-    for (const [row, id] of ids) {
+    rows[node.name] = top;
+    for (const [row, id] of branch.ids) {
       order.push(id);
       rows[id] = rowOf(run, history, branch, row);
     }
+    const outside = looseRows({ node, tree, nodeRow: top }, nowUs, isListed);
+    unlisted[node.name] = outside.unlisted;
+    for (const row of outside.rows) {
+      loose.push(row.id);
+      rows[row.id] = row;
+    }
   }
-  const at = textParam(params, "at");
-  const hover = textParam(params, "hover");
-  const reason = textParam(params, "reason") || "killed";
-  const exit = exitOf(run, branches, { wanted: at, reason });
-  const preview = hover === "" || hover === at ? exit : exitOf(run, branches, { wanted: hover, reason });
-  const row = rows[at];
-  const focus = row === undefined ? null : { ...focusOf(run, history, row), exit };
-  const restart = restartOf(run, known, rows);
-  const failover = known.restarts.failover(run.world.nowUs);
-  return { order, rows, orphans, orphanNames, preview, focus, restart, ...(failover && { failover }) };
+  return { order, rows, loose, unlisted, orphans, orphanNames };
 }
 
 function restartOf(run: Run, known: Known, rows: SupervisionAssigns["rows"]): SupervisionAssigns["restart"] {
   const { history, restarts } = known;
-  const living = new Map(Object.values(rows).map(({ pid, id }) => [pid, id]));
+  const living = rowsByPid(rows);
   const knownRow = (pid: Pid): string | undefined => living.get(pid.toString()) ?? history.lives.rowOf(pid);
   const supervisorRow = (pid: Pid): string | undefined => {
     const child = knownRow(pid) === undefined ? restarts.childOf(pid) : undefined;
@@ -133,19 +180,28 @@ function orphansOf(node: Node, tree: Tree, { orphans }: Known): Orphans {
   return found;
 }
 
-/** The label of a process that runs an anonymous Elixir function says nothing. */
-function nameEntry({ pid, name, label }: Process): [pid: string, name: string][] {
-  return name === undefined && label === "fn" ? [] : [[pid.toString(), formatTerm(name ?? label, 40)]];
+/** A process that runs an anonymous Elixir function has no other name than its pid. */
+function nameEntry(process: Process): [pid: string, name: string][] {
+  const [pid, name] = [process.pid.toString(), processName(process)];
+  return name === pid ? [] : [[pid, name]];
 }
 
 /** Row ids from the root down, in the order of the tree; rows that are not listed have none. */
-function idsOf(rows: readonly TreeRow[], family: Family, history: Known["history"]): Map<TreeRow, string> {
+function idsOf(
+  rows: readonly TreeRow[],
+  family: Family,
+  history: Known["history"],
+  isListed: IsListed,
+): Map<TreeRow, string> {
   const ids = new Map<TreeRow, string>();
+  const roots = new Set<string>();
   const listed = new Map<TreeRow, number>();
   for (const row of rows) {
     const parent = family.parentOf(row);
     if (parent === undefined) {
-      ids.set(row, row.path);
+      // A program may start several supervisors of one module.
+      ids.set(row, roots.has(row.path) ? `${row.path} ${row.process?.pid}` : row.path);
+      roots.add(row.path);
       continue;
     }
     const above = ids.get(parent);
@@ -153,8 +209,8 @@ function idsOf(rows: readonly TreeRow[], family: Family, history: Known["history
     if (above === undefined) continue;
     const isOfMany = chief !== undefined && history?.isOfMany(chief) === true;
     const count = listed.get(parent) ?? 0;
+    if (isOfMany && !isListed(row.process, count)) continue;
     listed.set(parent, count + 1);
-    if (isOfMany && count >= LISTED_MAX) continue;
     const name = isOfMany ? nameOfMany(row, count, history) : row.label;
     ids.set(row, `${above}/${name}`);
   }
@@ -165,26 +221,6 @@ function idsOf(rows: readonly TreeRow[], family: Family, history: Known["history
 function nameOfMany({ process, label }: TreeRow, place: number, history: Known["history"]): string {
   if (process === undefined) return `${label} restarting ${place + 1}`;
   return history?.lives.byPid(process.pid)?.name ?? `${label} ${process.pid.toString()}`;
-}
-
-function lastPart(id: string): string {
-  return id.slice(id.lastIndexOf("/") + 1);
-}
-
-function exitOf(
-  run: Run,
-  branches: readonly Branch[],
-  { wanted, reason }: { readonly wanted: string; readonly reason: string },
-): ExitPreview | null {
-  for (const { family, ids } of branches) {
-    for (const [row, id] of ids) {
-      if (id !== wanted) continue;
-      const idOf = (one: TreeRow) => ids.get(one) ?? one.path;
-      const place = { family, idOf, nameOf: (one: TreeRow) => lastPart(idOf(one)), nowUs: run.world.nowUs };
-      return previewOf(row, reason, place);
-    }
-  }
-  return null;
 }
 
 function nodeRow({ node, rows }: Branch): SupervisionRow {
@@ -229,7 +265,8 @@ function rowOf(
     parent: (parent === undefined ? undefined : ids.get(parent)) ?? node.name,
     depth: row.depth,
     kind: row.process === undefined ? row.kind : kindOf(row.process),
-    label: lastPart(id),
+    label: process === undefined ? row.label : processName(process, child?.id),
+    backlog: backlogOf(process, run.world.nowUs),
     pid: process?.pid.toString() ?? null,
     state: stateOf(row),
     strategy: supervisor?.strategy ?? null,
@@ -250,6 +287,7 @@ function rowOf(
             reason: valueText(child.lastExit.reason, 80, run.world.scenario.messages),
           },
     budget: supervisor === undefined ? null : budgetOf(run.world.nowUs, supervisor),
+    isDynamic: process !== undefined && history.isOfMany(process.pid),
     childCount: children.length,
     hiddenCount: children.filter((one) => !ids.has(one)).length,
   };

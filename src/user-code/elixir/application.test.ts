@@ -370,7 +370,7 @@ it("the preview of a DynamicSupervisor's exit restarts none of its children", as
 
 it("a dynamic child counts its own restarts, and is not the successor of another", async () => {
   const { run, lookAfter, kill, first, fifth } = await openOrders("transient");
-  expect(fifth).toMatchObject({ label: "Order 5", lives: 1 });
+  expect(fifth).toMatchObject({ id: expect.stringMatching(/Order 5$/), label: "Order", lives: 1 });
   kill(fifth.pid);
   const { orders, restart, orphanNames } = lookAfter(10_000);
   expect(orders).toMatchObject([{ id: fifth.id, lives: 2, restarts: 1 }]);
@@ -388,7 +388,7 @@ it("the next dynamic child is no restart of a temporary one that was killed", as
   const { lookAfter, kill, fifth } = await openOrders("temporary");
   kill(fifth.pid);
   const { orders, restart } = lookAfter(200_000);
-  expect(orders).toMatchObject([{ label: "Order 6", lives: 1 }]);
+  expect(orders).toMatchObject([{ id: expect.stringMatching(/Order 6$/), lives: 1 }]);
   expect(restart.steps.map(({ kind }) => kind)).toEqual(["exited"]);
 });
 

@@ -76,13 +76,16 @@ function RestartLinks({
   readonly process: string;
   readonly isRegistered: boolean;
 }): ReactNode {
+  const page = useUi((state) => state.lens);
   const showName = (): void => {
     setParams(uiStore, "ownership", { name: process });
     setPage(uiStore, "ownership");
   };
   return (
     <>
-      <CardButton label="Supervisors" onPress={() => setPage(uiStore, "supervision")} />
+      {page !== "supervision" && (
+        <CardButton label="Supervisors" onPress={() => setPage(uiStore, "supervision")} />
+      )}
       {isRegistered && <CardButton label="Registry" onPress={showName} />}
     </>
   );

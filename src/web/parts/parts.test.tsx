@@ -9,7 +9,6 @@ import { type Field, parseField } from "./form-fields.ts";
 import { sparklinePath } from "./sparkline.tsx";
 import { type Column, Table } from "./table.tsx";
 import { TimeSeries } from "./time-series.tsx";
-import { TreeDiagram } from "./tree-diagram.tsx";
 
 afterEach(cleanup);
 
@@ -84,22 +83,6 @@ test("charts offer their values as a table", () => {
   );
   for (const button of screen.getAllByRole("button", { name: /Show as table/ })) fireEvent.click(button);
   expect(rowTexts()).toEqual(["1.0 s53v2", "agentvalue", "first93%"]);
-});
-
-test("a tree diagram is walked with the arrow keys, and survives the loss of the current node", () => {
-  const nodes = ["a", "a/b", "a/b/c", "a/d"].map((id) => ({
-    id,
-    label: id,
-    parent: id.slice(0, -2) || null,
-  }));
-  const onSelect = vi.fn();
-  const { rerender } = render(<TreeDiagram label="T" nodes={nodes} onSelect={onSelect} />);
-  const tree = screen.getByRole("tree");
-  press(tree, "ArrowRight", "ArrowRight", "ArrowRight", "Enter", "ArrowLeft", "Enter", "End", " ");
-  rerender(<TreeDiagram label="T" nodes={nodes.slice(0, 3)} onSelect={onSelect} />);
-  press(tree, "Enter");
-  fireEvent.click(screen.getByText("a/b"));
-  expect(onSelect.mock.calls.flat()).toEqual(["a/b/c", "a/b", "a/d", "a", "a/b"]);
 });
 
 describe("Form", () => {

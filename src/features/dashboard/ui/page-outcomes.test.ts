@@ -8,11 +8,7 @@ import { inspectNode } from "../../../host/views/inspect-node.ts";
 import { createProcessesView } from "../../../host/views/processes-view.ts";
 import { createStageView } from "../../../host/views/stage-view.ts";
 import { createSupervisionView } from "../../../host/views/supervision-view.ts";
-import {
-  instructiveWorker,
-  restartToDraw,
-  supervisionOutcome,
-} from "../../../web/pages/supervision/restarted-part.ts";
+import { restartToDraw } from "../../../web/pages/supervision/restarted-part.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
 import { createAgentsView } from "../view/agents-view.ts";
 import { createServicesView } from "../view/foundation-views.ts";
@@ -65,28 +61,15 @@ test("Topology draws a node's agents before its many services", () => {
   expect(show(createStageView).nodes.n1.processes[0]).toMatchObject({ kind: "agent" });
 });
 
-function lastRestart() {
-  const assigns = show(createSupervisionView);
-  const { lanes } = restartToDraw(assigns);
-  return { lanes, ...supervisionOutcome(assigns, lanes) };
-}
-
-test("Processes, opened after a crash, draws that part of the tree", () => {
-  expect(lastRestart().text).toMatch(/^No recent restart among \d+ supervised processes\.$/);
-  after(1, {
-    kind: "kill_process",
-    target: instructiveWorker(show(createSupervisionView))?.pid,
-    reason: "kill",
-  });
-  const { lanes, text } = lastRestart();
-  expect(text).toMatch(
-    /^process_registry on n1 crashed .* registry_sup restarted it together with backend_monitor/,
-  );
+test("Supervisors, opened after a crash, tells it and draws that part of the tree", () => {
+  const lastRestart = () => restartToDraw(show(createSupervisionView));
+  expect(lastRestart().lines).toEqual(["No recent restart."]);
+  after(1, { kind: "kill_process", target: "n1:process_registry", reason: "kill" });
+  const { lanes, lines } = lastRestart();
+  expect(lines.at(-1)).toMatch(/^Restart of process_registry and backend_monitor: by registry_sup/);
   expect(lanes.length).toBeLessThan(10);
   after(1, { kind: "kill_process", target: "n2:agent_02", reason: "kill" });
-  expect(lastRestart().text).toMatch(
-    /^agent_02 on n2 crashed .* the distributed supervisor had placed_children start/,
-  );
+  expect(lastRestart().lines.at(-1)).toBe("Restart of agent_02: by distributed_supervisor.");
 });
 
 test("Services tells a hang at once, then its effect, then the recovery", () => {

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // The pages describe one fault alike.
 
-import { act } from "@testing-library/react";
+import { act, fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { tellEvent } from "../../../analysis/narration/narrate.ts";
 import { openLivePage } from "../../../dev/testkit/live-page.tsx";
@@ -35,9 +35,7 @@ async function openLanding(atUs: number, set = {}) {
 }
 
 const PAGES =
-  "services alerts coordination variables agents cluster supervision processes consensus events serving".split(
-    " ",
-  );
+  "services alerts coordination variables agents cluster processes consensus events serving".split(" ");
 
 // Edition 2 is frozen, so these times do not move with the tuning loop.
 test("every page states a forced value, a surge and a crash, each once", async () => {
@@ -72,6 +70,8 @@ test("every page states a forced value, a surge and a crash, each once", async (
   await open("consensus");
   expect(banner().text).not.toContain("behind");
   await open("supervision");
+  expect(textOf(".story-cards")).toContain("n2");
+  fireEvent.change(screen.getByLabelText("View"), { target: { value: "restart" } });
   expect(textOf("figcaption")).toMatch(/(agent_0[34]: a new copy on n\d replaces the one on n2.*){2}/);
 });
 
@@ -88,7 +88,10 @@ test("a partition and a lost quorum read alike on every page", async () => {
   expect(textOf(".health-alerts")).toContain("No Raft leader: cluster, as seen by n1 and n2 (cut off)");
 
   await open("supervision");
-  expect(banner().text).toMatch(/The distributed supervisor restarted 4 processes on n\d.* at \d\.\d\d s\./);
+  fireEvent.change(screen.getByLabelText("View"), { target: { value: "restart" } });
+  expect(textOf(".supervisors-restart")).toMatch(
+    /The distributed supervisor restarted 4 processes on n\d.* at \d\.\d\d s\./,
+  );
 
   await open("consensus");
   expect(textOf(".term-strip")).toMatch(/no heartbeat \d+ ms/);

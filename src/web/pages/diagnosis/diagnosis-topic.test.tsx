@@ -193,7 +193,7 @@ test("no label reads as a count, and an unsupervised server has its name", () =>
   const unsupervised = [{ ...loose(4), name: "App.Audit", call: "GenServer.start", startedBy }];
   const labels = labelsOf(open({ tree: [node("Root", [...workers, node("App.Tasks", [])])], unsupervised }));
   expect(labels).toEqual(
-    expect.arrayContaining(['Order["a.b"]', "Cart[7]", "server", "App.Audit", "started by the application"]),
+    expect.arrayContaining(['Order "a.b"', "Cart 7", "server", "App.Audit", "started by the application"]),
   );
   expect(labels).not.toContain("0");
 });

@@ -72,7 +72,7 @@ function renderPage(over: Partial<SupervisionAssigns> = {}, more: Partial<PagePr
     ...more,
   };
   render(<PageComponent {...given} />);
-  fireEvent.click(screen.getByText("Show as table"));
+  fireEvent.change(screen.getByLabelText("View"), { target: { value: "table" } });
   return given;
 }
 
@@ -84,26 +84,14 @@ describe("looking at a row", () => {
   test("begins with the selected process, and asks the worker for it", () => {
     const { setParams } = renderPage();
     expect(details().getAttribute("aria-label")).toBe("Details of agent_07");
-    expect(setParams).toHaveBeenLastCalledWith({ at: AT, hover: null, reason: "killed" });
+    expect(setParams).toHaveBeenLastCalledWith({ at: AT, reason: "killed" });
   });
   test("moves with the keys", () => {
     const { setParams } = renderPage();
     rowOf(AT).focus();
     fireEvent.keyDown(rowOf(AT), { key: "ArrowUp" });
-    expect(setParams).toHaveBeenLastCalledWith({ at: SUPERVISOR, hover: null, reason: "killed" });
+    expect(setParams).toHaveBeenLastCalledWith({ at: SUPERVISOR, reason: "killed" });
     expect(details().getAttribute("aria-label")).toBe("Details of agent_sup");
-  });
-  test("a pointer that rests foretells, a passing one does not", () => {
-    vi.useFakeTimers();
-    const { setParams } = renderPage();
-    fireEvent.pointerOver(rowOf("n1/node_sup"), { pointerType: "mouse" });
-    fireEvent.pointerOver(rowOf("n1/node_sup/consensus"), { pointerType: "mouse" });
-    vi.advanceTimersByTime(50);
-    fireEvent.pointerOver(rowOf("n2/node_sup"), { pointerType: "mouse" });
-    vi.advanceTimersByTime(500);
-    vi.useRealTimers();
-    const asked = vi.mocked(setParams).mock.calls.flatMap(([params]) => params["hover"] ?? []);
-    expect(asked.filter((id) => id !== "n2/node_sup")).toEqual([]);
   });
   test("shows nothing old while the worker has not answered", () => {
     renderPage({ focus: { ...focus, row: "n1/node_sup" } });
@@ -127,7 +115,7 @@ describe("what if", () => {
   test("asks with another reason, and ends with just that", () => {
     const { act, setParams } = renderPage();
     fireEvent.click(screen.getByRole("radio", { name: "shutdown" }));
-    expect(setParams).toHaveBeenLastCalledWith({ at: AT, hover: null, reason: "shutdown" });
+    expect(setParams).toHaveBeenLastCalledWith({ at: AT, reason: "shutdown" });
     fireEvent.click(screen.getByRole("button", { name: "Exit agent_07 with shutdown" }));
     expect(act).toHaveBeenCalledWith({ kind: "exit_process", target: "<n4.17>", reason: "shutdown" });
   });

@@ -42,7 +42,7 @@ export function ExitPanel({ row, exit, reason, setReason, act }: ExitPanelProps)
 }
 
 function emptyWords(row: SupervisionRow): string {
-  if (row.kind === "node") return "Hover over or focus a process to see what its exit would stop or restart.";
+  if (row.kind === "node") return "Select a process to see what its exit would stop or restart.";
   return row.state === "restarting"
     ? "Not running: its supervisor is about to restart it."
     : "It has exited and will not be restarted.";
@@ -105,6 +105,7 @@ function Forecast({ exit }: { readonly exit: ExitPreview | null }) {
           <li key={line}>{line}</li>
         ))}
       </ol>
+      <p className="detail-note">{exit.basis}</p>
     </div>
   );
 }

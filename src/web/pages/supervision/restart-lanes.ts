@@ -89,9 +89,10 @@ function captionOf(
 }
 
 function causeOf(own: readonly RestartStep[], parent: Lane | undefined): string {
-  const { kind = "stopped", reason, budget } = own.find(isEnd) ?? {};
+  const { kind = "stopped", reason, budget, cause } = own.find(isEnd) ?? {};
   if (budget)
     return `${pluralize(budget.used, "restart")} in ${budget.periodS} s ${budget.used === 1 ? "exceeds" : "exceed"} its limit of ${budget.max}`;
+  if (cause !== undefined) return cause;
   if (kind === "stopped")
     return parent?.end ? `goes down with ${parent.label}` : `stopped by its supervisor, ${parent?.label}`;
   const failed = own.some((step) => step.kind === "start_failed") ? ", and it failed to start again" : "";
@@ -108,11 +109,10 @@ function namesOf(lanes: readonly Lane[]): string {
   return listed(lanes.map(({ label }) => label));
 }
 
-/** `place` is said after the first name, such as " on n2". */
-export function restartOutcome(lanes: readonly Lane[], restart: Restart, place = ""): TopicOutcome {
+export function restartOutcome(lanes: readonly Lane[], restart: Restart): TopicOutcome {
   const laneOf = (id: string | null | undefined): Lane | undefined => lanes.find((lane) => lane.id === id);
   const first = laneOf(restart.steps[0]?.row);
-  const crash = `${first?.label}${place} ${first?.end?.word} at ${(restart.atUs / 1e6).toFixed(2)}\u00a0s`;
+  const crash = `${first?.label} ${first?.end?.word} at ${(restart.atUs / 1e6).toFixed(2)}\u00a0s`;
   const chief = laneOf(first?.parent)?.label;
   const others = lanes.filter((lane) => lane.end !== null && lane !== first);
   const lost = others.filter(({ startStep, isRunning }) => startStep === null && !isRunning);
@@ -128,11 +128,10 @@ export function restartOutcome(lanes: readonly Lane[], restart: Restart, place =
     return first.isRunning
       ? { tone: "pending", text: `${crash}, and ${chief} is starting it again.` }
       : { tone: "warning", text: `${crash}, and ${chief} has not restarted it.${loss}` };
-  const asker = chief === "placed_children" ? "the distributed supervisor" : "another process";
   if (restart.steps.findLast(isRestart)?.budget === null)
     return {
       tone: "good",
-      text: `${crash}. It is temporary, but ${asker} had ${chief} start a new one, which ran ${formatDuration(restart.tookUs)} later.`,
+      text: `${crash}. It is temporary, but another process had ${chief} start a new one, which ran ${formatDuration(restart.tookUs)} later.`,
     };
   const back = others.filter(({ startStep }) => startStep !== null);
   const whom = back.length === 0 ? "only it" : `it together with ${namesOf(back)}`;

@@ -1,6 +1,7 @@
 /** The supervision tree in words: cells, tooltips and accessible texts. Terms are those of OTP, unchanged. */
 
 import { pluralize } from "../../../engine/base/index.ts";
+import type { Relation } from "../../../host/assigns/supervision.ts";
 import {
   type ExitPreview,
   type PreviewMark,
@@ -124,6 +125,12 @@ export const MARK_WORDS: Readonly<Record<PreviewMark, MarkWords>> = {
   restarts: { short: "would restart", full: "restarted" },
   gives_up: { short: "would give up", full: "giving up" },
   gives_up_restarts: { short: "would give up", full: "giving up, and restarted" },
+};
+
+export const RELATION_WORDS: Readonly<Record<Relation["kind"], string>> = {
+  link: "Linked to",
+  monitors: "Monitors",
+  monitored_by: "Monitored by",
 };
 
 /** "killed", "with reason normal". */

@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
-import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
+import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { runFixture } from "../../../dev/testkit/assigns/run.ts";
 import { supervisionFixture } from "../../../dev/testkit/assigns/supervision.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { PageProps } from "../../page.ts";
@@ -34,10 +33,7 @@ function props(over: Partial<PageProps<"supervision">> = {}): PageProps<"supervi
 function renderPage(over: Partial<PageProps<"supervision">> = {}) {
   const given = props(over);
   const view = render(<PageComponent {...given} />);
-  const toWhole = screen.queryByText("Whole tree");
-  if (toWhole !== null) fireEvent.click(toWhole);
-  const toTable = screen.queryByText("Show as table");
-  if (toTable !== null) fireEvent.click(toTable);
+  fireEvent.change(screen.getByLabelText("View"), { target: { value: "table" } });
   return {
     ...given,
     show: (next: Partial<PageProps<"supervision">>) => view.rerender(<PageComponent {...given} {...next} />),
@@ -58,67 +54,53 @@ const rowOf = (id: string) => {
 const focusedRow = () => document.activeElement?.getAttribute("data-row");
 const press = (key: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key });
 
-test("the page keeps its view while processes come and go", () => {
-  const withRows = (count: number) => {
-    const order = Array.from({ length: count }, (_, index) => `n${index + 1}`);
-    const node = fixture.rows[fixture.order[0] ?? ""] as SupervisionRow;
-    const rows = Object.fromEntries(order.map((id) => [id, { ...node, id }]));
-    return (
-      <PageComponent {...props({ assigns: { ...fixture, order, rows, restart: null, preview: null } })} />
-    );
-  };
-  for (const [first, next, button] of [
-    [60, 61, "Last restart"],
-    [61, 60, "Whole tree"],
-  ] as const) {
-    render(withRows(first)).rerender(withRows(next));
-    expect(screen.getByRole("button", { name: button })).toBeTruthy();
-    cleanup();
-  }
-  runStore.setState({ assigns: { run: { ...runFixture(), seekPercent: 10 } } });
-  const { rerender } = render(withRows(5));
-  rerender(withRows(75));
-  act(() => runStore.setState({ assigns: { run: { ...runFixture(), seekPercent: null } } }));
-  expect(screen.getByRole("button", { name: "Whole tree" })).toBeTruthy();
-});
-
-describe("the diagram", () => {
+describe("the live tree", () => {
   const id = "n1/node_sup/agent_sup/agent_02";
+  const { pid } = fixture.rows[id];
+  const keys = (...all: string[]) => {
+    for (const key of all) fireEvent.keyDown(screen.getByRole("tree"), { key });
+  };
 
-  test("opens first, marks what would restart, and selects and kills like the table", () => {
-    const preview = {
-      row: id,
-      problem: null,
-      reason: "killed",
-      orderly: false,
-      explanation: "",
-      lines: [],
-      marks: { [id]: "restarts" },
-    } as const;
-    const given = props({ assigns: { ...fixture, preview } });
+  test("opens on one node with an agent to kill, and is worked with keys", () => {
+    const given = props();
     render(<PageComponent {...given} />);
-    expect(screen.getAllByRole("treeitem")).toHaveLength(fixture.order.length);
-    const item = screen.getByRole("treeitem", { name: "agent_02 would restart" });
-    fireEvent.click(within(item).getByText("agent_02"));
-    const pid = fixture.rows[id]?.pid;
-    expect(given.select).toHaveBeenCalledWith(pid);
-    expect(given.setParams).toHaveBeenLastCalledWith(expect.objectContaining({ at: id }));
-    fireEvent.keyDown(screen.getByRole("tree"), { key: "k" });
+    expect(screen.getAllByRole("treeitem")).toHaveLength(
+      fixture.order.filter((row) => row.startsWith("n1/")).length,
+    );
+    expect(screen.getByRole("button", { name: "Kill agent_01" })).toBeTruthy();
+    keys("ArrowLeft", "ArrowRight", "ArrowDown", "k", "Enter");
     expect(given.act).toHaveBeenCalledWith({ kind: "kill_process", target: pid, reason: "kill" });
+    expect(given.select).toHaveBeenCalledWith(pid);
   });
 
-  test("gives way to the table for a very large tree, until a filter makes it small", () => {
+  test("marks the forecast of the selection, and follows it across a restart", () => {
+    const given = props({
+      assigns: { ...fixture, preview: { row: id, marks: { [id]: "restarts" } } },
+      selection: pid,
+    });
+    const { rerender } = render(<PageComponent {...given} />);
+    expect(given.setParams).toHaveBeenLastCalledWith({ at: id, pid });
+    expect(screen.getByRole("treeitem", { selected: true }).textContent).toBe("agent_02 would restart");
+    const rows = { ...fixture.rows, [id]: { ...fixture.rows[id], pid: "<n1.99>" } };
+    rerender(<PageComponent {...given} assigns={{ ...fixture, rows }} />);
+    keys("k");
+    expect(given.act).toHaveBeenCalledWith(expect.objectContaining({ target: "<n1.99>" }));
+  });
+
+  test("folds a large tree, and unfolds it in steps", () => {
     const many = Array.from({ length: 300 }, (_, n) => ({
-      ...(fixture.rows[id] as SupervisionRow),
-      id: `w${n}`,
-      label: `w${n}_`,
+      ...fixture.rows[id],
+      id: `${id}${n}`,
+      label: `w${n}`,
     }));
     const rows = { ...fixture.rows, ...Object.fromEntries(many.map((row) => [row.id, row])) };
     render(<PageComponent {...props({ assigns: { ...fixture, rows, order: Object.keys(rows) } })} />);
-    fireEvent.click(screen.getByText("Whole tree"));
-    expect(screen.getByText<HTMLButtonElement>("Show as diagram").disabled).toBe(true);
-    fireEvent.change(screen.getByLabelText("Filter the tree"), { target: { value: "w17_" } });
-    expect(screen.getAllByRole("treeitem")).toHaveLength(4);
+    const { length } = screen.getAllByRole("treeitem");
+    expect(length).toBeLessThan(15);
+    fireEvent.click(screen.getByText(/^29\d more$/));
+    expect(screen.getAllByRole("treeitem")).toHaveLength(length + 25);
+    fireEvent.click(screen.getByText("Fold"));
+    expect(screen.getAllByRole("treeitem")).toHaveLength(length);
   });
 });
 
@@ -319,15 +301,4 @@ test("a tree of thousands draws only what is in sight, and keeps the focused row
   press("End");
   expect(focusedRow()).toBe("n5/node_sup/worker_4999");
   expect(grid().getAttribute("aria-rowcount")).toBe(String(order.length + 1));
-});
-
-test("a run that is still starting its tree shows neither view, unless it is paused", () => {
-  const at = (run) => act(() => runStore.setState({ assigns: { run: { ...runFixture(), ...run } } }));
-  at({ nowUs: 150, playing: true });
-  const { container } = render(<PageComponent {...props()} />);
-  expect(container.textContent).toBe("");
-  at({ nowUs: 150, playing: false });
-  expect(container.textContent).not.toBe("");
-  at({ nowUs: 150, playing: true });
-  expect(container.textContent).not.toBe("");
 });

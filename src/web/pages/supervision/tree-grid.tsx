@@ -4,21 +4,13 @@
  * The header is part of the grid and stays in place; the body has the height of all rows, so the scrollbar tells the
  * truth. The focused row is always drawn, so that scrolling never takes the keyboard away.
  */
-import {
-  type PointerEvent,
-  type ReactNode,
-  type RefObject,
-  useCallback,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from "react";
+import { type ReactNode, type RefObject, useCallback, useLayoutEffect, useRef, useState } from "react";
 import type { ExitPreview, SupervisionAssigns } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { windowOf } from "../../widgets/virtual-rows.tsx";
 import { rowTarget } from "./row-actions.ts";
 import { COLUMN_HINTS, COLUMNS, TreeRow } from "./tree-row.tsx";
-import { rowIdOf, useTree } from "./use-tree.ts";
+import { useTree } from "./use-tree.ts";
 import type { VisibleRow } from "./visible-rows.ts";
 import "./tree-grid.css";
 
@@ -40,7 +32,6 @@ export interface TreeGridProps {
   /** Called when the user moves to a row by keyboard or click. */
   readonly onMove: (id: string) => void;
   /** The pointer rests on a row, or on none. */
-  readonly onHover: (id: string | null) => void;
 }
 
 /** Up to this many rows all are drawn: the browser's own search then finds every name. */
@@ -60,7 +51,6 @@ export function TreeGrid(props: TreeGridProps) {
   const tree = useTree({ ...props, reveal, grid });
   const { rows, focused } = tree;
 
-  const hover = useHover(props.onHover);
   const orphans = new Set(assigns.orphans);
   const drawn = drawnIndices(
     rows,
@@ -78,7 +68,6 @@ export function TreeGrid(props: TreeGridProps) {
       tabIndex={-1}
       onScroll={look}
       {...tree.handlers}
-      {...hover}
     >
       <Header />
       {/* biome-ignore lint/a11y/useSemanticElements: rows are placed one by one, which a table's rows cannot be. */}
@@ -129,26 +118,6 @@ function useViewport(grid: RefObject<HTMLDivElement | null>) {
     return () => observer.disconnect();
   }, [look, grid]);
   return { viewport, look };
-}
-
-/** Hover delay, long enough that a passing pointer triggers no request. */
-export const HOVER_REST_MS = 90;
-
-function useHover(onHover: (id: string | null) => void) {
-  const pending = useRef(0);
-  const resting = useRef<string | null>(null);
-  const take = (id: string | null, afterMs: number) => {
-    if (id === resting.current) return;
-    resting.current = id;
-    window.clearTimeout(pending.current);
-    pending.current = window.setTimeout(() => onHover(id), afterMs);
-  };
-  return {
-    onPointerOver: (event: PointerEvent) => {
-      if (event.pointerType !== "touch") take(rowIdOf(event.target), HOVER_REST_MS);
-    },
-    onPointerLeave: () => take(null, 0),
-  };
 }
 
 function Header() {

@@ -1,5 +1,5 @@
 /**
- * Holds the previewed row, the hovered row and the exit reason, and sends them to the worker as view parameters.
+ * Holds the previewed row and the exit reason, and sends them to the worker as view parameters.
  *
  * Invariant: until the user moves to a row, the selected process is previewed, or else the first child with siblings.
  */
@@ -10,7 +10,6 @@ type Looking = Pick<PageProps<"supervision">, "assigns" | "selection" | "params"
 
 export function useLooking({ assigns, selection, params, setParams }: Looking) {
   const [moved, setMoved] = useState<string | null>(null);
-  const [hover, setHover] = useState<string | null>(null);
   const [reason, setReason] = useState("killed");
   const [selected, setSelected] = useState(selection);
   // A selection made elsewhere moves the preview, but only once, so that the keyboard can move away from it.
@@ -22,10 +21,10 @@ export function useLooking({ assigns, selection, params, setParams }: Looking) {
   const isThere = moved !== null && assigns.rows[moved] !== undefined;
   const at = isThere ? moved : (rowOf(assigns, selection) ?? firstChild(assigns));
   useEffect(() => {
-    if (params["at"] === at && params["hover"] === hover && params["reason"] === reason) return;
-    setParams({ at, hover, reason });
-  }, [params, setParams, at, hover, reason]);
-  return { at, hover, setMoved, setHover, reason, setReason };
+    if (params["at"] === at && params["reason"] === reason) return;
+    setParams({ at, reason });
+  }, [params, setParams, at, reason]);
+  return { at, setMoved, reason, setReason };
 }
 
 function rowOf({ order, rows }: Looking["assigns"], selection: string | null): string | null {

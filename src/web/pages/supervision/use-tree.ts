@@ -176,7 +176,7 @@ function isLetter(key: string): boolean {
   return /^[a-z_]$/i.test(key);
 }
 
-export function rowIdOf(target: EventTarget | null): string | null {
+function rowIdOf(target: EventTarget | null): string | null {
   return target instanceof Element ? (target.closest("[data-row]")?.getAttribute("data-row") ?? null) : null;
 }
 

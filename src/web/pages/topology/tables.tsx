@@ -69,7 +69,7 @@ export function TopologyTables({ assigns: stage, selection, select }: PageProps<
       <Card title="Links">{table("Links", LINK_COLUMNS, Object.values(stage.links), ({ id }) => id)}</Card>
       <Card
         title="Processes"
-        hint={isComplete ? "" : "The first of each node; the Processes page has them all"}
+        hint={isComplete ? "" : "The first of each node; Supervisors › Processes has them all"}
       >
         {table("Processes", PROCESS_COLUMNS, processes, ({ pid }) => pid)}
       </Card>

@@ -1,4 +1,4 @@
-/** What crashed, and what its supervisor did about it. The whole tree is on the Processes page. */
+/** What crashed, and what its supervisor did about it. The whole tree is on the Supervisors page. */
 
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";

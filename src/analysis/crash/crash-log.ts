@@ -1,0 +1,190 @@
+/**
+ * Follows a world's recent crashes, exit by exit, and chooses the one to show. It only reads the world.
+ *
+ * Invariants: bounded; a capture never changes; restoring one and handling the same events gives the same crashes.
+ */
+
+import { SECOND_US } from "../../engine/base/index.ts";
+import { EVENT_KIND, type Node, Pid, type Process, type Term } from "../../engine/kernel/index.ts";
+import { isSupervisor, readSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
+import { EVALUATOR_LABEL } from "../../engine/world/console.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { World } from "../../engine/world/world.ts";
+import { processName } from "../narration/process-name.ts";
+import { type ChildSpec, type Crash, copyCrash, type Exit, exitIn, keyOf, liveProcess } from "./crash.ts";
+import {
+  type Attribution,
+  attribute,
+  type Ending,
+  isFinishedTask,
+  isOrderly,
+  recentCauses,
+} from "./exit-cause.ts";
+import { addressOf, awaitSuccessor, followResponse } from "./successors.ts";
+
+export interface CrashLogCapture {
+  readonly crashes: readonly Crash[];
+  /** The place of the crash to show, or -1. */
+  readonly shown: number;
+}
+
+/** A crash can cause an exit this long after its last one, because a child may use the usual shutdown time of 5 s. */
+const OPEN_US = 6 * SECOND_US;
+/** How long a crash stays on show although other processes crash by themselves. */
+const SHOWN_US = { deliberate: 30 * SECOND_US, other: 8 * SECOND_US } as const;
+const CRASHES_MAX = 8;
+/** Reading a supervisor takes time for each child, so a larger one is read only for a crash that is shown. */
+const CHILDREN_READ_MAX = 256;
+
+export class CrashLog {
+  /** The crash to tell now. */
+  shown: Crash | undefined = undefined;
+  /** By `keyOf`, whether the first crash causes a process's exit, where a comparison of two runs has settled that. */
+  verdicts: ReadonlyMap<number, boolean> | undefined = undefined;
+  readonly #world: World;
+  #crashes: Crash[] = [];
+  #captured: CrashLogCapture | undefined = undefined;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  /** The name of a process that exited in a recent crash. */
+  nameOf(pid: Pick<Pid, "node" | "serial">): string | undefined {
+    return this.#crashes.map((crash) => exitIn(crash, pid)).find(Boolean)?.name;
+  }
+
+  /** To be called by `Node.onExit`. */
+  recordExit(node: Node, process: Process, reason: Term): void {
+    const world = this.#world;
+    const before = node.trace.read(node.trace.seq - 1);
+    const isInput = before?.kind === EVENT_KIND.input && before.actor === process.pid.serial;
+    if (!isInput && !node.halting && isFinishedTask(process, reason, world.nowUs)) return;
+    const open = this.#crashes.filter(({ exits }) => world.nowUs - (exits.at(-1) as Exit).atUs <= OPEN_US);
+    const mayBegin = !isOrderly(reason) && !node.isCrowded;
+    if (!isInput && !mayBegin && open.length === 0) return;
+    const ending = { process, reason, causes: recentCauses(world, process, node.trace.seq) };
+    const crash = isInput
+      ? this.#begin(ending, { cause: "input" }, true)
+      : (this.#join(open, ending) ?? (mayBegin ? this.#beginUnasked(ending) : undefined));
+    if (crash === undefined) return;
+    this.#captured = undefined;
+    if (node.halting)
+      for (const other of node.processes())
+        if (other !== process) this.#add(crash, { process: other, reason, causes: [] }, { cause: "node" });
+  }
+
+  recordEvent(event: DomainEvent): void {
+    for (const crash of this.#crashes)
+      if (followResponse(this.#world, crash, event)) this.#captured = undefined;
+  }
+
+  capture(): CrashLogCapture {
+    this.#captured ??= {
+      crashes: this.#crashes.map(copyCrash),
+      shown: this.#crashes.indexOf(this.shown as Crash),
+    };
+    return this.#captured;
+  }
+
+  restore(capture: CrashLogCapture): void {
+    this.#crashes = capture.crashes.map(copyCrash);
+    this.shown = this.#crashes[capture.shown];
+    this.#captured = capture;
+  }
+
+  #join(open: readonly Crash[], ending: Ending): Crash | undefined {
+    const { pid } = ending.process;
+    const verdict = this.verdicts?.get(keyOf(pid));
+    if (verdict === false) return undefined;
+    for (const crash of verdict
+      ? open.filter(({ isDeliberate }) => isDeliberate).slice(0, 1)
+      : open.toReversed()) {
+      const how = attribute(this.#world, crash, ending) ?? (verdict && { cause: "indirect" as const });
+      if (!how) continue;
+      this.#add(crash, ending, how);
+      // An escalation is shown at once, unless it would displace the story of a kill.
+      if (how.cause === "gave_up" && this.shown?.exits[0].reason !== "killed") this.shown = crash;
+      return crash;
+    }
+    return undefined;
+  }
+
+  #beginUnasked(ending: Ending): Crash | undefined {
+    const [last] = ending.causes;
+    if (last?.kind !== EVENT_KIND.exit_signal) return this.#begin(ending, { cause: "own" }, false);
+    const sender = this.#world.nodes[last.peerNode]?.slots.find((one) => one?.pid.serial === last.peer);
+    // A supervisor that was asked to stop a child may do so with a kill.
+    if (sender !== undefined && isSupervisor(sender)) return undefined;
+    const how: Attribution = sender === undefined ? { cause: "own" } : { cause: "signal", by: sender.pid };
+    return this.#begin(ending, how, sender?.label === EVALUATOR_LABEL);
+  }
+
+  #begin(ending: Ending, how: Attribution, isDeliberate: boolean): Crash {
+    const { shown } = this;
+    const isShown =
+      isDeliberate ||
+      shown === undefined ||
+      shown.exits[0].successor?.pid === ending.process.pid ||
+      this.#world.nowUs - shown.exits[0].atUs >= SHOWN_US[shown.isDeliberate ? "deliberate" : "other"];
+    const specs = new Map<number, ChildSpec>();
+    const first = this.#describe(ending, how, specs, isShown);
+    const places = new Map([[keyOf(first.pid), 0]]);
+    const crash: Crash = {
+      isDeliberate,
+      exits: [first],
+      places,
+      specs,
+      awaited: new Map(),
+      responses: new Map(),
+    };
+    awaitSuccessor(this.#world, crash, 0);
+    if (isShown) this.shown = crash;
+    this.#crashes.push(crash);
+    if (this.#crashes.length > CRASHES_MAX) {
+      const spare = this.#crashes.slice(0, -1).filter((one) => one !== this.shown);
+      const evicted = spare.find((one) => !one.isDeliberate) ?? spare[0];
+      this.#crashes = this.#crashes.filter((one) => one !== evicted);
+    }
+    return crash;
+  }
+
+  #add(crash: Crash, ending: Ending, how: Attribution): void {
+    const key = keyOf(ending.process.pid);
+    const place = crash.places.get(key) ?? crash.exits.length;
+    const earlier = crash.exits[place];
+    // A failed start, or a helper of the restart, is no loss.
+    if (earlier === undefined && ending.process.spawnedAtUs > crash.exits[0].atUs) return;
+    crash.exits[place] = earlier
+      ? { ...earlier, successor: undefined }
+      : this.#describe(ending, how, crash.specs, crash === this.shown);
+    crash.places.set(key, place);
+    awaitSuccessor(this.#world, crash, place);
+  }
+
+  #describe({ process, reason }: Ending, how: Attribution, specs: Crash["specs"], isShown: boolean): Exit {
+    const { pid, label, parent, loop, rare } = process;
+    for (const one of [process, specs.has(keyOf(pid)) ? undefined : liveProcess(this.#world, parent)])
+      if (one !== undefined && (isShown || one.linkCount <= CHILDREN_READ_MAX)) readSpecs(one, specs);
+    const spec = specs.get(keyOf(pid));
+    return {
+      ...{ pid, label, parent, spec, reason, ...how },
+      name: processName(process, spec?.id),
+      address: addressOf(process),
+      kind: isSupervisor(process) ? "supervisor" : loop === undefined ? "process" : "server",
+      ownsTables: rare?.tables !== undefined,
+      atUs: this.#world.nowUs,
+      seq: this.#world.nodes[pid.node]?.trace.seq ?? 0,
+    };
+  }
+}
+
+function readSpecs(supervisor: Process, specs: Crash["specs"]): void {
+  const view = readSupervisor(supervisor);
+  if (view === undefined) return;
+  const { strategy, children } = view;
+  const isDynamic = strategy === "simple_one_for_one" || serverModuleOf(supervisor) !== "supervisor";
+  for (const { pid, id, restart } of children)
+    if (pid instanceof Pid)
+      specs.set(keyOf(pid), { supervisor: supervisor.pid, id, restart, strategy, isDynamic });
+}

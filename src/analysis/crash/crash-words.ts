@@ -1,0 +1,219 @@
+/** Puts the exits of a crash into words: as three cards, as a forecast, and in full. */
+
+import { groupBy, listedUpTo, nodeName, pluralize } from "../../engine/base/index.ts";
+import { formatTerm, type Pid, type Term } from "../../engine/kernel/index.ts";
+import { decideRestart } from "../../engine/otp/index.ts";
+import { formatCount, formatNumber } from "../figures/numbers.ts";
+import type { Budget, Exit } from "./crash.ts";
+
+export interface Telling {
+  /** At least one. */
+  readonly exits: readonly Exit[];
+  readonly nameOf: (pid: Pid | undefined) => string;
+  readonly reasonText: (reason: Term) => string;
+}
+
+export interface CrashCard {
+  readonly tone: "problem" | "response" | "good" | "warning";
+  readonly title: string;
+  readonly detail?: string;
+}
+
+/** Different names in one sentence of the full account. */
+const LISTED_MAX = 100;
+
+const RULES: Readonly<Record<string, string>> = {
+  one_for_all: "one_for_all restarts all its children.",
+  rest_for_one: "rest_for_one also restarts the children after it.",
+};
+
+const firstOf = ({ exits }: Telling): Exit => exits[0] as Exit;
+const isLost = ({ successor }: Exit): boolean => successor === undefined;
+
+/** Namesakes are counted. */
+function namesOf(exits: readonly Exit[]): string[] {
+  return [...groupBy(exits, ({ name }) => name)].map(([name, { length }]) =>
+    length === 1 ? name : `${formatCount(length)} ${name} processes`,
+  );
+}
+
+const inFull = (exits: readonly Exit[]): string => listedUpTo(LISTED_MAX, namesOf(exits));
+
+function inShort(exits: readonly Exit[]): string {
+  return namesOf(exits).length > 2 ? `${formatCount(exits.length)} processes` : inFull(exits);
+}
+
+function excessOf(budget: Budget | undefined): string {
+  return budget === undefined
+    ? ""
+    : `${pluralize(budget.used, "restart")} in ${budget.periodS} s, ${budget.max} allowed`;
+}
+
+/** Why a process exited, as a phrase that fits any tense and number. */
+export function causeText(telling: Telling, { cause, by, budget, reason, pid }: Exit): string {
+  switch (cause) {
+    case "input":
+    case "own":
+      return reason === "killed" ? "killed from outside" : `exit reason ${telling.reasonText(reason)}`;
+    case "signal":
+      return `exit signal from ${telling.nameOf(by)}`;
+    case "link":
+      return `linked to ${telling.nameOf(by)}`;
+    case "reaction":
+      return `in response to the exit of ${telling.nameOf(by)}`;
+    case "supervisor":
+      return `shut down by ${telling.nameOf(by)}`;
+    case "gave_up":
+      return `restart limit exceeded (${excessOf(budget)})`;
+    case "auto_shutdown":
+      return "automatic shutdown after a significant child";
+    case "missing":
+      return `unable to reach ${telling.nameOf(by)}`;
+    case "node":
+      return `${nodeName(pid.node)} goes down`;
+    case "indirect":
+      return `a later effect, with reason ${telling.reasonText(reason)}`;
+  }
+}
+
+/** The other exits in a few words, with their cause if they share one. `verb` is for one process and for several. */
+function othersText(telling: Telling, verb: readonly [string, string]): string {
+  const [first, ...others] = telling.exits as readonly [Exit, ...Exit[]];
+  if (others.some(({ cause }) => cause === "node")) return `All of ${nodeName(first.pid.node)} ${verb[0]}.`;
+  const [one] = others;
+  if (one === undefined) return `No other process ${verb[0]}.`;
+  const isShared = others.every(({ cause, by }) => cause === one.cause && by === one.by);
+  const nameOf: Telling["nameOf"] = (pid) => (pid === first.pid ? "it" : telling.nameOf(pid));
+  const why = isShared && one.by !== undefined ? `: ${causeText({ ...telling, nameOf }, one)}` : "";
+  return `${inShort(others)} ${verb[others.length === 1 ? 0 : 1]} too${why}.`;
+}
+
+export function whyLetGo(type: string, reason: Term): string {
+  return type === "temporary"
+    ? "a temporary child is never restarted"
+    : `a ${type} child is not restarted after exit reason ${formatTerm(reason, 40)}`;
+}
+
+export function whyRestart(type: string, reason: Term): string {
+  return type === "permanent"
+    ? "a permanent child is always restarted"
+    : `a ${type} child is restarted after an abnormal exit such as ${formatTerm(reason, 40)}`;
+}
+
+function whyLost({ spec, reason, cause }: Exit, exited: ReadonlySet<Pid>): string {
+  if (cause === "node") return "the node is down";
+  if (spec === undefined) return "no supervisor";
+  if (exited.has(spec.supervisor))
+    return spec.isDynamic ? "dynamic children are lost with their supervisor" : "the supervisor stopped too";
+  return decideRestart(spec.restart, reason) === "let_go"
+    ? whyLetGo(spec.restart, reason)
+    : "the restart is still to come";
+}
+
+/** Everything that stopped and why, who started what again, and what is not back. */
+export function crashLines(telling: Telling): string[] {
+  const { exits, nameOf } = telling;
+  const exited = new Set(exits.map(({ pid }) => pid));
+  const lines = (heading: string, some: readonly Exit[], why: (exit: Exit) => string): string[] =>
+    [...groupBy(some, why)]
+      .slice(0, LISTED_MAX)
+      .map(([text, group]) => `${heading} ${inFull(group)}: ${text}.`);
+  const starter = ({ successor }: Exit): string =>
+    `by ${nameOf(successor?.by)}${successor?.budget ? ` (${excessOf(successor.budget)})` : ""}`;
+  const back = exits
+    .filter((exit) => !isLost(exit))
+    .sort((a, b) => (a.successor?.pid.serial ?? 0) - (b.successor?.pid.serial ?? 0));
+  return [
+    ...lines("Exit of", exits, (exit) => causeText(telling, exit)),
+    ...lines("Restart of", back, starter),
+    ...lines("No restart of", exits.filter(isLost), (exit) => whyLost(exit, exited)),
+  ];
+}
+
+/** What would happen, in two sentences. */
+export function forecastText(telling: Telling): string {
+  const { exits, nameOf } = telling;
+  const first = firstOf(telling);
+  const lost = exits.filter(isLost);
+  const stops = `If it crashes, ${othersText(telling, ["stops", "stop"]).replace(/^(No other|All of)/, (words) => words.toLowerCase())}`;
+  if (exits.some(({ cause }) => cause === "node")) return stops;
+  if (exits.length === 1)
+    return `${stops} ${first.successor ? `${nameOf(first.successor.by)} restarts it.` : "It stays down."}`;
+  if (lost.length === 0 || lost.length === exits.length)
+    return `${stops} ${exits.length === 2 ? "Both" : "All"} ${lost.length === 0 ? "come back" : "stay down"}.`;
+  if (lost.length === exits.length - 1 && !isLost(first)) return `${stops} Only ${first.name} comes back.`;
+  return `${stops} ${inShort(lost)} ${lost.length === 1 ? "stays" : "stay"} down.`;
+}
+
+interface Circumstances {
+  readonly isByUser: boolean;
+  /** Whether what is not back by now is not about to come back. */
+  readonly isSettled: boolean;
+}
+
+/** Problem, response and result, as far as they are known. */
+export function crashCards(telling: Telling, { isByUser, isSettled }: Circumstances): CrashCard[] {
+  const { exits, nameOf, reasonText } = telling;
+  const { name, reason, cause, by } = firstOf(telling);
+  const actor = isByUser ? "You" : cause === "signal" ? nameOf(by) : undefined;
+  const verb =
+    reason === "killed" ? "killed" : decideRestart("transient", reason) === "restart" ? "crashed" : "stopped";
+  const title = actor ? `${actor} ${verb} ${name}.` : `${name} ${verb === "killed" ? "was killed" : verb}.`;
+  const detail =
+    exits.length === 1 && reason !== "killed"
+      ? `Reason: ${reasonText(reason)}`
+      : othersText(telling, ["stopped", "stopped"]);
+  const response = responseCard(telling, isSettled);
+  const isOver = isSettled || !exits.some(isLost);
+  return [
+    { tone: "problem", title, ...((isOver || exits.length > 1) && { detail }) },
+    ...(response ? [{ tone: "response" as const, ...response }] : []),
+    ...(isOver ? [resultCard(telling)] : []),
+  ];
+}
+
+function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "tone"> | undefined {
+  const { exits, nameOf } = telling;
+  const { spec, successor, reason } = firstOf(telling);
+  const top = exits.findLast(({ cause }) => cause === "gave_up" || cause === "auto_shutdown");
+  if (top !== undefined) {
+    const why = top.budget ? `${excessOf(top.budget)}.` : "A significant child had ended.";
+    const then = top.successor ? ` ${nameOf(top.successor.by)} restarted the whole branch.` : "";
+    return { title: `${top.name} ${top.budget ? "gave up" : "shut down"}.`, detail: `${why}${then}` };
+  }
+  if (successor?.budget !== undefined)
+    return {
+      title: `${nameOf(successor.by)} restarted it.`,
+      detail: RULES[spec?.strategy ?? ""] ?? `${spec?.strategy ?? "It"} restarts only the crashed child.`,
+    };
+  if (successor !== undefined) return { title: `${nameOf(successor.by)} started it again.` };
+  if (spec === undefined) return { title: "It had no supervisor." };
+  const supervisor = nameOf(spec.supervisor);
+  if (decideRestart(spec.restart, reason) === "restart")
+    return { title: `${supervisor} ${isSettled ? "could not restart" : "is restarting"} it.` };
+  const detail = `A${whyLetGo(spec.restart, reason).slice(1)}.`;
+  return isSettled ? { title: `${supervisor} did not restart it.`, detail } : undefined;
+}
+
+function resultCard(telling: Telling): CrashCard {
+  const { exits } = telling;
+  const first = firstOf(telling);
+  const lost = exits.filter(isLost);
+  if (lost.length === 0) {
+    const backUs =
+      exits.reduce((last, { successor }) => Math.max(last, successor?.atUs ?? 0), 0) - first.atUs;
+    return {
+      tone: "good",
+      title: `${exits.length === 1 ? "Back" : "All back"} ${backUs === 0 ? "at once" : `in ${formatNumber(backUs, "µs")}`}.`,
+      detail:
+        first.address === undefined
+          ? "The new process has another pid."
+          : "The same name leads to the new process.",
+    };
+  }
+  const exited = new Set(exits.map(({ pid }) => pid));
+  const [why = "", ...others] = new Set(lost.map((exit) => whyLost(exit, exited)));
+  const title = `${exits.length === 1 ? "It" : inShort(lost)} did not come back.`;
+  const detail = `${why.charAt(0).toUpperCase()}${why.slice(1)}.`;
+  return { tone: "warning", title, ...(exits.length > 1 && others.length === 0 && { detail }) };
+}

@@ -1,0 +1,145 @@
+/** Follows what supervisors do about a crash, and matches the processes that they start with those that exited. */
+
+import { SECOND_US } from "../../engine/base/index.ts";
+import { formatTerm, Pid, type Process, type Term } from "../../engine/kernel/index.ts";
+import { decideRestart, readSupervisor } from "../../engine/otp/index.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { World } from "../../engine/world/world.ts";
+import { hasRegistryKey, processName } from "../narration/process-name.ts";
+import { type Crash, type Exit, exitIn, keyOf, liveProcess, type Response, type Successor } from "./crash.ts";
+
+export function addressOf(process: Process): string | undefined {
+  return process.name ?? (hasRegistryKey(process) ? processName(process) : undefined);
+}
+
+const addressKey = (node: number, address: string | undefined): string => `${node} ${address}`;
+
+/** A supervisor and its successors share the place of its exit. */
+function childKey(crash: Crash, supervisor: Pid, id: Term): string {
+  return `${exitIn(crash, supervisor)?.pid ?? supervisor} ${formatTerm(id)}`;
+}
+
+/** A server that is started later than this is a new one, although it has the id of one that exited. */
+const REPLACED_US = 2 * SECOND_US;
+
+/** Dynamic children share their id. That of a task or of an Elixir module says nothing about whom the next child replaces. */
+function isKnownById({ spec, kind, name }: Exit): boolean {
+  return spec !== undefined && (!spec.isDynamic || (kind !== "process" && spec.id === name));
+}
+
+export function awaitSuccessor(world: World, crash: Crash, place: number): void {
+  const exit = crash.exits[place] as Exit;
+  const { pid, address, spec } = exit;
+  if (address !== undefined) crash.awaited.set(addressKey(pid.node, address), place);
+  if (spec === undefined || !isKnownById(exit)) return;
+  crash.awaited.set(childKey(crash, spec.supervisor, spec.id), place);
+  // A child that takes long to terminate can outlast the restart of its supervisor.
+  if (!spec.isDynamic) matchChildren(world, crash, exitIn(crash, spec.supervisor)?.successor?.pid);
+}
+
+/** Enters a domain event into the crash. Returns whether that changed it. */
+export function followResponse(world: World, crash: Crash, { name, data, atUs, node }: DomainEvent): boolean {
+  const { responses } = crash;
+  const respond = (supervisor: Pid, response: Response): boolean =>
+    responses.has(keyOf(supervisor)) && Boolean(responses.set(keyOf(supervisor), response));
+  switch (name) {
+    case "otp.child_terminated":
+      return childTerminated(crash, data);
+    case "otp.restart_intensity_reached": {
+      const budget = { used: data.restarts, max: data.intensity, periodS: data.period };
+      return respond(data.supervisor, { kind: "gave_up", budget });
+    }
+    case "otp.auto_shutdown":
+      return respond(data.supervisor, { kind: "auto_shutdown" });
+    case "otp.child_started":
+      return childStarted(world, crash, data);
+    case "otp.child_restarted": {
+      const { pid, previous, supervisor } = data;
+      if (pid === undefined || !respond(supervisor, { kind: "told" })) return false;
+      const place =
+        crash.places.get(keyOf(pid)) ??
+        (previous instanceof Pid ? crash.places.get(keyOf(previous)) : undefined);
+      const budget = { used: data.restartsInWindow, max: data.intensity, periodS: data.period };
+      if (place !== undefined) succeed(world, crash, place, { pid, atUs, by: supervisor, budget });
+      return true;
+    }
+    case "placement.copy_started": {
+      const { pid, id } = data;
+      const place = crash.exits.findIndex(
+        ({ spec, successor }) => spec?.id === id && (successor?.pid ?? pid) === pid,
+      );
+      if (place < 0 || !(pid instanceof Pid)) return false;
+      succeed(world, crash, place, { pid, atUs, by: world.nodes[node]?.ran?.pid });
+      return true;
+    }
+    default:
+      return false;
+  }
+}
+
+function childTerminated(
+  crash: Crash,
+  { supervisor, pid, reason }: DomainEvent<"otp.child_terminated">["data"],
+): boolean {
+  const key = keyOf(supervisor);
+  const exit = exitIn(crash, pid);
+  if ((crash.responses.get(key)?.kind ?? "told") !== "told") return false;
+  // What the supervisor does next is about another crash.
+  if (exit === undefined || exit.successor?.pid === pid) return crash.responses.delete(key);
+  const { strategy, restart = "temporary" } = exit.spec ?? {};
+  const takesSiblings =
+    (strategy === "one_for_all" || strategy === "rest_for_one") &&
+    decideRestart(restart, reason) === "restart";
+  crash.responses.set(key, { kind: takesSiblings ? "stopping_siblings" : "told" });
+  return true;
+}
+
+function childStarted(
+  world: World,
+  crash: Crash,
+  { supervisor, id, pid }: DomainEvent<"otp.child_started">["data"],
+): boolean {
+  if (crash.awaited.size === 0) return false;
+  const process = liveProcess(world, pid);
+  if (process === undefined) return false;
+  const place =
+    crash.awaited.get(addressKey(process.pid.node, addressOf(process))) ??
+    crash.awaited.get(childKey(crash, supervisor, id));
+  if (place === undefined) return false;
+  const { spec, address, atUs } = crash.exits[place] as Exit;
+  if (
+    spec?.isDynamic &&
+    (address === undefined ? world.nowUs - atUs > REPLACED_US : address !== addressOf(process))
+  )
+    return false;
+  succeed(world, crash, place, { pid: process.pid, atUs: world.nowUs, by: supervisor });
+  return true;
+}
+
+function succeed(world: World, crash: Crash, place: number, successor: Successor): void {
+  const exit = crash.exits[place] as Exit;
+  crash.exits[place] = { ...exit, successor };
+  crash.places.set(keyOf(successor.pid), place);
+  crash.awaited.delete(addressKey(exit.pid.node, exit.address));
+  const { spec } = exit;
+  if (
+    spec !== undefined &&
+    crash.awaited.delete(childKey(crash, spec.supervisor, spec.id)) &&
+    spec.isDynamic
+  ) {
+    const next = crash.exits.findIndex(
+      (one) => !one.successor && one.spec?.supervisor === spec.supervisor && one.name === exit.name,
+    );
+    if (next >= 0) awaitSuccessor(world, crash, next);
+  }
+  matchChildren(world, crash, successor.pid);
+}
+
+/** A new supervisor has started its children before it is announced itself. */
+function matchChildren(world: World, crash: Crash, supervisor: Pid | undefined): void {
+  const process = liveProcess(world, supervisor);
+  if (process === undefined) return;
+  for (const { id, pid } of readSupervisor(process)?.children ?? [])
+    if (pid instanceof Pid && !crash.places.has(keyOf(pid)))
+      childStarted(world, crash, { supervisor: process.pid, id, pid });
+}

@@ -1,0 +1,165 @@
+/** The run's latest crash for the Supervisors page: its cards, its rows in the tree, and its numbered steps. */
+
+import { type Exit, exitsOf, liveProcess } from "../../analysis/crash/crash.ts";
+import { causeText, crashCards, crashLines, type Telling } from "../../analysis/crash/crash-words.ts";
+import { processName } from "../../analysis/narration/process-name.ts";
+import { eventIdText } from "../../analysis/narration/why.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import { nodeName, SECOND_US } from "../../engine/base/index.ts";
+import { formatTerm, type Pid } from "../../engine/kernel/index.ts";
+import { decideRestart } from "../../engine/otp/index.ts";
+import { valueText } from "../../engine/world/messages.ts";
+import type { World } from "../../engine/world/world.ts";
+import type {
+  CrashStory,
+  ExitedRow,
+  Restart,
+  RestartStep,
+  SupervisionAssigns,
+} from "../assigns/supervision.ts";
+import { type FactsInTree, factsInTree } from "./process-facts.ts";
+
+type Rows = SupervisionAssigns["rows"];
+
+/** The words count all exits, and the pictures get the first ones. */
+const DRAWN_MAX = 200;
+/** Time for a process other than its supervisor to start a temporary child again. */
+const SETTLED_US = SECOND_US / 2;
+
+export function rowsByPid(rows: Rows): ReadonlyMap<string | null, string> {
+  return new Map(Object.values(rows).map(({ pid, id }) => [pid, id]));
+}
+
+export function tellingOf(world: World, exits: readonly Exit[], formerName?: (pid: Pid) => string): Telling {
+  const names = new Map(
+    exits.flatMap(({ pid, name, successor }) => [
+      [pid, name] as const,
+      [successor?.pid ?? pid, name] as const,
+    ]),
+  );
+  const trees: FactsInTree[] = [];
+  const liveName = (pid: Pid): string | undefined => {
+    const [node, process] = [world.nodes[pid.node], liveProcess(world, pid)];
+    if (node === undefined || process === undefined) return undefined;
+    trees[pid.node] ??= factsInTree(node);
+    return trees[pid.node]?.get(process)?.label ?? processName(process);
+  };
+  return {
+    exits,
+    nameOf: (pid) =>
+      pid === undefined
+        ? "another process"
+        : (names.get(pid) ?? liveName(pid) ?? formerName?.(pid) ?? pid.toString()),
+    reasonText: (reason) => valueText(reason, 60, world.scenario.messages),
+  };
+}
+
+/** Undefined before the first crash, and once its node has been crashed or restarted. */
+export function readCrash(
+  run: Run,
+  rows: Rows,
+  formerName: (pid: Pid) => string,
+): { readonly crash: CrashStory; readonly restart: Restart } | undefined {
+  const { world, crashes, notes } = run;
+  if (crashes.shown === undefined) return undefined;
+  const { pid, atUs, seq, cause } = crashes.shown.exits[0];
+  const outage = world.outages.items.findLast(({ node, peer }) => node === pid.node && peer === null);
+  const hasHalted = crashes.shown.exits.some(({ cause }) => cause === "node");
+  if (outage !== undefined && outage.atUs > atUs && (outage.isOver || !hasHalted)) return undefined;
+  const exits = exitsOf(world, crashes.shown);
+  const telling = tellingOf(world, exits, formerName);
+  const living = rowsByPid(rows);
+  const exited = placeExits(exits, rows, living);
+  const note = notes.findLast((one) => one.pid === pid.toString() && one.record.atUs === atUs);
+  const isByUser =
+    note === undefined
+      ? crashes.shown.isDeliberate && cause === "signal"
+      : note.number > (world.scenario.script?.length ?? 0);
+  const isDue = ({ successor, spec, reason }: Exit): boolean =>
+    successor === undefined &&
+    spec !== undefined &&
+    decideRestart(spec.restart, reason) === "restart" &&
+    isRestarting(spec.supervisor);
+  const waiting = new Set(
+    Object.values(rows).flatMap(({ state, parent }) => (state === "restarting" ? parent : [])),
+  );
+  const isRestarting = (supervisor: Pid): boolean => {
+    const process = liveProcess(world, supervisor);
+    return (
+      process !== undefined &&
+      (process.isHandling ||
+        process.mailboxLength > 0 ||
+        waiting.has(living.get(supervisor.toString()) ?? ""))
+    );
+  };
+  const isSettled =
+    hasHalted || (world.nowUs - (exits.at(-1) as Exit).atUs >= SETTLED_US && !exits.some(isDue));
+  const { successor } = exits[0] as Exit;
+  const crash = {
+    ...{ atUs, isByUser, exited },
+    event: eventIdText(pid.node, seq),
+    restarter: living.get(String(successor?.by)) ?? null,
+    cards: crashCards(telling, { isByUser, isSettled }),
+    lines: crashLines(telling),
+  };
+  return { crash, restart: restartOf(telling, crash) };
+}
+
+/** An exit belongs to the row of its successor or of its child specification. Otherwise it gets a row below its supervisor's. */
+function placeExits(exits: readonly Exit[], rows: Rows, living: ReturnType<typeof rowsByPid>): ExitedRow[] {
+  const byPid = new Map(exits.map((exit) => [exit.pid, exit]));
+  const parentOf = ({ spec, pid }: Exit): string => {
+    const above = spec && byPid.get(spec.supervisor);
+    return above ? rowOf(above) : (living.get(String(spec?.supervisor)) ?? nodeName(pid.node));
+  };
+  const rowOf = (exit: Exit): string => {
+    const { successor, spec, pid } = exit;
+    return (
+      living.get(String(successor?.pid)) ??
+      `${parentOf(exit)}/${spec?.isDynamic === false ? formatTerm(spec.id, 40) : pid}`
+    );
+  };
+  return exits.slice(0, DRAWN_MAX).map((exit) => {
+    const id = rowOf(exit);
+    return {
+      id,
+      parent: rows[id]?.parent ?? parentOf(exit),
+      label: exit.name,
+      kind: exit.kind === "supervisor" ? "supervisor" : "worker",
+      pid: exit.pid.toString(),
+      isBack: exit.successor !== undefined,
+    };
+  });
+}
+
+function restartOf(telling: Telling, { exited, event, atUs }: CrashStory): Restart {
+  const timed = exited.flatMap(
+    ({ id: row }, place): (readonly [atUs: number, order: number, RestartStep])[] => {
+      const exit = telling.exits[place] as Exit;
+      const { cause, successor, budget = null } = exit;
+      const kind = place === 0 ? "exited" : cause === "gave_up" ? cause : "stopped";
+      const reason = telling.reasonText(exit.reason);
+      const end = [
+        exit.atUs,
+        0,
+        { row, kind, reason, budget, ...(place > 0 && { cause: causeText(telling, exit) }) },
+      ] as const;
+      if (successor === undefined) return [end];
+      return [
+        end,
+        [
+          successor.atUs,
+          successor.pid.serial,
+          { row, kind: "restarted", reason: null, budget: successor.budget ?? null },
+        ],
+      ];
+    },
+  );
+  timed.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+  return {
+    id: event,
+    atUs,
+    tookUs: (timed.at(-1)?.[0] ?? atUs) - atUs,
+    steps: timed.map(([, , step]) => step),
+  };
+}

@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { Run } from "../../analysis/run/run.ts";
+import { compareForecasts } from "../../dev/testkit/sim/compare-forecasts.ts";
+import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { LANDING_RUN } from "../../web/state/session-address.ts";
+
+test("the forecast is the real kill, for every process of a platform node", { timeout: 600_000 }, () => {
+  const parameters = { ...LANDING_RUN.parameters, nodes: 3, agentsPerNode: 1, taskEveryMs: 1_000 };
+  const run = new Run({ ...optionsFor("platform", 42, parameters), checks: false });
+  run.advance(2_500_000, Number.POSITIVE_INFINITY);
+  const forecasts = compareForecasts(run);
+  expect(forecasts.size).toBeGreaterThan(40);
+  expect(forecasts.get("agent_01")).toMatchObject([
+    { successor: { by: run.world.nodes[0].names.get("distributed_supervisor") } },
+  ]);
+  expect(forecasts.get("root")).toHaveLength(run.world.nodes[0].processCount);
+});

@@ -1,0 +1,159 @@
+// What the Supervisors page forecasts, tells and draws for Elixir programs.
+
+import { expect, test } from "vitest";
+import { Run } from "../../analysis/run/run.ts";
+import { compareForecasts } from "../../dev/testkit/sim/compare-forecasts.ts";
+import { createProcessesView } from "../../host/views/processes-view.ts";
+import { createSupervisionView } from "../../host/views/supervision-view.ts";
+import { restartToDraw } from "../../web/pages/supervision/restarted-part.ts";
+import { foldTree } from "../../web/pages/supervision/tree-fold.ts";
+import { layOutTree } from "../../web/pages/supervision/tree-layout.ts";
+import { scenarioOfElixir } from "./load-elixir.ts";
+
+const CHAT = `defmodule Chat.Room do
+  use GenServer, restart: :temporary
+  def start_link(name), do: GenServer.start_link(__MODULE__, name, name: {:via, Registry, {Chat.Rooms, name}})
+  def init(_), do: {:ok, 0}
+end
+children = [{Registry, keys: :unique, name: Chat.Rooms}, {DynamicSupervisor, name: Chat.RoomSupervisor}]
+Supervisor.start_link(children, strategy: :one_for_one)
+for name <- ["lobby", "garden"], do: DynamicSupervisor.start_child(Chat.RoomSupervisor, {Chat.Room, name})`;
+
+/** Three workers in a Registry exceed their supervisor's restart limit together, and one takes time to terminate. */
+const POOL = `defmodule Worker do
+  use GenServer
+  def start_link(id), do: GenServer.start_link(__MODULE__, id, name: {:via, Registry, {Names, id}})
+  def init(id), do: {:ok, id}
+end
+defmodule Slow do
+  use GenServer
+  def start_link(_), do: GenServer.start_link(__MODULE__, 0)
+  def init(_), do: {:ok, Process.flag(:trap_exit, true)}
+  def terminate(_, _), do: Process.sleep(50)
+end
+defmodule Pool do
+  use Supervisor
+  def start_link(_), do: Supervisor.start_link(__MODULE__, 0)
+  def init(_) do
+    workers = for id <- 1..3, do: Supervisor.child_spec({Worker, id}, id: id)
+    Supervisor.init([Slow | workers], strategy: :one_for_one, max_restarts: 2)
+  end
+end
+Supervisor.start_link([{Registry, keys: :unique, name: Names}, Pool], strategy: :rest_for_one)`;
+
+/** No supervisor: a link, a monitor, a stale pid, a table, and a process that crashes in any case. */
+const LOOSE = `{:ok, store} = Agent.start(fn -> :ets.new(:rows, [:named_table]) end, name: Store)
+start = fn name, work -> Process.register(spawn(work), name) end
+repeat = fn work -> fn -> for _ <- 1..100, do: (Process.sleep(300); work.()) end end
+start.(:linked, fn -> Process.link(store); Process.sleep(:infinity) end)
+start.(:watcher, fn -> Process.monitor(store); receive do: (_ -> :ok) end)
+start.(:caller, repeat.(fn -> Agent.get(store, & &1) end))
+start.(:reader, repeat.(fn -> :ets.lookup(:rows, 1) end))
+start.(:doomed, fn -> Process.sleep(1500); exit(:tired) end)
+for n <- 1..3, do: send(:linked, n)`;
+
+async function open(text: string) {
+  const scenario = await scenarioOfElixir({ fileName: "program.exs", text });
+  const run = new Run({
+    scenario,
+    seed: 1,
+    parameters: { nodes: 1, ...scenario.newRunParameters },
+    resources: {},
+    checks: false,
+  });
+  const pass = () => run.advance(run.world.nowUs + 1e6, Number.POSITIVE_INFINITY);
+  const render = (params = {}) => createSupervisionView().render(run, { playing: false }, params);
+  const rowOf = (name: string) => Object.values(render().rows).find(({ label }) => label === name);
+  const kill = (name: string) => {
+    run.world.take({ kind: "kill_process", target: rowOf(name).pid, reason: "kill" });
+    pass();
+    return render();
+  };
+  pass();
+  return { run, render, kill, select: (name: string) => render({ at: rowOf(name).id }) };
+}
+
+function drawn(assigns): string[] {
+  const options = {
+    node: "n1",
+    subject: assigns.focus?.row,
+    isSelected: true,
+    opened: [],
+    linesMax: 12,
+    isOutline: false,
+  };
+  return layOutTree(foldTree(assigns, options), false, 30).items.map(({ label, note }) =>
+    `${label} ${note}`.trim(),
+  );
+}
+
+test.each(Object.entries({ CHAT, POOL, LOOSE }))(
+  "the forecast is the real kill, for every process of %s",
+  async (_, text) => {
+    expect(compareForecasts((await open(text)).run).size).toBeGreaterThanOrEqual(10);
+  },
+);
+
+test("rooms die with the Registry that they are linked to, under one name everywhere", async () => {
+  const { run, select, kill } = await open(CHAT);
+  const rooms = 'Chat.Room "lobby" and Chat.Room "garden"';
+  const before = select("Chat.Rooms.partition");
+  expect(before.preview.summary).toBe(
+    `If it crashes, ${rooms} stop too: linked to it. Only Chat.Rooms.partition comes back.`,
+  );
+  expect(before.focus.relations.map(({ label }) => label).join(" and ")).toBe(rooms);
+  expect(drawn(before)).toContain('Chat.Room "lobby" would stop');
+  expect(
+    createProcessesView()
+      .render(run, {}, {})
+      .rows.map(({ label }) => label),
+  ).toContain('Chat.Room "lobby"');
+  const after = kill("Chat.Rooms.partition");
+  expect(after.crash.cards).toMatchObject([
+    { detail: `${rooms} stopped too: linked to it.` },
+    { title: "Chat.Rooms restarted it." },
+    {
+      tone: "warning",
+      title: `${rooms} did not come back.`,
+      detail: "A temporary child is never restarted.",
+    },
+  ]);
+  expect(drawn(after)).toEqual(
+    expect.arrayContaining(['Chat.Room "lobby" stopped', "Chat.Rooms.partition restarted"]),
+  );
+  expect(restartToDraw(after).lanes.filter(({ caption }) => caption.includes("linked to"))).toHaveLength(2);
+});
+
+test("unsupervised processes are drawn, and each exit has its cause", async () => {
+  const { render, kill } = await open(LOOSE);
+  expect(drawn(render())).toEqual(expect.arrayContaining(["Store no supervisor", "linked 3 in mailbox"]));
+  expect(
+    kill("Store").crash.lines.map((line) => line.replace("reader and caller", "caller and reader")),
+  ).toEqual([
+    "Exit of Store: killed from outside.",
+    "Exit of linked: linked to Store.",
+    "Exit of watcher: in response to the exit of Store.",
+    "Exit of caller and reader: unable to reach Store.",
+    "No restart of Store, linked, watcher, caller and reader: no supervisor.",
+  ]);
+});
+
+test("a copy without the kill decides about exits that no signal explains", async () => {
+  const { select } = await open(`{:ok, store} = Agent.start(fn -> 0 end, name: Store)
+Process.register(spawn(fn -> Process.sleep(1200); true = Process.alive?(store); Process.sleep(:infinity) end), :checker)
+Process.register(spawn(fn -> Process.sleep(1300); send(:nobody, 1) end), :doomed)`);
+  expect(select("Store").preview.summary).toBe("If it crashes, checker stops too. Both stay down.");
+});
+
+test("a supervisor with nearly 10,000 children is drawn in a few lines, with the one whose mailbox grows", async () => {
+  const { select, render } =
+    await open(`Supervisor.start_link([{Task.Supervisor, name: Crowd}], strategy: :one_for_one)
+pids = for _ <- 1..9_990, do: elem(Task.Supervisor.start_child(Crowd, fn -> Process.sleep(:infinity) end), 1)
+for n <- 1..40, do: send(Enum.at(pids, 9_000), n)`);
+  const items = drawn(render());
+  expect(items.length).toBeLessThan(15);
+  expect(items.join()).toMatch(/Task 40 in mailbox.*9.98\d more/);
+  expect(select("Crowd").preview.summary).toMatch(
+    /^If it crashes, 9.990 Task processes stop too: linked to it\. Only Crowd comes back\.$/,
+  );
+}, 120_000);

@@ -1,0 +1,219 @@
+/**
+ * The live picture of one node's processes. It fills its container at any width: from left to right where that fits, else as an outline.
+ *
+ * Keys: Up and Down move through the items, Left to the parent, Right to the first child. Enter or Space selects or unfolds.
+ * Invariant: the focus stays on the tree and `aria-activedescendant` names the item, so items may vanish under it.
+ */
+import { type KeyboardEvent, type ReactNode, useId, useMemo, useRef, useState } from "react";
+import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
+import { Button } from "../../widgets/button.tsx";
+import { useContainerSize } from "../../widgets/use-container-size.ts";
+import { RELATION_WORDS } from "./row-messages.ts";
+import { type FoldOptions, foldTree, linesOf } from "./tree-fold.ts";
+import {
+  BOX_PX,
+  backlogPx,
+  layOutTree,
+  type PlacedItem,
+  routeRelations,
+  type TreeLayout,
+} from "./tree-layout.ts";
+import "./process-tree.css";
+
+interface ProcessTreeProps extends Pick<FoldOptions, "node" | "subject" | "isSelected"> {
+  readonly assigns: SupervisionAssigns;
+  readonly onSelect: (id: string) => void;
+  /** Any other key, with the current row. Return true if it was used. */
+  readonly onKey?: (key: string, id: string) => boolean;
+  /** Called for a count of processes that are too many to list here. */
+  readonly onUnlisted?: () => void;
+}
+
+const LINE_PX = { min: 30, max: 46 } as const;
+const LINES = { min: 8, max: 14 } as const;
+/** The padding, with the lanes of the relations or their legend. */
+const MARGIN_PX = { x: 48, y: 44 } as const;
+/** Rows that one press unfolds. */
+const UNFOLDED = 25;
+
+function layOutToFit(
+  assigns: SupervisionAssigns,
+  options: Omit<FoldOptions, "linesMax" | "isOutline">,
+  size: { width: number; height: number },
+): TreeLayout {
+  const room = size.height - MARGIN_PX.y;
+  const linesMax = Math.max(LINES.min, Math.min(LINES.max, Math.floor(room / LINE_PX.min)));
+  const layOut = (isOutline: boolean): TreeLayout => {
+    const items = foldTree(assigns, { ...options, linesMax, isOutline });
+    const linePx = Math.max(
+      LINE_PX.min,
+      Math.min(LINE_PX.max, 2 * Math.floor(room / linesOf(items, isOutline) / 2)),
+    );
+    return layOutTree(items, isOutline, linePx);
+  };
+  const wide = layOut(false);
+  // Notes come and go, so only the boxes decide.
+  return wide.items.every(({ x, width }) => x + width + 2 * MARGIN_PX.x <= size.width) ? wide : layOut(true);
+}
+
+export function ProcessTree(props: ProcessTreeProps): ReactNode {
+  const { assigns, node, subject, isSelected, onSelect, onUnlisted } = props;
+  const ref = useRef<HTMLDivElement>(null);
+  const size = useContainerSize(ref, true);
+  const [opened, setOpened] = useState<readonly string[]>([]);
+  const layout = useMemo(
+    () => size && layOutToFit(assigns, { node, subject, isSelected, opened }, size),
+    [assigns, node, subject, isSelected, opened, size],
+  );
+  const relations = isSelected && assigns.focus?.row === subject ? (assigns.focus?.relations ?? []) : [];
+  const lines = layout === null ? [] : routeRelations(layout, subject, relations);
+  const onPress = ({ id, shape, folded }: PlacedItem): void => {
+    if (folded.length > 0) setOpened([...opened, ...folded.slice(0, UNFOLDED)]);
+    if (shape !== "more") onSelect(id);
+    else if (folded.length === 0) onUnlisted?.();
+  };
+  const fold = (): void => {
+    setOpened([]);
+    ref.current?.querySelector<HTMLElement>("[role=tree]")?.focus();
+  };
+  return (
+    <div className="process-tree" ref={ref}>
+      {layout?.items.length === 0 && (
+        <p className="process-tree-empty">{`${node} ${assigns.rows[node]?.state === "down" ? "is down" : "has no process yet"}.`}</p>
+      )}
+      {layout !== null && layout.items.length > 0 && (
+        <Items {...props} {...{ layout, onPress }} width={lines.at(-1)?.right ?? layout.width}>
+          <path d={layout.edges} />
+          {lines.map(({ kind, path }) => (
+            <path key={kind} d={path} data-relation={kind} />
+          ))}
+        </Items>
+      )}
+      <div className="process-tree-legend">
+        {lines.map(({ kind }) => (
+          <span key={kind} data-relation={kind}>
+            {RELATION_WORDS[kind]}
+          </span>
+        ))}
+        {opened.length > 0 && <Button onPress={fold}>Fold</Button>}
+      </div>
+    </div>
+  );
+}
+
+interface ItemsProps extends Pick<ProcessTreeProps, "subject" | "onKey"> {
+  readonly layout: TreeLayout;
+  readonly width: number;
+  readonly onPress: (item: PlacedItem) => void;
+  /** The lines behind the items. */
+  readonly children: ReactNode;
+}
+
+function Items({
+  layout: { items, height },
+  width,
+  subject,
+  onPress,
+  onKey,
+  children,
+}: ItemsProps): ReactNode {
+  const prefix = useId();
+  const [movedTo, setMovedTo] = useState<string | undefined>(undefined);
+  const find = (id: string | null | undefined): PlacedItem | undefined =>
+    items.find((item) => item.id === id);
+  const active = find(movedTo) ?? find(subject) ?? (items[0] as PlacedItem);
+  const elementId = ({ id }: PlacedItem): string => `${prefix}${encodeURIComponent(id)}`;
+  const press = (item: PlacedItem): void => {
+    setMovedTo(item.shape === "more" ? item.folded[0] : undefined);
+    onPress(item);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.ctrlKey || event.metaKey || event.altKey || (event.shiftKey && event.key.startsWith("Arrow")))
+      return;
+    const target = neighbour(event.key, active, items);
+    if (target !== null) {
+      setMovedTo(target.id);
+      document.getElementById(elementId(target))?.scrollIntoView({ block: "nearest", inline: "nearest" });
+    } else if (event.key === "Enter" || event.key === " ") press(active);
+    else if (onKey?.(event.key, active.id) !== true) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <div
+      role="tree"
+      tabIndex={0}
+      aria-label="Supervision tree"
+      aria-activedescendant={elementId(active)}
+      onKeyDown={onKeyDown}
+      onClick={({ target }) => {
+        const item = find((target as Element).closest("[data-node]")?.getAttribute("data-node"));
+        if (item !== undefined) press(item);
+      }}
+    >
+      <div style={{ width, height }}>
+        <svg width={width} height={height} aria-hidden="true">
+          {children}
+        </svg>
+        {items.map((item) => (
+          <Item
+            key={item.id}
+            item={item}
+            id={elementId(item)}
+            isActive={item === active}
+            isSubject={item.id === subject}
+          />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+interface ItemProps {
+  readonly item: PlacedItem;
+  readonly id: string;
+  readonly isActive: boolean;
+  readonly isSubject: boolean;
+}
+
+function Item({ item, id, isActive, isSubject }: ItemProps): ReactNode {
+  const { x, y, width, label, note, backlog, children, folded } = item;
+  return (
+    // biome-ignore lint/a11y/useFocusableInteractive: the tree keeps the focus and names its active descendant.
+    <div
+      id={id}
+      role="treeitem"
+      aria-level={item.level}
+      aria-selected={isSubject}
+      aria-expanded={children.length > 0 || (folded.length > 0 ? false : undefined)}
+      data-node={item.id}
+      data-shape={item.shape}
+      data-tone={item.tone}
+      data-inner={item.isInner}
+      data-active={isActive}
+      style={{ left: x, top: y - BOX_PX / 2 }}
+    >
+      <span className="process-box" style={{ width }} title={label} translate="no">
+        {label}
+      </span>{" "}
+      {backlog > 0 && !item.isInner && (
+        <span className="process-backlog" style={{ width: backlogPx(backlog) }} />
+      )}
+      {note !== "" && <span className="process-note">{note}</span>}
+    </div>
+  );
+}
+
+/** Where a navigation key leads, which at an edge is the same item; null for any other key. */
+function neighbour(key: string, from: PlacedItem, items: readonly PlacedItem[]): PlacedItem | null {
+  const index = items.indexOf(from);
+  const targets: Readonly<Record<string, PlacedItem | undefined>> = {
+    ArrowDown: items[index + 1],
+    ArrowUp: items[index - 1],
+    ArrowLeft: items.find(({ id }) => id === from.parent),
+    ArrowRight: items.find(({ parent }) => parent === from.id),
+    Home: items[0],
+    End: items.at(-1),
+  };
+  return Object.hasOwn(targets, key) ? (targets[key] ?? from) : null;
+}

@@ -1,0 +1,74 @@
+/** The cards beside the picture: the subject's name in the registry, and what it does and what its crash would do. */
+import type { ReactNode } from "react";
+import { groupBy, listedUpTo } from "../../../engine/base/index.ts";
+import type { PageProps } from "../../page.ts";
+import { Card } from "../../parts/page.tsx";
+import { uiStore } from "../../state/hooks.ts";
+import { setPage, setParams } from "../../state/ui-store.ts";
+import { Button } from "../../widgets/button.tsx";
+import { NameLanes } from "../ownership/name-lanes.tsx";
+import { RELATION_WORDS } from "./row-messages.ts";
+import { nodeOf } from "./tree-fold.ts";
+import type { Subject } from "./use-subject.ts";
+
+interface SubjectCardsProps extends Pick<PageProps<"supervision">, "assigns" | "select"> {
+  readonly subject: Subject;
+}
+
+export function SubjectCards({
+  assigns,
+  select,
+  subject: { id, label, row, node, isSelected },
+}: SubjectCardsProps): ReactNode {
+  // The worker answers a selection one frame later.
+  const focus = assigns.focus?.row === id ? assigns.focus : null;
+  const { names = [] } = assigns;
+  const inspect = (section: string): void => {
+    select(row?.pid ?? null);
+    setParams(uiStore, "inspector", { section });
+  };
+  const openRegistry = (): void => {
+    setParams(uiStore, "ownership", { name: names[0]?.id });
+    setPage(uiStore, "ownership");
+  };
+  const relations = groupBy(isSelected ? (focus?.relations ?? []) : [], ({ kind }) => kind);
+  return (
+    <div className="supervisors-side">
+      {label !== undefined && (
+        <Card title={label}>
+          {!row?.pid && <p>It is not running.</p>}
+          {focus?.purpose && <p>{focus.purpose}</p>}
+          {focus?.exit && <p className="supervisors-forecast">{focus.exit.summary}</p>}
+          {focus?.exit?.basis && <p className="supervisors-basis">{focus.exit.basis}</p>}
+          {[...relations].map(([kind, others]) => (
+            // The picture has the relations within its node.
+            <p
+              key={kind}
+              className={
+                others.every((other) => nodeOf(other.row ?? "") === node) ? "visually-hidden" : undefined
+              }
+            >
+              {`${RELATION_WORDS[kind]}: ${listedUpTo(
+                4,
+                others.map((other) => other.label),
+              )}.`}
+            </p>
+          ))}
+          <div className="supervisors-inspect">
+            <Button disabled={!row?.pid} onPress={() => inspect("state")}>
+              State
+            </Button>
+            <Button disabled={!row?.pid} onPress={() => inspect("messages")}>
+              Messages
+            </Button>
+          </div>
+        </Card>
+      )}
+      {names.length > 0 && (
+        <Card title="Registry" action={<Button onPress={openRegistry}>All names</Button>}>
+          <NameLanes lanes={names} />
+        </Card>
+      )}
+    </div>
+  );
+}

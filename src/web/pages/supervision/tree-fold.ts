@@ -1,0 +1,174 @@
+/** Chooses which of a node's processes the picture draws, and folds the others into counts. */
+
+import { groupBy } from "../../../engine/base/index.ts";
+import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
+import { formatCount } from "../../widgets/format.ts";
+import { MARK_WORDS } from "./row-messages.ts";
+
+export interface TreeItem {
+  readonly id: string;
+  readonly label: string;
+  /** `more` stands for the siblings that are not drawn. */
+  readonly shape: "supervisor" | "worker" | "more";
+  readonly note: string;
+  readonly tone?: "forecast" | "loss" | "good" | "warning" | "bad" | undefined;
+  readonly backlog: number;
+  /** The listed rows that are folded into it, one level deep. */
+  readonly folded: readonly string[];
+  readonly children: readonly TreeItem[];
+}
+
+export interface FoldOptions {
+  readonly node: string;
+  /** The row that the page is about. */
+  readonly subject: string | undefined;
+  /** The user has selected the subject, so its children, links, monitors and forecast are drawn. */
+  readonly isSelected: boolean;
+  /** Rows that the user has unfolded. */
+  readonly opened: readonly string[];
+  /** Lines that fit without scrolling. */
+  readonly linesMax: number;
+  /** Children go below their supervisor, not beside it. */
+  readonly isOutline: boolean;
+}
+
+/** A process that is gone for good has only the first fields. */
+type Entry = Pick<SupervisionRow, "id" | "parent" | "label" | "kind"> & Partial<SupervisionRow>;
+
+/** A tree with no more processes is drawn whole, even if it has to be scrolled. */
+const WHOLE_MAX = 20;
+/** A larger one is filled up to this many lines with processes that nothing points at. */
+const FILLED_LINES = 9;
+/** Rows that are tried for each reason to draw one. */
+const WANTED_MAX = 12;
+
+const NATURAL = new Intl.Collator("en", { numeric: true });
+
+export function linesOf(items: readonly TreeItem[], isOutline: boolean): number {
+  return items.reduce((sum, { children }) => {
+    const below = linesOf(children, isOutline);
+    // Beside its children, a supervisor needs a second line for its note.
+    return sum + (isOutline || below === 0 ? below + 1 : Math.max(2, below));
+  }, 0);
+}
+
+export function nodeOf(id: string): string {
+  return id.split("/", 1)[0] as string;
+}
+
+function entriesOf({ order, loose = [], rows, crash }: SupervisionAssigns, node: string): readonly Entry[] {
+  const gone = crash?.exited.filter(({ id, isBack }) => !isBack && rows[id] === undefined) ?? [];
+  return [...[...order, ...loose].flatMap((id) => rows[id] ?? []), ...gone].filter(({ id }) =>
+    id.startsWith(`${node}/`),
+  );
+}
+
+/** The rows that matter now, the most important first. */
+function wantedRows(
+  { crash, focus }: SupervisionAssigns,
+  entries: readonly Entry[],
+  { subject, isSelected }: FoldOptions,
+): string[] {
+  const where = (holds: (entry: Entry) => unknown): string[] => entries.filter(holds).map(({ id }) => id);
+  const own = isSelected && focus?.row === subject ? focus : null;
+  return [
+    where(({ kind }) => kind === "agent").slice(0, 4),
+    where(({ backlog, state }) => backlog || state === "suspended" || state === "restarting"),
+    where(({ parent }) => isSelected && parent === subject),
+    Object.keys(own?.exit?.marks ?? {}),
+    crash?.exited.map(({ id }) => id) ?? [],
+    crash?.restarter ? [crash.restarter] : [],
+    own?.relations?.flatMap(({ row }) => row ?? []) ?? [],
+    where(({ depth, isRuntime }) => depth === 1 && !isRuntime).slice(0, 4),
+  ].flatMap((ids) => ids.slice(0, WANTED_MAX));
+}
+
+function noteOf(
+  entry: Entry,
+  { crash, preview, failover }: SupervisionAssigns,
+  options: FoldOptions,
+): Pick<TreeItem, "note" | "tone"> {
+  const { id, state = "stopped", backlog, kind, depth, isRuntime } = entry;
+  const waiting = backlog ? `${formatCount(backlog)} in mailbox` : "";
+  if (state !== "running")
+    return { note: waiting ? `${state}, ${waiting}` : state, tone: state === "stopped" ? "bad" : "warning" };
+  if (waiting) return { note: waiting, tone: "warning" };
+  const exit = crash?.exited.find((one) => one.id === id);
+  // The result of a kill stays in view until another process is selected.
+  const isForecast =
+    options.isSelected &&
+    preview?.row === options.subject &&
+    !(crash?.isByUser && crash.exited[0]?.id === options.subject);
+  const mark = isForecast ? preview?.marks[id] : undefined;
+  if (mark !== undefined)
+    return { note: MARK_WORDS[mark].short, tone: mark === "restarts" ? "forecast" : "loss" };
+  const move = failover?.moves.find(({ pid, from, to }) => pid === entry.pid && from !== to);
+  if (move !== undefined) return { note: `from ${move.from}`, tone: "good" };
+  if (exit?.isBack) return { note: "restarted", tone: "good" };
+  return { note: depth === 1 && kind !== "supervisor" && !isRuntime ? "no supervisor" : "" };
+}
+
+export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): readonly TreeItem[] {
+  const { node, subject, opened, linesMax, isOutline } = options;
+  const entries = entriesOf(assigns, node);
+  const byId = new Map<string | null | undefined, Entry>(entries.map((entry) => [entry.id, entry]));
+  const below = groupBy(entries, ({ parent }) => parent);
+  const ofProgram = entries.filter(({ isRuntime }) => !isRuntime);
+  const isWhole = ofProgram.length <= WHOLE_MAX;
+  const itemsBelow = (parent: string, drawn: ReadonlySet<Entry>): TreeItem[] => {
+    const all = below.get(parent) ?? [];
+    const rest = all.filter((entry) => !drawn.has(entry) && !entry.isRuntime);
+    if (rest.length === all.length) return [];
+    const count =
+      rest.length + ((parent === node ? assigns.unlisted?.[node] : byId.get(parent)?.hiddenCount) ?? 0);
+    // One process takes no more room than "1 more".
+    const isLastDrawn = count === 1 && rest.length === 1;
+    const shown = all.filter((entry) => drawn.has(entry) || (isLastDrawn && entry === rest[0]));
+    // A dynamic child is listed last after its restart, but should keep its place.
+    if (byId.get(parent)?.isDynamic)
+      shown.sort((a, b) => NATURAL.compare(a.label, b.label) || NATURAL.compare(a.id, b.id));
+    const items = shown.map((entry) => itemOf(entry, itemsBelow(entry.id, drawn)));
+    if (count === 0 || isLastDrawn) return items;
+    const more = {
+      id: `${parent}/`,
+      label: `${formatCount(count)} more`,
+      note: "",
+      backlog: 0,
+      children: [],
+    };
+    return [...items, { ...more, shape: "more", folded: rest.map(({ id }) => id) }];
+  };
+  const itemOf = (entry: Entry, children: readonly TreeItem[]): TreeItem => {
+    const { id, label, kind, strategy, backlog = 0, childCount } = entry;
+    const folded = children.length > 0 ? [] : (below.get(id) ?? []).map((child) => child.id);
+    const { note, tone } = noteOf(entry, assigns, options);
+    const showsStrategy =
+      children.length > 0 && (isWhole || id === subject || id === byId.get(subject)?.parent);
+    return {
+      ...{ id, tone, backlog, folded, children },
+      label: folded.length > 0 ? `${label} +${formatCount(childCount || folded.length)}` : label,
+      shape: kind === "supervisor" ? kind : "worker",
+      note: note || (showsStrategy && strategy !== label && strategy) || "",
+    };
+  };
+  let drawn: ReadonlySet<Entry> = new Set();
+  const draw = (id: string | undefined, limit?: number): void => {
+    const next = new Set(drawn);
+    for (let entry = byId.get(id); entry !== undefined; entry = byId.get(entry.parent)) next.add(entry);
+    if (
+      next.size > drawn.size &&
+      (limit === undefined || linesOf(itemsBelow(node, next), isOutline) <= limit)
+    )
+      drawn = next;
+  };
+  if (isWhole) drawn = new Set(ofProgram.length > 0 ? ofProgram : entries);
+  draw(subject);
+  for (const id of wantedRows(assigns, entries, options)) draw(id, linesMax);
+  // Dynamic supervisors change their size all the time, so the size does not decide.
+  const rank = ({ depth = 0, kind, isDynamic }: Entry): number =>
+    3 * depth + (kind !== "supervisor" ? 2 : isDynamic ? 1 : 0);
+  for (const { id } of ofProgram.toSorted((a, b) => rank(a) - rank(b)).slice(0, WANTED_MAX))
+    draw(id, Math.min(linesMax, FILLED_LINES));
+  for (const id of opened) draw(id);
+  return itemsBelow(node, drawn);
+}

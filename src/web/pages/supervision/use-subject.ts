@@ -1,0 +1,75 @@
+/** The process that the live picture is about: the selected one, followed across its restarts, or else one worth killing. */
+import { use, useEffect, useState } from "react";
+import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
+import type { PageProps } from "../../page.ts";
+import { ShowsOpenRun } from "../../shell/incident-line.tsx";
+import { uiStore } from "../../state/hooks.ts";
+import { nodeOf } from "./tree-fold.ts";
+
+export interface Subject {
+  readonly node: string;
+  /** A process that is gone for good has an id and a label, but no row. */
+  readonly id: string | undefined;
+  readonly label: string | undefined;
+  readonly row: SupervisionRow | undefined;
+  readonly isSelected: boolean;
+  /** Selects a row, without opening the inspector. */
+  readonly choose: (id: string) => void;
+}
+
+function suggestedOn({ order, loose = [], rows }: SupervisionAssigns, node: string): string | undefined {
+  const running = [...order, ...loose.toReversed()].flatMap((id) =>
+    rows[id]?.pid && nodeOf(id) === node ? rows[id] : [],
+  );
+  // A Registry's partition is no process that the program has written.
+  const isWorker = ({ kind, label, isRuntime }: SupervisionRow): boolean =>
+    kind === "worker" && !isRuntime && !label.endsWith(".partition");
+  return (running.find(({ kind }) => kind === "agent") ?? running.find(isWorker) ?? running[0])?.id;
+}
+
+function rowOfTarget({ rows, crash }: SupervisionAssigns, target: string | null): string | undefined {
+  if (target === null) return undefined;
+  return [...Object.values(rows), ...(crash?.exited ?? [])].find(
+    ({ id, pid }) => pid === target || id === target,
+  )?.id;
+}
+
+export function useSubject({
+  assigns,
+  selection,
+  select,
+  params,
+  setParams,
+}: PageProps<"supervision">): Subject {
+  const { rows, order, crash } = assigns;
+  const isOpenRun = use(ShowsOpenRun);
+  const entryOf = (id: string | undefined): Pick<SupervisionRow, "id" | "label" | "kind"> | undefined =>
+    rows[id ?? ""] ?? crash?.exited.find((exit) => exit.id === id);
+  // The row is remembered, because the selected pid may be several restarts old, or an event may be selected since.
+  const [remembered, remember] = useState<string | undefined>(undefined);
+  const found = selection === null ? undefined : (rowOfTarget(assigns, selection) ?? remembered);
+  if (found !== remembered) remember(found);
+  const selected = entryOf(found);
+  const killed = crash?.isByUser ? crash.exited[0]?.id : undefined;
+  const node = nodeOf(selected?.id ?? killed ?? order.find((id) => rows[id]?.pid) ?? order[0] ?? "n1");
+  const isSelected = selected !== undefined && selected.kind !== "node";
+  const id = isSelected
+    ? selected.id
+    : killed !== undefined && nodeOf(killed) === node
+      ? killed
+      : suggestedOn(assigns, node);
+  useEffect(() => {
+    if (params["at"] !== id || params["pid"] !== selection) setParams({ at: id, pid: selection });
+  }, [params, setParams, id, selection]);
+  const choose = (chosen: string): void => {
+    const target =
+      rows[chosen]?.kind === "node"
+        ? chosen
+        : (rows[chosen]?.pid ?? crash?.exited.find((exit) => exit.id === chosen)?.pid);
+    if (target === undefined) return;
+    const inspectorOpen = selection !== null && uiStore.getState().inspectorOpen;
+    select(target);
+    if (isOpenRun) uiStore.setState({ inspectorOpen });
+  };
+  return { node, id, label: entryOf(id)?.label, row: rows[id ?? ""], isSelected, choose };
+}
