@@ -55,7 +55,7 @@ export function ClusterCard(props: ClusterCardProps): ReactNode {
         <ClusterPicture
           data={picture}
           onNode={select}
-          hasLaneFigures={false}
+          isBrief
           {...{ requests, marks, onAgent, selection, playing, drawTimeUs, speed, ground }}
         />
       </div>

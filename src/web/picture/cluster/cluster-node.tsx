@@ -60,7 +60,7 @@ export function ClusterNode({
   onNode,
   onAgent,
 }: NodeProps): ReactNode {
-  const { name, timer, status, isCutOff } = data.nodes[index] as PictureNode;
+  const { name, term, timer, status, isCutOff } = data.nodes[index] as PictureNode;
   const [centre, radius, state] = [layout.points[index] as Point, layout.radius, stateOf(data, index)];
   const [tone, fill] =
     isCutOff && status === "up" ? (["warning", "plain"] as const) : (NODE_LOOKS[state] ?? []);
@@ -86,7 +86,7 @@ export function ClusterNode({
           at={ORIGIN}
           radius={radius + 4}
           share={timer.leftUs / timer.timeoutUs}
-          tone={state === "candidate" && !isCutOff ? "vote" : "warning"}
+          tone={(state === "candidate" || term === 0) && !isCutOff ? "vote" : "warning"}
         />
       )}
       {onNode === undefined ? (

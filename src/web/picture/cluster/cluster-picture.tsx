@@ -23,7 +23,7 @@ import {
 } from "./layout.ts";
 import { TuningLayer } from "./tuning-layer.tsx";
 import { useGlide } from "./use-glide.ts";
-import { describeCluster, type Note, notesOn, stateOf } from "./wording.ts";
+import { briefNotesOn, describeCluster, type Note, notesOn, stateOf } from "./wording.ts";
 import "./cluster.css";
 
 interface ClusterPictureProps extends Pick<NodeProps, "data" | "marks" | "selection" | "onNode" | "onAgent"> {
@@ -35,8 +35,8 @@ interface ClusterPictureProps extends Pick<NodeProps, "data" | "marks" | "select
   readonly speed?: number;
   /** Without a legend. */
   readonly isCompact?: boolean;
-  /** Whether each lane states its batch size and failures. False beside charts that do, and by default in a compact picture. */
-  readonly hasLaneFigures?: boolean;
+  /** For a page whose cards and charts tell the details: the lanes have no figures, and the notes are short. */
+  readonly isBrief?: boolean | undefined;
   /** Drawn above the links and below the nodes. */
   readonly ground?: ((layout: ClusterLayout) => ReactNode) | undefined;
   /** The caller's own notes on the node with this index. They come first. */
@@ -80,7 +80,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
               <Lanes
                 {...{ data, layout, lanes, requests, clients, speed }}
                 trials={marks?.trials}
-                hasFigures={props.hasLaneFigures ?? !props.isCompact}
+                hasFigures={!props.isBrief && !props.isCompact}
               />
             )}
             <Links {...{ data, layout, speed, hasHeartbeats }} />
@@ -93,7 +93,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
               <ClusterNode key={name} {...{ data, layout, index, marks, selection, onNode, onAgent }} />
             ))}
             <g pointerEvents="none">
-              <Notes {...{ data, layout, marks }} moreNotes={props.moreNotes} />
+              <Notes {...{ data, layout, marks }} moreNotes={props.moreNotes} isBrief={props.isBrief} />
               <Votes {...{ data, layout }} />
             </g>
           </>
@@ -114,9 +114,9 @@ const STATE_TONES: Readonly<Record<string, Note["tone"]>> = {
 };
 
 function Notes(
-  props: Pick<NodeProps, "data" | "layout" | "marks"> & Pick<ClusterPictureProps, "moreNotes">,
+  props: Pick<NodeProps, "data" | "layout" | "marks"> & Pick<ClusterPictureProps, "moreNotes" | "isBrief">,
 ): ReactNode {
-  const { data, layout, marks, moreNotes } = props;
+  const { data, layout, marks, moreNotes, isBrief } = props;
   // A state is written once: inside its node, or on the rim of one that is too small for it.
   const notes = data.nodes.map(({ name }, index) => {
     const state = stateOf(data, index);
@@ -124,7 +124,7 @@ function Notes(
     return [
       ...(moreNotes?.(index) ?? []),
       ...(tone && !isInside ? [{ tone, text: state, short: state }] : []),
-      ...notesOn(data, index).filter(({ text }) => !isInside || text !== state),
+      ...(isBrief ? briefNotesOn : notesOn)(data, index).filter(({ text }) => !isInside || text !== state),
       ...(hasLaneLabels(layout.lanes) ? [] : trialNotesOn(marks, index)),
       ...(marks?.notes[index] ?? []),
     ];
@@ -167,10 +167,14 @@ function legendOf({ data, requests, marks }: ClusterPictureProps): readonly Lege
   const hasLanes = requests?.clients !== undefined;
   const isPartitionLabelled = hasLanes && sidesOf(nodes.length, cuts).length > 1;
   const ballots = new Set(Object.values(marks?.ballots ?? {}));
-  // During a fault, the agents' goals matter only for a vote.
-  const isCalm = cuts.length === 0 && nodes.every(({ status }) => status === "up");
+  // The agents' goals decide routine votes, so they give way to a fault, a race of trials or a loss of accuracy.
+  const isCalm =
+    cuts.length === 0 &&
+    nodes.every(({ status }) => status === "up") &&
+    (marks?.trials.length ?? 0) <= 1 &&
+    marks?.lowScore === null;
   return [
-    agentEntries(isCalm || ballots.size > 0 ? marks : undefined),
+    agentEntries(isCalm ? marks : undefined),
     entry(
       requests !== undefined && !hasLanes,
       "request",
@@ -180,9 +184,18 @@ function legendOf({ data, requests, marks }: ClusterPictureProps): readonly Lege
     [...ballots]
       .flatMap((ballot) => (ballot ? BALLOT_MARKS[ballot] : []))
       .map(({ text, sign }) => ({ text, mark: <Badge at={ORIGIN} sign={sign} tone="vote" /> })),
-    entry(hasTimers, "election timer", <Ring at={ORIGIN} radius={7} share={0.7} tone="warning" />),
     entry(
-      leader === null && nodes.some(({ ballot }) => ballot !== null),
+      hasTimers,
+      "election timer",
+      <Ring
+        at={ORIGIN}
+        radius={7}
+        share={0.7}
+        tone={nodes.some(({ term }) => term > 0) ? "warning" : "vote"}
+      />,
+    ),
+    entry(
+      leader === null && data.hasQuorum && nodes.some(({ ballot }) => ballot !== null),
       "vote request",
       <g data-tone="vote">{VOTE_REQUEST}</g>,
     ),

@@ -103,6 +103,15 @@ export function notesOn(data: ClusterPictureData, index: number): readonly Note[
   return [...notes, title !== null && note("neutral", title)].filter((one) => one !== false);
 }
 
+/** The most important note in its short form. A crashed node needs none, and a lost majority is no single node's trouble. */
+export function briefNotesOn(data: ClusterPictureData, index: number): readonly Note[] {
+  const { status, ballot } = data.nodes[index] as PictureNode;
+  if (status === "down" || (ballot !== null && !data.hasQuorum)) return [];
+  return notesOn(data, index)
+    .slice(0, 1)
+    .map(({ tone, short }) => note(tone, short));
+}
+
 /** What is wrong on the clients' own node, in two words. */
 export function outsideTrouble({ outside }: ClusterPictureData): string | undefined {
   if (outside === undefined) return undefined;

@@ -70,7 +70,7 @@ export function trafficDifferences(
     ...compare({ name: "Requests that failed", format: formatCount }, totals("failed")),
     ...compare({ name: "Late answers", format: formatCount }, totals("late")),
     ...compare(
-      { name: "Capacity in busy times", format: formatCount, isMaximized: true, tolerance },
+      { name: "Mean capacity in busy times", format: formatCount, isMaximized: true, tolerance },
       means(busy, "capacity"),
     ),
     ...compare({ name: "p95 latency in calm times", format: formatLatency, tolerance }, means(calm, "p95Ms")),

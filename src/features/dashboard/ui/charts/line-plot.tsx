@@ -43,7 +43,7 @@ interface LinePlotProps {
   readonly children?: (scales: Scales) => ReactNode;
 }
 
-const [LEFT, TOP, RIGHT_MIN, LINE_HEIGHT] = [56, 8, 76, 15];
+const [LEFT, TOP, RIGHT_MIN, LINE_HEIGHT] = [56, 8, 85, 15];
 const STILL = { playing: false, drawTimeUs: (): number => 0 } as const;
 
 export function LinePlot(props: LinePlotProps): ReactNode {
@@ -66,7 +66,7 @@ export function pathOf(points: readonly CurvePoint[], { xOf, yOf }: Scales, gapS
 function Scene(props: LinePlotProps & { readonly canvas: Canvas }): ReactNode {
   const { canvas, spanS, range, ticks, hasTimes = true } = props;
   const lines = props.lines.filter(({ points }) => points.length > 0);
-  const right = canvas.width - Math.max(RIGHT_MIN, ...lines.map(({ label }) => textWidth(label, 13) + 4));
+  const right = canvas.width - Math.max(RIGHT_MIN, ...lines.map(({ label }) => textWidth(label, 13) + 14));
   const bottom = canvas.height - (hasTimes ? 20 : TOP);
   const shareOf = (value: number, [low, high]: SpanS): number =>
     Math.max(0, Math.min(1, (value - low) / (high - low || 1)));

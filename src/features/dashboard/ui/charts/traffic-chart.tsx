@@ -71,7 +71,12 @@ function linesOf(
       : pointsOf(stepsOf(run, spanS), ({ succeeded, late }) => succeeded - (late ?? 0));
   const answered = steps[0]?.late === null ? "answered" : "answered in time";
   return [
-    { label: hasCapacity ? "traffic" : "sent", tone: "accent", points: pointsOf(steps, ({ sent }) => sent) },
+    {
+      label: hasCapacity ? "traffic" : "sent",
+      isDashed: !hasCapacity,
+      tone: "accent",
+      points: pointsOf(steps, ({ sent }) => sent),
+    },
     { label: hasCapacity ? capacityLabel : answered, tone: "good", points: supplyOf(seconds) },
     ...others.map(({ label, tone, seconds: run }) => ({
       label,

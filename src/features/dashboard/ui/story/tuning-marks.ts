@@ -23,20 +23,29 @@ export function marksOf(
   const request = loop.isRequestCurrent ? loop.requested : null;
   const vote = loop.vote ?? (request ?? loop.inPlay)?.vote ?? null;
   const ageUs = nowUs - (vote?.decided?.atUs ?? nowUs);
-  const isRequested = vote?.id === request?.vote?.id;
+  // After a change of the data, the result comes from training and not from a vote.
+  const isRequested = vote?.id === request?.vote?.id && !request?.dip;
   // The ballots on the user's action stay with its result, unless a fault has followed or a rule has overruled them.
   const isCalm = nodes.every(({ status, isCutOff }) => status === "up" && !isCutOff);
   const isKept = isRequested && isCalm && !vote?.byInterest?.isOverruled && vote?.rolledBack === null;
-  const votes = vote !== null && vote.needed > 0 && (isKept || ageUs < SHOWN_US.ballots) ? vote.votes : [];
-  const noteOf = (verb: string, { variable, words }: ChangeData, value: string): Note => {
+  const votes =
+    vote !== null && vote.needed > 0 && (isCalm || isRequested) && (isKept || ageUs < SHOWN_US.ballots)
+      ? vote.votes
+      : [];
+  const noteOf = (
+    verb: string,
+    { variable, words }: ChangeData,
+    value: string,
+    isTitled = variable !== named,
+  ): Note => {
     const short = shortened(value, VALUE_LENGTH_MAX);
-    const title = variable === named ? "" : `${variableTitle(words)} `;
+    const title = isTitled ? `${variableTitle(words)} ` : "";
     return { tone: "vote", text: `${verb} ${title}${short}`, short: `${title || `${verb} `}${short}` };
   };
   const tried = request?.dip?.recovered == null ? request?.agentTrials.recent.at(-1) : undefined;
   const notesOn = (node: number): readonly Note[] => {
     if (vote !== null && votes.length > 0)
-      return node === leader && !isRequested ? [noteOf("vote on", vote, vote.candidate)] : [];
+      return node === leader && !isRequested ? [noteOf("vote:", vote, vote.candidate, true)] : [];
     if (tried?.node !== node) return [];
     const short = `${tried.title} ${shortened(tried.value, VALUE_LENGTH_MAX)}`;
     return [{ tone: "vote", text: `tried ${short}`, short }];
