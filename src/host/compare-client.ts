@@ -54,6 +54,7 @@ export function createCompareClient(startWorker: () => WorkerLike, deadlineMs = 
     facts: () => ask((remote) => remote.facts()),
     look: (request) => ask((remote) => remote.look(request)),
     followUntuned: (spec, untilUs) => ask((remote) => remote.followUntuned(spec, untilUs)),
+    measureTraffic: (specs, untilUs) => ask((remote) => remote.measureTraffic(specs, untilUs)),
     end: () => end("The comparison was closed."),
   };
 }

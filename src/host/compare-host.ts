@@ -19,6 +19,7 @@ import type {
   DivergenceFacts,
   Look,
   LookRequest,
+  MeasuredTraffic,
   RunCurves,
   RunSpec,
   UntunedCurves,
@@ -28,6 +29,7 @@ import { CompareViewport } from "./compare-viewport.ts";
 import type { Driving } from "./live-view.ts";
 import { type LoadResource, openSpec } from "./open-spec.ts";
 import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
+import { TrafficRuns } from "./traffic-runs.ts";
 import { UntunedRun } from "./untuned-run.ts";
 import { bugProblem, variationsOf } from "./variations.ts";
 import { eventRow } from "./views/event-rows.ts";
@@ -51,6 +53,7 @@ const NONE_OPEN = { ok: false, error: "Nothing is being compared; choose what to
 export class CompareHost implements CompareApi {
   readonly #options: CompareHostOptions;
   readonly #untuned: UntunedRun;
+  readonly #traffic: TrafficRuns;
   #lockstep: Lockstep | undefined;
   /** The specification of run B, and a viewport on it that is created on first use. */
   #b: RunSpec | undefined;
@@ -58,6 +61,7 @@ export class CompareHost implements CompareApi {
 
   constructor(options: CompareHostOptions) {
     this.#options = options;
+    this.#traffic = new TrafficRuns(options.loadResource);
     this.#untuned = new UntunedRun(options.loadResource);
   }
 
@@ -117,14 +121,20 @@ export class CompareHost implements CompareApi {
   }
 
   async followUntuned(spec: RunSpec, untilUs: number): Promise<Reply<UntunedCurves>> {
+    return this.#inPiece((hasTime) => this.#untuned.follow(spec, untilUs, hasTime));
+  }
+
+  async measureTraffic(specs: readonly RunSpec[], untilUs: number): Promise<Reply<MeasuredTraffic>> {
+    return this.#inPiece((hasTime) => this.#traffic.measure(specs, untilUs, hasTime));
+  }
+
+  #inPiece<T>(work: (hasTime: () => boolean) => Promise<Reply<T>>): Promise<Reply<T>> {
     const { clock } = this.#options;
     const endMs = clock() + PIECE_MS;
-    return this.#untuned
-      .follow(spec, untilUs, () => clock() < endMs)
-      .catch((error: unknown) => ({
-        ok: false,
-        error: error instanceof Error ? error.message : String(error),
-      }));
+    return work(() => clock() < endMs).catch((error: unknown) => ({
+      ok: false,
+      error: error instanceof Error ? error.message : String(error),
+    }));
   }
 
   #with<T>(work: (lockstep: Lockstep) => Reply<T>): Reply<T> {

@@ -5,6 +5,7 @@
  * Invariant: plain, structured-cloneable data; every reply is a `Reply`.
  */
 
+import type { TrafficSecond } from "../analysis/cluster/traffic.ts";
 import type { DifferenceRow } from "../analysis/compare/difference.ts";
 import type { FieldDifference } from "../analysis/compare/field-difference.ts";
 import type { InputRecord } from "../engine/world/input.ts";
@@ -96,6 +97,12 @@ export interface UntunedCurves {
   readonly objectives: Readonly<Record<string, readonly CurvePoint[]>>;
 }
 
+export interface MeasuredTraffic {
+  readonly isThere: boolean;
+  /** In the order of the specs. */
+  readonly runs: readonly (readonly TrafficSecond[])[];
+}
+
 export interface CompareApi {
   /** The parameters say which features the scenario has, and whether it comes from a user's code. */
   variations(scenario: string, parameters?: Parameters): Promise<Reply<Variations>>;
@@ -110,4 +117,6 @@ export interface CompareApi {
   look(request: LookRequest): Promise<Reply<Look>>;
   /** Advances this run's copy with `tuning=off` for about 100 ms. It is independent of the two compared runs. */
   followUntuned(spec: RunSpec, untilUs: number): Promise<Reply<UntunedCurves>>;
+  /** Advances these runs for about 100 ms, and gives each one's seconds so far. Other specs than before start afresh. */
+  measureTraffic(specs: readonly RunSpec[], untilUs: number): Promise<Reply<MeasuredTraffic>>;
 }

@@ -30,6 +30,7 @@ export function startComparing(): CompareClient {
     facts: () => latest().facts(),
     look: (request) => latest().look(request),
     followUntuned: (spec, untilUs) => clientFor(spec.parameters).followUntuned(spec, untilUs),
+    measureTraffic: (specs, untilUs) => clientFor(specs[0]?.parameters).measureTraffic(specs, untilUs),
     end: () => current?.client.end(),
   };
 }

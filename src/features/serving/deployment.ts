@@ -32,6 +32,8 @@ import { failedValidOf, NO_TRAFFIC } from "./model/traffic.ts";
 import { clientNode, loadOn } from "./read-clients.ts";
 import { readTraffic } from "./readings.ts";
 
+const TRADE_OFF = { variable: "inference_batch_size", ends: ["faster answers", "more capacity"] } as const;
+
 /** The gateway is the last of a node's servers to start. */
 function hasLoadedModel(ctx: Context): boolean {
   return ctx.whereis(GATEWAY) !== undefined && localRegistry(ctx)?.stable != null;
@@ -86,6 +88,8 @@ export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>
       ...(hasFailurePenalty(parameters) && { penalised: METRICS.failed.id }),
       secondIn: (telemetry) => featureSample(telemetry, "serving"),
       objectiveMs: Number(parameters.latencyObjectiveMs),
+      tradeOff: TRADE_OFF,
+      setLoad: (requests) => ({ kind: "set_inference_load", target: "network", requests }),
       readLoad(nodes) {
         const clients = clientNode(nodes);
         return clients && loadOn(clients, Number(parameters.requestsPerSecond));

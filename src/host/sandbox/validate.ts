@@ -70,6 +70,12 @@ const exportFile = v.pipe(
 
 const divergence = v.nullable(v.object({ atUs: number, node: text, common: number }));
 const progress = { atUs: number, content: divergence, course: divergence };
+const trafficSeconds = v.array(
+  v.object({
+    ...v.entriesFromList(["atS", "sent", "succeeded", "failed"], number),
+    ...v.entriesFromList(["late", "capacity", "p95Ms", "meanMs"], v.nullable(number)),
+  }),
+);
 const curve = v.array(v.tuple([number, number]));
 const curves = v.object({ telemetry: v.object({}), variables: v.object({}) });
 
@@ -113,9 +119,10 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
     atUs: number,
     isThere: v.boolean(),
     score: curve,
-    clients: v.array(v.object({ atS: number, succeeded: number, failed: number, p95Ms: v.nullable(number) })),
+    clients: trafficSeconds,
     objectives: v.record(text, curve),
   }),
+  measureTraffic: v.object({ isThere: v.boolean(), runs: v.array(trafficSeconds) }),
   look: v.object({
     atUs: number,
     assigns: v.nullable(v.object({})),

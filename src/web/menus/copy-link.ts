@@ -31,6 +31,12 @@ async function withProject(session: Session, hash: string): Promise<string> {
   return linker.ok ? linker.value.projectLink(session, hash, address) : hash;
 }
 
+/** For a result that only its link can show, so a long link is copied too. */
+export async function copyResultLink(session: Session, uiStore: UiStore): Promise<void> {
+  const hash = await withProject(session, session.linkHash());
+  await copy(hash, `It opens this result.${fileNote(hash)}`, uiStore);
+}
+
 export async function copyCourseLink(shown: CoursePlace, uiStore: UiStore): Promise<void> {
   const links = await tryLoadCode(() => import("../../teaching/course/ui/chapter-link.ts"));
   if (!links.ok) return addNotice(uiStore, "problem", links.error);

@@ -31,11 +31,13 @@ interface StoryCardsProps {
   readonly label?: string;
   /** Up to three. The places of those that are still to come stay empty, so that the page below does not move. */
   readonly cards: readonly StoryCard[];
+  /** The cards hold running counts, which a screen reader should not announce. */
+  readonly isCounting?: boolean;
 }
 
-export function StoryCards({ label = "What happened", cards }: StoryCardsProps): ReactNode {
+export function StoryCards({ label = "What happened", cards, isCounting }: StoryCardsProps): ReactNode {
   return (
-    <ol className="story-cards" aria-label={label} aria-live="polite">
+    <ol className="story-cards" aria-label={label} aria-live={isCounting ? "off" : "polite"}>
       {cards.map(({ tone, title, detail, actions }, place) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a card is identified by its place.
         <li key={place} data-tone={tone}>

@@ -12,6 +12,7 @@ import { PageIntro } from "../../../web/parts/story-cards.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import type { OverviewData } from "../view/assigns.ts";
+import { RoundScreen } from "./challenge/entry.tsx";
 import { ChartCards } from "./charts/chart-cards.tsx";
 import { ClusterCard } from "./cluster-card.tsx";
 import { FaultButtons } from "./fault-buttons.tsx";
@@ -31,6 +32,8 @@ const Comparison = lazyComponent(async () => (await import("./charts/comparison.
 export function PageComponent(props: PageProps<"overview">): ReactNode {
   const { data } = props.assigns;
   if (data === null) return <NoPlatform />;
+  const { rules, round } = data.challenge ?? {};
+  if (rules && round) return <RoundScreen {...props} {...{ data, rules, round }} />;
   return <Overview {...props} data={data} />;
 }
 
@@ -75,7 +78,7 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
                 dip={loop?.requested?.dip}
                 toggle={chart.canCompare ? toggle : null}
               />
-              <VariableCard track={variable} push={push} />
+              <VariableCard track={variable} rules={data.challenge?.rules} push={push} />
               {served ?? <PredictionsCard predictions={predictions} />}
             </div>
           </>

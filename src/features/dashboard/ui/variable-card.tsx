@@ -4,12 +4,15 @@ import { type CSSProperties, memo, type ReactNode } from "react";
 import type { VariableWords } from "../../../analysis/tuning/variable-wording.ts";
 import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
 import { placeText, textWidth, variableAxis, withoutOverlap } from "../../../web/picture/search/scales.ts";
+import type { Rules } from "../challenge/rules.ts";
 import { capitalised } from "../view/messages.ts";
 import type { TriedMark, VariableTrack } from "../view/variable-track.ts";
+import { ChallengeButton } from "./challenge/entry.tsx";
 import "./variable-card.css";
 
 interface VariableCardProps {
   readonly track: VariableTrack | null;
+  readonly rules: Rules | undefined;
   readonly push: (params: { readonly variable: string }) => void;
 }
 
@@ -27,7 +30,7 @@ function titleOf({ name, title, unit }: VariableWords): string {
   return `${title === undefined ? name : capitalised(title)}${unit === undefined ? "" : ` (${unit})`}`;
 }
 
-export const VariableCard = memo(function VariableCard({ track, push }: VariableCardProps): ReactNode {
+export const VariableCard = memo(function VariableCard({ track, rules, push }: VariableCardProps): ReactNode {
   return (
     <section className="part-card variable-card" aria-label="Setting">
       <header>
@@ -46,6 +49,7 @@ export const VariableCard = memo(function VariableCard({ track, push }: Variable
             ))}
           </select>
         )}
+        {rules && <ChallengeButton rules={rules} />}
       </header>
       <ul className="variable-track">{track && <Marks track={track} />}</ul>
     </section>

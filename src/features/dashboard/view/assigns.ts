@@ -20,6 +20,7 @@ import type { QuorumStatus } from "../../../platform/foundation/consensus/index.
 import type { ErrorReading } from "../../../platform/foundation/errors/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { Challenge } from "../challenge/rules.ts";
 import type { TuningData } from "../story/tuning-data.ts";
 import type { Verb } from "./lifecycle.ts";
 import type { Offers } from "./offers.ts";
@@ -43,6 +44,8 @@ export interface OverviewAssigns extends PageAssigns<OverviewData>, OverviewAddi
 }
 
 export interface OverviewData {
+  /** Null where the run does not offer "Tune it yourself". */
+  readonly challenge: Challenge | null;
   readonly figures: Figures;
   readonly chart: OverviewChart;
   /** Null until the variables are declared. */

@@ -49,7 +49,7 @@ export function readOffers(
 ): Offers {
   const { world } = run;
   return {
-    traffic: trafficToggle(readClientFigures(world.nodes)?.readLoad(world.nodes)),
+    traffic: trafficToggle(world),
     handwriting: handwritingToggle(world),
     kill: killOffer(picture),
     crash: crashToggle(picture),
@@ -62,17 +62,24 @@ export function readOffers(
 /** The preset's own traffic stays below this multiple of the normal rate. */
 const SURGE_FACTOR = 2;
 
-function trafficToggle(load: ClientLoad | undefined): Toggle | null {
-  if (load === undefined) return null;
-  const { perSecond, normal, max } = load;
+/** The requests a second in a surge. Undefined where the normal rate leaves no room for one. */
+export function surgeRate({ normal, max }: ClientLoad): number | undefined {
   const surge = Math.min(max, Math.round(10 * normal));
-  if (surge <= SURGE_FACTOR * normal) return null;
+  return surge > SURGE_FACTOR * normal ? surge : undefined;
+}
+
+function trafficToggle({ nodes }: World): Toggle | null {
+  const clients = readClientFigures(nodes);
+  const load = clients?.readLoad(nodes);
+  const surge = load && surgeRate(load);
+  if (clients === undefined || load === undefined || surge === undefined) return null;
+  const { perSecond, normal } = load;
   const isReverse = perSecond > SURGE_FACTOR * normal;
   const requests = isReverse ? Math.round(normal) : surge;
   return {
     title: isReverse ? "End the surge" : `${Math.round(surge / normal)}× traffic`,
     description: `The clients send ${pluralize(requests, "request")} a second`,
-    action: { kind: "set_inference_load", target: "network", requests },
+    action: clients.setLoad(requests),
     isReverse,
   };
 }

@@ -15,6 +15,7 @@ import {
   readStatus,
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+import { readChallenge } from "../challenge/read-challenge.ts";
 import { readTuningData } from "../story/read-tuning-data.ts";
 import type { Figures, OverviewData } from "./assigns.ts";
 import { readFocus } from "./focus.ts";
@@ -53,6 +54,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     figures: figuresOf(run, health, agents),
     chart: readOverviewChart(run, focus, params["untuned"] === true),
     variable: focus.variable === undefined ? null : readVariableTrack(run, focus.variable),
+    challenge: readChallenge(run),
     picture,
     offers: readOffers(run, health, picture),
     loop: readTuningData(run),

@@ -1,6 +1,7 @@
 /** What clients outside the cluster get, for pages that would otherwise show only what the nodes measure of it. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import type { Action } from "../../../engine/world/input.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { Goal, LiveStudy } from "../../tuning/model/index.ts";
 
@@ -15,6 +16,7 @@ export interface ClientSecond {
   readonly failed: number;
   /** Of the answers; null without any. */
   readonly p95Ms: number | null;
+  readonly meanMs: number | null;
 }
 
 /** In requests a second: the rate that the load generator is set to, the run's normal one, and the highest possible. */
@@ -34,6 +36,10 @@ interface ClientFigures {
   readonly objectiveMs: number;
   /** Undefined where each node generates its own load. */
   readonly readLoad: (nodes: readonly Node[]) => ClientLoad | undefined;
+  /** The action that makes the clients send a steady number of requests a second. */
+  readonly setLoad: (perSecond: number) => Action;
+  /** The live variable that "Tune it yourself" offers, and what its low and its high values are good for. */
+  readonly tradeOff?: { readonly variable: string; readonly ends: readonly [low: string, high: string] };
 }
 
 /** The hook through which a feature reports what its clients see. Only observers read it. */

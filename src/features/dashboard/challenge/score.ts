@@ -1,0 +1,48 @@
+/** The rivals of a round, and how all three runs are scored. */
+
+import type { TrafficSecond } from "../../../analysis/cluster/traffic.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
+import type { RunSpec } from "../../../host/compare-protocol.ts";
+import { hasInput, movedValue, ROUND, type Rules } from "./rules.ts";
+
+export interface Score {
+  /** The requests that were late or failed. */
+  readonly lost: number;
+  /** The mean latency outside the surge, in whole milliseconds. Null before the first answer. */
+  readonly quietMs: number | null;
+}
+
+/** The time that the queues get to empty after the surge. */
+const DRAIN_S = 2;
+
+/** The rivals get the whole script and any fault that the player has added, but none of the player's values. */
+export function rivalsOf(player: RunSpec, rules: Rules): readonly [agents: RunSpec, untuned: RunSpec] {
+  const added = player.inputs.filter(
+    (input) =>
+      input.atUs <= ROUND.endS * SECOND_US &&
+      !hasInput(rules.script, input) &&
+      movedValue(rules, input.action) === undefined &&
+      input.action.target !== rules.variable.name,
+  );
+  const inputs = [...rules.script, ...added].sort((a, b) => a.atUs - b.atUs);
+  const withTuning = (tuning: string): RunSpec => ({
+    ...player,
+    inputs,
+    parameters: { ...player.parameters, tuning },
+  });
+  return [withTuning("on"), withTuning("off")];
+}
+
+/** From the start of the round up to `untilS`. Undefined if the run has not been computed that far. */
+export function scoreOf(seconds: readonly TrafficSecond[], untilS: number): Score | undefined {
+  if (untilS > (seconds.at(-1)?.atS ?? 0) && untilS > ROUND.startS) return undefined;
+  const counted = seconds.filter(({ atS }) => atS > ROUND.startS && atS <= untilS);
+  const quiet = counted.filter(({ atS }) => atS <= ROUND.surgeS || atS > ROUND.surgeEndS + DRAIN_S);
+  const answers = sumBy(quiet, ({ succeeded }) => succeeded);
+  const totalMs = sumBy(quiet, ({ succeeded, meanMs }) => succeeded * (meanMs ?? 0));
+  return {
+    lost: sumBy(counted, ({ late, failed }) => (late ?? 0) + failed),
+    quietMs: answers === 0 ? null : Math.round(totalMs / answers),
+  };
+}

@@ -1,0 +1,28 @@
+/** The parts of "Tune it yourself" that the Overview holds. Everything else is fetched on first use. */
+
+import type { ReactNode } from "react";
+import { tryLoadCode } from "../../../../host/load-code.ts";
+import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
+import { noticeLoadFailure } from "../../../../web/loading/retry.ts";
+import { useSession } from "../../../../web/shell/session-context.tsx";
+import { uiStore } from "../../../../web/state/hooks.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
+import type { Rules } from "../../challenge/rules.ts";
+
+const load = () => import("./round-screen.tsx");
+
+export const RoundScreen = lazyComponent(async () => (await load()).RoundScreen, { subject: "This page" });
+
+export function ChallengeButton({ rules }: { readonly rules: Rules }): ReactNode {
+  const session = useSession();
+  const enter = async (): Promise<void> => {
+    const code = await tryLoadCode(load);
+    if (code.ok) await code.value.enterRound(session, rules);
+    else noticeLoadFailure(uiStore, code.error, enter);
+  };
+  return (
+    <Button onPress={() => void enter()} hint="Play against the agents. Your run is kept.">
+      Tune it yourself
+    </Button>
+  );
+}
