@@ -56,7 +56,6 @@ test("a player who prepares wins at a price, and the link shows the same three f
     COMPUTED,
   );
   expect(await axeFindings(page)).toEqual([]);
-  //SHOTS
   await expect(page).toHaveURL(/&t=32&.*needs=/);
   const [link, figures] = [page.url(), await scores(page).allTextContents()];
   await button(page, "Try again").click();

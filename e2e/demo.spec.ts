@@ -19,6 +19,15 @@ async function startDemo(page: Page): Promise<void> {
   await expect(scene(page, "draw")).toContainText("Draw one digit");
 }
 
+const cards = (page: Page) => page.getByRole("list", { name: "What happened" });
+
+/** The scene's subject has nearly the whole width, and no other card stands beside it. */
+async function expectSubject(page: Page, id: string, selector: string): Promise<void> {
+  await expect(scene(page, id)).toBeVisible();
+  await expect.poll(async () => (await page.locator(selector).boundingBox())?.width).toBeGreaterThan(1_150);
+  expect(await page.locator(".part-card:visible").count()).toBeLessThanOrEqual(1);
+}
+
 /** Presses Page Down in each of these scenes. */
 async function pass(page: Page, ...ids: string[]): Promise<void> {
   for (const id of ids) {
@@ -27,7 +36,7 @@ async function pass(page: Page, ...ids: string[]): Promise<void> {
   }
 }
 
-test("doing what each caption asks advances the demo, up to a rewind on Telemetry and a way to go on", {
+test("doing what each caption asks advances the demo, with one large subject in each scene", {
   tag: "@gate",
 }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
@@ -39,43 +48,48 @@ test("doing what each caption asks advances the demo, up to a rewind on Telemetr
   await page.mouse.move(x + 0.75 * width, y + 0.15 * width, { steps: 3 });
   await page.mouse.move(x + 0.42 * width, y + 0.85 * width, { steps: 3 });
   await page.mouse.up();
+  await expectSubject(page, "answer", '[aria-label="Draw a digit"]');
+  await expect(page.getByRole("status", { name: "Prediction" })).toHaveText("7");
   await pass(page, "answer");
-  await expect(scene(page, "propose")).toContainText("press “Propose”");
-  const handle = page.getByRole("region", { name: "The search" }).getByRole("slider");
-  await handle.click({ position: { x: 0.8 * ((await handle.boundingBox())?.width ?? 0), y: 12 } });
+  await expectSubject(page, "kill", ".cluster-card");
+  await button(page, "Kill an agent").click();
+  await expectSubject(page, "supervisor", ".supervisors-live > :first-child");
+  await expect(cards(page)).toContainText("supervisor");
+  await pass(page, "supervisor");
+  await expectSubject(page, "registry", '.ownership > [aria-label="Names"]');
+  await expect(cards(page)).toContainText("Found again");
+  await pass(page, "registry");
   await button(page, "Propose 16").click();
   await pass(page, "weigh");
-  await expect(scene(page, "contest")).toContainText("Fast answers: 6 against. Headroom for a surge: 4 for.");
+  await expectSubject(page, "contest", ".decisions-frame");
+  await expect(page.locator(".decisions-frame")).toContainText(/4.for, 6.against/);
   await pass(page, "contest");
-  await expect(scene(page, "surge")).toContainText("press “10× traffic”");
-  // Under overload its requests may fail too.
-  await expect(page.getByRole("status", { name: "Prediction" })).toHaveText("7");
   await button(page, "10× traffic").click();
   await pass(page, "overload", "trial");
 
-  await expect(scene(page, "vote")).toContainText(/voting on a batch size of \d+.*Time is stopped/);
+  await expect(scene(page, "vote")).toContainText("Time is stopped");
   const leader = (await readRun(page))?.leader;
   expect(await axeFindings(page)).toEqual([]);
   await button(page, "Crash the leader").click();
-  await expect(scene(page, "election")).toContainText(`${leader} has crashed`);
   await pass(page, "election");
-  await expect(scene(page, "decision")).toContainText("The decision survived");
-  await pass(page, "decision", "kept");
-  await expect(scene(page, "untuned")).toContainText(/with tuning, .* without\./);
-  await pass(page, "untuned");
+  await expectSubject(page, "log", ".decision-log");
+  await expect(cards(page)).toContainText(new RegExp(`${leader} crashed during a vote.*The vote survived`));
+  await pass(page, "log");
+  await expectSubject(page, "recovery", '.part-card[aria-label="Requests a second"]');
+  await pass(page, "recovery");
 
-  await expect(scene(page, "force")).toContainText("press “Force”");
-  await handle.press("Home");
-  await button(page, "Force").press("Enter");
-  await pass(page, "harm");
-  await expect(scene(page, "undone")).toContainText("undid it by itself");
-  await pass(page, "undone");
-
-  await expect(scene(page, "rewind")).toContainText("Click a moment");
+  await expectSubject(page, "rewind", ".board-rows");
   const latestUs = (await readRun(page))?.nowUs ?? 0;
   await page.getByRole("slider", { name: "Moment to read" }).click();
-  await expect(scene(page, "end")).toContainText("exactly as it was at");
+  await expectSubject(page, "past", ".cluster-card");
   expect((await readRun(page))?.nowUs).toBeLessThan(latestUs);
+  await pass(page, "past");
+  await expectSubject(page, "end", ".comparison");
+  await expect(page.locator(".comparison-differences > li", { hasText: /failed/i })).toHaveAttribute(
+    "data-verdict",
+    "gain",
+  );
+  expect((await readRun(page))?.nowUs).toBe(latestUs);
   expect(await axeFindings(page)).toEqual([]);
   await button(page, "Take a lesson").click();
   await expect(page.getByRole("complementary", { name: "Lessons" })).toBeVisible();
@@ -94,27 +108,27 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   for (const key of ["Space", "ArrowDown", "ArrowDown", "ArrowDown", "Enter"]) await pad.press(key);
   await expect(scene(page, "answer")).toContainText(/reads it as \d/);
   await notes.keyboard.press("PageDown");
-  await expect(notes.getByRole("heading")).toHaveText("2/6 The agents disagree");
+  await expect(notes.getByRole("heading")).toHaveText("2/7 Kill an agent");
   await notes.close();
   await expect(button(page, "Notes")).toHaveAttribute("aria-pressed", "false");
   // This scene is paused, so the run that is left shows the very moment at which the demo resumes.
   await page.keyboard.press("Escape");
   await button(page, "Resume the demo").press("Enter");
-  await pass(page, "propose", "weigh");
-  await expect(scene(page, "contest")).toContainText("Fast answers: 6 against.");
-  // The presenter rewinds to answer a question. The second time, they also crash the leader there.
+  await pass(page, "kill", "supervisor", "registry", "propose", "weigh");
+  await expect(scene(page, "contest")).toContainText("the agents disagree");
+  // The presenter rewinds to answer a question. The second time, they also crash a node there.
   await page.getByRole("slider", { name: "Timeline position" }).click({ position: { x: 30, y: 10 } });
   await expect(scene(page, "contest")).toContainText("You have rewound");
   await page.keyboard.press("ArrowRight");
-  await expect(scene(page, "contest")).toContainText("Fast answers: 6 against.");
+  await expect(scene(page, "contest")).toContainText("the agents disagree");
   await seek(page, 1.5);
-  await button(page, "Crash the leader").click();
+  await page.evaluate(() => window.mabeam?.session.act({ kind: "crash_node", target: "n1" }));
   await expect(page).toHaveURL(/:kill:n\d/);
   await page.keyboard.press("ArrowRight");
-  await expect(scene(page, "contest")).toContainText("Fast answers: 6 against.");
+  await expect(scene(page, "contest")).toContainText("the agents disagree");
   await expect(page).not.toHaveURL(/:kill:n\d/);
   await pass(page, "contest", "surge");
-  await expect(scene(page, "overload")).toContainText("Now 1");
+  await expect(scene(page, "overload")).toContainText("Watch the queues");
 
   await page.keyboard.press("Escape");
   await expect(page.getByRole("navigation", { name: "Pages" })).toBeVisible();
@@ -122,17 +136,17 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await expect(button(page, "End the surge")).toBeVisible();
 
   await button(page, "3-minute demo").press("Enter");
-  await button(page, "Resume at step 3").press("Enter");
+  await button(page, "Resume at step 4").press("Enter");
   await expect(scene(page, "surge")).toBeVisible();
   await expect(button(page, "10× traffic")).toBeVisible();
   await pass(page, "surge");
-  await expect(scene(page, "overload")).toContainText("Now 1");
+  await expect(scene(page, "overload")).toContainText("Watch the queues");
   await expect(page).toHaveURL(/inference_batch_size/);
   await expect(button(page, "Resume the demo")).toHaveCount(0);
 
   await page.reload();
   await button(page, "3-minute demo").press("Enter");
-  await expect(button(page, "Resume at step 3")).toBeVisible();
+  await expect(button(page, "Resume at step 4")).toBeVisible();
 });
 
 test("after the demo, the run that it replaced comes back with its interventions and branches", {
@@ -173,29 +187,27 @@ test.describe("on a phone", () => {
     await expect(page.locator(".pointer-ring")).toBeVisible();
     await page.locator(".demo").dispatchEvent("pointermove", { pointerType: "touch" });
     await expect(page.locator(".pointer-ring")).toBeHidden();
-    await pass(page, "draw", "answer", "propose", "weigh", "contest", "surge", "overload", "trial");
-    await expect(page.locator(".cluster-tally > b")).toContainText("everywhere?");
-    expect(await overflowing(page, ".cluster-tally > b")).toEqual([]);
-    await pass(page, "vote", "election", "decision");
-    await expect(page.locator(".story-line > li")).toHaveCount(7);
-    expect(await overflowing(page, ".story-line, .story-line > li")).toEqual([]);
+    await pass(page, "draw", "answer", "kill", "supervisor", "registry", "propose", "weigh", "contest");
+    await pass(page, "surge", "overload", "trial", "vote", "election", "log");
+    await expect(scene(page, "recovery")).toBeVisible();
+    await expect(cards(page).getByRole("listitem")).toHaveCount(3);
+    expect(await overflowing(page, ".story-cards > li, .demo .button")).toEqual([]);
     const results = await page.evaluateHandle(() => {
       const seen = new Set<string>();
       new MutationObserver(() => {
-        const text = document.querySelector(".objective-difference")?.textContent;
-        if (text?.includes("with tuning,")) seen.add(text);
+        const text = document.querySelector(".comparison-differences")?.textContent;
+        if (text) seen.add(text);
       }).observe(document.body, { subtree: true, childList: true, characterData: true });
       return seen;
     });
-    await pass(page, "kept");
-    await expect(scene(page, "untuned")).toContainText(/with tuning, .* without\./);
-    await expect(page.getByText(/3000.ms/)).toHaveCount(0);
-    await pass(page, "untuned", "force", "harm", "undone");
-    await page.getByRole("button", { name: /^Rewind to/ }).tap();
+    await pass(page, "recovery");
+    await button(page, "Rewind").tap();
     const note = page.locator(".transport .past-note > p");
     await expect(note).toContainText("in the past");
     expect((await note.boundingBox())?.height).toBeLessThan(24);
     expect(await overflowing(page, ".transport, .transport .past-note > p")).toEqual([]);
+    await pass(page, "past");
+    await expect(page.locator(".comparison-differences")).toBeInViewport();
     await expect(button(page, "Try it yourself")).toBeVisible();
     expect(await overflowing(page, ".demo-ways .button")).toEqual([]);
     expect(await results.evaluate((seen) => [...seen])).toHaveLength(1);

@@ -37,13 +37,30 @@ test("works from a sub-folder without special headers, and on the second visit w
 
   // The first visit used nothing of the demo: neither the platform nor its Telemetry rows.
   await page.getByRole("button", { name: "3-minute demo" }).click();
+  await page.getByRole("button", { name: "Take over" }).click();
   await expect(page.locator(".demo-caption")).toContainText("Draw one digit");
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
   await expect(notes.getByText("Ask someone to draw")).toBeVisible();
-  // Each press is one scene, and the last of all stays.
-  for (let scene = 0; scene < 15; scene++) await notes.getByRole("button", { name: "Next" }).click();
-  await expect(page.locator(".demo-caption")).toContainText("This is the cluster exactly as it was at");
-  await expect(page.getByRole("figure", { name: "Requests", exact: true })).toBeVisible();
+  const subjects = {
+    supervisor: ".supervisors",
+    registry: ".ownership",
+    contest: ".decisions-frame",
+    log: ".decision-log",
+    rewind: ".board-rows",
+    end: ".comparison-differences",
+  };
+  const demo = page.locator(".demo");
+  for (const [id, subject] of Object.entries(subjects)) {
+    for (
+      let at = await demo.getAttribute("data-scene");
+      at !== id;
+      at = await demo.getAttribute("data-scene")
+    ) {
+      await notes.getByRole("button", { name: "Next" }).click();
+      await expect(demo).not.toHaveAttribute("data-scene", at ?? "");
+    }
+    await expect(page.locator(subject)).toBeVisible();
+  }
   expect(outside).toEqual([]);
 });
 

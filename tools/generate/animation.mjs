@@ -10,28 +10,28 @@ import { serve } from "../static-server.mjs";
 import { openGallery } from "./topics.mjs";
 
 /**
- * Each scene is filmed until a text is on the page, for at least `frames` shots, and then thinned to that number.
+ * Each scene is filmed until its text, if it has one, is on the page, for at least `frames` shots, and then thinned to that number.
  * The first frame is all that some readers see, so the film starts once the model is trained and has traffic.
  */
 const SCENES = [
-  { frames: 0, until: /Draw one digit/ },
-  { frames: 0, until: /reads it as/ },
-  { frames: 0, until: /Would a larger one/ },
-  { frames: 2, until: /Before they vote/ },
-  { frames: 1, until: /was not accepted/ },
-  { frames: 0, until: /Give the agents a problem/ },
-  { frames: 4, until: /have begun to fail/ },
-  { frames: 6, until: /they have tried.*There the/ },
-  { frames: 1, until: /Time is stopped/ },
-  { frames: 6, until: /is the leader now/ },
-  { frames: 2, until: /The decision survived/ },
-  { frames: 1, until: /10 of 10 agents are running/ },
-  { frames: 1, until: /The chart now also has/ },
-  { frames: 0, until: /make a mistake/ },
-  { frames: 5, until: /has been undone/ },
-  { frames: 1, until: /undid it by itself/ },
-  { frames: 1, until: /Rewind to/ },
-  { frames: 1, until: /exactly as it was at/ },
+  { id: "draw", frames: 0, until: /Draw one digit/ },
+  { id: "answer", frames: 0 },
+  { id: "kill", frames: 1, until: /Clients/ },
+  { id: "supervisor", frames: 2, until: /distributed supervisor/i },
+  { id: "registry", frames: 1, until: /Found again/ },
+  { id: "propose", frames: 0 },
+  { id: "weigh", frames: 0 },
+  { id: "contest", frames: 1, until: /4.for, 6.against/ },
+  { id: "surge", frames: 0 },
+  { id: "overload", frames: 4, until: /agents (are trying|tried)/ },
+  { id: "trial", frames: 6, until: /They (are voting on|voted for|chose)/ },
+  { id: "vote", frames: 1 },
+  { id: "election", frames: 6 },
+  { id: "log", frames: 1, until: /The vote survived/ },
+  { id: "recovery", frames: 3, until: /Fixed in/ },
+  { id: "rewind", frames: 1, until: /Requests/ },
+  { id: "past", frames: 1, until: /Clients/ },
+  { id: "end", frames: 1, until: /instead of/ },
 ];
 const SHOT_EVERY_MS = 700;
 const SHOTS_MAX = 200;
@@ -68,16 +68,17 @@ try {
 
 /**
  * @param {import("playwright").Page} page
- * @param {{ frames: number, until: RegExp }} scene
+ * @param {{ id: string, frames: number, until?: RegExp }} scene
  * @returns {Promise<Frame[]>}
  */
-async function film(page, { frames, until }) {
-  const ending = page.getByText(until).first();
+async function film(page, { id, frames, until }) {
+  await page.locator(`.demo[data-scene="${id}"]`).waitFor();
+  const ending = until && page.getByText(until).filter({ visible: true }).first();
   const shots = [];
   let hasEnded = false;
   while (!hasEnded || shots.length < frames) {
     if (shots.length === SHOTS_MAX) throw new Error(`The demo never showed ${until}`);
-    hasEnded ||= await ending.isVisible();
+    hasEnded ||= ending === undefined || (await ending.isVisible());
     await page.waitForTimeout(SHOT_EVERY_MS);
     shots.push(await page.screenshot());
   }

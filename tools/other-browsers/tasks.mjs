@@ -79,21 +79,17 @@ export const TASKS = {
     await tab.clickButton("Take over");
     await waitForScene(tab, "draw", /Draw one digit/);
     await tab.clickButton("Sample");
-    await waitForScene(tab, "answer", /reads it as \d/);
-    await passScenes(tab, "answer", "propose", "weigh", "contest");
-    await waitForScene(tab, "surge", /traffic/);
-    await tab.click(`//button[starts-with(normalize-space(), "10×")]`);
-    await passScenes(tab, "overload", "trial");
-    await waitForScene(tab, "vote", /voting on a batch size of \d+.*Time is stopped/);
-    await tab.click(`//button[contains(., "Crash the leader")]`);
+    await passScenes(tab, "answer", "kill", "supervisor");
+    await tab.waitForText(".story-cards", /Found again/);
+    await passScenes(tab, "registry", "propose", "weigh");
+    await waitForScene(tab, "contest", /the agents disagree/);
+    await passScenes(tab, "contest", "surge", "overload", "trial");
+    await waitForScene(tab, "vote", /Time is stopped/);
+    await tab.click(`//section[@aria-label="Demo"]//button[contains(., "Crash the leader")]`);
     await passScenes(tab, "election");
-    await waitForScene(tab, "decision", /The decision survived/);
-    await passScenes(tab, "decision", "kept");
-    await waitForScene(tab, "untuned", /with tuning, .* without\./);
-    await passScenes(tab, "untuned", "force", "harm");
-    await waitForScene(tab, "undone", /undid it by itself/);
-    await passScenes(tab, "undone", "rewind");
-    await waitForScene(tab, "end", /exactly as it was at/);
+    await tab.waitForText(".story-cards", /The vote survived/);
+    await passScenes(tab, "log", "recovery", "rewind", "past");
+    await tab.waitForText(".comparison-differences", /Gain/);
   },
 
   async course(tab) {

@@ -79,6 +79,7 @@ export function readDecision(run: Run, timed: TimedProposal, untilUs: number): R
     kind: "decision",
     atUs: isOpen ? null : decidedUs,
     proposal: proposal.number,
+    openedUs: timed.openedUs,
     changes: changesOf(run, proposal),
     outcome: isOpen ? "open" : ended,
     decidedBy,

@@ -171,6 +171,7 @@ export type Response = { readonly atUs: number | null } & (
 export interface Decision {
   readonly kind: "decision";
   readonly proposal: number;
+  readonly openedUs: number;
   readonly changes: readonly Change[];
   readonly outcome: "open" | "accepted" | "rejected" | "undecided";
   /** The rule that decided, or `protocol`. */

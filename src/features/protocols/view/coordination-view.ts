@@ -89,7 +89,7 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
   );
   const { own, isRecent, unopened } = readOwn(run, proposals);
   const [chosen, cure] = [wanted, readCure(run)].map(
-    (id) => proposals.find((one) => one.id === id) ?? readOlder(run, id),
+    (id) => proposals.find((one) => one.id === id || one.number === id) ?? readOlder(run, id),
   );
   const followed =
     cure ??

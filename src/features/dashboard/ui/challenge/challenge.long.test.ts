@@ -64,7 +64,6 @@ test("a player who prepares wins at a price, one who is slow loses, and the link
   expect(scoreOf(early.value.runs[0], ROUND.endS)).toBeUndefined();
   const { value } = await host.measureTraffic(specs, END_US);
   const [agents, untuned, replayed, slow] = value.runs.map((seconds) => scoreOf(seconds, ROUND.endS));
-  console.log({ you, agents, untuned, slow });
   expect(replayed).toEqual(you);
   expect(untuned.lost).toBeGreaterThan(3 * agents.lost);
   expect(verdictOf({ you, agents, untuned })).toMatchObject({

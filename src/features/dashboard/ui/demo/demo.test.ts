@@ -37,7 +37,7 @@ test("closed while its run is still opening, the run plays at normal speed", asy
   );
 });
 
-test("left on Telemetry, the rewound run plays on from its latest moment", () => {
+test("left after the rewind, the rewound run plays on from its latest moment", () => {
   const { subject, calls } = recordingSession();
   const director = createDirector(subject);
   runStore.setState({ assigns: { timeline: { frontierUs: 48_000_000 } } });
@@ -45,7 +45,7 @@ test("left on Telemetry, the rewound run plays on from its latest moment", () =>
     director.close();
     runStore.setState(EMPTY_RUN, true);
   });
-  for (const id of ["untuned", "end"]) {
+  for (const id of ["recovery", "past"]) {
     director.progress.setState({ index: SCENES.findIndex((scene) => scene.id === id) });
     director.resumeRun();
   }

@@ -1,8 +1,7 @@
-/** The 3-minute demo: a caption bar over the live dashboard, which stays usable. */
+/** The 3-minute demo: a caption bar over one part of the live dashboard at a time. */
 
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { Spotlight } from "../../../../teaching/class/ui/teach/spotlight.tsx";
 import { useUntunedSentence } from "../../../../web/compare/untuned-store.ts";
 import { openDataDialog } from "../../../../web/shell/open-data-dialog.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
@@ -11,8 +10,7 @@ import { LANDING_RUN } from "../../../../web/state/session-address.ts";
 import { toggleLessons } from "../../../../web/state/ui-store.ts";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
-import { PHONE, useMedia } from "../../../../web/widgets/use-media.ts";
-import { REWOUND_CAPTION } from "./captions.ts";
+import { CAPTIONS, REWOUND_CAPTION } from "./captions.ts";
 import { type Bookmark, createDirector, type Director } from "./director.ts";
 import { factsOf } from "./facts.ts";
 import { NotesWindow, useNotesPlace } from "./notes-window.tsx";
@@ -22,6 +20,7 @@ import { SCENES, type Scene } from "./scenes.ts";
 import { STEPS } from "./steps.ts";
 import { useKeys } from "./use-keys.ts";
 import "./demo.css";
+import "./subjects.css";
 
 /** The run stays as it is, on the whole dashboard. */
 function end(): void {
@@ -72,28 +71,34 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
   const popup = notesPlace === "page" ? null : notesPlace;
   useKeys(director, () => endOnThisRun(director), toggleNotes, popup);
   const scene = SCENES[index] ?? SCENES[0];
-  const { id, step, subject, seconds, ask } = scene;
+  const { id, step, subject, hasCards, seconds, ask } = scene;
   const { title, notes } = STEPS[step] ?? STEPS[0];
-  const isPhone = useMedia(PHONE);
   const hasBegun = waits > 0;
   const bar = useRef<HTMLElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a scene can take away the control that had the focus, and its subject appears or moves later.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a scene can take away the control that had the focus.
   useEffect(() => {
     if (document.activeElement?.checkVisibility?.() !== true || document.activeElement === document.body)
       bar.current?.focus();
-    if (subject !== undefined) document.querySelector(subject)?.scrollIntoView({ block: "start" });
-  }, [id, subject, hasBegun, isPhone]);
+  }, [id, hasBegun]);
   const caption = <Caption {...{ scene, isRewound }} />;
   const [left] = useState(lastBookmark);
   return (
     <>
-      <section className="demo" aria-label="Demo" data-scene={id} data-step={step} ref={bar} tabIndex={-1}>
+      <section
+        className="demo"
+        aria-label="Demo"
+        data-scene={id}
+        data-subject={subject}
+        data-cards={hasCards}
+        ref={bar}
+        tabIndex={-1}
+      >
         <h1>{`${step + 1}/${STEPS.length} ${title}`}</h1>
-        <Controls
-          {...{ director, scene, isAutomatic, isRewound, toggleNotes }}
-          hasNotes={notesPlace !== null}
-        />
-        {caption}
+        <Controls {...{ director, scene, isAutomatic, toggleNotes }} hasNotes={notesPlace !== null} />
+        <div className="demo-line">
+          {caption}
+          {id === "end" ? null : <NextButton {...{ director, scene, isRewound }} />}
+        </div>
         <Announcement {...{ scene, isRewound }} />
         {step === 0 && left && onResume ? (
           <div className="demo-ways">
@@ -109,7 +114,6 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
       {popup === null ? null : (
         <NotesWindow {...{ popup, step, isAutomatic, caption }} turn={director.turn} />
       )}
-      {ask && subject !== undefined && !isRewound ? <Spotlight target={subject} /> : null}
     </>
   );
 }
@@ -118,13 +122,12 @@ interface ControlsProps {
   readonly director: Director;
   readonly scene: Scene;
   readonly isAutomatic: boolean;
-  readonly isRewound: boolean;
   readonly hasNotes: boolean;
   readonly toggleNotes: () => void;
 }
 
 function Controls(props: ControlsProps): ReactNode {
-  const { director, scene, isAutomatic, isRewound, hasNotes, toggleNotes } = props;
+  const { director, scene, isAutomatic, hasNotes, toggleNotes } = props;
   const isLast = scene.id === "end";
   return (
     <div className="demo-controls">
@@ -150,11 +153,6 @@ function Controls(props: ControlsProps): ReactNode {
         icon={<Icon name="chevronLeft" />}
         onPress={() => director.turn(-1)}
       />
-      {isLast ? null : (
-        <Button onPress={() => director.turn(1)} shortcut="→">
-          {isRewound ? "Return" : scene.ask ? "Do it for me" : "Next"}
-        </Button>
-      )}
       <IconButton
         label="End the demo"
         shortcut="Esc"
@@ -170,11 +168,23 @@ interface CaptionProps {
   readonly isRewound: boolean;
 }
 
-function useCaption({ scene: { caption }, isRewound }: CaptionProps): string | undefined {
-  const difference = useUntunedSentence();
+/** It does what the scene asks for, so the pages' own buttons can stay hidden. */
+function NextButton({
+  director,
+  scene: { ask },
+  isRewound,
+}: CaptionProps & { readonly director: Director }): ReactNode {
+  return (
+    <Button variant={ask || isRewound ? "primary" : "plain"} onPress={() => director.turn(1)} shortcut="→">
+      {isRewound ? "Return" : (ask?.label ?? "Next")}
+    </Button>
+  );
+}
+
+function useCaption({ scene, isRewound }: CaptionProps): string | undefined {
   return useRunState((state) => {
     const facts = factsOf(state);
-    return isRewound ? REWOUND_CAPTION : facts && caption(facts, difference);
+    return isRewound ? REWOUND_CAPTION : facts && CAPTIONS[scene.id](facts);
   });
 }
 
@@ -184,27 +194,27 @@ function Caption(props: CaptionProps): ReactNode {
 
 const SPOKEN_AFTER_MS = 2_000;
 
-/** A caption's figures change too often to be spoken, so a screen reader hears it once, when the scene has settled. */
+/** A screen reader hears the caption once, when the scene has settled, and then the result of the comparison. */
 function Announcement({ scene, isRewound }: CaptionProps): ReactNode {
   const caption = useRef<string>(undefined);
   caption.current = useCaption({ scene, isRewound });
-  const hasDifference = useUntunedSentence() !== null;
+  const difference = useUntunedSentence();
   const [spoken, setSpoken] = useState("");
   // biome-ignore lint/correctness/useExhaustiveDependencies: these are what makes it speak again.
   useEffect(() => {
     const timer = setTimeout(() => setSpoken(caption.current ?? ""), SPOKEN_AFTER_MS);
     return () => clearTimeout(timer);
-  }, [scene, isRewound, hasDifference]);
+  }, [scene, isRewound]);
   return (
     <p className="visually-hidden" role="status">
-      {spoken}
+      {difference === null ? spoken : `${spoken} ${difference}`}
     </p>
   );
 }
 
 function WaysOn({ director }: { readonly director: Director }): ReactNode {
   const session = useSession();
-  /** On a new landing run, since the demo's is overloaded and has lost a machine. */
+  /** On a new landing run, since the demo's has a surge and has lost a node. */
   const afresh = (open?: () => unknown) => (): void => {
     uiStore.setState({ lens: "overview" });
     offerResume(undefined);

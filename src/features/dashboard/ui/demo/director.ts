@@ -14,7 +14,7 @@ import type { Session } from "../../../../web/state/session.ts";
 import { LANDING_RUN } from "../../../../web/state/session-address.ts";
 import { setParams } from "../../../../web/state/ui-store.ts";
 import { type Facts, factsOf } from "./facts.ts";
-import { SCENES, type Scene } from "./scenes.ts";
+import { SCENES, type Scene, SUBJECT_PAGES } from "./scenes.ts";
 
 /** The landing run, but only the demo changes the traffic. */
 const DEMO_RUN = {
@@ -56,7 +56,7 @@ export interface Director {
   turn(by: 1 | -1): void;
   /** The visitor is busy, so the scene's wait begins again. */
   postpone(): void;
-  /** In the last step, which has paused or rewound the run, plays on from the latest moment. */
+  /** In the last steps, which have paused or rewound the run, plays on from the latest moment. */
   resumeRun(): void;
   /** Undefined in the first step and at the end, where there is nothing to resume. */
   bookmark(): Bookmark | undefined;
@@ -105,7 +105,7 @@ export function createDirector(session: Session, from?: Bookmark): Director {
     postpone: () => restartWait(stage),
     resumeRun() {
       const { timeline } = runStore.getState().assigns;
-      if (SCENES[progress.getState().index]?.page === undefined || timeline === undefined) return;
+      if (!SCENES[progress.getState().index]?.looksBack || timeline === undefined) return;
       void session.transport({ kind: "seek", us: timeline.frontierUs });
       void session.transport({ kind: "play" });
     },
@@ -122,7 +122,7 @@ export function createDirector(session: Session, from?: Bookmark): Director {
     },
     close() {
       stage.isClosed = true;
-      setParams(uiStore, "overview", { ...uiStore.getState().params.overview, variable: "" });
+      for (const page of new Set(Object.values(SUBJECT_PAGES))) setParams(uiStore, page, {});
       void session.transport({ kind: "speed", speed: 1 });
       // Left paused before anything has happened, the dashboard would look hung.
       if (progress.getState().waits === 0) void played.then(() => session.transport({ kind: "play" }));
@@ -171,9 +171,7 @@ async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
     startsUs[index] = sinceUs;
     stage.sceneHash = stage.session.linkHash();
     const inputs = facts()?.inputs ?? [];
-    // The scenes on Telemetry ask for a rewind.
-    const isRewound = (): boolean =>
-      scene.page === undefined && (nowUs() < sinceUs || !hasInputs(inputs, sinceUs));
+    const isRewound = (): boolean => !scene.looksBack && (nowUs() < sinceUs || !hasInputs(inputs, sinceUs));
     const by = await watch(stage, scene, sinceUs, isRewound);
     if (by !== 0 && isRewound()) {
       await (hasInputs(inputs) ? seek(stage, sinceUs) : openAt(stage, sinceUs, inputs));
@@ -196,19 +194,22 @@ async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
 /** Resolves to the time at which the scene starts. */
 async function begin(
   stage: Stage,
-  { startUs, params = {}, speed, page }: Scene,
+  { startUs, params, speed, subject }: Scene,
   index: number,
 ): Promise<number> {
   const { session } = stage;
   if (stage.isClosed) return nowUs();
-  setParams(uiStore, page ?? "overview", params);
-  uiStore.setState({ lens: page ?? "overview" });
+  // After a click on Telemetry, the screen shows a recorded frame until the run has arrived.
+  await runStore.getState().scrub?.settle();
   const known = facts();
   const toUs = known && startUs?.(known);
   if (toUs !== undefined) await seek(stage, toUs);
-  stage.progress.setState({ index, isRewound: false });
   const sinceUs = nowUs();
   if (stage.isClosed) return sinceUs;
+  const page = SUBJECT_PAGES[subject];
+  setParams(uiStore, page, (known && params?.(known)) ?? {});
+  uiStore.setState({ lens: page, selection: null });
+  stage.progress.setState({ index, isRewound: false });
   // A change of speed ends slow motion, so a paused scene sets the speed of the one that its action begins.
   const coming = SCENES.slice(index).find((one) => one.speed > 0)?.speed;
   if (coming !== undefined && coming !== run()?.speed)
@@ -220,7 +221,7 @@ async function begin(
 
 function isOver(scene: Scene, sinceUs: number): boolean {
   const known = facts();
-  return known !== undefined && scene.isOver(known, sinceUs);
+  return known !== undefined && (scene.isOver?.(known, sinceUs) ?? true);
 }
 
 /** Waits until the scene has ended, and resolves to the direction in which to go on, or to 0 if the demo was closed. */
@@ -261,13 +262,10 @@ async function watch(stage: Stage, scene: Scene, sinceUs: number, isRewound: () 
 
 /** Does what the visitor has not done, or runs ahead to what has not happened yet. */
 async function complete(stage: Stage, scene: Scene, sinceUs: number): Promise<void> {
-  await until(
-    stage,
-    () => run()?.seekPercent === null && (scene.page === undefined || facts()?.board !== undefined),
-  );
+  await until(stage, () => run()?.seekPercent === null);
   const known = facts();
   if (known === undefined || stage.isClosed || isOver(scene, sinceUs)) return;
-  const action = scene.ask?.(known);
+  const action = scene.ask?.action(known) ?? undefined;
   if (action !== undefined && "seekUs" in action) await seek(stage, action.seekUs);
   else if (action !== undefined && (await stage.session.act(action)))
     await until(stage, () => isOver(scene, sinceUs));

@@ -7,7 +7,8 @@ import type { Bookmark } from "./director.ts";
 import { STEPS } from "./steps.ts";
 
 const LABEL = "Resume the demo";
-const STORAGE_KEY = "mabeam-demo-bookmark";
+/** A bookmark fits only the script that it was made with, so the key changes with the steps. */
+const STORAGE_KEY = "mabeam-demo-bookmark-2";
 let chosen: Bookmark | undefined;
 
 /** Undefined for a demo that has ended, or has hardly begun. */

@@ -1,210 +1,203 @@
-/** The demo's script. Each step has a few scenes: one asks the visitor for an action, and the others wait for what it causes. */
+/** The demo's script. Each step has a few scenes: one asks the visitor for an action, and the others show what it causes. */
 
-import { isAccepted } from "../../../../analysis/tuning/vote-wording.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
-import { differenceStore } from "../../../../web/compare/untuned-store.ts";
-import { isKept, surgeOf } from "../story/decision-words.ts";
-import { incidentMomentS } from "../telemetry/readings.ts";
-import * as captions from "./captions.ts";
-import { type Facts, isServing, newestInput } from "./facts.ts";
+import type { PageId } from "../../../../web/pages/index.ts";
+import type { Params } from "../../../../web/state/ui-store.ts";
+import type { CAPTIONS } from "./captions.ts";
+import { type Facts, hasSpareCapacity, newestInput } from "./facts.ts";
+
+/** What can fill the screen, and the page that has it. subjects.css hides the rest of that page. */
+export const SUBJECT_PAGES = {
+  digit: "overview",
+  cluster: "overview",
+  chart: "overview",
+  comparison: "overview",
+  tree: "supervision",
+  names: "ownership",
+  ballots: "coordination",
+  log: "decision-log",
+  rows: "telemetry",
+} as const satisfies Readonly<Record<string, PageId>>;
+
+interface Ask {
+  /** Of the button beside the caption. */
+  readonly label: string;
+  /** The input that does it, or the moment to go to. */
+  readonly action: (facts: Facts) => Action | { readonly seekUs: number } | null | undefined;
+}
 
 export interface Scene {
-  readonly id: string;
+  readonly id: keyof typeof CAPTIONS;
   /** The index in `STEPS`. */
   readonly step: number;
-  readonly caption: (facts: Facts, difference: string | null) => string;
+  readonly subject: keyof typeof SUBJECT_PAGES;
+  /** Whether the page's three cards are shown above the subject. */
+  readonly hasCards?: true;
   /** How long it waits for the visitor, or else the least time for reading it. */
   readonly seconds: number;
   /** Of the run; 0 pauses it. A change of speed ends slow motion. */
   readonly speed: number;
   /** Where the run goes first. */
   readonly startUs?: (facts: Facts) => number | undefined;
-  /** By default the Overview. */
-  readonly page?: "telemetry";
   /** The page's parameters. */
-  readonly params?: Readonly<Record<string, unknown>>;
-  /** Whether the visitor has done what it asks, or else whether what it tells has happened. */
-  readonly isOver: (facts: Facts, sinceUs: number) => boolean;
-  /** Present if it asks for something: the input that does it for the visitor, or the moment to go to. */
-  readonly ask?: (facts: Facts) => Action | { readonly seekUs: number } | undefined;
+  readonly params?: (facts: Facts) => Params;
+  /** Whether the visitor has done what it asks, or else whether what it tells has happened. By default it waits for nothing. */
+  readonly isOver?: (facts: Facts, sinceUs: number) => boolean;
+  readonly ask?: Ask;
   /** The run pauses as soon as it is over, because the next scene needs that moment. */
   readonly holds?: true;
-  /** Its last caption is the step's result, which a visitor who skips ahead is shown too. */
+  /** It ends on the step's result, which a visitor who skips ahead is shown too. */
   readonly endsOnResult?: true;
-  /** A CSS selector for what a small screen scrolls to. While the scene asks for something, all else is dimmed. */
-  readonly subject?: string;
+  /** The run's story is complete, and the visitor may go to any moment of it. */
+  readonly looksBack?: true;
 }
 
-const DIGIT = '.part-card[aria-label="Draw a digit"]';
-const CLUSTER = '.part-card[aria-label="Cluster"]';
-const SEARCH = '.part-card[aria-label="The search"]';
-const CHART = ".learning-column > :first-child";
-
-const BATCH_SIZE = "inference_batch_size";
+const PROPOSAL = { kind: "propose", target: "inference_batch_size", value: 16 } as const;
 /** The model then reads nearly all drawings. */
 const TRAINED_SCORE = 0.92;
 /** The agents find a cure within two seconds, which is too quick to watch. */
-const RESCUE_SPEED = 0.25;
+const RESCUE_SPEED = 0.2;
 /** By then the first votes are on their way. */
 const INTO_VOTE_US = 30_000;
-/** The time that the queues get to empty after a change. */
-const SETTLED_US = 2_000_000;
+/** The surge goes on for this long after the cure, so that the comparison has something to compare. */
+const SETTLED_US = 5_000_000;
 /** A proposal is refused while another on its variable is open, which lasts no longer than this. */
 const VOTE_US = 300_000;
-const WHOLE_RUN = { page: "telemetry", params: { range: "all" }, speed: 0 } as const;
 
-const target = "network";
 const isGiven =
-  (kind: string): Scene["isOver"] =>
-  ({ inputs }, sinceUs) =>
-    (newestInput(inputs, kind)?.atUs ?? -1) >= sinceUs;
+  (kind: string) =>
+  ({ inputs, nowUs }: Facts, sinceUs: number): boolean => {
+    const atUs = newestInput(inputs, kind)?.atUs ?? -1;
+    // Until the input has taken effect, the incident is still that of the step before.
+    return atUs >= sinceUs && atUs <= nowUs;
+  };
 
-function midVoteUs({ episode }: Facts): number | undefined {
-  if (episode?.vote == null) return undefined;
-  const { openedUs, decided } = episode.vote;
-  return openedUs + Math.min(INTO_VOTE_US, Math.floor(((decided?.atUs ?? Infinity) - openedUs) / 2));
+function midVoteUs({ decision }: Facts): number | undefined {
+  if (decision === undefined) return undefined;
+  const { openedUs, atUs } = decision;
+  return openedUs + Math.min(INTO_VOTE_US, Math.floor(((atUs ?? Infinity) - openedUs) / 2));
 }
 
-function isProbationOver({ episode }: Facts): boolean {
-  const vote = episode?.vote;
-  return vote?.decided != null && (!isAccepted(vote) || isKept(vote) || vote.rolledBack !== null);
+function sendSample({ prediction }: Facts): Action {
+  return {
+    kind: "watch_prediction",
+    target: "network",
+    request: JSON.stringify(prediction.inputs.examples[0]?.values),
+  };
 }
 
-/** A moment in the main incident, before its cure, or the middle of a run without incidents. */
-function incidentUs({ board, nowUs }: Facts): number {
-  const atS = board ? incidentMomentS(board) : undefined;
-  return Math.round(atS === undefined ? nowUs / 2 : atS * SECOND_US);
-}
+const hasAllAgents = ({ figures }: Facts): boolean => figures.running === figures.agents;
 
 export const SCENES: readonly [Scene, ...Scene[]] = [
   {
-    ...{ id: "draw", step: 0, caption: captions.drawCaption, seconds: 11, speed: 0.5, subject: DIGIT },
+    ...{ id: "draw", step: 0, subject: "digit", seconds: 10, speed: 0.5 },
+    ask: { label: "Draw for me", action: sendSample },
     isOver: isGiven("watch_prediction"),
-    ask: ({ prediction }) => ({
-      kind: "watch_prediction",
-      target,
-      request: JSON.stringify(prediction.inputs.examples[0]?.values),
-    }),
   },
   {
-    ...{ id: "answer", step: 0, caption: captions.answerCaption, seconds: 8, speed: 0.75, subject: DIGIT },
+    ...{ id: "answer", step: 0, subject: "digit", seconds: 7, speed: 0.75 },
     isOver: ({ clients }) => (clients.servedScore ?? 0) >= TRAINED_SCORE,
   },
   {
-    ...{ id: "propose", step: 1, caption: captions.proposeCaption, seconds: 10, speed: 0, subject: SEARCH },
-    params: { variable: BATCH_SIZE },
+    ...{ id: "kill", step: 1, subject: "cluster", seconds: 8, speed: 0 },
+    ask: { label: "Kill an agent", action: ({ offers }) => offers.kill.action },
+    isOver: isGiven("kill_process"),
+  },
+  {
+    ...{ id: "supervisor", step: 1, subject: "tree", hasCards: true, seconds: 13, speed: 0.1 },
+    isOver: (facts) => facts.restart?.atUs != null && hasAllAgents(facts),
+  },
+  {
+    ...{ id: "registry", step: 1, subject: "names", hasCards: true, seconds: 12, speed: 0 },
+    params: ({ restart }) => ({ name: restart?.process }),
+  },
+  {
+    ...{ id: "propose", step: 2, subject: "cluster", seconds: 8, speed: 0 },
     startUs: ({ isVoteOpen, nowUs }) => (isVoteOpen ? nowUs + VOTE_US : undefined),
+    ask: { label: `Propose ${PROPOSAL.value}`, action: () => PROPOSAL },
     isOver: isGiven("propose"),
-    ask: () => ({ kind: "propose", target: BATCH_SIZE, value: 16 }),
   },
   {
-    ...{ id: "weigh", step: 1, caption: captions.weighCaption, seconds: 6, speed: 1, subject: CLUSTER },
-    isOver: ({ episode }) => episode?.vote?.decided != null,
-    holds: true,
+    ...{ id: "weigh", step: 2, subject: "cluster", seconds: 6, speed: 1, holds: true },
+    isOver: ({ decision }) => decision?.atUs != null,
   },
   {
-    ...{ id: "contest", step: 1, caption: captions.contestCaption, seconds: 11, speed: 0, subject: CLUSTER },
-    isOver: () => true,
+    ...{ id: "contest", step: 2, subject: "ballots", seconds: 14, speed: 0 },
+    params: ({ decision }) => ({ proposal: decision?.proposal }),
   },
   {
-    ...{ id: "surge", step: 2, caption: captions.surgeCaption, seconds: 10, speed: 0.75, subject: CLUSTER },
-    isOver: ({ clients: { load } }) => load.perSecond >= surgeOf(load).perSecond,
-    ask: ({ clients }) => ({ kind: "set_inference_load", target, requests: surgeOf(clients.load).perSecond }),
+    ...{ id: "surge", step: 3, subject: "cluster", seconds: 7, speed: 0.75 },
+    ask: { label: "10× traffic", action: ({ offers }) => offers.traffic?.action },
+    isOver: ({ offers }) => offers.traffic?.isReverse === true,
   },
   {
     ...{
       id: "overload",
-      step: 2,
-      caption: captions.overloadCaption,
-      seconds: 6,
+      step: 3,
+      subject: "cluster",
+      hasCards: true,
+      seconds: 7,
       speed: RESCUE_SPEED,
-      subject: CLUSTER,
+      holds: true,
     },
-    isOver: ({ episode }) => episode?.missed != null && episode.trial !== null,
-    holds: true,
+    isOver: ({ incident, decision }) => incident?.phase === "racing" || decision !== undefined,
   },
   {
     ...{
       id: "trial",
-      step: 2,
-      caption: captions.trialCaption,
+      step: 3,
+      subject: "cluster",
+      hasCards: true,
       seconds: 9,
       speed: RESCUE_SPEED,
-      subject: CLUSTER,
+      holds: true,
     },
-    isOver: ({ episode }) => episode?.vote != null,
-    holds: true,
+    isOver: ({ decision }) => decision !== undefined,
   },
   {
-    ...{ id: "vote", step: 3, caption: captions.voteCaption, seconds: 11, speed: 0, subject: CLUSTER },
+    ...{ id: "vote", step: 4, subject: "cluster", seconds: 9, speed: 0 },
     startUs: midVoteUs,
+    ask: {
+      label: "Crash the leader",
+      action: ({ leader }) => (leader === undefined ? undefined : { kind: "crash_node", target: leader }),
+    },
     isOver: isGiven("crash_node"),
-    ask: ({ leader }) => (leader === undefined ? undefined : { kind: "crash_node", target: leader }),
   },
+  {
+    ...{ id: "election", step: 4, subject: "cluster", seconds: 7, speed: RESCUE_SPEED, holds: true },
+    isOver: ({ decision, leader }) => leader !== undefined && decision?.outcome !== "open",
+  },
+  { id: "log", step: 4, subject: "log", hasCards: true, seconds: 13, speed: 0 },
   {
     ...{
-      id: "election",
-      step: 3,
-      caption: captions.electionCaption,
-      seconds: 7,
-      speed: 0.75,
-      subject: CLUSTER,
-    },
-    isOver: ({ episode, leader }) => leader !== undefined && episode?.vote?.state !== "open",
-  },
-  {
-    ...{
-      id: "decision",
-      step: 3,
-      caption: captions.decisionCaption,
-      seconds: 8,
-      speed: 0.75,
-      subject: CLUSTER,
-    },
-    isOver: (facts) => facts.episode?.vote == null || isProbationOver(facts),
-  },
-  {
-    ...{ id: "kept", step: 3, caption: captions.keptCaption, seconds: 6, speed: 0.75, subject: CLUSTER },
-    isOver: (facts, sinceUs) =>
-      facts.figures.running === facts.figures.agents &&
-      isServing(facts) &&
-      facts.nowUs - sinceUs >= SETTLED_US,
-    holds: true,
-    endsOnResult: true,
-  },
-  {
-    ...{ id: "untuned", step: 3, caption: captions.untunedCaption, seconds: 8, speed: 0, subject: CHART },
-    params: { variable: BATCH_SIZE, untuned: true },
-    isOver: () => differenceStore.getState() !== null,
-  },
-  {
-    ...{ id: "force", step: 4, caption: captions.forceCaption, seconds: 10, speed: 0, subject: SEARCH },
-    params: { variable: BATCH_SIZE },
-    isOver: isGiven("force"),
-    ask: () => ({ kind: "force", target: BATCH_SIZE, value: 1 }),
-  },
-  {
-    ...{
-      id: "harm",
+      id: "recovery",
       step: 4,
-      caption: captions.harmCaption,
-      seconds: 6,
-      speed: 0.5,
-      subject: CLUSTER,
+      subject: "chart",
+      hasCards: true,
+      seconds: 12,
+      speed: 1,
+      holds: true,
+      endsOnResult: true,
     },
-    isOver: isProbationOver,
+    isOver: (facts, sinceUs) =>
+      facts.incident?.status === "fixed" &&
+      hasSpareCapacity(facts) &&
+      hasAllAgents(facts) &&
+      facts.nowUs - sinceUs >= SETTLED_US,
   },
   {
-    ...{ id: "undone", step: 4, caption: captions.undoneCaption, seconds: 8, speed: 0.75, subject: CLUSTER },
-    isOver: (facts, sinceUs) => isServing(facts) && facts.nowUs - sinceUs >= SETTLED_US,
-    holds: true,
-    endsOnResult: true,
-  },
-  {
-    ...{ id: "rewind", step: 5, caption: captions.rewindCaption, seconds: 11, ...WHOLE_RUN },
+    ...{ id: "rewind", step: 5, subject: "rows", seconds: 10, speed: 0, looksBack: true },
+    params: () => ({ range: "all" }),
+    ask: {
+      label: "Rewind",
+      action: ({ incident, nowUs }) => ({ seekUs: incident?.impact?.worstUs ?? Math.round(nowUs / 2) }),
+    },
     isOver: ({ nowUs }, sinceUs) => nowUs < sinceUs,
-    ask: (facts) => ({ seekUs: incidentUs(facts) }),
   },
-  { id: "end", step: 5, caption: captions.endCaption, seconds: 0, ...WHOLE_RUN, isOver: () => true },
+  { id: "past", step: 5, subject: "cluster", seconds: 8, speed: 0, looksBack: true },
+  {
+    ...{ id: "end", step: 6, subject: "comparison", seconds: 0, speed: 0, looksBack: true },
+    startUs: ({ frontierUs }) => frontierUs,
+    params: () => ({ untuned: true }),
+  },
 ];

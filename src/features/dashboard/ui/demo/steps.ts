@@ -7,6 +7,11 @@ export const STEPS = [
       "Ask someone to draw one large digit. Time and network are simulated; the training, the votes and the replicated log are real. The first models are barely trained, so an early answer may be wrong and correct itself. If it stays wrong, press “Wrong?” and the right digit: the agents then train on the drawing. Without a drawing, the demo uses a sample.",
   },
   {
+    title: "Kill an agent",
+    notes:
+      "OTP is the library of process patterns that Elixir inherits from Erlang. A process shares no memory, so its crash damages nothing else. An agent is started again by the distributed supervisor, which can also move it to another node, and it resumes from its checkpoint. The new process has a new id, so callers look it up by name. Point at the gap in its lane: a lookup in that time finds nothing.",
+  },
+  {
     title: "The agents disagree",
     notes:
       "All agents see the same measurements, but each speaks for one interest. A larger batch takes longer, and gets more done. While both interests stay within their limits, the majority decides; a change past a limit is vetoed. Remember the result: under ten times the traffic, the same agents will want a larger batch.",
@@ -14,21 +19,21 @@ export const STEPS = [
   {
     title: "Traffic surges, and the agents retune",
     notes:
-      "Small batches answer soonest while it is quiet, but waste time under load. The agents are not told that. Because an objective is missed, they run several other values at once while one machine keeps the old one, and pool their measurements. That takes two seconds, so the demo slows it down. Point at the queues, and at the tried values on the right.",
+      "Small batches answer soonest while it is quiet, but waste time under load. The agents are not told that. Because an objective is missed, they run several other values at once while one node keeps the old one, and pool their measurements. That takes two seconds, so the demo slows it down. Point at the queues, and at the batches beside them.",
   },
   {
     title: "The leader dies during a vote",
     notes:
-      "A vote takes a tenth of a second, so the demo stops time in the middle of it. The proposal is already in the Raft log, which a majority of the machines holds. The rings are election timers: the first to run out asks the others to make it leader. Agents send their votes again, and the new leader finishes the count. The lost agents restart elsewhere from their checkpoints. A run depends only on its seed and its inputs, so it can be repeated without tuning for a fair comparison.",
-  },
-  {
-    title: "A bad change is undone",
-    notes:
-      "An operator may skip the trial and the vote, but not the probation. Getting worse is no proof, since the traffic may have changed too. So a few machines get the old value back, and the change is undone only if they do better over the same seconds.",
+      "A vote takes a tenth of a second, so the demo stops time in the middle of it. The proposal is already in the Raft log, which a majority of the nodes holds. The rings are election timers: the first to run out asks the others to make it leader. Agents send their votes again, and the new leader finishes the count. The lost agents restart elsewhere from their checkpoints.",
   },
   {
     title: "Rewind the cluster",
     notes:
-      "Point at the rows to read a moment. A click restores every process, queue and model as it was then, and not only the charts. Afterwards choose “Try it yourself”, and let the audience break something: change the handwriting, or drag across the links to cut them.",
+      "Point at the rows to read a moment. A click restores every process, queue and model as it was then, and not only the charts.",
+  },
+  {
+    title: "With and without tuning",
+    notes:
+      "A run depends only on its seed and its inputs, so it can be repeated without tuning for a fair comparison. Point at the overload, which ends on one side only. Afterwards choose “Try it yourself”, and let the audience break something, or play against the agents with “Tune it yourself”.",
   },
 ] as const;
