@@ -81,6 +81,8 @@ export function proposed(
       say("proposal_vetoed", { whose, settings, after, interest: veto.interest }),
       toneOf("rejected"),
     );
+  if (isAccepted(decided) && proposal?.stakes?.priority === "limit")
+    return final(say("proposal_restored", { whose, settings: agreed, after }), "good");
   // Refinement and negotiation may decide on other values than those proposed.
   return final(
     agreed === settings ? say("proposal_decided", verdict) : say("proposal_amended", { ...verdict, agreed }),

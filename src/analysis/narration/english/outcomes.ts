@@ -98,6 +98,8 @@ export const OUTCOMES = {
     "{whose} proposal for {settings} was {state} {after} later ({accepts} for, {rejects} against).",
   proposal_vetoed:
     "{whose} proposal for {settings} was vetoed {after} later by the agents that speak for {interest}.",
+  proposal_restored:
+    "{whose} proposal for {settings} was accepted {after} later, because keeping to a limit comes before any majority.",
   proposal_amended:
     "{whose} proposal for {settings} was amended to {agreed} and {state} {after} later ({accepts} for, {rejects} against).",
   set_without_vote: "{settings} was set {after} later, without a vote: this variable needs none.",

@@ -104,6 +104,8 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
     "{whose} Vorschlag {settings} wurde {after} später {state} ({accepts} dafür, {rejects} dagegen).",
   proposal_vetoed:
     "{whose} Vorschlag {settings} scheiterte {after} später am Veto der Agenten für {interest}.",
+  proposal_restored:
+    "{whose} Vorschlag {settings} wurde {after} später angenommen, weil ein Grenzwert Vorrang vor jeder Mehrheit hat.",
   proposal_amended:
     "{whose} Vorschlag {settings} wurde zu {agreed} geändert und {after} später {state} ({accepts} dafür, {rejects} dagegen).",
   set_without_vote: "{settings} wurde {after} später ohne Abstimmung gesetzt: Diese Variable braucht keine.",

@@ -68,10 +68,11 @@ function overrulingIn(
   return { ...leadingChange(world, event), reason: side?.reason ?? String(event.data.reason) };
 }
 
-/** The search goes on all the time. Harm and a missed objective are news. */
+/** The search goes on all the time. A harmful change and a missed objective are news. */
 function isRoutine(event: DomainEvent): boolean {
   if (event.name === "tuning.trial_started") return event.data.purpose !== "holdback";
-  if (event.name === "tuning.trial_ended") return event.data.verdict !== "harmful";
+  if (event.name === "tuning.trial_ended")
+    return event.data.purpose === "search" || event.data.verdict !== "harmful";
   return event.name === "tuning.conditions_changed" && event.data.cause !== "slo";
 }
 

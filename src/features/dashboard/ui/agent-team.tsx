@@ -14,6 +14,12 @@ function activityOf({ status, node, vote }: AgentReading, { nodesOnTrial }: Agen
   return vote?.stage === "evaluating" ? "voting" : "training";
 }
 
+/** A late ballot is in no tally, so it must not read like a counted one. */
+function ballotText({ vote }: AgentReading): string {
+  if (!vote?.decision) return "";
+  return vote.stage === "late" ? "voted late" : BALLOTS[vote.decision];
+}
+
 interface AgentTeamProps {
   readonly data: AgentsData;
   readonly onChoose: (agent: string) => void;
@@ -47,9 +53,7 @@ export function AgentTeam({ data, onChoose }: AgentTeamProps): ReactNode {
                     {METRICS[metric].text(one.accuracy)}
                   </span>{" "}
                   <span className="agent-activity">{`${activityOf(one, data)} on ${nodeName(one.node)}`}</span>{" "}
-                  <span data-ballot={one.vote?.decision}>
-                    {one.vote?.decision ? BALLOTS[one.vote.decision] : ""}
-                  </span>{" "}
+                  <span data-ballot={one.vote?.decision}>{ballotText(one)}</span>{" "}
                   <span>{one.restarts > 0 ? pluralize(one.restarts, "restart") : ""}</span>
                 </button>
               </li>

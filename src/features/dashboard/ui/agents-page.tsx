@@ -59,7 +59,7 @@ export function PageComponent({
   const { nodesUp, detail, interests, votedOn } = data;
   return (
     <Page label="Agents">
-      <PageIntro text="Each agent trains a model, and votes on settings.">
+      <PageIntro text="Agents train models, and vote on settings.">
         <Button onPress={() => act({ kind: "add_agent", target: "network" })}>Add an agent</Button>
         <Button variant="primary" onPress={() => openPage("data")}>
           {file === "" ? "Use your own data" : "Change the data"}

@@ -2,11 +2,12 @@
 
 import { tellEvent } from "../../../analysis/narration/narrate.ts";
 import { variableNames, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
+import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
 import { formatTerm, type Term } from "../../../engine/kernel/index.ts";
 import type { AnyEvent, DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { World } from "../../../engine/world/world.ts";
 import type { NodeEvent } from "../../../platform/cluster/index.ts";
-import { describeAgentEvent } from "../../../platform/cluster/index.ts";
+import { describeAgentEvent, readInterestVote } from "../../../platform/cluster/index.ts";
 import type { StoredEventRow } from "./assigns.ts";
 
 export function storedEventRow(
@@ -18,9 +19,14 @@ export function storedEventRow(
   const data = event.data as Readonly<Record<string, Term>> | null;
   // The store does not know whether a request from outside was the user's or the scenario's.
   const isScripted = data?.["proposer"] === "person" && isYours?.(String(correlation)) === false;
+  const state = type === "variables.proposal_decided" && data?.["state"];
+  const rule =
+    (state === "accepted" || state === "rejected") &&
+    decidingRule(readInterestVote(world.nodes, correlation), state);
+  const added = { ...(isScripted && { proposer: "The script" }), ...(rule && { rule }) };
   const text =
     describeAgentEvent(
-      isScripted ? { ...event, data: { ...data, proposer: "The script" } } : event,
+      isScripted || rule ? { ...event, data: { ...data, ...added } } : event,
       variableNames(world.scenario).settings,
     ) ?? describeServiceEvent(event, world);
   return {

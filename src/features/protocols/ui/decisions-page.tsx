@@ -91,9 +91,39 @@ function whileReplaying(
   return { ...parts, outcome: { tone: "pending", text: "The run is being replayed from its start…" } };
 }
 
+/** The bar also tells an incident, and an earlier vote's success must not colour that green. */
+function duringIncident(parts: TopicParts | null, { run }: TopicInput<"coordination">): TopicParts | null {
+  const isOpen = run.incident?.status === "ongoing" || run.incident?.status === "unresolved";
+  return isOpen && parts?.outcome.tone === "good"
+    ? { ...parts, outcome: { ...parts.outcome, tone: "neutral" } }
+    : parts;
+}
+
 function openRaftEntry(proposal: string): void {
   setPageParams(uiStore, "decision-log", { proposal });
   setPage(uiStore, "decision-log");
+}
+
+interface IntroProps {
+  readonly data: CoordinationData;
+  /** The parameter `proposal`. */
+  readonly chosen: unknown;
+  readonly onShow: (proposal: string) => void;
+}
+
+function Intro({ data, chosen, onShow }: IntroProps): ReactNode {
+  const { shown, proposals, conflict } = data;
+  const isHeld = shown !== null && (chosen === shown.id || (!conflict && shown.id !== proposals[0]?.id));
+  return (
+    <PageIntro
+      text={`Agents${data.interests.length > 1 ? " with different goals" : ""} measure each change, and vote on it.`}
+    >
+      <ProposalPicker {...{ data, onShow }} held={isHeld ? shown.id : undefined} />
+      <Button disabled={shown === null} onPress={() => shown && openRaftEntry(shown.id)}>
+        Raft entry
+      </Button>
+    </PageIntro>
+  );
 }
 
 export function PageComponent(props: PageProps<"coordination">): ReactNode {
@@ -101,7 +131,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
   const session = useSession();
   const { data } = assigns;
   if (data === null) return NO_PLATFORM;
-  const { shown, proposals, conflict } = data;
+  const { shown, conflict } = data;
   const voted = shown !== null && shown.voters.length > 0 ? shown : null;
   const onShow = (proposal: string): void => setParams({ proposal });
   const carryOut = (experiment: Experiment): void => void runExperiment(session, data, experiment);
@@ -109,19 +139,17 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
     setParams({});
     act(action);
   };
-  const isHeld =
-    shown !== null && (params["proposal"] === shown.id || (!conflict && shown.id !== proposals[0]?.id));
   return (
     <Page label="Proposals">
-      <div className="decisions-frame" data-conflict={conflict !== null} style={frameStyle(conflict)}>
-        <PageIntro text="Agents measure each change, and then vote on it.">
-          <ProposalPicker {...{ data, onShow }} held={isHeld ? shown.id : undefined} />
-          <Button disabled={shown === null} onPress={() => shown && openRaftEntry(shown.id)}>
-            Raft entry
-          </Button>
-        </PageIntro>
+      <div
+        className="decisions-frame"
+        data-cured={conflict?.isCure}
+        data-conflict={conflict !== null}
+        style={frameStyle(conflict)}
+      >
+        <Intro {...{ data, onShow }} chosen={params["proposal"]} />
         <PageTopic
-          of={(input) => whileReplaying(topicOf(input, carryOut), input)}
+          of={(input) => whileReplaying(duringIncident(topicOf(input, carryOut), input), input)}
           page={props}
           incident={<IncidentLine omit={["nodes"]} />}
         />

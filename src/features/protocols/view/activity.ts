@@ -13,6 +13,7 @@ import type { Activity } from "./assigns.ts";
 
 /** A decided vote keeps the headline for this long, unless an objective is missed. */
 const VOTE_HELD_US = 6_000_000;
+const INTEREST_ORDERS = ["set_limit", "remove_limit", "move_to_interest"];
 
 /** The missed objectives and the trials between votes. Null while `vote` is current, and in a run without live variables. */
 export function readActivity(
@@ -48,14 +49,28 @@ export function readActivity(
   };
 }
 
-/** The id of the change that has cured a missed objective, while it is in force and the user has not acted since. */
-export function readCure({ world: { nodes }, notes, scoreboard }: Run): string | undefined {
+/** The id of the change that has cured a missed objective, while it is in force and the user has given the agents no new task. */
+export function readCure({ world: { nodes, actions }, notes, scoreboard }: Run): string | undefined {
   const team = readTeam(nodes);
   const cure = team.proposals.findLast(({ stakes }) => stakes?.priority === "slo");
   if (cure?.probation !== "passed") return undefined;
   const values = valuesOf(cure.changes);
   const isInForce = includesValues(values, agreedValues(team, Object.keys(values)));
-  const hasActed = (notes.at(-1)?.record.atUs ?? 0) > (scoreboard.proposals.get(cure.id)?.decidedAtUs ?? 0);
+  const decidedUs = scoreboard.proposals.get(cure.id)?.decidedAtUs ?? 0;
+  const hasActed = notes.some(
+    ({
+      record: {
+        atUs,
+        action: { kind },
+      },
+    }) => {
+      const spec = actions.find(kind);
+      return (
+        atUs > decidedUs &&
+        (spec?.retunes !== undefined || spec?.target === "variable" || INTEREST_ORDERS.includes(kind))
+      );
+    },
+  );
   const isMissed = readObjectives(nodes).some(({ status }) => status === "missed");
   return isInForce && !hasActed && !isMissed ? cure.id : undefined;
 }

@@ -184,7 +184,7 @@ export interface Conflict extends Pick<TradeOff, "outdatedBy"> {
   }[];
   /** Whether the proposal in view belongs to these agents, limits and points. */
   readonly hasVote: boolean;
-  /** That proposal has cured a missed objective, and the user has not acted since. */
+  /** That proposal has cured a missed objective, and is still in force. */
   readonly isCure: boolean;
   /** The agents or the limits have changed since the selected vote. */
   readonly isPastTeam: boolean;

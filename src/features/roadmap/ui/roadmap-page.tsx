@@ -42,7 +42,7 @@ export function PageComponent({ assigns: { running, flags, report }, act }: Page
   const seed = chosen.seed ?? runSeed;
   const { before, after } = slide === null ? chosen : choices.getInitialState();
   const measurement = { before, after, seeds: chosen.seeds, bugs: chosen.bugs };
-  const problem = useMeasurement(measurement, report.missing);
+  const experiments = <Experiments {...{ measurement }} missing={report.missing} />;
   const controls = (
     <div className="roadmap-controls">
       <Choice
@@ -64,22 +64,20 @@ export function PageComponent({ assigns: { running, flags, report }, act }: Page
   return (
     <Page label="Roadmap">
       {slide === null ? null : <Tour {...{ slide, seed, measurement }} rows={report.rows} />}
+      {slide === null ? null : experiments}
       <div className="roadmap-first">
-        <PageIntro text="The same crash, before and after the platform's design flaws were fixed.">
+        <PageIntro text="The same crash, before and after three design flaws (technical debts) were fixed.">
           <Button onPress={() => showTourSlide(1)}>Tour</Button>
         </PageIntro>
         <CrashReplay crash={{ ...CRASH, seed, stages: [before, after] }} />
       </div>
       <Details title="Stages and their criteria">
         {controls}
+        {experiments}
         <CriteriaChart rows={report.rows} measurement={measurement} />
       </Details>
-      {problem === undefined ? null : (
-        <p className="roadmap-controls" role="alert">
-          {`An experiment failed: ${problem}`} <Button onPress={retryJobs}>Try again</Button>
-        </p>
-      )}
       <Details title={`All ${report.rows.length} criteria`}>
+        {experiments}
         <AllCriteria {...{ report, measurement }} />
       </Details>
       {running === null ? null : (
@@ -94,11 +92,13 @@ export function PageComponent({ assigns: { running, flags, report }, act }: Page
   );
 }
 
-/** Runs the experiments that the view still lacks, and hands it their readings. Returns the first failure. */
-function useMeasurement(
-  { before, after, seeds, bugs }: Omit<Measurement, "results">,
-  missing: Report["missing"],
-): string | undefined {
+interface ExperimentsProps {
+  readonly measurement: Omit<Measurement, "results">;
+  readonly missing: Report["missing"];
+}
+
+/** While criteria are in view, it runs the experiments that the view still lacks, and hands it their readings. */
+function Experiments({ measurement: { before, after, seeds, bugs }, missing }: ExperimentsProps): ReactNode {
   const results = useStore(jobStore, (state) => state.readings);
   useEffect(
     () => setParams(uiStore, "roadmap", { before, after, seeds, bugs, results }),
@@ -107,5 +107,10 @@ function useMeasurement(
   useJobs(
     useMemo(() => missing.map(({ key, job }) => ({ key, kind: "readings", order: orderOf(job) })), [missing]),
   );
-  return useStore(jobStore, ({ problems }) => missing.flatMap(({ key }) => problems[key] ?? [])[0]);
+  const problem = useStore(jobStore, ({ problems }) => missing.flatMap(({ key }) => problems[key] ?? [])[0]);
+  return problem === undefined ? null : (
+    <p className="roadmap-controls" role="alert">
+      {`An experiment failed: ${problem}`} <Button onPress={retryJobs}>Try again</Button>
+    </p>
+  );
 }

@@ -63,7 +63,7 @@ function ofRelease(release: Release, requestsPerSecond: number): TopicOutcome {
     const text =
       canary === null
         ? `Model v${stable.version} answers every request.`
-        : `Model v${canary.version} is on trial as the canary, with a share of the requests; v${stable.version} answers the rest.`;
+        : `Model v${canary.version} is on trial as the canary, beside v${stable.version}.`;
     return { tone: "neutral", text };
   }
   const { status, measured, percent } = subject;

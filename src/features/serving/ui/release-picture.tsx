@@ -72,17 +72,12 @@ export function ReleaseScene(props: ReleasePictureProps): ReactNode {
       <Route {...props} track="canary" />
       <Failures {...props} />
       <Box {...gateway}>
-        <Label at={{ x, y: y - (isNarrow ? 9 : 20) }} size={15} isBold>
+        <Label at={{ x, y: y - 9 }} size={15} isBold>
           Gateway
         </Label>
         <Label
-          at={{ x, y: y + (isNarrow ? 10 : 2) }}
+          at={{ x, y: y + 10 }}
         >{`${FIGURES.requests.format(answersPerSecond)} ${answersPerSecond === 1 ? "answer" : "answers"} a second`}</Label>
-        {isNarrow ? null : (
-          <Label at={{ x, y: y + 21 }} tone="quiet">
-            checks every answer
-          </Label>
-        )}
       </Box>
       <Version {...props} track="stable" />
       <Control
@@ -190,7 +185,7 @@ function Version({ release, track, isNarrow }: TrackProps): ReactNode {
           {track === "stable" ? "No model yet" : "No canary"}
         </Label>
         <Label at={{ x: width / 2, y: height / 2 + 10 }} tone="quiet">
-          {track === "stable" ? "the agents are training" : "new versions are tried here"}
+          {track === "stable" ? "the agents are training" : "nothing is on trial"}
         </Label>
       </Box>
     );
@@ -242,14 +237,10 @@ function Ended({
       ? []
       : [
           [`v${version.version}, on ${percent}% of requests`, measured.canary[fault]],
-          ["stable, at the same time", measured.stable[fault]],
+          ["stable, meanwhile", measured.stable[fault]],
         ];
   const verb =
-    version.status === "rolled_back"
-      ? measured === null
-        ? "Withdrawn"
-        : "Rolled back automatically"
-      : "Replaced";
+    version.status === "rolled_back" ? (measured === null ? "Withdrawn" : "Rolled back") : "Replaced";
   const [top, step, width] = isNarrow ? [58, 0, 160] : [70, 38, endedBox.width - 24];
   return (
     <Box at={ended} {...endedBox} tone="bad" fill="dashed">

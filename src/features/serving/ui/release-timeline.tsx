@@ -35,7 +35,7 @@ export function AnswersOverTime({ release, at, width, height, isNarrow }: Timeli
     );
   return (
     <g transform={translate(at)}>
-      <Label at={{ x: 0, y: 8 }} anchor="start" isBold>
+      <Label at={{ x: 0, y: 8 }} anchor="start" isBold={!isNarrow}>
         {failures.length > 0
           ? "Wrong answers (solid), failed requests (outlined)"
           : "Wrong answers that users got, each second"}

@@ -118,7 +118,7 @@ function Serving(props: ServingProps): ReactNode {
   return (
     <Page label="Serving">
       <div className="serving-first">
-        <PageIntro text="A new model is first tried on a share of the requests, as a canary." />
+        <PageIntro text="A new model, the canary, first gets only some requests." />
         <ReleaseTopic {...props} />
       </div>
       <Details title="Try the model">

@@ -58,7 +58,7 @@ const SENTENCES: Readonly<
     return `${by === "user" ? "You" : by} proposed ${change()}`;
   },
   "variables.proposal_decided": (_, data, change) =>
-    `${change()} ${data["state"]}: ${data["for"]} for, ${data["against"]} against`,
+    `${change()} ${data["state"]}: ${data["rule"] ?? `${data["for"]} for, ${data["against"]} against`}`,
   "variables.version_created": (_, { version }, change) => `${change()} committed as version ${version}`,
   "variables.snapshot": () => "Snapshot of the variables' history stored",
   "roster.snapshot": () => "Snapshot of the stopped agents stored",

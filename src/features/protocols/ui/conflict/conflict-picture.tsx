@@ -65,7 +65,7 @@ function legendOf(
     mark: <AgentShape at={{ x: 0, y: 0 }} radius={9} tone="bad" />,
   };
   const allowed = {
-    text: "allowed",
+    text: "within the limits",
     mark: <rect className="decisions-allowed" x={-9} y={-9} width={18} height={18} />,
   };
   return [

@@ -125,10 +125,10 @@ export function placeLabels(
   });
 }
 
-/** Breaks a text between words into lines of about this width. */
+/** Breaks a text between words into lines of about this width. A time stays with its unit. */
 export function wrapText(text: string, width: number, size: number): readonly string[] {
   const lines: string[] = [];
-  for (const word of text.split(" ")) {
+  for (const word of text.split(/ (?!m?s\b)/)) {
     const fits = lines.length > 0 && 0.92 * textWidth(`${lines.at(-1)} ${word}`, size) <= width;
     lines.push(fits ? `${lines.pop()} ${word}` : word);
   }

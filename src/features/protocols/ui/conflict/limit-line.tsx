@@ -91,7 +91,7 @@ export function handleOf({
 }: LimitProps): Area & { readonly text: string } {
   const [place, right] = [axis.placeOf(limit), frame.x + frame.width];
   const text = `${limitNameOf(quantity, limit)} ${figureText(limit, quantity.unit)} ${onChange ? (along === "x" ? "↔" : "↕") : "then"}`;
-  const size = { width: textWidth(text, 13) + 16, height: 22 };
+  const size = { width: textWidth(text, 13) + 26, height: 22 };
   return along === "x"
     ? {
         text,
