@@ -1,4 +1,4 @@
-// The Consensus page by keyboard: opening it, arrow navigation, isolating the leader, and jumping back to the election.
+// The Replication page by keyboard: opening it, arrow navigation, isolating the leader, and jumping back to the election.
 
 import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";

@@ -83,7 +83,7 @@ test("a link to a page that does not apply opens it", async ({ page }) => {
   const navigation = page.getByRole("navigation");
   await expect(page.getByText("No market is running")).toBeVisible();
   await navigation.getByRole("button", { name: "Cluster" }).click();
-  await expect(navigation.getByRole("button", { name: /Market|Raft log/ })).toHaveCount(0);
+  await expect(navigation.getByRole("button", { name: /Market|Consensus/ })).toHaveCount(0);
 });
 
 test("a locked scenario locks its parameters too", async ({ page }) => {

@@ -64,6 +64,8 @@ export const PLATFORM_PLACES: readonly Place[] = [
   platformTab("Telemetry", "Alerts"),
   platformPage("Roadmap", "Before and after"),
   ...["Registry debt", "Supervision debt", "Blocking-call debt"].map((tab) => platformTab("Roadmap", tab)),
+  platformPage("Registry"),
+  platformPage("Consensus"),
   platformPage("Events"),
   platformTab("Decisions", "Trials"),
   {

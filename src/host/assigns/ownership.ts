@@ -35,8 +35,8 @@ export interface NameStory {
   readonly after: NamePeriod | null;
   /** Who gave the input that killed the holder, if one did. */
   readonly killedBy: "user" | "script" | null;
-  /** Whether links were cut when it began. */
-  readonly wasPartitioned: boolean;
+  /** The cut of links during which it began, if any. */
+  readonly partition: "ongoing" | "healed" | null;
 }
 
 export interface ChosenName extends NameLane {

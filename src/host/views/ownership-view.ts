@@ -52,12 +52,13 @@ function lookUp(node: Node, name: RecordedName, { scenario }: World): Pid | unde
 
 /** Without replicas a node knows only its own processes, which is worth showing only while two nodes have a holder. */
 function answersOf(name: RecordedName, world: World): ChosenName["answers"] {
-  if (!name.isClusterWide) return [];
+  if (!name.isClusterWide || world.nodes.length === 1) return [];
   const holders = holdersOf(name);
   const isAsked = (node: Node): boolean =>
-    name.kind === "global" ||
-    backendOn(node, world)?.active === "replicated" ||
-    (holders.length > 1 && holders.some((pid) => pid.node === node.index));
+    name.kind === "global"
+      ? world.scenario.nameTables !== undefined
+      : backendOn(node, world)?.active === "replicated" ||
+        (holders.length > 1 && holders.some((pid) => pid.node === node.index));
   const byAnswer = groupBy(
     clusterNodes(world).filter((node) => node.up && isAsked(node)),
     (node) => {
@@ -95,18 +96,19 @@ function storyOf(name: RecordedName, run: Run): NameStory | null {
   const [before, during] = [periods[index - 1], periods[index]];
   if (before === undefined || during === undefined) return null;
   const kill = killOf(during);
+  const cut = outageWindowOf(run, run.world.nowUs).outages.findLast(
+    ({ kind, fromUs, toUs }) =>
+      (kind === "cut off" || kind === "links cut") &&
+      fromUs <= during.fromUs &&
+      during.fromUs <= (toUs ?? during.fromUs),
+  );
   const scripted = run.world.scenario.script?.length ?? 0;
   return {
     before,
     during,
     after: periods.slice(index + 1).find(({ state }) => state === "held" || state === "regained") ?? null,
     killedBy: kill === undefined ? null : kill.number > scripted ? "user" : "script",
-    wasPartitioned: outageWindowOf(run, run.world.nowUs).outages.some(
-      ({ kind, fromUs, toUs }) =>
-        (kind === "cut off" || kind === "links cut") &&
-        fromUs <= during.fromUs &&
-        during.fromUs <= (toUs ?? during.fromUs),
-    ),
+    partition: cut === undefined ? null : cut.toUs === null ? "ongoing" : "healed",
   };
 }
 

@@ -5,7 +5,16 @@ import { MANIFESTS } from "../../catalog/generated/manifests.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { PAGE_IDS, pagesOf } from "./index.ts";
 
-const GENERIC = ["stage", "supervision", "processes", "density", "telemetry", "events", "spacetime"];
+const GENERIC = [
+  "stage",
+  "supervision",
+  "processes",
+  "density",
+  "telemetry",
+  "events",
+  "spacetime",
+  "ownership",
+];
 
 /** The further pages of each released scenario that has any. */
 const RELEASED: Readonly<Record<string, string>> = {
@@ -86,6 +95,7 @@ test.each(SCENARIOS)("$id keeps its pages, and gains only the listed ones", ({ i
   const listed = pagesOf({ scenario: id, features });
   const inherited = features === undefined ? [] : (RELEASED["platform"]?.split(" ") ?? []);
   const expected = [...GENERIC, ...inherited, ...(GAINED[id] ?? []), ...(RELEASED[id]?.split(" ") ?? [])];
+  if (expected.includes("consensus")) expected.push("decision-log");
   if (id in RELEASED) expect(new Set(listed)).toEqual(new Set(expected));
   else expect(listed).toEqual(expect.arrayContaining(expected));
   // The search offers pages before the scenario's code is loaded.

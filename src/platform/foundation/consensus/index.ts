@@ -52,7 +52,7 @@ export {
   readServer,
 } from "./readings/cluster.ts";
 export type { OpenEntry } from "./readings/open-entries.ts";
-export { committedOn, readEntryTerm, readOpenEntries } from "./readings/open-entries.ts";
+export { committedOn, OPEN_MAX, readEntryTerm, readOpenEntries } from "./readings/open-entries.ts";
 export {
   isServerHung,
   type QuorumStatus,

@@ -162,6 +162,8 @@ export const manifest = {
       page: "Consensus",
       position: 1,
       linkedParams: ["proposal"],
+      // The box offices have no single log, and compare their replicas on the next tab.
+      replacedBy: "seats",
     },
     {
       id: "consensus",

@@ -5,7 +5,7 @@ import { listedUpTo } from "../../../engine/base/index.ts";
 import type { ChosenName, NamePeriod } from "../../../host/assigns/ownership.ts";
 import { Card } from "../../parts/page.tsx";
 import { Details } from "../../picture/topic.tsx";
-import { formatTime } from "../../widgets/format.ts";
+import { formatDuration, formatTime } from "../../widgets/format.ts";
 import { shortName } from "./name-cards.ts";
 import { answerText, NOT_FOUND } from "./name-lanes.tsx";
 
@@ -15,20 +15,18 @@ type Row = readonly [when: string, answer: string, state: NamePeriod["state"]];
 
 function rowsOf({ story, periods, answers }: ChosenName): readonly Row[] {
   const rowOf = (when: string, period: NamePeriod): Row => [when, answerText(period), period.state];
-  const earlier = Object.entries({
-    Before: story?.before,
-    During: story?.during,
-    After: story?.after,
-  }).flatMap(([when, period]) =>
-    period?.toUs == null
-      ? []
-      : [rowOf(when === "During" && period.holderCount === 0 ? "In the gap" : when, period)],
+  const { before, during, after } = story ?? {};
+  const lastedUs = during?.toUs == null ? 0 : during.toUs - during.fromUs;
+  // Several events can happen at one virtual instant.
+  const titles = ["Before", lastedUs === 0 ? "For an instant" : `For ${formatDuration(lastedUs)}`, "After"];
+  const earlier = [before, during, after].flatMap((period, place) =>
+    period?.toUs == null ? [] : [rowOf(titles[place] ?? "", period)],
   );
   const now = periods.at(-1);
   if (now === undefined) return earlier;
   const byNode = answers.map(
     ({ nodes, pid }): Row => [
-      `Now on ${answers.length === 1 ? "every node" : listedUpTo(NODES_MAX, nodes)}`,
+      `Now on ${listedUpTo(NODES_MAX, nodes)}`,
       pid ?? NOT_FOUND,
       now.holderCount > 0 === (pid !== null) ? now.state : pid === null ? "lost" : "conflict",
     ],

@@ -1,18 +1,12 @@
 /** The three cards of the Registry page: how a name lost its holder, who took it, and what a lookup finds since. */
 
-import type { ChosenName, NamePeriod, NameStory } from "../../../host/assigns/ownership.ts";
+import type { ChosenName, NameStory } from "../../../host/assigns/ownership.ts";
 import type { StoryCard } from "../../parts/story-cards.tsx";
-import { formatDuration } from "../../widgets/format.ts";
 import { counted, shortened } from "../../widgets/words.ts";
 
 const NAME_LENGTH_MAX = 32;
 
 export const shortName = ({ label }: ChosenName): string => shortened(label, NAME_LENGTH_MAX);
-
-/** Several events can happen at one virtual instant. */
-function delayText({ during }: NameStory, after: NamePeriod): string {
-  return after.fromUs === during.fromUs ? "at once" : `after ${formatDuration(after.fromUs - during.fromUs)}`;
-}
 
 function lossCard(name: string, { during: { left, holderCount }, killedBy }: NameStory): StoryCard {
   const card = (
@@ -61,19 +55,20 @@ function gapCards(name: string, story: NameStory): readonly StoryCard[] {
       ? { tone: "response", title: "The same process got the name back." }
       : {
           tone: "response",
-          title: "A new process registered the same name.",
+          title: "A new process registered the name.",
           detail: "It has a different process id.",
         },
     {
       tone: "good",
-      title: `Found again ${delayText(story, after)}.`,
-      detail: isSame ? undefined : "Others ask by name, and get the new process.",
+      title: "Others find it again by name.",
+      detail: isSame ? undefined : "A lookup returns the new process.",
     },
   ];
 }
 
 function conflictCards(name: string, story: NameStory): readonly StoryCard[] {
-  const { during, after, wasPartitioned } = story;
+  const { during, after } = story;
+  const wasPartitioned = story.partition !== null;
   return [
     wasPartitioned
       ? {
@@ -84,7 +79,7 @@ function conflictCards(name: string, story: NameStory): readonly StoryCard[] {
       : { tone: "problem", title: `${name} already had a holder.` },
     {
       tone: "response",
-      title: `${wasPartitioned ? "The other side" : "Another process"} registered the name too.`,
+      title: `${wasPartitioned ? "The other side" : "Another process"} registered it too.`,
     },
     after === null
       ? {
@@ -94,8 +89,8 @@ function conflictCards(name: string, story: NameStory): readonly StoryCard[] {
         }
       : {
           tone: "good",
-          title: `One holder again ${delayText(story, after)}.`,
-          detail: `${after.pids[0]} kept the name.`,
+          title: "The name has one holder again.",
+          detail: after.left === null ? undefined : `The process on ${after.left.node} lost it.`,
         },
   ];
 }
@@ -103,7 +98,12 @@ function conflictCards(name: string, story: NameStory): readonly StoryCard[] {
 export function cardsOf(chosen: ChosenName): readonly StoryCard[] {
   const { story, holder, isClusterWide, periods } = chosen;
   const name = shortName(chosen);
-  if (isClusterWide && holder?.isCutOff && periods.at(-1)?.state !== "conflict" && !story?.wasPartitioned)
+  if (
+    isClusterWide &&
+    holder?.isCutOff &&
+    periods.at(-1)?.state !== "conflict" &&
+    story?.partition !== "ongoing"
+  )
     return [
       { tone: "problem", title: `${holder.node} is cut off.`, detail: `${name} keeps running there.` },
       { tone: "warning", title: "The other side has no holder so far." },

@@ -21,7 +21,12 @@ interface NameLanesProps {
   readonly onChoose?: (id: string) => void;
 }
 
-function Lane({ label, periods }: Pick<NameLane, "label" | "periods">): ReactNode {
+interface LaneProps extends Pick<NameLane, "label" | "periods"> {
+  /** Only the present holder is written out. */
+  readonly isBrief?: boolean;
+}
+
+function Lane({ label, periods, isBrief }: LaneProps): ReactNode {
   return (
     <>
       <span className="name-lane-label" translate="no">
@@ -30,7 +35,7 @@ function Lane({ label, periods }: Pick<NameLane, "label" | "periods">): ReactNod
       <span className="name-lane-periods">
         {periods.map((period) => (
           <span key={period.event} className="name-period" data-state={period.state}>
-            {`${answerText(period)} `}
+            {isBrief && period.toUs !== null ? "" : `${answerText(period)} `}
           </span>
         ))}
       </span>
@@ -59,7 +64,7 @@ export function NameLanes({ lanes, chosen, onChoose }: NameLanesProps): ReactNod
               aria-pressed={id === chosen}
               onClick={() => onChoose(id)}
             >
-              <Lane {...{ label, periods }} />
+              <Lane {...{ label, periods }} isBrief={id !== chosen} />
             </button>
           </Fragment>
         ),

@@ -61,7 +61,8 @@ test("a restart within a millisecond leaves its gap, rewinds with the run and ch
     [],
     [String(run.world.nodes[1].names.get("agent_02"))],
   ]);
-  expect(told(run)).toMatch(/^You killed agent_02. A new process .* Found again after \d+\sµs.$/);
+  expect(told(run)).toMatch(/^You killed agent_02. A new process .* Others find it again by name.$/);
+  expect(after.chosen.story.during.toUs - after.chosen.story.during.fromUs).toBeLessThan(1_000);
   expect(lanesFor(run, [old], 3).map(({ id }) => id)).toEqual([after.chosen.id]);
   expect(read(run, { filter: "services n2 telemetry" }).lanes[0].id).toBe("services on n2/telemetry");
   expect(run.world.hash()).toBe(unobserved.world.hash());
@@ -108,7 +109,7 @@ test("a partition gives a name a holder on each side, until it heals", SLOW, () 
   ]);
   expect(told(run)).toMatch(/partitioned.* 2 holders/);
   give(run, { kind: "heal_all", target: "network" }, 7);
-  expect(told(run)).toMatch(/partitioned.* One holder again/);
+  expect(told(run)).toMatch(/partitioned.* one holder again/);
   expectTrueRecord(run);
 });
 

@@ -17,7 +17,7 @@ export interface OpenEntry {
 }
 
 /** At most this many entries are read per server. */
-const OPEN_MAX = 64;
+export const OPEN_MAX = 64;
 
 export function readOpenEntries(nodes: readonly Node[]): readonly OpenEntry[] {
   const found = new Map<string, OpenEntry>();

@@ -4,12 +4,13 @@ import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
 import { listedUpTo } from "../../../../engine/base/index.ts";
 import type { StoryCard } from "../../../../web/parts/story-cards.tsx";
 import { counted } from "../../../../web/widgets/words.ts";
-import type { DecisionLog, InterruptedVote, LogStory } from "../view/decision-log-assigns.ts";
+import type { DecisionLog, InterruptedVote, LogStory, StaleEntries } from "../view/decision-log-assigns.ts";
 import { crashAction, HEAL } from "./decision-log-actions.ts";
 
 const NODES_MAX = 3;
 
-export const entriesText = (count: number): string => counted(count, "entry", "entries");
+export const entriesText = ({ count, mayBeMore }: StaleEntries): string =>
+  mayBeMore ? `at least ${count} entries` : counted(count, "entry", "entries");
 
 function faultText({ kind, nodes, lostLeader }: LogStory): string {
   if (kind === "links cut") return "Links were cut";
@@ -20,6 +21,12 @@ function faultText({ kind, nodes, lostLeader }: LogStory): string {
   const who =
     nodes.length === 1 && nodes[0] === lostLeader ? `The leader ${lostLeader}` : listedUpTo(NODES_MAX, nodes);
   return kind === "crashed" ? `${who} crashed` : `${who} ${nodes.length === 1 ? "was" : "were"} ${kind}`;
+}
+
+function faultDetail({ kind, vote, lostLeader }: LogStory): string | undefined {
+  if (lostLeader === null) return undefined;
+  if (vote !== null) return "The proposal had been sent to the others.";
+  return kind === "cut off" ? "Without a majority, a leader cannot commit." : undefined;
 }
 
 function voteCard({ outcome }: InterruptedVote): StoryCard {
@@ -34,12 +41,12 @@ function staleCard({ servers }: DecisionLog, { lostLeader }: LogStory): StoryCar
   const having = servers.filter(({ stale }) => stale !== null);
   const { name, stale, status } = having.find((one) => one.name === lostLeader) ?? having[0] ?? {};
   if (stale == null) return undefined;
-  const entries = entriesText(stale.count);
+  const entries = entriesText(stale);
   if (stale.isOverwritten)
     return {
       tone: "good",
-      title: `The leader overwrote ${entries} on ${name}.`,
-      detail: "Only uncommitted entries were lost.",
+      title: `${name} had ${entries} overwritten.`,
+      detail: "Nothing committed was lost.",
     };
   return {
     tone: "warning",
@@ -99,6 +106,7 @@ export function cardsOf(log: DecisionLog, isViolated: boolean): readonly StoryCa
   const fault: StoryCard = {
     tone: "problem",
     title: `${faultText(story)}${story.vote === null ? "" : " during a vote"}.`,
+    detail: faultDetail(story),
   };
   return [
     fault,

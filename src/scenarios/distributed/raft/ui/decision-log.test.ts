@@ -44,7 +44,7 @@ test.each([1, 42])("a vote goes through the leader's crash, at its real entries 
   const { columns, followed, leader, servers } = read(run);
   expect(told(run)).toMatch(
     new RegExp(
-      `^The leader ${old} crashed during a vote. ${leader} was elected .* had the proposal. The vote survived`,
+      `^The leader ${old} crashed during a vote. .* ${leader} was elected .* had the proposal. The vote survived`,
     ),
   );
   expect(columns.map(({ label }) => label).join("|")).toMatch(
@@ -72,7 +72,7 @@ test.each([1, 42])("two presses overwrite the entries of a cut-off leader (%i)",
   press(run, cutAction, 2);
   expect(staleOf()).toEqual({ ...stale, isOverwritten: true });
   expect(laneOf(run, old).entryAt(stale.from)?.term).toBeGreaterThan(term);
-  expect(told(run)).toContain("The leader overwrote");
+  expect(told(run)).toContain("overwritten");
 });
 
 test("the story outlasts compaction, and tells a follower's crash from a lost majority", SLOW, () => {
@@ -81,7 +81,7 @@ test("the story outlasts compaction, and tells a follower's crash from a lost ma
   press(run, cutAction, 2);
   press(run, cutAction, 2);
   const [text, { story, leader, nodes }] = [told(run), read(run)];
-  expect(text).toContain("The leader overwrote");
+  expect(text).toContain("overwritten");
   for (
     let second = 0;
     second < 120 && laneOf(run, leader).baseIndex < story.election.firstIndex + 50;
@@ -100,4 +100,10 @@ test("the story outlasts compaction, and tells a follower's crash from a lost ma
     });
   expect(texts[0]).toMatch(/^n\d crashed. The leader stayed. It reaches 4 of 5/);
   expect(texts[2]).toContain("No majority is left");
+});
+
+test("a log without proposals names its newest entries", () => {
+  const run = openRun("two-halves", 1, { checks: false });
+  pass(run, 1);
+  expect(read(run).columns.findLast(({ isCommitted }) => isCommitted)?.label).toMatch(/^Write \d+$/);
 });

@@ -20,6 +20,7 @@ export interface LogColumn {
 export interface StaleEntries {
   readonly from: number;
   readonly count: number;
+  readonly mayBeMore: boolean;
   readonly isOverwritten: boolean;
 }
 

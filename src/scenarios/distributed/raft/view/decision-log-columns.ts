@@ -63,13 +63,23 @@ function rangesOf(
 ): readonly Landmark[] {
   const edges = [1, ...breaks, ...landmarks.flatMap(({ from, to }) => [from, to + 1])];
   const starts = [...new Set(edges)].filter((index) => index >= 1 && index <= last).sort((a, b) => a - b);
-  return starts.map(
-    (from, place) =>
-      landmarks.find((one) => one.from === from) ?? {
-        ...single(from, ""),
-        to: (starts[place + 1] ?? last + 1) - 1,
-      },
-  );
+  return starts.map((from, place) => ({
+    ...(landmarks.find((one) => one.from === from) ?? single(from, "")),
+    to: (starts[place + 1] ?? last + 1) - 1,
+  }));
+}
+
+/** For a log without proposals, newest first. Neighbours with the same label share a column. */
+function newestEntries({ reference, committed }: Context): readonly Landmark[] {
+  const found: Landmark[] = [];
+  for (let index = committed; found.length <= COLUMNS_MAX; index--) {
+    const entry = reference?.entryAt(index);
+    if (entry === undefined) break;
+    const label = entryLabel(entry);
+    const same = found.at(-1)?.label === label ? found.pop() : undefined;
+    found.push({ ...(same ?? single(index, label)), from: index });
+  }
+  return found;
 }
 
 interface Focus {
@@ -80,17 +90,13 @@ interface Focus {
 }
 
 function landmarksOf(context: Context, { proposals, followed, breaks }: Focus): readonly Landmark[] {
-  const { run, reference, committed } = context;
+  const { run, committed } = context;
   const { scenario } = run.world;
   const leads = ({ firstIndex, leader }: Election): Landmark =>
     single(firstIndex, `${nodeName(leader)} leads`);
   const elections = run.elections
     .filter(({ firstIndex, term }) => termAt(context, firstIndex) === term)
     .map(leads);
-  const newest = Array.from(
-    { length: proposals.length === 0 ? COLUMNS_MAX : 0 },
-    (_, age) => reference?.entryAt(committed - age) ?? [],
-  ).flat();
   const optional = [
     ...elections
       .filter(({ from }) => from > 1)
@@ -101,7 +107,7 @@ function landmarksOf(context: Context, { proposals, followed, breaks }: Focus): 
       .slice(-COLUMNS_MAX)
       .reverse()
       .map((one) => stepsOf(one, scenario)),
-    ...newest.map((entry) => [single(entry.index, entryLabel(entry))]),
+    ...(proposals.length === 0 ? newestEntries(context).map((one) => [one]) : []),
   ];
   const chosen = [
     ...(followed ? stepsOf(followed, scenario) : []),

@@ -53,7 +53,7 @@ export function entryLabel(entry: EntryReading): string {
   const [verb, key, value, next] = terms.map((term) =>
     typeof term === "object" && term !== null ? "…" : formatTerm(term, TERM_LENGTH_MAX),
   );
-  if (verb === "write") return `Write ${key} = ${value}`;
+  if (verb === "write") return value === undefined ? `Write ${key}` : `Write ${key} = ${value}`;
   if (verb === "cas") return `Swap ${key} to ${next}`;
   return verb === "read" ? `Read ${key}` : topicOf(entry);
 }

@@ -4,6 +4,7 @@ import { eventIdText } from "../../../../analysis/narration/why.ts";
 import type { InputNote } from "../../../../analysis/run/input-note.ts";
 import { nodeName } from "../../../../engine/base/index.ts";
 import { outageWindowOf } from "../../../../host/views/outages.ts";
+import { OPEN_MAX } from "../../../../platform/foundation/consensus/index.ts";
 import type { Proposal } from "../../../../platform/mabeam/variables/index.ts";
 import type { Context } from "./consensus-context.ts";
 import type { Lane } from "./consensus-reading.ts";
@@ -89,19 +90,24 @@ export function compareWithLeader(
   if (matchIndex < shared)
     return {
       matchIndex,
-      stale: { from: matchIndex + 1, count: lane.lastIndex - matchIndex, isOverwritten: false },
+      stale: {
+        from: matchIndex + 1,
+        count: lane.lastIndex - matchIndex,
+        mayBeMore: false,
+        isOverwritten: false,
+      },
     };
   const { notes } = context.run;
-  const [lost = []] = notes
+  const [stale = null] = notes
     .slice(fault === undefined ? notes.length : notes.lastIndexOf(fault.note))
-    .map(({ open }) => {
+    .flatMap(({ open }) => {
       const own = open.filter(({ nodes }) => nodes.includes(lane.node.index));
       const first = own.findIndex(({ index, term }) => conflicts(index, term));
-      return first < 0 ? [] : own.slice(first);
+      const from = own[first]?.index;
+      return from === undefined
+        ? []
+        : { from, count: own.length - first, mayBeMore: own.length === OPEN_MAX, isOverwritten: true };
     })
-    .sort((a, b) => b.length - a.length);
-  return {
-    matchIndex,
-    stale: lost[0] ? { from: lost[0].index, count: lost.length, isOverwritten: true } : null,
-  };
+    .sort((a, b) => b.count - a.count);
+  return { matchIndex, stale };
 }

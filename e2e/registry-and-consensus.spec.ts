@@ -1,0 +1,58 @@
+/** The Registry and Consensus pages by keyboard: a name's gap, a vote through a crash, and overwritten entries. */
+
+import { cpSync } from "node:fs";
+import { expect, type Page } from "playwright/test";
+import { axeFindingsInBothThemes } from "./axe.ts";
+import { dropPath } from "./drop.ts";
+import { goTo } from "./page.ts";
+import { test } from "./test.ts";
+import { advance, advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
+
+const cards = (page: Page) => page.getByRole("list", { name: "What happened" });
+const button = (page: Page, name: string | RegExp) => page.getByRole("main").getByRole("button", { name });
+const lookups = (page: Page) => page.getByRole("region", { name: /^Look up/ }).getByRole("definition");
+
+test("a killed agent is found again, and a vote survives its leader", { tag: "@gate" }, async ({ page }) => {
+  await openPaused(page, "");
+  await goTo(page, "Registry");
+  await advance(page, 5);
+  await button(page, /^agent_02/).press("Enter");
+  await pressToPlay(button(page, "Kill agent_02"));
+  await advance(page, 0.5);
+  await expect(lookups(page)).toHaveText([/^<n1\./, "not found", /^<n1\./]);
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+  await button(page, "Rewind to the gap").press("Enter");
+  await expect(lookups(page)).toHaveText([/^<n1\./, "not found"]);
+
+  await goTo(page, "Consensus");
+  await advance(page, 1);
+  await pressToPlay(button(page, "Crash the leader"));
+  await advanceUntil(cards(page), { text: "The vote survived." });
+  await pressToPlay(button(page, "Cut off the leader"));
+  await advanceUntil(cards(page), { text: "could not commit" });
+  await pressToPlay(button(page, "Heal the network"));
+  await advanceUntil(cards(page), { text: "overwritten" });
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+
+  const followed = page.locator(".log-table [data-followed=true] button").first();
+  const label = await followed.innerText();
+  await followed.press("Enter");
+  await button(page, "Raft entry").press("Enter");
+  await expect(followed).toHaveText(label);
+  await expect(page).toHaveURL(/proposal/);
+  await button(page, "Show every entry").press("Enter");
+  await expect(page.getByRole("main", { name: "Replication page" })).toBeVisible();
+});
+
+test("a user's Elixir project has lanes in its sandbox", async ({ page }, info) => {
+  cpSync("examples/shop", info.outputPath("store"), { recursive: true });
+  await openPaused(page, "#/run/supervision-basics?t=0.1&lens=ownership");
+  await expect(cards(page)).toBeVisible();
+  await dropPath(page, info.outputPath("store"), { x: 400, y: 300 });
+  await page.getByRole("button", { name: "Run and diagnose" }).click();
+  await expect(page.getByRole("main", { name: "Diagnosis page" })).toBeVisible();
+  await goTo(page, "Registry");
+  await advance(page, 1);
+  await pressToPlay(button(page, /^Kill Shop\./));
+  await advanceUntil(cards(page), { text: "Others find it again by name." });
+});
