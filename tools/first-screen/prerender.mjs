@@ -26,7 +26,7 @@ const root = /** @type {Element} */ (document.getElementById("root"));
 
 await import(entry.href);
 await idle();
-const { runStore, uiStore } = Reflect.get(browser.window, "mabeam");
+const { runStore } = Reflect.get(browser.window, "mabeam");
 for (let frame = 0; frame < FRAMES_MAX && !runStore.getState().assigns.run?.events; frame++)
   await browser.passFrame();
 const { connection, assigns } = runStore.getState();
@@ -42,7 +42,6 @@ if (
 /** @type {import("./show.js").Screen} */
 const screen = {
   nowUs: assigns.run.nowUs,
-  level: uiStore.getState().level,
   widths: WIDTHS,
   heights: HEIGHTS,
   parts: [],

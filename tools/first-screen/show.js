@@ -9,7 +9,7 @@
  * @typedef {{ texts: string[], steps: number[][] }} Template markup with gaps, and each gap's differences over the grid of sizes
  * @typedef {{ templates: Template[], templateAt: number[] }} Part a template's index for each size of the grid
  * @typedef {{ media: Record<string, boolean>, html: string }} Layout
- * @typedef {{ nowUs: number, level: string, widths: number[], heights: number[], parts: Part[], layouts: Layout[] }} Screen
+ * @typedef {{ nowUs: number, widths: number[], heights: number[], parts: Part[], layouts: Layout[] }} Screen
  */
 const screen = /** @type {Screen & { style: string }} */ (JSON.parse("{}"));
 
@@ -22,8 +22,6 @@ function show() {
   const view = document.createElement("div");
   view.id = "first-screen";
   view.innerHTML = `${bestLayout()?.html}<p class="first-screen-status" role="status">${STARTING}</p>`;
-  // Narration in another style or language is not prerendered, so its place stays empty.
-  view.toggleAttribute("data-untold", (storedLevel() ?? screen.level) !== screen.level);
   // What is typed or dragged could not be carried over.
   for (const field of view.querySelectorAll("input, select, textarea, [role=slider], [role=application]"))
     field.toggleAttribute("inert", true);
@@ -54,14 +52,6 @@ function bestLayout() {
       ([query, answer]) => answer !== (query.includes("dark") ? isDark : matchMedia(query).matches),
     ).length;
   return screen.layouts.sort((a, b) => misses(a) - misses(b))[0];
-}
-
-function storedLevel() {
-  try {
-    return JSON.parse(localStorage.getItem("mabeam.preferences") ?? "{}").level;
-  } catch {
-    return undefined;
-  }
 }
 
 /**

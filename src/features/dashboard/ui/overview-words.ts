@@ -41,7 +41,8 @@ const SHORT_CAUSES: Partial<Record<NonNullable<Figures["health"]["causeKind"]>, 
 export function healthLineOf({
   figures: { health },
   chart: { traffic },
-}: Pick<OverviewData, "figures" | "chart">): HealthLine {
+  picture,
+}: Pick<OverviewData, "figures" | "chart" | "picture">): HealthLine {
   const { word, cause, causeKind } = health;
   if (word === "Starting") return { word, tone: "neutral", detail: null };
   const { seconds = [], objectiveMs = Infinity } = traffic ?? {};
@@ -56,9 +57,12 @@ export function healthLineOf({
       : { word: "At risk", tone: "warning", detail: harm };
   if (causeKind === "objective" && harm === null && seconds.slice(-RECOVERY_S).some(harmIn))
     return { word: "Recovering", tone: "neutral", detail: null };
+  // The picture already names the nodes that are lost.
+  const isDrawn =
+    picture.hasQuorum && picture.nodes.some(({ status, isCutOff }) => status !== "up" || isCutOff);
   return {
     word,
     tone: word === "Critical" ? "bad" : "warning",
-    detail: harm ?? (causeKind && SHORT_CAUSES[causeKind]) ?? cause,
+    detail: harm ?? (causeKind && SHORT_CAUSES[causeKind]) ?? (isDrawn ? null : cause),
   };
 }

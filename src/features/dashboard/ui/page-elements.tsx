@@ -7,7 +7,6 @@ import type { Column } from "../../../web/parts/table.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { type Params, setPage, setParams } from "../../../web/state/ui-store.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import type { HealthFigure } from "../view/assigns.ts";
 import "./page-elements.css";
 
 export function seconds(us: number): string {
@@ -16,16 +15,6 @@ export function seconds(us: number): string {
 
 export function timeColumn<Row>(title: string, atUs: (row: Row) => number): Column<Row> {
   return { title, value: atUs, render: (row) => seconds(atUs(row)), numeric: true, widthPx: 104 };
-}
-
-export function healthStat({ word, cause, healthy, total }: HealthFigure): Stat {
-  return {
-    label: "System health",
-    value: word,
-    detail: cause ?? `${healthy} of ${total} instances healthy`,
-    hint: `${healthy} of ${total} service instances are healthy and reachable`,
-    tone: word === "Critical" ? "bad" : word === "Degraded" ? "warning" : undefined,
-  };
 }
 
 export function Status(props: { readonly tone: Stat["tone"]; readonly children: string }): ReactNode {

@@ -95,12 +95,12 @@ function Marks({ track }: { readonly track: VariableTrack }): ReactNode {
     }),
   );
   const labelled = withoutOverlap(
-    placed
-      .filter(
-        ({ kind, label }, at) => kind !== "current" && placed.findIndex((one) => one.label === label) === at,
-      )
-      .map(({ value, share, label }) => ({ value, ...spanOf(share, textWidth(label, 13)) })),
-  ).slice(0, LABELS_MAX);
+    placed.flatMap(({ kind, value, share, label }) =>
+      kind === "current" ? [] : { value, label, ...spanOf(share, textWidth(label, 13)) },
+    ),
+  )
+    .filter(({ label }, at, all) => all.findIndex((one) => one.label === label) === at)
+    .slice(0, LABELS_MAX);
   return placed.map(({ value, kind, label, text, share }) => (
     <li
       key={kind === "current" ? kind : `at ${value}`}

@@ -236,7 +236,10 @@ export function layoutNotes<Note extends { readonly text: string; readonly short
         // A lane that passes under a note would seem to end at its node, so there the note moves inwards.
         const lane = lanes && points.find((one) => one.x > x && Math.abs(one.y - rimY) < NOTE_HEIGHT / 2);
         const clearY = lane ? lane.y - side * (NOTE_HEIGHT / 2 + 4) : rimY;
-        const at = { x: left, y: (Math.abs(clearY - y) > 0.75 * radius ? clearY : rimY) - NOTE_HEIGHT / 2 };
+        const at = {
+          x: left,
+          y: (Math.abs(clearY - y) > 0.7 * radius + NOTE_HEIGHT / 2 ? clearY : rimY) - NOTE_HEIGHT / 2,
+        };
         return { key: `${node} ${rank}`, note, text, width, at };
       };
       const isTooLong = isNarrow && placeOf(outer, note.text).width > 2.2 * radius;

@@ -97,7 +97,7 @@ export function notesOn(data: ClusterPictureData, index: number): readonly Note[
             unhealthy.length > 0 &&
             note("warning", `${namesText(unhealthy)} unhealthy`, "unhealthy"),
           about(arrived, "accent", "arrived", "arrived"),
-          about(restarted, "accent", "restarted", "restarted"),
+          about(restarted, "accent", "restarted", "agent restarted"),
           orphans > 0 && note("warning", pluralize(orphans, "orphan process", "orphan processes"), "orphans"),
         ];
   return [...notes, title !== null && note("neutral", title)].filter((one) => one !== false);
