@@ -74,11 +74,11 @@ function restartSentences(restart: ResponseOf<"restart">, { cause }: Incident): 
   if (atUs === null)
     return wasHung
       ? ["It is alive, so its supervisor notices nothing.", "Only a health check can."]
-      : [isAgent ? `${supervisor} is starting it again.` : "It has not been restarted yet."];
-  if (wasHung) return ["It was killed for not answering.", `${supervisor} started it again.`];
+      : [isAgent ? `${supervisor} is restarting it.` : "It has not been restarted yet."];
+  if (wasHung) return ["It was killed for not answering.", `${supervisor} restarted it.`];
   const isTarget = cause.kind === "action" && /^(kill|exit)_process$/.test(cause.action.kind);
   if (!isTarget) return [`A supervisor restarted ${process}.`];
-  return [`${supervisor} started it again.`, ...(isRegistered ? ["Its name leads to the new process."] : [])];
+  return [`${supervisor} restarted it.`, ...(isRegistered ? ["Its name leads to the new process."] : [])];
 }
 
 function trialsSentence({ words, count }: ResponseOf<"trials">, { phase }: Incident): string {

@@ -34,8 +34,9 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
   const canReplay = onReplay && cause.kind === "action" && !isInLesson && !locks.includes("time");
   const actions = [
     canReplay ? <CardButton key="replay" label="Replay" onPress={() => onReplay(atUs)} /> : undefined,
-    restart?.pid && !locks.includes("lens") ? <RestartLinks key="links" {...restart} /> : undefined,
+    undefined,
     <>
+      {restart?.pid && !locks.includes("lens") && <RestartLinks {...restart} />}
       {why !== null && <CardButton label="Why?" onPress={() => select(uiStore, why)} />}
       {resultActions?.(incident)}
     </>,
@@ -56,7 +57,7 @@ function promptCard(suggestion: string | undefined): StoryCard {
     ? { tone: "neutral", title: "Nothing has gone wrong yet." }
     : {
         tone: "prompt",
-        title: `Press “${suggestion}” and watch the response.`,
+        title: `Press “${suggestion}” to cause trouble.`,
         detail: "Nothing has gone wrong yet.",
       };
 }

@@ -126,10 +126,10 @@ test("a hung service goes unnoticed by its supervisor until it is killed", () =>
   expect(cards()).toEqual(["config_server stopped answering.", expect.stringContaining("notices nothing")]);
   const hung = run.capture();
   inject({ kind: "kill_process", target: "n1:config_server", reason: "kill" }, 100);
-  expect([cards()[1], tone()]).toEqual([expect.stringMatching(/^Its supervisor started it again/), "good"]);
+  expect([cards()[1], tone()]).toEqual([expect.stringMatching(/^Its supervisor restarted it/), "good"]);
   run.restore(hung);
   while (incident().status === "pending") pass(1_000);
-  expect(cards()[1]).toBe("It was killed for not answering. Its supervisor started it again.");
+  expect(cards()[1]).toBe("It was killed for not answering. Its supervisor restarted it.");
 });
 
 test.each([
@@ -140,7 +140,7 @@ test.each([
   (kind, reason) => {
     inject({ kind, target: "n1:agent_01", reason }, 800);
     expect(cards()[1]).toBe(
-      "The distributed supervisor started it again. Its name leads to the new process.",
+      "The distributed supervisor restarted it. Its name leads to the new process.",
     );
     expect(findResponse(incident(), "restart").pid).toBe(String(run.world.nodes[0].names.get("agent_01")));
     expect(picture().agents[0]).toMatchObject({ isRestarted: true, movedFrom: null });
