@@ -27,7 +27,7 @@ export interface RowHeading {
   readonly unit: string;
   /** The named figure that it shows, which then gives it its definition and formatter. */
   readonly figure?: keyof typeof FIGURES;
-  /** The first line is in trouble above `value`, or below a minimum. A `clause` makes that an incident; `{}` stands for its figure: "{} of requests failed". */
+  /** The first line is in trouble above `value`, or below a minimum. A `clause` puts that into words; `{}` stands for its figure: "{} of requests failed". */
   readonly limit?: {
     readonly value: number;
     readonly clause?: string;

@@ -107,10 +107,8 @@ export interface Impact {
   readonly worstUs: number | null;
 }
 
-export interface Moment {
+interface Moment {
   readonly atUs: number;
-  /** The id of its event. */
-  readonly event?: string;
 }
 
 /** The agents' mean validation score around a change of the data. */

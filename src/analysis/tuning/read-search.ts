@@ -71,7 +71,7 @@ function trialsIn({ world }: Run, { proposal, trial }: Focus): readonly Trial[] 
  * Whether pages quote this one of a proposal's trials. A probation measures the same two values over other seconds, so the
  * figures that the agents voted on stand unless it has found harm.
  */
-export function isQuoted({ purpose, verdict }: Trial, all: readonly Trial[]): boolean {
+function isQuoted({ purpose, verdict }: Trial, all: readonly Trial[]): boolean {
   if (purpose !== "probation" || verdict === "suspect" || verdict === "harmful") return true;
   return all.every((one) => one.purpose === "probation" || one.pooled === null);
 }

@@ -56,25 +56,6 @@ export function groundsText(vote: Vote & { readonly state: string }): string {
   return decidingRule(vote.byInterest, vote.state) ?? tallyText(vote);
 }
 
-/** "6 for, 0 against, 4 not needed". */
-export function fullTallyText(vote: Vote & { readonly state: string }, voters: readonly Voter[]): string {
-  return [tallyText(vote), restText(vote, voters)].filter(Boolean).join(", ");
-}
-
-/** The agents that `tallyText` leaves out. A vote is decided as soon as the remaining ballots cannot change it. */
-export function restText(vote: Vote & { readonly state: string }, voters: readonly Voter[]): string {
-  const ballots = voters.map((one) => ballotOf(one, vote.byInterest));
-  const abstentions = ballots.filter((one) => one === "abstain").length;
-  const uncounted = ballots.filter((one) => one === null).length;
-  const isDecided = isAccepted(vote) || vote.state === "rejected";
-  return [
-    abstentions > 0 && !isByInterest(vote.byInterest) && pluralize(abstentions, "abstention"),
-    isDecided && uncounted > 0 && `${uncounted} not needed`,
-  ]
-    .filter(Boolean)
-    .join(", ");
-}
-
 /** Whether each interest votes on its own measured change. */
 export function isByInterest(vote: InterestVote | undefined): vote is InterestVote {
   return vote !== undefined && vote.decidedBy !== "slo" && vote.decidedBy !== "harm";

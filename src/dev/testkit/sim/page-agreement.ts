@@ -156,10 +156,9 @@ function compareVotes(
     compared.push("coordination");
   }
   const { loop } = overview.data ?? expect.unreachable();
-  for (const shown of [loop?.vote, loop?.requested?.vote, loop?.inPlay?.vote]) {
+  for (const shown of [loop?.vote, loop?.lastVote]) {
     if (shown == null) continue;
-    // The overview's votes have no ids.
-    const { id } = proposals.find(({ openedUs }) => openedUs === shown.openedUs) ?? expect.unreachable();
+    const { id } = proposals.find((one) => one.id === shown.id) ?? expect.unreachable();
     const row = variables.proposals.find((one) => one.id === id);
     expect(row, where).toMatchObject({ accept: shown.for, reject: shown.against, status: shown.state });
     compared.push("overview");

@@ -75,7 +75,7 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
               <ChartCards
                 chart={chart}
                 digits={loop?.handwriting?.digits}
-                dip={loop?.requested?.dip}
+                dip={loop?.dip}
                 toggle={chart.canCompare ? toggle : null}
               />
               <VariableCard track={variable} rules={data.challenge?.rules} push={push} />

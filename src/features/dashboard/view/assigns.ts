@@ -21,12 +21,12 @@ import type { ErrorReading } from "../../../platform/foundation/errors/index.ts"
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { Challenge } from "../challenge/rules.ts";
-import type { TuningData } from "../story/tuning-data.ts";
 import type { Verb } from "./lifecycle.ts";
 import type { Offers } from "./offers.ts";
 import type { OverviewChart } from "./overview-chart.ts";
 import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
 import type { SearchReading } from "./search-view.ts";
+import type { TuningData } from "./tuning-data.ts";
 import type { VariableTrack } from "./variable-track.ts";
 
 type Values = readonly (number | null)[];

@@ -139,9 +139,7 @@ test.each([
   "after %s, an agent's name leads to the process that the distributed supervisor started",
   (kind, reason) => {
     inject({ kind, target: "n1:agent_01", reason }, 800);
-    expect(cards()[1]).toBe(
-      "The distributed supervisor restarted it. Its name leads to the new process.",
-    );
+    expect(cards()[1]).toBe("The distributed supervisor restarted it. Its name leads to the new process.");
     expect(findResponse(incident(), "restart").pid).toBe(String(run.world.nodes[0].names.get("agent_01")));
     expect(picture().agents[0]).toMatchObject({ isRestarted: true, movedFrom: null });
   },

@@ -16,7 +16,6 @@ import {
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { readChallenge } from "../challenge/read-challenge.ts";
-import { readTuningData } from "../story/read-tuning-data.ts";
 import type { Figures, OverviewData } from "./assigns.ts";
 import { readFocus } from "./focus.ts";
 import { hasPlatform } from "./has-platform.ts";
@@ -24,6 +23,7 @@ import { readOffers } from "./offers.ts";
 import { readOverviewChart } from "./overview-chart.ts";
 import { healthFigure, predictionsOf } from "./rows.ts";
 import { createSearchReading } from "./search-view.ts";
+import { readTuningData } from "./tuning-data.ts";
 import { readVariableTrack } from "./variable-track.ts";
 
 const PREDICTIONS_SHOWN = 10;

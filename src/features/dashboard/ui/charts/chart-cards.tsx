@@ -5,8 +5,8 @@ import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
 import { Card } from "../../../../web/parts/page.tsx";
 import { useBaselines } from "../../../../web/report/use-baselines.ts";
 import { useMedia } from "../../../../web/widgets/use-media.ts";
-import type { DriftedDigit, Episode } from "../../story/tuning-data.ts";
 import type { OverviewChart } from "../../view/overview-chart.ts";
+import type { DriftedDigit, TuningData } from "../../view/tuning-data.ts";
 import { Digit } from "../digit.tsx";
 import { CurveChart, curvesOf } from "./curve-chart.tsx";
 import { LinePlot } from "./line-plot.tsx";
@@ -15,7 +15,7 @@ import { TrafficChart } from "./traffic-chart.tsx";
 interface ChartCardsProps {
   readonly chart: OverviewChart;
   readonly digits: readonly DriftedDigit[] | undefined;
-  readonly dip: Episode["dip"] | undefined;
+  readonly dip: TuningData["dip"] | undefined;
   /** The button that opens the comparison. */
   readonly toggle: ReactNode;
 }

@@ -5,9 +5,9 @@ import { figureText } from "../../../../analysis/tuning/wording.ts";
 import type { UntunedCurves } from "../../../../host/compare-protocol.ts";
 import type { CurvePoint, ObjectiveSeries, Quantity } from "../../../../platform/cluster/index.ts";
 import type { TableBaselines } from "../../../../platform/mabeam/scoring/index.ts";
-import type { Episode } from "../../story/tuning-data.ts";
 import { capitalised, METRICS } from "../../view/messages.ts";
 import type { ChartSubject } from "../../view/overview-chart.ts";
+import type { TuningData } from "../../view/tuning-data.ts";
 import { LinePlot, type PlotLine, roundBelow, type SpanS } from "./line-plot.tsx";
 
 type Points = readonly CurvePoint[];
@@ -24,7 +24,7 @@ export interface Curves extends Pick<Quantity, "unit" | "isMaximized"> {
 
 interface Extras {
   readonly baselines?: TableBaselines | undefined;
-  readonly dip?: Episode["dip"] | undefined;
+  readonly dip?: TuningData["dip"] | undefined;
   readonly untuned?: UntunedCurves | null;
 }
 

@@ -6,7 +6,7 @@ import { ballotOf } from "../../../../analysis/tuning/vote-wording.ts";
 import type { TuningMarks } from "../../../../web/picture/cluster/marks.ts";
 import type { Note } from "../../../../web/picture/cluster/wording.ts";
 import { shortened } from "../../../../web/widgets/words.ts";
-import type { ChangeData, TuningData } from "../../story/tuning-data.ts";
+import type { ChangeData, TuningData } from "../../view/tuning-data.ts";
 
 /** At normal speed a vote is over within a frame, so its paths and its ballots stay this long. */
 const SHOWN_US = { paths: 1_500_000, ballots: 4_000_000 } as const;
@@ -20,18 +20,15 @@ export function marksOf(
   loop: TuningData,
   named?: string,
 ): TuningMarks {
-  const request = loop.isRequestCurrent ? loop.requested : null;
-  const vote = loop.vote ?? (request ?? loop.inPlay)?.vote ?? null;
-  const ageUs = nowUs - (vote?.decided?.atUs ?? nowUs);
+  const vote = loop.vote ?? loop.lastVote;
+  const ageUs = nowUs - (vote?.decidedUs ?? nowUs);
   // After a change of the data, the result comes from training and not from a vote.
-  const isRequested = vote?.id === request?.vote?.id && !request?.dip;
+  const isRequested = vote?.isRequested === true && !request?.dip;
   // The ballots on the user's action stay with its result, unless a fault has followed or a rule has overruled them.
   const isCalm = nodes.every(({ status, isCutOff }) => status === "up" && !isCutOff);
-  const isKept = isRequested && isCalm && !vote?.byInterest?.isOverruled && vote?.rolledBack === null;
+  const isKept = isRequested && isCalm && !vote?.byInterest?.isOverruled && vote.state !== "rolled_back";
   const votes =
-    vote !== null && vote.needed > 0 && (isCalm || isRequested) && (isKept || ageUs < SHOWN_US.ballots)
-      ? vote.votes
-      : [];
+    vote !== null && (isCalm || isRequested) && (isKept || ageUs < SHOWN_US.ballots) ? vote.votes : [];
   const noteOf = (
     verb: string,
     { variable, words }: ChangeData,
@@ -42,7 +39,7 @@ export function marksOf(
     const title = isTitled ? `${variableTitle(words)} ` : "";
     return { tone: "vote", text: `${verb} ${title}${short}`, short: `${title || `${verb} `}${short}` };
   };
-  const tried = request?.dip?.recovered == null ? request?.agentTrials.recent.at(-1) : undefined;
+  const tried = loop.agentTrial;
   const notesOn = (node: number): readonly Note[] => {
     if (vote !== null && votes.length > 0)
       return node === leader && !isRequested ? [noteOf("vote:", vote, vote.candidate, true)] : [];
@@ -62,7 +59,7 @@ export function marksOf(
     ballots: Object.fromEntries(votes.map((one) => [one.agent, ballotOf(one, vote?.byInterest)])),
     interests: loop.interests,
     isVoting: ageUs < SHOWN_US.paths && votes.some(({ stage }) => stage !== "evaluating"),
-    lowScore: request?.dip ? request.dip.before - SCORE_TOLERANCE : null,
+    lowScore: loop.dip ? loop.dip.before - SCORE_TOLERANCE : null,
     notes: nodes.map((_, node) => notesOn(node)),
   };
 }

@@ -19,7 +19,7 @@ import type { Offers } from "../../view/offers.ts";
 import type { Board } from "../../view/telemetry/assigns.ts";
 import { idsIn, RANGE_S } from "../../view/telemetry/params.ts";
 import { FaultButtons } from "../fault-buttons.tsx";
-import { covers, outcomeAt, timeText } from "./readings.ts";
+import { covers, momentText, timeText } from "./readings.ts";
 import { type ListRow, Rows } from "./rows.tsx";
 import { TimeLayer } from "./time-layer.tsx";
 import { Panel, type PanelName, Toolbar } from "./toolbar.tsx";
@@ -82,7 +82,7 @@ const TelemetryBoard = memo(function TelemetryBoard({
       ? "The newest moment"
       : cursorS > board.nowS
         ? timeText(cursorS)
-        : outcomeAt(board, index, true).text;
+        : momentText(board, index);
   return (
     <div className="board">
       <PageIntro text="The cluster's metrics, second by second.">
