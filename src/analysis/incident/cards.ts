@@ -34,8 +34,16 @@ export function incidentCards(incident: Incident): readonly IncidentCard[] {
     ...(hasResponse ? [responseCard(incident)] : []),
     ...(hasResult ? [resultCard(incident)] : []),
   ];
-  const isTooLong = status === "routine" && countWords(cards.map(cardText)) > ROUTINE_WORDS_MAX;
-  return isTooLong ? cards.map((one) => (one.tone === "response" ? card(one.tone, one.title) : one)) : cards;
+  if (countWords(cards.map(cardText)) <= ROUTINE_WORDS_MAX) return cards;
+  if (status === "routine")
+    return cards.map((one) => (one.tone === "response" ? card(one.tone, one.title) : one));
+  // With many faults at once, the list of those that remain gives way to the response and the cost.
+  const shorter = [
+    problemCard({ ...incident, alongside: incident.alongside.slice(-1) }),
+    cards[1],
+    resultCard(incident, []),
+  ];
+  return cards.map((one, place) => ({ ...(shorter[place] ?? one), tone: one.tone }));
 }
 
 export function cardText({ title, detail }: IncidentCard): string {
@@ -163,11 +171,14 @@ function idleSentence({ cause, status, impact }: Incident): string {
   return isFault ? "No restart or election followed." : "The agents changed no setting.";
 }
 
-export function resultCard(incident: Incident): IncidentCard {
-  const { status, impact, nodes, cause } = incident;
-  const remaining = absenceClauses(nodes, ["is still", "are still"]).map((clause) => `${clause}.`);
-  if (remaining.length === 0 && cause.kind === "action" && cause.lasts && cause.retunes === null)
-    remaining.push("The fault is still on.");
+function remainingFaults({ nodes, cause }: Incident): readonly string[] {
+  const absences = absenceClauses(nodes, ["is still", "are still"]).map((clause) => `${clause}.`);
+  const lasts = cause.kind === "action" && cause.lasts && cause.retunes === null;
+  return absences.length === 0 && lasts ? ["The fault is still on."] : absences;
+}
+
+export function resultCard(incident: Incident, remaining = remainingFaults(incident)): IncidentCard {
+  const { status, impact, cause } = incident;
   const cost = (suffix = ""): string | null => impact && costSentence(impact, suffix);
   switch (status) {
     case "routine":

@@ -64,7 +64,7 @@ test("a surge is told from the full queues to the kept value, and a forced value
   // Decisions tells the same trial, and no earlier vote.
   expect(outcomeOf(createCoordinationView().render(run(), { playing: false }, {}).data)).toEqual({
     tone: "warning",
-    text: expect.stringContaining("The agents are trying 2 candidates at once on n"),
+    text: expect.stringContaining("The agents are trying 2 values at once"),
   });
   // The outage also takes the headline from a vote that was decided just before it.
   const recentVote = { state: "rejected", source: "live", decidedUs: 3_000_000 };

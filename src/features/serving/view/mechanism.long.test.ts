@@ -71,7 +71,12 @@ test("a surge: more arrive than the batches can serve, and a later action does n
   expect(lines[0].values.at(-1)).toBeCloseTo(succeeded / sent, 1);
 
   after({ kind: "crash_node", target: "n2" }, 2);
-  expect(why("action.1")).toBe(text);
+  expect(why("action.1")).toBe(
+    text.replace(
+      /Not fixed yet\. (\d+) .*/,
+      "The next action came before the end. $1 requests failed until then.",
+    ),
+  );
   const { nodes, happenings } = board();
   expect(nodes[1].periods.at(-1)).toEqual({ role: "down", span: [expect.closeTo(6.5), expect.closeTo(8.5)] });
   expect(happenings.filter(({ input }) => input).map(({ label }) => label)).toEqual([

@@ -23,7 +23,7 @@ export function marksOf(
   const vote = loop.vote ?? loop.lastVote;
   const ageUs = nowUs - (vote?.decidedUs ?? nowUs);
   // After a change of the data, the result comes from training and not from a vote.
-  const isRequested = vote?.isRequested === true && !request?.dip;
+  const isRequested = vote?.isRequested === true && loop.dip === null;
   // The ballots on the user's action stay with its result, unless a fault has followed or a rule has overruled them.
   const isCalm = nodes.every(({ status, isCutOff }) => status === "up" && !isCutOff);
   const isKept = isRequested && isCalm && !vote?.byInterest?.isOverruled && vote.state !== "rolled_back";
