@@ -12,16 +12,4 @@ export interface ClusterFacts {
 
 export interface RequestFacts extends Pick<PictureClients, "succeeded" | "failed" | "p95Ms" | "objectiveMs"> {
   readonly queues: readonly (PictureQueue | null)[];
-  /** Null in edition 1, whose clients count nothing. */
-  readonly traffic: Traffic | null;
-}
-
-export interface Traffic {
-  /** The rate that the clients aim at. */
-  readonly perSecond: number;
-  readonly normalPerSecond: number;
-  /** The newest change, while the rate varies by itself. */
-  readonly shift: { readonly fromPerSecond: number; readonly atUs: number } | null;
-  /** The requests of each recent second, oldest first. */
-  readonly sent: readonly number[];
 }

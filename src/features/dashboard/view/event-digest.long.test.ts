@@ -24,7 +24,7 @@ test("a crash and a decision are one row each, which expands into its events, an
 
   const crashes = rows.filter(({ kind, text }) => kind === "Incident" && text.includes("n2"));
   expect(crashes).toHaveLength(1);
-  expect(told(expand(crashes[0]))).toMatch(/agent_03 now runs on/);
+  expect(told(expand(crashes[0]))).toMatch(/^You crashed n2\..* agent_03 on n\d restarted.* Alert resolved/);
   const decision = rows.findLast(
     ({ kind, text }) => kind === "Decision" && /accepted: a batch size/.test(text),
   );

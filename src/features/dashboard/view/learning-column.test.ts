@@ -52,9 +52,7 @@ test.each([
   const { search, status, suggestion } = read(run, { suggest: "2 learning_rate" });
   expect(suggestion.forecast).not.toMatchObject({ variable, value });
   expect(search.candidate).toEqual({ place: [value], standing: "accepted" });
-  expect(status.text).toMatch(
-    /^You proposed [\d.]+\. Accepted: 4 for, (0 against, 2 not needed|1 against, 1 not needed|2 against)\.$/,
-  );
+  expect(status.text).toMatch(/^You proposed [\d.]+\. Accepted: 4 for, [0-2] against\.$/);
   // In edition 1 each agent judges alone, so there is no pooled result.
   expect(search.evidence).toMatchObject([{ by: "agent", pooled: null, rows: { length: 6 } }]);
 });

@@ -92,9 +92,8 @@ test("a change that restores a limit passes against the majority, and no bid is 
   const news = createNews()(run, "operator")
     .map((line) => line.text)
     .join(" ");
-  expect(news).toMatch(
-    /is accepted: a batch size of 8, because keeping to the minimum.* back above the minimum of 3×/,
-  );
+  expect(news).toMatch(/is accepted: a batch size of 8, because keeping to the minimum/);
+  expect(news).toContain("back above the minimum of 3×");
   expect(news).not.toMatch(/\d against|limit of/);
   expect(data.shown.byInterest.sides.map(({ limitName }) => limitName)).toEqual(["objective", "minimum"]);
   expect(bidsOf(data.shown)).toBeUndefined();

@@ -25,6 +25,9 @@ import { VersionList } from "./version-list.tsx";
 import "./variables.css";
 import "./proposals.css";
 
+/** A longer table fills the first screen by itself. */
+const UNFOLDED_MAX = 8;
+
 export function PageComponent(props: PageProps<"variables">) {
   const { assigns } = props;
   const { order, hasConsensus } = assigns;
@@ -76,8 +79,8 @@ function Agreement({ assigns, selection, select, act, params, setParams }: PageP
           act({ kind: "propose", target, value, ...(also.length > 0 && { also }) })
         }
       />
-      {/* The platform has its proposals on another tab. Choosing a variable brings its history back. */}
-      {assigns.tuning && selection === null ? (
+      {/* Choosing a variable brings its history back. */}
+      {assigns.order.length > UNFOLDED_MAX && selection === null ? (
         <Details title="Proposals and history">{history}</Details>
       ) : (
         history
