@@ -1,8 +1,8 @@
 /** The three cards of the Consensus page: the fault, the election, and what became of the log's entries. */
 
-import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
 import { listedUpTo } from "../../../../engine/base/index.ts";
 import type { StoryCard } from "../../../../web/parts/story-cards.tsx";
+import { formatDuration } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { DecisionLog, InterruptedVote, LogStory, StaleEntries } from "../view/decision-log-assigns.ts";
 import { crashAction, HEAL } from "./decision-log-actions.ts";
@@ -75,7 +75,7 @@ function responseCard({ quorum }: DecisionLog, { election, vote, isOver }: LogSt
   }
   return {
     tone: "response",
-    title: `${election.leader} was elected ${formatSeconds(election.afterUs / 1e6)} later.`,
+    title: `${election.leader} was elected after ${formatDuration(election.afterUs)}.`,
     detail: vote === null ? "A majority voted for it." : "Its log already had the proposal.",
   };
 }
