@@ -3,8 +3,8 @@
 import { sumBy } from "../../engine/numeric/index.ts";
 import {
   type InterestVote,
-  readClientFigures,
   readEvidence,
+  readInterestMetric,
   readInterestVote,
   readProposals,
   readSource,
@@ -12,8 +12,7 @@ import {
   readTuning,
 } from "../../platform/cluster/index.ts";
 import { isVeto, type Proposal, servesLimit, variableOf } from "../../platform/mabeam/variables/index.ts";
-import { findInterest, metricText } from "../../platform/tuning/interests/index.ts";
-import { LOOP, type Source, type Trial } from "../../platform/tuning/model/index.ts";
+import type { Source, Trial } from "../../platform/tuning/model/index.ts";
 import type { Run } from "../run/run.ts";
 import { trialTimesIn } from "../tuning/trial-times.ts";
 import { variableWords } from "../tuning/variable-wording.ts";
@@ -101,13 +100,9 @@ function measuredFor(
   { world: { nodes } }: Run,
   { id, stakes }: Proposal,
 ): Pick<Decision, "effects" | "limit"> {
-  const [loop] = nodes.slice(0, 1).flatMap(LOOP.valuesIn);
   const sides = (stakes?.stances ?? []).flatMap((stance) => {
-    const interest = loop && findInterest(loop, stance.interest);
-    if (interest === undefined) return [];
-    const { metric, isMaximized } = interest.goal;
-    const name = metric.id === readClientFigures(nodes)?.metric ? "response time" : metricText(interest);
-    return { stance, name, isMaximized };
+    const metric = readInterestMetric(nodes, stance.interest);
+    return metric ? { stance, ...metric } : [];
   });
   const effects = sides.flatMap(({ stance: { current, candidate, decision }, ...quantity }) =>
     current === null || candidate === null || decision === "abstain"

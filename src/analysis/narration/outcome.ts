@@ -189,7 +189,7 @@ function nodeLost(world: World, note: InputNote, events: readonly DomainEvent[],
   );
 }
 
-export function storageText(node: string, state: string, say: Say): string {
+function storageText(node: string, state: string, say: Say): string {
   switch (state) {
     case "full":
       return say("disk_full", { node });

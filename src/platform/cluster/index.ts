@@ -118,6 +118,7 @@ export {
   type InterestSide,
   type InterestVote,
   limitNameOf,
+  readInterestMetric,
   readInterests,
   readInterestVote,
 } from "./readings/interests.ts";
@@ -217,7 +218,6 @@ export {
   type ServiceLevelObjective,
 } from "./slo/objective.ts";
 export {
-  type ObjectiveReading,
   type ObjectiveRow,
   readObjectiveRows,
   readObjectives,

@@ -24,8 +24,9 @@ async function openLanding(atUs: number, set = {}) {
   const expectOnEveryPage = async (...facts: RegExp[]): Promise<void> => {
     for (const page of PAGES) {
       await open(page);
-      const shown = textOf(".topic-outcome")
-        ? `${textOf(".topic-bar .incident-line")} ${banner().text}`
+      // A page's own bar or introduction hides the shell's headline.
+      const shown = document.querySelector(".topic-bar, .page-intro")
+        ? `${textOf(".page-container .incident-line")} ${banner().text}`
         : textOf(".incident-line") || textOf(".headline-outcome");
       for (const fact of facts)
         expect(shown.match(new RegExp(fact, "g")) ?? [], `${page}: ${shown}`).toHaveLength(1);

@@ -8,6 +8,7 @@ import {
   type Priority,
   type Proposal,
   type StanceCause,
+  type VariableMetric,
   verdictByStakes,
 } from "../../mabeam/variables/index.ts";
 import {
@@ -16,6 +17,7 @@ import {
   interestStateOf,
   levelText,
   limitOf,
+  metricText,
   stanceText,
 } from "../../tuning/interests/index.ts";
 import {
@@ -26,6 +28,7 @@ import {
   NO_TUNING,
   TUNING,
 } from "../../tuning/model/index.ts";
+import { readClientFigures } from "./client-figures.ts";
 import { readTeam } from "./team.ts";
 
 /**
@@ -111,6 +114,18 @@ export function limitNameOf(
 ): LimitName {
   if (limit !== null && limit === objective) return "objective";
   return isMaximized ? "minimum" : "maximum";
+}
+
+/** What an interest is judged by, with a short name for a sentence. */
+export function readInterestMetric(nodes: readonly Node[], id: string): VariableMetric | undefined {
+  const loop = nodes[0] && LOOP.valuesIn(nodes[0])[0];
+  const interest = loop && findInterest(loop, id);
+  if (interest === undefined) return undefined;
+  const { metric, isMaximized } = interest.goal;
+  return {
+    name: metric.id === readClientFigures(nodes)?.metric ? "response time" : metricText(interest),
+    isMaximized,
+  };
 }
 
 /** One interest's side of a vote, as the pages show it. */
