@@ -35,8 +35,8 @@ async function openLanding(atUs: number, set = {}) {
   return { ...live, open, expectOnEveryPage };
 }
 
-const PAGES =
-  "services alerts coordination variables agents cluster processes consensus events serving".split(" ");
+// Events lists every incident in its digest, which has a test of its own.
+const PAGES = "services alerts coordination variables agents cluster processes consensus serving".split(" ");
 
 // Edition 2 is frozen, so these times do not move with the tuning loop.
 test("every page states a forced value, a surge and a crash, each once", async () => {

@@ -15,6 +15,7 @@ import { PageIntro } from "../../parts/story-cards.tsx";
 import { baselinesText } from "../../picture/score.ts";
 import { Details } from "../../picture/topic.tsx";
 import { useBaselines } from "../../report/use-baselines.ts";
+import { IncidentLine } from "../../shell/incident-line.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { formatNumber } from "../../widgets/format.ts";
 import { ProposalList } from "./proposal-list.tsx";
@@ -71,6 +72,7 @@ function Agreement({ assigns, selection, select, act, params, setParams }: PageP
   return (
     <>
       {assigns.tuning && <PageIntro text="The settings that all agents share." />}
+      {assigns.tuning && <IncidentLine />}
       <VariableTable
         assigns={assigns}
         shown={shown?.name ?? null}
