@@ -106,7 +106,8 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await expect(page.getByText("Ask someone to draw")).toHaveCount(0);
   const pad = page.getByRole("application", { name: "Drawing pad" });
   for (const key of ["Space", "ArrowDown", "ArrowDown", "ArrowDown", "Enter"]) await pad.press(key);
-  await expect(scene(page, "answer")).toContainText(/reads it as \d/);
+  await expect(scene(page, "answer")).toBeVisible();
+  await expect(page.getByRole("status", { name: "Prediction" })).toHaveText(/\d/);
   await notes.keyboard.press("PageDown");
   await expect(notes.getByRole("heading")).toHaveText("2/7 Kill an agent");
   await notes.close();

@@ -82,7 +82,7 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
         />
         <ClusterCard {...page} />
         <div className="overview-side">
-          <Card title="Requests a second">
+          <Card title="Requests a second" hint="capacity against traffic">
             <TrafficChart
               {...{ seconds, others }}
               spanS={SPAN_S}

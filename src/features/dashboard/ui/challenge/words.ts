@@ -48,7 +48,7 @@ export function verdictOf({ you, agents, untuned }: Scores): Status {
       detail: "Both ends of the slider can make answers late.",
     };
   if (you.lost > agents.lost)
-    return { title: "The agents win.", detail: "They can only react. You can prepare before the surge." };
+    return { title: "The agents win.", detail: "Try having just enough capacity before the surge comes." };
   const title = you.lost < agents.lost ? "You beat the agents." : "You drew with the agents.";
   const priceMs = you.quietMs === null || untuned.quietMs === null ? 0 : you.quietMs - untuned.quietMs;
   const detail =

@@ -16,11 +16,11 @@ export const CAPTIONS = {
   answer({ prediction: { watched } }) {
     const answer = watched?.answer;
     const isUnsure = answer?.servedBy != null && Math.max(...answer.probabilities) < UNSURE_BELOW;
-    return `The agents keep training, and each new model reads your digit again.${isUnsure ? " This one is unsure." : ""}`;
+    return `Early models make mistakes. The agents keep training, and each new model reads your digit again.${isUnsure ? " The model is unsure." : ""}`;
   },
   kill: () => "Each circle is a node: one machine. Each hexagon is an agent: one process. Kill one.",
   supervisor: () =>
-    "OTP lets a process crash. Processes form a tree, in which each supervisor watches those below it.",
+    "OTP lets a process crash. Processes form a tree, in which each supervisor watches its children.",
   registry: () => "How does anyone reach an agent? The registry knows which process holds each name.",
   propose: () => "A node answers requests in batches. Would a larger batch size be better? Ask the agents.",
   weigh: () =>

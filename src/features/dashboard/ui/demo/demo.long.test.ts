@@ -21,7 +21,8 @@ const WORDS_MAX = 320;
 const WORDS_PER_SECOND = 4;
 const JARGON = /stage|roadmap|probation|p95|quorum|holdback|hyperparam|\w_\w|undefined|NaN|null/i;
 
-async function openDemo() {
+/** With one frame a tick, the run falls behind to half its speed, as on a slow machine. */
+async function openDemo(framesPerTick) {
   const { session, pass, run } = await openLivePage("platform", 1_000, {
     isDrawn: false,
     // Work that takes no time gets no checkpoints, so each rewind would replay the whole run.
@@ -36,7 +37,7 @@ async function openDemo() {
     vi.useRealTimers();
   });
   const tick = async () => {
-    await pass(TICK_MS);
+    for (let frame = 0; frame < framesPerTick; frame++) await pass(TICK_MS / framesPerTick);
     await vi.advanceTimersByTimeAsync(TICK_MS);
     return [SCENES[director.progress.getState().index], factsOf(runStore.getState())];
   };
@@ -124,6 +125,9 @@ function expectIncidentSteps({ overload, trial, vote, election, log, recovery, p
   expect.soft([leader, undefined]).not.toContain(log.facts.leader);
   expect.soft(log.facts.decision).toMatchObject({ proposal: decision.proposal, outcome: "accepted" });
   expect.soft(log.facts.decision.atUs).toBeGreaterThan(crash.atUs);
+  // The proposal is in the old leader's term, and its acceptance in the new one's.
+  const terms = log.page.log.columns.flatMap(({ proposal, term }) => (proposal === null ? [] : term));
+  expect.soft(terms.at(-1)).toBeGreaterThan(terms[0]);
   expect.soft(log.page.log.story.vote?.outcome).toBe("accepted");
 
   const { incident, clients, figures, nowUs } = recovery.facts;
@@ -159,9 +163,10 @@ async function skipToRewind({ director, tick }) {
 test.each(testSeeds([LEFT_ALONE, 23_009], 10))(
   "the demo's story happens, and its captions say so (seed %i)",
   async (seed) => {
-    const demo = await openDemo();
+    const demo = await openDemo(seed % 2 === 0 ? 2 : 1);
     const { seen, seconds, digit } = await watchDemo(demo, seed);
     expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
+    console.log("DBG", seconds, Object.values(seen).map((o) => `${o.scene.id} ${o.all.length / 2}@${(o.facts.nowUs / 1e6).toFixed(1)}`).join(" "), incidentText(seen.recovery.facts.incident), seen.vote.page.data.loop.vote?.votes.map(v=>v.stage).join());
     expectReadable(seen);
     expect.soft(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 150 : 90);
     expect.soft(seconds).toBeLessThan(180);

@@ -57,12 +57,14 @@ const PROPOSAL = { kind: "propose", target: "inference_batch_size", value: 16 } 
 const TRAINED_SCORE = 0.92;
 /** The agents find a cure within two seconds, which is too quick to watch. */
 const RESCUE_SPEED = 0.2;
-/** By then the first votes are on their way. */
-const INTO_VOTE_US = 30_000;
+/** By then the first ballots are on their way, and too few have arrived to decide the vote. */
+const INTO_VOTE_US = 15_000;
 /** The surge goes on for this long after the cure, so that the comparison has something to compare. */
 const SETTLED_US = 5_000_000;
 /** A proposal is refused while another on its variable is open, which lasts no longer than this. */
 const VOTE_US = 300_000;
+/** By then the cluster's capacity has been measured without the rejected value. */
+const AFTER_TRIAL_US = 1_500_000;
 
 const isGiven =
   (kind: string) =>
@@ -90,12 +92,12 @@ const hasAllAgents = ({ figures }: Facts): boolean => figures.running === figure
 
 export const SCENES: readonly [Scene, ...Scene[]] = [
   {
-    ...{ id: "draw", step: 0, subject: "digit", seconds: 10, speed: 0.5 },
+    ...{ id: "draw", step: 0, subject: "digit", seconds: 10, speed: 0.75 },
     ask: { label: "Draw for me", action: sendSample },
     isOver: isGiven("watch_prediction"),
   },
   {
-    ...{ id: "answer", step: 0, subject: "digit", seconds: 7, speed: 0.75 },
+    ...{ id: "answer", step: 0, subject: "digit", seconds: 7, speed: 1, endsOnResult: true },
     isOver: ({ clients }) => (clients.servedScore ?? 0) >= TRAINED_SCORE,
   },
   {
@@ -104,7 +106,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     isOver: isGiven("kill_process"),
   },
   {
-    ...{ id: "supervisor", step: 1, subject: "tree", hasCards: true, seconds: 13, speed: 0.1 },
+    ...{ id: "supervisor", step: 1, subject: "tree", hasCards: true, seconds: 12, speed: 0.25 },
     isOver: (facts) => facts.restart?.atUs != null && hasAllAgents(facts),
   },
   {
@@ -126,7 +128,8 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     params: ({ decision }) => ({ proposal: decision?.proposal }),
   },
   {
-    ...{ id: "surge", step: 3, subject: "cluster", seconds: 7, speed: 0.75 },
+    ...{ id: "surge", step: 3, subject: "cluster", seconds: 7, speed: 0.5 },
+    startUs: ({ decision, nowUs }) => Math.max(nowUs, (decision?.atUs ?? 0) + AFTER_TRIAL_US),
     ask: { label: "10× traffic", action: ({ offers }) => offers.traffic?.action },
     isOver: ({ offers }) => offers.traffic?.isReverse === true,
   },
