@@ -5,19 +5,14 @@
 
 import { type Facts, hasSpareCapacity } from "./facts.ts";
 
-const UNSURE_BELOW = 0.5;
-
 export const REWOUND_CAPTION =
   "You have rewound the run. Look around, and then press “Return”, which takes back what you do here.";
 
 export const CAPTIONS = {
   draw: () =>
     "This is a simulated Elixir/OTP cluster. Its agents are learning to read handwriting. Draw one digit.",
-  answer({ prediction: { watched } }) {
-    const answer = watched?.answer;
-    const isUnsure = answer?.servedBy != null && Math.max(...answer.probabilities) < UNSURE_BELOW;
-    return `Early models make mistakes. The agents keep training, and each new model reads your digit again.${isUnsure ? " The model is unsure." : ""}`;
-  },
+  answer: () =>
+    "The agents keep training, and each new model reads your digit again. If it stays wrong, press “Wrong?” to teach them.",
   kill: () => "Each circle is a node: one machine. Each hexagon is an agent: one process. Kill one.",
   supervisor: () =>
     "OTP lets a process crash. Processes form a tree, in which each supervisor watches its children.",

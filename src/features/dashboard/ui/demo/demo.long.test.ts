@@ -44,6 +44,8 @@ async function openDemo(framesPerTick) {
   return { session, director, tick, run };
 }
 
+const readingIn = ({ prediction }) => String(prediction.watched?.answer?.result);
+
 /** With any other seed than `LEFT_ALONE`, a visitor draws a digit and presses each button, each after a random time. */
 async function watchDemo({ session, director, tick }, seed) {
   const prng = createPrng("visitor", seed);
@@ -60,6 +62,11 @@ async function watchDemo({ session, director, tick }, seed) {
     own.all.push(facts);
     own.facts = facts;
     own.page = runStore.getState().assigns[SUBJECT_PAGES[scene.subject]];
+    const staysWrong =
+      scene.id === "answer" &&
+      own.all.slice(-5).every((one) => scene.isOver(one) && readingIn(one) !== String(digit));
+    if (seed !== LEFT_ALONE && staysWrong)
+      own.hasTaught ??= await session.act({ ...drawing, kind: "label_example", label: digit });
     if (seed === LEFT_ALONE || ms !== own.obeysMs || !scene.ask) continue;
     if (scene.id === "draw") await session.act(drawing);
     else director.turn(1);
@@ -92,10 +99,9 @@ function expectReadable(seen) {
   expect(script).not.toMatch(/\d/);
 }
 
-function expectQuietSteps({ answer, supervisor, registry, weigh, contest, surge }, digit, isSample) {
-  // The model misreads a few drawings. The caption must then say that it is unsure.
-  if (isSample || !answer.captions.at(-1).includes("unsure"))
-    expect.soft(String(answer.facts.prediction.watched.answer.result)).toBe(String(digit));
+function expectQuietSteps({ answer, supervisor, registry, weigh, contest, surge }, digit) {
+  // The model misreads a few drawings. Teaching it, as the caption advises, must then help.
+  expect.soft(readingIn((answer.hasTaught ? surge : answer).facts)).toBe(String(digit));
 
   const { restart, incident, figures } = supervisor.facts;
   expect.soft([restart.isAgent, incident.impact.failed, figures.running]).toEqual([true, 0, 10]);
@@ -166,12 +172,11 @@ test.each(testSeeds([LEFT_ALONE, 23_009], 10))(
     const demo = await openDemo(seed % 2 === 0 ? 2 : 1);
     const { seen, seconds, digit } = await watchDemo(demo, seed);
     expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
-    console.log("DBG", seconds, Object.values(seen).map((o) => `${o.scene.id} ${o.all.length / 2}@${(o.facts.nowUs / 1e6).toFixed(1)}`).join(" "), incidentText(seen.recovery.facts.incident), seen.vote.page.data.loop.vote?.votes.map(v=>v.stage).join());
     expectReadable(seen);
     expect.soft(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 150 : 90);
     expect.soft(seconds).toBeLessThan(180);
     expect(demo.run().checks.firstViolation).toBeUndefined();
-    expectQuietSteps(seen, digit, seed === LEFT_ALONE);
+    expectQuietSteps(seen, digit);
     expectIncidentSteps(seen);
 
     // A visitor who stays in this run goes on getting answers.
