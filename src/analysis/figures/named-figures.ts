@@ -36,7 +36,7 @@ export const FIGURES = {
   },
   headroom: {
     name: "Cluster headroom",
-    hint: "What all nodes could serve in a second, divided by the requests of the last whole second",
+    hint: "The cluster's capacity, divided by the requests of the last whole second",
     format: (factor: number | null): string => formatNumber(factor, "×"),
   },
   accuracy: {

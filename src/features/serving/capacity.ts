@@ -1,9 +1,9 @@
 /**
- * The cluster's capacity: the requests a second that it could answer in full batches. Each gateway measures its own from the
- * time of its last batch, and only those that the clients' requests reach are counted.
+ * The cluster's capacity: the requests a second that it could answer without overloading a node. Each gateway measures its own
+ * from the time of its last batch, and only those that the clients' requests reach are counted. The load balancer gives each
+ * an equal share, so the slowest sets the limit, and a trial of larger batches on a few nodes does not raise it.
  */
 
-import { sumBy } from "../../engine/numeric/index.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
 import type { Balancer } from "./model/balancer.ts";
@@ -22,11 +22,12 @@ export function readCapacity({ nodes, network }: Pick<World, "nodes" | "network"
   const reached = nodes
     .filter(({ index }) => balancer.nearest.includes(index) && !network.isBlocked(clients.index, index))
     .flatMap((node) => (node.paused ? [] : (readServerState<Gateway>(node, GATEWAY) ?? [])));
-  if (reached.length > 0 && reached.every(({ meter }) => meter?.capacity == null)) return null;
-  return Math.round(sumBy(reached, capacityOf));
+  if (reached.length === 0) return 0;
+  const measured = reached.flatMap((gateway) => capacityOf(gateway) ?? []);
+  return measured.length === 0 ? null : Math.round(reached.length * Math.min(...measured));
 }
 
 /** A node that holds fewer requests than a batch has rows can never fill one. */
-function capacityOf({ meter, settings: { poolSize, batchSize } }: Gateway): number {
-  return (meter?.capacity ?? 0) * Math.min(1, poolSize / batchSize);
+function capacityOf({ meter, settings: { poolSize, batchSize } }: Gateway): number | null {
+  return meter?.capacity == null ? null : meter.capacity * Math.min(1, poolSize / batchSize);
 }

@@ -75,6 +75,15 @@ describe("a surge from 4 s to 9 s", () => {
     expect(healthLineOf(beforeAlert)).toMatchObject({ word: "At risk", tone: "warning" });
   });
 
+  test("a race does not raise the capacity while a node is still overloaded", () => {
+    const racing = moments.findLast(
+      ({ loop, picture }) => loop.leases.length > 1 && picture.nowUs % 1_000_000 === 0,
+    );
+    const { seconds } = racing.chart.traffic;
+    expect(seconds.at(-1).failed).toBeGreaterThan(0);
+    expect(seconds.at(-1).capacity / readTrafficSeconds(runs[1])[4].capacity).toBeCloseTo(1, 1);
+  });
+
   test("the picture and the card show the same race, and the card keeps its result", () => {
     const { picture, loop, variable } = moments.find((one) => one.loop.leases.length > 1);
     const onCard = variable.tried

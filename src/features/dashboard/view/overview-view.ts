@@ -53,7 +53,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     debt: flagsOff === 0 ? null : { stage, flagsOff },
     figures: figuresOf(run, health, agents),
     chart: readOverviewChart(run, focus, params["untuned"] === true),
-    variable: focus.variable === undefined ? null : readVariableTrack(run, focus.variable),
+    variable: readVariableTrack(run, focus),
     challenge: readChallenge(run),
     picture,
     offers: readOffers(run, health, picture),

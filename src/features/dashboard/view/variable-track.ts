@@ -10,6 +10,7 @@ import {
   variableOf,
 } from "../../../platform/mabeam/variables/index.ts";
 import type { Trial } from "../../../platform/tuning/model/index.ts";
+import type { Focus } from "./focus.ts";
 
 export interface TriedMark {
   readonly value: VariableValue;
@@ -29,12 +30,13 @@ export interface VariableTrack {
 
 const TRIED_MAX = 4;
 
-export function readVariableTrack(run: Run, name: string): VariableTrack | null {
+export function readVariableTrack(run: Run, { variable: name, actionUs }: Focus): VariableTrack | null {
+  if (name === undefined) return null;
   const { nodes, scenario } = run.world;
   const { spec, history = [] } = variableOf(readTeam(nodes), name) ?? {};
   const current = history.at(-1);
   if (spec === undefined || current === undefined) return null;
-  const trials = comparableTrials(run, name, current.value);
+  const trials = comparableTrials(run, name, current.value, actionUs ?? 0);
   const winner = trials.findLast(({ changes }) =>
     changes.some(({ variable, value }) => variable === name && value === current.value),
   );
@@ -59,20 +61,23 @@ export function readVariableTrack(run: Run, name: string): VariableTrack | null 
   };
 }
 
-/** The trials that ran against the value in force or beside it, since the conditions last changed. */
-function comparableTrials({ world, notes }: Run, name: string, value: VariableValue): readonly Trial[] {
+/** The trials that ran against the value in force or beside it, under the present conditions and since the user's action. */
+function comparableTrials(
+  { world }: Run,
+  name: string,
+  value: VariableValue,
+  actionUs: number,
+): readonly Trial[] {
   const changeIn = ({ changes }: Trial) => changes.find(({ variable }) => variable === name);
   const trials = readTuning(world.nodes).trials.filter(
     (one) => changeIn(one) && one.purpose !== "probation" && one.purpose !== "holdback",
   );
   const wonUs = trials.findLast((one) => changeIn(one)?.value === value)?.startedUs ?? 0;
-  const changedUs =
-    notes.findLast(({ record }) => world.actions.find(record.action.kind)?.retunes)?.record.atUs ?? 0;
   return trials.filter(
     (one) =>
       one.verdict === null ||
       (one.epoch === trials.at(-1)?.epoch &&
-        (one.startedUs ?? 0) >= Math.max(wonUs, changedUs) &&
+        (one.startedUs ?? 0) >= Math.max(wonUs, actionUs) &&
         (one.startedUs === wonUs || changeIn(one)?.baseValue === value)),
   );
 }
