@@ -48,14 +48,14 @@ function headingOf({ data, conflict: { variables } }: PlotProps, marks: readonly
     : `${heading} (in force: ${placeText(place)})`;
 }
 
-/** A name of one word, such as "headroom", needs its definition, which is the first clause of its description. */
+/** A ratio, such as headroom, needs its definition, which is the first clause of its description. */
 function axisTitle(
-  { quantity: { name, isMaximized }, description }: ConflictInterest,
+  { quantity: { name, unit, isMaximized }, description }: ConflictInterest,
   width: number,
 ): string {
   const [clause = ""] = description.split(/[,.](?: |$)/);
   const defined = `${name}: ${clause.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase())}`;
-  if (clause !== "" && !name.includes(" ") && fitted(defined, width, 13) === defined) return defined;
+  if (clause !== "" && unit === "×" && fitted(defined, width, 13) === defined) return defined;
   return `${fitted(name, width - 125, 13)} (${isMaximized ? "higher" : "lower"} is better)`;
 }
 
@@ -236,7 +236,7 @@ function PointLabels({ marks, frame, limits, handles }: PointsProps): ReactNode 
     <g className="decisions-points">
       {marks.length === 0 ? (
         <Label at={{ x: frame.x + frame.width / 2, y: noteY }} tone="neutral">
-          No trial has ended yet
+          No trial has a result yet
         </Label>
       ) : null}
       {labelled.map((mark, index) => {
