@@ -2,7 +2,7 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import { successorOf } from "../../analysis/run/successor.ts";
-import { nodeName, pluralize } from "../../engine/base/index.ts";
+import { listedUpTo, nodeName, pluralize } from "../../engine/base/index.ts";
 import {
   formatElixir,
   formatTerm,
@@ -16,6 +16,7 @@ import { parsePid } from "../../engine/world/input.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
 import { formatAt, formatUs } from "../format.ts";
 import { findBySerial } from "./find-by-serial.ts";
+import { namesHeldBy } from "./name-lanes.ts";
 import { levelOf, namesOf } from "./names.ts";
 import { factsOf, statusOf } from "./process-facts.ts";
 import { recentMessages } from "./process-messages.ts";
@@ -82,7 +83,7 @@ function describeProcess(context: WhyContext, target: string): InspectorAssigns 
         value: facts.supervisor === undefined ? "none" : factsOf(node, facts.supervisor).label,
         target: facts.supervisor?.pid.toString() ?? null,
       },
-      { name: "Registered as", value: formatTerm(process.name ?? "no name"), target: null },
+      { name: "Registered as", value: registeredNames(run, process), target: null },
       ...[
         { name: "Node", value: node.name, target: node.name },
         { name: "Status", value: statusText(process), target: null },
@@ -131,6 +132,11 @@ function gone(
     actions: [],
     why,
   };
+}
+
+function registeredNames(run: Run, { pid, name }: Process): string {
+  const names = [...new Set(namesHeldBy(run, pid))];
+  return names.length > 0 ? listedUpTo(3, names) : formatTerm(name ?? "no name");
 }
 
 function statusText(process: Process): string {

@@ -69,6 +69,11 @@ function describe(record: NameRecord, world: World): Description {
   };
 }
 
+/** The names that lead to a process now, in every registry. */
+export function namesHeldBy({ owners, world }: Run, pid: Pid): readonly string[] {
+  return owners.namesOf(pid).map((record) => describe(record, world).label);
+}
+
 const descriptions = new WeakMap<NameRecord, Description>();
 /** Only the newest list of a run, because checkpoints keep older arrays of records alive. */
 const lists = new WeakMap<

@@ -21,6 +21,7 @@ defmodule Writer do
   def start_link(_), do: GenServer.start_link(Writer, nil, name: Writer)
   def init(_), do: {:ok, Process.send_after(self(), :write, 100)}
   def handle_info(:write, _) do
+    Registry.register(Names, "lobby", nil)
     GenServer.cast(Archive, {:store, 60})
     {:noreply, GenServer.call(Archive, :size)}
   end
@@ -28,7 +29,7 @@ end
 
 defmodule App do
   use Application
-  def start(_, _), do: Supervisor.start_link([Archive, Writer], strategy: :one_for_one, name: Top)
+  def start(_, _), do: Supervisor.start_link([{Registry, keys: :unique, name: Names}, Archive, Writer], strategy: :one_for_one, name: Top)
 end`;
 
 const scenario = await scenarioOfElixir({ fileName: "app.ex", text });
@@ -54,6 +55,7 @@ it("begins with what a process does, its supervisor and its name", () => {
   const { about, facts } = inspect("Archive");
   expect(about).toContain("callbacks of Archive");
   expect(facts.filter(({ isDetail }) => !isDetail).map(({ value }) => value)).toEqual(["Top", "Archive"]);
+  expect(inspect("Writer").facts[1].value).toBe('Writer and "lobby"');
 });
 
 it("shows the first rows of the tables that the process owns", () => {

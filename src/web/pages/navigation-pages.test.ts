@@ -1,4 +1,4 @@
-/** The eight pages, and where each released page is now. */
+/** The nine pages, and where each released page is now. */
 
 import { expect, test } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
@@ -6,22 +6,24 @@ import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
 import type { PageId } from "./index.ts";
 import { navigationOf } from "./navigation-pages.ts";
 
-const EIGHT = "Overview,Telemetry,Decisions,Agents,Processes,Raft log,Events,Roadmap".split(",");
+const STANDARD = "Overview,Telemetry,Decisions,Agents,Supervisors,Registry,Consensus,Events,Roadmap".split(
+  ",",
+);
 
 const titles = (...args: Parameters<typeof navigationOf>) => navigationOf(...args).map(({ title }) => title);
 
-test("the platform has the eight pages, and a feature adds at most one after them", () => {
-  expect(titles({ scenario: "platform" })).toEqual(EIGHT);
+test("the platform has the nine pages, and a feature adds at most one after them", () => {
+  expect(titles({ scenario: "platform" })).toEqual(STANDARD);
   for (const feature of FEATURE_SUMMARIES) {
     const listed = titles({ scenario: "platform", features: [feature] });
-    expect(listed.slice(0, 8)).toEqual(EIGHT);
-    expect(listed.length, feature.id).toBeLessThanOrEqual(9);
+    expect(listed.slice(0, 9)).toEqual(STANDARD);
+    expect(listed.length, feature.id).toBeLessThanOrEqual(10);
   }
 });
 
 test.each(SCENARIOS)("$id lists them in the same order", ({ id, features }) => {
   const listed = titles({ scenario: id, features });
-  const standard = EIGHT.map((title) =>
+  const standard = STANDARD.map((title) =>
     title === "Agents" && !listed.includes(title) ? "Cluster" : title,
   ).filter((title) => listed.includes(title));
   expect(listed.slice(0, standard.length)).toEqual(standard);
@@ -33,8 +35,8 @@ test.each(
     Overview: "overview",
     Agents: "agents data stage cluster",
     Decisions: "coordination variables",
-    "Raft log": "consensus",
-    Processes: "supervision processes density",
+    Consensus: "consensus",
+    Supervisors: "supervision processes density",
     Telemetry: "services alerts telemetry",
     Events: "events spacetime",
     Roadmap: "roadmap registry bottlenecks tests",
@@ -52,6 +54,6 @@ test("a dialog, a replaced page and the map of a small world have no tab", () =>
   const platform = { scenario: "platform" };
   expect(tabs("Agents", platform)).toEqual(["agents", "cluster"]);
   expect(tabs("Cluster", { scenario: "supervision-basics" })).toEqual(["stage"]);
-  expect(tabs("Processes", platform)).toEqual(["supervision", "processes"]);
-  expect(tabs("Processes", platform, undefined, 1_000)).toContain("density");
+  expect(tabs("Supervisors", platform)).toEqual(["supervision", "processes"]);
+  expect(tabs("Supervisors", platform, undefined, 1_000)).toContain("density");
 });

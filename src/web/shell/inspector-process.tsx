@@ -17,20 +17,24 @@ export function ProcessInspector({ inspector }: { readonly inspector: InspectorA
   const { facts, sections, messages, why, mechanism } = inspector;
   const session = useSession();
   // A page can ask for one section by its title.
-  const asked = useUi((state) => state.params.inspector?.["section"]);
+  const asked = useUi((state) => String(state.params.inspector?.["section"]).toLowerCase());
   const details = facts.filter(({ isDetail }) => isDetail);
   return (
     <>
       <Facts facts={facts.filter(({ isDetail }) => !isDetail)} />
       <Actions inspector={inspector} />
-      <div key={String(asked)}>
+      <div key={asked}>
         {keyed(sections, ({ title }) => title).map(({ key, item }) => (
-          <Fold key={key} title={item.title} startsOpen={asked === item.title || isShortState(item)}>
+          <Fold
+            key={key}
+            title={item.title}
+            startsOpen={asked === item.title.toLowerCase() || isShortState(item)}
+          >
             <Rows section={item} />
           </Fold>
         ))}
         {messages === undefined ? null : (
-          <Fold title="Messages" startsOpen={asked === "Messages"}>
+          <Fold title="Messages" startsOpen={asked === "messages"}>
             {messages.arrows.length === 0 ? (
               <p className="inspector-empty">None recently.</p>
             ) : (

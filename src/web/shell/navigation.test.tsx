@@ -1,7 +1,7 @@
 // The navigation lists the pages of the open scenario, and a page with several pages has tabs.
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
-import { afterEach, expect, test } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
@@ -11,6 +11,7 @@ import { PageTabs } from "./page-tabs.tsx";
 
 afterEach(() => {
   cleanup();
+  vi.unstubAllGlobals();
   runStore.setState(EMPTY_RUN, true);
   uiStore.setState(INITIAL_UI, true);
 });
@@ -32,7 +33,15 @@ const pages = () =>
 
 test("pages that do not apply are left out", () => {
   show("learning-cluster");
-  expect(pages()).toEqual(["Telemetry", "Decisions", "Cluster", "Processes", "Raft log", "Events"]);
+  expect(pages()).toEqual([
+    "Telemetry",
+    "Decisions",
+    "Cluster",
+    "Supervisors",
+    "Registry",
+    "Consensus",
+    "Events",
+  ]);
 });
 
 test("a scenario's own page is its overview", () => {
@@ -43,9 +52,9 @@ test("a scenario's own page is its overview", () => {
 
 test("a page that does not apply is listed while it is open", () => {
   show("who-gets-the-gpu");
-  expect(pages()).not.toContain("Raft log");
+  expect(pages()).not.toContain("Consensus");
   act(() => uiStore.setState({ lens: "consensus" }));
-  expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Raft log");
+  expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Consensus");
 });
 
 test("a tab opens another page of the same page", () => {
@@ -54,4 +63,15 @@ test("a tab opens another page of the same page", () => {
   fireEvent.click(screen.getByRole("button", { name: "Space-time" }));
   expect(uiStore.getState().lens).toBe("spacetime");
   expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Events");
+});
+
+test("a phone shows four pages, among them the open one, and More", () => {
+  vi.stubGlobal("matchMedia", () => ({
+    matches: true,
+    addEventListener: vi.fn(),
+    removeEventListener: vi.fn(),
+  }));
+  uiStore.setState({ lens: "events" });
+  show("platform");
+  expect(pages()).toEqual(["Overview", "Telemetry", "Decisions", "Events", "More"]);
 });

@@ -28,6 +28,7 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
     if (agent === undefined) return {};
     const process = agent.pid === null ? null : inspectProcess({ run, driving, params, timeline }, agent.pid);
     if (process !== null && target.endsWith(RAW)) return { ...process, target };
+    const wantsState = textParam(params, "section").toLowerCase() === "state";
     const isSuspended = process?.actions.some(({ action }) => action.kind === "resume_process");
     return {
       target,
@@ -45,7 +46,11 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
           readInterests(nodes).find(({ agents }) => agents.includes(agent.agent))?.title,
         ),
       ],
-      sections: [votesSection(recentVotes(nodes, agent.agent)), appliedSection(agent)],
+      sections: [
+        votesSection(recentVotes(nodes, agent.agent)),
+        appliedSection(agent),
+        ...(wantsState ? (process?.sections ?? []) : []),
+      ],
       actions: [...lifecycleActions(agent), ...faultActions(process)].map((entry) =>
         explained(entry, run.world.actions),
       ),
