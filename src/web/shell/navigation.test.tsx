@@ -1,7 +1,7 @@
 // The navigation lists the pages of the open scenario, and a page with several pages has tabs.
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, test } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
@@ -11,7 +11,7 @@ import { PageTabs } from "./page-tabs.tsx";
 
 afterEach(() => {
   cleanup();
-  vi.unstubAllGlobals();
+  window.happyDOM.setViewport({ width: 1024 });
   runStore.setState(EMPTY_RUN, true);
   uiStore.setState(INITIAL_UI, true);
 });
@@ -66,11 +66,7 @@ test("a tab opens another page of the same page", () => {
 });
 
 test("a phone shows four pages, among them the open one, and More", () => {
-  vi.stubGlobal("matchMedia", () => ({
-    matches: true,
-    addEventListener: vi.fn(),
-    removeEventListener: vi.fn(),
-  }));
+  window.happyDOM.setViewport({ width: 390 });
   uiStore.setState({ lens: "events" });
   show("platform");
   expect(pages()).toEqual(["Overview", "Telemetry", "Decisions", "Events", "More"]);
