@@ -132,6 +132,7 @@ export class CrashLog {
     const places = new Map([[keyOf(first.pid), 0]]);
     const crash: Crash = {
       isDeliberate,
+      serials: this.#world.nodes.map(({ serial }) => serial),
       exits: [first],
       places,
       specs,
@@ -150,11 +151,12 @@ export class CrashLog {
   }
 
   #add(crash: Crash, ending: Ending, how: Attribution): void {
-    const key = keyOf(ending.process.pid);
+    const { pid } = ending.process;
+    const key = keyOf(pid);
     const place = crash.places.get(key) ?? crash.exits.length;
     const earlier = crash.exits[place];
     // A failed start, or a helper of the restart, is no loss.
-    if (earlier === undefined && ending.process.spawnedAtUs > crash.exits[0].atUs) return;
+    if (earlier === undefined && pid.serial > (crash.serials[pid.node] ?? 0)) return;
     crash.exits[place] = earlier
       ? { ...earlier, successor: undefined }
       : this.#describe(ending, how, crash.specs, crash === this.shown);

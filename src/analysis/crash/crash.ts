@@ -77,6 +77,8 @@ export interface Response {
 export interface Crash {
   /** A user or a script asked for it. */
   readonly isDeliberate: boolean;
+  /** By node, the serial of its newest process at the first exit. */
+  readonly serials: readonly number[];
   /** In order. A successor that exits in the same crash shares the entry of the process that it replaced. */
   readonly exits: [Exit, ...Exit[]];
   /** The place in `exits` of each process that exited, and of each successor. */
@@ -100,9 +102,10 @@ export function exitIn(crash: Crash, pid: Pick<Pid, "node" | "serial"> | undefin
   return pid && crash.exits[crash.places.get(keyOf(pid)) ?? -1];
 }
 
-export function copyCrash({ isDeliberate, exits, places, awaited, specs, responses }: Crash): Crash {
+export function copyCrash({ isDeliberate, serials, exits, places, awaited, specs, responses }: Crash): Crash {
   return {
     isDeliberate,
+    serials,
     exits: [...exits],
     places: new Map(places),
     awaited: new Map(awaited),

@@ -78,6 +78,10 @@ export function attribute(world: World, crash: Crash, ending: Ending): Attributi
     const exit = exitIn(crash, { node, serial });
     return exit?.successor?.pid.serial === serial ? undefined : exit;
   };
+  // A child that traps exits follows its parent after `terminate`, which may take long.
+  const parent = process.parent && goneIn(process.parent.node, process.parent.serial);
+  if (parent !== undefined && process.trapExit && parent.reason === reason)
+    return { cause: "link", by: parent.pid };
   for (const { kind, node, actor, peerNode, peer } of causes) {
     const isSignal = kind === EVENT_KIND.exit_signal;
     const source = isSignal
@@ -88,10 +92,6 @@ export function attribute(world: World, crash: Crash, ending: Ending): Attributi
     if (source !== undefined)
       return { cause: isSignal && actor === process.pid.serial ? "link" : "reaction", by: source.pid };
   }
-  // A child that traps exits follows its parent after `terminate`, which may take long.
-  const parent = process.parent && goneIn(process.parent.node, process.parent.serial);
-  if (parent !== undefined && process.trapExit && parent.reason === reason)
-    return { cause: "link", by: parent.pid };
   // A supervisor that fails to start stops the children that it has started.
   if (exitIn(crash, process.pid) !== undefined && liveProcess(world, process.parent)?.loop === undefined)
     return { cause: "supervisor", by: process.parent };

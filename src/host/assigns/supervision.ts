@@ -5,7 +5,8 @@ import type { NameLane } from "./ownership.ts";
 
 /**
  * Every node's supervision tree, flattened for a tree grid, plus orphans and the details of the focused row. Parameters: `at`
- * (the focused row's id), `pid` (a process to list even among thousands), `reason` (the previewed exit: `killed` or an exit reason).
+ * (the focused row's id), `pid` (a process to list even among thousands), `forecast` (false for no preview),
+ * `reason` (the previewed exit: `killed` or an exit reason).
  */
 export interface SupervisionAssigns {
   readonly order: readonly string[];
@@ -121,8 +122,8 @@ export interface SupervisionRow {
   readonly budget: RestartBudget | null;
   /** The length of its mailbox, if messages are piling up. */
   readonly backlog?: number;
-  /** It belongs to the node itself, not to the program. */
-  readonly isRuntime?: boolean;
+  /** It belongs to the node itself, or is a short task of a supervised process. The picture draws it only where it matters. */
+  readonly isIncidental?: boolean;
   /** A supervisor whose children are added at run time. */
   readonly isDynamic?: boolean;
   readonly childCount: number;

@@ -29,6 +29,7 @@ const PURPOSES: Readonly<Record<string, string>> = {
   process_registry: "Maps names to processes, so that others find them after a restart.",
   rate_limits: "Limits how often a service may be called.",
   registry_bench: "Runs the registry’s drills and benchmarks.",
+  registry_partition: "Keeps a Registry’s names, and is linked to their holders.",
   registry_tables: "Owns the registry’s tables, so that they survive a crash of the registry.",
   root: "Starts this node’s supervision tree.",
   service_registry: "Lets processes look a service up, or wait for it.",

@@ -13,5 +13,9 @@ test("the forecast is the real kill, for every process of a platform node", { ti
   expect(forecasts.get("agent_01")).toMatchObject([
     { successor: { by: run.world.nodes[0].names.get("distributed_supervisor") } },
   ]);
+  expect(forecasts.get("foundation").find(({ name }) => name === "registry_sup")).toMatchObject({
+    cause: "link",
+    by: run.world.nodes[0].names.get("foundation"),
+  });
   expect(forecasts.get("root")).toHaveLength(run.world.nodes[0].processCount);
 });

@@ -14,6 +14,7 @@ import { rowsByPid } from "./supervision-crash.ts";
 export const LISTED_MAX = 200;
 /** Fewer messages are a backlog only once the oldest has waited this long, so that ordinary traffic does not flicker. */
 const BACKLOG = { messages: 10, waitUs: SECOND_US / 4 } as const;
+const SHORT_TASK_US = 2 * SECOND_US;
 const RELATIONS_MAX = 40;
 const RUNTIME_NAMES: ReadonlySet<string | undefined> = new Set([
   "rex",
@@ -72,13 +73,20 @@ export function looseRows(
         pid: process.pid.toString(),
         state: process.suspensions > 0 ? "suspended" : "running",
         backlog: backlogOf(process, nowUs),
-        isRuntime:
+        isIncidental:
+          isShortTask(tree, process, nowUs) ||
           process.label === "init" ||
           RUNTIME_NAMES.has(process.name) ||
           process.label.startsWith("{:application_master,"),
       }),
     );
   return { rows, unlisted };
+}
+
+function isShortTask(tree: Tree, process: Process, nowUs: number): boolean {
+  const { parent, loop, spawnedAtUs, firstWatcher } = process;
+  if (parent === undefined || loop !== undefined || nowUs - spawnedAtUs >= SHORT_TASK_US) return false;
+  return tree.slots[parent.slot] === true && (process.isLinkedTo(parent) || firstWatcher?.owner === parent);
 }
 
 /** A supervisor lists its new children only when it has started all of them. */

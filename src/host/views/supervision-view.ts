@@ -86,7 +86,10 @@ function render(run: Run, known: Known, driving: Driving, params: ViewParams): S
   const row = rows[textParam(params, "at")];
   const process = row?.pid ? findProcess(world, row.pid) : undefined;
   const reason = textParam(params, "reason") || "killed";
-  const preview = row && process ? known.previewOf(run, driving, { rows, row, process, reason }) : null;
+  const preview =
+    row && process && params["forecast"] !== false
+      ? known.previewOf(run, driving, { rows, row, process, reason })
+      : null;
   const focus = row && {
     ...focusOf(run, known.history, row),
     exit: preview,
@@ -96,7 +99,8 @@ function render(run: Run, known: Known, driving: Driving, params: ViewParams): S
   // The supervisors' events also have the restarts after an orderly exit, which are no crash.
   const logged = restartOf(run, known, rows);
   const failover = known.restarts.failover(world.nowUs);
-  const pids = [row, ...(story?.crash.exited ?? [])].flatMap((one) => one?.pid ?? []);
+  const agents = Object.values(rows).filter(({ kind, parent }) => kind === "agent" && parent === row?.parent);
+  const pids = [row, ...(story?.crash.exited ?? []), ...agents].flatMap((one) => one?.pid ?? []);
   const names = lanesFor(run, pids, LANES_MAX);
   return {
     ...forest,

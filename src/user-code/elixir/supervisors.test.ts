@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { compareForecasts } from "../../dev/testkit/sim/compare-forecasts.ts";
+import { prepareInputs } from "../../host/load-console.ts";
 import { createProcessesView } from "../../host/views/processes-view.ts";
 import { createSupervisionView } from "../../host/views/supervision-view.ts";
 import { restartToDraw } from "../../web/pages/supervision/restarted-part.ts";
@@ -143,6 +144,23 @@ test("a copy without the kill decides about exits that no signal explains", asyn
 Process.register(spawn(fn -> Process.sleep(1200); true = Process.alive?(store); Process.sleep(:infinity) end), :checker)
 Process.register(spawn(fn -> Process.sleep(1300); send(:nobody, 1) end), :doomed)`);
   expect(select("Store").preview.summary).toBe("If it crashes, checker stops too. Both stay down.");
+});
+
+test("a kill in the console is the user's, and a module that only the copy has defined stays there", async () => {
+  const text = `Process.exit(GenServer.whereis({:via, Registry, {Chat.Rooms, "lobby"}}), :kill)
+Process.sleep(300); IO.inspect(Code.ensure_loaded?(Late)); defmodule(Late, do: def(one, do: 1)); Late.one()`;
+  const action = { kind: "console", target: "n1", text };
+  await prepareInputs([{ atUs: 0, action }]);
+  const [watched, alone] = [await open(CHAT), await open(CHAT)];
+  for (const { run } of [watched, alone]) {
+    run.world.take(action);
+    run.advance(1.1e6, Number.POSITIVE_INFINITY);
+  }
+  const { crash, preview } = watched.select('Chat.Room "garden"');
+  expect(crash.cards[0].title).toBe('You killed Chat.Room "lobby".');
+  expect(preview.summary).toContain("It stays down");
+  for (const { run } of [watched, alone]) run.advance(2e6, Number.POSITIVE_INFINITY);
+  expect(watched.run.world.hash()).toBe(alone.run.world.hash());
 });
 
 test("a supervisor with nearly 10,000 children is drawn in a few lines, with the one whose mailbox grows", async () => {

@@ -27,6 +27,12 @@ export function compareForecasts(run: Run): ReadonlyMap<string, readonly Exit[]>
     const exits = forecastExit(world, pid)?.exits ?? [];
     forecasts.set(label, exits);
     expect.soft(world.hash(), `the run after the forecast for ${label}`).toBe(hash);
+    expect
+      .soft(
+        exits.filter((exit) => !liveProcess(world, exit.pid)),
+        `processes that ${label} cannot stop`,
+      )
+      .toEqual([]);
     world.take({ kind: "kill_process", target: pid.toString(), reason: "kill" });
     run.advance(untilUs, Number.POSITIVE_INFINITY);
     const dead = sorted(lasting.filter((one) => !liveProcess(world, one.pid)));

@@ -94,18 +94,18 @@ function Forecast({ exit }: { readonly exit: ExitPreview | null }) {
   if (exit.problem !== null) return <p className="detail-problem">{exit.problem}</p>;
   return (
     <div className="forecast">
-      <p className="detail-note">
-        It {exitWords(exit)}. {exit.explanation}{" "}
-        {exit.orderly
-          ? "Normal exit: a transient child is not restarted."
-          : "Abnormal exit: a transient child is restarted."}
-      </p>
       <ol className="forecast-lines">
         {exit.lines.map((line) => (
           <li key={line}>{line}</li>
         ))}
       </ol>
       <p className="detail-note">{exit.basis}</p>
+      <p className="detail-note">
+        It {exitWords(exit)}. {exit.explanation}{" "}
+        {exit.orderly
+          ? "Normal exit: a transient child is not restarted."
+          : "Abnormal exit: a transient child is restarted."}
+      </p>
     </div>
   );
 }

@@ -1,6 +1,8 @@
 /** The last restart as numbered steps in the part of the tree that it touched, and in full sentences. */
 import type { ReactNode } from "react";
+import { useWidth } from "../../charts/use-width.ts";
 import type { PageProps } from "../../page.ts";
+import { PictureWidth } from "../../picture/picture.tsx";
 import { Button } from "../../widgets/button.tsx";
 import { RestartPicture } from "./restart-picture.tsx";
 import { restartToDraw } from "./restarted-part.ts";
@@ -10,6 +12,7 @@ import type { Subject } from "./use-subject.ts";
 export function LastRestart(props: PageProps<"supervision"> & { readonly subject: Subject }): ReactNode {
   const { assigns, subject, select, playing, drawTimeUs } = props;
   const { restart, lanes, isFailover, lines } = restartToDraw(assigns, subject.id);
+  const { ref, width } = useWidth<HTMLDivElement>();
   const forecast = Object.entries(assigns.preview?.marks ?? {}).map(([id, mark]) => [
     id,
     MARK_WORDS[mark].short,
@@ -17,17 +20,22 @@ export function LastRestart(props: PageProps<"supervision"> & { readonly subject
   const event = isFailover ? undefined : assigns.crash?.event;
   return (
     <section className="supervisors-restart part-card" aria-label="Last restart">
-      <RestartPicture
-        {...{ lanes, restart, isFailover, playing, drawTimeUs }}
-        forecast={Object.fromEntries(forecast)}
-        chosen={subject.id}
-        onChoose={subject.choose}
-      />
-      <div>
+      <details>
+        <summary>Every exit and restart</summary>
         {lines.map((line) => (
           <p key={line}>{line}</p>
         ))}
         {event !== undefined && <Button onPress={() => select(event)}>Inspect the first exit</Button>}
+      </details>
+      <div ref={ref}>
+        <PictureWidth value={width || null}>
+          <RestartPicture
+            {...{ lanes, restart, isFailover, playing, drawTimeUs }}
+            forecast={Object.fromEntries(forecast)}
+            chosen={subject.id}
+            onChoose={subject.choose}
+          />
+        </PictureWidth>
       </div>
     </section>
   );

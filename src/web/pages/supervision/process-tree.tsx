@@ -5,10 +5,10 @@
  * Invariant: the focus stays on the tree and `aria-activedescendant` names the item, so items may vanish under it.
  */
 import { type KeyboardEvent, type ReactNode, useId, useMemo, useRef, useState } from "react";
+import type { Relation } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { useContainerSize } from "../../widgets/use-container-size.ts";
-import { RELATION_WORDS } from "./row-messages.ts";
 import { type FoldOptions, foldTree, linesOf } from "./tree-fold.ts";
 import {
   BOX_PX,
@@ -28,6 +28,13 @@ interface ProcessTreeProps extends Pick<FoldOptions, "node" | "subject" | "isSel
   /** Called for a count of processes that are too many to list here. */
   readonly onUnlisted?: () => void;
 }
+
+/** What the process at the other end of a line is to the subject. */
+const LEGEND: Readonly<Record<Relation["kind"], string>> = {
+  link: "linked to",
+  monitors: "monitored by",
+  monitored_by: "monitors",
+};
 
 const LINE_PX = { min: 30, max: 46 } as const;
 const LINES = { min: 8, max: 14 } as const;
@@ -92,7 +99,7 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
       <div className="process-tree-legend">
         {lines.map(({ kind }) => (
           <span key={kind} data-relation={kind}>
-            {RELATION_WORDS[kind]}
+            {`${LEGEND[kind]} ${assigns.rows[subject ?? ""]?.label}`}
           </span>
         ))}
         {opened.length > 0 && <Button onPress={fold}>Fold</Button>}
@@ -161,6 +168,9 @@ function Items({
             item={item}
             id={elementId(item)}
             isActive={item === active}
+            repeatsNote={
+              item.tone !== undefined && item.backlog === 0 && item.note === find(item.parent)?.note
+            }
             isSubject={item.id === subject}
           />
         ))}
@@ -173,10 +183,12 @@ interface ItemProps {
   readonly item: PlacedItem;
   readonly id: string;
   readonly isActive: boolean;
+  /** A branch that shares one fate says so once, at its top. */
+  readonly repeatsNote: boolean;
   readonly isSubject: boolean;
 }
 
-function Item({ item, id, isActive, isSubject }: ItemProps): ReactNode {
+function Item({ item, id, isActive, isSubject, repeatsNote }: ItemProps): ReactNode {
   const { x, y, width, label, note, backlog, children, folded } = item;
   return (
     // biome-ignore lint/a11y/useFocusableInteractive: the tree keeps the focus and names its active descendant.
@@ -199,7 +211,7 @@ function Item({ item, id, isActive, isSubject }: ItemProps): ReactNode {
       {backlog > 0 && !item.isInner && (
         <span className="process-backlog" style={{ width: backlogPx(backlog) }} />
       )}
-      {note !== "" && <span className="process-note">{note}</span>}
+      {note !== "" && <span className={repeatsNote ? "visually-hidden" : "process-note"}>{note}</span>}
     </div>
   );
 }

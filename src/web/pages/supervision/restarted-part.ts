@@ -22,7 +22,7 @@ function partAround(
     (rows[id] ?? exited.get(id) ?? { parent: parentOf(id) }).parent;
   // A temporary child leaves the tree when it exits.
   const children = groupBy(
-    [...new Set([...order, ...loose.filter((id) => !rows[id]?.isRuntime), ...affected])],
+    [...new Set([...order, ...loose.filter((id) => !rows[id]?.isIncidental), ...affected])],
     parent,
   );
   const depthFirst = (id: string | null): string[] =>
@@ -79,7 +79,13 @@ export function restartToDraw(assigns: SupervisionAssigns, subject?: string): Dr
   if (moved !== undefined) return moved;
   const affected =
     restart?.steps.map(({ row }) => row) ?? [subject ?? [], Object.keys(preview?.marks ?? {})].flat();
-  const lanes = lanesOf(partAround(assigns, affected), restart);
+  const all = lanesOf(partAround(assigns, affected), restart);
+  // The ancestors above the highest supervisor that is involved would only say "running".
+  const isBystander = ({ id }: Lane): boolean => {
+    const [child, ...others] = all.filter(({ parent }) => parent === id);
+    return child !== undefined && others.length === 0 && !affected.includes(child.id);
+  };
+  const lanes = all.slice(all.findIndex((lane) => !isBystander(lane)));
   const lines = crash?.lines ?? [
     restart === null ? "No recent restart." : restartOutcome(lanes, restart).text,
   ];

@@ -93,7 +93,7 @@ export function autoShutdownHint(mode: string): string {
 }
 
 /** "3 restarts", "1 restart", "no restarts". */
-export function restartsWords(restarts: number): string {
+function restartsWords(restarts: number): string {
   return restarts === 0 ? "no restarts" : pluralize(restarts, "restart");
 }
 

@@ -34,6 +34,11 @@ export function SubjectCards({
   const relations = groupBy(isSelected ? (focus?.relations ?? []) : [], ({ kind }) => kind);
   return (
     <div className="supervisors-side">
+      {names.length > 0 && (
+        <Card title="Registry" action={<Button onPress={openRegistry}>All names</Button>}>
+          <NameLanes lanes={names} />
+        </Card>
+      )}
       {label !== undefined && (
         <Card title={label}>
           {!row?.pid && <p>It is not running.</p>}
@@ -62,11 +67,6 @@ export function SubjectCards({
               Messages
             </Button>
           </div>
-        </Card>
-      )}
-      {names.length > 0 && (
-        <Card title="Registry" action={<Button onPress={openRegistry}>All names</Button>}>
-          <NameLanes lanes={names} />
         </Card>
       )}
     </div>

@@ -79,7 +79,7 @@ describe("the live tree", () => {
       selection: pid,
     });
     const { rerender } = render(<PageComponent {...given} />);
-    expect(given.setParams).toHaveBeenLastCalledWith({ at: id, pid });
+    expect(given.setParams).toHaveBeenLastCalledWith({ at: id, pid, forecast: true });
     expect(screen.getByRole("treeitem", { selected: true }).textContent).toBe("agent_02 would restart");
     const rows = { ...fixture.rows, [id]: { ...fixture.rows[id], pid: "<n1.99>" } };
     rerender(<PageComponent {...given} assigns={{ ...fixture, rows }} />);

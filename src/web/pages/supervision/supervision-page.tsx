@@ -13,7 +13,7 @@ import { ProcessTree } from "./process-tree.tsx";
 import { rowAction } from "./row-actions.ts";
 import { SubjectCards } from "./subject-cards.tsx";
 import { TreeTable } from "./tree-table.tsx";
-import { useSubject } from "./use-subject.ts";
+import { type Subject, useSubject } from "./use-subject.ts";
 import "./supervision-page.css";
 
 const VIEWS = [
@@ -33,12 +33,11 @@ export function PageComponent(props: PageProps<"supervision">): ReactNode {
 
 function Supervisors(props: PageProps<"supervision">): ReactNode {
   const { assigns, act, select } = props;
-  const { rows, order } = assigns;
+  const { rows } = assigns;
   const [view, setView] = useState<string>("tree");
   const isTable = view === "table";
   const subject = useSubject(isTable ? { ...props, setParams: KEEP_PARAMS } : props);
   const { node, id, isSelected, choose } = subject;
-  const nodes = order.filter((one) => rows[one]?.kind === "node");
   const isDown = rows[node]?.state === "down";
   const actOn = (target: string): void => {
     const entry = rows[target] && rowAction(rows[target]);
@@ -57,18 +56,7 @@ function Supervisors(props: PageProps<"supervision">): ReactNode {
     <div className="supervisors">
       <PageIntro text="A supervisor restarts the processes below it when they crash.">
         <Choice label="View" isLabelHidden value={view} options={VIEWS} onChange={setView} />
-        {!isTable && nodes.length > 1 && (
-          <Choice
-            label="Node"
-            isLabelHidden
-            value={node}
-            onChange={choose}
-            options={nodes.map((one) => [
-              one,
-              rows[one]?.state === "running" ? one : `${one} (${rows[one]?.state})`,
-            ])}
-          />
-        )}
+        {!isTable && <NodeChoice assigns={assigns} subject={subject} />}
         {!isTable && (
           <PlayButton
             isPrimary
@@ -104,5 +92,26 @@ function Supervisors(props: PageProps<"supervision">): ReactNode {
         </div>
       )}
     </div>
+  );
+}
+
+function NodeChoice({
+  assigns: { order, rows },
+  subject: { node, choose },
+}: Pick<PageProps<"supervision">, "assigns"> & { readonly subject: Subject }): ReactNode {
+  const nodes = order.filter((one) => rows[one]?.kind === "node");
+  return (
+    nodes.length > 1 && (
+      <Choice
+        label="Node"
+        isLabelHidden
+        value={node}
+        onChange={choose}
+        options={nodes.map((one) => [
+          one,
+          rows[one]?.state === "running" ? one : `${one} (${rows[one]?.state})`,
+        ])}
+      />
+    )
   );
 }

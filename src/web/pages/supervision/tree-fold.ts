@@ -65,7 +65,7 @@ function entriesOf({ order, loose = [], rows, crash }: SupervisionAssigns, node:
 
 /** The rows that matter now, the most important first. */
 function wantedRows(
-  { crash, focus }: SupervisionAssigns,
+  { crash, focus, rows }: SupervisionAssigns,
   entries: readonly Entry[],
   { subject, isSelected }: FoldOptions,
 ): string[] {
@@ -79,7 +79,8 @@ function wantedRows(
     crash?.exited.map(({ id }) => id) ?? [],
     crash?.restarter ? [crash.restarter] : [],
     own?.relations?.flatMap(({ row }) => row ?? []) ?? [],
-    where(({ depth, isRuntime }) => depth === 1 && !isRuntime).slice(0, 4),
+    where(({ parent }) => parent === rows[subject ?? ""]?.parent).slice(0, 3),
+    where(({ depth, isIncidental }) => depth === 1 && !isIncidental).slice(0, 4),
   ].flatMap((ids) => ids.slice(0, WANTED_MAX));
 }
 
@@ -88,24 +89,20 @@ function noteOf(
   { crash, preview, failover }: SupervisionAssigns,
   options: FoldOptions,
 ): Pick<TreeItem, "note" | "tone"> {
-  const { id, state = "stopped", backlog, kind, depth, isRuntime } = entry;
+  const { id, state = "stopped", backlog, kind, depth, isIncidental } = entry;
   const waiting = backlog ? `${formatCount(backlog)} in mailbox` : "";
   if (state !== "running")
     return { note: waiting ? `${state}, ${waiting}` : state, tone: state === "stopped" ? "bad" : "warning" };
   if (waiting) return { note: waiting, tone: "warning" };
   const exit = crash?.exited.find((one) => one.id === id);
-  // The result of a kill stays in view until another process is selected.
-  const isForecast =
-    options.isSelected &&
-    preview?.row === options.subject &&
-    !(crash?.isByUser && crash.exited[0]?.id === options.subject);
+  const isForecast = options.isSelected && preview?.row === options.subject;
   const mark = isForecast ? preview?.marks[id] : undefined;
   if (mark !== undefined)
     return { note: MARK_WORDS[mark].short, tone: mark === "restarts" ? "forecast" : "loss" };
   const move = failover?.moves.find(({ pid, from, to }) => pid === entry.pid && from !== to);
   if (move !== undefined) return { note: `from ${move.from}`, tone: "good" };
   if (exit?.isBack) return { note: "restarted", tone: "good" };
-  return { note: depth === 1 && kind !== "supervisor" && !isRuntime ? "no supervisor" : "" };
+  return { note: depth === 1 && kind !== "supervisor" && !isIncidental ? "no supervisor" : "" };
 }
 
 export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): readonly TreeItem[] {
@@ -113,11 +110,11 @@ export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): rea
   const entries = entriesOf(assigns, node);
   const byId = new Map<string | null | undefined, Entry>(entries.map((entry) => [entry.id, entry]));
   const below = groupBy(entries, ({ parent }) => parent);
-  const ofProgram = entries.filter(({ isRuntime }) => !isRuntime);
+  const ofProgram = entries.filter(({ isIncidental }) => !isIncidental);
   const isWhole = ofProgram.length <= WHOLE_MAX;
   const itemsBelow = (parent: string, drawn: ReadonlySet<Entry>): TreeItem[] => {
     const all = below.get(parent) ?? [];
-    const rest = all.filter((entry) => !drawn.has(entry) && !entry.isRuntime);
+    const rest = all.filter((entry) => !drawn.has(entry) && !entry.isIncidental);
     if (rest.length === all.length) return [];
     const count =
       rest.length + ((parent === node ? assigns.unlisted?.[node] : byId.get(parent)?.hiddenCount) ?? 0);

@@ -269,11 +269,11 @@ function RowButton({ row, tabbable, onAct }: TreeRowProps) {
   );
 }
 
-export function glyphKind(kind: SupervisionRow["kind"]): GlyphKind {
+function glyphKind(kind: SupervisionRow["kind"]): GlyphKind {
   return kind;
 }
 
-export function glyphState(state: SupervisionRow["state"]): GlyphState {
+function glyphState(state: SupervisionRow["state"]): GlyphState {
   switch (state) {
     case "running":
       return "running";

@@ -22,8 +22,8 @@ function suggestedOn({ order, loose = [], rows }: SupervisionAssigns, node: stri
     rows[id]?.pid && nodeOf(id) === node ? rows[id] : [],
   );
   // A Registry's partition is no process that the program has written.
-  const isWorker = ({ kind, label, isRuntime }: SupervisionRow): boolean =>
-    kind === "worker" && !isRuntime && !label.endsWith(".partition");
+  const isWorker = ({ kind, label, isIncidental }: SupervisionRow): boolean =>
+    kind === "worker" && !isIncidental && !label.endsWith(".partition");
   return (running.find(({ kind }) => kind === "agent") ?? running.find(isWorker) ?? running[0])?.id;
 }
 
@@ -58,9 +58,12 @@ export function useSubject({
     : killed !== undefined && nodeOf(killed) === node
       ? killed
       : suggestedOn(assigns, node);
+  // The result of a kill stays in view, without the forecast of a second one, until a living process is selected.
+  const forecast = id !== killed || selection === rows[id ?? ""]?.pid;
   useEffect(() => {
-    if (params["at"] !== id || params["pid"] !== selection) setParams({ at: id, pid: selection });
-  }, [params, setParams, id, selection]);
+    if (params["at"] !== id || params["pid"] !== selection || params["forecast"] !== forecast)
+      setParams({ at: id, pid: selection, forecast });
+  }, [params, setParams, id, selection, forecast]);
   const choose = (chosen: string): void => {
     const target =
       rows[chosen]?.kind === "node"
