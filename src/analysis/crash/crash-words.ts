@@ -174,17 +174,20 @@ export function crashCards(telling: Telling, { isByUser, isSettled }: Circumstan
 
 function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "tone"> | undefined {
   const { exits, nameOf } = telling;
-  const { spec, successor, reason } = firstOf(telling);
+  const { pid, spec, successor, reason } = firstOf(telling);
   const top = exits.findLast(({ cause }) => cause === "gave_up" || cause === "auto_shutdown");
   if (top !== undefined) {
     const why = top.budget ? `${excessOf(top.budget)}.` : "A significant child had ended.";
     const then = top.successor ? ` ${nameOf(top.successor.by)} restarted the whole branch.` : "";
     return { title: `${top.name} ${top.budget ? "gave up" : "shut down"}.`, detail: `${why}${then}` };
   }
+  const alone = exits.some((exit) => exit.spec?.supervisor === pid && !isLost(exit))
+    ? "The new supervisor started its children again."
+    : `${spec?.strategy ?? "It"} restarts only the crashed child.`;
   if (successor?.budget !== undefined)
     return {
       title: `${nameOf(successor.by)} restarted it.`,
-      detail: RULES[spec?.strategy ?? ""] ?? `${spec?.strategy ?? "It"} restarts only the crashed child.`,
+      detail: RULES[spec?.strategy ?? ""] ?? alone,
     };
   if (successor !== undefined) return { title: `${nameOf(successor.by)} started it again.` };
   if (spec === undefined) return { title: "It had no supervisor." };

@@ -18,7 +18,9 @@ export function tailOf(text: string, length: number, separator = "."): string {
   const key = /\[.*\]$/.exec(text)?.[0] ?? "";
   const parts = text.slice(0, text.length - key.length).split(separator);
   while (parts.length > 1 && parts.join(separator).length + key.length > length) parts.shift();
-  const whole = parts.join(separator) + key;
+  const module = parts.join(separator);
+  // As on the other pages, a key follows its module after a space.
+  const whole = module !== "" && key !== "" ? `${module} ${key.slice(1, -1)}` : module + key;
   // Where both do not fit, a key that is a word says more than its module.
   return shortened(whole.length > length && /^\[:?[a-z]\w+\]$/i.test(key) ? key.slice(1, -1) : whole, length);
 }
@@ -27,7 +29,7 @@ export function tailOf(text: string, length: number, separator = "."): string {
 export function shortName(name: string): string {
   if (name.startsWith("{:application_master,") || name === "the application's start")
     return "the application";
-  return name.replace(/(?<=^|\[)\{.*, :?([^,{}]+)\}+(?=\]?$)/, "$1").replace(/(?<=\w)\[(.*)\]$/, " $1");
+  return name.replace(/(?<=^|\[)\{.*, :?([^,{}]+)\}+(?=\]?$)/, "$1");
 }
 
 const countOf = ({ findings }: Report, kind: string): number =>
