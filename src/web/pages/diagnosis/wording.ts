@@ -22,7 +22,10 @@ export function tailOf(text: string, length: number, separator = "."): string {
   // As on the other pages, a key follows its module after a space.
   const whole = module !== "" && key !== "" ? `${module} ${key.slice(1, -1)}` : module + key;
   // Where both do not fit, a key that is a word says more than its module.
-  return shortened(whole.length > length && /^\[:?[a-z]\w+\]$/i.test(key) ? key.slice(1, -1) : whole, length);
+  return shortened(
+    module.length + key.length > length && /^\[:?[a-z]\w+\]$/i.test(key) ? key.slice(1, -1) : whole,
+    length,
+  );
 }
 
 /** A process that is registered under a tuple is known by its last element. */
