@@ -50,7 +50,7 @@ test("a player who prepares wins at a price, and the link shows the same three f
   await expect(button(page, "Start")).toBeEnabled();
   for (const key of ["PageUp", "PageUp", "ArrowLeft", "ArrowLeft"]) await page.keyboard.press(key);
   await expect(page).toHaveURL(/value~16|&x=/);
-  await seek(page, 32);
+  for (const atS of [12, 16, 20, 24, 32]) await seek(page, atS);
   await expect(page.locator(".challenge-status")).toHaveText(
     /You beat the agents\. The price: .* \d+.ms longer/,
     COMPUTED,
