@@ -34,10 +34,10 @@ export function incidentCards(incident: Incident): readonly IncidentCard[] {
     ...(hasResponse ? [responseCard(incident)] : []),
     ...(hasResult ? [resultCard(incident)] : []),
   ];
-  if (countWords(cards.map(cardText)) <= ROUTINE_WORDS_MAX) return cards;
+  if (incident.alongside.length === 0 && countWords(cards.map(cardText)) <= ROUTINE_WORDS_MAX) return cards;
   if (status === "routine")
     return cards.map((one) => (one.tone === "response" ? card(one.tone, one.title) : one));
-  // With many faults at once, the list of those that remain gives way to the response and the cost.
+  // With several faults at once, the list of those that remain gives way to the response and the cost.
   const shorter = [
     problemCard({ ...incident, alongside: incident.alongside.slice(-1) }),
     cards[1],

@@ -138,7 +138,11 @@ export function findStanding(
     const end = cureOf(action, actions);
     return end && !later.some((one) => isEndOf(one, end)) ? `the fault “${spec.title}” was on` : [];
   });
-  return [...absenceClauses(nodes, ["was", "were"]), ...new Set(clauses.toReversed())];
+  // The sentence of a cut already names every node that is cut off.
+  const others = nodes.map((state) =>
+    state === "cut_off" && CUTS.test(own?.record.action.kind ?? "") ? "up" : state,
+  );
+  return [...absenceClauses(others, ["was", "were"]), ...new Set(clauses.toReversed())];
 }
 
 /** The change of the clients' rate between two times, unless it is small or may be chance. */

@@ -55,8 +55,13 @@ export function readHistory(run: Run): History {
 function findAction(history: Omit<History, "harms">, harm: Harm): InputNote | undefined {
   const { run, actions, clients, proposals } = history;
   const notes = actions.flatMap(({ note }) => (run.reports.about(note.number)?.refusal ? [] : note));
+  const inFirstSecond = notes.filter(
+    ({ record: { atUs } }) => atUs >= harm.fromUs && atUs < harm.fromUs + SECOND_US,
+  );
+  // A proposal changes nothing until its trial begins, so another action of that second comes first.
   const note =
-    notes.find(({ record: { atUs } }) => atUs >= harm.fromUs && atUs < harm.fromUs + SECOND_US) ??
+    inFirstSecond.find(({ record }) => record.action.kind !== "propose") ??
+    inFirstSecond[0] ??
     notes.findLast(({ record }) => record.atUs < harm.fromUs);
   if (note === undefined || clients === undefined) return undefined;
   const { action, atUs } = note.record;

@@ -111,6 +111,13 @@ test("a second fault names the first while it lasts, and without a majority noth
   expect(incident().alongside).toEqual(["n2 was down"]);
 });
 
+test("a cut that is completed is not told as its own circumstance", () => {
+  const other = `n${((leader + 1) % 3) + 1}`;
+  inject({ kind: "cut_link", target: [name, other].sort().join("-") }, 50);
+  inject({ kind: "partition", target: other, group: [other] }, 50);
+  expect(cards()[0]).toBe(`A network partition cut off ${other}. 1 agent ran there.`);
+});
+
 test("without distributed supervision no failover is promised", () => {
   const early = new Run({ ...optionsFor("platform", 7, { ...LIGHT, stage: 3 }), checks: false });
   early.advance(1_500_000, Number.POSITIVE_INFINITY);
