@@ -11,7 +11,7 @@ import { giveInput } from "../../../engine/world/give-input.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { readClients } from "../../serving/read-clients.ts";
 import { createOverviewView } from "../view/overview-view.ts";
-import { curveDifferences, trafficDifferences } from "./charts/differences.ts";
+import { subjectDifferences, trafficDifferences } from "./charts/differences.ts";
 import { TrafficChart } from "./charts/traffic-chart.tsx";
 import { healthLineOf, introductionOf } from "./overview-words.ts";
 import { marksOf } from "./story/tuning-marks.ts";
@@ -60,6 +60,8 @@ describe("a surge from 4 s to 9 s", () => {
     const [tuned, untuned] = runs.map(({ world }) => formatCount(readClients(world.nodes).failed));
     expect(differences[0]).toEqual({ name: "Requests that failed", verdict: "gain", tuned, untuned });
     expect(differences.map(({ verdict }) => verdict)).toEqual(["gain", "gain", "gain", "cost"]);
+    const score = { own: [[0, 90]], untuned: [[0, 80]], unit: "%", isMaximized: true };
+    expect(subjectDifferences(score, differences)).toMatchObject([{ tuned: "90%" }, differences[0]]);
     const same = readTrafficSeconds(runs[0]);
     expect(trafficDifferences(same, same.slice(0, 7), 150).map(({ verdict }) => verdict)).toEqual(
       Array(4).fill("same"),
@@ -147,7 +149,7 @@ test("curves are compared over all of their time, not by their ends", () => {
     ],
     [0, 1, 2, 3, 4].map((atS) => [atS, 40]),
   ];
-  expect(curveDifferences({ own, untuned, unit: "%", isMaximized: true })).toMatchObject([
+  expect(subjectDifferences({ own, untuned, unit: "%", isMaximized: true }, [])).toMatchObject([
     { verdict: "cost", tuned: "30%", untuned: "40%" },
   ]);
 });

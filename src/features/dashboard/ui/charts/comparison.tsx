@@ -5,7 +5,7 @@ import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { differenceStore, type Untuned } from "../../../../web/compare/untuned-store.ts";
 import type { OverviewChart } from "../../view/overview-chart.ts";
 import { CurveChart, curvesOf } from "./curve-chart.tsx";
-import { curveDifferences, type Difference, differencesText, trafficDifferences } from "./differences.ts";
+import { type Difference, differencesText, subjectDifferences, trafficDifferences } from "./differences.ts";
 import { TrafficChart } from "./traffic-chart.tsx";
 import "./comparison.css";
 
@@ -33,9 +33,7 @@ export const Comparison = memo(function Comparison({
     other === null || spanS[1] - reachedS > (playing ? LAG_MAX_S : 1) || (!playing && !other.isThere);
   const curves = curvesOf(subject, { untuned: other });
   const [own, others] = [traffic?.seconds ?? [], other?.clients ?? []];
-  const differences = curves
-    ? curveDifferences(curves)
-    : trafficDifferences(own, others, traffic?.objectiveMs ?? 0);
+  const differences = subjectDifferences(curves, trafficDifferences(own, others, traffic?.objectiveMs ?? 0));
   const sentence = isBehind ? null : differencesText(differences);
   useEffect(() => {
     differenceStore.setState(sentence, true);

@@ -22,6 +22,8 @@ interface Measure {
   readonly tolerance?: number;
 }
 
+const FAILURES: Measure = { name: "Requests that failed", format: formatCount };
+
 /** Two runs with equal settings differ by about this much in their timings. */
 const TIMING_NOISE = 0.02;
 
@@ -67,7 +69,7 @@ export function trafficDifferences(
     sides.map((side) => meanOf(some.map((pair) => pair[side][field])));
   const tolerance = TIMING_NOISE;
   return [
-    ...compare({ name: "Requests that failed", format: formatCount }, totals("failed")),
+    ...compare(FAILURES, totals("failed")),
     ...compare({ name: "Late answers", format: formatCount }, totals("late")),
     ...compare(
       { name: "Mean capacity in busy times", format: formatCount, isMaximized: true, tolerance },
@@ -78,11 +80,20 @@ export function trafficDifferences(
 }
 
 /** The runs measure at different times, so the tuned one is read at the times of the other, which are evenly spaced. */
-export function curveDifferences({ own, untuned, unit, isMaximized }: Curves): readonly Difference[] {
+function curveDifferences({ own, untuned, unit, isMaximized }: Curves): readonly Difference[] {
   const shared = untuned.filter(([atS]) => atS >= (own[0]?.[0] ?? Infinity));
   const both = [shared.map(([atS]) => valueAt(own, atS)), shared.map(([, value]) => value)];
   const measure = { format: (value: number) => figureText(value, unit), isMaximized };
   return compare({ ...measure, name: `Mean since ${Math.floor(shared[0]?.[0] ?? 0)} s` }, both.map(meanOf));
+}
+
+/** The differences in the chart's subject. Failed requests are compared under any subject. */
+export function subjectDifferences(
+  curves: Curves | null,
+  traffic: readonly Difference[],
+): readonly Difference[] {
+  if (curves === null) return traffic;
+  return [...curveDifferences(curves), ...traffic.filter(({ name }) => name === FAILURES.name)];
 }
 
 /** Between two points it is interpolated, as the chart draws it. */
