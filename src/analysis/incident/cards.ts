@@ -212,7 +212,7 @@ export function resultCard(incident: Incident, remaining = remainingFaults(incid
       return card(
         remaining.length > 0 || impact?.isSilent ? "warning" : "good",
         endSentence(incident),
-        cost(),
+        impact?.isMeasured && cost(),
         ...remaining,
       );
   }

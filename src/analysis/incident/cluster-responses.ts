@@ -62,10 +62,11 @@ export function followCluster(whole: Aftermath): Reaction {
   };
 }
 
-function election({ run, note, events, untilUs, nodes }: Aftermath): Step {
+function election({ run, note, role, events, untilUs, nodes }: Aftermath): Step {
   const working = nodes.filter((state) => state === "up").length;
   const isBooting = note.committed === 0 && note.leaderNode === undefined && working === nodes.length;
-  if (isBooting) return undefined;
+  // The restart of a whole cluster looks like its first start, but that election is a response.
+  if (isBooting && role !== "cure") return undefined;
   const elected = eventsNamed(events, "raft.leader_elected").at(-1);
   const state = untilUs === Infinity ? readQuorumStatus(run.world)?.state : undefined;
   if (state === undefined ? !elected && working * 2 <= nodes.length : state === "lost")

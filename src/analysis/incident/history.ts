@@ -43,13 +43,28 @@ export function readHistory(run: Run): History {
         actions.map(({ note }) => note.record.atUs),
       )
     : []) {
-    const [note, last] = [findAction(history, harm), harms.at(-1)];
+    const [note, last] = [attributeHarm(history, harm), harms.at(-1)];
     const isSame = note !== undefined && last !== undefined && last.toUs > note.record.atUs;
     if (isSame)
       harms.splice(-1, 1, { ...last, toUs: harm.toUs, seconds: [...last.seconds, ...harm.seconds] });
     else harms.push({ ...harm, note });
   }
   return { ...history, harms };
+}
+
+/** A killed agent is back within the second. It is blamed only for harm that begins at once and that no other action explains. */
+function attributeHarm(history: Omit<History, "harms">, harm: Harm): InputNote | undefined {
+  const others = history.actions.filter(({ note }) => !killsAgent(note));
+  const kills = history.actions.filter(
+    ({ note }) => killsAgent(note) && harm.fromUs - note.record.atUs < SECOND_US,
+  );
+  return (
+    findAction({ ...history, actions: others }, harm) ?? findAction({ ...history, actions: kills }, harm)
+  );
+}
+
+function killsAgent({ record, placed, processLabel }: InputNote): boolean {
+  return record.action.kind === "kill_process" && placed.has(processLabel ?? "");
 }
 
 function findAction(history: Omit<History, "harms">, harm: Harm): InputNote | undefined {

@@ -53,10 +53,22 @@ export function readIncidentOf(run: Run, input: number): Incident | undefined {
 export function readIncident(run: Run): Incident | null {
   const history = readHistory(run);
   const [action, harms] = [history.actions.at(-1), unpromptedHarms(history)];
-  if (action === undefined)
-    return chooseInTurn([...harms, ...changes(history)], run.world.nowUs)?.read() ?? null;
+  if (action === undefined) {
+    const old = harms.length === 0 ? readOldFault(history) : undefined;
+    return old ?? chooseInTurn([...harms, ...changes(history)], run.world.nowUs)?.read() ?? null;
+  }
   const harm = harms.at(-1);
   return harm && harm.dueUs > action.note.record.atUs ? harm.read() : readActionIncident(history, action);
+}
+
+/** The newest action once its samples have been dropped. Its events still tell what was repaired, and what is still broken. */
+function readOldFault(history: History): Incident | undefined {
+  const actions = history.run.actionEffects;
+  const newest = actions.at(-1);
+  const incident =
+    newest && readActionIncident({ ...history, actions, clients: undefined, harms: [] }, newest);
+  // Without the samples, nothing shows that an action was harmless.
+  return incident?.status === "fixed" || incident?.status === "unresolved" ? incident : undefined;
 }
 
 /** Each stays for the reading time, as does the prompt before the first. The newest of those that came meanwhile follows it. */

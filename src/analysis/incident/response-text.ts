@@ -68,7 +68,7 @@ export function briefSentence(response: Response, incident: Incident): string | 
   return responseSentences(response, incident)[0];
 }
 
-function restartSentences(restart: ResponseOf<"restart">, { cause }: Incident): readonly string[] {
+function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: Incident): readonly string[] {
   const { atUs, isAgent, wasHung, isRegistered, process } = restart;
   const supervisor = isAgent ? "The distributed supervisor" : "Its supervisor";
   if (atUs === null)
@@ -78,7 +78,12 @@ function restartSentences(restart: ResponseOf<"restart">, { cause }: Incident): 
   if (wasHung) return ["It was killed for not answering.", `${supervisor} restarted it.`];
   const isTarget = cause.kind === "action" && /^(kill|exit)_process$/.test(cause.action.kind);
   if (!isTarget) return [`A supervisor restarted ${process}.`];
-  return [`${supervisor} restarted it.`, ...(isRegistered ? ["Its name leads to the new process."] : [])];
+  // After another response, "it" would mean that one's subject.
+  const target = responses[0] === restart ? "it" : process;
+  return [
+    `${supervisor} restarted ${target}.`,
+    ...(isRegistered ? ["Its name leads to the new process."] : []),
+  ];
 }
 
 function trialsSentence({ words, count }: ResponseOf<"trials">, { phase }: Incident): string {

@@ -37,7 +37,9 @@ export function judge(
   const repairsUs = responses.flatMap((one) => (REPAIRS.includes(one.kind) ? (one.atUs ?? []) : []));
   // Only a whole second after the action shows that it has done no harm.
   const measuredUs = (Math.ceil(atUs / SECOND_US) + 1) * SECOND_US;
-  const isKnown = harmEndsUs.length > 0 || (impact === null && repairsUs.length > 0);
+  // A finished repair does not wait for that second if there are no clients, or if the next record counts it.
+  const isRepaired = repairsUs.length > 0 && (impact === null || untilUs !== Infinity);
+  const isKnown = harmEndsUs.length > 0 || isRepaired;
   if (isWaiting || (!isKnown && Math.min(nowUs, untilUs) < measuredUs)) return open("pending");
   const endUs = Math.max(atUs, ...harmEndsUs, ...repairsUs);
   return { status: harmEndsUs.length + repairsUs.length > 0 ? "fixed" : "harmless", endUs };
