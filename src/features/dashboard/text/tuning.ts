@@ -94,6 +94,7 @@ const LIMIT_CROSSED: WorldMessage<DomainEvent<"tuning.limit_crossed">> = {
   importance: TUNING_MESSAGES["tuning.limit_crossed"].importance,
   isRoutine: () => true,
   operator: "The interest “{interest}” is {side} its {limitName} of {limit}.",
+  fields: ({ data }) => ({ ...data, limitName: "limit" }),
   fieldsIn({ nodes }, { data: { interest, side, limit } }) {
     const interests = readInterests(nodes);
     const at = interests.findIndex(({ id }) => id === interest);
