@@ -240,6 +240,8 @@ function endSentence(incident: Incident): string {
     return `The trouble ended after ${time}.`;
   if (findResponse(incident, "decision")?.outcome === "accepted" || findResponse(incident, "rollback"))
     return `Fixed in ${time}.`;
+  if (!impact?.harmedSeconds && responses.length === 1 && findResponse(incident, "restart"))
+    return `Back at work in ${time}.`;
   return responses.some(({ kind }) => /^(election|failover|rejoin|restart|report)$/.test(kind))
     ? `Recovered in ${time}.`
     : `The trouble ended after ${time}.`;

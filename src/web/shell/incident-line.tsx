@@ -57,9 +57,15 @@ function lineText({ cluster, incident, nowUs }: RunAssigns, omit: readonly Subje
 export function IncidentLine({ omit = [], prefix }: IncidentLineProps): ReactNode {
   const text = useRun((run) => lineText(run, omit));
   const isSevere = useRun(({ cluster, requests }) => !cluster?.hasQuorum || (requests?.failed ?? 0) > 0);
+  const isOver = useRun(
+    ({ cluster, incident, nowUs }) =>
+      incident?.status === "fixed" &&
+      incidentSentences(incident, nowUs, omit).length > 0 &&
+      cluster?.nodes.every((state) => state === "up"),
+  );
   if (!use(ShowsOpenRun) || !text) return null;
   return (
-    <p className="incident-line" data-severe={isSevere} lang="en">
+    <p className="incident-line" data-severe={isSevere} data-over={isOver === true && !isSevere} lang="en">
       {prefix}
       {text}
     </p>

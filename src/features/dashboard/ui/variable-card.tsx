@@ -88,7 +88,7 @@ function Marks({ track }: { readonly track: VariableTrack }): ReactNode {
         ...mark,
         text,
         ...spanOf(
-          0.06 + 0.88 * shareOf(mark.value),
+          0.07 + 0.84 * shareOf(mark.value),
           textWidth(text, 13) + (mark.kind === "current" ? 16 : 8),
         ),
       };

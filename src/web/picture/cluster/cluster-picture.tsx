@@ -167,12 +167,9 @@ function legendOf({ data, requests, marks }: ClusterPictureProps): readonly Lege
   const hasLanes = requests?.clients !== undefined;
   const isPartitionLabelled = hasLanes && sidesOf(nodes.length, cuts).length > 1;
   const ballots = new Set(Object.values(marks?.ballots ?? {}));
-  // The agents' goals decide routine votes, so they give way to a fault, a race of trials or a loss of accuracy.
+  // The agents' goals decide routine votes, so they give way to a fault or a loss of accuracy.
   const isCalm =
-    cuts.length === 0 &&
-    nodes.every(({ status }) => status === "up") &&
-    (marks?.trials.length ?? 0) <= 1 &&
-    marks?.lowScore === null;
+    cuts.length === 0 && nodes.every(({ status }) => status === "up") && marks?.lowScore === null;
   return [
     agentEntries(isCalm ? marks : undefined),
     entry(
