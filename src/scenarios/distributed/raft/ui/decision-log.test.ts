@@ -107,3 +107,32 @@ test("a log without proposals names its newest entries", () => {
   pass(run, 1);
   expect(read(run).columns.findLast(({ isCommitted }) => isCommitted)?.label).toMatch(/^Write \d+$/);
 });
+
+test(
+  "an election after the kill of the leader's root supervisor is not blamed on an earlier fault",
+  SLOW,
+  () => {
+    const run = openRun("registers", 3, { checks: false });
+    pass(run, 2);
+    const { leader, nodes } = read(run);
+    run.world.take({ kind: "crash_node", target: nodes.find((name) => name !== leader) });
+    pass(run, 2);
+    run.world.take({
+      kind: "kill_process",
+      target: String(laneOf(run, leader).node.initPid),
+      reason: "kill",
+    });
+    pass(run, 2);
+    expect(told(run)).toMatch(new RegExp(`^The leader ${leader} crashed. n. was elected`));
+    expect(read(run).story.election.afterUs).toBeLessThan(2e6);
+  },
+);
+
+test("a leader that begins at a committed index is reported as a loss", SLOW, () => {
+  const run = openRun("registers", 3, { checks: false });
+  pass(run, 2);
+  press(run, crashAction, 2);
+  expect(told(run)).not.toContain("Committed entries were lost");
+  run.elections = run.elections.with(-1, { ...run.elections.at(-1), firstIndex: run.notes.at(-1).committed });
+  expect(told(run)).toContain("Committed entries were lost");
+});

@@ -20,7 +20,7 @@ export interface Fault extends Pick<LogStory, "kind" | "nodes"> {
 const ELECTION_US = 2_000_000;
 
 /** Of nodes, links or the leader's Raft process. */
-export function latestFault({ run }: Context): Fault | undefined {
+function latestInjected({ run }: Context): Fault | undefined {
   const outage = outageWindowOf(run, run.world.nowUs).outages.findLast(({ kind }) => kind !== "killed");
   const ofProcess = run.notes.findLast(
     ({ isLeaderProcess, record }) =>
@@ -32,6 +32,22 @@ export function latestFault({ run }: Context): Fault | undefined {
   }
   const note = run.notes.find(({ record }) => record.atUs === outage?.fromUs);
   return outage && note && { kind: outage.kind, nodes: outage.nodes, note, toUs: outage.toUs };
+}
+
+/** A kill stops its whole node if it hits the root supervisor, or escalates to it. */
+function latestHalt({ run: { world, notes } }: Context): Fault | undefined {
+  const changes = world.outages.items.filter(({ peer }) => peer === null);
+  const down = changes.findLast(({ isOver }) => !isOver);
+  const note = down && notes.findLast(({ record }) => record.atUs <= down.atUs);
+  if (down === undefined || note?.killed?.node !== down.node) return undefined;
+  if (down.atUs - note.record.atUs > ELECTION_US) return undefined;
+  const back = changes.find(({ node, atUs, isOver }) => isOver && node === down.node && atUs > down.atUs);
+  return { kind: "crashed", nodes: [nodeName(down.node)], note, toUs: back?.atUs ?? null };
+}
+
+export function latestFault(context: Context): Fault | undefined {
+  const [injected, halt] = [latestInjected(context), latestHalt(context)];
+  return halt !== undefined && halt.note.number >= (injected?.note.number ?? 0) ? halt : injected;
 }
 
 function outcomeOf({ transitions }: Proposal): InterruptedVote["outcome"] {
