@@ -97,7 +97,7 @@ export {
 } from "./registry/registry-names.ts";
 export type { RegistryStart } from "./registry/registry-server.ts";
 export { startRegistry } from "./registry/registry-server.ts";
-export { allEntries, isUnique } from "./registry/registry-tables.ts";
+export { allEntries, entriesInRows, isUnique } from "./registry/registry-tables.ts";
 export { sameTerm } from "./same-term.ts";
 export type {
   AutoShutdown,

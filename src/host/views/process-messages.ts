@@ -31,7 +31,7 @@ export function recentMessages(run: Run, self: ProcessId): Sequence {
     const node = run.world.nodes[id.node];
     const process = node && findBySerial(node, id.serial);
     const name = process ? names.nameOf(process.pid) : names.childName(pidText(id));
-    if (name === undefined) return pidText(id);
+    if (name === undefined || name === pidText(id)) return pidText(id);
     return id.node === self.node ? name : `${name} on ${nodeName(id.node)}`;
   };
   const everyone = new Map([self, ...records.flatMap(endsOf)].map((id) => [pidText(id), nameOf(id)]));

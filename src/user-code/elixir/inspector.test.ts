@@ -22,6 +22,7 @@ defmodule Writer do
   def init(_), do: {:ok, Process.send_after(self(), :write, 100)}
   def handle_info(:write, _) do
     Registry.register(Names, "lobby", nil)
+    Process.register(spawn(fn -> for(_ <- 1..30, do: :ets.new(:many, [])); Process.sleep(:infinity) end), Hoarder)
     GenServer.cast(Archive, {:store, 60})
     {:noreply, GenServer.call(Archive, :size)}
   end
@@ -80,4 +81,18 @@ it("draws its messages in order, without those of its twin on another node", () 
     "Writer > Archive: call :size",
     "Archive > Writer: reply 60",
   ]);
+});
+
+it("shows a Registry's entries as key, pid and value, and a limited number of tables", () => {
+  expect(tablesOf("Names.partition")).toMatchObject([
+    { rows: [{ text: `{"lobby", ${inspect("Writer").target}, nil}` }] },
+  ]);
+  expect(tablesOf("Hoarder")).toHaveLength(20);
+  expect(inspect("Hoarder").sections.map(({ title }) => title)).toContain("More tables");
+});
+
+it("names the peer of each message where several share a lifeline", () => {
+  const { participants, arrows } = inspect("Top").messages;
+  expect(participants.map(({ name }) => name)).toEqual(["Top", "others"]);
+  expect(arrows.filter(({ to }) => to === 0).map(({ peer }) => peer)).toEqual(["Names", "Archive", "Writer"]);
 });

@@ -154,8 +154,12 @@ export function putKeys(ctx: Context, registry: string, pid: Pid, keys: readonly
 
 /** All entries as `[key, pid, value]`. */
 export function allEntries(ctx: Context, registry: string): readonly (readonly [Term, Pid, Term])[] {
-  const rows = ctx.tableEntries(entriesTable(registry)) as readonly (readonly [Term, Row])[];
-  return rows.flatMap(([at, row]) => {
+  return entriesInRows(ctx.tableEntries(entriesTable(registry)));
+}
+
+/** Decodes rows of a table of entries. */
+export function entriesInRows(rows: readonly Term[]): readonly (readonly [Term, Pid, Term])[] {
+  return (rows as readonly (readonly [Term, Row])[]).flatMap(([at, row]) => {
     const key = isEntry(row) ? at : row[0][0];
     return entriesIn(row).map(([pid, value]) => [key, pid, value] as const);
   });
