@@ -11,7 +11,16 @@ import { EVALUATOR_LABEL } from "../../engine/world/console.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import { processName } from "../narration/process-name.ts";
-import { type ChildSpec, type Crash, copyCrash, type Exit, exitIn, keyOf, liveProcess } from "./crash.ts";
+import {
+  type ChildSpec,
+  type Crash,
+  copyCrash,
+  type Exit,
+  exitIn,
+  isTruncated,
+  keyOf,
+  liveProcess,
+} from "./crash.ts";
 import {
   type Attribution,
   attribute,
@@ -60,8 +69,10 @@ export class CrashLog {
     const before = node.trace.read(node.trace.seq - 1);
     const isInput = before?.kind === EVENT_KIND.input && before.actor === process.pid.serial;
     if (!isInput && !node.halting && isFinishedTask(process, reason, world.nowUs)) return;
-    const open = this.#crashes.filter(({ exits }) => world.nowUs - (exits.at(-1) as Exit).atUs <= OPEN_US);
-    const mayBegin = !isOrderly(reason) && !node.isCrowded;
+    const recent = this.#crashes.filter(({ exits }) => world.nowUs - (exits.at(-1) as Exit).atUs <= OPEN_US);
+    const open = recent.filter((crash) => !isTruncated(crash));
+    // The remaining exits of a truncated crash are no crashes of their own.
+    const mayBegin = !isOrderly(reason) && !node.isCrowded && open.length === recent.length;
     if (!isInput && !mayBegin && open.length === 0) return;
     const ending = { process, reason, causes: recentCauses(world, process, node.trace.seq) };
     const crash = isInput
@@ -71,7 +82,8 @@ export class CrashLog {
     this.#captured = undefined;
     if (node.halting)
       for (const other of node.processes())
-        if (other !== process) this.#add(crash, { process: other, reason, causes: [] }, { cause: "node" });
+        if (other !== process && !isTruncated(crash))
+          this.#add(crash, { process: other, reason, causes: [] }, { cause: "node" });
   }
 
   recordEvent(event: DomainEvent): void {

@@ -4,7 +4,7 @@ import { groupBy, listedUpTo, nodeName, pluralize } from "../../engine/base/inde
 import { formatTerm, type Pid, type Term } from "../../engine/kernel/index.ts";
 import { decideRestart } from "../../engine/otp/index.ts";
 import { formatCount, formatNumber } from "../figures/numbers.ts";
-import type { Budget, Exit } from "./crash.ts";
+import { type Budget, EXITS_MAX, type Exit, isTruncated } from "./crash.ts";
 
 export interface Telling {
   /** At least one. */
@@ -21,6 +21,8 @@ export interface CrashCard {
 
 /** Different names in one sentence of the full account. */
 const LISTED_MAX = 100;
+
+const PENDING = "the restart is still to come";
 
 const RULES: Readonly<Record<string, string>> = {
   one_for_all: "one_for_all restarts all its children.",
@@ -80,6 +82,7 @@ export function causeText(telling: Telling, { cause, by, budget, reason, pid }: 
 function othersText(telling: Telling, verb: readonly [string, string]): string {
   const [first, ...others] = telling.exits as readonly [Exit, ...Exit[]];
   if (others.some(({ cause }) => cause === "node")) return `All of ${nodeName(first.pid.node)} ${verb[0]}.`;
+  if (isTruncated(telling)) return `At least ${formatCount(EXITS_MAX)} processes ${verb[1]} too.`;
   const [one] = others;
   if (one === undefined) return `No other process ${verb[0]}.`;
   const isShared = others.every(({ cause, by }) => cause === one.cause && by === one.by);
@@ -105,9 +108,7 @@ function whyLost({ spec, reason, cause }: Exit, exited: ReadonlySet<Pid>): strin
   if (spec === undefined) return "no supervisor";
   if (exited.has(spec.supervisor))
     return spec.isDynamic ? "dynamic children are lost with their supervisor" : "the supervisor stopped too";
-  return decideRestart(spec.restart, reason) === "let_go"
-    ? whyLetGo(spec.restart, reason)
-    : "the restart is still to come";
+  return decideRestart(spec.restart, reason) === "let_go" ? whyLetGo(spec.restart, reason) : PENDING;
 }
 
 /** Everything that stopped and why, who started what again, and what is not back. */
@@ -124,6 +125,7 @@ export function crashLines(telling: Telling): string[] {
     .filter((exit) => !isLost(exit))
     .sort((a, b) => (a.successor?.pid.serial ?? 0) - (b.successor?.pid.serial ?? 0));
   return [
+    ...(isTruncated(telling) ? [`Only the first ${formatCount(exits.length)} exits were recorded.`] : []),
     ...lines("Exit of", exits, (exit) => causeText(telling, exit)),
     ...lines("Restart of", back, starter),
     ...lines("No restart of", exits.filter(isLost), (exit) => whyLost(exit, exited)),
@@ -137,6 +139,9 @@ export function forecastText(telling: Telling): string {
   const lost = exits.filter(isLost);
   const stops = `If it crashes, ${othersText(telling, ["stops", "stop"]).replace(/^(No other|All of)/, (words) => words.toLowerCase())}`;
   if (exits.some(({ cause }) => cause === "node")) return stops;
+  const exited = new Set(exits.map(({ pid }) => pid));
+  if (lost.some((exit) => whyLost(exit, exited) === PENDING))
+    return `${stops} The restart takes longer than the forecast covers.`;
   if (exits.length === 1)
     return `${stops} ${first.successor ? `${nameOf(first.successor.by)} restarts it.` : "It stays down."}`;
   if (lost.length === 0 || lost.length === exits.length)
@@ -168,7 +173,7 @@ export function crashCards(telling: Telling, { isByUser, isSettled }: Circumstan
   return [
     { tone: "problem", title, ...((isOver || exits.length > 1) && { detail }) },
     ...(response ? [{ tone: "response" as const, ...response }] : []),
-    ...(isOver ? [resultCard(telling)] : []),
+    ...(isOver && !isTruncated(telling) ? [resultCard(telling)] : []),
   ];
 }
 

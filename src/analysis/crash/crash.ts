@@ -90,6 +90,14 @@ export interface Crash {
   readonly responses: Map<number, Response>;
 }
 
+/** No smaller than the largest world that gets a forecast. */
+export const EXITS_MAX = 20_000;
+
+/** Whether a crash is so large that its further exits are not recorded. */
+export function isTruncated({ exits }: { readonly exits: readonly Exit[] }): boolean {
+  return exits.length > EXITS_MAX;
+}
+
 /** More than a world has nodes. */
 const NODES_MAX = 8_192;
 
@@ -130,6 +138,7 @@ export function exitsOf(world: World, crash: Crash): readonly Exit[] {
   return crash.exits.map((exit, place) => {
     const node = world.nodes[exit.pid.node];
     if (exit.successor !== undefined || node === undefined) return exit;
+    if (place >= SEARCHED_MAX && exit.address === undefined) return exit;
     const parent = liveProcess(world, exitIn(crash, exit.parent)?.successor?.pid ?? exit.parent);
     const isNew = (one: Process | undefined): one is Process =>
       one !== undefined &&

@@ -1,6 +1,6 @@
 /** The run's latest crash for the Supervisors page: its cards, its rows in the tree, and its numbered steps. */
 
-import { type Exit, exitsOf, liveProcess } from "../../analysis/crash/crash.ts";
+import { type Crash, type Exit, exitsOf, liveProcess } from "../../analysis/crash/crash.ts";
 import { causeText, crashCards, crashLines, type Telling } from "../../analysis/crash/crash-words.ts";
 import { processName } from "../../analysis/narration/process-name.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
@@ -31,12 +31,8 @@ export function rowsByPid(rows: Rows): ReadonlyMap<string | null, string> {
 }
 
 export function tellingOf(world: World, exits: readonly Exit[], formerName?: (pid: Pid) => string): Telling {
-  const names = new Map(
-    exits.flatMap(({ pid, name, successor }) => [
-      [pid, name] as const,
-      [successor?.pid ?? pid, name] as const,
-    ]),
-  );
+  const names = new Map<Pid, string>();
+  for (const { pid, name, successor } of exits) names.set(pid, name).set(successor?.pid ?? pid, name);
   const trees: FactsInTree[] = [];
   const liveName = (pid: Pid): string | undefined => {
     const [node, process] = [world.nodes[pid.node], liveProcess(world, pid)];
@@ -52,6 +48,32 @@ export function tellingOf(world: World, exits: readonly Exit[], formerName?: (pi
         : (names.get(pid) ?? liveName(pid) ?? formerName?.(pid) ?? pid.toString()),
     reasonText: (reason) => valueText(reason, 60, world.scenario.messages),
   };
+}
+
+type Words = Pick<CrashStory, "cards" | "lines">;
+
+const lastWords = new WeakMap<
+  Crash,
+  { readonly exits: readonly Exit[]; readonly isSettled: boolean; readonly words: Words }
+>();
+
+/** The words for thousands of exits take longer than a frame, so those of a large crash are kept until it changes. */
+function wordsOf(crash: Crash, telling: Telling, isByUser: boolean, isSettled: boolean): Words {
+  const { exits } = telling;
+  const last = lastWords.get(crash);
+  if (
+    last?.isSettled === isSettled &&
+    last.exits.length === exits.length &&
+    last.exits.every((exit, place) => isSameRestart(exit, exits[place] as Exit))
+  )
+    return last.words;
+  const words = { cards: crashCards(telling, { isByUser, isSettled }), lines: crashLines(telling) };
+  if (exits.length > DRAWN_MAX) lastWords.set(crash, { exits, isSettled, words });
+  return words;
+}
+
+function isSameRestart({ successor: a }: Exit, { successor: b }: Exit): boolean {
+  return a?.pid === b?.pid && a?.by === b?.by && a?.budget === b?.budget;
 }
 
 /** Undefined before the first crash, and once its node has been crashed or restarted. */
@@ -99,15 +121,14 @@ export function readCrash(
     ...{ atUs, isByUser, exited },
     event: eventIdText(pid.node, seq),
     restarter: living.get(String(successor?.by)) ?? null,
-    cards: crashCards(telling, { isByUser, isSettled }),
-    lines: crashLines(telling),
+    ...wordsOf(crashes.shown, telling, isByUser, isSettled),
   };
   return { crash, restart: restartOf(telling, crash) };
 }
 
 /** An exit belongs to the row of its successor or of its child specification. Otherwise it gets a row below its supervisor's. */
 function placeExits(exits: readonly Exit[], rows: Rows, living: ReturnType<typeof rowsByPid>): ExitedRow[] {
-  const byPid = new Map(exits.map((exit) => [exit.pid, exit]));
+  const byPid = new Map(exits.filter(({ kind }) => kind === "supervisor").map((exit) => [exit.pid, exit]));
   const parentOf = ({ spec, pid }: Exit): string => {
     const above = spec && byPid.get(spec.supervisor);
     return above ? rowOf(above) : (living.get(String(spec?.supervisor)) ?? nodeName(pid.node));

@@ -30,12 +30,17 @@ const REPEAT_FACTOR = 30;
 
 /** A paused run shows the trial of its moment. A playing run keeps one, with its time, until something that bears on it changes. */
 export function createPreviews(): (run: Run, driving: Driving, question: Question) => ExitPreview | null {
-  let last: { key: string; moment: string; dueEvents: number; preview: ExitPreview } | undefined;
+  let last:
+    | { key: string; moment: string; atUs: number; dueEvents: number; preview: ExitPreview }
+    | undefined;
   return (run, { playing, seekPercent }, question) => {
     if (typeof seekPercent === "number") return null;
     const { world } = run;
     const [key, moment] = [keyOf(run, question), momentOf(run)];
-    if (last?.key === key && (playing ? world.events < last.dueEvents : last.moment === moment))
+    if (
+      last?.key === key &&
+      (playing ? world.nowUs >= last.atUs && world.events < last.dueEvents : last.moment === moment)
+    )
       return last.preview;
     const parsed = parseExitReason(question.reason);
     const reason = parsed.ok ? parsed.value : "killed";
@@ -51,7 +56,7 @@ export function createPreviews(): (run: Run, driving: Driving, question: Questio
       orderly: isOrderly(reason),
       explanation: explainReason(reason),
     };
-    last = { key, moment, dueEvents: world.events + REPEAT_FACTOR * events, preview };
+    last = { key, moment, atUs: world.nowUs, dueEvents: world.events + REPEAT_FACTOR * events, preview };
     return preview;
   };
 }
@@ -73,6 +78,8 @@ function answerOf({ world }: Run, { rows, process, reason }: Question): Answer &
     marks: {},
     events: Number.POSITIVE_INFINITY,
   });
+  const node = world.nodes[process.pid.node];
+  if (node?.paused) return none(`Nothing on ${node.name} responds to a crash while the node is paused.`);
   let forecast: ReturnType<typeof forecastExit>;
   try {
     forecast = forecastExit(world, process.pid, reason);

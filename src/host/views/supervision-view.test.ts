@@ -1,12 +1,14 @@
 // The supervision page's data in real runs: exit forecasts, incarnations, explanations and restart budgets.
 
 import { beforeAll, describe, expect, test } from "vitest";
+import { EXITS_MAX } from "../../analysis/crash/crash.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { SupervisionAssigns } from "../assigns/views.ts";
 import { createView, loadView } from "./index.ts";
+import { readCrash } from "./supervision-crash.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
@@ -156,6 +158,26 @@ describe("what would follow", () => {
     for (let kills = 0; kills < 4; kills++) kill(run, look(), "n1/root/one_for_one/b");
     expect(summary()).toBe("If it crashes, 3 processes stop too. All come back.");
   });
+  test("does not come from the future after a rewind while the run plays", () => {
+    const { run, look, advance } = watched(1);
+    const earlier = run.capture();
+    const basis = () => look({ at: "n1/root/one_for_one/a" }).preview?.basis;
+    advance(1.2);
+    expect(basis()).toContain("at 1.2");
+    run.restore(earlier);
+    expect(basis()).toContain("at 1.0");
+  });
+  test("leaves out what the user did later, before rewinding", () => {
+    const { run, look } = watched(1);
+    run.world.schedule({ atUs: run.world.nowUs + 1, action: { kind: "crash_node", target: "n1" } });
+    expect(look({ at: "n1/root/one_for_one/a" }).preview?.summary).toContain("one_for_one restarts it");
+  });
+  test("is not tried on a paused node", () => {
+    const { run, look, advance } = watched(1);
+    run.world.take({ kind: "pause_node", target: "n1" });
+    advance(1.1);
+    expect(look({ at: "n1/root/one_for_one/a" }).preview?.summary).toContain("paused");
+  });
   test("is not tried in a world that is too large to copy", () => {
     const run = new Run({ ...optionsFor("million", 1, { processes: 21_000 }), checks: false });
     while (run.world.nodes[0].processCount <= 20_000) run.advance(60 * SECOND_US, 1_000);
@@ -290,4 +312,25 @@ test("looking changes nothing: the same hash with and without the page", () => {
   const alone = openRun("supervision-strategies", 42);
   alone.advance(8 * SECOND_US, Number.POSITIVE_INFINITY);
   expect(run.world.hash()).toBe(alone.world.hash());
+});
+
+test("the record of a huge crash is bounded, and its words follow the restart", { timeout: 120_000 }, () => {
+  const run = new Run({ ...optionsFor("million", 1, { processes: 22_000 }), checks: false });
+  const cards = () => readCrash(run, {}, String).crash.cards;
+  while (run.world.nodes[0].processCount < 21_500) run.advance(60 * SECOND_US, 1_000);
+  const before = run.capture();
+  run.world.take({ kind: "kill_process", target: "n1:districts", reason: "kill" });
+  while (!run.crashes.shown?.isDeliberate || run.crashes.shown.exits.length < 300) run.step();
+  expect(cards()[0].detail).not.toContain("At least");
+  run.advance(run.world.nowUs + SECOND_US, Number.POSITIVE_INFINITY);
+  expect(run.crashes.shown.exits.length).toBe(EXITS_MAX + 1);
+  expect(cards()).toMatchObject([
+    { detail: expect.stringMatching(/^At least 20.000 processes stopped too/) },
+    { title: "root restarted it." },
+  ]);
+  expect(cards()).toBe(cards());
+  run.restore(before);
+  run.world.take({ kind: "kill_process", target: "n1:root", reason: "kill" });
+  run.advance(run.world.nowUs + SECOND_US, Number.POSITIVE_INFINITY);
+  expect([run.crashes.shown.exits.length, cards()[0].detail]).toEqual([EXITS_MAX + 1, "All of n1 stopped."]);
 });

@@ -175,3 +175,11 @@ for n <- 1..40, do: send(Enum.at(pids, 9_000), n)`);
     /^If it crashes, 9.990 Task processes stop too: linked to it\. Only Crowd comes back\.$/,
   );
 }, 120_000);
+
+test("a child that takes long to start is not forecast to stay down", async () => {
+  const { run, select } = await open(
+    `Supervisor.start_link([{Agent, fn -> Process.sleep(1500) end}], strategy: :one_for_one)`,
+  );
+  run.advance(2e6, Number.POSITIVE_INFINITY);
+  expect(select("Agent").preview.summary).toContain("The restart takes longer");
+});
