@@ -182,7 +182,15 @@ export class CrashLog {
       if (one !== undefined && (isShown || one.linkCount <= CHILDREN_READ_MAX)) readSpecs(one, specs);
     const spec = specs.get(keyOf(pid));
     return {
-      ...{ pid, label, parent, spec, reason, ...how },
+      pid,
+      label,
+      parent,
+      spec,
+      reason,
+      cause: how.cause,
+      by: how.by,
+      budget: how.budget,
+      successor: undefined,
       name: processName(process, spec?.id),
       address: addressOf(process),
       kind: isSupervisor(process) ? "supervisor" : loop === undefined ? "process" : "server",

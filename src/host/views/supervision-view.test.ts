@@ -303,6 +303,7 @@ test("the story of a kill outlasts other crashes, and is the same after a rewind
   );
   for (const capture of captures) {
     run.restore(capture);
+    expect(run.crashes.capture()).toEqual(capture.crashes);
     expect(storyAt7()).toEqual(story);
   }
 });
