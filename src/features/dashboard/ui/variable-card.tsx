@@ -4,7 +4,7 @@ import { type CSSProperties, memo, type ReactNode } from "react";
 import type { VariableWords } from "../../../analysis/tuning/variable-wording.ts";
 import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
 import { placeText, textWidth, variableAxis, withoutOverlap } from "../../../web/picture/search/scales.ts";
-import type { Rules } from "../challenge/rules.ts";
+import type { Rules } from "../view/challenge/rules.ts";
 import { capitalised } from "../view/messages.ts";
 import type { TriedMark, VariableTrack } from "../view/variable-track.ts";
 import { ChallengeButton } from "./challenge/entry.tsx";

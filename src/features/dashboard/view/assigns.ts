@@ -20,7 +20,7 @@ import type { QuorumStatus } from "../../../platform/foundation/consensus/index.
 import type { ErrorReading } from "../../../platform/foundation/errors/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import type { Challenge } from "../challenge/rules.ts";
+import type { Challenge } from "./challenge/rules.ts";
 import type { Verb } from "./lifecycle.ts";
 import type { Offers } from "./offers.ts";
 import type { OverviewChart } from "./overview-chart.ts";

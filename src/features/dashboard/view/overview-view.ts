@@ -15,8 +15,8 @@ import {
   readStatus,
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
-import { readChallenge } from "../challenge/read-challenge.ts";
 import type { Figures, OverviewData } from "./assigns.ts";
+import { readChallenge } from "./challenge/read-challenge.ts";
 import { readFocus } from "./focus.ts";
 import { hasPlatform } from "./has-platform.ts";
 import { readOffers } from "./offers.ts";

@@ -9,8 +9,8 @@ import { readResource } from "../../../../host/node/resources.ts";
 import { runStore } from "../../../../web/state/hooks.ts";
 import { specOfHash } from "../../../../web/state/run-spec.ts";
 import { readClients } from "../../../serving/read-clients.ts";
-import { moveTo, ROUND } from "../../challenge/rules.ts";
-import { rivalsOf, scoreOf } from "../../challenge/score.ts";
+import { moveTo, ROUND } from "../../view/challenge/rules.ts";
+import { rivalsOf, scoreOf } from "../../view/challenge/score.ts";
 import { moveSlider, openSpecOf, restartRound } from "./commands.ts";
 import { verdictOf } from "./words.ts";
 

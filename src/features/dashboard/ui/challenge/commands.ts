@@ -10,8 +10,8 @@ import { runStore, uiStore } from "../../../../web/state/hooks.ts";
 import type { Session } from "../../../../web/state/session.ts";
 import { addNotice, dismissNotice, isLocked } from "../../../../web/state/ui-store.ts";
 import { type Address, writeAddress } from "../../../../web/state/url-state.ts";
-import { hasInput, moveTo, ROUND, type Rules } from "../../challenge/rules.ts";
-import { rivalsOf } from "../../challenge/score.ts";
+import { hasInput, moveTo, ROUND, type Rules } from "../../view/challenge/rules.ts";
+import { rivalsOf } from "../../view/challenge/score.ts";
 
 export const BACK_LABEL = "Back to my run";
 const OFFER = "The agents get the same surge.";
@@ -28,7 +28,7 @@ export function openSpecOf({ client }: Session): RunSpec | null {
 }
 
 /** A new round has the newest edition. Its link then has the field `needs`, which makes an older cached page update itself. */
-export function roundAddress(run: RunSpec, { script }: Rules): Address {
+function roundAddress(run: RunSpec, { script }: Rules): Address {
   const parameters = { ...run.parameters, [EDITION_PARAMETER]: NEWEST_EDITION, tuning: "off" };
   return { ...run, ...PLACE, parameters, inputs: script, atUs: ROUND.startS * SECOND_US, untilUs: END_US };
 }

@@ -7,16 +7,16 @@ import { noticeLoadFailure } from "../../../../web/loading/retry.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore } from "../../../../web/state/hooks.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
-import type { Rules } from "../../challenge/rules.ts";
+import type { Rules } from "../../view/challenge/rules.ts";
 
-const load = () => import("./round-screen.tsx");
-
-export const RoundScreen = lazyComponent(async () => (await load()).RoundScreen, { subject: "This page" });
+export const RoundScreen = lazyComponent(async () => (await import("./round-screen.tsx")).RoundScreen, {
+  subject: "This page",
+});
 
 export function ChallengeButton({ rules }: { readonly rules: Rules }): ReactNode {
   const session = useSession();
   const enter = async (): Promise<void> => {
-    const code = await tryLoadCode(load);
+    const code = await tryLoadCode(() => import("./round-screen.tsx"));
     if (code.ok) await code.value.enterRound(session, rules);
     else noticeLoadFailure(uiStore, code.error, enter);
   };

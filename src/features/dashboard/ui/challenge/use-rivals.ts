@@ -6,8 +6,8 @@ import type { MeasuredTraffic, RunSpec } from "../../../../host/compare-protocol
 import { loadCompare } from "../../../../host/load-compare.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { useAssigns } from "../../../../web/state/hooks.ts";
-import { ROUND, type Rules } from "../../challenge/rules.ts";
-import { rivalsOf } from "../../challenge/score.ts";
+import { ROUND, type Rules } from "../../view/challenge/rules.ts";
+import { rivalsOf } from "../../view/challenge/score.ts";
 import { openSpecOf } from "./commands.ts";
 
 interface Rivals {

@@ -2,8 +2,8 @@
 
 import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
 import type { StoryCard } from "../../../../web/parts/story-cards.tsx";
-import { ROUND, type Rules } from "../../challenge/rules.ts";
-import type { Score } from "../../challenge/score.ts";
+import { ROUND, type Rules } from "../../view/challenge/rules.ts";
+import type { Score } from "../../view/challenge/score.ts";
 
 /** A run that is still being computed has no score. */
 export type Scores = Readonly<Record<"you" | "agents" | "untuned", Score | undefined>>;

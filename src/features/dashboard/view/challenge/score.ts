@@ -1,9 +1,9 @@
 /** The rivals of a round, and how all three runs are scored. */
 
-import type { TrafficSecond } from "../../../analysis/cluster/traffic.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
-import type { RunSpec } from "../../../host/compare-protocol.ts";
+import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
+import { sumBy } from "../../../../engine/numeric/index.ts";
+import type { RunSpec } from "../../../../host/compare-protocol.ts";
 import { hasInput, movedValue, ROUND, type Rules } from "./rules.ts";
 
 export interface Score {

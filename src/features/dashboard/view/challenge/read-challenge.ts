@@ -1,18 +1,18 @@
 /** Reads the rules of "Tune it yourself" from what the run's service declares, and the state of a round. */
 
-import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { variableWords } from "../../../analysis/tuning/variable-wording.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import type { World } from "../../../engine/world/world.ts";
+import { readTrafficSeconds } from "../../../../analysis/cluster/traffic.ts";
+import type { Run } from "../../../../analysis/run/run.ts";
+import { variableWords } from "../../../../analysis/tuning/variable-wording.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
+import type { World } from "../../../../engine/world/world.ts";
 import {
   type PlatformParameters,
   readClientFigures,
   readConfig,
   readLiveStudy,
-} from "../../../platform/cluster/index.ts";
-import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
-import { surgeRate } from "../view/offers.ts";
+} from "../../../../platform/cluster/index.ts";
+import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
+import { surgeRate } from "../offers.ts";
 import { type Challenge, hasInput, movedValue, ROUND, type Round, type Rules } from "./rules.ts";
 
 /** A move has reached a config server by then. */
