@@ -2,6 +2,7 @@
 
 import { mistake } from "../../engine/base/index.ts";
 import { namedServer } from "../../engine/otp/index.ts";
+import { isReference } from "../../engine/world/attachments.ts";
 import {
   type ClusterExtension,
   MODEL_SOURCES,
@@ -10,7 +11,7 @@ import {
   type PlatformSetup,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
-import type { ReaderVersion } from "../../platform/mabeam/learning/index.ts";
+import { READER_VERSION, type ReaderVersion } from "../../platform/mabeam/learning/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { liveness } from "./checkers/liveness.ts";
 import { matchesOneLearner } from "./checkers/one-learner.ts";
@@ -34,7 +35,8 @@ function dataFor({ parameters, resources }: PlatformSetup<PlatformParameters>): 
   return new TrainingData(
     task.ok ? task.value : mistake(task.error),
     typed(parameters),
-    parameters["tableReader"] as ReaderVersion,
+    // A shipped table was never taken in from a file, so it has no older reading to keep.
+    isReference(String(parameters.data)) ? (parameters["tableReader"] as ReaderVersion) : READER_VERSION,
   );
 }
 

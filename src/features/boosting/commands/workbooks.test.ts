@@ -141,6 +141,11 @@ describe("a format never discards a value", { timeout: 60_000 }, () => {
     expect(await readerOf("--input new.json")).toBe(3);
   });
 
+  it("a model of a shipped table has the newest reader", async () => {
+    const run = `boosting --data penguins.csv --target species ${QUICK} --until 6s`;
+    expect(JSON.parse((await cli(`export ${run} --format model`)).stdout).reader).toBe(3);
+  });
+
   it.each([
     "campaign --scenario platform --seeds 1 --threads 1 --faults 1s --healthy 1s",
     "alerts --rules rules.yml --until 1s",
