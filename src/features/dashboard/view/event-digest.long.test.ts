@@ -4,18 +4,19 @@ import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { createDomainRows } from "../../../host/views/domain-log-rows.ts";
 import { readDigest } from "./event-digest.ts";
 
+const SETTINGS = {
+  ...SMALL_SERVICE,
+  edition: NEWEST_EDITION,
+  with: "serving",
+  nodes: 5,
+  agentsPerNode: 2,
+  requestsPerSecond: 100,
+  maxBatchSize: 1,
+  trialEveryTasks: 4,
+};
+
 test("a crash and a decision are one row each, which expands into its events, and trials are routine", () => {
-  const settings = {
-    ...SMALL_SERVICE,
-    edition: NEWEST_EDITION,
-    with: "serving",
-    nodes: 5,
-    agentsPerNode: 2,
-    requestsPerSecond: 100,
-    maxBatchSize: 1,
-    trialEveryTasks: 4,
-  };
-  const { run } = playFeatures(settings, "at 15 s: crash n2");
+  const { run } = playFeatures(SETTINGS, "at 15 s: crash n2");
   run.advance(22_000_000, Number.POSITIVE_INFINITY);
   const hash = run.world.hash();
   const { rows } = readDigest(run, { rows: 100 });
@@ -36,4 +37,16 @@ test("a crash and a decision are one row each, which expands into its events, an
   expect(ids).toEqual([...new Set(ids)]);
   expect(ids).toEqual(expect.arrayContaining(listed.map(({ id }) => id)));
   expect(run.world.hash()).toBe(hash);
+});
+
+test("the cure of overlapping faults has a row, and so has the start of all agents", () => {
+  const plan = "at 4 s: generate 1000 inference requests per second\nat 4.5 s: crash n2";
+  const { run } = playFeatures({ ...SETTINGS, maxBatchSize: 2 }, plan);
+  run.advance(10_000_000, Number.POSITIVE_INFINITY);
+  const { rows } = readDigest(run, { rows: 100 });
+  const crash = rows.find(({ atUs }) => atUs === 4_500_000);
+  expect(
+    rows.filter(({ kind, proposal }) => kind === "Decision" && proposal === crash.proposal),
+  ).toMatchObject([{ text: expect.stringMatching(/accepted: a batch size of \d+/) }]);
+  expect(rows.at(-1).text).toBe("The distributed supervisor started 10 processes.");
 });

@@ -126,7 +126,7 @@ function groupsOf(run: Run): Group[] {
     const isSameTopic = last?.kind === kind && last.atUs >= (before?.atUs ?? 0);
     const group =
       proposal !== null
-        ? groups.findLast((one) => one.proposal === proposal)
+        ? groups.findLast((one) => one.proposal === proposal && tellsDecision(one))
         : isDuring
           ? before
           : isSameTopic
@@ -145,6 +145,11 @@ function groupsOf(run: Run): Group[] {
   return groups.map((group) => (group.incident ? group : { ...group, atUs: headOf(group).atUs }));
 }
 
+/** A fault's row does not say which value the agents chose, so their decision has a row of its own. */
+function tellsDecision({ incident }: Group): boolean {
+  return incident === undefined || (incident.cause.kind === "action" && incident.cause.role === "order");
+}
+
 /** The event that stands for a group that is no incident. Such a group is never empty. */
 function headOf({ events }: Group): DomainEvent {
   const [result] = RESULTS.flatMap((wanted) => events.findLast(({ name }) => name === wanted) ?? []);
@@ -152,10 +157,16 @@ function headOf({ events }: Group): DomainEvent {
 }
 
 function textOf(run: Run, group: Group, level: Level): string {
-  if (group.incident === undefined) return domainRow(run, headOf(group), level).text;
-  return incidentCards(group.incident)
-    .map(({ title }) => title)
-    .join(" ");
+  const { incident, events } = group;
+  if (incident !== undefined)
+    return incidentCards(incident)
+      .map(({ title }) => title)
+      .join(" ");
+  // The last of many starts, as when the cluster boots, would read as if only that process had started.
+  const areStarts = events.length > 1 && events.every(({ name }) => name === "placement.copy_started");
+  return areStarts
+    ? `The distributed supervisor started ${events.length} processes.`
+    : domainRow(run, headOf(group), level).text;
 }
 
 function eventsOf(run: Run, { incident, events }: Group, level: Level): readonly EventRow[] {
