@@ -46,7 +46,11 @@ test("the help lists the pages' keys in order, and says under which entry a tab 
   const listed = SHORTCUTS.filter(({ group }) => group === "Pages").map(
     ({ face, text }) => `${face} ${text}`,
   );
-  expect(listed.slice(1, 4)).toEqual(["1 Cluster › Topology", "2 Processes › Supervision", "3 Processes"]);
+  expect(listed.slice(1, 4)).toEqual([
+    "1 Cluster › Topology",
+    "2 Supervisors › Supervision",
+    "3 Supervisors › Processes",
+  ]);
 });
 
 test("the keys of the design are all there", () => {

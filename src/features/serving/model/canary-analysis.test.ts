@@ -23,6 +23,11 @@ describe("the threshold test", () => {
     expect(verdictOf(tally(20, 2, 8))?.reason).toMatch(/^late responses 40%/);
   });
 
+  test("rounds as the released runs did, because its reason is hashed", () => {
+    const { reason } = judgeCanary({ stable: tally(500, 1), canary: tally(500, 499) }, THRESHOLD);
+    expect(reason).toBe("error 100% (canary) against 0% (stable)");
+  });
+
   test("has no margin once it has its requests", () => {
     expect(verdictOf(tally(59, 13))).toBeUndefined();
     expect(verdictOf(tally(60, 13))?.isPromoted).toBe(false);
