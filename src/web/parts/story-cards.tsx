@@ -5,7 +5,7 @@ import "./story-cards.css";
 interface PageIntroProps {
   /** What the page shows. It does not change while the run plays. */
   readonly text: string;
-  /** The page's buttons. */
+  /** The page's buttons. A link that locks faults hides them, except those with the class `page-intro-link`. */
   readonly children?: ReactNode;
 }
 

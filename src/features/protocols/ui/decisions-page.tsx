@@ -11,7 +11,6 @@ import { IncidentLine } from "../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { setPage, setParams as setPageParams } from "../../../web/state/ui-store.ts";
-import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import type { Conflict, CoordinationData } from "../view/assigns.ts";
 import { ConflictPicture } from "./conflict/conflict-picture.tsx";
@@ -119,9 +118,14 @@ function Intro({ data, chosen, onShow }: IntroProps): ReactNode {
       text={`Agents${data.interests.length > 1 ? " with different goals" : ""} measure each change, and vote on it.`}
     >
       <ProposalPicker {...{ data, onShow }} held={isHeld ? shown.id : undefined} />
-      <Button disabled={shown === null} onPress={() => shown && openRaftEntry(shown.id)}>
+      <button
+        type="button"
+        className="button page-intro-link"
+        disabled={shown === null}
+        onClick={() => shown && openRaftEntry(shown.id)}
+      >
         Raft entry
-      </Button>
+      </button>
     </PageIntro>
   );
 }

@@ -3,7 +3,6 @@ import { type ReactNode, useId } from "react";
 
 interface ChoiceProps<T> {
   readonly label: string;
-  /** For options whose text says what they are. */
   readonly value: T;
   readonly options: readonly T[];
   readonly textOf?: (option: T) => string;

@@ -67,7 +67,9 @@ export function PageComponent({ assigns: { running, flags, report }, act }: Page
       {slide === null ? null : experiments}
       <div className="roadmap-first">
         <PageIntro text="The same crash, before and after three design flaws (technical debts) were fixed.">
-          <Button onPress={() => showTourSlide(1)}>Tour</Button>
+          <button type="button" className="button page-intro-link" onClick={() => showTourSlide(1)}>
+            Tour
+          </button>
         </PageIntro>
         <CrashReplay crash={{ ...CRASH, seed, stages: [before, after] }} />
       </div>

@@ -123,7 +123,7 @@ function RewindButton({ board: { nowS, latestS, happenings, span }, cursorS, go 
   return (
     <button
       type="button"
-      className="button board-rewind"
+      className="button page-intro-link board-rewind"
       aria-disabled={atS === nowS}
       onClick={() => atS !== nowS && go(atS)}
     >
