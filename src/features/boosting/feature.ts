@@ -36,7 +36,7 @@ function dataFor({ parameters, resources }: PlatformSetup<PlatformParameters>): 
     task.ok ? task.value : mistake(task.error),
     typed(parameters),
     // A shipped table was never taken in from a file, so it has no older reading to keep.
-    isReference(String(parameters.data)) ? (parameters["tableReader"] as ReaderVersion) : READER_VERSION,
+    isReference(String(parameters.data)) ? (parameters.tableReader as ReaderVersion) : READER_VERSION,
   );
 }
 
