@@ -28,13 +28,14 @@ export function ProcessInspector({ inspector }: { readonly inspector: InspectorA
           <Fold
             key={key}
             title={item.title}
-            startsOpen={asked === item.title.toLowerCase() || isShortState(item)}
+            isAsked={asked === item.title.toLowerCase()}
+            startsOpen={isShortState(item)}
           >
             <Rows section={item} />
           </Fold>
         ))}
         {messages === undefined ? null : (
-          <Fold title="Messages" startsOpen={asked === "messages"}>
+          <Fold title="Messages" isAsked={asked === "messages"}>
             {messages.arrows.length === 0 ? (
               <p className="inspector-empty">None recently.</p>
             ) : (
@@ -46,7 +47,7 @@ export function ProcessInspector({ inspector }: { readonly inspector: InspectorA
           </Fold>
         )}
         {details.length === 0 ? null : (
-          <Fold title="Details" startsOpen={false}>
+          <Fold title="Details">
             <Facts facts={details} />
           </Fold>
         )}
@@ -58,15 +59,22 @@ export function ProcessInspector({ inspector }: { readonly inspector: InspectorA
   );
 }
 
+function reveal(section: HTMLElement | null): void {
+  section?.scrollIntoView({ block: "nearest" });
+}
+
 /** A closed section renders nothing, because its rows would change with every frame. */
 function Fold(props: {
   readonly title: string;
-  readonly startsOpen: boolean;
+  readonly startsOpen?: boolean;
+  /** It starts open and in view. */
+  readonly isAsked?: boolean;
   readonly children: ReactNode;
 }): ReactNode {
-  const [isOpen, setIsOpen] = useState(props.startsOpen);
+  const [isOpen, setIsOpen] = useState(props.startsOpen === true || props.isAsked === true);
   return (
     <details
+      ref={props.isAsked ? reveal : undefined}
       className="inspector-fold"
       open={isOpen}
       onToggle={(event) => setIsOpen(event.currentTarget.open)}

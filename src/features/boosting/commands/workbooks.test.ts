@@ -100,7 +100,7 @@ describe("workbooks", { timeout: 60_000 }, () => {
 const rowsOf = (rowAt: (row: number) => string): string =>
   Array.from({ length: 80 }, (_, row) => `${rowAt((row * 37) % 80)}\n`).join("");
 
-describe("a format never discards a value", { timeout: 60_000 }, () => {
+describe("a format never discards a value", () => {
   it.each([
     ["hidden-time", "load", 0.95, "format hides"],
     ["over-24h", "kwh", 0.99, "format hides"],
