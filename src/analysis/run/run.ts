@@ -200,9 +200,12 @@ export class Run {
     if (world.nextTimeUs() > untilUs) world.runUntil(untilUs, 1);
   }
 
-  /** Handles what is left of the present instant, so that the hash is that of its time. */
+  /** Handles what is left of the present instant, so that the hash and the samples are those of its time. */
   finishInstant(): void {
-    if (!this.stopped) this.world.runUntil(this.world.nowUs, Number.POSITIVE_INFINITY);
+    if (this.stopped) return;
+    const { world } = this;
+    world.runUntil(world.nowUs, Number.POSITIVE_INFINITY);
+    if (world.nowUs === this.#sampleDueUs) this.#sampleUpTo(world.nowUs);
   }
 
   /** True while the run is stopped at a violation. */
