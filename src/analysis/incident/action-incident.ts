@@ -5,6 +5,7 @@
  */
 
 import { SECOND_US } from "../../engine/base/index.ts";
+import { sumBy } from "../../engine/numeric/index.ts";
 import { eventsNamed } from "../../engine/world/domain-log.ts";
 import { readMetric } from "../../platform/cluster/index.ts";
 import { outcomeOf } from "../narration/outcome.ts";
@@ -62,6 +63,7 @@ export function readActionIncident(history: History, effects: ActionEffects): In
       ? measureImpact(clients, { atUs, untilUs, sinceUs, harm, changedUs: tuning.changedUs })
       : null,
     ...findDip(run, soFar, atUs),
+    ...(cause.role === "cure" && cause.retunes === "live" && findEnded(history, soFar.slice(0, -1), atUs)),
     why: actionTarget(note.number),
   };
   const isWaiting =
@@ -95,6 +97,29 @@ function findDip({ world }: Run, actions: readonly ActionEffects[], atUs: number
   const { dip, note } = drift;
   const isOpen = drift === actions.at(-1) || (dip.fell !== null && (dip.recovered?.atUs ?? Infinity) > atUs);
   return isOpen ? { dip: { ...dip, metric: readMetric(world.nodes), sinceUs: note.record.atUs } } : {};
+}
+
+/** What happened during the fault that ends at `atUs`. It may have begun in several steps. */
+function findEnded(
+  { run, clients, proposals }: History,
+  earlier: readonly ActionEffects[],
+  atUs: number,
+): Pick<Incident, "ended"> {
+  const steps = earlier.filter(
+    ({ note }) => run.world.actions.find(note.record.action.kind)?.retunes === "live",
+  );
+  const lastCure = steps.findLastIndex(
+    ({ note, nodesBefore }) => describeCause(run, note, nodesBefore, 0).role !== "fault",
+  );
+  const fromUs = steps[lastCure + 1]?.note.record.atUs;
+  if (fromUs === undefined) return {};
+  const isDuring = (us = Infinity): boolean => us > fromUs && us <= atUs;
+  const change = proposals.findLast(
+    ({ source, isUsers, activeUs, rolledBackUs }) =>
+      source === "live" && !isUsers && isDuring(activeUs) && !isDuring(rolledBackUs),
+  );
+  const failed = sumBy(clients?.seconds ?? [], (second) => (isDuring(endUsOf(second)) ? second.failed : 0));
+  return { ended: { failed, decision: change ? readDecision(run, change, atUs) : null } };
 }
 
 /** Undefined unless the action proposes or forces a value. */

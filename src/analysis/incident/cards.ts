@@ -9,7 +9,7 @@ import type { OutcomeTone } from "../../engine/world/messages.ts";
 import { formatCount, formatLatency, formatNumber, formatShare } from "../figures/numbers.ts";
 import { withCapitalArticle } from "../tuning/variable-wording.ts";
 import { type Effect, findResponse, type Impact, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
-import { briefSentence, responseSentences } from "./response-text.ts";
+import { briefSentence, changeText, responseSentences } from "./response-text.ts";
 import { absenceClauses, delayText, settingsText } from "./words.ts";
 
 export interface IncidentCard {
@@ -162,11 +162,13 @@ function responseCard(incident: Incident): IncidentCard {
     : card("response", ...training, ...told.responses.map((one) => briefSentence(one, told)));
 }
 
-function idleSentence({ cause, status, impact }: Incident): string {
+function idleSentence({ cause, status, impact, ended }: Incident): string {
   if (cause.kind === "trial") return "The agents stopped that trial.";
   if (cause.kind === "action" && cause.role === "order" && !impact?.harmedSeconds && status !== "interrupted")
     return "The cluster carried it out.";
   if (status === "ongoing") return "The cluster has not responded yet.";
+  if (ended?.decision) return `Earlier, the agents ${changeText(ended.decision)}.`;
+  if (status === "interrupted") return "The cluster had not responded yet.";
   const isFault = cause.kind === "action" && cause.retunes === null && cause.role !== "order";
   return isFault ? "No restart or election followed." : "The agents changed no setting.";
 }
@@ -178,8 +180,10 @@ function remainingFaults({ nodes, cause }: Incident): readonly string[] {
 }
 
 export function resultCard(incident: Incident, remaining = remainingFaults(incident)): IncidentCard {
-  const { status, impact, cause } = incident;
-  const cost = (suffix = ""): string | null => impact && costSentence(impact, suffix);
+  const { status, impact, cause, ended } = incident;
+  const failedEarlier = impact?.harmedSeconds === 0 && !impact.isSilent ? (ended?.failed ?? 0) : 0;
+  const cost = (suffix = ""): string | null =>
+    failedEarlier > 0 ? "No more requests failed." : impact && costSentence(impact, suffix);
   switch (status) {
     case "routine":
       return card("good", ...gainAndCost(incident));
@@ -196,8 +200,9 @@ export function resultCard(incident: Incident, remaining = remainingFaults(incid
     case "interrupted":
       return card(
         "neutral",
-        "The next action came before the end.",
-        impact?.isMeasured && cost(" until then"),
+        impact?.isMeasured
+          ? cost(" before the next action")
+          : "No result was measured before the next action.",
       );
     case "harmless": {
       const decision = findResponse(incident, "decision");
@@ -206,7 +211,8 @@ export function resultCard(incident: Incident, remaining = remainingFaults(incid
       if (decision && !isChanged && cause.kind === "action" && cause.role === "order")
         return card("neutral", "Nothing changed.", cost(), ...remaining);
       if (isChanged) return card(tone, ...gainAndCost(incident), cost(), ...remaining);
-      return card(tone, cost() ?? "Nothing had to be repaired.", ...remaining);
+      const earlier = failedEarlier > 0 && `${formatCount(failedEarlier)} had failed before.`;
+      return card(tone, cost() ?? "Nothing had to be repaired.", earlier, ...remaining);
     }
     case "fixed":
       return card(

@@ -20,6 +20,8 @@ export interface Incident {
   readonly impact: Impact | null;
   /** Present after a change of the data. */
   readonly dip?: Dip & { readonly metric: string; readonly sinceUs: number };
+  /** Present at the end of a fault that tuning answers, such as a surge: the failed requests and the agents' last change during it. */
+  readonly ended?: { readonly failed: number; readonly decision: Decision | null };
   readonly status: Status;
   /** When the harm and the repairs had ended. Null until then. */
   readonly endUs: number | null;

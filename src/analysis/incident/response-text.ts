@@ -116,7 +116,7 @@ function decisionSentences(decision: Decision, incident: Incident): readonly str
   return [`${agents} ${deed}.`, ...(later.length > 0 ? later : reasonSentences(decision))];
 }
 
-function changeText({ changes }: Decision): string {
+export function changeText({ changes }: Decision): string {
   const [first] = changes;
   const step = Number(first?.to) - Number(first?.from);
   if (first === undefined || changes.length > 1 || !step) return `switched to ${settingsText(changes)}`;

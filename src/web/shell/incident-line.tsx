@@ -19,6 +19,8 @@ interface IncidentLineProps {
   /** What the page's own sentence already says. */
   readonly omit?: readonly Subject[];
   readonly prefix?: string;
+  /** The number of the proposal whose verdict follows. An incident that ended without it is left out. */
+  readonly proposal?: number | undefined;
 }
 
 /** How long the line keeps an incident that is over. */
@@ -42,8 +44,21 @@ function incidentSentences(incident: Incident, nowUs: number, omit: readonly Sub
   ].filter((one) => typeof one === "string");
 }
 
+function endedWithout(incident: Incident, proposal: number | undefined): boolean {
+  const { cause, endUs } = incident;
+  if (proposal === undefined || endUs === null) return false;
+  // A forced value and a rollback have no vote, but they replace the value that a vote chose.
+  if (findResponse(incident, "rollback") || (cause.kind === "action" && cause.action.kind === "force"))
+    return false;
+  return findResponse(incident, "decision")?.proposal !== proposal;
+}
+
 /** Alerts lag behind their causes, so they are named only when nothing else is. */
-function lineText({ cluster, incident, nowUs }: RunAssigns, omit: readonly Subject[]): string {
+function lineText(
+  { cluster, incident, nowUs }: RunAssigns,
+  omit: readonly Subject[],
+  proposal: number | undefined,
+): string {
   if (cluster === undefined) return "";
   const lost = absenceClauses(cluster.nodes, ["is", "are"]).map((clause) => `${clause}.`);
   if (!cluster.hasQuorum) lost.push("The cluster has no quorum.");
@@ -51,11 +66,12 @@ function lineText({ cluster, incident, nowUs }: RunAssigns, omit: readonly Subje
   const alerts = omit.includes("alerts") ? [] : cluster.alerts.map((title) => `“${title}”`);
   if (lost.length + told.length === 0 && alerts.length > 0)
     return `${alerts.length === 1 ? "Alert" : "Alerts"}: ${listedUpTo(2, alerts)}.`;
-  return unbroken([...(omit.includes("nodes") ? [] : lost), ...told].join(" "));
+  const related = incident && endedWithout(incident, proposal) ? [] : told;
+  return unbroken([...(omit.includes("nodes") ? [] : lost), ...related].join(" "));
 }
 
-export function IncidentLine({ omit = [], prefix }: IncidentLineProps): ReactNode {
-  const text = useRun((run) => lineText(run, omit));
+export function IncidentLine({ omit = [], prefix, proposal }: IncidentLineProps): ReactNode {
+  const text = useRun((run) => lineText(run, omit, proposal));
   const isSevere = useRun(({ cluster, requests }) => !cluster?.hasQuorum || (requests?.failed ?? 0) > 0);
   const isOver = useRun(
     ({ cluster, incident, nowUs }) =>

@@ -37,6 +37,15 @@ const SHORT_CAUSES: Partial<Record<NonNullable<Figures["health"]["causeKind"]>, 
   rollback: "change rolled back",
 };
 
+/** "n1 down", or "2 nodes unreachable". Null if all work together. */
+function lostNodesText({ nodes }: OverviewData["picture"]): string | null {
+  const lost = nodes.filter(({ status, isCutOff }) => status !== "up" || isCutOff);
+  const [first] = lost;
+  if (first === undefined) return null;
+  const isDown = lost.every(({ status }) => status !== "up" && status !== "paused");
+  return `${lost.length === 1 ? first.name : `${lost.length} nodes`} ${isDown ? "down" : "unreachable"}`;
+}
+
 /** Objectives are judged over a window, so the platform's health lags what the clients get, both into trouble and out of it. */
 export function healthLineOf({
   figures: { health },
@@ -56,13 +65,14 @@ export function healthLineOf({
       ? { word, tone: "good", detail: null }
       : { word: "At risk", tone: "warning", detail: harm };
   if (causeKind === "objective" && harm === null && seconds.slice(-RECOVERY_S).some(harmIn))
-    return { word: "Recovering", tone: "neutral", detail: null };
-  // The picture already names the nodes that are lost.
-  const isDrawn =
-    picture.hasQuorum && picture.nodes.some(({ status, isCutOff }) => status !== "up" || isCutOff);
+    return { word: "Recovered", tone: "neutral", detail: null };
+  const lost = picture.hasQuorum ? lostNodesText(picture) : null;
+  // The clients are served, so the line names the one thing that is still wrong.
+  if (word === "Degraded" && harm === null && lost !== null)
+    return { word: lost, tone: "warning", detail: null };
   return {
     word,
     tone: word === "Critical" ? "bad" : "warning",
-    detail: harm ?? (causeKind && SHORT_CAUSES[causeKind]) ?? (isDrawn ? null : cause),
+    detail: harm ?? (causeKind && SHORT_CAUSES[causeKind]) ?? lost ?? cause,
   };
 }

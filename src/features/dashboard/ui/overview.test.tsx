@@ -4,6 +4,8 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, describe, expect, test } from "vitest";
 import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
 import { formatCount } from "../../../analysis/figures/numbers.ts";
+import { incidentText } from "../../../analysis/incident/cards.ts";
+import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
@@ -32,10 +34,10 @@ function showAt(run: Run, atS: number, params = {}) {
   return createOverviewView().render(run, { playing: false }, params).data;
 }
 
-function chartOf(seconds): string {
+function chartOf(seconds, showsLate = false): string {
   return renderToStaticMarkup(
     <PictureWidth value={960}>
-      <TrafficChart seconds={seconds} spanS={[0, 20]} />
+      <TrafficChart seconds={seconds} spanS={[0, 20]} showsLate={showsLate} />
     </PictureWidth>,
   );
 }
@@ -43,6 +45,7 @@ function chartOf(seconds): string {
 describe("a surge from 4 s to 9 s", () => {
   const runs: Run[] = [];
   const moments = [];
+  let afterSurge: string;
   beforeAll(() => {
     for (const tuning of ["on", "off"]) {
       const run = open({ tuning });
@@ -50,6 +53,7 @@ describe("a surge from 4 s to 9 s", () => {
       for (let atS = 0.5; atS <= 13; atS += 0.5) {
         const data = showAt(run, atS);
         if (tuning === "on") moments.push(data);
+        if (tuning === "on" && atS === 11.5) afterSurge = incidentText(readIncident(run));
         if (atS === 4 || atS === 9) giveInput(run.world, data.offers.traffic.action);
       }
     }
@@ -75,6 +79,27 @@ describe("a surge from 4 s to 9 s", () => {
     const beforeAlert = { ...moments[failing.indexOf(true)], figures: moments[6].figures };
     expect(healthLineOf(moments[6]).word).toBe("Healthy");
     expect(healthLineOf(beforeAlert)).toMatchObject({ word: "At risk", tone: "warning" });
+  });
+
+  test("the end of the cured surge recalls its change and its failures", () => {
+    const [{ impact }] = readIncidents(runs[0]);
+    expect(afterSurge).toContain(
+      `Earlier, the agents raised the batch size to ${moments[17].variable.value}.`,
+    );
+    expect(afterSurge).toContain(`No more requests failed. ${formatCount(impact.failed)} had failed before.`);
+  });
+
+  test("the health line names a lost node once the clients are served", () => {
+    const { picture, chart } = moments[6];
+    const nodes = picture.nodes.with(0, { ...picture.nodes[0], isCutOff: true });
+    const figures = { health: { word: "Degraded", causeKind: "nodes" } };
+    expect(healthLineOf({ figures, chart, picture: { ...picture, nodes } }).word).toBe("n1 unreachable");
+  });
+
+  test("late answers are drawn where they are scored", () => {
+    const seconds = readTrafficSeconds(runs[1]);
+    expect(chartOf(seconds, true)).toMatch(/line-plot-late" d="M.*>late</);
+    expect(chartOf(seconds)).not.toMatch(/\blate\b/);
   });
 
   test("a race does not raise the capacity while a node is still overloaded", () => {

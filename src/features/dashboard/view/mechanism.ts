@@ -2,7 +2,7 @@
  * Why? for an action: its incident in full, with the mechanism that leads from the cause to the effect. The platform explains
  * its nodes, variables and training, and each feature adds its own part.
  *
- * Invariant: no figure is from after the next action, which may be its cause instead.
+ * Invariant: no figure is from after an action that is not named, which may be its cause instead.
  */
 
 import { cardText, dipSentence, resultCard } from "../../../analysis/incident/cards.ts";
@@ -49,8 +49,9 @@ export function inspectMechanism(
   if (note === undefined) return vote.length === 0 ? {} : { mechanism: vote };
   // The story of an incident runs on to its end, so a vote within it is told on its own.
   if (isEvent && note.record.action.kind !== "propose" && vote.length > 0) return { mechanism: vote };
-  const steps = [...vote, ...stepsAfter(run, note, features)];
-  const done = [...earlierInSameSecond(run, note), note]
+  const later = laterBeforeElection(run, note);
+  const steps = [...vote, ...stepsAfter(run, [note, later.at(-1) ?? note], features)];
+  const done = [...earlierInSameSecond(run, note), note, ...later]
     .map(({ number }) => inputRow(run, number, "en")?.text ?? "")
     .join(" ");
   if (isEvent) return steps.length === 0 ? {} : { mechanism: [done, ...steps] };
@@ -74,10 +75,32 @@ function earlierInSameSecond(run: Run, { record: { atUs } }: InputNote): readonl
   );
 }
 
-function stepsAfter(run: Run, note: InputNote, features: readonly DeclareTelemetry[]): readonly string[] {
+/** The actions between this one's removal of the leader and the election. The record of the last one has the response. */
+function laterBeforeElection(run: Run, { number, leaderNode }: InputNote): readonly InputNote[] {
+  const from = run.actionEffects.findIndex(({ note }) => note.number === number);
+  if (leaderNode === undefined || run.actionEffects[from]?.nodesBefore[leaderNode] !== "up") return [];
+  const notes: InputNote[] = [];
+  for (const { note } of run.actionEffects.slice(from)) {
+    const incident = readIncidentOf(run, note.number);
+    if (incident === undefined || incident.nodes[leaderNode] === "up") break;
+    notes.push(note);
+    if (hasElection(incident)) break;
+  }
+  return notes.slice(1);
+}
+
+function hasElection({ responses }: Incident): boolean {
+  return responses.some(({ kind }) => kind === "election" || kind === "no_majority");
+}
+
+function stepsAfter(
+  run: Run,
+  [first, note]: readonly [first: InputNote, last: InputNote],
+  features: readonly DeclareTelemetry[],
+): readonly string[] {
   const { action, atUs } = note.record;
   const incident = readIncidentOf(run, note.number);
-  const before = run.samples.findLast((one) => one.atUs < atUs);
+  const before = run.samples.findLast((one) => one.atUs < first.record.atUs);
   if (incident === undefined || before === undefined) return [];
   const nextUs = run.actionEffects.find((one) => one.note.record.atUs > atUs + GESTURE_US)?.note.record.atUs;
   const untilUs = Math.min(nextUs ?? Infinity, (incident.endUs ?? Infinity) + FOLLOWED_US);
@@ -90,19 +113,21 @@ function stepsAfter(run: Run, note: InputNote, features: readonly DeclareTelemet
   // The steps of the user's own vote have just been told.
   const responses = incident.responses.filter(({ kind }) => kind !== "decision" || action.kind !== "propose");
   const parts: readonly Mechanism[] = [
-    lostNodes(aftermath),
+    lostNodes(aftermath, first),
     forcedValue(run, aftermath),
     changedData(incident),
     ...responses.map((one) => ({ response: responseSentences(one, incident).join(" ") })),
     ...features.flatMap((declare) => declare(run).explain?.(aftermath) ?? []),
   ];
+  const hasResult = incident.status !== "interrupted" || incident.impact?.isMeasured;
   return [
     ...PHASES.flatMap((phase) => parts.flatMap((part) => part[phase] ?? [])),
-    cardText(resultCard(incident)),
+    ...(hasResult ? [cardText(resultCard(incident))] : []),
   ];
 }
 
-function lostNodes({ before, incident: { nodes, responses } }: Aftermath): Mechanism {
+function lostNodes({ before, incident }: Aftermath, { leaderNode }: InputNote): Mechanism {
+  const { nodes } = incident;
   const earlier = before.telemetry as TelemetrySample;
   const losses = ABSENCES.flatMap(([absence, text]) => {
     const names = nodes.flatMap((state, at) =>
@@ -113,9 +138,10 @@ function lostNodes({ before, incident: { nodes, responses } }: Aftermath): Mecha
   if (losses.length === 0) return {};
   return {
     cause: `${losses.join(" ")} That left ${nodes.filter((state) => state === "up").length} of ${nodes.length} nodes working together.`,
-    response: responses.some(({ kind }) => kind === "election" || kind === "no_majority")
-      ? "A node that hears no leader asks the others for their votes, and needs a majority."
-      : "The leader still reached a majority, so no election was needed.",
+    response:
+      hasElection(incident) || nodes[leaderNode ?? -1] !== "up"
+        ? "A node that hears no leader asks the others for their votes, and needs a majority."
+        : "The leader still reached a majority, so no election was needed.",
   };
 }
 

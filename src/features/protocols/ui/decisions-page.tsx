@@ -155,7 +155,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
         <PageTopic
           of={(input) => whileReplaying(duringIncident(topicOf(input, carryOut), input), input)}
           page={props}
-          incident={<IncidentLine omit={["nodes"]} />}
+          incident={<IncidentLine omit={["nodes"]} proposal={shown?.number} />}
         />
         {conflict && <RecountRow {...{ data, onShow }} />}
       </div>

@@ -172,7 +172,7 @@ export function ProposalPicker({
       value={held ?? "newest"}
       onChange={({ target }) => onShow(target.value)}
     >
-      <option value="newest">Follow the newest vote</option>
+      <option value="newest">Most relevant vote</option>
       {proposals
         .filter(({ id }, at) => at < NEWEST_OFFERED || id === held)
         .map(({ id, number, change, outcome }) => {

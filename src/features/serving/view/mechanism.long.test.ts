@@ -72,10 +72,7 @@ test("a surge: more arrive than the batches can serve, and a later action does n
 
   after({ kind: "crash_node", target: "n2" }, 2);
   expect(why("action.1")).toBe(
-    text.replace(
-      /Not fixed yet\. (\d+) .*/,
-      "The next action came before the end. $1 requests failed until then.",
-    ),
+    text.replace(/Not fixed yet\. (\d+) .*/, "$1 requests failed before the next action."),
   );
   const { nodes, happenings } = board();
   expect(nodes[1].periods.at(-1)).toEqual({ role: "down", span: [expect.closeTo(6.5), expect.closeTo(8.5)] });
@@ -103,6 +100,25 @@ test("a crash of the leader, a partition, and the loss of the majority", async (
   expect(after({ kind: "set_inference_load", target: "network", requests: 50 }, 0.1)).toMatch(
     /^You crashed n\d.* You set /,
   );
+});
+
+test("a leader that is cut off in several steps is explained up to the election", async () => {
+  const { run, after, why } = await landing({ tuning: "off", nodes: 3, requestsPerSecond: 10 });
+  const old = `n${run.samples.at(-1).telemetry.leader + 1}`;
+  const links = ["n1", "n2", "n3"].filter((name) => name !== old).map((name) => `${old}>${name}`);
+  const start = run.capture();
+  after({ kind: "cut_links", target: "network", links }, 0.001);
+  after({ kind: "propose", target: "inference_batch_size", value: 4 }, 0.07);
+  after({ kind: "partition", target: "network", group: [old] }, 1.5);
+  after({ kind: "heal_all", target: "network" }, 0.1);
+  expect(why("action.1")).toMatch(/^You cut .* You proposed .* kept running.* n\d was elected leader/);
+  expect(why("action.1")).not.toContain("no election");
+
+  run.restore(start);
+  after({ kind: "partition", target: "network", group: [old] }, 0.05);
+  after({ kind: "heal_all", target: "network" }, 0.05);
+  expect(why("action.1")).toContain("hears no leader");
+  expect(why("action.1")).not.toMatch(/no election|next action/);
 });
 
 test("a forced bad value, and then another handwriting", async () => {

@@ -1,6 +1,6 @@
 /** The platform's nodes with their agents, elections and faults. It reads no store, so two can stand side by side. */
 
-import { memo, type ReactNode } from "react";
+import { memo, type ReactNode, useMemo } from "react";
 import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import { Ring } from "../gauges.tsx";
 import type { Point } from "../geometry.ts";
@@ -45,7 +45,8 @@ interface ClusterPictureProps extends Pick<NodeProps, "data" | "marks" | "select
 
 /** It fills the container that its parent gives to `.picture`. */
 export const ClusterPicture = memo(function ClusterPicture(props: ClusterPictureProps): ReactNode {
-  const { data, marks, requests, playing, drawTimeUs, selection, onNode, onAgent, speed = 1 } = props;
+  const { data, requests, playing, drawTimeUs, selection, onNode, onAgent, speed = 1 } = props;
+  const marks = useShownMarks(props);
   const clients = requests?.clients;
   const sides = sidesOf(data.nodes.length, data.cuts);
   const glide = useGlide(sides);
@@ -58,7 +59,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
         data.nodes.map((_, index) => [...trialNotesOn(marks, index), ...(marks?.notes[index] ?? [])]),
         clients,
       )}
-      legend={props.isCompact ? [] : legendOf(props)}
+      legend={props.isCompact ? [] : legendOf({ ...props, marks })}
       isFluid
       wide={{ width: 700, height: 340 }}
       {...{ playing, drawTimeUs }}
@@ -102,6 +103,16 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
     </Picture>
   );
 });
+
+/** The agents' goals decide routine votes, so they give way to a fault or a loss of accuracy, in the drawing and its legend alike. */
+function useShownMarks({ data: { nodes, cuts }, marks, isCompact }: ClusterPictureProps): NodeProps["marks"] {
+  const showsGoals =
+    !isCompact &&
+    cuts.length === 0 &&
+    nodes.every(({ status }) => status === "up") &&
+    marks?.lowScore === null;
+  return useMemo(() => (showsGoals ? marks : marks && { ...marks, interests: [] }), [showsGoals, marks]);
+}
 
 function trialNotesOn(marks: NodeProps["marks"], index: number): readonly Note[] {
   return marks?.trials.flatMap(({ nodes, note }) => (nodes.includes(index) ? note : [])) ?? [];
@@ -167,11 +178,8 @@ function legendOf({ data, requests, marks }: ClusterPictureProps): readonly Lege
   const hasLanes = requests?.clients !== undefined;
   const isPartitionLabelled = hasLanes && sidesOf(nodes.length, cuts).length > 1;
   const ballots = new Set(Object.values(marks?.ballots ?? {}));
-  // The agents' goals decide routine votes, so they give way to a fault or a loss of accuracy.
-  const isCalm =
-    cuts.length === 0 && nodes.every(({ status }) => status === "up") && marks?.lowScore === null;
   return [
-    agentEntries(isCalm ? marks : undefined),
+    agentEntries(marks),
     entry(
       requests !== undefined && !hasLanes,
       "request",

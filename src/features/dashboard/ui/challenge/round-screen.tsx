@@ -87,6 +87,7 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
               {...{ seconds, others }}
               spanS={SPAN_S}
               capacityLabel="you"
+              showsLate
               topMin={rules.surgePerSecond}
             />
           </Card>

@@ -20,6 +20,8 @@ interface TrafficChartProps {
   readonly others?: readonly { readonly label: string; readonly tone: Tone; readonly seconds: Seconds }[];
   /** The axis reaches at least this many requests a second, so that charts can share a scale. */
   readonly topMin?: number;
+  /** Stacks the late answers on the failed requests. */
+  readonly showsLate?: boolean;
 }
 
 /** One second of the chart. Its capacity is the one that its traffic met, which is that of its start. */
@@ -93,8 +95,15 @@ export const TrafficChart = memo(function TrafficChart(props: TrafficChartProps)
   const named = linesOf(props, steps);
   const failed = sumBy(steps, (step) => step.failed);
   const failures = failed === 0 ? [] : pointsOf(steps, (step) => step.failed);
+  const late = props.showsLate ? sumBy(steps, (step) => step.late ?? 0) : 0;
   const lines: readonly PlotLine[] = [
     ...named,
+    {
+      label: "late",
+      tone: "warning",
+      points: late === 0 ? [] : pointsOf(steps, lateOrFailed),
+      isLabelOnly: true,
+    },
     { label: "failed", tone: "bad", points: failures, isLabelOnly: true },
   ];
   const top = 1.04 * Math.max(topMin, ...lines.flatMap(({ points }) => points.map(([, value]) => value)));
@@ -104,11 +113,12 @@ export const TrafficChart = memo(function TrafficChart(props: TrafficChartProps)
   const description =
     steps.length === 0
       ? "Nothing has been measured yet."
-      : `Now: ${now.join(", ")}. Since ${spanS[0]} s: ${formatCount(failed)} failed${overloadedS === 0 ? "" : `, overload for ${overloadedS} s`}.`;
+      : `Now: ${now.join(", ")}. Since ${spanS[0]} s: ${formatCount(failed)} failed${late === 0 ? "" : `, ${formatCount(late)} late`}${overloadedS === 0 ? "" : `, overload for ${overloadedS} s`}.`;
   return (
     <LinePlot range={[0, top]} gapS={1} {...{ label, description, spanS, lines, ticks }}>
       {(scales) => (
         <>
+          {late > 0 && <path className="line-plot-late" d={barsPath({ steps, scales }, lateOrFailed)} />}
           {failed > 0 && <Failures {...{ steps, scales }} />}
           {overloadedS > 0 && <Overload {...{ steps, scales }} />}
         </>
@@ -122,20 +132,29 @@ interface LayerProps {
   readonly scales: Scales;
 }
 
-function Failures({ steps, scales: { xOf, yOf } }: LayerProps): ReactNode {
-  const bars = steps
-    .filter(({ failed }) => failed > 0)
+function lateOrFailed({ late, failed }: Step): number {
+  return (late ?? 0) + failed;
+}
+
+function barsPath({ steps, scales: { xOf, yOf } }: LayerProps, read: (step: Step) => number): string {
+  return steps
+    .map((step) => ({ atS: step.atS, count: read(step) }))
+    .filter(({ count }) => count > 0)
     .map(
-      ({ atS, failed }) =>
-        `M${xOf(atS - 1 + SLOPE_S)} ${yOf(0)}V${Math.min(yOf(failed), yOf(0) - FAILED_HEIGHT_MIN)}H${xOf(atS - SLOPE_S)}V${yOf(0)}z`,
-    );
+      ({ atS, count }) =>
+        `M${xOf(atS - 1 + SLOPE_S)} ${yOf(0)}V${Math.min(yOf(count), yOf(0) - FAILED_HEIGHT_MIN)}H${xOf(atS - SLOPE_S)}V${yOf(0)}z`,
+    )
+    .join("");
+}
+
+function Failures({ steps, scales }: LayerProps): ReactNode {
   const crossed = pointsOf(steps, ({ failed, capacity }) =>
     capacity && capacity < failed ? capacity : null,
   );
   return (
     <>
-      <path className="line-plot-failed" d={bars.join("")} />
-      <path className="line-plot-halo" d={pathOf(crossed, { xOf, yOf }, 1)} />
+      <path className="line-plot-failed" d={barsPath({ steps, scales }, ({ failed }) => failed)} />
+      <path className="line-plot-halo" d={pathOf(crossed, scales, 1)} />
     </>
   );
 }
