@@ -57,7 +57,7 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await expect(cards(page)).toContainText("supervisor");
   await pass(page, "supervisor");
   await expectSubject(page, "registry", '.ownership > [aria-label="Names"]');
-  await expect(cards(page)).toContainText("Found again");
+  await expect(cards(page)).toContainText("Others find it again");
   await pass(page, "registry");
   await button(page, "Propose 16").click();
   await pass(page, "weigh");

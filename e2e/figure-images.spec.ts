@@ -120,7 +120,7 @@ for (const theme of ["light", "dark"] as const)
       .evaluateAll((entries) =>
         entries.flatMap(({ childNodes }) => [...childNodes].flatMap(({ textContent }) => textContent || [])),
       );
-    expect(legend).toContain("Fast answers");
+    expect(legend).toContain("election timer");
     for (const text of legend) expect(svg).toContain(`>${text}</text>`);
 
     // The comparison notices each way in which a renderer can lose the picture.

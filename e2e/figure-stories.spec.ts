@@ -113,7 +113,7 @@ test("the Overview's story becomes slides through Share, and the run stays as it
   expect([await readRun(page), await inPage(page, state)]).toEqual(before);
   expect(download.suggestedFilename()).toMatch(/^mabeam-platform-seed-42-.*steps\.zip$/);
   const { captions, images, svgs } = slidesIn(zip);
-  expect(captions.slice(1).join("\n")).toMatch(/n\d crashed.*\n.*elected.*\n.*agents/s);
+  expect(captions.slice(1).join("\n")).toMatch(/n\d, crashed.*\n.*elected.*\n.*agents/s);
   for (const [index, svg] of svgs.entries()) {
     expect(svg).toContain(`Step ${index + 1} of ${svgs.length}`);
     const written = [...svg.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text]) => text).join(" ");

@@ -18,7 +18,7 @@ const SCENES = [
   { id: "answer", frames: 0 },
   { id: "kill", frames: 1, until: /Clients/ },
   { id: "supervisor", frames: 2, until: /distributed supervisor/i },
-  { id: "registry", frames: 1, until: /Found again/ },
+  { id: "registry", frames: 1, until: /Others find it again/ },
   { id: "propose", frames: 0 },
   { id: "weigh", frames: 0 },
   { id: "contest", frames: 1, until: /4.for, 6.against/ },

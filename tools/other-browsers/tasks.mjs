@@ -80,7 +80,7 @@ export const TASKS = {
     await waitForScene(tab, "draw", /Draw one digit/);
     await tab.clickButton("Sample");
     await passScenes(tab, "answer", "kill", "supervisor");
-    await tab.waitForText(".story-cards", /Found again/);
+    await tab.waitForText(".story-cards", /Others find it again/);
     await passScenes(tab, "registry", "propose", "weigh");
     await waitForScene(tab, "contest", /the agents disagree/);
     await passScenes(tab, "contest", "surge", "overload", "trial");

@@ -58,7 +58,7 @@ test.each([
   ["traffic", "fault set_inference_load"],
   ["requests", "fault set_inference_load"],
   ["load", "fault set_inference_load"],
-  ["trials", "page coordination"],
+  ["trials", "page search"],
   ["objective", "page services"],
   ["SLO", "page services"],
   ["service-level objectives", "page services"],

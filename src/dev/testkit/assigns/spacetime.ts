@@ -6,6 +6,7 @@
  * milliseconds after 1 s.
  */
 
+import { CrashLog } from "../../../analysis/crash/crash-log.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { EVENT_KIND, type EventKind, Trace } from "../../../engine/kernel/index.ts";
 import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
@@ -63,7 +64,11 @@ export function spacetimeFixture(
   const world = { nodes, nowUs, inputs: [], flights: { since: () => [lost] } };
   const driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
   const domain = { count: 0, since: () => [] };
-  return createSpacetimeView().render({ world, domain } as unknown as Run, driving, params);
+  return createSpacetimeView().render(
+    { world, domain, crashes: new CrashLog(world) } as unknown as Run,
+    driving,
+    params,
+  );
 }
 
 function traceOf(index: number): Trace {
