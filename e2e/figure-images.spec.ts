@@ -55,7 +55,7 @@ async function screenshotOf(picture: Locator): Promise<{ readonly shown: Pixels;
     (element: HTMLElement, [margin, font]) => {
       const { width = 0, height = 0 } = element.querySelector("svg")?.viewBox.baseVal ?? {};
       element.popover = "manual";
-      element.style.cssText = `position:fixed;inset:0;margin:0;padding:0;box-sizing:content-box;overflow:hidden;color:inherit;width:${width}px;height:${height}px;border:${margin}px solid var(--surface);background:var(--surface);font-family:${font}`;
+      element.style.cssText = `position:fixed;inset:0;margin:0;padding:0;box-sizing:content-box;overflow:hidden;color:inherit;width:${width}px;height:${height}px;min-height:0;border:${margin}px solid var(--surface);background:var(--surface);font-family:${font}`;
       element.showPopover();
       return { x: margin, y: margin, width, height };
     },

@@ -125,14 +125,15 @@ test("the search finds the Agents page, where an agent is added, suspended, resu
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("agents");
   await page.keyboard.press("Enter");
-  const row = page.getByRole("row").filter({ hasText: "agent_01" });
+  const team = page.locator(".agent-team li");
+  const row = team.filter({ hasText: "agent_01" });
   const press = (name: string) => page.getByRole("main").getByRole("button", { name, exact: true }).click();
   await press("Add an agent");
-  await advanceUntil(page.getByText("11 of 11 agents running"), { stepSeconds: 0.5 });
+  await advanceUntil(team.filter({ hasText: "agent_11" }), { text: /training|voting/, stepSeconds: 0.5 });
   for (const [button, text] of [
     ["Suspend", /suspended/],
-    ["Resume", /running/],
-    ["Migrate to", /running\s*n2/],
+    ["Resume", /training|voting/],
+    ["Migrate to", /(training|voting) on n2/],
     ["Stop", /stopped/],
   ] as const) {
     await press(button);

@@ -166,7 +166,9 @@ function fieldsOf(value: unknown, path = ""): string[] {
 
 /** A run is a pure function of these. Files are among the parameters, by the hash of their text. */
 function setupOf({ scenario, seed, parameters, inputs, defects }: RunPlan): object {
-  return { scenario: scenario.id, seed, parameters, inputs, defects };
+  // A plan takes its table in with today's reader. The reference in `data` shows that the text is the same.
+  const { tableReader: _reader, ...others } = parameters;
+  return { scenario: scenario.id, seed, parameters: others, inputs, defects };
 }
 
 /** The data of the HTML replay, with each moment as "µs kind". */

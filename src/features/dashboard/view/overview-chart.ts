@@ -1,6 +1,10 @@
 /** What the Overview's charts and its comparison draw. */
 
-import { readTrafficSeconds, type TrafficSecond } from "../../../analysis/cluster/traffic.ts";
+import {
+  readNewestSecond,
+  readTrafficSeconds,
+  type TrafficSecond,
+} from "../../../analysis/cluster/traffic.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import {
@@ -43,11 +47,18 @@ export function readOverviewChart(run: Run, focus: Focus, wantsComparison: boole
     subject: subjectOf(run, focus),
     spanS,
     traffic: clients
-      ? { seconds: readTrafficSeconds(run, spanS[0]), objectiveMs: clients.objectiveMs }
+      ? { seconds: secondsOf(run, spanS[0], wantsComparison), objectiveMs: clients.objectiveMs }
       : null,
     canCompare,
     hasOwnChange: run.notes.some(({ record }) => /^(propose|force)$/.test(record.action.kind)),
   };
+}
+
+/** Edition 1 counts no whole seconds, and so no late answers. Its newest figures are those of a sliding second, as on the other pages. */
+function secondsOf(run: Run, fromS: number, isCompared: boolean): readonly TrafficSecond[] {
+  const seconds = readTrafficSeconds(run, fromS);
+  const newest = seconds.at(-1)?.late === null && !isCompared ? readNewestSecond(run.world) : undefined;
+  return newest === undefined ? seconds : seconds.with(-1, newest);
 }
 
 function spanOf({ world, samples }: Run, { actionUs }: Focus, isWhole: boolean): OverviewChart["spanS"] {

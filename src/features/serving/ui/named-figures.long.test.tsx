@@ -167,11 +167,14 @@ test.each(testSeeds([1]).flatMap((seed) => FEATURES.map(({ id, pages }) => [id, 
   async (id, seed, pages) => {
     const { session, seek, pass, run } = await openLivePage(id, 2_000_000);
     act(() => uiStore.setState({ params: { telemetry: { add: "agents,accuracy" } } }));
+    const compared = new Set<string>();
+    const lenses = ["overview", "telemetry", ...pages.map((page) => page.id)];
+    // A fault on the only node may leave nothing but zeros to compare.
+    if (run().world.parameters.nodes === 1) await comparePages(lenses, pass, 2, compared);
     for (const action of randomFault(createPrng(id, seed), Number(run().world.parameters.nodes)))
       await session.act(action);
     await seek(3_400_000);
-    const compared = new Set<string>();
-    await comparePages(["overview", "telemetry", ...pages.map((page) => page.id)], pass, 3.4, compared);
+    await comparePages(lenses, pass, 3.4, compared);
     expect(compared.size).toBeGreaterThan(0);
   },
 );
