@@ -38,6 +38,7 @@ test("the inspector of a supervisor leads to its children", async ({ page }) => 
   await openPage(page, "#/run/supervision-basics?t=3&lens=processes");
   await page.getByRole("row", { name: /root/ }).click();
   const inspector = page.getByRole("complementary", { name: "Inspector" });
+  await inspector.getByText("Children", { exact: true }).press("Enter");
   await inspector.getByRole("button", { name: /^one_for_all <n1/ }).press("Enter");
   await expect(inspector.getByRole("heading", { level: 2 })).toHaveText("one_for_all");
 });

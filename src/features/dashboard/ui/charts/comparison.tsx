@@ -98,9 +98,9 @@ function TrafficPair({
   );
   return Object.entries(runs).map(([label, seconds]) => (
     <div key={label}>
-      <h4>
+      <h3>
         {label} <small>requests a second</small>
-      </h4>
+      </h3>
       <TrafficChart {...{ label, seconds, spanS, topMin }} />
     </div>
   ));
