@@ -143,7 +143,7 @@ test("a released journal is edition 1, and replays in another without its old de
   const file = "fixtures/released/c27d7183/journals/01-landing.journal.json";
   const { parameters: recorded, hash } = JSON.parse(readFileSync(file, "utf8"));
   // It names none of these, whose defaults are the released behaviour.
-  const later = { split: "auto", tuning: "on", drawnDigits: "off", trafficPattern: "steady" };
+  const later = { split: "auto", tuning: "on", drawnDigits: "off", trafficPattern: "steady", tableReader: 2 };
   const parameters = { ...recorded, ...later };
   const [same, newer] = [await plan("--input", file), await plan("--set edition=2 --input", file)];
   expect([same.parameters, same.expectedHash]).toEqual([{ ...parameters, edition: 1 }, hash]);

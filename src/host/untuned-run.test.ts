@@ -2,9 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { readTrafficSeconds } from "../analysis/cluster/traffic.ts";
 import { SMALL_SERVICE } from "../dev/testkit/sim/play-features.ts";
 import { NEWEST_EDITION } from "../engine/world/edition.ts";
-import { featureSample, readAccuracy, readObjectiveSeries, readTuning } from "../platform/cluster/index.ts";
+import { readAccuracy, readObjectiveSeries, readTuning } from "../platform/cluster/index.ts";
 import { CompareHost } from "./compare-host.ts";
 import type { RunSpec } from "./compare-protocol.ts";
 import { openSpec } from "./open-spec.ts";
@@ -27,10 +28,7 @@ async function direct(spec: RunSpec, tuning: string) {
   run.advance(6_000_000, Number.POSITIVE_INFINITY);
   const { nodes } = run.world;
   const [latency, score] = [readObjectiveSeries(nodes, ID).current, readAccuracy(nodes).accuracy.mean];
-  const clients = run.samples.slice(1).map(({ atUs, telemetry }) => {
-    const { succeeded, failed, p95Ms } = featureSample(telemetry, "serving");
-    return { atS: atUs / 1_000_000, succeeded, failed, p95Ms };
-  });
+  const clients = readTrafficSeconds(run, 1);
   return { curves: { latency, score, clients }, trials: readTuning(nodes).trials.length };
 }
 

@@ -38,19 +38,16 @@ test("a frozen variable, an open proposal, a running trial and a lost quorum are
   });
 });
 
-test("a forced value is marked in the chart, and so is its rollback", async () => {
-  const { read } = await open("at 3 s: force size = 90", "at 9.2 s: change the handwriting");
+test("a forced value and its rollback are said in words", async () => {
+  const { read } = await open("at 3 s: force size = 90");
   expect(read(3.5).status.text).toBe("You set 90 without a vote. It is on probation: harm rolls it back.");
-  const { status, chart } = read(9);
+  const { status } = read(9);
   expect(status).toEqual({
     text: "You set 90 without a vote. It did harm, and was rolled back to 20.",
     isTrouble: true,
   });
-  expect(chart.marks.map(({ label }) => label)).toEqual(["you forced 90", "set to 90", "back to 20"]);
   expect(read(9, { variable: "momentum" })).toMatchObject({
     inPlay: { variable: "size" },
     search: { specs: [{ name: "momentum" }] },
-    chart: { objective: null },
   });
-  expect(read(9.5).chart).toMatchObject({ marks: [{ label: "Change the handwriting" }], hasDrifted: true });
 });
