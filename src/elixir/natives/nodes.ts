@@ -13,7 +13,7 @@ import { cookieKey, DEFAULT_COOKIE, NET_KERNEL, PASSIVE, SUBSCRIPTIONS } from ".
 import { DISTRIBUTION_EDITION } from "../distribution/state.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { editionOf } from "../runtime/execution.ts";
+import { sinceEdition } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { NO_NAME, nameOfNode, nodeNames, ownName } from "../runtime/node-names.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
@@ -36,8 +36,7 @@ const SPAWNING: Functions = Object.fromEntries(
 
 const isDistributed = (): boolean => MACHINE.context?.clusterNames !== undefined;
 
-export const isCorrected = (): boolean =>
-  MACHINE.context !== undefined && editionOf(MACHINE.context) >= DISTRIBUTION_EDITION;
+export const isCorrected = (): boolean => sinceEdition(DISTRIBUTION_EDITION);
 
 /** Functions that `:elixir_net` has under the given names. They stay undefined in older editions, and on a scenario's own network. */
 function ofDistribution(module: string, targets: Readonly<Record<string, string>>): Functions {
@@ -62,7 +61,11 @@ const cookieKeyOf = (ctx: Context, node: Term): string =>
 /** The guards and direct functions leave no trace in a run without the distribution, so stored runs keep their hashes. */
 const NET_MODULE: NativeModule = {
   name: NET,
-  guards: { "distributed?/0": isDistributed, "corrected?/0": isCorrected },
+  guards: {
+    "distributed?/0": isDistributed,
+    "corrected?/0": isCorrected,
+    "since_edition?/1": (edition) => sinceEdition(edition as number),
+  },
   functions: {
     "never_connect/0": () => {
       if (!isDistributed()) return "ok";

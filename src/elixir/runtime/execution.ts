@@ -170,6 +170,11 @@ export function editionOf({ code }: Context | Node): number {
   return (code.get(ELIXIR)?.callbacks as Settings | undefined)?.edition ?? FIRST_EDITION;
 }
 
+/** Whether the running process belongs to a run of this edition or a later one. False at compile time. */
+export function sinceEdition(edition: number): boolean {
+  return MACHINE.context !== undefined && editionOf(MACHINE.context) >= edition;
+}
+
 export function hostOf({ code }: Context | Node): Host | undefined {
   return (code.get(ELIXIR)?.callbacks as Settings | undefined)?.host;
 }
