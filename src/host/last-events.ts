@@ -1,8 +1,8 @@
 /** The last events of a world as lines of text, for the report of a run that stopped. */
 
+import { formatTime } from "../analysis/figures/numbers.ts";
 import type { TraceRecord } from "../engine/kernel/index.ts";
 import type { World } from "../engine/world/world.ts";
-import { formatAt } from "./format.ts";
 import { eventRow } from "./views/event-rows.ts";
 
 const PER_NODE = 40;
@@ -20,6 +20,6 @@ export function lastEventLines(world: World): string[] {
   records.sort((a, b) => a.timeUs - b.timeUs || a.node - b.node || a.seq - b.seq);
   return records.slice(-LINES).map((record) => {
     const row = eventRow(world.nodes, record);
-    return `${formatAt(row.atUs)} ${row.id} ${row.kind} ${row.actor ?? row.node}: ${row.text}`;
+    return `${formatTime(row.atUs)} ${row.id} ${row.kind} ${row.actor ?? row.node}: ${row.text}`;
   });
 }

@@ -1,11 +1,11 @@
 /** Playback commands that seek to another time or branch of the timeline. */
 
+import { formatDuration } from "../analysis/figures/numbers.ts";
 import { parseEventId } from "../analysis/narration/why.ts";
 import { joinInputs } from "../analysis/timeline/joined-inputs.ts";
 import { regrow } from "../analysis/timeline/regrow.ts";
 import type { Target } from "../analysis/timeline/target.ts";
 import type { Move, Timeline } from "../analysis/timeline/timeline.ts";
-import { formatUs } from "./format.ts";
 import type { BranchesRequest, Reply, Transport } from "./protocol.ts";
 
 /** A seek's target, and a callback for when it is reached. */
@@ -48,7 +48,7 @@ export function seekOf(timeline: Timeline, transport: Transport): Answer {
       return { ok: true, value: { target: timeline.open(branch, transport.us) } };
     }
     case "fork":
-      timeline.fork(nameOr(transport.name, `fork at ${formatUs(timeline.run.world.nowUs)}`));
+      timeline.fork(nameOr(transport.name, `fork at ${formatDuration(timeline.run.world.nowUs)}`));
       return HERE;
     case "rename_branch": {
       const branch = timeline.branches.find(({ id }) => id === transport.id);

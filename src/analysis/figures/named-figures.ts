@@ -4,7 +4,7 @@
  */
 
 import { percentText } from "../../engine/base/index.ts";
-import { formatCount, formatLatency, formatNumber, formatShare } from "./numbers.ts";
+import { formatCount, formatLatency, formatNumber } from "./numbers.ts";
 
 interface NamedFigure {
   readonly name: string;
@@ -22,7 +22,7 @@ export const FIGURES = {
   failed: {
     name: "Failed requests",
     hint: "The share that failed, of the clients' requests that ended in the last whole second",
-    format: formatShare,
+    format: percentText,
   },
   requests: {
     name: "Requests",

@@ -1,6 +1,6 @@
 /** How numbers are written, by pages and by the worker's sentences alike. A missing value is an en dash, never a zero. */
 
-import { percentText } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 
 export const NBSP = "\u00a0";
 export const MISSING = "–";
@@ -36,9 +36,20 @@ export function formatLatency(ms: number | null): string {
   return formatNumber(ms === null ? null : Math.round(ms), "ms");
 }
 
-/** A share from 0 to 1 in whole per cent. Only zero is written `0%`, and only the whole `100%`. */
-export function formatShare(share: number | null): string {
-  return percentText(share);
+/** The virtual time of an event or of now, in whole milliseconds so that its width stays the same: `t 12.345 s`. */
+export function formatTime(us: number | null): string {
+  return us === null ? MISSING : `t${NBSP}${(us / SECOND_US).toFixed(3)}${NBSP}s`;
+}
+
+/** A span of virtual time with three significant digits: `850 µs`, `12.3 ms`, `4.57 s`. */
+export function formatDuration(us: number | null): string {
+  return formatNumber(us, "µs");
+}
+
+/** A span in a sentence or a label, rounded further than in a table: `2.4 ms`, `203 ms`, `1.5 s`. */
+export function formatRoundedDuration(us: number): string {
+  if (us >= 999_500) return formatSeconds(us / SECOND_US);
+  return `${us < 10_000 ? Math.max(1, Math.round(us / 100)) / 10 : Math.round(us / 1_000)} ms`;
 }
 
 /** A time in a sentence or a label, to a tenth of a second: `12.0 s`. */

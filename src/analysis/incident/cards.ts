@@ -4,13 +4,13 @@
  * Invariant: a card has at most `CARD_WORDS_MAX` words. Sentences are listed by importance, and those that do not fit are left out.
  */
 
-import { pluralize, SECOND_US } from "../../engine/base/index.ts";
+import { percentText, pluralize, SECOND_US } from "../../engine/base/index.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
-import { formatCount, formatLatency, formatNumber, formatShare } from "../figures/numbers.ts";
+import { formatCount, formatLatency, formatNumber, formatRoundedDuration } from "../figures/numbers.ts";
 import { withCapitalArticle } from "../tuning/variable-wording.ts";
 import { type Effect, findResponse, type Impact, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
 import { briefSentence, changeText, responseSentences } from "./response-text.ts";
-import { absenceClauses, delayText, settingsText } from "./words.ts";
+import { absenceClauses, settingsText } from "./words.ts";
 
 export interface IncidentCard {
   readonly tone: "neutral" | "problem" | "response" | "good" | "warning";
@@ -133,7 +133,7 @@ function scoreName({ metric }: NonNullable<Incident["dip"]>): string {
 }
 
 function scoreText({ metric }: NonNullable<Incident["dip"]>, score: number): string {
-  return metric === "r2" ? formatNumber(score) : formatShare(score);
+  return metric === "r2" ? formatNumber(score) : percentText(score);
 }
 
 export function dipSentence({ dip }: Incident): string | undefined {
@@ -238,10 +238,12 @@ function openSentences({ status, impact, dip }: Incident): Sentences {
 function endSentence(incident: Incident): string {
   const { atUs, endUs, impact, dip, cause, responses } = incident;
   if (dip?.recovered && dip.recovered.atUs === endUs)
-    return `${scoreName(dip)} recovered in ${delayText(endUs - dip.sinceUs)}.`;
+    return `${scoreName(dip)} recovered in ${formatRoundedDuration(endUs - dip.sinceUs)}.`;
   const us = (endUs ?? atUs) - (impact?.sinceUs ?? atUs);
   // The clients count in whole seconds.
-  const time = impact?.harmedSeconds ? `${Math.max(1, Math.round(us / SECOND_US))} s` : delayText(us);
+  const time = impact?.harmedSeconds
+    ? `${Math.max(1, Math.round(us / SECOND_US))} s`
+    : formatRoundedDuration(us);
   if (impact?.harmedSeconds && cause.kind === "action" && cause.role === "cure")
     return `The trouble ended after ${time}.`;
   if (findResponse(incident, "decision")?.outcome === "accepted" || findResponse(incident, "rollback"))
@@ -281,6 +283,6 @@ function effectClause({ name, before, after, isGain }: Effect): string {
   const verb = isGain ? "improved" : after > before ? "rose" : "fell";
   const share = Math.abs(after / before - 1);
   return before > 0 && share < 1
-    ? `the ${name} ${verb} by ${formatShare(share)}`
+    ? `the ${name} ${verb} by ${percentText(share)}`
     : `the ${name} ${verb} from ${formatNumber(before)} to ${formatNumber(after)}`;
 }

@@ -1,9 +1,10 @@
 /** The sentences for the responses to an incident. */
 
 import { nodeName, pluralize } from "../../engine/base/index.ts";
+import { formatRoundedDuration } from "../figures/numbers.ts";
 import { variableTitle, withCapitalArticle } from "../tuning/variable-wording.ts";
 import { type Decision, findResponse, type Incident, type Response, type ResponseOf } from "./incident.ts";
-import { delayText, nodesText, settingsText, shortValue } from "./words.ts";
+import { nodesText, settingsText, shortValue } from "./words.ts";
 
 /** The first sentence says what happened. The others add to it, and are the first to go when a card is full. */
 export function responseSentences(response: Response, incident: Incident): readonly string[] {
@@ -12,7 +13,7 @@ export function responseSentences(response: Response, incident: Incident): reado
     case "election":
       return atUs === null
         ? ["The nodes are electing a new leader."]
-        : [`${response.leader} was elected leader after ${delayText(atUs - incident.atUs)}.`];
+        : [`${response.leader} was elected leader after ${formatRoundedDuration(atUs - incident.atUs)}.`];
     case "failover":
       return [
         `${pluralize(response.agents, "agent")} ${atUs === null ? "can restart elsewhere after a timeout" : `restarted on ${nodesText(response.nodes)}`}.`,

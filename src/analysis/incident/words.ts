@@ -1,7 +1,6 @@
-/** Phrases for the nodes, times and values of an incident. */
+/** Phrases for the nodes and values of an incident. */
 
 import { nodeName } from "../../engine/base/index.ts";
-import { formatSeconds } from "../figures/numbers.ts";
 import { settingText } from "../tuning/variable-wording.ts";
 import type { Change, Incident } from "./incident.ts";
 
@@ -25,10 +24,6 @@ export function absenceClauses(
       ? []
       : `${nodesText(absent)} ${absent.length === 1 ? singular : plural} ${word}`;
   });
-}
-
-export function delayText(us: number): string {
-  return us < 999_500 ? `${Math.max(1, Math.round(us / 1_000))} ms` : formatSeconds(us / 1_000_000);
 }
 
 export function shortValue(value: string): string {

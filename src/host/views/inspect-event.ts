@@ -1,11 +1,11 @@
 /** The inspector's page of one event. */
 
+import { formatTime } from "../../analysis/figures/numbers.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import { nodeName } from "../../engine/base/index.ts";
 import type { EventId } from "../../engine/kernel/index.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
-import { formatAt } from "../format.ts";
 import { levelOf, namesOf } from "./names.ts";
 import { toldRow } from "./told-rows.ts";
 import { recordOf, type WhyContext, whyOf } from "./why-rows.ts";
@@ -38,7 +38,7 @@ export function inspectEvent(context: WhyContext, event: EventId): InspectorAssi
     target: id,
     kind: "event",
     title: "Why?",
-    subtitle: `${formatAt(row.atUs)}, on ${row.node}`,
+    subtitle: `${formatTime(row.atUs)}, on ${row.node}`,
     gone: null,
     facts: [
       { name: "Node", value: row.node, target: row.node },

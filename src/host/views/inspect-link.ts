@@ -1,10 +1,9 @@
 /** The inspector's page of a link between two nodes. */
 
-import { formatNumber } from "../../analysis/figures/numbers.ts";
+import { formatDuration, formatNumber } from "../../analysis/figures/numbers.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { nodeName } from "../../engine/base/index.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
-import { formatUs } from "../format.ts";
 
 export function inspectLink(run: Run, [a, b]: readonly [number, number]): InspectorAssigns {
   const { network, nowUs } = run.world;
@@ -25,7 +24,7 @@ export function inspectLink(run: Run, [a, b]: readonly [number, number]): Inspec
     subtitle: cut ? "Cut: all messages are dropped in both directions" : "Up",
     gone: null,
     facts: [
-      { name: "Mean latency", value: formatUs(network.meanLatencyUs(a, b)), target: null },
+      { name: "Mean latency", value: formatDuration(network.meanLatencyUs(a, b)), target: null },
       { name: "Loss", value: formatNumber(forward.model.lossPpm / 1e4, "%"), target: null },
       {
         name: `Sent ${nodeName(a)} → ${nodeName(b)}`,

@@ -1,11 +1,11 @@
 /** The inspector's page of a node. */
 
+import { formatDuration } from "../../analysis/figures/numbers.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { nodeName, pluralize } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
-import { formatUs } from "../format.ts";
 import { type ProcessFacts, processFacts, statusOf } from "./process-facts.ts";
 import { type WhyContext, whyOf } from "./why-rows.ts";
 import { newsOfNode } from "./why-subject.ts";
@@ -103,7 +103,7 @@ function linksOf(run: Run, node: Node): InspectorSection {
       const cut = network.isCut(a.index, b.index);
       return {
         text: `to ${labelOf(run, other.index)}`,
-        detail: cut ? "cut" : formatUs(network.meanLatencyUs(node.index, other.index)),
+        detail: cut ? "cut" : formatDuration(network.meanLatencyUs(node.index, other.index)),
         target: `${a.name}-${b.name}`,
       };
     }),

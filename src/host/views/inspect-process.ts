@@ -1,5 +1,6 @@
 /** The inspector's page of a process: what it runs, holds, waits for, and why it last did something. */
 
+import { formatDuration, formatTime } from "../../analysis/figures/numbers.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { successorOf } from "../../analysis/run/successor.ts";
 import { listedUpTo, nodeName, pluralize } from "../../engine/base/index.ts";
@@ -14,7 +15,6 @@ import {
 import { callbackStateOf, readSupervisor, serverStateOf } from "../../engine/otp/index.ts";
 import { parsePid } from "../../engine/world/input.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
-import { formatAt, formatUs } from "../format.ts";
 import { findBySerial } from "./find-by-serial.ts";
 import { namesHeldBy } from "./name-lanes.ts";
 import { levelOf, namesOf } from "./names.ts";
@@ -90,8 +90,8 @@ function describeProcess(context: WhyContext, target: string): InspectorAssigns 
         { name: "Behaviour", value: behaviourOf(process), target: null },
         { name: "Mailbox", value: `${process.mailboxLength} waiting`, target: null },
         { name: "Handled", value: pluralize(process.handled, "message"), target: null },
-        { name: "Busy time", value: formatUs(process.busyUs), target: null },
-        { name: "Alive since", value: formatAt(process.spawnedAtUs), target: null },
+        { name: "Busy time", value: formatDuration(process.busyUs), target: null },
+        { name: "Alive since", value: formatTime(process.spawnedAtUs), target: null },
         { name: "Restarts of this child", value: String(facts.restarts), target: null },
         { name: "Traps exits", value: process.trapExit ? "yes" : "no", target: null },
         ...(process.parent === undefined
@@ -202,7 +202,7 @@ function mailboxOf(process: Process, node: Node): InspectorSection {
     title: "Mailbox",
     rows: process.mail().map(({ from, body, atUs }) => ({
       text: isElixir(process) ? formatElixir(body, STATE_TEXT, node) : formatTerm(body),
-      detail: `${from === undefined ? "" : `from ${from.toString()}, `}arrived ${formatAt(atUs)}`,
+      detail: `${from === undefined ? "" : `from ${from.toString()}, `}arrived ${formatTime(atUs)}`,
       target: from?.toString() ?? null,
     })),
     empty: "Empty.",
@@ -228,7 +228,7 @@ function eventsOf({ run, params }: WhyContext, recent: readonly TraceRecord[]): 
     title: "Last events",
     rows: recent.slice(0, LAST_EVENTS).map((record) => {
       const row = toldRow(run, record, levelOf(params["level"]), nameOf);
-      return { text: row.text, detail: `${row.kind}, ${formatAt(row.atUs)}`, target: row.id };
+      return { text: row.text, detail: `${row.kind}, ${formatTime(row.atUs)}`, target: row.id };
     }),
     empty: "None in the retained trace.",
   };

@@ -1,5 +1,6 @@
 /** The inspector's pages of a variable and of a proposal. */
 
+import { formatDuration, formatTime, formatVariableValue } from "../../analysis/figures/numbers.ts";
 import { tellEvent } from "../../analysis/narration/narrate.ts";
 import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import { isYourProposal } from "../../analysis/run/proposers.ts";
@@ -19,7 +20,6 @@ import {
   whyWithoutVote,
 } from "../../platform/mabeam/variables/index.ts";
 import type { InspectorAssigns, InspectorSection } from "../assigns/views.ts";
-import { formatAt, formatUs, round3 } from "../format.ts";
 import { type WhyContext, whyOf } from "./why-rows.ts";
 import { newsAbout } from "./why-subject.ts";
 
@@ -73,15 +73,15 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
   const proposal = findProposal(readVariables(run.world.nodes), target);
   if (proposal === undefined) return undefined;
   const times = run.scoreboard.proposals.get(target);
-  const opened = times === undefined ? "before the retained events" : formatAt(times.openedAtUs);
+  const opened = times === undefined ? "before the retained events" : formatTime(times.openedAtUs);
   const news = newsAbout(run, ["proposal"], target) ?? times?.opened;
   const withoutVote = whyWithoutVote(readVariables(run.world.nodes), proposal);
   const took =
-    times?.decidedAtUs === undefined ? "not decided" : formatUs(times.decidedAtUs - times.openedAtUs);
+    times?.decidedAtUs === undefined ? "not decided" : formatDuration(times.decidedAtUs - times.openedAtUs);
   return {
     target,
     kind: "proposal",
-    title: `Proposal ${proposal.number}: ${proposal.changes.map(({ variable, value }) => `${variable} = ${typeof value === "number" ? round3(value) : String(value)}`).join(", ")}`,
+    title: `Proposal ${proposal.number}: ${proposal.changes.map(({ variable, value }) => `${variable} = ${formatVariableValue(value)}`).join(", ")}`,
     subtitle: stateText(proposal.state),
     gone: null,
     facts: [
@@ -166,8 +166,8 @@ function changeText({ baseValue, value }: Change): string {
 
 function scoreText(score: number, metric: VariableMetric | undefined): string {
   if (metric === undefined)
-    return `loss ${score < 0 ? "higher" : "lower"} by ${round3(Math.abs(score) * 1e-6)} nats`;
-  return `${metric.name} ${score < 0 ? "worse" : "better"} by ${round3(Math.abs(score) * 1e-4)}%`;
+    return `loss ${score < 0 ? "higher" : "lower"} by ${formatVariableValue(Math.abs(score) * 1e-6)} nats`;
+  return `${metric.name} ${score < 0 ? "worse" : "better"} by ${formatVariableValue(Math.abs(score) * 1e-4)}%`;
 }
 
 function votesOf(proposal: Proposal, metric: VariableMetric | undefined): InspectorSection {

@@ -4,6 +4,7 @@
  */
 
 import { whyLetGo, whyRestart } from "../../analysis/crash/crash-words.ts";
+import { formatDuration } from "../../analysis/figures/numbers.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { listedUpTo } from "../../engine/base/index.ts";
@@ -11,7 +12,6 @@ import { EVENT_KIND, formatTerm, type Pid, type TraceRecord } from "../../engine
 import { describeAction } from "../../engine/world/input.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import type { StoryStep } from "../assigns/supervision.ts";
-import { formatUs } from "../format.ts";
 import { explainReason } from "./exit-reasons.ts";
 import { namesOf } from "./names.ts";
 import type { Episode, SupervisionHistory, Told } from "./supervision-history.ts";
@@ -116,7 +116,7 @@ function actionSteps(run: Run, episode: Episode, chief: string): StoryStep[] {
   if (delayUs !== undefined)
     steps.push(
       step(child.atUs, child.event, {
-        text: `${chief} waits ${formatUs(delayUs)} before the restart`,
+        text: `${chief} waits ${formatDuration(delayUs)} before the restart`,
         detail: null,
       }),
     );

@@ -2,9 +2,10 @@
  * A message sequence chart: one lane per participant, time from left to right, one arrow per message.
  * Every arrow is rendered, so give it some hundreds at most; draw a large group as a few lanes.
  */
+
 import { type ReactNode, useId } from "react";
+import { formatDuration } from "../../analysis/figures/numbers.ts";
 import { pluralize } from "../../engine/base/index.ts";
-import { formatUs } from "../../host/format.ts";
 import { createSequenceScale, phaseLabels, type SequenceScale } from "./sequence-scale.ts";
 import "./message-sequence.css";
 
@@ -61,7 +62,7 @@ export function MessageSequence(props: MessageSequenceProps): ReactNode {
   ]);
   const { startUs, spanUs } = scale;
   const kinds = [...new Set(messages.map(({ kind }) => kind))];
-  const summary = `${label}: ${pluralize(messages.length, "message")} between ${pluralize(lanes.length, "participant")} in ${formatUs(spanUs)}`;
+  const summary = `${label}: ${pluralize(messages.length, "message")} between ${pluralize(lanes.length, "participant")} in ${formatDuration(spanUs)}`;
   return (
     <div className="sequence">
       {phases.length === 0 ? null : <Phases phases={phases} startUs={startUs} />}
@@ -82,7 +83,7 @@ export function MessageSequence(props: MessageSequenceProps): ReactNode {
             {messages.filter((one) => one.kind === kind).length})
           </li>
         ))}
-        <li>First to last message: {formatUs(spanUs)}</li>
+        <li>First to last message: {formatDuration(spanUs)}</li>
         {messages.some(({ receivedUs }) => receivedUs === null) ? <li>Dashed: not received</li> : null}
         {scale.pauses.length === 0 ? null : <li>Shaded: a pause, shortened</li>}
       </ul>
@@ -111,7 +112,7 @@ function Phases({
             {quorum === undefined
               ? ""
               : (quorum.text ?? `${quorum.reached} reached, ${quorum.needed} needed`)}
-            {atUs === startUs ? "" : ` (+${formatUs(atUs - startUs)})`}
+            {atUs === startUs ? "" : ` (+${formatDuration(atUs - startUs)})`}
           </small>
         </li>
       ))}
@@ -158,7 +159,7 @@ function Arrows({ summary, rows, messages, phases, kinds, scale }: ArrowsProps):
             height={heightPx - TOP_PX}
           />
           <text x={x((fromUs + toUs) / 2)} y={TOP_PX + 11}>
-            {scale.pauses.length <= LABELLED_PAUSES_MAX ? formatUs(toUs - fromUs) : ""}
+            {scale.pauses.length <= LABELLED_PAUSES_MAX ? formatDuration(toUs - fromUs) : ""}
           </text>
         </g>
       ))}

@@ -1,13 +1,14 @@
 /** The service-level objectives, with how fast each uses its error budget. */
 
 import { type ReactNode, useMemo } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { ObjectiveRow } from "../../../platform/cluster/index.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Status } from "./page-elements.tsx";
 
 function percent(share: number | null): string {
-  return share === null ? "–" : `${Number((100 * share).toFixed(2))}%`;
+  return percentText(share, 2).replace(/\.?0+%$/, "%");
 }
 
 function goodShare({ good, bad }: ObjectiveRow): number | null {

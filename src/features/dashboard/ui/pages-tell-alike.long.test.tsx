@@ -31,11 +31,14 @@ async function openLanding(atUs: number, set = {}) {
       for (const fact of facts)
         expect(shown.match(new RegExp(fact, "g")) ?? [], `${page}: ${shown}`).toHaveLength(1);
     }
+    // Events lists earlier incidents too, so only its newest is compared.
+    await open("events");
+    for (const fact of facts)
+      expect(textOf('.digest > li:is([data-kind="Incident"], [data-kind="Action"])')).toMatch(fact);
   };
   return { ...live, open, expectOnEveryPage };
 }
 
-// Events lists every incident in its digest, which has a test of its own.
 const PAGES = "services alerts coordination variables agents cluster processes consensus serving".split(" ");
 
 // Edition 2 is frozen, so these times do not move with the tuning loop.

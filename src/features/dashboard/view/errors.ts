@@ -1,9 +1,9 @@
 /** The services' error reports: rows for the Events page, and the inspector of one. */
 
+import { formatTime } from "../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { formatTerm } from "../../../engine/kernel/index.ts";
 import type { InspectorAssigns } from "../../../host/assigns/views.ts";
-import { formatAt } from "../../../host/format.ts";
 import { type ErrorReading, readErrors } from "../../../platform/foundation/errors/index.ts";
 import type { ErrorRow } from "./assigns.ts";
 
@@ -34,7 +34,7 @@ export function inspectError({ world }: Run, target: string): Partial<InspectorA
   const fact = (name: string, value: string, link: string | null = null) => ({ name, value, target: link });
   return {
     title: `Error ${code}`,
-    subtitle: `${type}, ${formatAt(atUs)}`,
+    subtitle: `${type}, ${formatTime(atUs)}`,
     gone: null,
     facts: [
       fact("Severity", severity),

@@ -100,7 +100,7 @@ test("an overload by the clients' own pattern is put down to the traffic, and no
     requestsPerSecond: 170,
   });
   expect(states.findLast(({ atS }) => atS < 26).cards[2]).toMatch(
-    /^Back at work in \d+ ms\. No request failed\.$/,
+    /^Back at work in [\d.]+ ms\. No request failed\.$/,
   );
   expect(last.cards[0]).toMatch(/^Traffic rose to about 3\d0 /);
 });

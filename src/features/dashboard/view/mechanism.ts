@@ -5,6 +5,7 @@
  * Invariant: no figure is from after an action that is not named, which may be its cause instead.
  */
 
+import { formatTime } from "../../../analysis/figures/numbers.ts";
 import { cardText, dipSentence, resultCard } from "../../../analysis/incident/cards.ts";
 import { actionTarget, type Incident } from "../../../analysis/incident/incident.ts";
 import { readIncidentOf } from "../../../analysis/incident/read-incident.ts";
@@ -16,7 +17,6 @@ import { variableTitle, variableWords } from "../../../analysis/tuning/variable-
 import { listedUpTo, nodeName, SECOND_US } from "../../../engine/base/index.ts";
 import { eventsNamed } from "../../../engine/world/domain-log.ts";
 import type { InspectorAssigns } from "../../../host/assigns/views.ts";
-import { formatAt } from "../../../host/format.ts";
 import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../host/telemetry-rows.ts";
 import { inputRow } from "../../../host/views/domain-rows.ts";
 import { proposalDecidedBy, proposalOpenedBy, voteSteps } from "../../../host/views/why-vote.ts";
@@ -58,7 +58,7 @@ export function inspectMechanism(
   return {
     kind: "event",
     title: "Action",
-    subtitle: formatAt(note.record.atUs),
+    subtitle: formatTime(note.record.atUs),
     gone: null,
     mechanism: [done, ...steps],
   };

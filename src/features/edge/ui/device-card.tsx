@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
+import { percentText } from "../../../engine/base/index.ts";
 import { QUEUE_MAX_US } from "../../../engine/world/link-bandwidth.ts";
 import { Gauge } from "../../../web/picture/gauges.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
@@ -65,13 +66,7 @@ function Budgets({ device, width, cardSize }: Omit<Props, "at" | "version">): Re
   const [batteryY, backlogY, tasksY] = ROWS_Y[cardSize];
   const figures = (
     <>
-      <Row
-        y={batteryY}
-        width={width}
-        title="Battery"
-        value={`${Math.round((battery ?? 0) * 100)}%`}
-        tone={batteryTone}
-      />
+      <Row y={batteryY} width={width} title="Battery" value={percentText(battery ?? 0)} tone={batteryTone} />
       <Row
         y={backlogY}
         width={width}

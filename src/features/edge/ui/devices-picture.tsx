@@ -1,6 +1,7 @@
 /** The cloud, and the devices that hang on it. A click on a link cuts or restores it; one on a device drains or charges it. */
 
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { translate } from "../../../web/picture/geometry.ts";
@@ -150,7 +151,7 @@ function gridOf(count: number, width: number, aspect: number) {
 function describe(devices: readonly DeviceState[], version: number): string {
   const sentences = devices.map(({ node, isUp, isCut, battery, versionsBehind, unsyncedTasks }) =>
     isUp
-      ? `${node} is ${isCut ? "offline" : "online"} with ${Math.round((battery ?? 0) * 100)}% battery, ${counted(versionsBehind, "version")} behind, and has ${counted(unsyncedTasks, "task")} to upload.`
+      ? `${node} is ${isCut ? "offline" : "online"} with ${percentText(battery ?? 0)} battery, ${counted(versionsBehind, "version")} behind, and has ${counted(unsyncedTasks, "task")} to upload.`
       : `${node} is down.`,
   );
   return [`The cloud's settings are at version ${version}.`, ...sentences].join(" ");

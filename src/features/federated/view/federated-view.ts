@@ -1,6 +1,7 @@
 /** The Federation page: the global model over time, and each agent's shard and last update. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import { percentText } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
@@ -142,6 +143,6 @@ function describeSkew({ counts, rows, target }: Shard): string {
     .filter(([, count]) => count > 0)
     .sort(([, a], [, b]) => b - a)
     .slice(0, CLASSES_SHOWN)
-    .map(([i, count]) => `${nameOf(i)}: ${Math.round((100 * count) / rows)}%`)
+    .map(([i, count]) => `${nameOf(i)}: ${percentText(count / rows)}`)
     .join(", ");
 }

@@ -1,9 +1,9 @@
 /** Figures as the Regions page writes them. */
 
-import { formatNumber } from "../../../web/widgets/format.ts";
+import { percentText } from "../../../engine/base/index.ts";
 
 export function formatAvailability(share: number | null): string {
-  return formatNumber(share === null ? null : share * 100, "%");
+  return percentText(share, share === 0 || share === 1 ? 0 : 1);
 }
 
 export function formatCost(cost: number): string {

@@ -1,6 +1,7 @@
 /** The map: regions, the round trips between them, the client's route, the quorum and the latest writes. */
 
 import type { ReactNode } from "react";
+import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
 import { type Path, translate } from "../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
@@ -11,7 +12,7 @@ import { placeName } from "../model/names.ts";
 import type { RegionsData } from "../view/regions-view.ts";
 import { CLIENT, layOutMap, type MapLayout, pathBetween, placeLabels, type Rect } from "./map-layout.ts";
 import { RegionShape } from "./region-shape.tsx";
-import { currentLatencyUs, type Domain, domainsIn, formatRoundTripUs } from "./regions.ts";
+import { currentLatencyUs, type Domain, domainsIn } from "./regions.ts";
 import { WritesStrip } from "./writes-strip.tsx";
 
 const ORIGIN = { x: 0, y: 0 };
@@ -89,7 +90,7 @@ function Arcs({
         return at === undefined ? null : (
           <Box key={id} at={at} {...LABEL} radius={10} tone={state === "carrying" ? "accent" : "neutral"}>
             <Label at={{ x: LABEL.width / 2, y: LABEL.height / 2 }} size={12}>
-              {formatRoundTripUs(roundTripMs * 1_000)}
+              {formatRoundedDuration(roundTripMs * 1_000)}
             </Label>
           </Box>
         );
@@ -113,7 +114,7 @@ function Client({ data, box }: { readonly data: RegionsData; readonly box: Rect 
           {`near ${shortened(placeName(data.clientRegion), 12)}`}
         </Label>
         <Label at={{ x, y: 48 }} size={12} isBold tone={isFailing ? "bad" : "accent"}>
-          {isFailing ? failure : nowUs === null ? "waiting" : `commit ${formatRoundTripUs(nowUs)}`}
+          {isFailing ? failure : nowUs === null ? "waiting" : `commit ${formatRoundedDuration(nowUs)}`}
         </Label>
       </Box>
     </g>

@@ -1,8 +1,8 @@
 /** Groups the nodes by region and zone, and says what an outage has done to the client's writes. */
 
+import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
 import { listed, pluralize } from "../../../engine/base/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import { formatNumber } from "../../../web/widgets/format.ts";
 import { type Level, placeName } from "../model/names.ts";
 import type { NodeRow, RegionsData } from "../view/regions-view.ts";
 
@@ -33,10 +33,6 @@ function titleOf({ level, name }: Domain): string {
 
 export function toggleLabel(domain: Domain): string {
   return `${domain.isDown ? "Restore" : "Take down"} ${titleOf(domain)}`;
-}
-
-export function formatRoundTripUs(us: number): string {
-  return formatNumber(us < 10_000 ? Math.round(us / 100) / 10 : Math.round(us / 1_000), "ms");
 }
 
 /** Null unless writes commit now and have been measured since the last node came or went. */
@@ -77,7 +73,7 @@ export function outcomeOf(data: RegionsData): TopicOutcome {
   if (down === undefined) {
     if (client === "failing")
       return { tone: "warning", text: "All nodes are up, but the client's writes are timing out." };
-    const takes = nowUs === null ? "" : `, which takes ${formatRoundTripUs(nowUs)}`;
+    const takes = nowUs === null ? "" : `, which takes ${formatRoundedDuration(nowUs)}`;
     return {
       tone: "neutral",
       text: `A write commits once a majority of the voters in ${where} has it${takes}.`,
@@ -85,7 +81,10 @@ export function outcomeOf(data: RegionsData): TopicOutcome {
   }
   const kept = `${down}, but ${where} ${regions.length > 1 ? "keep" : "keeps"} the quorum`;
   if (nowUs === null) return { tone: "warning", text: `${kept}: the client's writes are failing over.` };
-  const [now, before] = [formatRoundTripUs(nowUs), formatRoundTripUs(lastHealthy?.latencyUs ?? nowUs)];
+  const [now, before] = [
+    formatRoundedDuration(nowUs),
+    formatRoundedDuration(lastHealthy?.latencyUs ?? nowUs),
+  ];
   return {
     tone: "warning",
     text: `${kept}: a commit takes ${now}${now === before ? "" : ` instead of ${before}`}.`,

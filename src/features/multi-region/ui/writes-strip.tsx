@@ -1,13 +1,14 @@
 /** One bar for each of the last seconds: how long its writes took to commit, or that they timed out. */
 
 import type { ReactNode } from "react";
+import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
 import { translate } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import type { RegionsData } from "../view/regions-view.ts";
 import type { WriteSecond } from "../view/write-history.ts";
 import type { Rect } from "./map-layout.ts";
-import { currentLatencyUs, formatRoundTripUs } from "./regions.ts";
+import { currentLatencyUs } from "./regions.ts";
 
 const SLOTS_MIN = 16;
 const TOP = 36;
@@ -64,7 +65,7 @@ export function WritesStrip({ data, area }: { readonly data: RegionsData; readon
         return <Box key={endS} {...{ at, height }} width={step - 3} radius={2} tone="accent" fill="tint" />;
       })}
       {figures.map(([index, us]) => {
-        const text = `${index === seconds.length - 1 ? "" : "was "}${formatRoundTripUs(us)}`;
+        const text = `${index === seconds.length - 1 ? "" : "was "}${formatRoundedDuration(us)}`;
         const width = CHARACTER_WIDTH * text.length;
         const x = Math.max(width, (index + 1) * step - 3);
         // It stands above all bars that it spans, not only its own.

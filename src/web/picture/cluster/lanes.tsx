@@ -7,7 +7,7 @@ import type {
   PictureQueue,
   PictureRequests,
 } from "../../../analysis/cluster/picture-data.ts";
-import { formatShare } from "../../../analysis/figures/numbers.ts";
+import { percentText } from "../../../engine/base/index.ts";
 import { shortened } from "../../widgets/words.ts";
 import { Control } from "../control.tsx";
 import type { Point } from "../geometry.ts";
@@ -123,7 +123,7 @@ function LaneLabels({
 }: BoxProps & { readonly note: Note | undefined }): ReactNode {
   const [right, y] = [lanes.batchLeft + lanes.batchWidth, height / 2 + 10];
   const length = Math.floor((right - lanes.left) / CHARACTER_WIDTH);
-  const failures = queue?.failedShare ? `${formatShare(queue.failedShare)} fail` : "";
+  const failures = queue?.failedShare ? `${percentText(queue.failedShare)} fail` : "";
   const size =
     queue?.p95Ms == null || (lanes.isNarrow && failures !== "") ? "" : `${queue.concurrency} at a time`;
   const batch =

@@ -92,7 +92,7 @@ function Space({ study, good, ...area }: PartProps): ReactNode {
         tone: "good",
       }}
     >
-      <Label at={{ x: 10, y: 33 }} anchor="start" size={12} tone="neutral">
+      <Label at={{ x: 10, y: 33 }} anchor="start" tone="neutral">
         {parameters.length > 2 ? `2 of ${parameters.length} parameters` : rule}
       </Label>
       <Box
@@ -102,11 +102,11 @@ function Space({ study, good, ...area }: PartProps): ReactNode {
         radius={3}
         tone="quiet"
       />
-      <Label at={{ x: (left + right) / 2, y: bottom + 18 }} size={11} tone="neutral">
+      <Label at={{ x: (left + right) / 2, y: bottom + 18 }} tone="neutral">
         {`${shortened(parameters[0] ?? "", 24)} →`}
       </Label>
       <g transform={`translate(13 ${(top + bottom) / 2}) rotate(-90)`}>
-        <Label at={ORIGIN} size={11} tone="neutral">
+        <Label at={ORIGIN} tone="neutral">
           {`${shortened(parameters[1] ?? "trial", 20)} →`}
         </Label>
       </g>
@@ -197,7 +197,7 @@ interface LossProps extends Pick<Props, "nowUs"> {
 function Loss({ lost, retry, left, right, height, nowUs, xOf, yOf }: LossProps): ReactNode {
   const end = { x: xOf(lost.endedUs ?? nowUs), y: yOf(lost.worker) };
   const note = (y: number, text: string, tone: "bad" | "good"): ReactNode => (
-    <Label at={{ x: Math.min(right - 96, Math.max(left + 60, end.x)), y }} size={12} tone={tone} isBold>
+    <Label at={{ x: Math.min(right - 96, Math.max(left + 60, end.x)), y }} tone={tone} isBold>
       {text}
     </Label>
   );

@@ -3,8 +3,8 @@
 import { csvTable } from "../../../../analysis/exports/csv.ts";
 import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
 import { formatSeconds, formatVariableValue } from "../../../../analysis/figures/numbers.ts";
-import { listed, listedUpTo } from "../../../../engine/base/index.ts";
-import { formatCount, formatNumber, formatShare, unbroken } from "../../../../web/widgets/format.ts";
+import { listed, listedUpTo, percentText } from "../../../../engine/base/index.ts";
+import { formatCount, formatNumber, unbroken } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { Board, NodeLane, NodeRole, Row, Span } from "../../view/telemetry/assigns.ts";
 
@@ -27,7 +27,7 @@ export function figureText(
   if (variable && value !== null) return variable.categories?.[value] ?? formatVariableValue(value);
   if (figure) return FIGURES[figure].format(value !== null && unit === "%" ? value / 100 : value);
   if (unit === "latency") return FIGURES.latency.format(value);
-  if (unit === "share") return formatShare(value);
+  if (unit === "share") return percentText(value);
   return unit === "count" ? formatCount(value) : formatNumber(value, unit);
 }
 

@@ -46,7 +46,7 @@ export function Heading({
       <Label at={{ x, y: 12 }} size={size} isBold>
         {fitted(shown.change, canvas.width - 10, size)}
       </Label>
-      <Label at={{ x, y: 32 }} tone="neutral" size={12}>
+      <Label at={{ x, y: 32 }} tone="neutral">
         {`proposal ${shown.number}, by ${proposerText(shown.by)}`}
       </Label>
     </>

@@ -260,7 +260,7 @@ function Rounds({
   return (
     <>
       {lines.map((line, row) => (
-        <Label key={line} at={{ x: left - 10, y: 65 + 16 * row }} anchor="end" size={12} tone="neutral">
+        <Label key={line} at={{ x: left - 10, y: 65 + 16 * row }} anchor="end" tone="neutral">
           {line}
         </Label>
       ))}

@@ -132,7 +132,7 @@ function Cluster(props: ClusterProps): ReactNode {
           <g key={voter.agent}>
             <VoterShape {...{ voter, at, radius, isRepresentative, controlOf }} />
             {voter.fault === "silent" && radius >= 12 && (
-              <Label at={{ x: at.x, y: at.y + 1.2 * radius + 6 }} size={12} tone="warning" isBold>
+              <Label at={{ x: at.x, y: at.y + 1.2 * radius + 6 }} tone="warning" isBold>
                 silent
               </Label>
             )}
@@ -217,10 +217,10 @@ function Handover({
 }): ReactNode {
   return (
     <>
-      <Label at={at} size={12} isBold>
+      <Label at={at} isBold>
         handover
       </Label>
-      <Label at={{ x: at.x, y: at.y + gap }} size={11}>{`after ${wait}`}</Label>
+      <Label at={{ x: at.x, y: at.y + gap }}>{`after ${wait}`}</Label>
     </>
   );
 }

@@ -1,8 +1,8 @@
 /** The PBFT page: who claims what for one request, with the message sequence and the tables below. */
 
 import type { ReactNode } from "react";
+import { formatDuration } from "../../../../analysis/figures/numbers.ts";
 import { percentText } from "../../../../engine/base/index.ts";
-import { formatUs } from "../../../../host/format.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { MessageSequence } from "../../../../web/parts/message-sequence.tsx";
 import { Card, Page } from "../../../../web/parts/page.tsx";
@@ -29,7 +29,7 @@ const REQUEST_COLUMNS: readonly Column<RequestRow>[] = [
   {
     title: "Latency",
     value: (row) => row.waitedUs,
-    render: ({ waitedUs }) => (waitedUs === null ? "–" : formatUs(waitedUs)),
+    render: ({ waitedUs }) => (waitedUs === null ? "–" : formatDuration(waitedUs)),
     numeric: true,
   },
   { title: "Messages", value: (row) => row.messages, numeric: true },

@@ -1,6 +1,7 @@
 /** The market page: an auction's last round, or a continuous exchange. The user can change the rule and how agents bid. */
+
 import { type ReactNode, useMemo } from "react";
-import { formatShare } from "../../../../analysis/figures/numbers.ts";
+import { percentText } from "../../../../engine/base/index.ts";
 import type { MetricSeries } from "../../../../host/assigns/views.ts";
 import { ChartGroup } from "../../../../web/charts/chart-group.tsx";
 import type { PageProps } from "../../../../web/page.ts";
@@ -64,7 +65,7 @@ export function PageComponent(page: Props): ReactNode {
       <PageTopic of={topicOf} page={page} controls={<Controls {...page} />} />
       <Details title="Agents and their strategies">
         {round && (
-          <p className="part-lead">{`${roundSentence(round)} Fairness (Jain's index): ${formatShare(round.jainIndex)}.`}</p>
+          <p className="part-lead">{`${roundSentence(round)} Fairness (Jain's index): ${percentText(round.jainIndex)}.`}</p>
         )}
         {exchange ? (
           <TraderTable {...{ exchange, selection, select, act }} />

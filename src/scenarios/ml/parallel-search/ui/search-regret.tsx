@@ -2,8 +2,9 @@
  * What the best value of each team loses against the optimum, trial by trial: one step line a team, and the level from which
  * on a value is as good as found. As a table too.
  */
+
 import { useMemo } from "react";
-import { formatShare } from "../../../../analysis/figures/numbers.ts";
+import { percentText } from "../../../../engine/base/index.ts";
 import { ChartFigure } from "../../../../web/charts/chart-figure.tsx";
 import type { XyData } from "../../../../web/charts/chart-types.ts";
 import { ValueTable } from "../../../../web/charts/value-table.tsx";
@@ -61,7 +62,7 @@ function regretData(teams: Teams, colourOf: RegretProps["colourOf"]): XyData {
   );
   return {
     x: { title: "trial", domain: [0, trials] },
-    y: { domain: [0, 1], ticks: [0, 0.5, 1], format: (regret) => (regret === 0 ? "0" : formatShare(regret)) },
+    y: { domain: [0, 1], ticks: [0, 0.5, 1], format: (regret) => (regret === 0 ? "0" : percentText(regret)) },
     series: teams.map(([team, { regrets }], index) => ({
       id: team,
       label: TEAM_TITLES[team] ?? team,
@@ -81,7 +82,7 @@ function RegretTable({ teams }: { readonly teams: Teams }) {
     String(row),
     ...teams.map(([, { regrets }]) => {
       const regret = regrets[row - 1];
-      return regret === undefined ? "–" : formatShare(regret);
+      return regret === undefined ? "–" : percentText(regret);
     }),
   ]);
   const columns = ["after trial", ...teams.map(([team]) => TEAM_TITLES[team] ?? team)];
