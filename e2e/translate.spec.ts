@@ -50,3 +50,22 @@ for (const [name, address, button, joinsText] of [
     // Text that has not changed stays translated.
     await expect(main.locator("font").first()).toBeAttached();
   });
+
+test("a chapter's figure stays current under a translator", async ({ page }) => {
+  const figure = page.getByRole("region", { name: "Figure 1.1" });
+  const readAt = async (key: string, seconds: string): Promise<string> => {
+    await figure.getByRole("slider").first().press(key);
+    await expect(figure.getByRole("status", { name: "Virtual time" })).toHaveText(`t ${seconds} s`);
+    return figure.locator(".topic-outcome").innerText();
+  };
+  await page.goto("./#/course/processes");
+  await expect(page.locator("#still")).toHaveCount(0);
+  await figure.getByRole("button", { name: "Pause the server for 4 s" }).click();
+  const [last, first] = [await readAt("End", "8.500"), await readAt("Home", "2.000")];
+  expect(last).not.toBe(first);
+  await translate(page, true);
+  expect(await readAt("End", "8.500")).toBe(last);
+  await translate(page, false);
+  expect(await readAt("Home", "2.000")).toBe(first);
+  await expect(page.locator(".chapter h1 font")).toBeAttached();
+});
