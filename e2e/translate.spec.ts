@@ -60,6 +60,7 @@ test("a chapter's figure stays current under a translator", async ({ page }) => 
   };
   await page.goto("./#/course/processes");
   await expect(page.locator("#still")).toHaveCount(0);
+  await figure.scrollIntoViewIfNeeded();
   await figure.getByRole("button", { name: "Pause the server for 4 s" }).click();
   const [last, first] = [await readAt("End", "8.500"), await readAt("Home", "2.000")];
   expect(last).not.toBe(first);
