@@ -35,3 +35,23 @@ export function evaluationsIn(transcript: readonly ConsoleLine[]): ReadonlyMap<s
   }
   return evaluations;
 }
+
+/** The entries that run a cell. As in Livebook, the cells that lead to it run first if they have not yet. */
+export function entriesThrough(
+  cell: Cell,
+  cells: readonly Cell[],
+  evaluations: ReadonlyMap<string, Evaluation>,
+): readonly string[] {
+  const entries = [entryOf(cell)];
+  // A long transcript has lost its first entries, so a later cell that has run also vouches for those that lead to it.
+  const done = new Set<number>();
+  for (const one of cells.toReversed())
+    if (done.has(one.number) || evaluations.has(entryOf(one))) done.add(one.number).add(one.after);
+  for (
+    let one = cells[cell.after - 1];
+    one !== undefined && !done.has(one.number);
+    one = cells[one.after - 1]
+  )
+    entries.unshift(entryOf(one));
+  return entries;
+}

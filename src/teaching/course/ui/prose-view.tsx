@@ -1,4 +1,4 @@
-/** A chapter's prose. Its text only ever becomes text nodes. */
+/** The prose of a chapter or a notebook. Its text only ever becomes text nodes. */
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
 import type { ReactNode } from "react";
@@ -24,7 +24,6 @@ function Part({
   readonly part: Inline;
   readonly beginsSentence: boolean;
 }): ReactNode {
-  const { chapter } = useChapter();
   if (!("parts" in part)) return part.kind === "code" ? <code>{part.text}</code> : part.text;
   const words = <Words parts={part.parts} />;
   switch (part.kind) {
@@ -36,7 +35,7 @@ function Part({
       return words;
     case "reference":
       if (part.parts.length > 0) return words;
-      return `${beginsSentence ? "Figure" : "figure"}\u00a0${figureNumber(chapter, part.figure)}`;
+      return <FigureName word={beginsSentence ? "Figure" : "figure"} id={part.figure} />;
     case "link":
       return (
         <a href={part.href} {...(!part.href.startsWith("#") && { target: "_blank", rel: "noreferrer" })}>
@@ -44,6 +43,10 @@ function Part({
         </a>
       );
   }
+}
+
+function FigureName({ word, id }: { readonly word: string; readonly id: string }): ReactNode {
+  return `${word}\u00a0${figureNumber(useChapter().chapter, id)}`;
 }
 
 /** A course list renumbers the chapters, so the words "chapter 4" follow their link. */

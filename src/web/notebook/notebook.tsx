@@ -1,0 +1,137 @@
+/** A Livebook notebook: its text, and its cells with the console's answers to them. */
+
+// biome-ignore-all lint/suspicious/noArrayIndexKey: the blocks of one text have no other identity
+import { memo, type ReactNode, useMemo } from "react";
+import type { ConsoleLine } from "../../host/assigns/console.ts";
+import { ElixirCode } from "../../teaching/course/ui/elixir-code.tsx";
+import { ProseView, Words } from "../../teaching/course/ui/prose-view.tsx";
+import { Button } from "../widgets/button.tsx";
+import { type Evaluation, entriesThrough, entryOf, evaluationsIn } from "./cell-entries.ts";
+import { notebookProse, notebookTitle } from "./notebook-prose.ts";
+import { type Cell, type NotebookBlock, readNotebook } from "./read-notebook.ts";
+import "./notebook.css";
+
+interface NotebookProps {
+  readonly fileName: string;
+  readonly text: string;
+  /** The console's transcript. */
+  readonly lines: readonly ConsoleLine[];
+  readonly runEntries: (texts: readonly string[]) => Promise<unknown>;
+}
+
+export function Notebook({ fileName, text, lines, runEntries }: NotebookProps): ReactNode {
+  const blocks = useMemo(() => readNotebook(fileName, text), [fileName, text]);
+  const evaluations = useMemo(() => evaluationsIn(lines), [lines]);
+  if (!blocks.ok)
+    return (
+      <p className="notebook" role="alert">
+        {blocks.error}
+      </p>
+    );
+  const cells = blocks.value.filter((block) => block.kind === "cell");
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
+    <section key={fileName} className="notebook" aria-label="Notebook" tabIndex={0}>
+      {blocks.value.map((block, index) =>
+        block.kind === "cell" ? (
+          <CellView
+            key={index}
+            cell={block}
+            evaluation={evaluations.get(entryOf(block))}
+            onRun={() => void runEntries(entriesThrough(block, cells, evaluations))}
+          />
+        ) : (
+          <Text key={index} block={block} />
+        ),
+      )}
+    </section>
+  );
+}
+
+const Code = memo(ElixirCode);
+
+const Text = memo(function TextBlock({ block }: { readonly block: NotebookBlock }): ReactNode {
+  switch (block.kind) {
+    case "text":
+      return notebookProse(block.markdown).map((prose, index) => <ProseView key={index} block={prose} />);
+    case "heading": {
+      // Authors skip levels, which screen readers must not meet, so the depth mostly sets the size.
+      const Tag = block.depth <= 2 ? "h2" : "h3";
+      return (
+        <Tag data-depth={block.depth}>
+          <Words parts={notebookTitle(block.markdown)} />
+        </Tag>
+      );
+    }
+    case "details":
+      return (
+        <details>
+          <summary>
+            <Words parts={notebookTitle(block.summary)} />
+          </summary>
+          {block.blocks.map((inner, index) => (
+            <Text key={index} block={inner} />
+          ))}
+        </details>
+      );
+    case "listing":
+      return <Listing {...block} />;
+    case "cell":
+      return null;
+  }
+});
+
+/** The other languages in which Livebook has cells. */
+const CELL_LANGUAGES: ReadonlyMap<string, string> = new Map([
+  ["erlang", "Erlang"],
+  ["python", "Python"],
+]);
+
+function Listing({ language, code }: { readonly language: string; readonly code: string }): ReactNode {
+  const listing = <pre translate="no">{language === "elixir" ? <Code code={code} /> : code}</pre>;
+  if (language === "mermaid")
+    return (
+      <details>
+        <summary>Source of a Mermaid diagram</summary>
+        {listing}
+      </details>
+    );
+  return (
+    <>
+      {CELL_LANGUAGES.has(language) && <small>{CELL_LANGUAGES.get(language)} cells are not run.</small>}
+      {listing}
+    </>
+  );
+}
+
+interface CellProps {
+  readonly cell: Cell;
+  readonly evaluation: Evaluation | undefined;
+  readonly onRun: () => void;
+}
+
+const STATUS_WORDS = { queued: "Queued", running: "Running", lost: "No result", done: "" } as const;
+
+function CellView({ cell, evaluation, onRun }: CellProps): ReactNode {
+  const status = evaluation?.entry.status;
+  return (
+    <article className="notebook-cell" aria-label={`Cell ${cell.number}`} data-status={status}>
+      <div className="notebook-run">
+        <small>{status && STATUS_WORDS[status]}</small>
+        <Button onPress={onRun}>Run cell {cell.number}</Button>
+      </div>
+      <pre translate="no">
+        <Code code={cell.code} />
+      </pre>
+      {evaluation !== undefined && evaluation.lines.length > 0 && (
+        <div className="notebook-answer" translate="no">
+          {evaluation.lines.map((line) => (
+            <pre key={line.id} data-kind={line.kind}>
+              {line.text.replace(/^\n+/, "").trimEnd()}
+            </pre>
+          ))}
+        </div>
+      )}
+    </article>
+  );
+}
