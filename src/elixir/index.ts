@@ -1,5 +1,6 @@
 /** Entry point of `elixir`: Elixir source, compiled to run on the simulated BEAM. */
 
+export { compileSession, declaredApplication, sessionStart } from "./console/session.ts";
 export { diagnose, type Examination } from "./diagnosis/diagnose.ts";
 export { Lines } from "./diagnosis/lines.ts";
 export { SourceFacts } from "./diagnosis/source-facts.ts";

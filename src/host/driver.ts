@@ -65,6 +65,8 @@ export class Driver {
   #legs: Iterator<Seek> | undefined;
   /** Slow motion that waits for its event. A vote is over before the page could answer a frame of it. */
   #awaited: (EventPattern & { readonly speed: number | null }) | undefined;
+  /** The rest of a `fastForward`. */
+  #forward: { readonly times: Iterator<number>; goalUs: number | undefined } | undefined;
   #wantsToPlay: boolean;
   #holds = false;
   #hashesSeconds = false;
@@ -123,7 +125,8 @@ export class Driver {
     return this.#meter.measure(() => {
       this.#isOverBudget = false;
       this.run.hashesSeconds = this.#hashesSeconds && this.#pacer.playing;
-      if (this.#going !== undefined) return this.#go(this.#going);
+      if (this.#going !== undefined) return this.#go(this.#going) || this.#forward !== undefined;
+      if (this.#forward !== undefined) return this.#goForward(SEEK_BUDGET_MS.later);
       if (this.isHashDue) return this.#hashSlice();
       if (!this.#pacer.playing) return false;
       const { run } = this;
@@ -141,7 +144,14 @@ export class Driver {
   command(transport: Transport): string | undefined {
     if (this.#legs !== undefined) return REGROWING;
     this.#usedAtMs = this.#clock();
+    if (transport.kind !== "play") this.#forward = undefined;
     return this.#meter.measure(() => this.#command(transport));
+  }
+
+  /** Goes to each of the times as fast as it can, and then plays or rests as before. Unlike a seek, it admits inputs. */
+  fastForward(times: Iterator<number>): void {
+    this.#forward = { times, goalUs: undefined };
+    if (this.#going === undefined) this.#meter.measure(() => this.#goForward(SEEK_BUDGET_MS.first));
   }
 
   /** Applies an input now, for `forUs` if given. In the past it opens a branch. A paused run advances until it takes effect. */
@@ -287,6 +297,25 @@ export class Driver {
     if (this.#nextLeg()) return true;
     if (this.#wantsToPlay) this.#play();
     return this.#pacer.playing || this.#isHashDue;
+  }
+
+  #goForward(budgetMs: number): boolean {
+    const { run, timeline } = this;
+    const forward = this.#forward;
+    if (forward === undefined) return false;
+    this.#slice(budgetMs, (events) => {
+      forward.goalUs ??= forward.times.next().value;
+      if (forward.goalUs === undefined || run.stopped) {
+        this.#forward = undefined;
+        return 0;
+      }
+      if (timeline.advance(forward.goalUs, events) < events) forward.goalUs = undefined;
+      return events;
+    });
+    if (this.#forward !== undefined) return true;
+    if (this.#pacer.playing) this.#pacer.start(this.#clock(), run.world.nowUs);
+    else this.#pause();
+    return this.#pacer.playing;
   }
 
   #nextLeg(): boolean {

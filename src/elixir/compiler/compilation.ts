@@ -43,7 +43,7 @@ interface OpenFile {
 }
 
 /** A directive, or a call that only configures. */
-function isSetting(ast: Ast): boolean {
+export function isSetting(ast: Ast): boolean {
   if (ast.kind !== "call") return false;
   const { target } = ast;
   const name = isCall(target, ".") ? target.args.map((part) => writtenName(part, "")).join(".") : target;

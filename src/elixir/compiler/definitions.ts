@@ -154,6 +154,7 @@ function sourceFor(
     ...head,
     module: module.name,
     line: scope.line,
+    clauses: source.clauses,
     compiled,
     run: (...args) => compiled()(...args),
   };

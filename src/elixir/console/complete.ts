@@ -6,7 +6,7 @@ import { SPECIAL_FORMS } from "../compiler/expand.ts";
 import { ROW } from "../runtime/console-state.ts";
 import type { Definition, Library, Program } from "../runtime/modules.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
-import { compileHistory, type Directives, type EntrySource, FIRST_DIRECTIVES } from "./entries.ts";
+import { compileHistory, type Directives, directivesAfter, type EntrySource } from "./entries.ts";
 import { type Names, scenarioProgram } from "./natives.ts";
 
 interface Known extends Directives {
@@ -28,7 +28,7 @@ function knownOn(node: Node, library: Library, parse: Parse): Known {
   const entries = compileHistory((row(ROW.history) ?? []) as readonly EntrySource[], base, parse);
   const names = node.names.has(CONSOLE_SERVER) ? (row(ROW.session) as Names | undefined) : undefined;
   return {
-    ...(entries[names?.[1] ?? -1]?.directives ?? FIRST_DIRECTIVES),
+    ...directivesAfter(names?.[1] ?? -1, entries, base),
     program: entries.at(-1)?.program ?? base,
     library,
     variables: names?.[0] ?? [],

@@ -17,6 +17,7 @@ import { withConsoleLimit } from "../runtime/execution.ts";
 import type { Program } from "../runtime/modules.ts";
 import { ANY, type Ast, call, literal, remote, tuple, type Variable } from "../syntax/ast.ts";
 import { CompileError } from "../syntax/compile-error.ts";
+import type { SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 
 /** The modules that every console imports. An extension may define the second. */
@@ -25,7 +26,7 @@ const CONSOLE_IMPORTS = ["Elixir.IEx.Helpers", "Elixir.IEx.ExtraHelpers"];
 /** The key in the evaluator's dictionary under which an entry finds the values of its variables. */
 const VALUES_KEY = "$iex_values";
 
-/** `after` is the index in the history of the entry whose aliases and imports it starts with, or -1. */
+/** `after` is the index in the history of the entry whose aliases and imports it starts with, -1 for none, or an `afterScript`. */
 export type EntrySource = readonly [
   number: number,
   text: string,
@@ -35,14 +36,34 @@ export type EntrySource = readonly [
 
 export type Directives = Pick<Scope, "aliases" | "imports" | "requires">;
 
-export const FIRST_DIRECTIVES: Directives = {
+const importing = (modules: readonly string[]): Directives => ({
   aliases: new Map(),
-  imports: [KERNEL, ...CONSOLE_IMPORTS].map((module) => ({
+  imports: [KERNEL, ...modules].map((module) => ({
     module,
     accepts: ({ name }) => module === KERNEL || !name.startsWith("_"),
   })),
-  requires: ["Elixir.Application", KERNEL, ...CONSOLE_IMPORTS],
-};
+  requires: ["Elixir.Application", KERNEL, ...modules],
+});
+
+const FIRST_DIRECTIVES = importing(CONSOLE_IMPORTS);
+const SESSION_DIRECTIVES = importing(["Elixir.IEx.Helpers", "Elixir.IEx.SessionHelpers"]);
+
+/** A file that a session's console evaluates like an entry. It begins without variables. */
+export interface Script extends Pick<Entry, keyof Compiled | "variables" | "directives"> {
+  readonly source: SourceFile;
+}
+
+/** By the program that a session's nodes begin with. Other programs are absent. */
+export const SESSION_SCRIPTS = new WeakMap<Program, readonly Script[]>();
+
+/** The `after` that means the script with this index, and the reverse. */
+export const afterScript = (index: number): number => -2 - index;
+
+export function directivesAfter(after: number, entries: readonly Entry[], base: Program): Directives {
+  const scripts = SESSION_SCRIPTS.get(base);
+  const last = entries[after] ?? scripts?.[afterScript(after)];
+  return last?.directives ?? (scripts === undefined ? FIRST_DIRECTIVES : SESSION_DIRECTIVES);
+}
 
 /** Its `main` returns `{result, values}`, with the values of `variables`. */
 export interface Entry extends Compiled {
@@ -64,15 +85,29 @@ const compiled = new Map<string, Entry | CompileError>();
 const variableNamed = (name: string): Variable => ({ ...ANY, name });
 
 /** Returns the variables that exist afterwards. Those that macros have made are left out. */
-function compileBody(scope: Scope, ast: Ast, variables: readonly string[]): string[] {
+function compileBody(scope: Scope, ast: Ast, valuesPattern: Ast): string[] {
   const { builder } = scope;
-  scope.value(
-    call("=", [tuple(...variables.map(variableNamed)), remote("erlang", "erase", [literal(VALUES_KEY)])]),
-  );
+  scope.value(call("=", [valuesPattern, remote("erlang", "erase", [literal(VALUES_KEY)])]));
   const result = builder.named(scope.value(ast));
   const kept = scope.visible().filter(({ key, variable }) => key === keyOf(variableNamed(variable.name)));
   builder.add({ kind: "exit", code: `return [${result},[${kept.map(({ operand }) => operand).join(",")}]]` });
   return kept.map(({ variable }) => variable.name);
+}
+
+/** A last line that only keeps `elixir` from ending would keep the console from answering. */
+const KEEP_ALIVE = /^(Process|:timer)\.sleep\(:infinity\)\s*(?![\s\S])/m;
+
+/** Every thread compiles it with the scenario, so its closures need no `origin`. Throws a `CompileError`. */
+export function compileScript(source: SourceFile, base: Program, parse: Parse): Script {
+  let variables: readonly string[] = [];
+  let directives = SESSION_DIRECTIVES;
+  const text = source.text.replace(KEEP_ALIVE, "");
+  const result = compileSource({ ...source, text }, parse, base, (scope, ast) => {
+    Object.assign(scope, directives);
+    variables = compileBody(scope, ast, ANY);
+    directives = { aliases: scope.aliases, imports: scope.imports, requires: scope.requires };
+  });
+  return { ...result, source, variables, directives };
 }
 
 function compileEntry(
@@ -88,7 +123,7 @@ function compileEntry(
   const result = compileSource(source, parse, base, (scope, ast) => {
     Object.assign(scope, before);
     scope.unit.origin = history;
-    variables = compileBody(scope, ast, given);
+    variables = compileBody(scope, ast, tuple(...given.map(variableNamed)));
     directives = { aliases: scope.aliases, imports: scope.imports, requires: scope.requires };
   });
   const modules = [...result.program.modules].flatMap(([name, one]) =>
@@ -121,7 +156,7 @@ export function compileHistory(
     const key = `${id} ${number} ${text}`;
     let entry = compiled.get(key);
     try {
-      const before = entries[after]?.directives ?? FIRST_DIRECTIVES;
+      const before = directivesAfter(after, entries, base);
       entry ??= withConsoleLimit(() =>
         compileEntry(history.slice(0, index + 1), { ...previous, id }, before, parse),
       );

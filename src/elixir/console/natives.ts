@@ -1,6 +1,13 @@
 /** The native half of `:elixir_console` (library/console/server.ex). */
 
-import { type Code, type Context, emit, type Term } from "../../engine/kernel/index.ts";
+import {
+  type Code,
+  type Context,
+  emit,
+  markConsoleProcess,
+  Pid,
+  type Term,
+} from "../../engine/kernel/index.ts";
 import {
   CONSOLE_EVENT,
   CONSOLE_TABLE,
@@ -9,6 +16,7 @@ import {
   EVALUATOR_LABEL,
 } from "../../engine/world/console.ts";
 import type { NativeModule } from "../natives/native-module.ts";
+import { CHANGE_KINDS, changeCode, withChanges } from "../runtime/code-changes.ts";
 import { CONSOLE_PROGRAMS, countUp, ROW, transcribe } from "../runtime/console-state.ts";
 import { NODE_STORE, putStored } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
@@ -18,9 +26,16 @@ import { spawnable } from "../runtime/processes.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import { stringOf, textOf } from "../terms/binaries.ts";
-import { type Binary, moduleText } from "../terms/kinds.ts";
-import { listOf } from "../terms/lists.ts";
-import { compileHistory, type Entry, type EntrySource } from "./entries.ts";
+import { type Binary, moduleText, type Tuple } from "../terms/kinds.ts";
+import { EMPTY, listOf } from "../terms/lists.ts";
+import {
+  afterScript,
+  compileHistory,
+  type Entry,
+  type EntrySource,
+  type Script,
+  SESSION_SCRIPTS,
+} from "./entries.ts";
 
 /** What the next entry starts with: the names of the variables, and the `after` of an `EntrySource`. */
 export type Names = readonly [variables: readonly string[], after: number];
@@ -31,6 +46,11 @@ export const EXTENSION = "console_extension";
 /** What the first entry builds on: the scenario's own modules, and those of the extension that it does not define. */
 export function scenarioProgram(code: Code): Program {
   const own = (code.get(ELIXIR)?.callbacks as Settings | undefined)?.program ?? EMPTY_PROGRAM;
+  // A session's console starts before any extension is loaded, so it has none.
+  if (SESSION_SCRIPTS.has(own)) {
+    CONSOLE_PROGRAMS.set(own.id, own);
+    return own;
+  }
   const added = (code.get(EXTENSION)?.callbacks as Program | undefined) ?? EMPTY_PROGRAM;
   const id = `${added.id}+${own.id}`;
   const program = CONSOLE_PROGRAMS.get(id) ?? {
@@ -59,6 +79,31 @@ function warningsOf({ replaced, modules, warnings }: Entry): Term {
   return listOf(texts.map(stringOf));
 }
 
+CHANGE_KINDS.set("console", ({ modules, unchanged }, ...names) => {
+  for (const [name, module] of unchanged?.modules ?? []) if (names.includes(name)) modules.set(name, module);
+  return null;
+});
+
+/** The node's code changes are applied again on top of the entry's program, and must not replace its newer modules. */
+function keepCodeChanges(ctx: Context, { program, modules }: Entry): void {
+  const changed = withChanges(ctx, program);
+  activate(changed);
+  const hidden = modules.filter((name) => changed.modules.get(name) !== program.modules.get(name));
+  if (hidden.length > 0) changeCode(ctx, "console", hidden);
+}
+
+/** As `compile`, for a script of the session. */
+function findScript({ code }: Context, index: number): Term {
+  const scripts = SESSION_SCRIPTS.get(scenarioProgram(code)) ?? [];
+  const { main, variables } = scripts[index] as Script;
+  return ["ok", main, [variables, afterScript(index)] satisfies Names, EMPTY];
+}
+
+function modulesOfFile({ code }: Context, baseName: string): Term {
+  const modules = [...scenarioProgram(code).modules.values()];
+  return listOf(modules.flatMap(({ name, file }) => (`/${file}`.endsWith(`/${baseName}`) ? name : [])));
+}
+
 /** `{:ok, fun, names, warnings}` or `{:error, text}`. The entry's modules are the node's from here on. */
 function compile(ctx: Context, source: EntrySource, parse: Parse): Term {
   const history = [...((ctx.tableGet(CONSOLE_TABLE, ROW.history) ?? []) as readonly EntrySource[]), source];
@@ -76,6 +121,7 @@ function compile(ctx: Context, source: EntrySource, parse: Parse): Term {
     ctx.tablePut(CONSOLE_TABLE, ROW.history, history);
     ctx.tablePut(CONSOLE_TABLE, ROW.program, program.id);
     activate(program);
+    if (SESSION_SCRIPTS.has(scenarioProgram(ctx.code))) keepCodeChanges(ctx, entry);
   }
   const names: Names = [entry.variables, isKept ? history.length - 1 : source[3]];
   return ["ok", entry.main, names, warningsOf(entry)];
@@ -102,11 +148,27 @@ export function consoleNatives(parse: Parse): NativeModule {
         context().tablePut(CONSOLE_TABLE, ROW.session, names);
         return "ok";
       },
+      /** For suggestions: the values of the variables, as far as they are pids. */
+      "publish_pids/1": (values) => {
+        context().tablePut(
+          CONSOLE_TABLE,
+          ROW.pids,
+          (values as Tuple).map((one) => (one instanceof Pid ? one : null)),
+        );
+        return "ok";
+      },
+      "mark_process/1": (pid) => {
+        markConsoleProcess(pid as Pid);
+        return "ok";
+      },
+      "modules_of_file/1": (name) => modulesOfFile(context(), textOf(name as Binary)),
       /** Its turns cost no time, so that its signals leave at once, as those of a script do. */
       "spawn_evaluator/1": (fun) =>
         context().spawn(spawnable(fun, []), { link: true, label: EVALUATOR_LABEL, costUs: 0 }),
       "compile/3": (number, text, names) =>
-        compile(context(), [Number(number), textOf(text as Binary), ...(names as Names)], parse),
+        typeof text === "number"
+          ? findScript(context(), text)
+          : compile(context(), [Number(number), textOf(text as Binary), ...(names as Names)], parse),
       "compile_origin/1": (history) =>
         compileHistory(history as readonly EntrySource[], scenarioProgram(context().code), parse).length,
     },

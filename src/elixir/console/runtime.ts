@@ -26,7 +26,12 @@ import {
   sendFromOutside,
   spawnFromOutside,
 } from "../../engine/kernel/index.ts";
-import { CONSOLE_SERVER, CONSOLE_TABLE, type ConsoleRuntime } from "../../engine/world/console.ts";
+import {
+  CONSOLE_SERVER,
+  CONSOLE_TABLE,
+  type ConsoleRuntime,
+  consoleSessionOf,
+} from "../../engine/world/console.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { CALLS_MAX } from "../runtime/execution.ts";
 import { EMPTY_PROGRAM, type Library, type Program } from "../runtime/modules.ts";
@@ -36,13 +41,14 @@ import { stringOf } from "../terms/binaries.ts";
 import { complete } from "./complete.ts";
 import { EXTENSION } from "./natives.ts";
 
-const running = (name: string): Mfa => spawnable(externalFun("elixir_console", name, 0), []);
+const running = (name: string, module = "elixir_console"): Mfa => spawnable(externalFun(module, name, 0), []);
 
 function evaluate(nodes: readonly Node[], own: Node, text: string, inputSeq: number): void {
   for (const node of nodes) node.hasConsole = true;
+  const server = running("serve", consoleSessionOf(own) && "elixir_session");
   if (!own.names.has(CONSOLE_SERVER))
     markConsoleProcess(
-      spawnFromOutside(own, running("serve"), { label: "IEx.Server", name: CONSOLE_SERVER }, inputSeq),
+      spawnFromOutside(own, server, { label: "IEx.Server", name: CONSOLE_SERVER }, inputSeq),
     );
   for (const node of nodes)
     if (node.up && !node.paused && !(node.names.has(REX) && node.tables.has(CONSOLE_TABLE)))

@@ -47,6 +47,8 @@ export interface Application {
   readonly nodes: number;
   /** The OTP applications that each node starts. */
   readonly names: readonly string[];
+  /** The calls that were guessed, such as `Cache.start_link([])`, because nothing says what to start. */
+  readonly guesses: readonly string[];
   readonly checkers: readonly Checker[];
   /** What was left out, warned of or assumed, as sentences. */
   readonly notes: readonly string[];
@@ -97,7 +99,10 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
       refuse(
         `${name}/${arity}: an invariant is one public function with no argument, or with one for its memory`,
       );
-  const started = ((itemsOf(guessed) ?? []) as string[]).map(moduleText).join(", ");
+  const roots = (itemsOf(guessed) ?? []) as string[];
+  const started = roots.map(moduleText).join(", ");
+  const startOf = (name: string): string =>
+    `${moduleText(name)}.start_link(${program.modules.get(name)?.functions.has("start_link/1") ? "[]" : ""})`;
   return {
     code: (settings) => [...createElixirCode({ program, callsMax: CALLS_MAX, ...settings }).values()],
     simulation: simulation as string | null,
@@ -107,6 +112,7 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
         : spawnable(externalFun(APPLICATION, "boot_with_variables", 3), [variables, main, plan]),
     nodes,
     names,
+    guesses: roots.map(startOf),
     checkers: [applicationRuns, ...invariants.map((one) => checkerOf(one, program))],
     notes: [
       ...project.notes,

@@ -43,6 +43,8 @@ export interface ProjectOptions {
   /** `Mix.env()`; default `dev`. Only in `test` are test/test_helper.exs and the files `…_test.exs` compiled. */
   readonly environment?: "dev" | "test" | "prod";
   readonly base?: Program;
+  /** Given for a session: the files that its console evaluates, and that are left out here. */
+  readonly scripts?: readonly string[];
 }
 
 /** Its `main` loads the configuration and the applications, and evaluates the top-level expressions. It starts no application. */
@@ -206,14 +208,17 @@ function readManifest(bundle: readonly ProjectFile[]): Manifest | undefined {
 export function compileProject(
   bundle: readonly ProjectFile[],
   parse: Parse,
-  { environment = "dev", base = EMPTY_PROGRAM }: ProjectOptions = {},
+  { environment = "dev", base = EMPTY_PROGRAM, scripts }: ProjectOptions = {},
 ): CompiledProject {
   const manifest = readManifest(bundle);
   const disk = new ProjectDisk(bundle, manifest);
-  const sources = bundle.filter(isSource);
+  for (const file of scripts ?? []) disk.noteSource(file);
+  const sources = bundle.filter((one) => isSource(one) && !scripts?.includes(one.file));
   // Loose files do not say which folder their paths begin in.
   const files = environment === "test" && manifest === undefined ? withoutRequiredFiles(sources) : sources;
-  const salt = [environment, manifest?.main ?? [], manifest?.tests ?? []].flat().join(" ");
+  const salt = [environment, manifest?.main ?? [], manifest?.tests ?? [], scripts ? "iex" : []]
+    .flat()
+    .join(" ");
   const id =
     disk.recordedId() ?? digestOf([base.id, salt, ...files.flatMap(({ file, text }) => [file, text])]);
   const compilation = new Compilation(id, parse, base);

@@ -16,6 +16,7 @@ export const ROW = {
   program: "program",
   history: "history",
   session: "session",
+  pids: "pids",
   facts: "facts",
 } as const;
 

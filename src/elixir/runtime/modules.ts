@@ -17,6 +17,13 @@ import { noteUnsupported, raiseUnsupported } from "./unsupported.ts";
 
 export type DefinitionKind = "def" | "defp" | "defmacro" | "defmacrop";
 
+/** A clause of a function, before its macros are expanded. */
+export interface WrittenClause {
+  readonly patterns: readonly Ast[];
+  readonly guard: Ast | undefined;
+  readonly body: Ast;
+}
+
 export interface Definition {
   readonly module: string;
   readonly name: string;
@@ -24,6 +31,7 @@ export interface Definition {
   readonly kind: DefinitionKind;
   /** Of its first clause. A native function has none. */
   readonly line?: number;
+  readonly clauses?: readonly WrittenClause[];
   /** Compiles the function when it is first called. */
   run: Code;
   /** Compiles it now, unless that was done. */

@@ -72,6 +72,23 @@ export interface ConsoleRuntime {
   readonly complete: (node: Node, text: string) => Completions;
 }
 
+/** The kernel module whose callbacks are a `ConsoleSession`. */
+export const CONSOLE_SESSION = "console_session";
+
+/** What is known of a run that does what `iex -S mix` does. Its consoles start with their nodes. */
+export interface ConsoleSession {
+  /** The texts of the first node's first entries, each of which stands for a script. */
+  readonly scriptEntries: readonly string[];
+  /** The paths of the user's source files. */
+  readonly files: ReadonlySet<string>;
+  /** Likely next calls, after these entries have succeeded. It does not touch the node. */
+  readonly suggest: (node: Node, entries: readonly string[]) => readonly string[];
+}
+
+export function consoleSessionOf({ code }: { readonly code: Code }): ConsoleSession | undefined {
+  return code.get(CONSOLE_SESSION)?.callbacks as ConsoleSession | undefined;
+}
+
 let installed: ConsoleRuntime | undefined;
 
 export function installConsole(runtime: ConsoleRuntime): void {

@@ -13,9 +13,16 @@ export interface ConsoleAssigns {
   /** An entry has been given and has no result yet. */
   readonly isWaiting: boolean;
   readonly examples: readonly ConsoleExample[];
+  /** In a session, in place of examples: likely next calls. An argument may be a placeholder. */
+  readonly suggestions: readonly string[];
 }
 
-export type ConsoleLine = TranscriptLine;
+export interface ConsoleLine extends TranscriptLine {
+  /** An entry that stands for a session's script. No input has given it. */
+  readonly isScript?: boolean;
+  /** The line of a session's source that an error, a warning or a crash report names first. */
+  readonly place?: { readonly file: string; readonly line: number };
+}
 
 export interface ConsoleExample {
   readonly title: string;

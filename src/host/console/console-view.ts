@@ -3,10 +3,12 @@
 import { nextEntryNumber, readTranscript } from "../../analysis/console/transcript.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Node } from "../../engine/kernel/index.ts";
+import { consoleSessionOf } from "../../engine/world/console.ts";
 import type { ConsoleExample, ConsoleLine } from "../assigns/console.ts";
 import { type LiveView, textParam } from "../live-view.ts";
 import { examplesFor } from "./examples.ts";
 import { isWaiting } from "./requests.ts";
+import { createSuggester, withSource } from "./session-lines.ts";
 
 /**
  * Entries, results and writes that the page shows.
@@ -25,6 +27,7 @@ const EXAMPLES_EVERY_US = 1_000_000;
 
 export function createConsoleView(): LiveView<"console"> {
   let found = { key: "", examples: [] as readonly ConsoleExample[] };
+  const suggest = createSuggester();
   return {
     name: "console",
     render(run, _driving, params) {
@@ -32,7 +35,8 @@ export function createConsoleView(): LiveView<"console"> {
       const node = nodeFor(run, textParam(params, "node"));
       const transcript = readTranscript(nodes, node);
       const lines = newest(transcript.lines);
-      const hasExamples = lines.length === 0 || params["examples"] === true;
+      const hasExamples =
+        consoleSessionOf(node) === undefined && (lines.length === 0 || params["examples"] === true);
       const key = `${node.name} ${node.names.size} ${Math.floor(nowUs / EXAMPLES_EVERY_US)}`;
       if (hasExamples && key !== found.key) found = { key, examples: examplesFor(node) };
       return {
@@ -41,11 +45,12 @@ export function createConsoleView(): LiveView<"console"> {
           name,
           status: up ? (paused ? "paused" : "up") : "down",
         })),
-        lines: joinOutput(lines),
+        lines: withSource(joinOutput(lines), node),
         hasEarlierLines: lines.length < transcript.lines.length,
         nextNumber: nextEntryNumber(node),
         isWaiting: isWaiting(run, node, transcript),
         examples: hasExamples ? found.examples : [],
+        suggestions: suggest(node, transcript.lines),
       };
     },
   };

@@ -4,7 +4,7 @@ import { readTranscript, type Transcript } from "../../analysis/console/transcri
 import type { Run } from "../../analysis/run/run.ts";
 import { err, ok } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
-import type { Completions } from "../../engine/world/console.ts";
+import { type Completions, consoleSessionOf } from "../../engine/world/console.ts";
 import type { Driver } from "../driver.ts";
 import { loadConsole } from "../load-console.ts";
 import type { Reply } from "../protocol.ts";
@@ -21,11 +21,46 @@ export function isWaiting({ notes }: Run, node: Node, { lines, unfinished }: Tra
   return unfinished > 0 || (node.up && isOnItsWay);
 }
 
-/** Moves a paused run on until the console has answered, by 100 ms at most. True if the run must play for the answer. */
+/**
+ * Virtual time that the Playground skips for one entry. An entry that waits longer goes on at the run's speed.
+ *
+ * @limit Console
+ */
+const SKIPPED_MAX_US = 65_000_000;
+/** Applications start within this time, unless they wait. */
+const START_US = 5_000;
+const SKIP_STEP_US = 1_000;
+
+/** The times to go to, one after another, until the console has answered all its entries or can get no further. */
+function* timesToAnswer(run: Run, node: Node): Generator<number> {
+  const { world } = run;
+  yield Math.max(world.nowUs + SKIP_STEP_US, START_US);
+  for (;;) {
+    const transcript = readTranscript(world.nodes, node);
+    if (!isWaiting(run, node, transcript)) return;
+    const running = transcript.lines.find(({ status }) => status === "running");
+    const answer = transcript.lines.findLast(({ kind }) => kind === "result" || kind === "error");
+    const sinceUs = Math.max(running?.atUs ?? 0, answer?.atUs ?? 0);
+    // Steps grow with the wait, so that a busy run needs few of them.
+    const stepUs = Math.max(SKIP_STEP_US, Math.floor((world.nowUs - sinceUs) / 50));
+    const nextUs = Math.max(world.nextTimeUs(), world.nowUs + stepUs);
+    if (nextUs > sinceUs + SKIPPED_MAX_US) return;
+    yield nextUs;
+  }
+}
+
+/**
+ * Moves a paused run on until the console has answered, by 100 ms at most. A session skips its waits, also while it plays.
+ * True if the answer is still to come.
+ */
 export function stepToAnswer(driver: Driver, nodeName: string): Reply<boolean> {
   const { run } = driver;
   const node = run.world.nodes.find(({ name }) => name === nodeName);
   const { playing, seekPercent } = driver.driving();
+  if (node !== undefined && consoleSessionOf(node) !== undefined) {
+    driver.fastForward(timesToAnswer(run, node));
+    return ok(isWaiting(run, node, readTranscript(run.world.nodes, node)));
+  }
   if (node === undefined || playing || seekPercent !== null) return ok(false);
   for (const us of STEPS_US) {
     driver.command({ kind: "step_time", us });

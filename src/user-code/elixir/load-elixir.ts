@@ -12,6 +12,7 @@ import {
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { isSource, isTestBundle, whyTooMuch } from "../../elixir/project/files.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
+import { isSessionFile, sourceFileName } from "../../host/session-file.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { adaptScenario } from "../../platform/cluster/index.ts";
 import type { Solver } from "../../teaching/labs/model/lab.ts";
@@ -22,6 +23,7 @@ import { codeReadOf } from "./code-read.ts";
 import { platformScenario } from "./platform-scenario.ts";
 import { elixirPolicyScenario } from "./policy-scenario.ts";
 import { processNamesOf } from "./process-names.ts";
+import { sessionScenario } from "./session-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
 /** Its message begins with the place of the first problem: a file of the bundle, and that file's own line. */
@@ -51,8 +53,10 @@ export async function withElixir<T>(
 
 /** Rejects with a `CodeError`. */
 export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
-  const { fileName } = code;
-  return withElixir(code, (elixir, files) => {
+  const fileName = sourceFileName(code.fileName);
+  return withElixir({ ...code, fileName }, (elixir, files) => {
+    const session = isSessionFile(code.fileName) ? sessionScenario(elixir, files, fileName) : undefined;
+    if (session !== undefined) return session;
     if (isTestBundle(files)) return testScenario(compileTests(elixir, files), fileName);
     const project = elixir.compileProject(files);
     const lab = solutionOf(project, fileName)?.lab;

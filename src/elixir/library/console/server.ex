@@ -86,7 +86,7 @@ defmodule :elixir_console do
     %{state | evaluator: nil, running: nil}
   end
 
-  defp start_evaluator(server) do
+  def start_evaluator(server) do
     Process.put(:iex_evaluator, true)
     await_entry(server)
   end

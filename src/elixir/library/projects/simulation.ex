@@ -51,7 +51,7 @@ defmodule :elixir_application do
   defp behaviour?(module, behaviour),
     do: behaviour in List.flatten(Keyword.get_values(module.__info__(:attributes), :behaviour))
 
-  defp app_of(module), do: module |> Module.split() |> hd() |> Macro.underscore() |> String.to_atom()
+  def app_of(module), do: module |> Module.split() |> hd() |> Macro.underscore() |> String.to_atom()
 
   # The supervisors that no other one starts, or without any, all servers.
   defp roots(modules) do
@@ -164,13 +164,13 @@ defmodule :elixir_application do
     kind, reason when kind != :exit -> exit({:crashed, Exception.format(kind, reason, __STACKTRACE__)})
   end
 
-  defp format_start({:bad_return, {_call, {:EXIT, reason}}}), do: Exception.format_exit(reason)
+  def format_start({:bad_return, {_call, {:EXIT, reason}}}), do: Exception.format_exit(reason)
 
-  defp format_start({:bad_return, {{module, _, _}, other}}),
+  def format_start({:bad_return, {{module, _, _}, other}}),
     do: "#{inspect(module)}.start/2 returned a bad value: #{inspect(other)}"
 
-  defp format_start({reason, {_module, :start, _arguments}}), do: Exception.format_exit(reason)
-  defp format_start(reason), do: inspect(reason)
+  def format_start({reason, {_module, :start, _arguments}}), do: Exception.format_exit(reason)
+  def format_start(reason), do: inspect(reason)
 
   defp work(simulation) do
     Process.set_label("workload")

@@ -1,0 +1,56 @@
+/** Opens Elixir source as the Playground does, with the page's loader, driver and views. */
+
+import { provideScenario } from "../../catalog/load-scenario.ts";
+import { ensure } from "../../engine/base/index.ts";
+import type { InputRecord } from "../../engine/world/input.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
+import type { ConsoleAssigns } from "../../host/assigns/console.ts";
+import { createConsoleView } from "../../host/console/console-view.ts";
+import { stepToAnswer } from "../../host/console/requests.ts";
+import { Driver } from "../../host/driver.ts";
+import { loadConsole } from "../../host/load-console.ts";
+import { openSpec } from "../../host/open-spec.ts";
+import { sessionFileName } from "../../host/session-file.ts";
+import { NEW_APPLICATION_RUN } from "../../host/user-code.ts";
+import { scenarioOfElixir } from "../../user-code/elixir/load-elixir.ts";
+import { installScenario } from "../../user-code/install.ts";
+
+interface Options {
+  readonly fileName?: string;
+  readonly parameters?: Parameters;
+  readonly inputs?: readonly InputRecord[];
+  readonly playing?: boolean;
+}
+
+export interface IexSession {
+  readonly driver: Driver;
+  readonly view: () => ConsoleAssigns;
+  /** Gives all entries at once, and returns the text of each answer. */
+  readonly enter: (...texts: readonly string[]) => (string | undefined)[];
+}
+
+export async function openIexSession(
+  text: string,
+  { fileName = "main.exs", parameters, inputs = [], playing = false }: Options = {},
+): Promise<IexSession> {
+  await loadConsole();
+  const { id } = installScenario(await scenarioOfElixir({ fileName: sessionFileName(fileName), text }));
+  const spec = { scenario: id, seed: 1, inputs, parameters: { ...NEW_APPLICATION_RUN, ...parameters } };
+  const opened = await openSpec(spec, (name) => Promise.reject(new Error(name)));
+  provideScenario(undefined);
+  if (!opened.ok) throw new Error(opened.error);
+  const run = opened.value;
+  const driver = new Driver({ run, clock: () => 0, speed: 1, playing, seekUs: 0, untilUs: undefined });
+  const consoleView = createConsoleView();
+  const view = (): ConsoleAssigns => consoleView.render(run, driver.driving(), {});
+  stepToAnswer(driver, "n1");
+  const enter: IexSession["enter"] = (...texts) => {
+    const { nextNumber } = view();
+    for (const one of texts)
+      ensure(driver.act({ kind: "console", target: "n1", text: one }).ok || undefined, "the entry is taken");
+    stepToAnswer(driver, "n1");
+    const answers = view().lines.filter(({ kind }) => kind === "result" || kind === "error");
+    return texts.map((_, index) => answers.findLast(({ number }) => number === nextNumber + index)?.text);
+  };
+  return { driver, view, enter };
+}

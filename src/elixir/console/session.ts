@@ -1,0 +1,135 @@
+/**
+ * Compiles source for a run that does what `iex -S mix` does: every node has the modules and starts a declared
+ * application, and the first node's console evaluates the scripts. `library/console/session.ex` runs it.
+ */
+
+import type { Mfa, Module } from "../../engine/kernel/index.ts";
+import { CONSOLE_SESSION, type ConsoleSession } from "../../engine/world/console.ts";
+import { isSetting } from "../compiler/compilation.ts";
+import { isDefinition, statementsOf } from "../compiler/top-level.ts";
+import { PROJECT_DISKS } from "../natives/files.ts";
+import type { Application } from "../project/application.ts";
+import type { ProjectFile } from "../project/bundle.ts";
+import { type CompiledProject, compileProject } from "../project/compile-project.ts";
+import { isElixirFile, withoutRequiredFiles } from "../project/files.ts";
+import { externalFun } from "../runtime/closures.ts";
+import { CALLS_MAX, withConsoleLimit } from "../runtime/execution.ts";
+import type { ElixirModule, Program } from "../runtime/modules.ts";
+import { createElixirCode, spawnable } from "../runtime/processes.ts";
+import { readSource } from "../syntax/read-source.ts";
+import type { Parse } from "../syntax/syntax-node.ts";
+import { stringOf } from "../terms/binaries.ts";
+import { moduleText, type Tuple } from "../terms/kinds.ts";
+import { listOf } from "../terms/lists.ts";
+import { compileScript, type Script, SESSION_SCRIPTS } from "./entries.ts";
+import { suggestCalls } from "./suggestions.ts";
+
+const SESSION = "elixir_session";
+const MODULES_NAMED = 3;
+const WARNINGS_SHOWN = 5;
+
+const isMixFile = (file: string): boolean => /(^|\/)mix\.exs$/.test(file);
+
+/** Mix runs no script of its project, and a simulation runs its own on each node. */
+function scriptsAmong(files: readonly ProjectFile[], parse: Parse): ProjectFile[] {
+  const sources = files.filter(({ file }) => isElixirFile(file) && !/(^|\/)(config|deps)\//.test(file));
+  if (sources.some(({ file, text }) => isMixFile(file) || /^\s*use MABEAM\.Simulation\b/m.test(text)))
+    return [];
+  return withoutRequiredFiles(sources).filter(
+    (source) =>
+      (sources.length === 1 || source.file.endsWith(".exs")) &&
+      statementsOf(readSource(source, parse)).some((ast) => !isDefinition(ast) && !isSetting(ast)),
+  );
+}
+
+/** The result's program has the scripts' modules too. Throws a `CompileError`. */
+export function compileSession(files: readonly ProjectFile[], parse: Parse): CompiledProject {
+  return withConsoleLimit(() => {
+    const sources = scriptsAmong(files, parse);
+    const project = compileProject(files, parse, { scripts: sources.map(({ file }) => file) });
+    const disk = PROJECT_DISKS.get(project.program);
+    const scripts: Script[] = [];
+    let { program } = project;
+    for (const source of sources) {
+      const script = compileScript(source, program, parse);
+      scripts.push(script);
+      program = script.program;
+    }
+    // Any entry may compile code.
+    program.mayChange = true;
+    if (disk !== undefined) PROJECT_DISKS.set(program, disk);
+    SESSION_SCRIPTS.set(program, scripts);
+    return { ...project, program, warnings: [project, ...scripts].flatMap(({ warnings }) => warnings) };
+  });
+}
+
+/** In the order of the source, without those of dependencies and Mix. */
+function ownModules({ foreignModules }: CompiledProject, { modules }: Program): ElixirModule[] {
+  return [...modules.values()].filter(
+    ({ name, file }) => file !== undefined && !isMixFile(file) && !foreignModules.has(name),
+  );
+}
+
+const scriptsOf = ({ program }: CompiledProject): readonly Script[] => SESSION_SCRIPTS.get(program) ?? [];
+
+/** Starts the applications of mix.exs. Without one, and without a script, a module with `use Application` declares one. */
+export function declaredApplication(project: CompiledProject): Application {
+  const { program, main, applications, notes, warnings } = project;
+  const candidates = applications.length + scriptsOf(project).length > 0 ? [] : ownModules(project, program);
+  const callbacks = candidates.flatMap(({ name, behaviours }) =>
+    behaviours?.includes("Elixir.Application") ? name : [],
+  );
+  return {
+    code: (settings) => [...createElixirCode({ program, callsMax: CALLS_MAX, ...settings }).values()],
+    simulation: null,
+    boot: spawnable(externalFun(SESSION, "boot", 3), [main, listOf(applications), listOf(callbacks)]),
+    nodes: 1,
+    names: applications,
+    guesses: [],
+    // A failure is the console's to show, and the run goes on.
+    checkers: [],
+    notes: [...notes, ...warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`)],
+  };
+}
+
+/** The first lines of the transcript, as `{kind, text}`. A script's own entry says that it was loaded. */
+function greetingOf(project: CompiledProject, notes: readonly string[]): Tuple[] {
+  const names = ownModules(project, project.program).map(({ name }) => moduleText(name));
+  const loaded = names.length > MODULES_NAMED ? `${names.length} modules` : names.join(", ");
+  const hiddenCount = notes.length - WARNINGS_SHOWN;
+  return [
+    ...(loaded === "" || scriptsOf(project).length > 0 ? [] : [`Loaded ${loaded}.`]),
+    ...notes.slice(0, WARNINGS_SHOWN).map((note) => `warning: ${note}`),
+    ...(hiddenCount > 0 ? [`and ${hiddenCount} more`] : []),
+  ].map((text) => ["notice", stringOf(text)]);
+}
+
+export interface SessionStart {
+  /** Every node has it beside the application's code. */
+  readonly module: Module;
+  /** The application's first process, which opens the console first. */
+  readonly boot: (node: number) => Mfa;
+}
+
+export function sessionStart(project: CompiledProject, { boot, notes }: Application): SessionStart {
+  const scripts = scriptsOf(project).map(({ source }) => source);
+  const session: ConsoleSession = {
+    scriptEntries: scripts.map(({ file }) => `import_file(${JSON.stringify(file)})`),
+    files: new Set([...project.ownFiles, ...scripts.map(({ file }) => file)]),
+    suggest: (node, entries) =>
+      suggestCalls(node, (program) => ownModules(project, program), {
+        scripts: scripts.map(({ text }) => text),
+        entries,
+      }),
+  };
+  const greeting = listOf(greetingOf(project, notes));
+  const [module, name, [frames, ...rest]] = boot;
+  return {
+    module: { name: CONSOLE_SESSION, callbacks: session },
+    boot(node) {
+      const entries = listOf(node === 0 ? session.scriptEntries.map(stringOf) : []);
+      const open = ["apply", externalFun(SESSION, "open", 2), [greeting, entries]];
+      return [module, name, [[...(frames as Tuple), open], ...rest]];
+    },
+  };
+}

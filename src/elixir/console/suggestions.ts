@@ -1,0 +1,197 @@
+/**
+ * Suggests a console's next calls: first the start of each module that no other one starts, and then the client functions
+ * of what is running. It reads the source and the node, and runs none of the user's code.
+ */
+
+import { type Node, Pid, type Term } from "../../engine/kernel/index.ts";
+import { callbackStateOf } from "../../engine/otp/index.ts";
+import { CONSOLE_TABLE } from "../../engine/world/console.ts";
+import { WITH_DEFAULTS } from "../compiler/definitions.ts";
+import { writtenName } from "../compiler/top-level.ts";
+import { programOn } from "../project/print-values.ts";
+import { ROW } from "../runtime/console-state.ts";
+import {
+  type Definition,
+  type ElixirModule,
+  isLibraryModule,
+  type Program,
+  type WrittenClause,
+} from "../runtime/modules.ts";
+import { atomIn, type Call, isCall, keywordsIn, NIL } from "../syntax/ast.ts";
+import { moduleText } from "../terms/kinds.ts";
+import type { Names } from "./natives.ts";
+import { calleeOf, callsIn, sampleOf, usesOf } from "./sample-arguments.ts";
+
+const SUGGESTIONS_MAX = 4;
+/** Finding the roots compares every module with every other. */
+const MODULES_MAX = 300;
+const NO_CLIENT_FUNCTION =
+  /^(_.*|start|start_link|init|child_spec|handle_\w+|terminate|code_change|format_status|callback_mode|loop|via\w*|behaviour_info)$/;
+const ADDRESSES_SERVER = /^(send|Agent\.\w+|.*\.(call|cast|stop))$/;
+const STARTS_BEHAVIOUR = /^(GenServer|Agent|Task|Registry|.*Supervisor|gen_\w+)\.start(_link)?$/;
+
+/** What the console has evaluated without an error, oldest first. */
+interface Evaluated {
+  readonly scripts: readonly string[];
+  readonly entries: readonly string[];
+}
+
+const clausesOf = (definitions: readonly Definition[]): WrittenClause[] =>
+  definitions.flatMap(({ clauses = [] }) => clauses);
+
+const callsOf = (definitions: readonly Definition[]): Call[] =>
+  clausesOf(definitions).flatMap(({ body }) => callsIn(body));
+
+/** The public functions with this name, fewest arguments first. */
+const named = ({ functions }: ElixirModule, wanted: string): Definition[] =>
+  [...functions.values()]
+    .filter(({ name, kind }) => name === wanted && kind === "def")
+    .sort((a, b) => a.arity - b.arity);
+
+const hasBehaviour = ({ behaviours = [] }: ElixirModule, name: string): boolean =>
+  behaviours.includes(`Elixir.${name}`);
+
+const lastSegmentOf = (name: string): string => name.slice(name.lastIndexOf(".") + 1);
+
+/** The clause that names the parameters: one that only adds default arguments does not. */
+function headOf(module: ElixirModule, name: string): WrittenClause | undefined {
+  const definitions = named(module, name);
+  const clause = clausesOf(definitions).find(({ body }) => !isCall(body, WITH_DEFAULTS));
+  return clause && { ...clause, patterns: clause.patterns.slice(0, definitions[0]?.arity) };
+}
+
+const samplesOf = (clause: WrittenClause): string[] => clause.patterns.map((one) => sampleOf(one, clause));
+
+function startOf(module: ElixirModule): string | undefined {
+  if (hasBehaviour(module, "Application")) return undefined;
+  const text = moduleText(module.name);
+  const variable = lastSegmentOf(module.name)
+    .replace(/([a-z\d])([A-Z])/g, "$1_$2")
+    .toLowerCase();
+  for (const name of ["start_link", "start"]) {
+    const head = headOf(module, name);
+    if (head === undefined) continue;
+    const calls = callsOf(named(module, name));
+    const isNamed = calls.some(
+      (one) =>
+        calleeOf(one) === "Process.register" ||
+        (isCall(one, "{}", 2) &&
+          atomIn(one.args[0]) === "name" &&
+          writtenName(one.args[1], text) !== undefined),
+    );
+    const match = calls.some((one) => STARTS_BEHAVIOUR.test(calleeOf(one))) ? `{:ok, ${variable}}` : variable;
+    return `${isNamed ? "" : `${match} = `}${text}.${name}(${samplesOf(head).join(", ")})`;
+  }
+  const behaviour = ["GenServer", "Supervisor"].find((name) => hasBehaviour(module, name));
+  const init = headOf(module, "init");
+  return behaviour && init && `{:ok, ${variable}} = ${behaviour}.start_link(${text}, ${samplesOf(init)[0]})`;
+}
+
+/** By module, the others that its functions name. An alias may stand for the end of a name. */
+function referencesAmong(modules: readonly ElixirModule[]): Map<ElixirModule, ElixirModule[]> {
+  return new Map(
+    modules.map((module) => {
+      const aliases = callsOf([...module.functions.values()]).filter((one) => isCall(one, "__aliases__"));
+      const names = [...new Set(aliases.map((one) => `Elixir.${writtenName(one, moduleText(module.name))}`))];
+      const endings = names
+        .filter((name) => !isLibraryModule(name))
+        .map((name) => name.slice("Elixir".length));
+      return [
+        module,
+        modules.filter((one) => one !== module && endings.some((end) => one.name.endsWith(end))),
+      ];
+    }),
+  );
+}
+
+/** Those that no other starter names. A worker may name its supervisor, which does not count. */
+function rootsOf(modules: readonly ElixirModule[]): ElixirModule[] {
+  const starters = modules.filter((one) => startOf(one) !== undefined || hasBehaviour(one, "Application"));
+  const references = referencesAmong(starters);
+  const names = (from: ElixirModule, to: ElixirModule): boolean =>
+    references.get(from)?.includes(to) === true;
+  const supervises = (module: ElixirModule): boolean =>
+    callsOf([...module.functions.values()]).some((one) => /Supervisor\.(start_|init)/.test(calleeOf(one)));
+  return starters.filter(
+    (module) =>
+      !starters.some((other) => names(other, module) && (!names(module, other) || supervises(other))),
+  );
+}
+
+/** A variable of the console that holds a live process of the module. */
+function variableFor({ name }: ElixirModule, node: Node, texts: readonly string[]): string | undefined {
+  const table = node.tables.get(CONSOLE_TABLE);
+  const pids = (table?.get(ROW.pids) ?? []) as readonly Term[];
+  const starts = texts.flatMap((text) => [...text.matchAll(/\b(\w+)\}? = ([\w.]+)\.start/g)]);
+  return (table?.get(ROW.session) as Names | undefined)?.[0].find((variable, index) => {
+    const pid = pids[index];
+    const process = pid instanceof Pid && pid.node === node.index ? node.find(pid) : undefined;
+    const starter = starts.findLast(([, bound]) => bound === variable)?.[2];
+    return (
+      process !== undefined && (callbackStateOf(process)?.module === name || starter === moduleText(name))
+    );
+  });
+}
+
+/** A function that takes a server is offered only if `server` names one. Without any functions, the server's requests are. */
+function clientCallsOf(module: ElixirModule, server: string | undefined): string[] {
+  const names = new Set([...module.functions.values()].map(({ name }) => name));
+  const calls = [...names].flatMap((name) => {
+    const head = NO_CLIENT_FUNCTION.test(name) ? undefined : headOf(module, name);
+    if (head === undefined) return [];
+    const [first] = head.patterns;
+    const takesServer =
+      first?.kind === "variable" && usesOf(first.name, head).some((use) => ADDRESSES_SERVER.test(use));
+    if (takesServer && server === undefined) return [];
+    const args = takesServer ? samplesOf(head).with(0, server as string) : samplesOf(head);
+    return `${moduleText(module.name)}.${name}(${args.join(", ")})`;
+  });
+  if (calls.length > 0 || server === undefined) return calls;
+  const requests = (kind: string): string[] =>
+    clausesOf(named(module, `handle_${kind}`))
+      .filter(({ patterns }) => patterns[0]?.kind !== "variable")
+      .map((clause) => `GenServer.${kind}(${server}, ${sampleOf(clause.patterns[0] ?? NIL, clause)})`);
+  return hasBehaviour(module, "GenServer") ? ["call", "cast"].flatMap(requests) : sendsTo(module, server);
+}
+
+/** One for each clause of the module's `receive` blocks. */
+function sendsTo(module: ElixirModule, server: string): string[] {
+  return callsOf([...module.functions.values()]).flatMap((one) => {
+    const clauses = isCall(one, "receive", 1) ? keywordsIn(one.args[0])?.get("do") : undefined;
+    return (clauses?.kind === "list" ? clauses.items : []).flatMap((clause) => {
+      const [head, body = NIL] = isCall(clause, "->", 2) ? clause.args : [];
+      const whole = head?.kind === "list" ? head.items[0] : undefined;
+      const [pattern, guard] = isCall(whole, "when", 2) ? whole.args : [whole];
+      return pattern ? `send(${server}, ${sampleOf(pattern, { patterns: [], guard, body })})` : [];
+    });
+  });
+}
+
+export function suggestCalls(
+  node: Node,
+  modulesOf: (program: Program) => readonly ElixirModule[],
+  { scripts, entries }: Evaluated,
+): string[] {
+  const program = node.up ? programOn(node) : undefined;
+  const modules = program === undefined ? [] : modulesOf(program).slice(0, MODULES_MAX);
+  const texts = [...scripts, ...entries];
+  const serving = new Set(node.processes().map((process) => callbackStateOf(process)?.module));
+  const servers = new Map(modules.map((one) => [one, variableFor(one, node, texts)]));
+  const isRunning = (module: ElixirModule): boolean =>
+    servers.get(module) !== undefined ||
+    serving.has(module.name) ||
+    node.names.has(module.name) ||
+    texts.some((text) => `\n${text}`.includes(`\n${moduleText(module.name)}.start`));
+  const roots = rootsOf(modules);
+  const starts = roots.filter((one) => !isRunning(one)).flatMap((one) => startOf(one) ?? []);
+  // The modules with a variable come first, and then those that the user has started.
+  const rank = (module: ElixirModule): number => (servers.get(module) ? 0 : roots.includes(module) ? 1 : 2);
+  const calls = modules
+    .filter((one) => !hasBehaviour(one, "Application"))
+    .filter((one) => isRunning(one) || (roots.length === 0 && startOf(one) === undefined))
+    .sort((a, b) => rank(a) - rank(b))
+    .flatMap((one) =>
+      clientCallsOf(one, servers.get(one) ?? (node.names.has(one.name) ? moduleText(one.name) : undefined)),
+    );
+  return [...starts, ...calls.filter((text) => !entries.includes(text))].slice(0, SUGGESTIONS_MAX);
+}

@@ -1,0 +1,207 @@
+# In the Playground, an entry's answer appears 10 ms after its value exists, so that its casts, exits and restarts
+# have happened before the next entry runs. An application that fails to start leaves the console open.
+# @difference Console
+
+# A node as under `iex -S mix`. Its console starts with it, and has the evaluator of `:elixir_console`.
+defmodule :elixir_session do
+  import :elixir_console, only: [transcribe: 3, next_number: 0]
+
+  @fresh %{names: {{}, -1}, values: {}, results: []}
+  @settle_ms 10
+  @poll_max_ms 100
+
+  # The node's first process calls it before anything else, so that the console has all output.
+  def open(greeting, scripts) do
+    :elixir_console.create_table()
+    for {kind, text} <- greeting, do: transcribe(kind, 0, text)
+    Process.register(:elixir_process.spawn_labelled(fn -> serve(scripts) end, "IEx.Server", false), IEx.Server)
+  end
+
+  # Applications are temporary, so the node outlives them. It stops when this returns.
+  def boot(main, apps, callbacks) do
+    Process.set_label("init")
+    Process.flag(:trap_exit, true)
+    :elixir_process.put_setting(:init, self())
+    {:ok, rex} = :elixir_node.start_link()
+    GenServer.start_link(:application_controller, {}, name: :application_controller)
+    {_pid, ref} = spawn_monitor(fn -> start_up(main, apps, callbacks) end)
+    watch(ref, rex)
+  end
+
+  defp watch(ref, rex) do
+    receive do
+      {:DOWN, ^ref, _, _, reason} ->
+        if reason != :normal, do: transcribe(:error, 0, "** (EXIT) " <> Exception.format_exit(reason))
+        :elixir_process.put_setting(:started, true)
+        watch(ref, rex)
+
+      {:EXIT, ^rex, _} ->
+        watch(ref, elem(:elixir_node.start_link(), 1))
+
+      {:halt, _status} ->
+        :ok
+
+      _other ->
+        watch(ref, rex)
+    end
+  end
+
+  defp start_up(main, apps, callbacks) do
+    Process.set_label("start")
+    main.()
+    made = for module <- callbacks, do: {:elixir_application.app_of(module), module}
+    for {app, module} <- made, do: :application.load({:application, app, [mod: {module, []}]})
+
+    with {:error, {app, reason}} <- Application.ensure_all_started(apps ++ Keyword.keys(made)) do
+      transcribe(:error, 0, "** (Mix) Could not start application #{app}: " <> :elixir_application.format_start(reason))
+    end
+  catch
+    kind, reason -> transcribe(:error, 0, String.trim_trailing(Exception.format(kind, reason, __STACKTRACE__)))
+  end
+
+  # An entry starts this one, if the server has been killed.
+  def serve do
+    transcribe(:notice, 0, "The console's process was killed, so this is a new console, without variables.")
+    serve([])
+  end
+
+  # `phase` is `{:starting, poll_ms}`, `:idle`, `{:running, number}` or `{:settling, number, kind, text}`.
+  defp serve(scripts) do
+    Process.flag(:trap_exit, true)
+    :elixir_console.mark_process(self())
+    queue = for {text, index} <- Enum.with_index(scripts), do: {announce(text), index}
+    %{evaluator: nil, phase: {:starting, 1}, queue: queue, session: nil} |> renew(@fresh) |> take()
+  end
+
+  defp announce(text) do
+    number = next_number()
+    transcribe(:entry, number, text)
+    number
+  end
+
+  defp renew(state, session) do
+    server = self()
+    evaluator = :elixir_console.spawn_evaluator(fn -> :elixir_console.start_evaluator(server) end)
+    :elixir_console.mark_process(evaluator)
+    with_session(%{state | evaluator: evaluator}, session)
+  end
+
+  defp with_session(state, session) do
+    :elixir_console.publish_names(session.names)
+    :elixir_console.publish_pids(session.values)
+    %{state | session: session}
+  end
+
+  defp take(%{phase: :idle, queue: [{number, source} | queue]} = state) do
+    send(state.evaluator, {:"$iex", self(), number, source, state.session})
+    take(%{state | phase: {:running, number}, queue: queue})
+  end
+
+  defp take(state) do
+    receive do
+      message -> take(handle(message, state))
+    after
+      timeout_ms(state.phase) -> take(go_on(state))
+    end
+  end
+
+  defp timeout_ms({:starting, poll_ms}), do: poll_ms
+  defp timeout_ms({:settling, _, _, _}), do: @settle_ms
+  defp timeout_ms(_phase), do: :infinity
+
+  defp go_on(%{phase: {:starting, poll_ms}} = state) do
+    started? = :elixir_process.setting(:started, false)
+    %{state | phase: if(started?, do: :idle, else: {:starting, min(2 * poll_ms, @poll_max_ms)})}
+  end
+
+  defp go_on(%{phase: {:settling, number, kind, text}} = state) do
+    transcribe(kind, number, text)
+    %{state | phase: :idle}
+  end
+
+  defp handle({:evaluate, text}, state) when is_binary(text),
+    do: %{state | queue: state.queue ++ [{announce(text), text}]}
+
+  defp handle({:evaluated, pid, kind, text, session}, %{evaluator: pid, phase: {:running, number}} = state),
+    do: with_session(%{state | phase: {:settling, number, kind, text}}, session)
+
+  defp handle(:interrupt, %{phase: {:starting, _}} = state), do: %{state | phase: :idle}
+
+  defp handle(:interrupt, %{phase: {:running, _}} = state) do
+    Process.exit(state.evaluator, :kill)
+    state |> fail("** (EXIT) interrupted") |> renew(state.session)
+  end
+
+  defp handle({:EXIT, pid, {:endless_loop, _} = reason}, %{evaluator: pid} = state),
+    do: state |> fail("** (EXIT) " <> Exception.format_exit(reason)) |> renew(state.session)
+
+  defp handle({:EXIT, pid, reason}, %{evaluator: pid} = state) do
+    banner = "** (EXIT from #{inspect(pid)}) shell process exited with reason: "
+    text = banner <> String.trim_trailing(Exception.format_exit(reason))
+    state |> fail(text <> "\n\nThis is a new shell, without variables, aliases or imports.") |> renew(@fresh)
+  end
+
+  defp handle(_message, state), do: state
+
+  defp fail(%{phase: phase} = state, text) when elem(phase, 0) in [:running, :settling],
+    do: %{state | phase: {:settling, elem(phase, 1), :error, text}}
+
+  defp fail(state, text) do
+    transcribe(:error, 0, text)
+    state
+  end
+end
+
+# In the Playground, all source is loaded when the run starts. So `c/1`, `r/1` and `recompile/0` compile nothing.
+# @difference Console
+
+# A session's console imports it beside `IEx.Helpers`.
+defmodule IEx.SessionHelpers do
+  def c(files, _path \\ :in_memory) do
+    Enum.flat_map(List.wrap(files), fn file ->
+      with [] <- :elixir_console.modules_of_file(Path.basename(file)),
+           do: raise(ArgumentError, "could not find files #{file}")
+    end)
+  end
+
+  def r(modules), do: {:reloaded, Enum.map(List.wrap(modules), &Code.ensure_loaded!/1)}
+  def recompile(_options \\ []), do: :noop
+
+  def i(term \\ IEx.Helpers.v()) do
+    for {title, text} <- [{"Term", inspect(term)}, {"Data type", type_of(term)} | details_of(term)],
+        do: IO.puts("#{title}\n  #{text}")
+
+    IEx.dont_display_result()
+  end
+
+  defp type_of(%module{}), do: inspect(module)
+  defp type_of(term) when is_atom(term), do: "Atom"
+  defp type_of(term) when is_bitstring(term), do: "BitString"
+  defp type_of(term) when is_float(term), do: "Float"
+  defp type_of(term) when is_function(term), do: "Function"
+  defp type_of(term) when is_integer(term), do: "Integer"
+  defp type_of(term) when is_list(term), do: "List"
+  defp type_of(term) when is_map(term), do: "Map"
+  defp type_of(term) when is_pid(term), do: "PID"
+  defp type_of(term) when is_reference(term), do: "Reference"
+  defp type_of(term) when is_tuple(term), do: "Tuple"
+
+  defp details_of(text) when is_binary(text), do: [{"Byte size", byte_size(text)}]
+
+  defp details_of(pid) when is_pid(pid) and node(pid) == node() do
+    case Process.info(pid, [:registered_name, :links, :message_queue_len]) do
+      nil ->
+        [{"Alive", false}]
+
+      [registered_name: name, links: links, message_queue_len: length] ->
+        [
+          {"Alive", true},
+          {"Name", if(name == [], do: "not registered", else: inspect(name))},
+          {"Links", if(links == [], do: "none", else: Enum.map_join(links, ", ", &inspect/1))},
+          {"Message queue length", length}
+        ]
+    end
+  end
+
+  defp details_of(_term), do: []
+end

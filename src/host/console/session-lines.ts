@@ -1,0 +1,53 @@
+/** What the console's view adds in a session: which lines belong to the source, and what to enter next. */
+
+import type { Node } from "../../engine/kernel/index.ts";
+import { consoleSessionOf } from "../../engine/world/console.ts";
+import type { ConsoleLine } from "../assigns/console.ts";
+
+/** A path may have spaces, so it is found by its end. */
+const END_OF_PLACE = /\.exs?(?=:(\d+))/g;
+
+function placeIn({ kind, text }: ConsoleLine, files: ReadonlySet<string>): ConsoleLine["place"] {
+  const start = kind === "error" ? 0 : text.search(/^warning: |\[error\] /m);
+  if (kind === "entry" || kind === "result" || start === -1) return undefined;
+  for (const match of text.slice(start).matchAll(END_OF_PLACE)) {
+    const end = start + match.index + match[0].length;
+    const [file] = [...files].filter((one) => text.endsWith(one, end)).sort((a, b) => b.length - a.length);
+    if (file !== undefined) return { file, line: Number(match[1]) };
+  }
+  return undefined;
+}
+
+export function withSource(lines: readonly ConsoleLine[], node: Node): readonly ConsoleLine[] {
+  const session = consoleSessionOf(node);
+  if (session === undefined) return lines;
+  return lines.map((line) => {
+    if (line.kind === "entry" && line.text === session.scriptEntries[line.number - 1])
+      return { ...line, isScript: true };
+    const place = placeIn(line, session.files);
+    return place === undefined ? line : { ...line, place };
+  });
+}
+
+/** The entries with a result, since a link last killed the shell and with it what those had started. */
+function succeeded(lines: readonly ConsoleLine[]): string[] {
+  const recent = lines.slice(
+    lines.findLastIndex(({ kind, text }) => kind === "error" && text.startsWith("** (EXIT from")) + 1,
+  );
+  const failed = new Set(recent.flatMap(({ kind, number }) => (kind === "error" ? number : [])));
+  return recent.flatMap(({ status, number, text }) => (status === "done" && !failed.has(number) ? text : []));
+}
+
+/** Suggesting reads all the source, so it is repeated only when the entries or the processes have changed. */
+export function createSuggester(): (node: Node, lines: readonly ConsoleLine[]) => readonly string[] {
+  let last: { node: Node; key: string; texts: readonly string[] } | undefined;
+  return (node, lines) => {
+    const session = consoleSessionOf(node);
+    if (session === undefined) return [];
+    const entries = succeeded(lines);
+    const processes = node.processes();
+    const key = [node.names.size, processes.length, processes.at(-1)?.pid.serial, ...entries].join();
+    if (last?.node !== node || last.key !== key) last = { node, key, texts: session.suggest(node, entries) };
+    return last.texts;
+  };
+}

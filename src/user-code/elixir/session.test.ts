@@ -1,0 +1,161 @@
+// The run that does what `iex -S mix` does, through the page's loader, driver and console view.
+import { expect, test } from "vitest";
+import { openIexSession } from "../../dev/testkit/iex-session.ts";
+import { bundleOf } from "../../elixir/project/bundle.ts";
+
+const TALLY = `defmodule My.Tally do
+  use GenServer
+  def start_link(first) when is_integer(first), do: GenServer.start_link(__MODULE__, first)
+  def init(first), do: {:ok, first}
+  def handle_call({:add, n}, _from, sum), do: {:reply, sum + n, sum + n}
+end
+`;
+const SCRIPT = `${TALLY}alias My.Tally
+shell = self()
+{:ok, tally} = Tally.start_link(40)
+GenServer.call(tally, {:add, 2})
+`;
+const application = (first: string): string => `${TALLY}defmodule My.App do
+  use Application
+  def start(_, _) do
+    Process.sleep(300)
+    Supervisor.start_link([{My.Tally, ${first}}], strategy: :one_for_one, name: Top)
+  end
+end`;
+const mixFile = (options: string) => ({
+  file: "mix.exs",
+  text: `defmodule My.MixProject do
+  use Mix.Project
+  def project, do: [app: :my, version: "1.0.0"]
+  def application, do: [${options}]
+end`,
+});
+
+test("a script leaves its result, variables, aliases and links in the console", async () => {
+  const { view, enter } = await openIexSession(`${SCRIPT}Process.sleep(:infinity)\n`);
+  expect(view().lines).toMatchObject([{ text: 'import_file("main.exs")', isScript: true }, { text: "42" }]);
+  expect(view().suggestions).toEqual(["GenServer.call(tally, {:add, 1})"]);
+  expect(
+    enter(
+      "v(1)",
+      "Tally",
+      "Process.info(tally, :links) == {:links, [shell]} and shell == self()",
+      "Node.list()",
+    ),
+  ).toEqual(["42", "My.Tally", "true", "[]"]);
+}, 60_000);
+
+test("modules alone start nothing, and the suggested calls work", async () => {
+  const { view, enter } = await openIexSession(TALLY);
+  expect(view().lines).toMatchObject([{ kind: "notice", text: "Loaded My.Tally." }]);
+  expect(view().suggestions).toEqual(["{:ok, tally} = My.Tally.start_link(1)"]);
+  enter(...view().suggestions);
+  expect(enter(...view().suggestions, 'c("main.exs")', "recompile")).toEqual(["2", "[My.Tally]", ":noop"]);
+});
+
+test("a plain process is suggested its messages, and a tree only its root", async () => {
+  const { view, enter } = await openIexSession(`${TALLY}
+defmodule Tree, do: def(start_link, do: Supervisor.start_link([{My.Tally, 0}], strategy: :one_for_one, name: Tree))
+defmodule Echo, do: def(start, do: spawn(fn -> receive do: ({from, word} -> send(from, word)) end))`);
+  expect(view().suggestions).toEqual(["Tree.start_link()", "echo = Echo.start()"]);
+  enter(...view().suggestions);
+  enter(...view().suggestions, "flush()");
+  expect(view().lines.at(-2).text).toBe('"hello"\n');
+});
+
+test("a shell that a link kills comes back, and the error has its line", async () => {
+  const { view, enter } = await openIexSession(SCRIPT);
+  const [exit, variables] = enter("GenServer.call(tally, {:add, :x})", "binding()");
+  expect(exit).toMatch(/^\*\* \(EXIT from #PID<.*>\) shell process exited with reason: an exception/);
+  expect(variables).toBe("[]");
+  expect(view().lines.find(({ kind }) => kind === "error").place).toEqual({ file: "main.exs", line: 5 });
+  expect(enter("spawn_link(fn -> exit(:late) end)", "1")).toEqual([expect.stringContaining(":late"), "1"]);
+});
+
+test("a script's mistakes have their file and line", async () => {
+  await expect(openIexSession("x = 1\ny")).rejects.toThrow(/^main\.exs:2: .*undefined variable "y"/);
+  const { view, enter } = await openIexSession(`${TALLY}{:ok, _} = Map.fetch(%{}, 1)`);
+  expect(view().lines.at(-1)).toMatchObject({ kind: "error", place: { file: "main.exs", line: 7 } });
+  expect(enter("My.Tally.init(1)")).toEqual(["{:ok, 1}"]);
+});
+
+test.each([false, true])("waits are skipped, and playing stays %s", async (playing) => {
+  const { driver, view, enter } = await openIexSession("", { playing });
+  expect(view().lines).toEqual([]);
+  const waits = ["Process.sleep(60_000)", "receive do: (:x -> 1), after: (30_000 -> :timeout)"];
+  expect(enter(...waits, "receive do: (:never -> 1)")).toEqual([":ok", ":timeout", undefined]);
+  expect(driver.run.world.nowUs).toBeLessThan(93_000_000);
+  expect(driver.driving().playing).toBe(playing);
+  driver.act({ kind: "interrupt_console", target: "n1" });
+  expect(enter("v(2)")).toEqual([":timeout"]);
+});
+
+test("each redefinition counts from its own place on", async () => {
+  const define = (n: number): string => `defmodule A, do: def(n, do: ${n})\n`;
+  const { enter } = await openIexSession(`${define(1)}first = A.n()\n${define(2)}`);
+  expect(enter("{first, A.n()}", "alias A, as: B; B.n()", `${define(3)}A.n()`, "A.n()")).toEqual([
+    "{1, 2}",
+    "2",
+    "3",
+    "3",
+  ]);
+});
+
+test("entries wait for a declared application, whose exit or failure leaves the node up", async () => {
+  const inputs = [
+    { atUs: 1, action: { kind: "console", target: "n1", text: "Supervisor.stop(Top)" } as const },
+  ];
+  const { view, enter } = await openIexSession(application("0"), { inputs });
+  expect(view().lines.at(-1).text).toBe(":ok");
+  expect(enter("Process.whereis(Top)")).toEqual(["nil"]);
+  const broken = await openIexSession(application(":x"));
+  expect(broken.enter("1")).toEqual(["1"]);
+  expect(broken.view().lines.find(({ kind }) => kind === "error").text).toContain(
+    "Could not start application my",
+  );
+});
+
+test.each([
+  ["", "false"],
+  ["mod: {My.App, []}", "true"],
+])("mix.exs with [%s] decides what starts", async (options, isRunning) => {
+  const { enter } = await openIexSession(
+    bundleOf([mixFile(options), { file: "lib/my.ex", text: application("0") }]),
+  );
+  expect(enter("Top in Process.registered()")).toEqual([isRunning]);
+});
+
+test("a loose folder's tests are left out, and a function called vote/2 is no policy", async () => {
+  const files = [
+    { file: "poll.ex", text: "defmodule Poll, do: def(vote(a, b), do: a + b)" },
+    { file: "test/all.exs", text: 'Code.require_file("../../helper.exs")' },
+  ];
+  expect((await openIexSession(bundleOf(files))).enter("Poll.vote(1, 2)")).toEqual(["3"]);
+});
+
+test("a simulation keeps its nodes, children and invariants", async () => {
+  const { driver, enter } = await openIexSession(`${TALLY}defmodule S do
+  use MABEAM.Simulation, nodes: 2
+  def children, do: [{My.Tally, 0}]
+  def invariant_small, do: Enum.all?(servers(My.Tally), &(elem(&1, 1) < 5))
+end`);
+  expect(enter("[{_, pid, _, _}] = Supervisor.which_children(:root); Node.list()")).toEqual(["[:n2]"]);
+  enter("GenServer.call(pid, {:add, 5})");
+  expect(driver.run.checks.firstViolation?.checker).toBe("small");
+});
+
+test("further nodes have the modules but do not run the script, and the run replays", async () => {
+  const [text, parameters] = [`${SCRIPT}Process.register(tally, :tally)`, { nodes: 3 }];
+  const { driver, view, enter } = await openIexSession(text, { parameters });
+  expect(enter(":erpc.call(:n3, fn -> {Tally.init(1), Process.whereis(:tally)} end)")).toEqual([
+    "{{:ok, 1}, nil}",
+  ]);
+  const { world } = driver.run;
+  const [endUs, hash, shown] = [world.nowUs, world.hash(), view()];
+  const again = await openIexSession(text, { parameters, inputs: world.givenInputs() });
+  for (const us of [endUs, 3_000, endUs]) {
+    again.driver.command({ kind: "seek", us });
+    while (again.driver.tick());
+  }
+  expect([again.driver.run.world.hash(), again.view()]).toEqual([hash, shown]);
+});
