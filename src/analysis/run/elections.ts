@@ -8,6 +8,8 @@ export interface Election {
   readonly term: number;
   readonly leader: number;
   readonly atUs: number;
+  /** When the winner last heard from the leader before it. */
+  readonly heardUs: number;
   /** The leader's trace record. */
   readonly seq: number;
   /** The index of the leader's first entry. */
@@ -29,6 +31,6 @@ export function withElection(
   if (server === undefined || server.process !== node?.current) return elections;
   return [
     ...elections.slice(1 - ELECTIONS_MAX),
-    { term: data.term, leader, atUs, seq, firstIndex: server.lastIndex + 1 },
+    { term: data.term, leader, atUs, heardUs: atUs - data.waitedUs, seq, firstIndex: server.lastIndex + 1 },
   ];
 }

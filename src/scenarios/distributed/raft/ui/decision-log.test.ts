@@ -136,3 +136,16 @@ test("a leader that begins at a committed index is reported as a loss", SLOW, ()
   run.elections = run.elections.with(-1, { ...run.elections.at(-1), firstIndex: run.notes.at(-1).committed });
   expect(told(run)).toContain("Committed entries were lost");
 });
+
+test.each(["crash_node", "partition"])("a later election is not blamed on a follower's %s", (kind) => {
+  const run = openRun("consensus-five", 3, { checks: false });
+  pass(run, 2);
+  const { leader, nodes } = read(run);
+  const [follower, heir] = nodes.filter((name) => name !== leader);
+  run.world.take(kind === "partition" ? { kind, group: [follower] } : { kind, target: follower });
+  pass(run, 1);
+  expect(told(run)).toContain("The leader stayed.");
+  run.world.take({ kind: "transfer_leadership", target: heir });
+  pass(run, 1);
+  expect(read(run)).toMatchObject({ leader: heir, story: null });
+});

@@ -1,6 +1,7 @@
 /** What the latest fault did to the Raft log: who was elected, which vote went on, and which entries were overwritten. */
 
 import { eventIdText } from "../../../../analysis/narration/why.ts";
+import type { Election } from "../../../../analysis/run/elections.ts";
 import type { InputNote } from "../../../../analysis/run/input-note.ts";
 import { nodeName } from "../../../../engine/base/index.ts";
 import { outageWindowOf } from "../../../../host/views/outages.ts";
@@ -18,6 +19,7 @@ export interface Fault extends Pick<LogStory, "kind" | "nodes"> {
 
 /** An election that a short fault has set off ends within this time of the repair. */
 const ELECTION_US = 2_000_000;
+const ELECTION_ORDERS: readonly string[] = ["campaign", "transfer_leadership"];
 
 /** Of nodes, links or the leader's Raft process. */
 function latestInjected({ run }: Context): Fault | undefined {
@@ -55,16 +57,42 @@ function outcomeOf({ transitions }: Proposal): InterruptedVote["outcome"] {
   return state === "open" || state === "accepted" || state === "rejected" ? state : "undecided";
 }
 
-export function storyOf(
-  context: Context,
+/** Whether the fault, or a repair, explains why the leader fell silent. */
+function isCauseOf(
+  { run }: Context,
   { kind, nodes, note, toUs }: Fault,
-  proposals: readonly Proposal[],
-): LogStory {
+  { atUs, heardUs }: Election,
+): boolean {
+  const fromUs = note.record.atUs;
+  const isAtOnce = heardUs <= fromUs + ELECTION_US;
+  const isOfLeader = note.leaderNode === undefined || nodes.includes(nodeName(note.leaderNode));
+  if (isAtOnce && isOfLeader && kind !== "cut off") return true;
+  const isJustBefore = (us: number | null): boolean =>
+    us !== null && us > fromUs && us <= atUs && atUs - us <= ELECTION_US;
+  if (
+    run.notes.some(({ record }) => ELECTION_ORDERS.includes(record.action.kind) && isJustBefore(record.atUs))
+  )
+    return false;
+  // A follower that stops deposes the leader only with the majority, and then the election waits for a repair.
+  if (kind === "link flaps" || (isAtOnce && kind !== "crashed" && kind !== "paused")) return true;
+  const isRepaired =
+    isJustBefore(toUs) || run.world.outages.items.some((one) => one.isOver && isJustBefore(one.atUs));
+  return (
+    isRepaired ||
+    (isAtOnce &&
+      run.notes.some(({ record }) => record.action.kind === "resume_node" && isJustBefore(record.atUs)))
+  );
+}
+
+/** Null once the leader has changed for another reason. */
+export function storyOf(context: Context, fault: Fault, proposals: readonly Proposal[]): LogStory | null {
+  const { kind, nodes, note, toUs } = fault;
   const { run, situation } = context;
   const { atUs } = note.record;
   const elected = run.elections.find(
     (one) => one.atUs > atUs && one.atUs <= (toUs ?? one.atUs) + ELECTION_US,
   );
+  if (elected !== undefined && !isCauseOf(context, fault, elected)) return null;
   const isLost = elected !== undefined || situation.quorum?.state !== "committing";
   // A proposal that was overwritten and sent again has its entry in the new term.
   const inherited = Math.min(note.lastIndex, (elected?.firstIndex ?? Number.POSITIVE_INFINITY) - 1);
