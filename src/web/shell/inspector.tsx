@@ -1,9 +1,11 @@
 /** The panel that describes the selection: its state, its actions and its causes. Closed while nothing is selected. */
+
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { select } from "../state/ui-store.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
+import { returnFocus } from "../widgets/panel-focus.ts";
 import { NARROW, PHONE, useMedia } from "../widgets/use-media.ts";
 import { InspectorResizer } from "./inspector-resizer.tsx";
 import "./inspector.css";
@@ -30,7 +32,12 @@ export function Inspector() {
   );
   if (!isOpen || isTaken || selection === null) return null;
   return (
-    <aside className="inspector" aria-label="Inspector" style={isPhone ? undefined : { width }}>
+    <aside
+      ref={returnFocus}
+      className="inspector"
+      aria-label="Inspector"
+      style={isPhone ? undefined : { width }}
+    >
       {isPhone ? null : <InspectorResizer />}
       <div className="inspector-close">
         <IconButton

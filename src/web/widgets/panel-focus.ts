@@ -34,3 +34,16 @@ export function usePanelFocus(close: () => void, fallback?: string): RefObject<H
   }, [close, fallback]);
   return panel;
 }
+
+/** A `ref` for a panel that opens without taking the focus. If it closes while it has the focus, that returns to where it came from. */
+export function returnFocus(panel: HTMLElement): () => void {
+  let origin = document.activeElement;
+  const remember = ({ relatedTarget }: FocusEvent): void => {
+    if (relatedTarget instanceof HTMLElement && !panel.contains(relatedTarget)) origin = relatedTarget;
+  };
+  panel.addEventListener("focusin", remember);
+  return () => {
+    panel.removeEventListener("focusin", remember);
+    if (panel.contains(document.activeElement) && origin instanceof HTMLElement) origin.focus();
+  };
+}
