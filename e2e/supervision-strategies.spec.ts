@@ -120,7 +120,7 @@ for (const [room, size] of [
     await expect(page.getByRole("tree")).toBeVisible();
     expect(await axeFindingsInBothThemes(page)).toEqual([]);
     await page.getByLabel("View", { exact: true }).selectOption("Table");
-    if (room === "phone") await page.locator(".detail-toggle").click();
+    await page.locator(".detail-toggle").click();
     await expect(page.getByRole("radio", { name: "killed" })).toBeVisible();
     expect(await axeFindingsInBothThemes(page)).toEqual([]);
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);

@@ -2,11 +2,17 @@
  * A supervision tree with a lifeline beside each process: where it ended, why, and in which order it came back. A restart
  * takes microseconds, so the axis is the order of the steps. Of a large tree it draws the rows that matter, and counts the rest.
  */
-import type { ReactNode } from "react";
+import { type ReactNode, use } from "react";
 import type { Restart } from "../../../host/assigns/supervision.ts";
 import { Control } from "../../picture/control.tsx";
 import { Lifeline } from "../../picture/lifeline.tsx";
-import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../picture/picture.tsx";
+import {
+  type Canvas,
+  type LegendEntry,
+  Picture,
+  type PictureProps,
+  PictureWidth,
+} from "../../picture/picture.tsx";
 import { Box, Label } from "../../picture/shapes.tsx";
 import type { Tone } from "../../picture/tone.ts";
 import { formatDuration } from "../../widgets/format.ts";
@@ -25,10 +31,10 @@ interface RestartPictureProps extends Pick<PictureProps, "playing" | "drawTimeUs
 }
 
 const ROWS_MAX = 12;
-const ROW = { wide: 36, narrow: 46 } as const;
+const ROW = { wide: 40, narrow: 46 } as const;
 const TOP = 34;
-/** About the width of a letter in the picture's small type. */
-const LETTER = 6.6;
+/** About the width of a letter in the picture's type. */
+const LETTER = 7.2;
 
 const POLICIES: Readonly<Record<string, string>> = { permanent: "", dynamic: "on demand" };
 
@@ -81,7 +87,7 @@ function Mark(props: {
       tone={tone}
       fill={tone === "accent" ? "dashed" : "solid"}
     >
-      <Label at={{ x: width / 2, y: 10 }} size={12} isBold>
+      <Label at={{ x: width / 2, y: 10 }} isBold>
         {text}
       </Label>
     </Box>
@@ -106,8 +112,10 @@ function Life({
   forecast,
   canvas,
 }: LifeProps): ReactNode {
-  const right = canvas.width - (canvas.isNarrow ? 2 : 84);
-  const width = 94;
+  const right = canvas.width - 2;
+  const width = canvas.isNarrow ? 30 : 104;
+  const numbered = (step: number, word: string): string =>
+    canvas.isNarrow ? String(step) : `${step}. ${word}`;
   const at = (x: number) => ({ x, y });
   const xOf = (step: number): number =>
     left + 10 + width / 2 + ((right - left - 20 - width) * (step - 1)) / Math.max(1, steps - 1);
@@ -115,9 +123,6 @@ function Life({
   const endX =
     end === null ? right : Math.min(xOf(end.step), startStep === null ? right : right - 1.5 * width - 12);
   const startX = startStep === null ? right : Math.max(xOf(startStep), endX + width + 2);
-  const untouched = forecast === null ? "kept running" : "running";
-  const state =
-    startStep !== null ? "new process" : !isRunning ? "down" : end === null ? untouched : "starting";
   return (
     <>
       <Lifeline from={at(left)} to={at(endX)} life={end === null && !isRunning ? "down" : "first"} />
@@ -138,17 +143,12 @@ function Life({
             x={endX}
             {...{ y, width }}
             tone={end.isOwn ? "bad" : "warning"}
-            text={`${end.step}. ${end.word}`}
+            text={numbered(end.step, end.word)}
           />
           {startStep === null ? null : (
-            <Mark x={startX} {...{ y, width }} tone="good" text={`${startStep}. restarted`} />
+            <Mark x={startX} {...{ y, width }} tone="good" text={numbered(startStep, "restarted")} />
           )}
         </>
-      )}
-      {canvas.isNarrow ? null : (
-        <Label at={at(right + 6)} anchor="start" size={12} tone="neutral">
-          {state}
-        </Label>
       )}
     </>
   );
@@ -178,12 +178,10 @@ function Name(props: {
         tone={isChosen ? "accent" : "neutral"}
         fill={!lane.isRunning ? "down" : isChosen ? "solid" : "plain"}
       >
-        <Label at={{ x: width / 2, y: 12 }} size={12}>
-          {name}
-        </Label>
+        <Label at={{ x: width / 2, y: 12 }}>{name}</Label>
       </Box>
-      {width + policy.length * 6 + 6 > room ? null : (
-        <Label at={{ x: x + width + 5, y }} anchor="start" size={11} tone="quiet">
+      {width + policy.length * LETTER + 6 > room ? null : (
+        <Label at={{ x: x + width + 5, y }} anchor="start" tone="quiet">
           {policy}
         </Label>
       )}
@@ -210,7 +208,7 @@ function Tree(
 ): ReactNode {
   const { rows, lanes, restart, forecast, chosen, onChoose, canvas } = props;
   const { width, height, isNarrow } = canvas;
-  const [left, row] = isNarrow ? [150, ROW.narrow] : [224, ROW.wide];
+  const [left, row] = isNarrow ? [170, ROW.narrow] : [250, ROW.wide];
   const steps = Math.max(1, ...lanes.flatMap(({ end, startStep }) => [end?.step ?? 0, startStep ?? 0]));
   const places = new Map<string | null, { readonly x: number; readonly y: number }>();
   for (const [index, { id, parent }] of rows.entries()) {
@@ -221,17 +219,19 @@ function Tree(
   const affected = hidden.filter(({ id, end }) => (restart === null ? id in forecast : end !== null)).length;
   return (
     <>
-      <Label at={{ x: width - 2, y: 8 }} anchor="end" size={12} tone="neutral">
+      <Label at={{ x: width - 2, y: 8 }} anchor="end" tone="neutral">
         {restart === null
           ? "If the selected process crashes"
-          : `What happened, in order.${props.isFailover ? "" : ` It took ${formatDuration(restart.tookUs)}.`}`}
+          : `In order${props.isFailover ? "" : `, within ${formatDuration(restart.tookUs)}`}`}
       </Label>
-      {rows.map((lane) => {
+      {rows.map((lane, index) => {
         const { x = 0, y = 0 } = places.get(lane.id) ?? {};
         const above = places.get(lane.parent);
         const captionX = isNarrow ? x + 12 : left;
-        const room = Math.floor((width - captionX) / 5.7);
-        const caption = shortened(shorterRule(captionOf(lane, props), room), room);
+        const room = Math.floor((width - captionX) / 6.6);
+        // Neighbours that share a cause say it once.
+        const isRepeated = lane.caption !== "" && lane.caption === rows[index - 1]?.caption;
+        const caption = isRepeated ? "" : shortened(shorterRule(captionOf(lane, props), room), room);
         return (
           <g key={lane.id}>
             {above && (
@@ -249,9 +249,8 @@ function Tree(
               <Name {...{ lane, x, y, row }} room={left - x - 4} isChosen={lane.id === chosen} />
             </Control>
             <Label
-              at={{ x: captionX, y: y + (isNarrow ? 20 : lane.end === null ? 11 : 17) }}
+              at={{ x: captionX, y: y + (isNarrow ? 20 : lane.end === null ? 13 : 19) }}
               anchor="start"
-              size={11}
               tone={lane.end === null ? undefined : lane.end.isOwn ? "bad" : "warning"}
             >
               {caption}
@@ -260,13 +259,8 @@ function Tree(
         );
       })}
       {hidden.length === 0 ? null : (
-        <Label
-          at={{ x: 2, y: height - 8 }}
-          anchor="start"
-          size={12}
-          tone={affected > 0 ? "warning" : "neutral"}
-        >
-          {`Not drawn: ${counted(hidden.length, "more process", "more processes")}${affected > 0 ? `, ${affected} of them affected` : " of this tree"}`}
+        <Label at={{ x: 2, y: height - 8 }} anchor="start" tone={affected > 0 ? "warning" : "neutral"}>
+          {`Not drawn: ${counted(hidden.length, "more process", "more processes")}${affected > 0 ? `, ${affected} affected` : ""}`}
         </Label>
       )}
     </>
@@ -276,6 +270,8 @@ function Tree(
 export function RestartPicture(props: RestartPictureProps): ReactNode {
   const { lanes, restart, forecast, playing, drawTimeUs } = props;
   const rows = rowsToDraw(props);
+  // A smaller canvas keeps the text at its size.
+  const widthPx = use(PictureWidth) ?? Number.POSITIVE_INFINITY;
   const heightAt = (row: number): number =>
     TOP + Math.max(5, Math.min(ROWS_MAX, lanes.length)) * row + (lanes.length > ROWS_MAX ? 6 : -8);
   const told = rows.flatMap(({ id, label, caption }) => {
@@ -287,8 +283,8 @@ export function RestartPicture(props: RestartPictureProps): ReactNode {
       label="Supervision tree"
       description={told.join(" ")}
       legend={LEGEND}
-      wide={{ width: 720, height: heightAt(ROW.wide) }}
-      narrow={{ width: 360, height: heightAt(ROW.narrow) }}
+      wide={{ width: Math.max(520, Math.min(720, widthPx)), height: heightAt(ROW.wide) }}
+      narrow={{ width: Math.min(360, widthPx), height: heightAt(ROW.narrow) }}
       {...{ playing, drawTimeUs }}
     >
       {(canvas) => <Tree {...props} {...{ rows, canvas }} />}

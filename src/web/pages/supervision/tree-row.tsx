@@ -110,6 +110,8 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
 
 /** The row's state, or its predicted state during an exit preview. */
 function State({ row, mark }: Pick<TreeRowProps, "row" | "mark">) {
+  // The glyph beside the name shows it.
+  if (mark === null && row.state === "running") return <span className="visually-hidden">{row.state}</span>;
   if (mark === null) {
     const due = row.dueUs === null ? null : <span className="number">, due {formatTime(row.dueUs)}</span>;
     return (

@@ -18,7 +18,7 @@ import "./tree-table.css";
 const ONE_LINE_PX = 844;
 /** Below this shutdown times are left out. */
 const TIGHT_PX = 1_000;
-/** On a phone, and above a panel, the tree comes first, and the details open on demand. */
+/** On a phone, and above a panel, the tree comes first, and the details open on demand. Elsewhere they open with the first choice of a row. */
 const PHONE_PX = 560;
 const LOW_PX = 440;
 /** Wider ones show all details side by side. */
@@ -31,12 +31,12 @@ export function TreeTable(props: PageProps<"supervision">): ReactNode {
   const [filter, setFilter] = useState("");
   const [collapsed, setCollapsed] = useState(NONE);
   const [wantsOpen, setOpen] = useState<boolean | null>(null);
-  const { at, setMoved, reason, setReason } = useLooking(props);
+  const { at, isChosen, setMoved, reason, setReason } = useLooking(props);
   const total = assigns.order.length;
   const matching = useMemo(() => countMatching(assigns, filter), [assigns, filter]);
   const isNarrow = width > 0 && width < ONE_LINE_PX;
   const isLow = useLow(ref, LOW_PX);
-  const isOpen = wantsOpen ?? (width === 0 || (width >= PHONE_PX && !isLow));
+  const isOpen = wantsOpen ?? (width === 0 || (width >= PHONE_PX && !isLow && isChosen));
   const result =
     filter.trim() === "" ? pluralize(total, "row") : `${matching} of ${pluralize(total, "row")} match`;
   const tree = {

@@ -24,7 +24,7 @@ export function useLooking({ assigns, selection, params, setParams }: Looking) {
     if (params["at"] === at && params["reason"] === reason) return;
     setParams({ at, reason });
   }, [params, setParams, at, reason]);
-  return { at, setMoved, reason, setReason };
+  return { at, isChosen: moved !== null || selection !== null, setMoved, reason, setReason };
 }
 
 function rowOf({ order, rows }: Looking["assigns"], selection: string | null): string | null {
