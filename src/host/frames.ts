@@ -11,6 +11,7 @@ import type { Run } from "../analysis/run/run.ts";
 import type { Timeline } from "../analysis/timeline/timeline.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
 import type { ViewName } from "./assigns/views.ts";
+import type { Background } from "./background.ts";
 import { diff, type Patch } from "./diff.ts";
 import type { Driving, LiveView, ViewParams } from "./live-view.ts";
 import type { FrameMessage, MountRequest } from "./protocol.ts";
@@ -33,6 +34,8 @@ export interface Frames {
   isAwaited(): boolean;
   /** Whether a mounted view wants a frame at every refresh of the display. */
   isSmooth(): boolean;
+  /** The unfinished work of a mounted view. */
+  background(): Background | undefined;
   /** The next frame, or undefined when nothing changed. Call it only while no frame is awaited. */
   take(driven: Driven): { readonly message: FrameMessage; readonly transfer: Transferable[] } | undefined;
 }
@@ -67,6 +70,7 @@ export function createFrames(): Frames {
     },
     isAwaited: () => acknowledgedId < frameId,
     isSmooth: () => [...mounted.values()].some(({ view }) => view?.isSmooth === true),
+    background: () => [...mounted.values()].find(({ view }) => view?.background?.isBusy)?.view?.background,
     take(driven) {
       const patches: { view: ViewName; patch: Patch }[] = [];
       const transfer: Transferable[] = [];
@@ -80,6 +84,7 @@ export function createFrames(): Frames {
         entry.view ??= createView(name);
         if (entry.view === undefined) continue;
         const { view } = entry;
+        if (view.background !== undefined) view.background.isDeferred = true;
         const assigns = tryReading(run.world, () => view.render(run, driving, entry.params, timeline));
         if (assigns === undefined) continue;
         const patch = diff(entry.sent, assigns);

@@ -14,6 +14,7 @@
 import type { Run } from "../analysis/run/run.ts";
 import type { Timeline } from "../analysis/timeline/timeline.ts";
 import type { AssignsByView, ViewName } from "./assigns/views.ts";
+import type { Background } from "./background.ts";
 import type { InputFacts } from "./input-facts.ts";
 import type { DeclareTelemetry } from "./telemetry-rows.ts";
 
@@ -41,6 +42,8 @@ export interface LiveView<V extends ViewName> {
   readonly name: V;
   /** Set it if the page draws each message on a canvas, so that ten frames a second would stutter. */
   readonly isSmooth?: boolean | undefined;
+  /** Its jobs' results arrive in a later frame. Until then it may show an earlier result, with the time of that. */
+  readonly background?: Background | undefined;
   /** `timeline` is that of the run; most views need only the moment shown. */
   render(run: Run, driving: Driving, params: ViewParams, timeline?: Timeline): AssignsByView[V];
 }

@@ -1,5 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { openHost } from "../dev/testkit/host-fixture.ts";
+import { Background } from "./background.ts";
 import { NOT_LOADED } from "./load-code.ts";
 import { type OpenRequest, PROTOCOL_VERSION } from "./protocol.ts";
 import { RunHost } from "./run-host.ts";
@@ -40,6 +41,17 @@ describe("run host", () => {
     expect(texts()).toContain("neu gestartet");
     expect(texts()).not.toContain("restarted");
     expect(page.run().headline).toMatch(/^Drei Supervisoren führen/);
+  });
+
+  test("works out a paused run's forecast in the background, and sends it", async () => {
+    const page = await opened({ ...BASICS, playing: false, seekUs: 500_000 });
+    page.pass(100);
+    await page.host.mount({ view: "supervision", params: { at: "n1/root" } });
+    const step = vi.spyOn(Background.prototype, "step");
+    onTestFinished(() => step.mockRestore());
+    page.pass(100);
+    expect(step).toHaveBeenCalled();
+    expect(page.view("supervision").preview.summary).toMatch(/^If it crashes/);
   });
 
   test("refuses to mount a view whose code cannot be fetched", async () => {

@@ -47,6 +47,9 @@ import { createTicker, type HostOptions, type NextSlice, type Ticker } from "./t
 import { codeIn } from "./user-code.ts";
 import { loadView } from "./views/index.ts";
 
+/** About the longest that a request waits for a view's background work. */
+const BACKGROUND_SLICE_MS = 10;
+
 const DONE: Reply = { ok: true, value: null };
 const refuse = (error: string): { readonly ok: false; readonly error: string } => ({ ok: false, error });
 
@@ -62,6 +65,7 @@ export class RunHost implements WorkerApi {
   readonly #frames: Frames = createFrames();
   #pacer: FramePacer;
   readonly #ticker: Ticker;
+  readonly #backgroundTicker: Ticker;
   #driver: Driver | undefined;
   #port: MessagePort | undefined;
   #halted = false;
@@ -72,6 +76,12 @@ export class RunHost implements WorkerApi {
     this.#options = options;
     this.#pacer = new FramePacer(options.clock);
     this.#ticker = createTicker(options, () => this.#slice());
+    // The run keeps `yieldTo`, which takes one callback at a time.
+    const { clock, defer } = options;
+    this.#backgroundTicker = createTicker(
+      { clock, defer },
+      () => this.#guarded(() => this.#backgroundSlice()) ?? "on_wake",
+    );
   }
 
   async hello(version: number): Promise<Reply<Hello>> {
@@ -223,6 +233,17 @@ export class RunHost implements WorkerApi {
     return this.#driver?.isOverBudget === true ? "now" : "next_frame";
   }
 
+  #backgroundSlice(): NextSlice {
+    const background = this.#frames.background();
+    if (background === undefined || this.#halted) return "on_wake";
+    const { clock } = this.#options;
+    const endMs = clock() + BACKGROUND_SLICE_MS;
+    do {
+      if (background.step()) this.#answer();
+    } while (background.isBusy && clock() < endMs);
+    return "now";
+  }
+
   #tick(): boolean {
     const driver = this.#driver;
     if (driver === undefined) return false;
@@ -247,6 +268,7 @@ export class RunHost implements WorkerApi {
     const frame = this.#pacer.measure(nowUs, cadence, () => this.#frames.take({ run, timeline, driving }));
     this.#isRendered = true;
     if (frame !== undefined) this.#port.postMessage(frame.message, frame.transfer);
+    if (this.#frames.background() !== undefined) this.#backgroundTicker.wake();
   }
 
   /** Runs `work`; a programmer error in it halts the run and is reported, and the answer is undefined. */

@@ -17,6 +17,7 @@ import {
   copyCrash,
   type Exit,
   exitIn,
+  FORECAST_US,
   isTruncated,
   keyOf,
   liveProcess,
@@ -78,6 +79,7 @@ export class CrashLog {
     const crash = isInput
       ? this.#begin(ending, { cause: "input" }, true)
       : (this.#join(open, ending) ?? (mayBegin ? this.#beginUnasked(ending) : undefined));
+    if (crash !== this.shown) this.#suspect(ending);
     if (crash === undefined) return;
     this.#captured = undefined;
     if (node.halting)
@@ -89,6 +91,8 @@ export class CrashLog {
   recordEvent(event: DomainEvent): void {
     for (const crash of this.#crashes)
       if (followResponse(this.#world, crash, event)) this.#captured = undefined;
+    const suspects = this.shown?.suspects;
+    if (suspects && followResponse(this.#world, suspects, event)) this.#captured = undefined;
   }
 
   capture(): CrashLogCapture {
@@ -139,19 +143,8 @@ export class CrashLog {
       shown === undefined ||
       shown.exits[0].successor?.pid === ending.process.pid ||
       this.#world.nowUs - shown.exits[0].atUs >= SHOWN_US[shown.isDeliberate ? "deliberate" : "other"];
-    const specs = new Map<number, ChildSpec>();
-    const first = this.#describe(ending, how, specs, isShown);
-    const places = new Map([[keyOf(first.pid), 0]]);
-    const crash: Crash = {
-      isDeliberate,
-      serials: this.#world.nodes.map(({ serial }) => serial),
-      exits: [first],
-      places,
-      specs,
-      awaited: new Map(),
-      responses: new Map(),
-    };
-    awaitSuccessor(this.#world, crash, 0);
+    const serials = this.#world.nodes.map(({ serial }) => serial);
+    const crash = this.#create(ending, how, { isDeliberate, serials }, isShown);
     if (isShown) this.shown = crash;
     this.#crashes.push(crash);
     if (this.#crashes.length > CRASHES_MAX) {
@@ -160,6 +153,46 @@ export class CrashLog {
       this.#crashes = this.#crashes.filter((one) => one !== evicted);
     }
     return crash;
+  }
+
+  #create(
+    ending: Ending,
+    how: Attribution,
+    { isDeliberate, serials }: Pick<Crash, "isDeliberate" | "serials">,
+    isShown: boolean,
+  ): Crash {
+    const specs = new Map<number, ChildSpec>();
+    const first = this.#describe(ending, how, specs, isShown);
+    const places = new Map([[keyOf(first.pid), 0]]);
+    const crash: Crash = {
+      isDeliberate,
+      serials,
+      exits: [first],
+      places,
+      specs,
+      awaited: new Map(),
+      responses: new Map(),
+    };
+    awaitSuccessor(this.#world, crash, 0);
+    return crash;
+  }
+
+  #suspect(ending: Ending): void {
+    const { shown } = this;
+    if (shown?.isDeliberate !== true) return;
+    const {
+      suspects,
+      serials,
+      exits: [{ atUs, by }],
+    } = shown;
+    const { pid } = ending.process;
+    if (this.#world.nowUs - atUs > FORECAST_US || (suspects && isTruncated(suspects))) return;
+    // The console entry that killed one process may stop others too.
+    if (ending.causes.some(({ node, actor }) => node === by?.node && actor === by.serial)) return;
+    const how = (suspects && attribute(this.#world, suspects, ending)) ?? { cause: "indirect" };
+    if (suspects !== undefined) this.#add(suspects, ending, how);
+    else if (pid.serial <= (serials[pid.node] ?? 0)) shown.suspects = this.#create(ending, how, shown, true);
+    this.#captured = undefined;
   }
 
   #add(crash: Crash, ending: Ending, how: Attribution): void {

@@ -42,7 +42,23 @@ function namesOf(exits: readonly Exit[]): string[] {
 const inFull = (exits: readonly Exit[]): string => listedUpTo(LISTED_MAX, namesOf(exits));
 
 function inShort(exits: readonly Exit[]): string {
-  return namesOf(exits).length > 2 ? `${formatCount(exits.length)} processes` : inFull(exits);
+  if (namesOf(exits).length <= 2) return inFull(exits);
+  const [module, ...others] = new Set(exits.map(({ name }) => name.split(" ", 1)[0]));
+  return `${formatCount(exits.length)} ${others.length === 0 ? `${module} ` : ""}processes`;
+}
+
+/** In few words, a Registry and the partition that stops with it are one process. */
+function withWholeRegistries(telling: Telling): Telling {
+  const registries = new Map(
+    telling.exits
+      .filter(({ name, by }) => name.endsWith(".partition") && name === `${telling.nameOf(by)}.partition`)
+      .map(({ pid, by }) => [pid, by]),
+  );
+  if (registries.size === 0 || isTruncated(telling)) return telling;
+  const exits = telling.exits
+    .filter(({ pid }, place) => place === 0 || !registries.has(pid))
+    .map((exit) => ({ ...exit, by: (exit.by && registries.get(exit.by)) ?? exit.by }));
+  return { ...telling, exits };
 }
 
 function excessOf(budget: Budget | undefined): string {
@@ -134,20 +150,32 @@ export function crashLines(telling: Telling): string[] {
 
 /** What would happen, in two sentences. */
 export function forecastText(telling: Telling): string {
+  return forecastHeadline(telling, "it").join(" ").trimEnd();
+}
+
+/** What would stop, and what would come back. */
+export function forecastHeadline(full: Telling, subject = firstOf(full).name): readonly [string, string] {
+  const telling = withWholeRegistries(full);
+  const stops = othersText(telling, ["stops", "stop"]).replace(/^(No other|All of)/, (words) =>
+    words.toLowerCase(),
+  );
+  return [`If ${subject} crashes, ${stops}`, returnsText(telling)];
+}
+
+function returnsText(telling: Telling): string {
   const { exits, nameOf } = telling;
   const first = firstOf(telling);
   const lost = exits.filter(isLost);
-  const stops = `If it crashes, ${othersText(telling, ["stops", "stop"]).replace(/^(No other|All of)/, (words) => words.toLowerCase())}`;
-  if (exits.some(({ cause }) => cause === "node")) return stops;
+  if (exits.some(({ cause }) => cause === "node")) return "";
   const exited = new Set(exits.map(({ pid }) => pid));
   if (lost.some((exit) => whyLost(exit, exited) === PENDING))
-    return `${stops} The restart takes longer than the forecast covers.`;
+    return "The restart takes longer than the forecast covers.";
   if (exits.length === 1)
-    return `${stops} ${first.successor ? `${nameOf(first.successor.by)} restarts it.` : "It stays down."}`;
+    return first.successor ? `${nameOf(first.successor.by)} restarts it.` : "It stays down.";
   if (lost.length === 0 || lost.length === exits.length)
-    return `${stops} ${exits.length === 2 ? "Both" : "All"} ${lost.length === 0 ? "come back" : "stay down"}.`;
-  if (lost.length === exits.length - 1 && !isLost(first)) return `${stops} Only ${first.name} comes back.`;
-  return `${stops} ${inShort(lost)} ${lost.length === 1 ? "stays" : "stay"} down.`;
+    return `${exits.length === 2 ? "Both" : "All"} ${lost.length === 0 ? "come back" : "stay down"}.`;
+  if (lost.length === exits.length - 1 && !isLost(first)) return `Only ${first.name} comes back.`;
+  return `${inShort(lost)} ${lost.length === 1 ? "stays" : "stay"} down.`;
 }
 
 interface Circumstances {
@@ -157,7 +185,8 @@ interface Circumstances {
 }
 
 /** Problem, response and result, as far as they are known. */
-export function crashCards(telling: Telling, { isByUser, isSettled }: Circumstances): CrashCard[] {
+export function crashCards(full: Telling, { isByUser, isSettled }: Circumstances): CrashCard[] {
+  const telling = withWholeRegistries(full);
   const { exits, nameOf, reasonText } = telling;
   const { name, reason, cause, by } = firstOf(telling);
   const actor = isByUser ? "You" : cause === "signal" ? nameOf(by) : undefined;

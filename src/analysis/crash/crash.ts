@@ -1,5 +1,6 @@
 /** The record of a crash: one exit, every exit that it caused, and the processes that replaced them. */
 
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { Pid, Process, Term } from "../../engine/kernel/index.ts";
 import { isSupervisor, type SupervisedChild } from "../../engine/otp/index.ts";
 import type { World } from "../../engine/world/world.ts";
@@ -88,7 +89,12 @@ export interface Crash {
   /** Read once for each supervisor, because a child can outlive it. */
   readonly specs: Map<number, ChildSpec>;
   readonly responses: Map<number, Response>;
+  /** Exits within `FORECAST_US` of a deliberate crash that no signal connects with it. Only a run without the crash tells which it caused. */
+  suspects?: Crash | undefined;
 }
+
+/** How long a run with a crash is compared with one without it. Later, the two differ by chance as well. */
+export const FORECAST_US = SECOND_US;
 
 /** No smaller than the largest world that gets a forecast. */
 export const EXITS_MAX = 20_000;
@@ -110,7 +116,16 @@ export function exitIn(crash: Crash, pid: Pick<Pid, "node" | "serial"> | undefin
   return pid && crash.exits[crash.places.get(keyOf(pid)) ?? -1];
 }
 
-export function copyCrash({ isDeliberate, serials, exits, places, awaited, specs, responses }: Crash): Crash {
+export function copyCrash({
+  isDeliberate,
+  serials,
+  exits,
+  places,
+  awaited,
+  specs,
+  responses,
+  suspects,
+}: Crash): Crash {
   return {
     isDeliberate,
     serials,
@@ -119,6 +134,7 @@ export function copyCrash({ isDeliberate, serials, exits, places, awaited, specs
     awaited: new Map(awaited),
     specs: new Map(specs),
     responses: new Map(responses),
+    suspects: suspects && copyCrash(suspects),
   };
 }
 

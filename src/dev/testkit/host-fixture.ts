@@ -43,6 +43,7 @@ export function openHost<H extends WorkerApi>(
     host,
     messages,
     run: () => assigns.get("run") as RunAssigns,
+    view: (name: ViewName): unknown => assigns.get(name),
     acknowledge: (frameId: number) => port.onmessage?.({ data: { ack: frameId } }),
     /** Lets wall time pass, with or without the page acknowledging frames. */
     pass(ms: number, acknowledging = true) {

@@ -6,6 +6,7 @@ import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
 import { editionOf } from "../runtime/execution.ts";
+import { isLibraryModule } from "../runtime/modules.ts";
 import { type Fun, isFun, isTuple, type Tuple } from "../terms/kinds.ts";
 import { listArgument, textArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
@@ -23,6 +24,14 @@ function originOf(id: string): Tuple {
 
 function callOfFun({ id, env }: Fun): Term {
   return id.includes("#") ? originOf(id).with(2, 0) : [env[0], env[1], 0];
+}
+
+/** The module of the program in which a function is written. Undefined for one of a script, the console or the library. */
+export function userModuleOf(fun: Fun): string | undefined {
+  const [module] = callOfFun(fun) as Tuple;
+  return typeof module === "string" && module.startsWith("Elixir.") && !isLibraryModule(module)
+    ? module
+    : undefined;
 }
 
 /** `{module, name, arity}` of a function without arguments, or of `{module, name, args}`. */

@@ -10,6 +10,7 @@
 import type { Context, Mfa, Pid, ProcessInfoItem, Term } from "../../engine/kernel/index.ts";
 import { externalFun, publicModule } from "../runtime/closures.ts";
 import { badArgument, context } from "../runtime/errors.ts";
+import { sinceEdition } from "../runtime/execution.ts";
 import type { Code } from "../runtime/machine.ts";
 import { spawnable } from "../runtime/processes.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
@@ -17,7 +18,7 @@ import { isFun, isTuple, moduleText } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
 import { atomArgument, listArgument, textArgument } from "./arguments.ts";
 import { DICTIONARY_MODULES } from "./dictionary.ts";
-import { INITIAL_CALL_MODULE } from "./initial-call.ts";
+import { INITIAL_CALL_MODULE, userModuleOf } from "./initial-call.ts";
 import { haltPeer, isPeer } from "./localhost.ts";
 import { delegateTo, type Functions, type NativeModule } from "./native-module.ts";
 import { NODE_MODULES } from "./nodes.ts";
@@ -47,8 +48,11 @@ function entryOf(what: readonly Term[], priority: Term): readonly [Mfa, string] 
       ? undefined
       : ([externalFun("erlang", "process_flag", 2), ["priority", priority]] as const);
   const [first, name, list] = what;
-  if (what.length === 1)
-    return [spawnable(isFun(first) ? first : badArgument(1, "not a fun"), [], before), "fn"];
+  if (what.length === 1) {
+    const fun = isFun(first) ? first : badArgument(1, "not a fun");
+    const owner = sinceEdition(4) ? userModuleOf(fun) : undefined;
+    return [spawnable(fun, [], before), owner === undefined ? "fn" : moduleText(owner)];
+  }
   const [module, fn, args] = [atomArgument(first), atomArgument(name, 2), listArgument(list, 3)];
   return [
     spawnable(externalFun(publicModule(module, fn, list), fn, args.length), args, before),

@@ -21,7 +21,7 @@ export interface SupervisionAssigns {
   readonly orphans: readonly string[];
   /** By pid: the registered name or the label of each node's first orphans. */
   readonly orphanNames?: Readonly<Record<string, string>> | undefined;
-  /** What would follow if the focused process exited now; null if that row has no process. */
+  /** What would follow if the focused process exited now; null if that row has no process, and until it has been tried. */
   readonly preview: ExitPreview | null;
   readonly focus: SupervisionFocus | null;
   readonly restart: Restart | null;
@@ -34,6 +34,8 @@ export interface CrashStory {
   /** The event of the first exit. */
   readonly event: string;
   readonly isByUser: boolean;
+  /** No action or console entry has followed it. */
+  readonly isLatest: boolean;
   /** The first ones, in the order of their exits. */
   readonly exited: readonly ExitedRow[];
   /** The row of the process that had the first one started again. */
@@ -44,7 +46,8 @@ export interface CrashStory {
 }
 
 /** `rows` has its id only if it is back, or if its supervisor still lists it. `pid` is that of the process that exited. */
-export interface ExitedRow extends Pick<SupervisionRow, "id" | "parent" | "label" | "kind"> {
+export interface ExitedRow
+  extends Pick<SupervisionRow, "id" | "parent" | "label" | "kind" | "isPartition" | "isIncidental"> {
   readonly pid: string;
   readonly isBack: boolean;
 }
@@ -93,7 +96,21 @@ export interface RestartStep {
   readonly budget: Omit<RestartBudget, "restartsUs"> | null;
 }
 
-export interface SupervisionRow {
+/** What is known of a process of an Elixir program. */
+export interface ProgramFacts {
+  /** What it holds, such as "state: 1" or "table :lines, 1 row". */
+  readonly summary?: string | undefined;
+  /** The pid of the process that started it. */
+  readonly spawner?: string | undefined;
+  /** The pids of its newest links. A supervisor lists none. */
+  readonly links?: readonly string[];
+  /** It has started since the latest console entry. */
+  readonly isNew?: boolean;
+  /** It is the child of a Registry. */
+  readonly isPartition?: boolean;
+}
+
+export interface SupervisionRow extends ProgramFacts {
   /** Row id: node id for a node row, node/path of child ids below. Stable across restarts. */
   readonly id: string;
   readonly parent: string | null;
@@ -155,6 +172,8 @@ export interface ExitPreview {
   readonly explanation: string;
   /** The outcome in two sentences, or why there is no forecast. */
   readonly summary: string;
+  /** The same two sentences, with the name of the process. */
+  readonly headline: readonly [stops: string, returns: string];
   /** When and for how long it was tried. */
   readonly basis: string | null;
   /** Everything that would stop and why, and what would come back. */

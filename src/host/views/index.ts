@@ -61,6 +61,7 @@ export function createView(name: ViewName): LiveView<ViewName> | undefined {
   return {
     name,
     isSmooth: view.isSmooth,
+    background: view.background,
     render(run, driving, params, timeline) {
       const assigns = view.render(run, driving, params, timeline);
       const { id, features } = run.world.scenario;

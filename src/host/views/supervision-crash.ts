@@ -2,11 +2,11 @@
 
 import { type Crash, type Exit, exitsOf, liveProcess } from "../../analysis/crash/crash.ts";
 import { causeText, crashCards, crashLines, type Telling } from "../../analysis/crash/crash-words.ts";
-import { processName } from "../../analysis/narration/process-name.ts";
+import { isRuntimeProcess, processName } from "../../analysis/narration/process-name.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { nodeName, SECOND_US } from "../../engine/base/index.ts";
-import { formatTerm, type Pid } from "../../engine/kernel/index.ts";
+import { describeElixirCrash, formatTerm, type Pid } from "../../engine/kernel/index.ts";
 import { decideRestart } from "../../engine/otp/index.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import type { World } from "../../engine/world/world.ts";
@@ -23,6 +23,7 @@ type Rows = SupervisionAssigns["rows"];
 
 /** The words count all exits, and the pictures get the first ones. */
 const DRAWN_MAX = 200;
+const EXCEPTION_LENGTH_MAX = 160;
 /** Time for a process other than its supervisor to start a temporary child again. */
 const SETTLED_US = SECOND_US / 2;
 
@@ -46,7 +47,9 @@ export function tellingOf(world: World, exits: readonly Exit[], formerName?: (pi
       pid === undefined
         ? "another process"
         : (names.get(pid) ?? liveName(pid) ?? formerName?.(pid) ?? pid.toString()),
-    reasonText: (reason) => valueText(reason, 60, world.scenario.messages),
+    reasonText: (reason) =>
+      describeElixirCrash(reason)?.slice(0, EXCEPTION_LENGTH_MAX) ??
+      valueText(reason, 60, world.scenario.messages),
   };
 }
 
@@ -81,6 +84,7 @@ export function readCrash(
   run: Run,
   rows: Rows,
   formerName: (pid: Pid) => string,
+  delayed: readonly Exit[] = [],
 ): { readonly crash: CrashStory; readonly restart: Restart } | undefined {
   const { world, crashes, notes } = run;
   if (crashes.shown === undefined) return undefined;
@@ -88,7 +92,7 @@ export function readCrash(
   const outage = world.outages.items.findLast(({ node, peer }) => node === pid.node && peer === null);
   const hasHalted = crashes.shown.exits.some(({ cause }) => cause === "node");
   if (outage !== undefined && outage.atUs > atUs && (outage.isOver || !hasHalted)) return undefined;
-  const exits = exitsOf(world, crashes.shown);
+  const exits = [...exitsOf(world, crashes.shown), ...delayed].sort((a, b) => a.atUs - b.atUs);
   const telling = tellingOf(world, exits, formerName);
   const living = rowsByPid(rows);
   const exited = placeExits(exits, rows, living);
@@ -119,6 +123,7 @@ export function readCrash(
   const { successor } = exits[0] as Exit;
   const crash = {
     ...{ atUs, isByUser, exited },
+    isLatest: (notes.at(-1)?.record.atUs ?? 0) <= atUs,
     event: eventIdText(pid.node, seq),
     restarter: living.get(String(successor?.by)) ?? null,
     ...wordsOf(crashes.shown, telling, isByUser, isSettled),
@@ -148,6 +153,8 @@ function placeExits(exits: readonly Exit[], rows: Rows, living: ReturnType<typeo
       label: exit.name,
       kind: exit.kind === "supervisor" ? "supervisor" : "worker",
       pid: exit.pid.toString(),
+      isPartition: exit.name.endsWith(".partition"),
+      isIncidental: isRuntimeProcess({ name: exit.address, label: exit.label }),
       isBack: exit.successor !== undefined,
     };
   });

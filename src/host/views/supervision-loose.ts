@@ -1,14 +1,14 @@
 /** What the Supervisors page draws beside the trees: unsupervised processes, backlogs, and one process's links and monitors. */
 
-import { processName } from "../../analysis/narration/process-name.ts";
+import { isRuntimeProcess, processName } from "../../analysis/narration/process-name.ts";
 import { nodeName, SECOND_US } from "../../engine/base/index.ts";
-import { type Node, Pid, type Process } from "../../engine/kernel/index.ts";
-import { CONSOLE_SERVER } from "../../engine/world/console.ts";
+import { isConsoleProcess, type Node, Pid, type Process } from "../../engine/kernel/index.ts";
 import type { Tree } from "../../engine/world/read-tree.ts";
 import type { World } from "../../engine/world/world.ts";
-import type { Relation, SupervisionAssigns, SupervisionRow } from "../assigns/supervision.ts";
+import type { ProgramFacts, Relation, SupervisionAssigns, SupervisionRow } from "../assigns/supervision.ts";
 import { kindOf } from "./process-facts.ts";
 import { rowsByPid } from "./supervision-crash.ts";
+import { partitionOf } from "./supervision-program.ts";
 
 /** Dynamic children of one supervisor, or unsupervised processes of one node, that are listed. The rest are counted. */
 export const LISTED_MAX = 200;
@@ -16,13 +16,6 @@ export const LISTED_MAX = 200;
 const BACKLOG = { messages: 10, waitUs: SECOND_US / 4 } as const;
 const SHORT_TASK_US = 2 * SECOND_US;
 const RELATIONS_MAX = 40;
-const RUNTIME_NAMES: ReadonlySet<string | undefined> = new Set([
-  "rex",
-  "application_controller",
-  "global_name_server",
-  "timer_server",
-  CONSOLE_SERVER,
-]);
 
 export function backlogOf(process: Process | undefined, nowUs: number): number {
   const mailbox = process?.mailbox;
@@ -33,17 +26,25 @@ export function backlogOf(process: Process | undefined, nowUs: number): number {
 /** Whether a process is listed after `count` of its siblings. */
 export type IsListed = (process: Process | undefined, count: number) => boolean;
 
-/** Beyond the first ones, those with a backlog and the `wanted` ones are listed. */
-export function listing(nowUs: number, wanted: ReadonlySet<Pid | undefined>): IsListed {
+/** Beyond the first ones, those with a backlog, those started since `newUs` and the `wanted` ones are listed. */
+export function listing(nowUs: number, wanted: ReadonlySet<Pid | undefined>, newUs: number): IsListed {
   return (process, count) =>
     count < LISTED_MAX ||
     (process !== undefined &&
-      (wanted.has(process.pid) || (count < 2 * LISTED_MAX && backlogOf(process, nowUs) > 0)));
+      (wanted.has(process.pid) ||
+        (count < 2 * LISTED_MAX && (process.spawnedAtUs >= newUs || backlogOf(process, nowUs) > 0))));
+}
+
+interface NodeTrees {
+  readonly node: Node;
+  readonly tree: Tree;
+  readonly nodeRow: SupervisionRow;
+  readonly factsOf: (process: Process) => ProgramFacts | undefined;
 }
 
 /** The processes outside the node's trees, as children of `nodeRow`, and the number that are not listed. */
 export function looseRows(
-  { node, tree, nodeRow }: { readonly node: Node; readonly tree: Tree; readonly nodeRow: SupervisionRow },
+  { node, tree, nodeRow, factsOf }: NodeTrees,
   nowUs: number,
   isListed: IsListed,
 ): { readonly rows: readonly SupervisionRow[]; readonly unlisted: number } {
@@ -73,11 +74,9 @@ export function looseRows(
         pid: process.pid.toString(),
         state: process.suspensions > 0 ? "suspended" : "running",
         backlog: backlogOf(process, nowUs),
+        ...factsOf(process),
         isIncidental:
-          isShortTask(tree, process, nowUs) ||
-          process.label === "init" ||
-          RUNTIME_NAMES.has(process.name) ||
-          process.label.startsWith("{:application_master,"),
+          isRuntimeProcess(process) || (isShortTask(tree, process, nowUs) && !isConsoleProcess(process.pid)),
       }),
     );
   return { rows, unlisted };
@@ -105,9 +104,11 @@ export function relationsOf(
   const living = rowsByPid(rows);
   const isChild = (pid: Pid): boolean =>
     row.kind === "supervisor" && world.nodes[pid.node]?.find(pid)?.parent === process.pid;
-  const links = process
-    .linkedPids()
-    .filter((pid) => !isChild(pid) && pid.toString() !== rows[row.parent ?? ""]?.pid);
+  const partition = partitionOf(world.nodes[process.pid.node] as Node, process);
+  const holders = partition?.linkedPids().filter((pid) => pid !== process.pid) ?? [];
+  const links = [...process.linkedPids(), ...holders].filter(
+    (pid) => !isChild(pid) && pid.toString() !== rows[row.parent ?? ""]?.pid,
+  );
   const monitored = process.owned().flatMap(({ target, alias }) => {
     if (target === undefined || alias !== undefined) return [];
     if (target instanceof Pid) return target;

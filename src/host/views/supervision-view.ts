@@ -11,7 +11,8 @@ import { findProcess } from "../../engine/world/find-process.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import { readTree, type Tree, type TreeRow } from "../../engine/world/read-tree.ts";
 import { type RestartBudget, RING, type SupervisionAssigns, type SupervisionRow } from "../assigns/views.ts";
-import { type Driving, type LiveView, textParam, type ViewParams } from "../live-view.ts";
+import { Background } from "../background.ts";
+import { type LiveView, textParam } from "../live-view.ts";
 import { Family } from "./family.ts";
 import { lanesFor } from "./name-lanes.ts";
 import { namesOf } from "./names.ts";
@@ -19,6 +20,7 @@ import { kindOf } from "./process-facts.ts";
 import { purposeOf } from "./process-purpose.ts";
 import { type ChildRef, RestartLog } from "./restart-log.ts";
 import { readCrash, rowsByPid } from "./supervision-crash.ts";
+import { createDelayedExits } from "./supervision-delayed.ts";
 import { focusOf } from "./supervision-focus.ts";
 import { SupervisionHistory } from "./supervision-history.ts";
 import {
@@ -30,6 +32,7 @@ import {
   relationsOf,
 } from "./supervision-loose.ts";
 import { createPreviews } from "./supervision-preview.ts";
+import { latestEntryUs, programFacts } from "./supervision-program.ts";
 
 const LANES_MAX = 3;
 const RINGS_MAX = 8;
@@ -40,19 +43,22 @@ const LEAVING_S = 2;
 const SMALL_NODE = 5_000;
 
 export function createSupervisionView(): LiveView<"supervision"> {
+  const background = new Background();
   const known: Known = {
     history: new SupervisionHistory(),
     restarts: new RestartLog(),
     orphans: new Map(),
-    previewOf: createPreviews(),
+    previewOf: createPreviews(background),
+    delayedExitsOf: createDelayedExits(background),
   };
   return {
     name: "supervision",
-    render(run, driving, params) {
-      const assigns = render(run, known, driving, params);
+    background,
+    render(run, driving, params, timeline) {
+      const assigns = render(known, [run, driving, params, timeline]);
       if (!known.history.lives.hasFalseRoot) return assigns;
       known.history = new SupervisionHistory();
-      return render(run, known, driving, params);
+      return render(known, [run, driving, params, timeline]);
     },
   };
 }
@@ -61,6 +67,7 @@ interface Known {
   history: SupervisionHistory;
   readonly restarts: RestartLog;
   readonly previewOf: ReturnType<typeof createPreviews>;
+  readonly delayedExitsOf: ReturnType<typeof createDelayedExits>;
   /** Cached orphans of each large node, keyed by its spawn count and process count at the time of the scan. */
   readonly orphans: Map<Node, Orphans>;
 }
@@ -78,11 +85,14 @@ interface Branch {
   readonly ids: ReadonlyMap<TreeRow, string>;
 }
 
-function render(run: Run, known: Known, driving: Driving, params: ViewParams): SupervisionAssigns {
+function render(
+  known: Known,
+  [run, driving, params, timeline]: Parameters<LiveView<"supervision">["render"]>,
+): SupervisionAssigns {
   const { world } = run;
   const forest = readForest(run, known, findProcess(world, textParam(params, "pid")));
   const { rows } = forest;
-  const story = readCrash(run, rows, (pid) => namesOf(run).nameOf(pid));
+  const story = readCrash(run, rows, (pid) => namesOf(run).nameOf(pid), known.delayedExitsOf(run, timeline));
   const row = rows[textParam(params, "at")];
   const process = row?.pid ? findProcess(world, row.pid) : undefined;
   const reason = textParam(params, "reason") || "killed";
@@ -133,20 +143,25 @@ function readForest(run: Run, known: Known, selected: Process | undefined): Fore
   history.read(run);
   const restarted =
     run.crashes.shown?.exits.slice(0, LISTED_MAX).map(({ successor }) => successor?.pid) ?? [];
-  const isListed = listing(nowUs, new Set([selected?.pid, selected?.parent, ...restarted]));
+  const isListed = listing(
+    nowUs,
+    new Set([selected?.pid, selected?.parent, ...restarted]),
+    latestEntryUs(run),
+  );
   for (const { node, family, tree } of grown) {
     const { pids, names } = orphansOf(node, tree, known);
     orphans.push(...pids);
     Object.assign(orphanNames, names);
     const branch = { node, family, rows: tree.rows, ids: idsOf(tree.rows, family, history, isListed) };
     const top = nodeRow(branch);
+    const factsOf = programFacts(run, node);
     order.push(node.name);
     rows[node.name] = top;
     for (const [row, id] of branch.ids) {
       order.push(id);
-      rows[id] = rowOf(run, history, branch, row);
+      rows[id] = { ...rowOf(run, history, branch, row), ...(row.process && factsOf(row.process)) };
     }
-    const outside = looseRows({ node, tree, nodeRow: top }, nowUs, isListed);
+    const outside = looseRows({ node, tree, nodeRow: top, factsOf }, nowUs, isListed);
     unlisted[node.name] = outside.unlisted;
     for (const row of outside.rows) {
       loose.push(row.id);
@@ -187,7 +202,7 @@ function orphansOf(node: Node, tree: Tree, { orphans }: Known): Orphans {
 /** A process that runs an anonymous Elixir function has no other name than its pid. */
 function nameEntry(process: Process): [pid: string, name: string][] {
   const [pid, name] = [process.pid.toString(), processName(process)];
-  return name === pid ? [] : [[pid, name]];
+  return name === pid || name.startsWith("#PID") ? [] : [[pid, name]];
 }
 
 /** Row ids from the root down, in the order of the tree; rows that are not listed have none. */

@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
+import { Timeline } from "../../analysis/timeline/timeline.ts";
 import { compareForecasts } from "../../dev/testkit/sim/compare-forecasts.ts";
 import { prepareInputs } from "../../host/load-console.ts";
 import { createProcessesView } from "../../host/views/processes-view.ts";
@@ -62,8 +63,9 @@ async function open(text: string) {
     resources: {},
     checks: false,
   });
+  const timeline = new Timeline({ run });
   const pass = () => run.advance(run.world.nowUs + 1e6, Number.POSITIVE_INFINITY);
-  const render = (params = {}) => createSupervisionView().render(run, { playing: false }, params);
+  const render = (params = {}) => createSupervisionView().render(run, { playing: false }, params, timeline);
   const rowOf = (name: string) => Object.values(render().rows).find(({ label }) => label === name);
   const kill = (name: string) => {
     run.world.take({ kind: "kill_process", target: rowOf(name).pid, reason: "kill" });
@@ -182,4 +184,84 @@ test("a child that takes long to start is not forecast to stay down", async () =
   );
   run.advance(2e6, Number.POSITIVE_INFINITY);
   expect(select("Agent").preview.summary).toContain("The restart takes longer");
+});
+
+test("the story has the exits that a timer delays, and not those that were due anyway", async () => {
+  const { select, kill } = await open(`{:ok, store} = Agent.start(fn -> 0 end, name: Store)
+start = fn name, work -> Process.register(spawn(work), name) end
+start.(:poller, fn -> Process.sleep(1200); true = Process.alive?(store); Process.sleep(:infinity) end)
+start.(:doomed, fn -> Process.sleep(1300); exit(:tired) end)
+late = fn -> Process.monitor(store); receive do: (_ -> Process.send_after(self(), :stop, 600)); receive do: (:stop -> exit(:alone)) end
+Supervisor.start_link([Supervisor.child_spec({Task, late}, restart: :permanent)], strategy: :one_for_one)
+start.(:sleeper, fn -> Process.monitor(store); receive do: (_ -> Process.sleep(700)) end)`);
+  const { lines } = select("Store").preview;
+  const { crash } = kill("Store");
+  expect(crash.exited.map(({ label, isBack }) => [label, isBack])).toEqual([
+    ["Store", false],
+    ["poller", false],
+    ["Task", true],
+    ["sleeper", false],
+  ]);
+  expect(crash.lines).toEqual(lines);
+});
+
+test("a forecast in the background holds up no frame, and is that of its moment while the run goes on", async () => {
+  const [{ run, select }, alone] = [await open(LOOSE), await open(LOOSE)];
+  const { preview } = select("Store");
+  const view = createSupervisionView();
+  view.background.isDeferred = true;
+  const render = () => view.render(run, { playing: true }, { at: preview.row }).preview;
+  expect(render()).toBeNull();
+  let steps = 0;
+  for (; !view.background.step(); steps++) run.advance(run.world.nowUs + 50_000, Number.POSITIVE_INFINITY);
+  expect(steps).toBeGreaterThan(5);
+  expect(render()).toEqual(preview);
+  alone.run.advance(run.world.nowUs, Number.POSITIVE_INFINITY);
+  expect(run.world.hash()).toBe(alone.run.world.hash());
+});
+
+async function openConsole() {
+  const opened = await open(":ok");
+  const enter = async (text: string, linesMax = 12) => {
+    const action = { kind: "console", target: "n1", text };
+    await prepareInputs([{ atUs: 0, action }]);
+    opened.run.world.take(action);
+    opened.run.advance(opened.run.world.nowUs + 100_000, Number.POSITIVE_INFINITY);
+    const items = foldTree(opened.render(), { node: "n1", opened: [], linesMax, isCompact: true });
+    return layOutTree(items, false, 30)
+      .items.filter(({ label }) => label !== "script")
+      .map(({ label, note, isLinked }) => `${isLinked ? "~ " : ""}${label} ${note}`.trim());
+  };
+  return { ...opened, enter };
+}
+
+test("the compact picture has only the program's processes, with their names and what they hold", async () => {
+  const { enter, select } = await openConsole();
+  await enter(CHAT);
+  const items = await enter(`defmodule Echo, do: def(start, do: spawn(fn -> Process.sleep(:infinity) end))
+Echo.start(); Process.group_leader(); :timer.send_interval(9_000, :tick)
+DynamicSupervisor.start_child(Chat.RoomSupervisor, {Chat.Room, {:room, 1}})
+Agent.start_link(fn -> :ets.insert(:ets.new(:lines, []), {1}) end)
+Task.async(fn -> Process.sleep(500) end)`);
+  expect(items).toEqual([
+    "Supervisor one_for_one",
+    "Chat.Rooms Registry, 3 names",
+    "Chat.RoomSupervisor one_for_one",
+    'Chat.Room "garden" state: 0',
+    'Chat.Room "lobby" state: 0',
+    "Chat.Room 1 state: 0",
+    "iex",
+    "~ Agent table :lines, 1 row",
+    "~ Task",
+    "Echo",
+  ]);
+  expect(select("Chat.Rooms").focus.relations).toHaveLength(3);
+});
+
+test("what an entry starts is in view, however many older processes there are", async () => {
+  const { enter } = await openConsole();
+  await enter("for n <- 1..300, do: Agent.start(fn -> n end)");
+  const items = await enter("Agent.start(fn -> :new end)", 6);
+  expect(items).toEqual(expect.arrayContaining(["iex", "Agent state: :new"]));
+  expect(items.length).toBeLessThanOrEqual(6);
 });

@@ -24,7 +24,10 @@ export function compareForecasts(run: Run): ReadonlyMap<string, readonly Exit[]>
   const forecasts = new Map<string, readonly Exit[]>();
   for (const { pid, label } of before.filter((one) => one.pid.node === 0)) {
     run.restore(start);
-    const exits = forecastExit(world, pid)?.exits ?? [];
+    const trial = forecastExit({ world, snapshot: world.snapshot() }, pid);
+    let step = trial.next();
+    while (step.done !== true) step = trial.next();
+    const { exits } = step.value;
     forecasts.set(label, exits);
     expect.soft(world.hash(), `the run after the forecast for ${label}`).toBe(hash);
     expect

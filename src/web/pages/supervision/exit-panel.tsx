@@ -29,7 +29,7 @@ export function ExitPanel({ row, exit, reason, setReason, act }: ExitPanelProps)
           <ReasonChoice reason={reason} setReason={setReason} />
           <Button
             variant="danger"
-            disabled={exit === null || exit.problem !== null}
+            disabled={Boolean(exit?.problem)}
             onPress={() => act(exitAction(row.pid ?? "", reason))}
           >
             {reason === "killed" ? `Kill ${row.label}` : `Exit ${row.label} with ${reason}`}
@@ -90,7 +90,7 @@ function ReasonChoice({ reason, setReason }: ReasonChoiceProps) {
 }
 
 function Forecast({ exit }: { readonly exit: ExitPreview | null }) {
-  if (exit === null) return <p className="detail-empty">It is not running.</p>;
+  if (exit === null) return <p className="detail-empty">Trying it on a copy of the run…</p>;
   if (exit.problem !== null) return <p className="detail-problem">{exit.problem}</p>;
   return (
     <div className="forecast">

@@ -20,7 +20,7 @@ import {
 } from "./tree-layout.ts";
 import "./process-tree.css";
 
-interface ProcessTreeProps extends Pick<FoldOptions, "node" | "subject" | "isSelected"> {
+interface ProcessTreeProps extends Pick<FoldOptions, "node" | "subject" | "isSelected" | "isCompact"> {
   readonly assigns: SupervisionAssigns;
   readonly onSelect: (id: string) => void;
   /** Any other key, with the current row. Return true if it was used. */
@@ -37,7 +37,7 @@ const LEGEND: Readonly<Record<Relation["kind"], string>> = {
 };
 
 const LINE_PX = { min: 30, max: 46 } as const;
-const LINES = { min: 8, max: 14 } as const;
+const LINES = { min: 8, compactMin: 4, max: 14 } as const;
 /** The padding, with the lanes of the relations or their legend. */
 const MARGIN_PX = { x: 48, y: 44 } as const;
 /** Rows that one press unfolds. */
@@ -49,14 +49,17 @@ function layOutToFit(
   size: { width: number; height: number },
 ): TreeLayout {
   const room = size.height - MARGIN_PX.y;
-  const linesMax = Math.max(LINES.min, Math.min(LINES.max, Math.floor(room / LINE_PX.min)));
+  const linesMax = Math.max(
+    options.isCompact ? LINES.compactMin : LINES.min,
+    Math.min(LINES.max, Math.floor(room / LINE_PX.min)),
+  );
   const layOut = (isOutline: boolean): TreeLayout => {
     const items = foldTree(assigns, { ...options, linesMax, isOutline });
     const linePx = Math.max(
       LINE_PX.min,
       Math.min(LINE_PX.max, 2 * Math.floor(room / linesOf(items, isOutline) / 2)),
     );
-    return layOutTree(items, isOutline, linePx);
+    return layOutTree(items, isOutline, linePx, options.isCompact ? size.width - MARGIN_PX.x : undefined);
   };
   const wide = layOut(false);
   // Notes come and go, so only the boxes decide.
@@ -64,16 +67,17 @@ function layOutToFit(
 }
 
 export function ProcessTree(props: ProcessTreeProps): ReactNode {
-  const { assigns, node, subject, isSelected, onSelect, onUnlisted } = props;
+  const { assigns, node, subject, isSelected, isCompact, onSelect, onUnlisted } = props;
   const ref = useRef<HTMLDivElement>(null);
   const size = useContainerSize(ref, true);
   const [opened, setOpened] = useState<readonly string[]>([]);
   const layout = useMemo(
-    () => size && layOutToFit(assigns, { node, subject, isSelected, opened }, size),
-    [assigns, node, subject, isSelected, opened, size],
+    () => size && layOutToFit(assigns, { node, subject, isSelected, isCompact, opened }, size),
+    [assigns, node, subject, isSelected, isCompact, opened, size],
   );
   const relations = isSelected && assigns.focus?.row === subject ? (assigns.focus?.relations ?? []) : [];
   const lines = layout === null ? [] : routeRelations(layout, subject, relations);
+  const hasLinks = Boolean(layout?.links);
   const onPress = ({ id, shape, folded }: PlacedItem): void => {
     if (folded.length > 0) setOpened([...opened, ...folded.slice(0, UNFOLDED)]);
     if (shape !== "more") onSelect(id);
@@ -91,17 +95,21 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
       {layout !== null && layout.items.length > 0 && (
         <Items {...props} {...{ layout, onPress }} width={lines.at(-1)?.right ?? layout.width}>
           <path d={layout.edges} />
+          {layout.links !== "" && <path d={layout.links} data-relation="link" />}
           {lines.map(({ kind, path }) => (
             <path key={kind} d={path} data-relation={kind} />
           ))}
         </Items>
       )}
       <div className="process-tree-legend">
-        {lines.map(({ kind }) => (
-          <span key={kind} data-relation={kind}>
-            {`${LEGEND[kind]} ${assigns.rows[subject ?? ""]?.label}`}
-          </span>
-        ))}
+        {hasLinks && <span data-relation="link">link</span>}
+        {lines
+          .filter(({ kind }) => kind !== "link" || !hasLinks)
+          .map(({ kind }) => (
+            <span key={kind} data-relation={kind}>
+              {`${LEGEND[kind]} ${assigns.rows[subject ?? ""]?.label}`}
+            </span>
+          ))}
         {opened.length > 0 && <Button onPress={fold}>Fold</Button>}
       </div>
     </div>
@@ -169,7 +177,10 @@ function Items({
             id={elementId(item)}
             isActive={item === active}
             repeatsNote={
-              item.tone !== undefined && item.backlog === 0 && item.note === find(item.parent)?.note
+              item.tone !== undefined &&
+              item.fate === undefined &&
+              item.backlog === 0 &&
+              item.note === find(item.parent)?.note
             }
             isSubject={item.id === subject}
           />
@@ -189,7 +200,7 @@ interface ItemProps {
 }
 
 function Item({ item, id, isActive, isSubject, repeatsNote }: ItemProps): ReactNode {
-  const { x, y, width, label, note, backlog, children, folded } = item;
+  const { x, y, width, label, note, notePx, fate, backlog, children, folded } = item;
   return (
     // biome-ignore lint/a11y/useFocusableInteractive: the tree keeps the focus and names its active descendant.
     <div
@@ -201,17 +212,30 @@ function Item({ item, id, isActive, isSubject, repeatsNote }: ItemProps): ReactN
       data-node={item.id}
       data-shape={item.shape}
       data-tone={item.tone}
-      data-inner={item.isInner}
+      data-fate={fate}
+      data-note-below={item.isNoteBelow}
       data-active={isActive}
       style={{ left: x, top: y - BOX_PX / 2 }}
     >
       <span className="process-box" style={{ width }} title={label} translate="no">
         {label}
       </span>{" "}
-      {backlog > 0 && !item.isInner && (
+      {backlog > 0 && !item.isNoteBelow && (
         <span className="process-backlog" style={{ width: backlogPx(backlog) }} />
       )}
-      {note !== "" && <span className={repeatsNote ? "visually-hidden" : "process-note"}>{note}</span>}
+      {note !== "" && (
+        <span
+          className={repeatsNote ? "visually-hidden" : "process-note"}
+          style={{
+            maxWidth: Number.isFinite(notePx) ? notePx : undefined,
+            minWidth: item.isNoteBelow && !repeatsNote ? width : undefined,
+          }}
+          title={note}
+        >
+          {note}
+        </span>
+      )}
+      {fate !== undefined && <span className="visually-hidden">{` ${fate}`}</span>}
     </div>
   );
 }

@@ -2,18 +2,16 @@
 import { type ReactNode, useState } from "react";
 import type { PageProps } from "../../page.ts";
 import { Choice } from "../../parts/choice.tsx";
-import { PlayButton } from "../../parts/story-actions.tsx";
 import { PageIntro } from "../../parts/story-cards.tsx";
 import { uiStore, useRun } from "../../state/hooks.ts";
 import { setPage } from "../../state/ui-store.ts";
-import { shortened } from "../../widgets/words.ts";
 import { CrashCards } from "./crash-cards.tsx";
 import { LastRestart } from "./last-restart.tsx";
 import { ProcessTree } from "./process-tree.tsx";
-import { rowAction } from "./row-actions.ts";
 import { SubjectCards } from "./subject-cards.tsx";
+import { KillButton, NodeChoice, treeKeys } from "./subject-controls.tsx";
 import { TreeTable } from "./tree-table.tsx";
-import { type Subject, useSubject } from "./use-subject.ts";
+import { useSubject } from "./use-subject.ts";
 import "./supervision-page.css";
 
 const VIEWS = [
@@ -21,8 +19,6 @@ const VIEWS = [
   ["restart", "Last restart"],
   ["table", "Table"],
 ] as const;
-
-const BUTTON_LENGTH_MAX = 28;
 
 /** The table asks the worker for a row of its own. */
 const KEEP_PARAMS = (): void => undefined;
@@ -32,42 +28,18 @@ export function PageComponent(props: PageProps<"supervision">): ReactNode {
 }
 
 function Supervisors(props: PageProps<"supervision">): ReactNode {
-  const { assigns, act, select } = props;
-  const { rows } = assigns;
+  const { assigns, select } = props;
   const [view, setView] = useState<string>("tree");
   const isTable = view === "table";
   const subject = useSubject(isTable ? { ...props, setParams: KEEP_PARAMS } : props);
   const { node, id, isSelected, choose } = subject;
-  const isDown = rows[node]?.state === "down";
-  const actOn = (target: string): void => {
-    const entry = rows[target] && rowAction(rows[target]);
-    if (!entry) return;
-    if (props.selection !== null) choose(target);
-    act(entry.action);
-  };
-  const onKey = (key: string, target: string): boolean => {
-    const letter = key.toUpperCase();
-    if (letter === "K") actOn(target);
-    // These go on to the inspector's actions, which apply to the selection.
-    else if (letter === "P" || letter === "X") choose(target);
-    return letter === "K";
-  };
+  const onKey = treeKeys({ ...props, subject });
   return (
     <div className="supervisors">
       <PageIntro text="A supervisor restarts the processes below it when they crash.">
         <Choice label="View" isLabelHidden value={view} options={VIEWS} onChange={setView} />
         {!isTable && <NodeChoice assigns={assigns} subject={subject} />}
-        {!isTable && (
-          <PlayButton
-            isPrimary
-            label={
-              isDown
-                ? `Restart ${node}`
-                : `Kill ${shortened(subject.label ?? "a process", BUTTON_LENGTH_MAX)}`
-            }
-            onPress={isDown || subject.row?.pid ? () => actOn(isDown ? node : (id ?? "")) : null}
-          />
-        )}
+        {!isTable && <KillButton {...props} subject={subject} />}
       </PageIntro>
       {isTable ? (
         <TreeTable {...props} />
@@ -92,26 +64,5 @@ function Supervisors(props: PageProps<"supervision">): ReactNode {
         </div>
       )}
     </div>
-  );
-}
-
-function NodeChoice({
-  assigns: { order, rows },
-  subject: { node, choose },
-}: Pick<PageProps<"supervision">, "assigns"> & { readonly subject: Subject }): ReactNode {
-  const nodes = order.filter((one) => rows[one]?.kind === "node");
-  return (
-    nodes.length > 1 && (
-      <Choice
-        label="Node"
-        isLabelHidden
-        value={node}
-        onChange={choose}
-        options={nodes.map((one) => [
-          one,
-          rows[one]?.state === "running" ? one : `${one} (${rows[one]?.state})`,
-        ])}
-      />
-    )
   );
 }

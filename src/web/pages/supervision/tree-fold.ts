@@ -1,16 +1,20 @@
 /** Chooses which of a node's processes the picture draws, and folds the others into counts. */
 
 import { groupBy } from "../../../engine/base/index.ts";
-import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
+import { EVALUATOR_LABEL } from "../../../engine/world/console.ts";
+import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { MARK_WORDS } from "./row-messages.ts";
+import { type Entry, entriesOf, type Scope } from "./tree-entries.ts";
 
-export interface TreeItem {
+export interface TreeItem extends Pick<Entry, "pid" | "links" | "isLinked"> {
   readonly id: string;
   readonly label: string;
   /** `more` stands for the siblings that are not drawn. */
   readonly shape: "supervisor" | "worker" | "more";
   readonly note: string;
+  /** The forecast in words, where only the tone shows it. */
+  readonly fate?: string | undefined;
   readonly tone?: "forecast" | "loss" | "good" | "warning" | "bad" | undefined;
   readonly backlog: number;
   /** The listed rows that are folded into it, one level deep. */
@@ -18,10 +22,7 @@ export interface TreeItem {
   readonly children: readonly TreeItem[];
 }
 
-export interface FoldOptions {
-  readonly node: string;
-  /** The row that the page is about. */
-  readonly subject: string | undefined;
+export interface FoldOptions extends Scope {
   /** The user has selected the subject, so its children, links, monitors and forecast are drawn. */
   readonly isSelected: boolean;
   /** Rows that the user has unfolded. */
@@ -31,9 +32,6 @@ export interface FoldOptions {
   /** Children go below their supervisor, not beside it. */
   readonly isOutline: boolean;
 }
-
-/** A process that is gone for good has only the first fields. */
-type Entry = Pick<SupervisionRow, "id" | "parent" | "label" | "kind"> & Partial<SupervisionRow>;
 
 /** A tree with no more processes is drawn whole, even if it has to be scrolled. */
 const WHOLE_MAX = 20;
@@ -56,11 +54,11 @@ export function nodeOf(id: string): string {
   return id.split("/", 1)[0] as string;
 }
 
-function entriesOf({ order, loose = [], rows, crash }: SupervisionAssigns, node: string): readonly Entry[] {
-  const gone = crash?.exited.filter(({ id, isBack }) => !isBack && rows[id] === undefined) ?? [];
-  return [...[...order, ...loose].flatMap((id) => rows[id] ?? []), ...gone].filter(({ id }) =>
-    id.startsWith(`${node}/`),
-  );
+/** Dynamic supervisors change their size all the time, so the size does not decide. */
+function topDown(entries: readonly Entry[]): Entry[] {
+  const rank = ({ depth = 0, kind, isDynamic }: Entry): number =>
+    3 * depth + (kind !== "supervisor" ? 2 : isDynamic ? 1 : 0);
+  return entries.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** The rows that matter now, the most important first. */
@@ -72,6 +70,10 @@ function wantedRows(
   const where = (holds: (entry: Entry) => unknown): string[] => entries.filter(holds).map(({ id }) => id);
   const own = isSelected && focus?.row === subject ? focus : null;
   return [
+    where(({ label }) => label === EVALUATOR_LABEL),
+    topDown(entries.filter(({ isNew, isIncidental }) => isNew && !isIncidental && !crash?.isLatest)).map(
+      ({ id }) => id,
+    ),
     where(({ kind }) => kind === "agent").slice(0, 4),
     where(({ backlog, state }) => backlog || state === "suspended" || state === "restarting"),
     where(({ parent }) => isSelected && parent === subject),
@@ -88,7 +90,7 @@ function noteOf(
   entry: Entry,
   { crash, preview, failover }: SupervisionAssigns,
   options: FoldOptions,
-): Pick<TreeItem, "note" | "tone"> {
+): Pick<TreeItem, "note" | "tone" | "fate"> {
   const { id, state = "stopped", backlog, kind, depth, isIncidental } = entry;
   const waiting = backlog ? `${formatCount(backlog)} in mailbox` : "";
   if (state !== "running")
@@ -97,17 +99,22 @@ function noteOf(
   const exit = crash?.exited.find((one) => one.id === id);
   const isForecast = options.isSelected && preview?.row === options.subject;
   const mark = isForecast ? preview?.marks[id] : undefined;
-  if (mark !== undefined)
-    return { note: MARK_WORDS[mark].short, tone: mark === "restarts" ? "forecast" : "loss" };
+  const summary = options.isCompact ? (entry.summary ?? "") : undefined;
+  if (mark !== undefined) {
+    const [fate, tone] = [MARK_WORDS[mark].short, mark === "restarts" ? "forecast" : "loss"] as const;
+    if (summary === undefined) return { note: fate, tone };
+    return { note: summary, fate, tone: id === options.subject ? undefined : tone };
+  }
   const move = failover?.moves.find(({ pid, from, to }) => pid === entry.pid && from !== to);
   if (move !== undefined) return { note: `from ${move.from}`, tone: "good" };
-  if (exit?.isBack) return { note: "restarted", tone: "good" };
+  if (exit?.isBack) return { note: summary ? `restarted, ${summary}` : "restarted", tone: "good" };
+  if (summary !== undefined || entry.label === EVALUATOR_LABEL) return { note: summary ?? "" };
   return { note: depth === 1 && kind !== "supervisor" && !isIncidental ? "no supervisor" : "" };
 }
 
 export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): readonly TreeItem[] {
-  const { node, subject, opened, linesMax, isOutline } = options;
-  const entries = entriesOf(assigns, node);
+  const { node, subject, opened, linesMax, isOutline, isCompact } = options;
+  const entries = entriesOf(assigns, options);
   const byId = new Map<string | null | undefined, Entry>(entries.map((entry) => [entry.id, entry]));
   const below = groupBy(entries, ({ parent }) => parent);
   const ofProgram = entries.filter(({ isIncidental }) => !isIncidental);
@@ -133,18 +140,34 @@ export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): rea
       backlog: 0,
       children: [],
     };
-    return [...items, { ...more, shape: "more", folded: rest.map(({ id }) => id) }];
+    return [
+      ...items,
+      { ...more, shape: "more", isLinked: all[0]?.isLinked === true, folded: rest.map(({ id }) => id) },
+    ];
   };
   const itemOf = (entry: Entry, children: readonly TreeItem[]): TreeItem => {
-    const { id, label, kind, strategy, backlog = 0, childCount } = entry;
-    const folded = children.length > 0 ? [] : (below.get(id) ?? []).map((child) => child.id);
-    const { note, tone } = noteOf(entry, assigns, options);
+    const {
+      id,
+      label,
+      kind,
+      strategy,
+      backlog = 0,
+      childCount,
+      pid = null,
+      links = [],
+      isLinked = false,
+    } = entry;
+    const folded =
+      children.length > 0
+        ? []
+        : (below.get(id) ?? []).flatMap((child) => (child.isIncidental ? [] : child.id));
+    const { note, tone, fate } = noteOf(entry, assigns, options);
     const showsStrategy =
       children.length > 0 && (isWhole || id === subject || id === byId.get(subject)?.parent);
     return {
-      ...{ id, tone, backlog, folded, children },
+      ...{ id, tone, fate, backlog, folded, children, pid, links, isLinked },
       label: folded.length > 0 ? `${label} +${formatCount(childCount || folded.length)}` : label,
-      shape: kind === "supervisor" ? kind : "worker",
+      shape: kind === "supervisor" && !(isCompact && entry.summary) ? kind : "worker",
       note: note || (showsStrategy && strategy !== label && strategy) || "",
     };
   };
@@ -159,13 +182,11 @@ export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): rea
       drawn = next;
   };
   if (isWhole) drawn = new Set(ofProgram.length > 0 ? ofProgram : entries);
+  if (isCompact && linesOf(itemsBelow(node, drawn), isOutline) > linesMax) drawn = new Set();
   draw(subject);
   for (const id of wantedRows(assigns, entries, options)) draw(id, linesMax);
-  // Dynamic supervisors change their size all the time, so the size does not decide.
-  const rank = ({ depth = 0, kind, isDynamic }: Entry): number =>
-    3 * depth + (kind !== "supervisor" ? 2 : isDynamic ? 1 : 0);
-  for (const { id } of ofProgram.toSorted((a, b) => rank(a) - rank(b)).slice(0, WANTED_MAX))
-    draw(id, Math.min(linesMax, FILLED_LINES));
+  for (const { id } of topDown(ofProgram).slice(0, isCompact ? WHOLE_MAX : WANTED_MAX))
+    draw(id, isCompact ? linesMax : Math.min(linesMax, FILLED_LINES));
   for (const id of opened) draw(id);
   return itemsBelow(node, drawn);
 }

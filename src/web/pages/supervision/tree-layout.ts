@@ -12,6 +12,9 @@ export interface PlacedItem extends TreeItem {
   readonly width: number;
   /** Its children are beside it, so its note is below. */
   readonly isInner: boolean;
+  readonly isNoteBelow: boolean;
+  /** A longer note is cut off. */
+  readonly notePx: number;
   /** Where its box and note end. */
   readonly right: number;
 }
@@ -20,6 +23,8 @@ export interface TreeLayout {
   /** A parent comes before its children. */
   readonly items: readonly PlacedItem[];
   readonly edges: string;
+  /** The links that are always drawn: to the process that started one, and between top-level processes. */
+  readonly links: string;
   readonly width: number;
   readonly height: number;
   readonly linePx: number;
@@ -31,6 +36,13 @@ const INDENT_PX = 16;
 const BOX_WIDTH_MAX = 260;
 /** Room for "would restart", so that a selection moves nothing. */
 const NOTE_PX = 88;
+
+/** A note below a box makes that no wider than this. */
+const INNER_NOTE_PX = 150;
+/** A line of this height has room for a note below the box. */
+const TWO_LINES_PX = 44;
+/** How far a link between top-level processes bends into the padding. */
+const BEND_PX = 14;
 
 /** An upper estimate at 13 px. */
 function textPx(text: string): number {
@@ -46,7 +58,14 @@ export function backlogPx(backlog: number): number {
   return Math.round(4 * Math.log2(1 + backlog));
 }
 
-export function layOutTree(roots: readonly TreeItem[], isOutline: boolean, linePx: number): TreeLayout {
+/** Notes end before `widthMax`. */
+export function layOutTree(
+  roots: readonly TreeItem[],
+  isOutline: boolean,
+  linePx: number,
+  widthMax = Number.POSITIVE_INFINITY,
+): TreeLayout {
+  const links: string[] = [];
   const edges: string[] = [];
   const boxPx = ({ label }: TreeItem): number => Math.min(BOX_WIDTH_MAX, textPx(label) + 22);
   const place = (
@@ -54,14 +73,17 @@ export function layOutTree(roots: readonly TreeItem[], isOutline: boolean, lineP
     from: { x: number; line: number; level: number; parent: string | null },
   ): PlacedItem[] => {
     const { x, level, parent } = from;
-    const sharedPx = Math.max(0, ...siblings.map(boxPx));
+    const sharedPx = Math.max(
+      0,
+      ...siblings.filter(({ children }) => level > 1 || children.length === 0).map(boxPx),
+    );
     let { line } = from;
     return siblings.flatMap((item) => {
       const isInner = !isOutline && item.children.length > 0;
       const width = isOutline
         ? boxPx(item)
         : isInner
-          ? Math.max(boxPx(item), NOTE_PX, textPx(item.note))
+          ? Math.max(boxPx(item), NOTE_PX, Math.min(INNER_NOTE_PX, textPx(item.note)))
           : sharedPx;
       const childX = x + (isOutline ? INDENT_PX : width + GAP_PX);
       const below = place(item.children, {
@@ -70,21 +92,106 @@ export function layOutTree(roots: readonly TreeItem[], isOutline: boolean, lineP
         level: level + 1,
         parent: item.id,
       });
-      const ys = below.filter((child) => child.parent === item.id).map((child) => child.y);
+      const children = below.filter((child) => child.parent === item.id);
+      const ys = children.map((child) => child.y);
       const y =
         ((isInner ? Math.floor(((ys[0] ?? 0) + (ys.at(-1) ?? 0) - linePx) / 2 / linePx) : line) + 0.5) *
         linePx;
-      const trunk = isOutline ? `M${x + INDENT_PX / 2} ${y}` : `M${x + width} ${y}h${GAP_PX / 2}`;
-      edges.push(...ys.map((childY) => `${trunk}V${childY}H${childX}`));
+      const trunk = isOutline
+        ? { from: x + INDENT_PX / 2, x: x + INDENT_PX / 2 }
+        : { from: x + width, x: x + width + GAP_PX / 2 };
+      edges.push(
+        branchPath(
+          trunk,
+          children.filter(({ isLinked }) => !isLinked),
+          y,
+        ),
+      );
+      links.push(
+        branchPath(
+          trunk,
+          children.filter(({ isLinked }) => isLinked),
+          y,
+        ),
+      );
       line += linesOf([item], isOutline);
-      const right =
-        x + width + (isInner || item.note === "" ? 0 : textPx(item.note) + backlogPx(item.backlog) + 14);
-      return [{ ...item, parent, level, x, y, width, isInner, right }, ...below];
+      const box = { ...item, parent, level, x, y, width, isInner };
+      return [
+        { ...box, ...placeNote(box, widthMax, linePx >= TWO_LINES_PX && item.children.length === 0) },
+        ...below,
+      ];
     });
   };
   const items = place(roots, { x: 0, line: 0, level: 1, parent: null });
-  const width = Math.max(0, ...items.map(({ right }) => right));
-  return { items, edges: edges.join(""), width, height: linesOf(roots, isOutline) * linePx, linePx };
+  const width = Math.max(
+    0,
+    ...items.map(({ x, right, note, notePx }) => Math.max(right, x + Math.min(notePx, textPx(note)))),
+  );
+  return {
+    items,
+    edges: edges.join(""),
+    links: links.join("") + topLinks(items, isOutline),
+    width,
+    height: linesOf(roots, isOutline) * linePx,
+    linePx,
+  };
+}
+
+/** No stretch is drawn twice, which would fill the gaps of a dashed line. */
+function branchPath(
+  trunk: { readonly from: number; readonly x: number },
+  children: readonly PlacedItem[],
+  y: number,
+): string {
+  if (children.length === 0) return "";
+  const ys = [y, ...children.map((child) => child.y)];
+  const twigs = children.map((child) => `M${trunk.x} ${child.y}H${child.x}`);
+  return `M${trunk.from} ${y}H${trunk.x}M${trunk.x} ${Math.min(...ys)}V${Math.max(...ys)}${twigs.join("")}`;
+}
+
+type NotePlace = Pick<PlacedItem, "isNoteBelow" | "notePx" | "right">;
+
+function placeNote(
+  { x, width, note, backlog, isInner }: Omit<PlacedItem, keyof NotePlace>,
+  widthMax: number,
+  hasRoomBelow: boolean,
+): NotePlace {
+  if (isInner || note === "") return { isNoteBelow: isInner, notePx: width, right: x + width };
+  const left = x + width + backlogPx(backlog) + 14;
+  if (hasRoomBelow && left + textPx(note) > widthMax)
+    return { isNoteBelow: true, notePx: widthMax - x, right: x + width };
+  const notePx = Math.max(NOTE_PX / 2, Math.min(textPx(note) + 8, widthMax - left + 8));
+  return {
+    isNoteBelow: false,
+    notePx: left + textPx(note) > widthMax ? notePx : widthMax - left + 8,
+    right: left + notePx - 8,
+  };
+}
+
+function areLinked(a: PlacedItem, b: PlacedItem): boolean {
+  return Boolean(a.links?.includes(b.pid ?? "") || b.links?.includes(a.pid ?? ""));
+}
+
+/** A straight line joins neighbours that have room between them, and an arc at the left joins the others. */
+function topLinks(items: readonly PlacedItem[], isOutline: boolean): string {
+  const top = items.filter(({ level }) => level === 1);
+  const pathOf = (upper: PlacedItem, lower: PlacedItem, between: number): string => {
+    const fromY = upper.y + BOX_PX / 2 + (upper.isNoteBelow && upper.note !== "" ? TWO_LINES_PX - BOX_PX : 0);
+    return between === 0 && !isOutline && lower.y - fromY >= BOX_PX
+      ? `M${Math.min(upper.width, lower.width) / 2} ${fromY}V${lower.y}`
+      : `M0 ${upper.y}C${-BEND_PX} ${upper.y} ${-BEND_PX} ${lower.y} 0 ${lower.y}`;
+  };
+  return top
+    .flatMap((upper, place) =>
+      top
+        .slice(place + 1)
+        .map((lower, between) => (areLinked(upper, lower) ? pathOf(upper, lower, between) : "")),
+    )
+    .join("");
+}
+
+function isLinkDrawn(a: PlacedItem, b: PlacedItem): boolean {
+  return a.parent === b.id || b.parent === a.id || (a.level === 1 && b.level === 1 && areLinked(a, b));
 }
 
 export interface RelationLine {
@@ -108,7 +215,9 @@ export function routeRelations(
   const lines: RelationLine[] = [];
   for (const kind of new Set(relations.map((relation) => relation.kind))) {
     const ends = new Set(
-      relations.flatMap((relation) => (relation.kind === kind && holderOf(relation.row)) || []),
+      relations
+        .flatMap((relation) => (relation.kind === kind && holderOf(relation.row)) || [])
+        .filter((end) => kind !== "link" || from === undefined || !isLinkDrawn(from, end)),
     );
     if (from === undefined || ends.add(from).size < 2) continue;
     const right = width + LANE_PX * (lines.length + 1);

@@ -1,5 +1,7 @@
 /** The process that the live picture is about: the selected one, followed across its restarts, or else one worth killing. */
+
 import { use, useEffect, useState } from "react";
+import { EVALUATOR_LABEL } from "../../../engine/world/console.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { PageProps } from "../../page.ts";
 import { ShowsOpenRun } from "../../shell/incident-line.tsx";
@@ -21,10 +23,10 @@ function suggestedOn({ order, loose = [], rows }: SupervisionAssigns, node: stri
   const running = [...order, ...loose.toReversed()].flatMap((id) =>
     rows[id]?.pid && nodeOf(id) === node ? rows[id] : [],
   );
-  // A Registry's partition is no process that the program has written.
-  const isWorker = ({ kind, label, isIncidental }: SupervisionRow): boolean =>
-    kind === "worker" && !isIncidental && !label.endsWith(".partition");
-  return (running.find(({ kind }) => kind === "agent") ?? running.find(isWorker) ?? running[0])?.id;
+  const own = running.filter(({ isIncidental, isPartition }) => !isIncidental && !isPartition);
+  const isWorker = ({ kind, label }: SupervisionRow): boolean =>
+    kind === "worker" && label !== EVALUATOR_LABEL;
+  return (own.find(({ kind }) => kind === "agent") ?? own.find(isWorker) ?? own[0] ?? running[0])?.id;
 }
 
 function rowOfTarget({ rows, crash }: SupervisionAssigns, target: string | null): string | undefined {
