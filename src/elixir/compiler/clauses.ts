@@ -3,7 +3,8 @@
 import { error, type Term } from "../../engine/kernel/index.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { caught, errorIn, reraise } from "../runtime/errors.ts";
-import { linkTo } from "../runtime/modules.ts";
+import { activeProgram, linkTo } from "../runtime/modules.ts";
+import { requireOnPeer } from "../runtime/peer-code.ts";
 import { receiveMatching } from "../runtime/support.ts";
 import {
   ANY,
@@ -144,11 +145,28 @@ export function compileWith(node: Call, scope: Scope, isTail: boolean): Operand 
   });
 }
 
+/** Makes code of a test's module raise `undef` on a peer. It uses no variable or site, which stored runs would notice. */
+export function addPeerCheck(
+  builder: Builder,
+  { module, unit }: Scope,
+  name: string,
+  args: readonly Operand[],
+): void {
+  if (module === undefined || activeProgram().testModules === undefined || !unit.file.endsWith(".exs"))
+    return;
+  builder.add({
+    kind: "code",
+    code: builder.apply(requireOnPeer, builder.use(module.name), builder.use(name), ...args),
+  });
+}
+
 export function compileFn(clauses: readonly Clause[], scope: Scope, line: number): Operand {
   const arity = clauses[0]?.patterns.length ?? 0;
   const builder = new Builder(scope.builder.owner, arity, scope.builder);
   const args = builder.parameters.slice(1);
   const inner = scope.child({ builder });
+  // Elixir interprets the closures of a module's body, so those run anywhere.
+  if (scope.function !== undefined) addPeerCheck(builder, scope, "-fun-", args);
   tryClauses(clauses, args, inner, (body, clause) => clause.tail(body));
   const entry = scope.stackEntry(line || scope.line);
   const owner = scope.function === undefined ? "__FILE__/1" : `${String(entry[1])}/${String(entry[2])}`;

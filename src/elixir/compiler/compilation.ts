@@ -4,6 +4,7 @@
  */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import type { BodyChange } from "../natives/settings.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import {
   copyOfUnavailable,
@@ -22,7 +23,7 @@ import type { Fun } from "../terms/kinds.ts";
 import { Builder } from "./builder.ts";
 import { survey } from "./compile-source.ts";
 import { newScope } from "./library.ts";
-import { defineConditionally, evaluate } from "./modules.ts";
+import { addBodyChanges, BODY_CHANGES, defineConditionally, evaluate } from "./modules.ts";
 import type { Reference, Scope } from "./scope.ts";
 import { isConditionalDefinition, isDefinition, modulesOf, statementsOf, writtenName } from "./top-level.ts";
 
@@ -32,6 +33,8 @@ interface Statement {
   readonly file: OpenFile;
   /** Of a definition that the file's cursor has passed: the aliases and imports of its place. */
   scope?: Scope;
+  /** What the body of a definition has done to the environment. */
+  readonly changes: BodyChange[];
   isBegun?: boolean;
 }
 
@@ -171,7 +174,7 @@ export class Compilation {
     Object.assign(scope, { aliases, isTopLevel: true });
     const file: OpenFile = { scope, ahead: [], isAdvancing: false };
     for (const ast of statementsOf(this.read(source, scope))) {
-      const statement = { ast, file };
+      const statement = { ast, file, changes: [] };
       file.ahead.push(statement);
       for (const name of modulesOf(ast).filter((one) => !this.definers.has(one))) {
         this.definers.set(name, statement);
@@ -217,6 +220,7 @@ export class Compilation {
     statement.isBegun = true;
     // The file's own function may be in the middle of an expression. What a module's body prints is dropped with this one.
     const builder = new Builder({ id: this.nextPrefix(), count: 0 }, 0);
+    BODY_CHANGES.set(builder, statement.changes);
     const scope = (statement.scope ?? file.scope).child({ builder, isTopLevel: true });
     try {
       if (isConditionalDefinition(ast)) defineConditionally(ast, scope);
@@ -244,7 +248,11 @@ export class Compilation {
       while (last.scope === undefined) {
         const next = file.ahead.shift() as Statement;
         next.scope = file.scope.child();
-        if (isDefinition(next.ast)) continue;
+        if (isDefinition(next.ast)) {
+          // Mix compiles the other files in a VM that need not be the one that runs them.
+          if (file.scope.unit.file.endsWith(".exs")) addBodyChanges(file.scope.builder, next.changes);
+          continue;
+        }
         this.hasExpressions ||= !isSetting(next.ast);
         file.scope.value(next.ast);
       }

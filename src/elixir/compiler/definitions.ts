@@ -12,7 +12,7 @@ import { toTerm } from "../syntax/ast-terms.ts";
 import { isTuple, moduleText } from "../terms/kinds.ts";
 import { itemsOf } from "../terms/lists.ts";
 import { Builder } from "./builder.ts";
-import { type Clause, raiseNoClause, tryClauses } from "./clauses.ts";
+import { addPeerCheck, type Clause, raiseNoClause, tryClauses } from "./clauses.ts";
 import { environmentOf } from "./compile-time.ts";
 import type { FunctionScope, Scope } from "./scope.ts";
 
@@ -88,6 +88,7 @@ function expandForEffects(clause: SourceClause, definition: Definition, { overri
 function compileDefinition(definition: Definition, source: Source, id: string, open: OpenModule): () => Code {
   const { clauses, overridden } = source;
   const builder = new Builder({ id, count: 0 }, definition.arity);
+  if (clauses[0] !== undefined) addPeerCheck(builder, clauses[0].scope, definition.name, builder.parameters);
   let entry: readonly Term[] | undefined;
   for (const clause of clauses) {
     // Elixir expands a clause where it stands, so its macros must see the attributes of that place.

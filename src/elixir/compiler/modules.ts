@@ -1,6 +1,7 @@
 /** `defmodule` and `def`. A module's body is compiled and run at compile time, and each `def` in it adds a clause. */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import { applyBodyChanges, type BodyChange, recordingBodyChanges } from "../natives/settings.ts";
 import { inspected } from "../runtime/execution.ts";
 import {
   activeProgram,
@@ -245,12 +246,22 @@ export function valueAtCompileTime(ast: Ast, scope: Scope): () => Term {
   };
 }
 
-/** Runs `define` now. What it prints appears when the script gets here. */
+/** A project compiles each definition with a builder that it drops, and collects the changes of its body here. */
+export const BODY_CHANGES = new WeakMap<Builder, BodyChange[]>();
+
+/** It uses no variable or site, which stored runs would notice. */
+export function addBodyChanges(builder: Builder, changes: readonly BodyChange[]): void {
+  builder.add({ kind: "code", code: builder.apply(applyBodyChanges, builder.use(changes)) });
+}
+
+/** Runs `define` now. What it prints and puts into the environment appears when the script gets here. */
 function defineNow(scope: Scope, define: () => Term): Operand {
   const { builder } = scope;
   const printed = COMPILE_TIME_OUTPUT.length;
   const known = scope.unit.modules.size;
-  const result = define();
+  const changes = BODY_CHANGES.get(builder) ?? [];
+  const result = recordingBodyChanges(changes, define);
+  if (changes.length > 0) addBodyChanges(builder, changes);
   // A script that gets here has reached what the body has reached. It goes on, since it may never call the module.
   for (const { unsupported } of [...scope.unit.modules.values()].slice(known))
     if (unsupported !== undefined)

@@ -20,6 +20,7 @@ import {
   requireModule,
   unsupportedBehind,
 } from "../runtime/modules.ts";
+import { isAbsentOnPeer } from "../runtime/peer-code.ts";
 import { raiseUnsupported, unsupportedText } from "../runtime/unsupported.ts";
 import type { Ast } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
@@ -276,7 +277,8 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
       "why_unsupported/3": whyUnsupported,
       "next_counter/0": () => scopeOf(null)?.nextCounter() ?? context().makeRef().serial,
       "struct_info/1": (name) => structInfo(requireModule(atomArgument(name))),
-      "module?/1": (name) => typeof name === "string" && findModule(name) !== undefined,
+      "module?/1": (name) =>
+        typeof name === "string" && findModule(name) !== undefined && !isAbsentOnPeer(name),
       "of_missing_dependency?/1": (name) => typeof name === "string" && isOfMissingDependency(name),
       "definition_kind/3": (module, name, arity) =>
         findModule(atomArgument(module))?.functions.get(keyOf([name, arity] as Tuple))?.kind ?? null,

@@ -11,6 +11,7 @@ import {
   moduleNames,
   refuseUnknownExport,
 } from "../runtime/modules.ts";
+import { isAbsentOnPeer } from "../runtime/peer-code.ts";
 import { adopted } from "../terms/foreign.ts";
 import * as kinds from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -71,7 +72,7 @@ const APPLY: Functions = {
 
 function isExported(module: Term, name: Term, arity: Term): boolean {
   const target = [atomArgument(module), atomArgument(name, 2), integerArgument(arity, 3)] as const;
-  if (findExported(...target) !== undefined) return true;
+  if (findExported(...target) !== undefined) return !isAbsentOnPeer(target[0]);
   refuseUnknownExport(target[0], `${target[1]}/${target[2]}`);
   return isOnlyInElixir(...target);
 }

@@ -13,8 +13,8 @@
  * | parameters of `-kernel` | `prevent_overlapping_partitions`, `connect_all`, `start_pg` and `dist_auto_connect never` |
  *
  * A peer takes 100 to 200 ms to boot, a signal 20 to 100 µs to arrive, and the news of a halt 1 ms. As a real peer, it inherits the environment
- * variables, but neither the configuration nor a running application. Unlike a real one, it has every module, also those of test files,
- * and a disk of its own. `capture_io` and `capture_log` do not see what it prints.
+ * variables, but neither the configuration nor a running application. It lacks the modules of `.exs` files and their closures, until
+ * `Code.require_file` or `:code.load_binary` loads them there. Unlike a real one, it has all other modules whatever its code path, and a disk of its own. `capture_io` and `capture_log` do not see what it prints.
  *
  * The dashboard calls the test's node n1, and the others n2, n3 and so on, in the order of their first start. There and under `mabeam run`,
  * the parameter `peers` says how many the tests may start. `mabeam test` finds that number by itself.
@@ -26,6 +26,9 @@ import { exit, type Term } from "../../engine/kernel/index.ts";
 import { context } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { raiseUndefined } from "../runtime/modules.ts";
+import { loadOnPeer } from "../runtime/peer-code.ts";
+import { textOf } from "../terms/binaries.ts";
+import type { Binary } from "../terms/kinds.ts";
 import { listArgument } from "./arguments.ts";
 import { delegatesIf, type NativeModule } from "./native-module.ts";
 import { isCorrected } from "./nodes.ts";
@@ -62,6 +65,8 @@ export const LOCALHOST_MODULES: readonly NativeModule[] = [
     functions: {
       "available?/0": startsNodes,
       "undefined/3": (module, name, args) => raiseUndefined(String(module), String(name), listArgument(args)),
+      "load_module/1": (module) => loadOnPeer(({ name }) => name === module),
+      "load_file/1": (path) => loadOnPeer(({ file }) => `/${textOf(path as Binary)}`.endsWith(`/${file}`)),
       "tell/1": (request) => {
         context().tellDistribution(request);
         return "ok";

@@ -4,11 +4,13 @@ import { type Context, isTagged, type Term } from "../../engine/kernel/index.ts"
 import { termKey } from "../../engine/otp/index.ts";
 import { NODE_STORE, putStored, storedAt, storedRows } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { type Host, hostOf } from "../runtime/execution.ts";
+import { type Host, hostOf, sinceEdition } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
 import { activeProgram, type Program } from "../runtime/modules.ts";
-import { isTuple, type Tuple } from "../terms/kinds.ts";
+import { type ElixirMap, isTuple, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
+import { type Entry, entriesOf } from "../terms/map-entries.ts";
+import { mapOf } from "../terms/maps.ts";
 import { same } from "../terms/order.ts";
 import { listArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
@@ -56,6 +58,47 @@ export function copySettings(from: Program, to: Program, environment: readonly T
   return () => [...settings.values()].filter((row) => !before.has(row) && isShared(row[0]));
 }
 
+/** Makes a change that a module's body has made at compile time again, on the node of a process. */
+export type BodyChange = (ctx: Context) => void;
+
+let bodyChanges: BodyChange[] | undefined;
+
+/** Adds to `changes` what `define` does to the environment variables and to the applications' environments. */
+export function recordingBodyChanges<T>(changes: BodyChange[], define: () => T): T {
+  const outer = bodyChanges;
+  bodyChanges = changes;
+  try {
+    return define();
+  } finally {
+    bodyChanges = outer;
+  }
+}
+
+export function applyBodyChanges(changes: readonly BodyChange[]): void {
+  if (sinceEdition(4)) for (const change of changes) change(context());
+}
+
+/** The library stores all variables as one map, and the node may have others than the compiler. */
+function withChangedVariables(current: Term, before: Term, after: Term): Term {
+  const [own, old, next] = [current, before, after].map(
+    (map) => new Map(entriesOf((map ?? {}) as ElixirMap).map((entry) => [termKey(entry[0]), entry])),
+  ) as [Variables, Variables, Variables];
+  for (const name of old.keys()) if (!next.has(name)) own.delete(name);
+  for (const [name, entry] of next) if (entry[1] !== old.get(name)?.[1]) own.set(name, entry);
+  return mapOf([...own.values()]);
+}
+
+type Variables = Map<string, Entry>;
+
+function recordBodyChange(key: Term, change: (current: Term) => Term): void {
+  const before = ownSettings().get(termKey(key))?.[1];
+  bodyChanges?.push((ctx) => {
+    const current = storedAt(ctx, NODE_STORE, key);
+    const next = isEnvironment(key) ? change(current) : withChangedVariables(current, before, change(before));
+    putStored(ctx, NODE_STORE, key, next);
+  });
+}
+
 /** Only an application's environment has scheduling points. The library changes its own settings in several steps. */
 function atRunTime(name: string, key: Term, args: Tuple, perform: () => Term): Term {
   const { scheduler } = MACHINE;
@@ -95,6 +138,7 @@ const read: Code = (key, otherwise) =>
 function updater(change: (current: Term, ...args: Term[]) => Term): Code {
   return (key, ...args) => {
     if (MACHINE.context === undefined) {
+      if (isShared(key)) recordBodyChange(key, (current) => change(current, ...args));
       ownSettings().set(termKey(key), [key, change(ownSettings().get(termKey(key))?.[1], ...args)]);
       if (isEnvironment(key) && args.length === 2)
         recordedChanges.get(activeProgram())?.push([key[2], ...args]);

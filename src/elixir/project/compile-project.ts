@@ -2,7 +2,7 @@
 
 /**
  * What a module's body prints is dropped. A top-level expression in `lib/` runs when a node starts, not at compile time.
- * `Application.put_env` in a module's body reaches the run only under `mabeam test`, and only from an `.exs` file.
+ * `Application.put_env` and `System.put_env` in a module's body reach the run only from a script or another `.exs` file.
  *
  * @difference Mix projects
  */
@@ -163,9 +163,12 @@ function compileAll(build: Build, notes: string[]): CompiledProject {
   for (const { file } of [...sources, ...runtime]) disk.noteSource(file);
   for (const { file } of sources) disk.compiled.add(absolute(file));
   const bodyEnvironment: Tuple[] = [];
+  const testModules = new Set<ElixirModule>();
+  if (environment === "test") program.testModules = testModules;
   const scripts = compilation.add(sources, undefined, (file, isDefinition) =>
     recordEnvironmentChanges(program, isDefinition && file.endsWith(".exs") ? bodyEnvironment : []),
   );
+  for (const module of program.modules.values()) if (module.file?.endsWith(".exs")) testModules.add(module);
   const { hasExpressions } = compilation;
   const configure = compilation.add(runtime, CONFIG_ALIASES);
   const specifications = specificationsOf(build, projects, dependencies, stopped);

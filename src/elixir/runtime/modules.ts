@@ -96,6 +96,8 @@ export interface Program {
   mayChange?: boolean;
   /** Whether its files have a place on the simulated disk, so that `__ENV__.file` is absolute. */
   isCheckout?: boolean;
+  /** Of a project with tests: the modules of its `.exs` files. See `peer-code.ts`. */
+  testModules?: ReadonlySet<ElixirModule>;
   /** After such a change, the program that the node began with. */
   readonly unchanged?: Program;
   /** Of a project: compiles further modules until this one exists, for a name that only a macro knows. */

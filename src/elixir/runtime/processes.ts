@@ -74,7 +74,20 @@ function elixirModule(settings: Settings): Module {
   };
 }
 
+/** The engine's partition of a Registry ends silently, and Elixir's writes an error report. */
+function withPartitionReport(module: Module): Module {
+  if (module.name !== "registry_partition") return module;
+  const terminate = (ctx: Context, reason: Term, registry: Term): Blocking<Term> | undefined =>
+    reason === "shutdown"
+      ? undefined
+      : callElixir(ctx, externalFun("elixir_registry_partition", "terminate", 2), [reason, registry]);
+  return { ...module, callbacks: { ...module.callbacks, terminate } };
+}
+
+const EDITION_4_OTP = OTP_MODULES.map(withPartitionReport);
+
 /** The code of a node that runs a program beside `others`. Its `values()` are what a scenario lists. */
 export function createElixirCode(settings: Settings, others: readonly Module[] = []): Code {
-  return createCode([...OTP_MODULES, ...others, elixirModule(settings)]);
+  const otp = (settings.edition ?? FIRST_EDITION) >= 4 ? EDITION_4_OTP : OTP_MODULES;
+  return createCode([...otp, ...others, elixirModule(settings)]);
 }

@@ -11,6 +11,7 @@ import { readQuoted, unescapeBytes } from "./quoted-text.ts";
 import { withRangeStartsEnclosed } from "./signed-range.ts";
 import { syntaxError } from "./syntax-error.ts";
 import { fieldOf, namedChildren, type Parse, type SyntaxNode } from "./syntax-node.ts";
+import { withoutTrailingCommas } from "./trailing-commas.ts";
 
 export interface SourceFile {
   readonly file: string;
@@ -20,7 +21,7 @@ export interface SourceFile {
 export function readSource(source: SourceFile, parse: Parse): Ast {
   const { root, hasError } = parse(source.text);
   for (const repair of hasError
-    ? [withKeywordsBracketed, withoutLineEndSemicolons]
+    ? [withKeywordsBracketed, withoutLineEndSemicolons, withoutTrailingCommas]
     : [withRangeStartsEnclosed]) {
     const text = repair(root, source.text);
     if (text !== source.text) return readSource({ file: source.file, text }, parse);

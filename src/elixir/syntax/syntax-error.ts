@@ -17,7 +17,7 @@ const QUOTES = ['"', "'", '"""', "'''"];
 type Cause = readonly [kind: string, line: number, message: string];
 
 /** The tokens that are in the source. A complete string or sigil counts as one. */
-function tokensOf(node: SyntaxNode): SyntaxNode[] {
+export function tokensOf(node: SyntaxNode): SyntaxNode[] {
   const isWhole =
     node.children.length === 0 ||
     node.children.some((one) => one.field === "quoted_end" && one.end > one.start);

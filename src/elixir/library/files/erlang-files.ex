@@ -131,6 +131,7 @@ defmodule :elixir_folders do
   # A file that is compiled with the project needs no loading.
   def require_file(file, base \\ nil) when is_binary(file) do
     path = Path.expand(file, base || ".")
+    :elixir_host.load_file(path)
     required = :elixir_process.setting({Code, :required}, [])
 
     unless :elixir_file.compiled?(path) or path in required do

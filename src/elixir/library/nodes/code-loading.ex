@@ -1,4 +1,4 @@
-# Every node has all modules of the project, so the code path and the boot server only keep what they are given.
+# Every node has all compiled modules of the project, so the code path and the boot server only keep what they are given.
 # A module's object code is empty.
 # @difference Compilation
 
@@ -17,8 +17,10 @@ defmodule :code do
   def module_status(module) when is_atom(module), do: if(Code.loaded?(module), do: :loaded, else: :not_loaded)
   def get_object_code(module), do: if(Code.loaded?(module), do: {module, "", which(module)}, else: :error)
 
-  def load_binary(module, _file, code),
-    do: if(code == "" and Code.loaded?(module), do: {:module, module}, else: :elixir.unsupported("loading bytecode"))
+  def load_binary(module, _file, code) do
+    :elixir_host.load_module(module)
+    if(code == "" and Code.loaded?(module), do: {:module, module}, else: :elixir.unsupported("loading bytecode"))
+  end
 
   defp put_path(folders), do: :elixir_process.put_setting(:code_path, Enum.uniq(folders))
 end

@@ -10,4 +10,7 @@ defmodule :elixir_printing do
   end
 
   def crash(_reason), do: nil
+
+  def exit_reason(reason),
+    do: crash(reason) || reason |> Exception.format_exit() |> String.split() |> Enum.join(" ") |> String.slice(0, 400)
 end

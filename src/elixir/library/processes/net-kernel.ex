@@ -87,3 +87,14 @@ defmodule :elixir_block_call do
     :error, reason -> {:badrpc, {:EXIT, {reason, __STACKTRACE__}}}
   end
 end
+
+# `:global_group` as it is when no groups are configured.
+defmodule :elixir_global_group do
+  def own_nodes, do: Node.list(:known)
+  def global_groups, do: :undefined
+  def monitor_nodes(on?) when not is_boolean(on?), do: {:error, :not_boolean}
+
+  # The node type keeps this subscription apart from one of `:net_kernel.monitor_nodes/1`.
+  def monitor_nodes(on?) when :elixir_net.distributed?(), do: :elixir_net.subscribe(on?, {:plain, :visible, {}})
+  def monitor_nodes(on?), do: :net_kernel.monitor_nodes(on?)
+end

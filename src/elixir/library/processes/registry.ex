@@ -179,3 +179,28 @@ defmodule Registry.Locks do
     Map.put(queues, key, queue)
   end
 end
+
+# When a Registry is killed, its partition keeps its name while it writes its error report, so restarts fail and the parent
+# supervisor gives up. As on the BEAM, which loads code for it, only a node's first such report takes that long. Under
+# `mabeam test` it does so in half of the schedules. Other servers report at once.
+# @difference OTP
+
+defmodule :elixir_registry_partition do
+  def terminate(reason, registry) do
+    if not :elixir_process.orderly?(reason) do
+      parent = :elixir_process.kernel_info(self(), :parent)
+      if slow?(), do: Process.sleep(2)
+
+      Logger.__report__(
+        "GenServer #{inspect(Module.concat(registry, PIDPartition0))} terminating\n" <>
+          "#{:elixir_process.format_failure(:exit, reason, [])}\nLast message: #{inspect({:EXIT, parent, reason})}"
+      )
+    end
+  end
+
+  defp slow? do
+    first? = not :elixir_process.setting({Registry, :reported}, false)
+    :elixir_process.put_setting({Registry, :reported}, true)
+    first? and (not :elixir_host.available?() or rem(:elixir.draw(), 2) == 0)
+  end
+end

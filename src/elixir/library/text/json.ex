@@ -32,6 +32,8 @@ defmodule JSON do
   defp problem({:unexpected_sequence, offset, bytes}),
     do: "unexpected sequence #{inspect(bytes)} at position (byte offset) #{offset}"
 
+  def __value__(text), do: value(text)
+
   # Each of these gives `{value, rest}`, or throws the text from where it is wrong.
   defp value("\"" <> rest), do: string(rest, "")
   defp value("[" <> rest), do: items(skip(rest), ?], &value/1)
@@ -202,7 +204,7 @@ defimpl JSON.Encoder, for: [Date, Time, NaiveDateTime, DateTime, Duration] do
   def encode(value, _encoder), do: [?", @for.to_iso8601(value), ?"]
 end
 
-# `:json` has no formatter or custom decoders.
+# `:json` has no formatter, and decodes no stream.
 # @difference Data modules
 
 # Erlang writes JSON's null as `:null`, and `nil` is an atom like any other.

@@ -1,0 +1,40 @@
+/** The public names of functions that came with edition 4. They stay unsupported in earlier editions, as stored runs found them. */
+
+import { Pid, type Term } from "../../engine/kernel/index.ts";
+import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
+import { context } from "../runtime/errors.ts";
+import { sinceEdition } from "../runtime/execution.ts";
+import { MACHINE } from "../runtime/machine.ts";
+import { listArgument } from "./arguments.ts";
+import { delegatesIf, type NativeModule } from "./native-module.ts";
+
+const isAvailable = (): boolean => MACHINE.context === undefined || sinceEdition(4);
+
+function added(name: string, helper: string, targets: Readonly<Record<string, string>>): NativeModule {
+  return { name, blocking: delegatesIf(isAvailable, [name, helper], targets) };
+}
+
+/** The kernel compares pids by identity, so the node keeps each one that it has handed out. */
+function localPid(serial: Term, live: Term): Term {
+  const [ctx, key] = [context(), ["pid", serial]];
+  const pid =
+    listArgument(live).find((one) => (one as Pid).serial === serial) ??
+    storedAt(ctx, NODE_STORE, key) ??
+    new Pid(ctx.node, serial as number, 0);
+  putStored(ctx, NODE_STORE, key, pid);
+  // A process that is replayed must get the stored object again.
+  return storedAt(ctx, NODE_STORE, key);
+}
+
+export const EDITION_4_MODULES: readonly NativeModule[] = [
+  { name: "elixir_pid", functions: { "local/2": localPid } },
+  added("c", "elixir_pid", { "pid/3": "from_numbers" }),
+  added("erlang", "elixir_pid", { "list_to_pid/1": "from_list" }),
+  added("json", "elixir_json", { "decode/3": "erlang_decode" }),
+  added("Elixir.JSON", "elixir_json", { "decode/3": "elixir_decode" }),
+  added("global_group", "elixir_global_group", {
+    "monitor_nodes/1": "monitor_nodes",
+    "own_nodes/0": "own_nodes",
+    "global_groups/0": "global_groups",
+  }),
+];
