@@ -30,12 +30,13 @@ export function reportOf(
       one.status === "refused" ? { atUs: one.atUs, action: one.action, reason: one.reason } : [],
     ),
     pending: outcomes.flatMap(({ atUs, action, status }) => (status === "pending" ? { atUs, action } : [])),
-    invariants: checks.states().map(({ id, checked, violation, expectedFailure, isApplicable }) => ({
+    invariants: checks.states().map(({ id, checked, violation, expectedFailure, isApplicable, warning }) => ({
       id,
       checked,
       violation: violation?.text ?? null,
       ...(expectedFailure && { expectedFailure: describeExpectedFailure(expectedFailure) }),
       ...(!isApplicable && { applicable: false as const }),
+      ...(warning && { warning }),
     })),
     hash: world.hash(),
   };

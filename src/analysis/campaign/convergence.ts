@@ -9,7 +9,8 @@
  */
 
 import { nodeName, pluralize } from "../../engine/base/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
+import { type Node, Pid, type Process } from "../../engine/kernel/index.ts";
+import { isStoppedOnPurpose } from "../../engine/otp/index.ts";
 import { type Action, describeAction } from "../../engine/world/input.ts";
 import { QUEUE_MAX_US } from "../../engine/world/link-bandwidth.ts";
 import { readTree } from "../../engine/world/read-tree.ts";
@@ -105,7 +106,7 @@ function complaintsOf(world: World): readonly Complaint[] {
   const startUpUs = world.scenario.startUpUs?.(world.parameters, world.resources) ?? 0;
   return [
     ...aboutTraffic(world),
-    ...world.nodes.flatMap((node) => aboutNode(node, RESTART_US + startUpUs)),
+    ...world.nodes.flatMap((node) => aboutNode(world, node, RESTART_US + startUpUs)),
     ...aboutLogs(world),
     ...world.nodes.flatMap((node) => aboutMembers(world, node)),
     ...aboutProposals(world),
@@ -159,20 +160,27 @@ function aboutTraffic(world: World): readonly Complaint[] {
   return [{ checker: "messages_conserved", key: "", graceUs: 0, text }];
 }
 
-function aboutNode(node: Node, graceUs: number): readonly Complaint[] {
+function aboutNode({ nodes }: World, node: Node, graceUs: number): readonly Complaint[] {
   if (!node.up) {
     const text = `${node.name} is still down after all faults have ended`;
     return [{ checker: "converges_nodes", key: node.name, graceUs, text }];
   }
   const { rows } = readTree(node);
-  return rows
-    .filter(({ child, process }) => child?.restart === "permanent" && process === undefined)
-    .map(({ path, parentPath }) => {
-      // A supervisor with a backlog reaches its child eventually, so the key includes its mailbox length.
-      const waiting = rows.find((row) => row.path === parentPath)?.process?.mailboxLength ?? 0;
-      const text = `${path} is permanent but still not running`;
-      return { checker: "converges_children", key: `${path} behind ${waiting}`, graceUs, text };
-    });
+  const supervisors = new Map(
+    rows.flatMap((row) => row.supervisor?.children.map((child) => [child, row.process] as const) ?? []),
+  );
+  return rows.flatMap(({ path, child, process }) => {
+    if (child?.restart !== "permanent" || process !== undefined) return [];
+    const supervisor = supervisors.get(child) as Process;
+    if (child.pid === undefined && isStoppedOnPurpose(node, supervisor.pid, child.id)) return [];
+    const home = child.pid instanceof Pid ? nodes[child.pid.node] : undefined;
+    if (home?.up && home.find(child.pid as Pid) !== undefined) return [];
+    // A supervisor with a backlog reaches its child eventually, so the key includes its mailbox length.
+    const key = `${path} behind ${supervisor.mailboxLength}`;
+    return [
+      { checker: "converges_children", key, graceUs, text: `${path} is permanent but still not running` },
+    ];
+  });
 }
 
 /** A message may also wait in the queue of a link that has a bandwidth. */

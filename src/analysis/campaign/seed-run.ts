@@ -1,6 +1,7 @@
 /** Runs one seed of a campaign: a fault phase that checks safety, then a healthy phase that checks liveness. */
 
 import type { Node } from "../../engine/kernel/index.ts";
+import type { Warning } from "../../engine/world/checkers/checker.ts";
 import type { FirstViolation } from "../../engine/world/checks.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { endOfInputUs, type InputRecord } from "../../engine/world/input.ts";
@@ -43,6 +44,8 @@ export interface SeedOutcome {
   readonly violation: FirstViolation | undefined;
   /** Ids of the checkers that failed as the parameters meant them to; absent if none did. */
   readonly expectedFailures?: readonly string[];
+  /** The first checker's that has one. */
+  readonly warning?: Warning;
   /** The user's checkers that compared nothing. */
   readonly idle: readonly IdleChecker[];
   readonly hash: string;
@@ -109,6 +112,7 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
     : standstillOf(run);
   const violation = run.checks.firstViolation ?? stuck;
   const { events, nowUs: untilUs } = world;
+  const warning = run.checks.states().find((state) => state.warning)?.warning;
   const outcome = {
     seed,
     events,
@@ -117,6 +121,7 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
     untilUs,
     violation,
     idle: idleCheckersOf(run.checks.states()),
+    ...(warning && { warning }),
     hash: world.hash(),
   };
   const expectedFailures = [

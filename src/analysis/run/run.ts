@@ -118,9 +118,12 @@ export class Run {
     for (const node of world.nodes) {
       node.onEmit = (name, data, seq) =>
         this.#hear({ atUs: world.nowUs, node: node.index, seq, name, data } as DomainEvent);
-      if (options.isLean !== true)
+      if (options.isLean !== true || this.checks.onExit !== undefined)
         node.onExit = (process, reason) =>
-          tryReading(world, () => this.crashes.recordExit(node, process, reason));
+          tryReading(world, () => {
+            this.checks.onExit?.(node, process, reason);
+            if (options.isLean !== true) this.crashes.recordExit(node, process, reason);
+          });
       node.onOutcome = (number, refusal) => this.reports.add({ number, atUs: world.nowUs, refusal });
     }
     world.onInput = (record, number) => this.#noteInput(record, number);

@@ -13,6 +13,7 @@ import { coverageOf, coverageText, type Drawn } from "./draw.ts";
 import { failureText, journalText } from "./failure.ts";
 import { OPTIONS, type Plan, planOf } from "./plan.ts";
 import { employ } from "./thread-pool.ts";
+import { WarnedSeeds } from "./warned-seeds.ts";
 
 const USAGE = `usage: mabeam campaign [SCENARIO] [options]
 
@@ -40,7 +41,7 @@ ${natsUsage(18)}
   --page FILE     with --plant all: write the table of seeds, as in docs/reference/seeded-bugs.md
   --save FILE     write the journal of the first failure, shrunk
   --json          one JSON object per seed (with --plant all: per bug) and a final one with the totals. A seed has
-                  its features and any drawn protocol; the totals have coverage: { features, seedsWithoutFeatures, pairs,
+                  its features, any drawn protocol and any warning; the totals have coverage: { features, seedsWithoutFeatures, pairs,
                   protocols }, and comparedNothing: [{ id, reason }] for invariants of yours that compared nothing
 
 Exit code 0 when no seed failed and each invariant of yours compared something (with --plant: when the bug's own
@@ -73,6 +74,7 @@ async function campaign(plan: Plan): Promise<number> {
   let isFound = false;
   const expected = new Map<string, number>();
   const drawn: Drawn[] = [];
+  const warned = new WarnedSeeds();
   const idleCheckers = new IdleCheckers();
   const progress = startProgress(plan.count * plan.scenarios.length, "seeds");
   await employ(plan, blocksOf(plan), (report, block) => {
@@ -84,6 +86,7 @@ async function campaign(plan: Plan): Promise<number> {
       events += seed.outcome.events;
       if (isJson) process.stdout.write(`${JSON.stringify(lineOf(seed))}\n`);
       for (const id of seed.outcome.expectedFailures ?? []) expected.set(id, (expected.get(id) ?? 0) + 1);
+      warned.add(seed.outcome);
       idleCheckers.add(seed.outcome.idle, violation !== undefined);
       if (violation === undefined) continue;
       failures++;
@@ -114,10 +117,11 @@ async function campaign(plan: Plan): Promise<number> {
     if (coverage !== undefined) process.stdout.write(coverageText(coverage));
     for (const [id, count] of expected)
       process.stdout.write(`expected failure: ${id} on ${count} of ${pluralize(seeds, "seed")}\n`);
+    process.stdout.write(warned.text());
     for (const checker of idle) process.stdout.write(`FAILED: ${describeIdle(checker)}\n`);
     if (plan.editionNote !== undefined) process.stdout.write(`${plan.editionNote}\n`);
     const unproven = idle.length === 0 ? "" : `, but ${idle.map(({ id }) => id).join(", ")} compared nothing`;
-    const verdict = verdictOf(plan, failures, isFound) + unproven;
+    const verdict = verdictOf(plan, failures, isFound) + warned.verdict() + unproven;
     process.stdout.write(
       `${pluralize(seeds, "seed")}, ${perMinute} a minute, ${pluralize(events, "event")}: ${verdict}\n`,
     );
@@ -162,7 +166,16 @@ function verdictOf({ plant }: Plan, failures: number, isFound: boolean): string 
 }
 
 function lineOf({ scenario, outcome, drawn }: SeedReport): object {
-  const { seed, events, faults, inputs, violation, expectedFailures, hash } = outcome;
+  const { seed, events, faults, inputs, violation, expectedFailures, warning, hash } = outcome;
   const counts = { events, faults: faults.length, inputs: inputs.length };
-  return { scenario, seed, ...drawn, ...counts, violation: violation ?? null, expectedFailures, hash };
+  return {
+    scenario,
+    seed,
+    ...drawn,
+    ...counts,
+    violation: violation ?? null,
+    expectedFailures,
+    warning,
+    hash,
+  };
 }

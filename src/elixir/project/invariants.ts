@@ -25,7 +25,6 @@ import { type Node, Raise, type Term } from "../../engine/kernel/index.ts";
 import type { Checker, RunningChecker, WorldView } from "../../engine/world/checkers/checker.ts";
 import { Cell } from "../../engine/world/checkers/memory/memory.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
-import { endOfInputUs } from "../../engine/world/input.ts";
 import { withEnvironment } from "../natives/settings.ts";
 import { NO_PROCESS, traced } from "../runtime/errors.ts";
 import type { Definition, Program } from "../runtime/modules.ts";
@@ -34,20 +33,14 @@ import { textOf } from "../terms/binaries.ts";
 import { type Binary, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import { same } from "../terms/order.ts";
-import { ApplicationExits, hasLastingFault } from "./application-exit.ts";
-import {
-  failureOn,
-  failureRowOn,
-  hasApplication,
-  hasStartedOn,
-  hasStrictChecks,
-  isStopping,
-  SOURCES,
-  unsupportedOn,
-} from "./node-facts.ts";
+import { ApplicationExits } from "./application-exit.ts";
+import { isHealthyFor, isStrict, lastInputUs } from "./cluster-health.ts";
+import { failureOn, hasApplication, hasStartedOn, isStopping, SOURCES, unsupportedOn } from "./node-facts.ts";
 import { APPLICATION, observe, type Reader } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
+import { ProcessCrashes } from "./process-crashes.ts";
 import { isStarting, whyStartHangs } from "./stuck-start.ts";
+import { WorkloadFailures } from "./workload-failures.ts";
 
 /**
  * Calls in one evaluation of an application's invariant.
@@ -55,8 +48,6 @@ import { isStarting, whyStartHangs } from "./stuck-start.ts";
  * @limit Elixir
  */
 const CALLS_MAX = 20_000_000;
-/** How long the cluster must have been healthy until a fault no longer excuses a crash of the workload. */
-const RECOVERY_MS = 2_000;
 const SOURCE = "MABEAM.Simulation";
 const NOT_STARTED = "the application has not started on all nodes";
 const READ_ONLY =
@@ -69,35 +60,23 @@ interface Read {
   readonly seen: readonly (readonly Term[])[];
 }
 
-const isStrict = ({ nodes }: WorldView): boolean => nodes.some(hasStrictChecks);
-
-const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
-  inputs.findLast(({ atUs }) => atUs <= nowUs)?.atUs;
-
-/** The time since the last input or change of a connection. It is negative while a link still flaps. */
-function undisturbedUs(world: WorldView): number {
-  const { inputs = [], nowUs, distribution } = world;
-  let disturbedUs = Math.max(lastInputUs(world) ?? 0, distribution?.changedUs ?? 0);
-  if (isStrict(world))
-    for (const input of inputs)
-      if (input.atUs <= nowUs) disturbedUs = Math.max(disturbedUs, endOfInputUs(input));
-  return nowUs - disturbedUs;
-}
-
 /** The invariant of every application. Without Erlang's distribution, an exit of the application is judged like a crash of the workload. */
 export const applicationRuns: Checker = {
   id: "application_runs",
   title:
-    "The application starts and does not stop by itself, and the workload raises nothing unless a fault excuses it.",
+    "The application starts and does not stop by itself, and the workload does not fail unless a fault excuses it.",
   source: SOURCE,
   create(world) {
     const hasStarted = new Cell(false);
     const exits = world.distribution && new ApplicationExits(world);
-    const failureRows = new Cell<readonly Term[]>(world.nodes.map(failureRowOn));
-    /** For each node, when its workload last crashed after the cluster had recovered. */
-    const lateCrashesUs = new Cell<Readonly<Record<number, number>>>({});
+    const [workload, crashes] = [new WorkloadFailures(world), new ProcessCrashes(world)];
     return watch({
-      memory: [hasStarted, failureRows, lateCrashesUs, ...(exits?.memory ?? [])],
+      onExit(node, process, reason) {
+        workload.recordExit(node, process, reason);
+        crashes.recordExit(node, process, reason);
+      },
+      warning: () => crashes.warning(),
+      memory: [hasStarted, ...workload.memory, ...crashes.memory, ...(exits?.memory ?? [])],
       whyIdle: () => (world.nodes.some(isStarting) ? NOT_STARTED : undefined),
       look(node, compared) {
         compared();
@@ -106,16 +85,10 @@ export const applicationRuns: Checker = {
         if (unsupported !== undefined) return `on ${node.name}, ${unsupported}`;
         const failure = failureOn(node);
         exits?.follow(node);
+        const repeated = workload.judge(node);
         if (failure !== undefined && exits !== undefined && isStopping(node))
           return exits.judge(node, failure);
-        const isNew = failureRowOn(node) !== failureRows.value[node.index];
-        if (isNew) failureRows.value = failureRows.value.with(node.index, failureRowOn(node));
-        if (isNew && failure !== undefined && hasRecovered(world)) {
-          // The first such crash may be the timeout of a request that the fault has lost.
-          if ((lateCrashesUs.value[node.index] ?? -1) > world.nowUs - undisturbedUs(world))
-            return `on ${node.name}, for the second time in a healthy cluster, ${failure}`;
-          lateCrashesUs.value = { ...lateCrashesUs.value, [node.index]: world.nowUs };
-        }
+        if (repeated !== undefined) return repeated;
         if ((failure === undefined && hasStarted.value) || lastInputUs(world) !== undefined) return undefined;
         if (failure !== undefined) return `on ${node.name}, ${failure}`;
         hasStarted.value = world.nodes.filter(hasApplication).every(hasStartedOn);
@@ -125,31 +98,9 @@ export const applicationRuns: Checker = {
   },
 };
 
-function isHealthy(node: Node, { nodes, network }: WorldView): boolean {
-  if (!node.up || node.paused || node.slowness !== 1 || node.connected.size < nodes.length - 1) return false;
-  const links = nodes.flatMap((other) =>
-    other === node ? [] : (network?.peek(node.index, other.index) ?? []),
-  );
-  return (
-    links.every(({ cut, clog, impairment }) => !cut && clog === undefined && impairment === undefined) &&
-    node.slots.every((process) => process === undefined || (process.suspensions === 0 && !process.isHung))
-  );
-}
-
 function timeAnswer(kind: string, ms: Term, world: WorldView): Term {
   if (kind === "now") return Math.floor(world.nowUs / 1000);
-  const isLongAgo = undisturbedUs(world) >= 1000 * Number(ms);
-  return isLongAgo && world.nodes.every((node) => isHealthy(node, world));
-}
-
-/** Whether there have been faults, and they no longer excuse a crash. */
-function hasRecovered(world: WorldView): boolean {
-  return (
-    isStrict(world) &&
-    lastInputUs(world) !== undefined &&
-    timeAnswer("healthy", RECOVERY_MS, world) === true &&
-    !hasLastingFault(world)
-  );
+  return isHealthyFor(world, 1000 * Number(ms));
 }
 
 function hasChanged({ kind, key, seen }: Read, node: Node, world: WorldView): boolean {

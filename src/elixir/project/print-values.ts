@@ -7,11 +7,12 @@
  * @difference Values and printing
  */
 
-import { type Node, Raise, type Term } from "../../engine/kernel/index.ts";
+import { formatTerm, type Node, Raise, type Term } from "../../engine/kernel/index.ts";
 import { CONSOLE_TABLE } from "../../engine/world/console.ts";
 import { CONSOLE_PROGRAMS, ROW } from "../runtime/console-state.ts";
 import { ELIXIR, type Settings } from "../runtime/execution.ts";
 import { activeProgram, type Program } from "../runtime/modules.ts";
+import { withNodeNames } from "../runtime/node-names.ts";
 import { textOf } from "../terms/binaries.ts";
 import { type Binary, isBinary, isList, isTuple } from "../terms/kinds.ts";
 import { observe } from "./observe.ts";
@@ -63,4 +64,19 @@ export function programOn(node: Node): Program | undefined {
 export function describeCrash(reason: Term): string | undefined {
   const isCrash = isTuple(reason) && reason.length === 2 && isList(reason[1]);
   return isCrash ? textFrom(activeProgram(), "crash", [reason]) : undefined;
+}
+
+/** Views ask for the same reason in every frame. */
+const exitTexts = new WeakMap<object, string>();
+
+/** Any exit reason, on one line. */
+export function describeExit(reason: Term, node: Node): string {
+  const key = Object(reason);
+  const program = programOn(node) ?? activeProgram();
+  const text =
+    exitTexts.get(key) ??
+    withNodeNames(node.clusterNames, () => textFrom(program, "exit_reason", [reason])) ??
+    formatTerm(reason);
+  exitTexts.set(key, text);
+  return text;
 }

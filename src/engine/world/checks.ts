@@ -2,7 +2,7 @@
 
 import { assert } from "../base/index.ts";
 import type { Node } from "../kernel/index.ts";
-import type { Checker, RunningChecker, Violation, WorldView } from "./checkers/checker.ts";
+import type { Checker, RunningChecker, Violation, Warning, WorldView } from "./checkers/checker.ts";
 import { type Captured, captureAll, restoreAll } from "./checkers/memory/memory.ts";
 import { Subscriptions } from "./checkers/subscriptions.ts";
 import { mayHaveReadConsoleData } from "./console-errors.ts";
@@ -22,6 +22,7 @@ export interface CheckState {
   readonly violation: Violation | undefined;
   /** A violation that the scenario is configured to show. It takes the place of `violation`, and stops nothing. */
   readonly expectedFailure?: ExpectedFailure;
+  readonly warning?: Warning;
 }
 
 export type ExpectedFailure = Violation & { readonly because: string };
@@ -48,6 +49,8 @@ export interface ChecksCapture {
 
 export interface Checks {
   afterEvent(node: Node): void;
+  /** Absent if no checker follows exits. */
+  readonly onExit?: RunningChecker["onExit"];
   states(): readonly CheckState[];
   readonly firstViolation: FirstViolation | undefined;
   /** To be taken between events. Immutable, cheap, and sharing with other captures what has not changed. */
@@ -82,6 +85,7 @@ export function createChecks(
 
 class SideBySide implements Checks {
   firstViolation: FirstViolation | undefined = undefined;
+  readonly onExit: RunningChecker["onExit"];
   private expected: Reasons = {};
   private incomplete: Reasons = {};
   private readonly whyExpected: (id: string) => string | undefined;
@@ -99,6 +103,11 @@ class SideBySide implements Checks {
     this.world = world;
     this.checkers = checkers;
     this.running = checkers.map((checker) => checker.create(world));
+    const listeners = this.running.flatMap(({ onExit }) => onExit ?? []);
+    if (listeners.length > 0)
+      this.onExit = (node, process, reason) => {
+        for (const listener of listeners) listener(node, process, reason);
+      };
     this.subscriptions = new Subscriptions(
       this.running.map(({ subscriptions }) => subscriptions),
       world.nodes,
@@ -115,10 +124,11 @@ class SideBySide implements Checks {
   }
 
   states(): readonly CheckState[] {
-    return this.running.map(({ checked, isApplicable, violation, whyIdle }, i) => {
+    return this.running.map(({ checked, isApplicable, violation, whyIdle, warning: readWarning }, i) => {
       const { id, title, source } = this.checkers[i] as Checker;
       const because = Object.hasOwn(this.expected, id) ? this.expected[id] : undefined;
-      const state = { id, title, source, checked, isApplicable };
+      const warning = readWarning?.();
+      const state = { id, title, source, checked, isApplicable, ...(warning && { warning }) };
       if (violation === undefined && Object.hasOwn(this.incomplete, id))
         return { ...state, isApplicable: false, isIncomplete: true, violation, whyIdle: this.incomplete[id] };
       if (!isApplicable && whyIdle !== undefined) return { ...state, violation, whyIdle: whyIdle() };

@@ -170,6 +170,8 @@ export interface InvariantLight {
   readonly applicable?: false;
   /** Why an invariant of the user's has compared nothing so far. */
   readonly whyIdle?: string;
+  /** What it has seen that fails no run, such as crashes that no fault caused. */
+  readonly warning?: string;
   readonly violation: { readonly atUs: number; readonly text: string; readonly event: string | null } | null;
   /** A violation that the run's configuration is meant to show; `violation` is then null. */
   readonly expectedFailure?: NonNullable<InvariantLight["violation"]>;

@@ -218,7 +218,13 @@ const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.Gene
       narration: v.array(v.object({ id: text, atUs: number, text })),
       invariants: v.record(
         text,
-        v.object({ title: text, checked: number, violation, whyIdle: v.optional(text) }),
+        v.object({
+          title: text,
+          checked: number,
+          violation,
+          whyIdle: v.optional(text),
+          warning: v.optional(text),
+        }),
       ),
       inputs: v.array(v.object({ id: text, atUs: number, text })),
       invitation: v.nullable(v.object({ target: text, label: text })),

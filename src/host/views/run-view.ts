@@ -74,6 +74,7 @@ function lightsOf(run: Run): Record<string, InvariantLight> {
     violation,
     expectedFailure,
     whyIdle,
+    warning,
   } of run.checks.states()) {
     const expected = expectedFailure && shown(expectedFailure, describeExpectedFailure(expectedFailure));
     const found = violation === undefined ? null : shown(violation, violation.text);
@@ -84,6 +85,7 @@ function lightsOf(run: Run): Record<string, InvariantLight> {
       ...(expected && { expectedFailure: expected }),
       ...(!isApplicable && { applicable: false }),
       ...(whyIdle !== undefined && { whyIdle }),
+      ...(warning && { warning: `${warning.summary}. ${warning.details.join("; ")}` }),
     };
   }
   return lights;

@@ -66,6 +66,12 @@ function InvariantRow({
           {state === "inapplicable" ? "not applicable: nothing to check so far" : null}
           {violation?.event ? <EventLink event={violation.event} onShown={close} /> : null}
         </span>
+        {light.warning === undefined ? null : (
+          <span className="invariants-detail">
+            <strong>Warning: </strong>
+            <span>{light.warning}</span>
+          </span>
+        )}
       </span>
     </li>
   );

@@ -12,7 +12,7 @@
  *   processes, so checker memory must hold neither.
  */
 
-import type { EventId, Node } from "../../kernel/index.ts";
+import type { EventId, Node, Process, Term } from "../../kernel/index.ts";
 import type { Distribution } from "../distribution.ts";
 import type { DomainLog } from "../domain-log.ts";
 import type { InputRecord } from "../input.ts";
@@ -63,6 +63,13 @@ export interface Violation {
  * @reference invariants The simulator itself
  */
 
+/** Something that a checker has seen which fails no run, but belongs to its verdict. */
+export interface Warning {
+  /** A noun phrase, such as "3 crashes that no fault caused". */
+  readonly summary: string;
+  readonly details: readonly string[];
+}
+
 /** What a checker may look at. */
 export interface WorldView {
   readonly nodes: readonly Node[];
@@ -88,6 +95,9 @@ export interface RunningChecker extends Memory {
   readonly isApplicable: boolean;
   /** Present on a checker that must compare something, as a user's must: why it has not, or undefined if it has. */
   readonly whyIdle?: (() => string | undefined) | undefined;
+  /** Called during an event, while the exiting process still has its name and its links. */
+  readonly onExit?: ((node: Node, process: Process, reason: Term) => void) | undefined;
+  readonly warning?: (() => Warning | undefined) | undefined;
   /** The first one; a checker that has found one looks no further. */
   readonly violation: Violation | undefined;
 }

@@ -17,6 +17,8 @@ export interface WatchOptions {
   /** Whether the invariant applied in this check. The checker is "not applicable" until it has. Default: any counted check. */
   readonly appliesTo?: ((node: Node) => boolean) | undefined;
   readonly whyIdle?: RunningChecker["whyIdle"];
+  readonly onExit?: RunningChecker["onExit"];
+  readonly warning?: RunningChecker["warning"];
   /** Everything `look` remembers. */
   readonly memory: readonly Memory[];
   /** The sequence number of the event to blame. Default: the newest in the trace. */
@@ -64,6 +66,8 @@ class Watch<C> implements RunningChecker {
   violation: Violation | undefined = undefined;
   readonly subscriptions: readonly Subscription[] | undefined;
   readonly whyIdle: RunningChecker["whyIdle"];
+  readonly onExit: RunningChecker["onExit"];
+  readonly warning: RunningChecker["warning"];
   private count = 0;
   private hasApplied: boolean;
   private readonly appliesTo: ChangeWatchOptions<C>["appliesTo"];
@@ -82,6 +86,8 @@ class Watch<C> implements RunningChecker {
       comparer,
       appliesTo,
       whyIdle,
+      onExit,
+      warning,
       memory,
       blame = (node) => node.trace.seq,
       subscriptions,
@@ -95,6 +101,8 @@ class Watch<C> implements RunningChecker {
     this.appliesTo = appliesTo;
     this.hasApplied = appliesTo === undefined;
     this.whyIdle = whyIdle;
+    this.onExit = onExit;
+    this.warning = warning;
     this.memory = memory;
     this.blame = blame;
   }

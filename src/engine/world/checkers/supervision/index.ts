@@ -15,6 +15,8 @@ export const permanentChildrenRun = treeChecker({
   problem({ children }, node, supervisor) {
     for (const { id, pid, restart } of children) {
       if (restart !== "permanent" || (pid instanceof Pid ? node.find(pid) : pid) !== undefined) continue;
+      // The news of an exit on another node takes time, so only a campaign judges such a child.
+      if (pid instanceof Pid && pid.node !== node.index) continue;
       if (pid === undefined && supervisor !== undefined && isStoppedOnPurpose(node, supervisor, id)) continue;
       const was = pid === undefined ? "it has no process" : `its pid ${pid.toString()} is dead`;
       return `/${formatTerm(id, 40)} is permanent, but ${was} and no restart is pending on ${node.name}`;
@@ -45,7 +47,12 @@ const groupsRestart = treeChecker({
     if (strategy !== "one_for_all" && strategy !== "rest_for_one") return undefined;
     let youngest: SupervisedChild | undefined;
     for (const child of children) {
-      if (!(child.pid instanceof Pid) || isRestartedManually(node, child.pid)) continue;
+      if (
+        !(child.pid instanceof Pid) ||
+        child.pid.node !== node.index ||
+        isRestartedManually(node, child.pid)
+      )
+        continue;
       if (youngest?.pid instanceof Pid && child.pid.serial < youngest.pid.serial) {
         const [left, right] = [youngest.id, child.id].map((id) => formatTerm(id, 40));
         return ` on ${node.name} is ${strategy}, but ${right} is older than ${left}, which comes before it`;

@@ -1,0 +1,43 @@
+/** Whether a cluster is free of faults, and for how long it has been. */
+
+import type { Node } from "../../engine/kernel/index.ts";
+import type { WorldView } from "../../engine/world/checkers/checker.ts";
+import { endOfInputUs } from "../../engine/world/input.ts";
+import { hasLastingFault } from "./application-exit.ts";
+import { hasStrictChecks } from "./node-facts.ts";
+
+/** How long the cluster must have been healthy until a fault no longer excuses a crash. */
+const RECOVERY_US = 2_000_000;
+
+export const isStrict = ({ nodes }: WorldView): boolean => nodes.some(hasStrictChecks);
+
+export const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
+  inputs.findLast(({ atUs }) => atUs <= nowUs)?.atUs;
+
+/** The time since the last input or change of a connection. It is negative while a link still flaps. */
+export function undisturbedUs(world: WorldView): number {
+  const { inputs = [], nowUs, distribution } = world;
+  let disturbedUs = Math.max(lastInputUs(world) ?? 0, distribution?.changedUs ?? 0);
+  if (isStrict(world))
+    for (const input of inputs)
+      if (input.atUs <= nowUs) disturbedUs = Math.max(disturbedUs, endOfInputUs(input));
+  return nowUs - disturbedUs;
+}
+
+function isHealthy(node: Node, { nodes, network }: WorldView): boolean {
+  if (!node.up || node.paused || node.slowness !== 1 || node.connected.size < nodes.length - 1) return false;
+  const links = nodes.flatMap((other) =>
+    other === node ? [] : (network?.peek(node.index, other.index) ?? []),
+  );
+  return (
+    links.every(({ cut, clog, impairment }) => !cut && clog === undefined && impairment === undefined) &&
+    node.slots.every((process) => process === undefined || (process.suspensions === 0 && !process.isHung))
+  );
+}
+
+export const isHealthyFor = (world: WorldView, us: number): boolean =>
+  undisturbedUs(world) >= us && world.nodes.every((node) => isHealthy(node, world));
+
+/** Whether neither a fault nor the start of the run excuses a crash any longer. */
+export const hasRecovered = (world: WorldView): boolean =>
+  isStrict(world) && isHealthyFor(world, RECOVERY_US) && !hasLastingFault(world);
