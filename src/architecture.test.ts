@@ -68,7 +68,7 @@ const architecture: Architecture = {
       [...analysis, "elixir", "elixir loader", "elixir platform"],
       [],
     ),
-    "elixir platform": layer("elixir/platform/", [...analysis, "elixir"]),
+    "elixir platform": layer("elixir/(platform|exchanges)/", [...analysis, "elixir"]),
     elixir: { ...layer("elixir/", [...engine, "elixir files"]), npm: ["@noble/hashes", "fflate"] },
     // The phones of a live class load it too, without the rest of the platform.
     drawing: layer("platform/drawing\\.ts$", []),

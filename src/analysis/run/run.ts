@@ -17,6 +17,7 @@ import { mixNode } from "../../engine/kernel/index.ts";
 import { AppendLog } from "../../engine/world/append-log.ts";
 import { whySkipped } from "../../engine/world/check-action.ts";
 import { type Checks, createChecks } from "../../engine/world/checks.ts";
+import { CONSOLE_EVENT } from "../../engine/world/console.ts";
 import { tryReading } from "../../engine/world/console-errors.ts";
 import { type DomainEvent, DomainLog } from "../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
@@ -73,6 +74,8 @@ export class Run {
   readonly domain = new DomainLog();
   /** Called for every domain event, including those that the log soon evicts. */
   onDomainEvent: ((event: DomainEvent) => void) | undefined = undefined;
+  /** Called whenever a console takes or answers an entry. */
+  onConsoleEvent: (() => void) | undefined = undefined;
   readonly #inputEffects = new InputEffects();
   /** Oldest first; empty unless the run is on the platform. */
   actionEffects: readonly ActionEffects[] = [];
@@ -113,6 +116,7 @@ export class Run {
     if (isChecked || !options.isLean)
       world.observer = (node) => {
         this.#names?.afterEvent();
+        node.signalObserver?.eventEnded();
         if (isChecked) this.checks.afterEvent(node);
       };
     for (const node of world.nodes) {
@@ -319,6 +323,7 @@ export class Run {
     this.scoreboard.add(event);
     this.actionEffects = withEffect(this.actionEffects, event, this.scoreboard);
     this.crashes.recordEvent(event);
+    if (event.name === CONSOLE_EVENT) this.onConsoleEvent?.();
     this.onDomainEvent?.(event);
   }
 

@@ -25,6 +25,7 @@ import {
   type StoredCheckpoint,
 } from "./checkpoint.ts";
 import type { CheckpointCache } from "./checkpoint-cache.ts";
+import { type Exchanges, startExchanges } from "./exchanges.ts";
 import { pushFrontier } from "./frontier.ts";
 import { startOfLast } from "./joined-inputs.ts";
 import { isApproaching } from "./near.ts";
@@ -49,6 +50,8 @@ export class Timeline {
   readonly branches: Branch[] = [];
   /** Counts restores, so that incremental readers know when to start over. */
   jumps = 0;
+  /** Present from the first console entry on. */
+  exchanges: Exchanges | undefined = undefined;
   #branch: Branch;
   #undone: { readonly branch: Branch; readonly moment: Moment }[] = [];
   /** The target time while `goTowards` runs, else 0. */
@@ -60,6 +63,9 @@ export class Timeline {
     this.#branch = makeBranch(run, "main", "main", undefined);
     this.branches.push(this.#branch);
     run.knownSample = (atUs) => sampleAt(this.#branch, atUs);
+    run.onConsoleEvent = () => {
+      this.exchanges ??= startExchanges(this);
+    };
     const meter = more.meter ?? (() => run.world.events);
     this.#recorder = new Recorder(run, this.branches, { ...more, meter, interval, budgetBytes });
     this.#recorder.take(this.#branch, undefined);
@@ -110,6 +116,7 @@ export class Timeline {
     if (best === undefined) return;
     const isForward = !isBehind(target, this.run);
     if (isForward && !isBefore(momentOf(this.run), best)) return;
+    this.exchanges?.beforeJump();
     this.#restore(best, undefined);
   }
 
@@ -131,6 +138,7 @@ export class Timeline {
     const now = momentOf(this.run);
     let from = this.#nearest((checkpoint) => isBefore(checkpoint, now));
     if (from === undefined || this.recording().off !== null) return false;
+    this.exchanges?.beforeJump();
     let stop = this.#lastStop(from, now.steps, now);
     while (stop === undefined && from.steps > 0) {
       const later: Place = from;
@@ -195,6 +203,7 @@ export class Timeline {
   fork(name: string): Branch {
     const { world } = this.run;
     world.replaceGiven(this.#appliedInputs());
+    this.exchanges?.beforeJump();
     const parent = this.#branch;
     parent.left = momentOf(this.run);
     this.#branch = makeBranch(this.run, `b${this.branches.length + 1}`, name, parent);
@@ -205,6 +214,7 @@ export class Timeline {
 
   /** Switches to a branch. Returns a target for the moment at which it was left, or for `us`. */
   open(branch: Branch, us?: number): Target {
+    this.exchanges?.beforeJump();
     const from = this.#branch;
     from.left = momentOf(this.run);
     this.#branch = branch;

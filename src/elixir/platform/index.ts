@@ -19,9 +19,11 @@
  * @format Platform API in Elixir
  */
 
+import { installExchanges } from "../../analysis/timeline/exchanges.ts";
 import type { ConsoleRuntime } from "../../engine/world/console.ts";
 import { hookModules } from "../../platform/foundation/hooks/index.ts";
 import { nativeDefinition } from "../compiler/definitions.ts";
+import { observeExchanges } from "../exchanges/observe-exchanges.ts";
 import { loadElixir } from "../index.ts";
 import { EMPTY_PROGRAM } from "../runtime/modules.ts";
 import { CONFIG_FUNCTIONS, CONFIG_REQUESTS_IN_ELIXIR } from "./configuration.ts";
@@ -40,5 +42,6 @@ export async function loadPlatformConsole(): Promise<ConsoleRuntime> {
   );
   const base = { ...EMPTY_PROGRAM, modules: new Map([[NATIVE, { name: NATIVE, functions }]]) };
   const { program } = elixir.compile({ file: "mabeam.ex", text }, base);
+  installExchanges(observeExchanges);
   return elixir.consoleWith({ program, modules: hookModules([CONFIG_REQUESTS_IN_ELIXIR]) });
 }

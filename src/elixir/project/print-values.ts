@@ -61,9 +61,9 @@ export function programOn(node: Node): Program | undefined {
 }
 
 /** The exception and its line, for a reason `{error, stacktrace}`. */
-export function describeCrash(reason: Term): string | undefined {
+export function describeCrash(reason: Term, program: Program = activeProgram()): string | undefined {
   const isCrash = isTuple(reason) && reason.length === 2 && isList(reason[1]);
-  return isCrash ? textFrom(activeProgram(), "crash", [reason]) : undefined;
+  return isCrash ? textFrom(program, "crash", [reason]) : undefined;
 }
 
 /** Views ask for the same reason in every frame. */

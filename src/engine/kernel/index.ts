@@ -82,6 +82,7 @@ export { keepAllResults, withinTurn } from "./replay-buffer.ts";
 export { Rows } from "./rows.ts";
 export type { RemoteSignal, SignalKind } from "./signal.ts";
 export { SIGNAL } from "./signal.ts";
+export type { SignalObserver } from "./signal-observer.ts";
 export type { NodeSnapshot } from "./snapshot.ts";
 export { restoreSnapshot, SNAPSHOT_CLASSES, takeSnapshot } from "./snapshot.ts";
 export { snapshotBytes } from "./snapshot-size.ts";

@@ -34,6 +34,7 @@ export function spawnProcess(node: Node, mfa: Mfa, options: SpawnOptions | undef
   const seq = node.record(EVENT_KIND.spawned, process, parent, node.index, node.currentSeq, own.label);
   node.arrivals.push(SIGNAL.start, process.pid, parent, undefined, seq);
   node.onSpawn?.(process);
+  node.signalObserver?.spawned(process);
   return process;
 }
 
@@ -57,6 +58,7 @@ export function terminate(node: Node, process: Process, reason: Term): void {
   const { pid, rare } = process;
   if (pid === node.initPid) node.halting = true;
   node.onExit?.(process, reason);
+  node.signalObserver?.exited(process, reason);
   if (rare?.tables !== undefined) passToHeirs(node, process, rare.tables);
   bury(node, process);
   node.nameObserver?.exited(process, reason);

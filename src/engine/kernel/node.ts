@@ -32,6 +32,7 @@ import { type Process, STATUS } from "./process.ts";
 import { NodeContext } from "./process-context.ts";
 import { REPLAY_BUFFER, type ReplayBuffer } from "./replay-buffer.ts";
 import { CAST_TAG, type RemoteSignal, SIGNAL, type SignalKind, type Transmit } from "./signal.ts";
+import type { SignalObserver } from "./signal-observer.ts";
 import { SignalQueue } from "./signal-queue.ts";
 import { stepNode } from "./step.ts";
 import { Streams } from "./streams.ts";
@@ -77,6 +78,7 @@ export class Node {
   onExit: ((process: Process, reason: Term) => void) | undefined = undefined;
   observations = new ObservationStore();
   nameObserver: NameObserver | undefined = undefined;
+  signalObserver: SignalObserver | undefined = undefined;
 
   nowUs = 0;
   up = false;
@@ -265,6 +267,7 @@ export class Node {
   emit(kind: SignalKind, to: Address, body: Term): void {
     const process = this.running;
     const { currentSeq } = this;
+    this.signalObserver?.sent(kind, to, body);
     if (this.spentUs > 0) process.sendLater(kind, to, process.pid, body, currentSeq);
     else if (typeof to === "string" || to.node === this.index)
       this.arrivals.push(kind, to, process.pid, body, currentSeq);

@@ -36,6 +36,7 @@ export function actOn(
   node.currentSeq = seq;
   if (kind === SIGNAL.exit || kind === SIGNAL.broken_link) {
     if (node.hasConsole === true) noteExitSignal(node, process, body);
+    if (kind === SIGNAL.broken_link) node.signalObserver?.notified(process, body);
     receiveExit(node, process, kind === SIGNAL.broken_link, body, seq);
   } else if (kind === SIGNAL.monitor) {
     if (from !== undefined) startWatching(node, process, from, to, body as Ref);
@@ -93,6 +94,7 @@ export function answerForNobody(node: Node, signal: RemoteSignal): void {
   const { from, kind, body } = signal;
   const what = kind === SIGNAL.cast ? [CAST_TAG, body] : body;
   const seq = node.record(EVENT_KIND.dropped, undefined, from, signal.causeNode, signal.causeSeq, what);
+  node.signalObserver?.dropped(signal);
   if (from === undefined) return;
   if (kind === SIGNAL.link) {
     const to = signal.to as Pid;
@@ -152,6 +154,7 @@ export function receiveDown(
   endByDown(node, process, entry);
   const seq = node.record(EVENT_KIND.down, process, undefined, causeNode, causeSeq, notice);
   node.currentSeq = seq;
+  node.signalObserver?.notified(process, notice);
   deliverNotice(node, process, notice, seq);
 }
 

@@ -136,6 +136,7 @@ function handleDue(node: Node, item: Later): void {
       const message = timers.message(handle);
       const causeSeq = timers.causeSeq(handle);
       const seq = node.record(EVENT_KIND.timer_fired, undefined, undefined, node.index, causeSeq, message);
+      node.signalObserver?.timerFired(timers.to(handle), message);
       node.dispatch(SIGNAL.message, timers.to(handle), undefined, message, seq);
       timers.forget(handle);
       return;

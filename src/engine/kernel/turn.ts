@@ -60,6 +60,7 @@ export function openTurn(node: Node, process: Process, seq: number): void {
   node.ran = process;
   node.isRunning = true;
   node.currentSeq = seq;
+  node.signalObserver?.turnBegan(process);
   // Written out, because `?.` and `??` would also test for null.
   const { rare } = process;
   node.spentUs = rare === undefined || rare.costUs === undefined ? node.handlerCostUs : rare.costUs;

@@ -7,6 +7,8 @@ export interface ConsoleAssigns {
   readonly nodes: readonly { readonly name: string; readonly status: "up" | "paused" | "down" }[];
   /** The newest, oldest first. Output that follows other output of its node is joined to it. */
   readonly lines: readonly ConsoleLine[];
+  /** After a rewind, the lines that follow the moment shown. */
+  readonly laterLines?: readonly ConsoleLine[];
   readonly hasEarlierLines: boolean;
   /** The number in the prompt. */
   readonly nextNumber: number;

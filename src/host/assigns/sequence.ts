@@ -1,19 +1,13 @@
-/** The data of a sequence diagram. */
+/** Sequence diagrams, and the view of what console entries have caused. */
 
-export interface Sequence {
-  readonly participants: readonly { readonly id: string; readonly name: string }[];
-  /** Oldest first. */
-  readonly arrows: readonly SequenceArrow[];
-}
+import type { EntrySequence } from "../../analysis/timeline/exchanges.ts";
 
-export interface SequenceArrow {
-  /** The event in which the message was handled. */
-  readonly event: string;
-  /** Places in `participants`. They are equal for a timer and for a message to oneself. */
-  readonly from: number;
-  readonly to: number;
-  readonly kind: "call" | "cast" | "reply" | "message";
-  readonly text: string;
-  /** The other process, where one lifeline stands for several. */
-  readonly peer?: string;
+export type { Participant, Sequence, SequenceArrow } from "../../analysis/console/sequence.ts";
+
+/** Parameters: `entries` and `unfolded` list the ids of transcript lines. The empty id stands for the newest entry. */
+export interface ExchangesAssigns {
+  /** "3 messages", for each entry that has caused anything. */
+  readonly counts: Readonly<Record<string, string>>;
+  /** Those of `entries`. Null for one that has not begun, or is no longer kept. */
+  readonly sequences: Readonly<Record<string, EntrySequence | null>>;
 }

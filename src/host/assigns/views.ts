@@ -26,6 +26,7 @@ import type { InspectorAssigns } from "./inspector.ts";
 import type { LabAssigns } from "./lab.ts";
 import type { OwnershipAssigns } from "./ownership.ts";
 import type { TelemetryAssigns, VariablesAssigns } from "./platform.ts";
+import type { ExchangesAssigns } from "./sequence.ts";
 import type { SpacetimeAssigns } from "./spacetime.ts";
 import type { SupervisionAssigns } from "./supervision.ts";
 import type { TimelineAssigns } from "./timeline.ts";
@@ -325,4 +326,5 @@ export interface AssignsByView {
   readonly diagnosis: DiagnosisAssigns;
   readonly inspector: InspectorAssigns;
   readonly console: ConsoleAssigns;
+  readonly exchanges: ExchangesAssigns;
 }

@@ -30,7 +30,7 @@ export function createConsoleView(): LiveView<"console"> {
   const suggest = createSuggester();
   return {
     name: "console",
-    render(run, _driving, params) {
+    render(run, _driving, params, timeline) {
       const { nodes, nowUs } = run.world;
       const node = nodeFor(run, textParam(params, "node"));
       const transcript = readTranscript(nodes, node);
@@ -39,6 +39,7 @@ export function createConsoleView(): LiveView<"console"> {
         consoleSessionOf(node) === undefined && (lines.length === 0 || params["examples"] === true);
       const key = `${node.name} ${node.names.size} ${Math.floor(nowUs / EXAMPLES_EVERY_US)}`;
       if (hasExamples && key !== found.key) found = { key, examples: examplesFor(node) };
+      const later = newest(timeline?.exchanges?.laterLines(node, transcript.lines) ?? []);
       return {
         node: node.name,
         nodes: nodes.map(({ name, up, paused }) => ({
@@ -46,6 +47,7 @@ export function createConsoleView(): LiveView<"console"> {
           status: up ? (paused ? "paused" : "up") : "down",
         })),
         lines: withSource(joinOutput(lines), node),
+        ...(later.length > 0 && { laterLines: withSource(joinOutput(later), node) }),
         hasEarlierLines: lines.length < transcript.lines.length,
         nextNumber: nextEntryNumber(node),
         isWaiting: isWaiting(run, node, transcript),

@@ -31,6 +31,7 @@ const HOST_VIEWS: ViewLoaders = {
   distribution: async () => (await import("./elixir-distribution-view.ts")).createDistributionView,
   inspector: async () => (await import("./inspector-view.ts")).createInspectorView,
   console: async () => (await import("../console/console-view.ts")).createConsoleView,
+  exchanges: async () => (await import("../console/exchanges-view.ts")).createExchangesView,
 };
 
 const LOADERS: ViewLoaders = Object.assign(

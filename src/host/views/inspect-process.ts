@@ -14,6 +14,7 @@ import {
 } from "../../engine/kernel/index.ts";
 import { callbackStateOf, readSupervisor, serverStateOf } from "../../engine/otp/index.ts";
 import { parsePid } from "../../engine/world/input.ts";
+import type { Sequence } from "../assigns/sequence.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
 import { findBySerial } from "./find-by-serial.ts";
 import { namesHeldBy } from "./name-lanes.ts";
@@ -47,7 +48,8 @@ export function inspectProcess(context: WhyContext, target: string): InspectorAs
     return text === row.text ? row : { ...row, text };
   };
   const { sections, why } = assigns;
-  const messages = id && recentMessages(context.run, id);
+  // Finding the messages reads every node's trace, so the page asks for them only while it shows them.
+  const messages = id && context.params["messages"] === true ? messagesOf(context.run, id) : undefined;
   return {
     ...assigns,
     messages: messages && { ...messages, arrows: messages.arrows.map(withPids) },
@@ -58,6 +60,12 @@ export function inspectProcess(context: WhyContext, target: string): InspectorAs
       story: { ...why.story, steps: why.story.steps.map(withPids) },
     },
   };
+}
+
+function messagesOf(run: Run, id: { readonly node: number; readonly serial: number }): Sequence {
+  const node = run.world.nodes[id.node];
+  const process = node && findBySerial(node, id.serial);
+  return recentMessages(run, id, process !== undefined && isElixir(process));
 }
 
 function describeProcess(context: WhyContext, target: string): InspectorAssigns {

@@ -1,15 +1,17 @@
 /** The newest messages to and from a process that the traces still hold, as a sequence diagram. */
 
+import { unwrap, withSharedLifeline } from "../../analysis/console/sequence.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { nodeName } from "../../engine/base/index.ts";
-import { isTagged, Ref, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
+import { formatElixir, isTagged, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import type { Sequence, SequenceArrow } from "../assigns/sequence.ts";
 import { findBySerial } from "./find-by-serial.ts";
 import { namesOf } from "./names.ts";
 
 const MESSAGES_MAX = 12;
+const SEARCHED_MAX = 5 * MESSAGES_MAX;
 const TEXT_LENGTH_MAX = 200;
 /** The inspector has room for so many lifelines beside the process's own. More peers share one. */
 const PEERS_MAX = 2;
@@ -21,9 +23,10 @@ interface ProcessId {
 
 const pidText = ({ node, serial }: ProcessId): string => `<${nodeName(node)}.${serial}>`;
 
-export function recentMessages(run: Run, self: ProcessId): Sequence {
+export function recentMessages(run: Run, self: ProcessId, isElixir: boolean): Sequence {
   const records = run.world.nodes
-    .flatMap(({ trace }) => trace.messagesOf(self.node, self.serial, MESSAGES_MAX))
+    .flatMap(({ trace }) => trace.messagesOf(self.node, self.serial, SEARCHED_MAX))
+    .filter(({ payload }) => !isConsoleProtocol(payload))
     .sort((a, b) => a.timeUs - b.timeUs || a.node - b.node || a.seq - b.seq)
     .slice(-MESSAGES_MAX);
   const names = namesOf(run);
@@ -36,38 +39,30 @@ export function recentMessages(run: Run, self: ProcessId): Sequence {
   };
   const everyone = new Map([self, ...records.flatMap(endsOf)].map((id) => [pidText(id), nameOf(id)]));
   const participants = [...everyone].map(([id, name]) => ({ id, name }));
-  const isShared = participants.length > 1 + PEERS_MAX;
+  const home = run.world.nodes[self.node];
+  const print = (term: Term): string =>
+    isElixir && home
+      ? formatElixir(term, TEXT_LENGTH_MAX, home)
+      : valueText(term, TEXT_LENGTH_MAX, run.world.scenario.messages);
   const arrows = records.map((record): SequenceArrow => {
     const [from = 0, to = 0] = endsOf(record).map((end) =>
       participants.findIndex(({ id }) => id === pidText(end)),
     );
     const [kind, content] = unwrap(record.payload);
-    const text = valueText(content, TEXT_LENGTH_MAX, run.world.scenario.messages);
-    const arrow = { event: eventIdText(record.node, record.seq), from, to, kind, text };
-    if (!isShared || from === to) return arrow;
-    return {
-      ...arrow,
-      from: Math.min(1, from),
-      to: Math.min(1, to),
-      peer: participants[from + to]?.name ?? "",
-    };
+    return { event: eventIdText(record.node, record.seq), from, to, kind, text: print(content) };
   });
-  return {
-    participants: isShared ? [...participants.slice(0, 1), { id: "", name: "others" }] : participants,
-    arrows,
-  };
+  return participants.length > 1 + PEERS_MAX
+    ? withSharedLifeline({ participants, arrows }, 1)
+    : { participants, arrows };
+}
+
+/** How a console hands an entry to its evaluator, and gets the answer. */
+function isConsoleProtocol(message: Term): boolean {
+  return isTagged(message, "$iex") || (isTagged(message, "evaluated") && message.length === 5);
 }
 
 /** The sender and the receiver. A timer or a notice of the runtime has no sender. */
 function endsOf({ node, actor, peerNode, peer }: TraceRecord): readonly ProcessId[] {
   const receiver = { node, serial: actor };
   return [peer === 0 ? receiver : { node: peerNode, serial: peer }, receiver];
-}
-
-/** Removes OTP's envelope, which leaves what the code wrote. */
-function unwrap(message: Term): readonly [SequenceArrow["kind"], Term] {
-  if (isTagged(message, "$gen_call")) return ["call", message[2]];
-  if (isTagged(message, "$gen_cast")) return ["cast", message[1]];
-  const isReply = Array.isArray(message) && message.length === 2 && message[0] instanceof Ref;
-  return isReply ? ["reply", message[1]] : ["message", message];
 }

@@ -45,9 +45,9 @@ const run = new Run({
 });
 run.advance(500_000, Number.POSITIVE_INFINITY);
 
-const inspect = (name: string) =>
+const inspect = (name: string, params: object = { messages: true }) =>
   inspectProcess(
-    { run, params: {}, driving: { playing: false } },
+    { run, params, driving: { playing: false } },
     String(run.world.nodes[0].names.get(`Elixir.${name}`)),
   );
 const tablesOf = (name: string) => inspect(name).sections.filter(({ title }) => title.startsWith("Table"));
@@ -81,6 +81,10 @@ it("draws its messages in order, without those of its twin on another node", () 
     "Writer > Archive: call :size",
     "Archive > Writer: reply 60",
   ]);
+});
+
+it("looks for messages only while the page asks for them", () => {
+  expect(inspect("Writer", {}).messages).toBeUndefined();
 });
 
 it("shows a Registry's entries as key, pid and value, and a limited number of tables", () => {

@@ -12,6 +12,7 @@ import {
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { isSource, isTestBundle, whyTooMuch } from "../../elixir/project/files.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
+import { loadConsole } from "../../host/load-console.ts";
 import { isSessionFile, sourceFileName } from "../../host/session-file.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { adaptScenario } from "../../platform/cluster/index.ts";
@@ -52,7 +53,9 @@ export async function withElixir<T>(
 }
 
 /** Rejects with a `CodeError`. */
-export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
+export async function scenarioOfElixir(code: UserCode): Promise<Scenario> {
+  // A script runs without any input, and the console brings the observer of its messages.
+  if (isSessionFile(code.fileName)) await loadConsole();
   const fileName = sourceFileName(code.fileName);
   return withElixir({ ...code, fileName }, (elixir, files) => {
     const session = isSessionFile(code.fileName) ? sessionScenario(elixir, files, fileName) : undefined;

@@ -1,8 +1,9 @@
 /** The inspector of a process: its supervisor and name, its actions, and sections that open on request. */
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import type { InspectorAssigns, InspectorSection } from "../../host/assigns/views.ts";
 import { SequenceDiagram } from "../parts/sequence-diagram.tsx";
-import { useUi } from "../state/hooks.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { setParams } from "../state/ui-store.ts";
 import { Actions } from "./inspector-actions.tsx";
 import { Facts, keyed, Rows } from "./inspector-facts.tsx";
 import { useSession } from "./session-context.tsx";
@@ -15,7 +16,6 @@ function isShortState({ title, rows }: InspectorSection): boolean {
 
 export function ProcessInspector({ inspector }: { readonly inspector: InspectorAssigns }): ReactNode {
   const { facts, sections, messages, why, mechanism } = inspector;
-  const session = useSession();
   // A page can ask for one section by its title.
   const asked = useUi((state) => String(state.params.inspector?.["section"]).toLowerCase());
   const details = facts.filter(({ isDetail }) => isDetail);
@@ -34,18 +34,9 @@ export function ProcessInspector({ inspector }: { readonly inspector: InspectorA
             <Rows section={item} />
           </Fold>
         ))}
-        {messages === undefined ? null : (
-          <Fold title="Messages" isAsked={asked === "messages"}>
-            {messages.arrows.length === 0 ? (
-              <p className="inspector-empty">None recently.</p>
-            ) : (
-              <SequenceDiagram
-                {...messages}
-                onGo={(event) => void session.transport({ kind: "seek_event", event })}
-              />
-            )}
-          </Fold>
-        )}
+        <Fold title="Messages" isAsked={asked === "messages"}>
+          <Messages messages={messages} />
+        </Fold>
         {details.length === 0 ? null : (
           <Fold title="Details">
             <Facts facts={details} />
@@ -56,6 +47,25 @@ export function ProcessInspector({ inspector }: { readonly inspector: InspectorA
         <WhyChain rows={why} mechanism={mechanism} />
       ) : null}
     </>
+  );
+}
+
+function askForMessages(messages: boolean): void {
+  setParams(uiStore, "inspector", { ...uiStore.getState().params.inspector, messages });
+}
+
+/** The worker looks for messages only while this is mounted. A page may replace the inspector's parameters meanwhile. */
+function Messages({ messages }: Pick<InspectorAssigns, "messages">): ReactNode {
+  const session = useSession();
+  const params = useUi((state) => state.params.inspector);
+  useEffect(() => {
+    if (params?.["messages"] !== true) askForMessages(true);
+  }, [params]);
+  useEffect(() => () => askForMessages(false), []);
+  if (messages === undefined) return null;
+  if (messages.arrows.length === 0) return <p className="inspector-empty">None recently.</p>;
+  return (
+    <SequenceDiagram {...messages} onGo={(event) => void session.transport({ kind: "seek_event", event })} />
   );
 }
 

@@ -37,7 +37,7 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
       subtitle: `agent, ${agent.status}${isSuspended ? "; its process handles no messages" : ""}`,
       gone: null,
       about: process?.about,
-      messages: process?.messages,
+      messages: process === null ? { participants: [], arrows: [] } : process.messages,
       facts: [
         ...(process?.facts.filter(({ isDetail }) => !isDetail) ?? []),
         ...factsOf(

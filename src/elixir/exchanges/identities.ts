@@ -1,0 +1,58 @@
+/** Notes the names of an exchange's processes while they live, as the supervision tree gives them. */
+
+import { isRuntimeProcess, processName } from "../../analysis/narration/process-name.ts";
+import { type EventId, type Node, Pid, type Process, type Term } from "../../engine/kernel/index.ts";
+import { isSupervisor, readSupervisor } from "../../engine/otp/index.ts";
+import type { Exchange, Identity } from "./exchange-log.ts";
+
+/** Reading a supervisor takes time for each child. One with more has dynamic children, which have no ids. */
+const CHILDREN_READ_MAX = 256;
+
+export function identityOf({ identities }: Exchange, pid: Pid): Identity | undefined {
+  return identities.get(String(pid))?.at(-1);
+}
+
+/** Does nothing for a process that is known, or dead. */
+export function identify(exchange: Exchange, node: Node | undefined, pid: Pid, now: EventId): void {
+  const process = identityOf(exchange, pid) === undefined ? node?.find(pid) : undefined;
+  if (node !== undefined && process !== undefined) note(exchange, describe(node, process), now);
+}
+
+/** In its turn a process may have taken a name, and a supervisor may have given ids to its children. */
+export function identifyAfterTurn(exchange: Exchange, node: Node, process: Process, now: EventId): void {
+  const isKnown = (pid: Pid): boolean => identityOf(exchange, pid) !== undefined;
+  if (isKnown(process.pid)) note(exchange, describe(node, process), now);
+  const children = childIdsOf(process);
+  for (const pid of children.keys()) {
+    const child = isKnown(pid) ? node.find(pid) : undefined;
+    if (child !== undefined) note(exchange, describe(node, child, children), now);
+  }
+}
+
+type Description = Omit<Identity, keyof EventId>;
+
+function childIdsOf(process: Process | undefined): ReadonlyMap<Pid, Term> {
+  const view = process && process.linkCount <= CHILDREN_READ_MAX ? readSupervisor(process) : undefined;
+  return new Map(view?.children.flatMap(({ pid, id }) => (pid instanceof Pid ? [[pid, id] as const] : [])));
+}
+
+function describe(node: Node, process: Process, childIds?: ReadonlyMap<Pid, Term>): Description {
+  const parent = process.parent && node.find(process.parent);
+  return {
+    pid: String(process.pid),
+    name: processName(process, (childIds ?? childIdsOf(parent)).get(process.pid)),
+    isRuntime: isRuntimeProcess(process),
+    isSupervisor: isSupervisor(process),
+  };
+}
+
+function note({ identities }: Exchange, next: Description, now: EventId): void {
+  const known = identities.get(next.pid) ?? [];
+  const last = known.at(-1);
+  if (
+    last?.name !== next.name ||
+    last.isRuntime !== next.isRuntime ||
+    last.isSupervisor !== next.isSupervisor
+  )
+    identities.set(next.pid, [...known, { ...next, ...now }]);
+}

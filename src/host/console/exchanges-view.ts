@@ -1,0 +1,20 @@
+/** What console entries have caused, up to the furthest moment that the run has reached. */
+
+import type { LiveView } from "../live-view.ts";
+
+const idsIn = (value: unknown): readonly string[] =>
+  Array.isArray(value) ? value.filter((id) => typeof id === "string") : [];
+
+export function createExchangesView(): LiveView<"exchanges"> {
+  return {
+    name: "exchanges",
+    render(_run, _driving, params, timeline) {
+      const [exchanges, unfolded] = [timeline?.exchanges, idsIn(params["unfolded"])];
+      const sequences = idsIn(params["entries"]).map((id) => [
+        id,
+        exchanges?.sequenceOf(id, unfolded.includes(id)) ?? null,
+      ]);
+      return { counts: exchanges?.counts() ?? {}, sequences: Object.fromEntries(sequences) };
+    },
+  };
+}
