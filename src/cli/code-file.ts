@@ -12,6 +12,7 @@ import { namesFolder } from "../host/node/files.ts";
 import { attachText, hasResource } from "../host/node/resources.ts";
 import { parseSettings } from "../host/node/run-options.ts";
 import { note, type ParsedOptions } from "../host/node/subcommand.ts";
+import { sessionFileName } from "../host/session-file.ts";
 import { codeIn, isPython, type UserCode } from "../host/user-code.ts";
 import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../teaching/labs/host/lab-files.ts";
 import { CodeError } from "../user-code/code-error.ts";
@@ -31,13 +32,16 @@ export function isProjectPath(name: string): boolean {
   );
 }
 
+/** What a console opens on: the running application, or a session as under `iex -S mix`. */
+export type ConsoleKind = "application" | "session";
+
 /** Only an Elixir project can have several paths. A solution runs with the lab that `--set lab=FILE` names, if any. */
 export async function scenarioOfFile(
   [path = "", ...others]: readonly string[],
   values?: ParsedOptions["values"],
-  hasConsole = false,
+  consoleKind?: ConsoleKind,
 ): Promise<Result<Scenario>> {
-  const reference = isProjectPath(path) ? attachProject([path, ...others], hasConsole) : attachFile(path);
+  const reference = isProjectPath(path) ? attachProject([path, ...others], consoleKind) : attachFile(path);
   if (!reference.ok) return reference;
   const settings = parseSettings(values?.get("set"));
   const labPath = settings.ok ? settings.value[LAB_PARAMETER] : undefined;
@@ -49,13 +53,14 @@ export async function scenarioOfFile(
 }
 
 /** A single file is attached as it is, as on the page. */
-function attachProject(paths: readonly string[], hasConsole: boolean): Result<string> {
-  const project = readCheckout(paths, { hasConsole });
+function attachProject(paths: readonly string[], consoleKind: ConsoleKind | undefined): Result<string> {
+  const project = readCheckout(paths, { hasConsole: consoleKind !== undefined });
   if (!project.ok) return project;
   const { name, files } = project.value;
   const [first] = files;
-  if (first?.file === name && files.length === 1) return ok(attachText(name, first.text));
-  return ok(attachText(`${name}.ex`, bundleOf(files)));
+  const isSingle = first?.file === name && files.length === 1;
+  const [fileName, text] = isSingle ? [name, first.text] : [`${name}.ex`, bundleOf(files)];
+  return ok(attachText(consoleKind === "session" ? sessionFileName(fileName) : fileName, text));
 }
 
 /** Undefined for a journal without code. */

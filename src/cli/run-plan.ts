@@ -46,7 +46,13 @@ import { LINE_OPTIONS } from "../host/node/table-text.ts";
 import { codeIn } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
-import { isCodeFile, isProjectPath, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
+import {
+  type ConsoleKind,
+  isCodeFile,
+  isProjectPath,
+  scenarioOfFile,
+  scenarioOfJournal,
+} from "./code-file.ts";
 import { FILE_OPTIONS } from "./file-parameters.ts";
 import { configure, impliedScenario } from "./settings.ts";
 import { withTreePaths } from "./tree-option.ts";
@@ -79,7 +85,7 @@ const OUTCOMES_SHOWN = 20;
 export async function planOf(
   options: ParsedOptions,
   find: (id: string) => Result<Scenario> = findScenario,
-  hasConsole = false,
+  consoleKind?: ConsoleKind,
 ): Promise<Result<RunPlan>> {
   const { positional, values, flags } = withTreePaths(options);
   if (flags.has("preset") && values.has("input"))
@@ -94,7 +100,7 @@ export async function planOf(
       "no scenario given; name one or a project folder (such as .), or pass --input FILE; see --help",
     );
   const found = isCodeFile(positional[0])
-    ? await scenarioOfFile(positional, values, hasConsole)
+    ? await scenarioOfFile(positional, values, consoleKind)
     : ((recorded && (await scenarioOfJournal(recorded, flags.has("allow-code")))) ?? find(id));
   if (!found.ok) return found;
   const seed = parseSeed(values.get("seed") ?? String(recorded?.seed ?? DEFAULT_SEED));

@@ -13,12 +13,20 @@ import { userPath } from "../host/node/files.ts";
 import { withElapsedTime } from "../host/node/progress.ts";
 import { readResources } from "../host/node/resources.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
-import { type CommandBody, fail, note, type ParsedOptions, parseOptions } from "../host/node/subcommand.ts";
+import {
+  type CommandBody,
+  fail,
+  note,
+  type ParsedOptions,
+  parseOptions,
+  shellWord,
+} from "../host/node/subcommand.ts";
 import { tableNotesField } from "../host/node/table-text.ts";
 import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import type { PlatformParameters } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
 import { printLog } from "./elixir-log.ts";
+import { failedGuessOf, failedGuessText } from "./failed-guess.ts";
 import {
   finishStart,
   impossibleInputs,
@@ -78,6 +86,8 @@ export const runCommand: CommandBody = {
 };
 
 interface Plan extends RunPlan {
+  /** How the command has named the scenario. */
+  readonly paths: string;
   readonly workers: number | "auto";
 }
 
@@ -89,10 +99,12 @@ function withProjectHere(options: ParsedOptions): ParsedOptions {
 }
 
 async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
-  const plan = await planOfRun(withProjectHere(options));
+  const named = withProjectHere(options);
+  const paths = named.positional.map(shellWord).join(" ") || "FILE";
+  const plan = await planOfRun(named);
   if (!plan.ok) return plan;
   const workers = parseWorkers(options.values.get("workers") ?? "1");
-  return workers.ok ? ok({ ...plan.value, workers: workers.value }) : workers;
+  return workers.ok ? ok({ ...plan.value, workers: workers.value, paths }) : workers;
 }
 
 function asksForSummary(flags: ReadonlySet<string>): boolean {
@@ -146,6 +158,10 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const wallMs = performance.now() - startedMs;
   const result = reportOf(run, plan);
   const violation = run.checks.firstViolation;
+  // After a fault, a start that fails is a finding about the code.
+  const failed = run.world.applied === 0 ? failedGuessOf(plan.scenario, violation) : undefined;
+  if (failed !== undefined) stream.write(failedGuessText(failed, plan.paths));
+  if (failed !== undefined && !flags.has("json")) return 1;
   const hashMatches = plan.expectedHash === undefined ? undefined : plan.expectedHash === result.hash;
   const report = { ...result, ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }) };
   const { world } = run;

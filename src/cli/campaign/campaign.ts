@@ -10,7 +10,7 @@ import { tableNotesField } from "../../host/node/table-text.ts";
 import type { Block, SeedReport } from "./block.ts";
 import { proveCatalogue } from "./catalogue.ts";
 import { coverageOf, coverageText, type Drawn } from "./draw.ts";
-import { failureText, journalText } from "./failure.ts";
+import { createFailurePrinter, journalText } from "./failure.ts";
 import { OPTIONS, type Plan, planOf } from "./plan.ts";
 import { employ } from "./thread-pool.ts";
 import { WarnedSeeds } from "./warned-seeds.ts";
@@ -75,6 +75,7 @@ async function campaign(plan: Plan): Promise<number> {
   const expected = new Map<string, number>();
   const drawn: Drawn[] = [];
   const warned = new WarnedSeeds();
+  const printFailure = createFailurePrinter(plan);
   const idleCheckers = new IdleCheckers();
   const progress = startProgress(plan.count * plan.scenarios.length, "seeds");
   await employ(plan, blocksOf(plan), (report, block) => {
@@ -92,7 +93,7 @@ async function campaign(plan: Plan): Promise<number> {
       failures++;
       isFound = violation.checker === plant?.checker;
       if (failures === 1 && plan.save !== undefined) writeFileSync(plan.save, journalText(block, seed));
-      if (!isJson && failures <= REPORTS_MAX) process.stdout.write(`${failureText(seed, plan)}\n`);
+      if (failures <= REPORTS_MAX) printFailure(seed);
     }
     progress.update(seeds);
     return !isFound;

@@ -2,10 +2,12 @@
 
 import { replaySeed } from "../../analysis/campaign/seed-run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
+import { providedScenario } from "../../catalog/load-scenario.ts";
 import { pluralize } from "../../engine/base/index.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { embeddedFiles, JOURNAL_VERSION } from "../../engine/world/journal.ts";
+import { failedGuessOf, failedGuessText } from "../failed-guess.ts";
 import { runName } from "../settings.ts";
 import { type Block, optionsOf, type SeedReport } from "./block.ts";
 import { drawnParameters } from "./draw.ts";
@@ -20,6 +22,20 @@ export function journalText(block: Block, { outcome, small, drawn }: SeedReport)
   const run = { scenario: block.scenario, seed, parameters: options.parameters, ...planted };
   const head = { journal: JOURNAL_VERSION, engine: ENGINE_VERSION, ...run };
   return `${JSON.stringify({ ...head, inputs, untilUs, hash, ...embeddedFiles(options, inputs) }, null, 2)}\n`;
+}
+
+/** A guess of what to start fails in the same way under every seed, so it is explained once. */
+export function createFailurePrinter(plan: Plan): (report: SeedReport) => void {
+  let isExplained = false;
+  return (report) => {
+    const { violation, faults } = report.small?.outcome ?? report.outcome;
+    const isBeforeFaults = faults.every(({ atUs }) => atUs > (violation?.atUs ?? 0));
+    const failed = isBeforeFaults ? failedGuessOf(providedScenario(report.scenario), violation) : undefined;
+    if (failed === undefined && !plan.isJson) process.stdout.write(`${failureText(report, plan)}\n`);
+    if (failed === undefined || isExplained) return;
+    isExplained = true;
+    (plan.isJson ? process.stderr : process.stdout).write(failedGuessText(failed, plan.file ?? "FILE"));
+  };
 }
 
 export function failureText(

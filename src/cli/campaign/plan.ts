@@ -13,7 +13,7 @@ import { SEED_MAX } from "../../engine/world/journal.ts";
 import { nodeCountOf, type Parameters, type Scenario } from "../../engine/world/scenario.ts";
 import { outputPath } from "../../host/node/files.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nats-options.ts";
-import { durationOption, type ParsedOptions, wholeNumbers } from "../../host/node/subcommand.ts";
+import { durationOption, type ParsedOptions, shellWord, wholeNumbers } from "../../host/node/subcommand.ts";
 import { LINE_OPTIONS } from "../../host/node/table-text.ts";
 import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "../code-file.ts";
@@ -168,11 +168,6 @@ function repeatedOptions(values: ParsedOptions["values"], { parameters, implied 
         : ` --${option} ${shellWord(repeated.get(option) ?? "")}`,
     )
     .join("");
-}
-
-/** A file or column name may hold spaces or characters that a shell would act on. */
-function shellWord(text: string): string {
-  return /^[\w.,:=/@+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 type Subject = Pick<Plan, "scenarios" | "parameters" | "isPreset" | "editionNote"> & {

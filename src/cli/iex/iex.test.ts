@@ -1,13 +1,18 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { provideScenario } from "../../catalog/load-scenario.ts";
+import { runCli } from "../../dev/testkit/released.ts";
 import { runIex } from "./iex.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-iex-"));
 afterAll(() => rmSync(folder, { recursive: true }));
-afterEach(() => vi.restoreAllMocks());
+afterEach(() => {
+  vi.restoreAllMocks();
+  provideScenario(undefined);
+});
 
 function start(stdin: Readable, args: readonly string[]) {
   const result = { stdout: "", stderr: "" };
@@ -102,3 +107,63 @@ test("on a terminal, completes, recalls and interrupts", async () => {
   stdin.write("\x04");
   expect(await ended).toBe(0);
 });
+
+function fileWith(name: string, text: string): string {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+const counter = (guard: string): string => `defmodule Count do
+  use Agent
+  def start_link(n) when ${guard}(n), do: Agent.start_link(fn -> n end, name: Count)
+end\n`;
+
+test("a guess that works stays, and one that fails or finds nothing only loads the modules", async () => {
+  const answer = async (text: string) => {
+    const { code, stdout } = await piped(
+      "{Node.list(), Count in Process.registered()}",
+      fileWith("count.ex", text),
+    );
+    return [code, stdout];
+  };
+  expect(await answer(counter("is_list"))).toEqual([0, "{[:n2, :n3], true}\n"]);
+  expect(await answer(counter("is_integer"))).toEqual([0, "{[], false}\n"]);
+  expect(await answer("defmodule Count, do: nil")).toEqual([0, "{[], false}\n"]);
+});
+
+test("--playground keeps a script's variables, and the journal of a folder replays", async () => {
+  mkdirSync(join(folder, "loose"));
+  fileWith("loose/count.ex", counter("is_integer"));
+  fileWith("loose/main.exs", '{:ok, pid} = Count.start_link(7)\nIO.puts("up")\nProcess.sleep(9000)');
+  const journal = join(folder, "loose.json");
+  const result = await piped(
+    "Agent.get(pid, & &1)",
+    join(folder, "loose"),
+    "--playground",
+    "--save",
+    journal,
+  );
+  expect(result).toMatchObject({ code: 0, stdout: "up\n:ok\n7\n" });
+  expect((await runCli("run", "--input", journal, "--allow-code")).stdout).toContain(
+    "equal to the journal's hash",
+  );
+  expect(await piped("", "--playground")).toMatchObject({ code: 2 });
+});
+
+test.each([["run"], ["campaign", "--seeds", "2", "--threads", "1"]])(
+  "%s explains a failed guess once, with its exit code and JSON as before",
+  async (...command) => {
+    const file = fileWith("count.ex", counter("is_integer"));
+    const { exitCode, stdout } = await runCli(...command, file);
+    expect([exitCode, stdout.match(/guessed Count\.start_link\(\[\]\)/g)?.length]).toEqual([1, 1]);
+    expect(stdout).toMatch(/FunctionClauseError.*mabeam iex .*count\.ex/s);
+    expect(stdout).not.toContain("application_runs");
+    expect(await runCli(...command, file, "--json")).toMatchObject({
+      exitCode: 1,
+      stdout: expect.stringContaining("application_runs"),
+      stderr: expect.stringContaining("mabeam iex"),
+    });
+    const nothing = await runCli(...command, fileWith("empty.ex", "defmodule A, do: nil"));
+    expect(nothing).toMatchObject({ exitCode: 2, stderr: expect.stringContaining("mabeam iex") });
+  },
+);

@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import type { Readable, Writable } from "node:stream";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../analysis/run/run.ts";
+import { err, type Result } from "../../engine/base/index.ts";
 import { ENTRY_LENGTH_MAX } from "../../engine/world/console.ts";
 import { nodeIndexOf } from "../../engine/world/input.ts";
 import { journalOf } from "../../engine/world/journal.ts";
@@ -19,6 +20,9 @@ import {
   parseOptions,
 } from "../../host/node/subcommand.ts";
 import { readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
+import { NOTHING_TO_RUN } from "../../user-code/code-error.ts";
+import { isProjectPath } from "../code-file.ts";
+import { type FailedGuess, failedGuessOf } from "../failed-guess.ts";
 import { finishStart, notesOf, openPlan, planOf, planOptions, runPlan } from "../run-plan.ts";
 import { impliedScenario, runName } from "../settings.ts";
 import { readPiped, readTerminal } from "./read-entries.ts";
@@ -37,7 +41,10 @@ const USAGE = `usage: mabeam iex [SCENARIO] [options]
 An Elixir console on one node of a running scenario (docs/console.md). SCENARIO is platform by default, and may be your own code.
 Virtual time passes only while an entry waits, and for 100 ms after each, so the same lines always give the same run.
 An entry may have several lines and ${ENTRY_LENGTH_MAX} characters.
+Elixir source starts as under run. If that finds nothing to start, or its guess of start_link fails, --playground applies.
 
+  --playground      load Elixir source as iex -S mix does: on one node, with a script's variables in the console, and
+                    starting only a declared application or simulation
   --node NAME       the console's node (default n1)
   --wait TIME       virtual time after which an entry is interrupted (default ${WAIT})
   --echo            print each piped line after its prompt
@@ -46,7 +53,7 @@ ${PLAN_USAGE.replace(/^ {2}--until .*/m, "  --until TIME      virtual time of th
 
 Exit code 0, also after an entry that raised; 1 when an invariant was violated or the node stays down; 2 for a usage error.`;
 
-const OPTIONS = planOptions({ values: ["node", "wait", "save"], flags: ["echo"] });
+const OPTIONS = planOptions({ values: ["node", "wait", "save"], flags: ["echo", "playground"] });
 
 export interface Streams {
   readonly stdin: Readable & { readonly isTTY?: boolean };
@@ -71,6 +78,26 @@ function runUntilReady(run: Run, { scenario, parameters }: RunPlan): void {
     run.advance(world.nowUs + START_US / 2, Number.POSITIVE_INFINITY);
 }
 
+/** Tries the start on a run of its own, without the plan's faults. */
+function failedGuessIn(plan: RunPlan): FailedGuess | undefined {
+  if (!plan.scenario.guessedStarts?.length) return undefined;
+  const run = openPlan({ ...plan, inputs: [] }, { checks: true, isLean: true });
+  runUntilReady(run, plan);
+  return failedGuessOf(plan.scenario, run.checks.firstViolation);
+}
+
+async function planOfConsole(options: ParsedOptions): Promise<Result<RunPlan>> {
+  const { positional, values, flags } = options;
+  if (!flags.has("playground")) {
+    const plan = await planOf(options, undefined, "application");
+    const failed = plan.ok && !values.has("input") ? failedGuessIn(plan.value) : undefined;
+    if (failed !== undefined) note(`${failed.guess} That failed, so the modules are only loaded.`);
+    else if (plan.ok || !plan.error.endsWith(NOTHING_TO_RUN)) return plan;
+  } else if (!isProjectPath(positional[0] ?? ""))
+    return err("--playground needs Elixir files or a project folder");
+  return planOf(options, undefined, "session");
+}
+
 export async function runIex(args: readonly string[], { stdin, stdout, stderr }: Streams): Promise<number> {
   const options = parseOptions(args, OPTIONS);
   if (!options.ok) return fail(`iex: ${options.error}`);
@@ -79,7 +106,7 @@ export async function runIex(args: readonly string[], { stdin, stdout, stderr }:
   if (!waitUs.ok) return fail(waitUs.error);
   const path = outputPath("save", values.get("save"));
   if (!path.ok) return fail(path.error);
-  const plan = await planOf(withDefaults(options.value), undefined, true);
+  const plan = await planOfConsole(withDefaults(options.value));
   if (!plan.ok) return fail(plan.error);
   const loaded = await loadConsole();
   if (!loaded.ok) return fail(loaded.error);
@@ -93,11 +120,14 @@ export async function runIex(args: readonly string[], { stdin, stdout, stderr }:
   else runUntilReady(run, plan.value);
   const write: Write = (device, text) => (device === "stdio" ? stdout : stderr).write(text);
   const session = new (await import("./session.ts")).Session(run, node, waitUs.value, write);
+  if (!values.has("input")) session.printStart();
   if (run.stopped) session.reportViolation();
+  await session.awaitScripts();
   let refusal: string | undefined;
   if (stdin.isTTY === true && stdout.isTTY === true) {
     const title = `${runName(world.scenario.id, world.parameters)}, seed ${world.seed}, at ${world.nowUs / 1e6} s`;
     stdout.write(`Elixir on ${node.name} of ${title}. Type h for help, Ctrl+D to leave.\n`);
+    session.printSuggestions();
     await readTerminal(session, stdin, stdout);
   } else refusal = await readPiped(session, stdin, flags.has("echo") ? write : undefined);
   for (const text of notesOf({ ...plan.value, inputs: [] }, outcomesOf(run), run)) note(text);

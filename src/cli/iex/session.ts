@@ -1,11 +1,16 @@
 /** Gives entries to the console of a run, and lets virtual time pass until each has ended. */
 
 import { setImmediate as yieldToHost } from "node:timers/promises";
-import { nextEntryNumber } from "../../analysis/console/transcript.ts";
+import { nextEntryNumber, readTranscript } from "../../analysis/console/transcript.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { HALT_EVENT, OUTPUT_EVENT } from "../../elixir/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
-import { CONSOLE_EVENT, CONSOLE_SERVER, EVALUATOR_LABEL } from "../../engine/world/console.ts";
+import {
+  CONSOLE_EVENT,
+  CONSOLE_SERVER,
+  consoleSessionOf,
+  EVALUATOR_LABEL,
+} from "../../engine/world/console.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 
@@ -43,6 +48,30 @@ export class Session {
     this.#isInterrupted = true;
   }
 
+  /** Prints what a console that starts with its node has said so far. */
+  printStart(): void {
+    if (consoleSessionOf(this.node) === undefined) return;
+    for (const { kind, text } of readTranscript(this.#run.world.nodes, this.node).lines) {
+      if (kind === "stdio" || kind === "stderr") this.#write(kind, text);
+      else if (kind !== "entry") this.#write(kind === "notice" ? "stderr" : "stdio", `${text}\n`);
+    }
+  }
+
+  printSuggestions(): void {
+    for (const text of consoleSessionOf(this.node)?.suggest(this.node, []) ?? [])
+      this.#write("stdio", `Try: ${text}\n`);
+  }
+
+  /** A script that is still running gets the same time as an entry. */
+  async awaitScripts(): Promise<void> {
+    if (consoleSessionOf(this.node) === undefined) return;
+    const running = (): number | undefined =>
+      readTranscript(this.#run.world.nodes, this.node).lines.find(({ status }) => status === "running")
+        ?.number;
+    for (let number = running(); number !== undefined && this.exitCode === undefined; number = running())
+      await this.#awaitAnswer(number);
+  }
+
   async evaluate(text: string): Promise<void> {
     const { node } = this;
     const { world } = this.#run;
@@ -51,7 +80,13 @@ export class Session {
     const given = giveInput(world, { kind: "console", target: node.name, text });
     if (!given.ok)
       return this.#end(`${node.name} is ${node.up ? "paused" : "down"}, so its console takes no entries`);
-    this.#awaited = nextEntryNumber(node);
+    await this.#awaitAnswer(nextEntryNumber(node));
+  }
+
+  async #awaitAnswer(number: number): Promise<void> {
+    const { node } = this;
+    const { world } = this.#run;
+    this.#awaited = number;
     await this.#pass(1, () => false);
     const server = node.names.get(CONSOLE_SERVER);
     const isOver = (): boolean => this.#awaited === undefined || node.names.get(CONSOLE_SERVER) !== server;

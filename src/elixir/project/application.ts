@@ -112,7 +112,7 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
         : spawnable(externalFun(APPLICATION, "boot_with_variables", 3), [variables, main, plan]),
     nodes,
     names,
-    guesses: roots.map(startOf),
+    guesses: simulation === null ? roots.map(startOf) : [],
     checkers: [applicationRuns, ...invariants.map((one) => checkerOf(one, program))],
     notes: [
       ...project.notes,

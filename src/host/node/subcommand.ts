@@ -160,3 +160,8 @@ export function fail(message: string): number {
   process.stderr.write(`${message.replace(/(:\/\/|"(?=[^\s"/]+:[^/]))[^\s]*@/g, "$1***@")}\n`);
   return 2;
 }
+
+/** A file or column name may hold spaces or characters that a shell would act on. */
+export function shellWord(text: string): string {
+  return /^[\w.,:=/@+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}

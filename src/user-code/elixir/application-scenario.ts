@@ -18,14 +18,12 @@ import type { Node } from "../../engine/kernel/index.ts";
 import { editionSpec } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { ELIXIR_APPLICATION, isExampleProject, NEW_APPLICATION_RUN } from "../../host/user-code.ts";
-import { CodeError } from "../code-error.ts";
+import { CodeError, NOTHING_TO_RUN } from "../code-error.ts";
 import { messagesOf, summaryOf, TELEMETRY_CHARTS } from "./application-views.ts";
 import { codeReadOf } from "./code-read.ts";
 import { processNamesOf } from "./process-names.ts";
 
 const NOTES_SHOWN = 3;
-const NOTHING_TO_RUN =
-  "there is nothing to run: add a module with use Application, a Supervisor or GenServer with start_link/1, a module with use MABEAM.Simulation that defines children/0 or workload/0, or a voting policy with vote/2";
 
 function notRunning(nodes: readonly Node[]): string[] {
   const names = (some: readonly Node[]): string => some.map(({ name }) => name).join(", ");
@@ -91,6 +89,7 @@ export function applicationScenario(
     measure: recordCluster,
     summarize: summaryOf,
     loadNotes: notes,
+    guessedStarts: application.guesses,
     warnings: notRunning,
   };
 }

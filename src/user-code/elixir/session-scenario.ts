@@ -45,5 +45,7 @@ export function sessionScenario(
     summary: "Your Elixir code, with a console on each node.",
     code: (parameters, resources) => [...scenario.code(parameters, resources), module],
     boot,
+    // The console shows them.
+    loadNotes: [],
   };
 }
