@@ -126,6 +126,7 @@ export const optionalParts = [
     id: "types",
     test: /^node_modules\/@typescript\/|virtual:api-types|\/type-service\./,
   },
+  { id: "playground", test: /^src\/web\/playground\// },
   { id: "editor", test: /^src\/web\/editor\/|^node_modules\/@codemirror\// },
   { id: "sandbox", test: /virtual:sandbox-(script|alerts)/ },
   // The worker that evaluates a supervision tree is built apart, with its own copy of Elixir.

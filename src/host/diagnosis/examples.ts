@@ -14,7 +14,7 @@ import {
 } from "../user-code.ts";
 import { APPLICATION_PARAMETERS } from "./projects.ts";
 
-const SOURCES = import.meta.glob<string>("../../../examples/*/**/*.{ex,exs}", {
+const SOURCES = import.meta.glob<string>(["../../../examples/*/**/*.{ex,exs}", "!**/examples/playground/*"], {
   query: "?raw",
   import: "default",
   eager: true,

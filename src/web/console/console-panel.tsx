@@ -1,21 +1,21 @@
 /** The Elixir console beside the dashboard. While lines from a link, journal or plan wait for approval, it shows those instead. */
+import { handleConsoleKey } from "./console-keys.ts";
+import { NodePicker } from "./node-picker.tsx";
+import { useConsoleView } from "./use-console-view.ts";
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
-import { useStore } from "zustand";
 import type { ConsoleAssigns } from "../../host/assigns/console.ts";
 import { keepParts } from "../../host/keep-offline.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { runStore, uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
-import { dropView } from "../state/run-store.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
 import { toggleConsole } from "../state/ui-store.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { usePanelFocus } from "../widgets/panel-focus.ts";
-import { consoleStore } from "./console-store.ts";
-import { evaluate, interrupt } from "./give-input.ts";
+import { evaluate } from "./give-input.ts";
 import { LineReview } from "./line-review.tsx";
 import { Prompt } from "./prompt.tsx";
 import { Status, useElixir, useSpokenAnswer } from "./status.tsx";
-import { Transcript } from "./transcript.tsx";
+import { promptText, Transcript } from "./transcript.tsx";
 import "./console.css";
 
 const close = (): void => toggleConsole(uiStore);
@@ -33,16 +33,7 @@ export function ConsolePanel(): ReactNode {
   useEffect(() => {
     (isPrompting && matchMedia("(pointer: fine)").matches ? field : panel).current?.focus();
   }, [isPrompting, panel]);
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const { key, ctrlKey, metaKey, target } = event;
-    const isCopying =
-      getSelection()?.toString() !== "" || field.current?.selectionStart !== field.current?.selectionEnd;
-    if (key === "c" && ctrlKey && !isCopying && assigns?.isWaiting) void interrupt(session, assigns.node);
-    // Text that is typed beside the field goes into it, and is no shortcut: K would kill a process.
-    if (!/^\S$/u.test(key) || ctrlKey || metaKey || target instanceof HTMLSelectElement) return;
-    event.stopPropagation();
-    field.current?.focus();
-  };
+  const onKeyDown = (event: KeyboardEvent): void => handleConsoleKey(event, session, assigns, field.current);
   return (
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: it only sees the keys of the controls inside
     <aside
@@ -67,24 +58,6 @@ export function ConsolePanel(): ReactNode {
       {isPrompting ? <Shell assigns={assigns} field={field} onEntry={() => setWantsExamples(false)} /> : null}
     </aside>
   );
-}
-
-/** Mounts the view for as long as the console is open. */
-function useConsoleView(examples: boolean): ConsoleAssigns | undefined {
-  const { console: worker } = useSession();
-  const node = useStore(consoleStore, (state) => state.node);
-  const isLive = useRun(() => true);
-  useEffect(() => {
-    if (isLive) void worker.mount({ view: "console", params: { node, examples } });
-  }, [worker, isLive, node, examples]);
-  useEffect(
-    () => () => {
-      void worker.unmount("console");
-      dropView(runStore, "console");
-    },
-    [worker],
-  );
-  return useRunState((state) => state.assigns.console);
 }
 
 interface ShellProps {
@@ -112,7 +85,7 @@ function Shell({ assigns, field, onEntry }: ShellProps): ReactNode {
     <>
       <Transcript assigns={assigns} onExample={runExample} />
       <Status assigns={assigns} elixirNote={elixir.note} field={field} />
-      <Prompt field={field} node={assigns.node} number={assigns.nextNumber} onRun={run} />
+      <Prompt field={field} node={assigns.node} label={promptText(assigns.node, assigns.nextNumber)} onRun={run} />
       <p className="visually-hidden" role="status">
         {spoken}
       </p>
@@ -120,18 +93,3 @@ function Shell({ assigns, field, onEntry }: ShellProps): ReactNode {
   );
 }
 
-function NodePicker({ assigns: { node, nodes } }: { readonly assigns: ConsoleAssigns }): ReactNode {
-  return (
-    <select
-      aria-label="Node"
-      value={node}
-      onChange={({ currentTarget }) => consoleStore.setState({ node: currentTarget.value })}
-    >
-      {nodes.map(({ name, status }) => (
-        <option key={name} value={name}>
-          {status === "up" ? name : `${name} (${status})`}
-        </option>
-      ))}
-    </select>
-  );
-}

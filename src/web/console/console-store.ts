@@ -1,4 +1,4 @@
-/** What the console keeps while it is closed. */
+/** What the console keeps while it is closed. The unfinished entry also outlasts a reload of its tab. */
 import { createStore } from "zustand/vanilla";
 
 interface ConsoleState {
@@ -7,4 +7,22 @@ interface ConsoleState {
   readonly draft: string;
 }
 
-export const consoleStore = createStore<ConsoleState>(() => ({ node: "", draft: "" }));
+const DRAFT_KEY = "mabeam.console.draft";
+
+function readDraft(): string {
+  try {
+    return sessionStorage.getItem(DRAFT_KEY) ?? "";
+  } catch {
+    return "";
+  }
+}
+
+export const consoleStore = createStore<ConsoleState>(() => ({ node: "", draft: readDraft() }));
+
+consoleStore.subscribe(({ draft }) => {
+  try {
+    sessionStorage.setItem(DRAFT_KEY, draft);
+  } catch {
+    // Without storage, a reload empties the prompt.
+  }
+});

@@ -1,5 +1,6 @@
 /** Gives a console its input. A paused run moves on until the answer is there, and is then paused again. */
-import type { Action } from "../../host/protocol.ts";
+import { arriveAt } from "../state/arrival.ts";
+import type { Action, Transport } from "../../host/protocol.ts";
 import { approveLines } from "../state/approved-lines.ts";
 import { runStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
@@ -8,12 +9,30 @@ import { addToHistory } from "./history.ts";
 
 /** False when the entry was refused, and a notice has said why. */
 export function evaluate(session: Session, node: string, typed: string): Promise<boolean> {
+  return give(session, entryOf(node, typed));
+}
+
+/** Gives entries in order. A rewound run returns to its end first, because a branch would leave the later entries behind. */
+export async function evaluateAtEnd(session: Session, node: string, texts: readonly string[]): Promise<boolean> {
+  const { console: shown, timeline } = runStore.getState().assigns;
+  if (shown?.laterLines?.length && timeline !== undefined) {
+    // The page reports a worker that fails meanwhile.
+    const transport = async (command: Transport): Promise<void> => void (await session.client.transport(command));
+    await arriveAt(runStore, timeline.frontierUs, transport).catch(() => undefined);
+  }
+  for (const text of texts.slice(0, -1)) if (!(await session.act(entryOf(node, text)))) return false;
+  const last = texts.at(-1);
+  return last === undefined || evaluate(session, node, last);
+}
+
+/** The user's own entry, which needs no approval and joins the history. */
+function entryOf(node: string, typed: string): Action {
   // UTF-8, and so a link, cannot hold half a surrogate pair.
   const text = typed.trimEnd().replace(/\p{Surrogate}/gu, "\uFFFD");
   approveLines([text]);
   addToHistory(text);
   consoleStore.setState({ node });
-  return give(session, { kind: "console", target: node, text });
+  return { kind: "console", target: node, text };
 }
 
 export function interrupt(session: Session, node: string): Promise<boolean> {

@@ -7,7 +7,7 @@ import { formatTime } from "../widgets/format.ts";
 /** Control and format characters, which could hide or reorder what the reader sees. */
 const INVISIBLE = /(?![\n\t])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
 
-const visible = (text: string): string =>
+export const visible = (text: string): string =>
   text.replace(INVISIBLE, (char) => `\\u{${char.codePointAt(0)?.toString(16).toUpperCase()}}`);
 
 export function LineReview({ offer: { lines, decide } }: { readonly offer: LineOffer }): ReactNode {

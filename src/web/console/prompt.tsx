@@ -12,7 +12,6 @@ import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { consoleStore } from "./console-store.ts";
 import { readHistory } from "./history.ts";
-import { promptText } from "./transcript.tsx";
 import { commonRest, useCompletion } from "./use-completion.ts";
 
 const CHOICES_SHOWN_MAX = 200;
@@ -24,13 +23,17 @@ const KEYS_HINT =
 interface PromptProps {
   readonly field: RefObject<HTMLTextAreaElement | null>;
   readonly node: string;
-  readonly number: number;
+  readonly label: string;
+  /** For a page that has another Run button. */
+  readonly isQuiet?: boolean;
+  /** Further controls of its row. */
+  readonly children?: ReactNode;
   /** Resolves to false when the entry was refused. */
   readonly onRun: (text: string) => Promise<boolean>;
 }
 
 export function Prompt(props: PromptProps): ReactNode {
-  const { field, node, number } = props;
+  const { field, node, label, isQuiet, children } = props;
   const id = useId();
   const editing = useEditing(props);
   const { draft, completions, setCaret } = editing;
@@ -40,7 +43,7 @@ export function Prompt(props: PromptProps): ReactNode {
       <div className="console-bar console-prompt">
         <label htmlFor={id}>
           <span className="visually-hidden">Elixir entry </span>
-          {promptText(node, number)}
+          {label}
         </label>
         <textarea
           id={id}
@@ -66,8 +69,9 @@ export function Prompt(props: PromptProps): ReactNode {
             onPress={() => editing.recall(-1)}
           />
         </span>
-        <Button variant="primary" onPress={() => void editing.run()}>
-          Run
+        {children}
+        <Button variant={isQuiet ? "plain" : "primary"} onPress={() => void editing.run()}>
+          {isQuiet ? "Enter" : "Run"}
         </Button>
       </div>
     </>

@@ -9,10 +9,12 @@ const STATUS_NOTES = { queued: "  # queued", lost: "  # no result: the console e
 
 interface TranscriptProps {
   readonly assigns: ConsoleAssigns;
-  readonly onExample: (text: string) => void;
+  readonly onExample?: (text: string) => void;
+  /** In place of the plain lines. */
+  readonly children?: ReactNode;
 }
 
-export function Transcript({ assigns, onExample }: TranscriptProps): ReactNode {
+export function Transcript({ assigns, onExample, children }: TranscriptProps): ReactNode {
   const { node, lines, hasEarlierLines, examples, nextNumber } = assigns;
   const box = useRef<HTMLElement>(null);
   const isAtEnd = useRef(true);
@@ -52,7 +54,7 @@ export function Transcript({ assigns, onExample }: TranscriptProps): ReactNode {
         <>
           <p className="console-hint">Type Elixir to run it on {node}, or choose an example.</p>
           {examples.map(({ title, text }) => (
-            <button key={title} type="button" className="console-example" onClick={() => onExample(text)}>
+            <button key={title} type="button" className="console-example" onClick={() => onExample?.(text)}>
               {title} <code>{text}</code>
             </button>
           ))}
@@ -60,7 +62,7 @@ export function Transcript({ assigns, onExample }: TranscriptProps): ReactNode {
       ) : (
         <>
           {hasEarlierLines ? <p className="console-hint">Rewind the run to see earlier lines.</p> : null}
-          {lines.map((line) => (
+          {children ?? lines.map((line) => (
             <Line key={line.id} {...line} isRemote={line.node !== node} />
           ))}
         </>
@@ -69,8 +71,8 @@ export function Transcript({ assigns, onExample }: TranscriptProps): ReactNode {
   );
 }
 
-const Line = memo(function Line(line: ConsoleLine & { readonly isRemote: boolean }): ReactNode {
-  const { kind, node, number, text, status, isRemote } = line;
+export const Line = memo(function Line(line: ConsoleLine & { readonly isRemote: boolean; readonly prompt?: string }): ReactNode {
+  const { kind, node, number, text, status, isRemote, prompt = promptText(node, number) } = line;
   if (kind !== "entry")
     return (
       <pre data-kind={kind}>
@@ -80,7 +82,7 @@ const Line = memo(function Line(line: ConsoleLine & { readonly isRemote: boolean
     );
   return (
     <div className="console-entry">
-      <pre className="console-hint">{promptText(node, number)} </pre>
+      <pre className="console-hint">{prompt} </pre>
       <pre data-kind={kind}>
         {text}
         {status === "queued" || status === "lost" ? <span>{STATUS_NOTES[status]}</span> : null}

@@ -1,10 +1,13 @@
 /** The open draft: a toolbar, the code, and the result of the type check and of the last run. */
 
+import { MenuButton } from "../aria/menu-button.tsx";
+import { elixirSteps, type Runner } from "./elixir-steps.ts";
+import { Remedy } from "./remedy.tsx";
+import { runElixir } from "./run-elixir.ts";
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { contentHashOf, fileNameOf } from "../../engine/world/attachments.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
-import { isMixProject } from "../../host/diagnosis/projects.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRunState } from "../state/hooks.ts";
@@ -12,8 +15,8 @@ import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { CodeView, type Place } from "./code-view.tsx";
 import { DraftToolbar } from "./draft-toolbar.tsx";
-import { draftStore, importDraft, requestRun, saveDraft, templateOf, useIsUnsaved } from "./drafts.ts";
-import { ElixirBar, TreeOnly } from "./elixir-bar.tsx";
+import { draftStore, importDraft, requestRun, saveDraft, UNSAVED, useIsUnsaved } from "./drafts.ts";
+import { ElixirBar } from "./elixir-bar.tsx";
 import { errorLinesOf, whyOnlyTreeRuns } from "./error-places.ts";
 import { ErrorText } from "./error-text.tsx";
 import { EXTENSIONS, type Language, languageOf, otherLanguageOf } from "./languages.ts";
@@ -30,8 +33,6 @@ const STARTING: Readonly<Record<Language, string>> = {
   Elixir: "Compiling…",
   Python: "Starting Python, which takes some seconds…",
 };
-
-const UNSAVED = "The browser’s storage did not take this draft: download it to keep it.";
 
 export function DraftEditor({ onStarted }: Pick<DraftProps, "onStarted">): ReactNode {
   const { open, files } = useStore(draftStore);
@@ -56,7 +57,7 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
   const { language, languageStatus } = useLanguage(fileName);
   const { run, error, status, isShown } = useDraftRun({ fileName, text, onStarted });
   const isElixir = languageOf(fileName) === "Elixir";
-  const isProject = isElixir && isMixProject({ fileName, text });
+  const session = useSession();
   const finding = useStore(draftStore, (drafts) =>
     drafts.finding?.text === text ? drafts.finding : undefined,
   );
@@ -80,22 +81,17 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
         place={place}
         onChange={(changed) => saveDraft(fileName, changed)}
         onPaste={(pasted) => moveToItsLanguage(fileName, pasted) !== undefined}
-        onRun={() => void run(isProject)}
+        onRun={() => void run()}
       />
       {isElixir && isShown && <RunOutput isOpen={lack === undefined} />}
       {lines.length === 0 ? null : <ErrorText lines={lines} goTo={goTo} />}
-      {lack === undefined ? null : <Remedy lack={lack} isAlert={lines.length === 0} />}
+      {lack === undefined ? null : <Remedy draft={{ fileName, text }} lack={lack} isAlert={lines.length === 0} />}
       <footer className="editor-bar">
-        <Button
-          variant={lack === undefined ? "primary" : "plain"}
-          hint="Ctrl+Enter"
-          onPress={() => void run(isProject)}
-        >
-          {isProject ? "Run and diagnose" : "Run"}
+        <Button variant="primary" hint="Ctrl+Enter" onPress={() => void run()}>
+          Run
         </Button>
-        {isProject && <Button onPress={() => void run(false)}>Run on a cluster</Button>}
-        {isElixir && text !== templateOf(fileName) && (
-          <TreeOnly fileName={fileName} text={text} isRemedy={lack !== undefined} />
+        {isElixir && (
+          <MenuButton label="More" groups={() => [{ title: "More", entries: elixirSteps(session, { fileName, text }, run) }]} />
         )}
         <span role="status">
           {error === undefined ? status : ""} {isUnsaved ? UNSAVED : languageStatus}
@@ -123,12 +119,11 @@ function useProblems({ fileName, text }: UserCode, error: string | undefined, is
   return { lines, lack: whyOnlyTreeRuns(error ?? failure) };
 }
 
-function Remedy({ lack, isAlert }: { readonly lack: string; readonly isAlert: boolean }): ReactNode {
-  return (
-    <p className="editor-note editor-remedy" role={isAlert ? "alert" : undefined}>
-      {lack} To try it with stub workers, choose <b>Import only its supervision tree</b>.
-    </p>
-  );
+/** Elixir goes to the Playground. Beside its own diagnosis or cluster, Run repeats that with the edited code. */
+function runnerOf(fileName: string, shownName: string): Runner {
+  if (languageOf(fileName) !== "Elixir") return runDraft;
+  if (shownName !== fileName) return runElixir;
+  return uiStore.getState().lens === "diagnosis" ? diagnoseDraft : runDraft;
 }
 
 function useDraftRun({ fileName, text, onStarted }: DraftProps) {
@@ -145,16 +140,16 @@ function useDraftRun({ fileName, text, onStarted }: DraftProps) {
         ? connection.cause
         : undefined,
   );
-  const run = async (diagnoses = false): Promise<void> => {
+  const run = async (runner = runnerOf(fileName, shownName)): Promise<void> => {
     if (result === "starting") return;
     const moved = moveToItsLanguage(fileName, text);
     if (moved !== undefined) return requestRun(moved);
     setResult("starting");
     draftStore.setState({ finding: undefined });
     // A diagnosis needs the room. The editor stays only for someone who is working through its findings.
-    const staysOpen = !diagnoses || (uiStore.getState().lens === "diagnosis" && shownName === fileName);
-    const outcome = await (diagnoses ? diagnoseDraft : runDraft)(session, { fileName, text });
-    setResult(outcome);
+    const staysOpen = runner !== diagnoseDraft || (uiStore.getState().lens === "diagnosis" && shownName === fileName);
+    const outcome = await runner(session, { fileName, text });
+    setResult({ ...outcome, reference: attachmentOf(fileName, text).reference });
     if (outcome.error !== undefined) return;
     if (staysOpen) onStarted();
     else uiStore.setState({ editorOpen: false });

@@ -95,7 +95,7 @@ export function DraftToolbar(): ReactNode {
       <input
         ref={picker}
         type="file"
-        accept=".ts,.mts,.js,.mjs,.py,.ex,.exs"
+        accept=".ts,.mts,.js,.mjs,.py,.ex,.exs,.livemd,.zip"
         multiple={true}
         hidden={true}
         onChange={(event) => openChosen(event.currentTarget)}

@@ -104,23 +104,32 @@ export function saveDraft(fileName: string, text: string): void {
   draftStore.setState(({ files }) => ({ files: { ...files, [fileName]: text } }));
 }
 
+export const UNSAVED = "The browser’s storage did not take this draft: download it to keep it.";
+
 /** Whether the storage has refused the draft's latest text, because it is full or switched off. */
 export function useIsUnsaved(fileName: string): boolean {
   return useStore(unsavedStore, (unsaved) => DRAFT_KEY + fileName in unsaved);
 }
 
-/** Opens a text from a file or a link. Returns its name, which is a new one where it would replace another draft. */
+/** Keeps and opens a text from a file or a link, and returns its name. */
 export function importDraft(fileName: string, text: string): string {
-  const { files } = draftStore.getState();
+  const name = keepDraft(fileName, text);
+  openDraft(name);
+  return name;
+}
+
+/** Saves a text as a draft. Returns its name, which is a new one where it would replace another draft. */
+export function keepDraft(fileName: string, text: string): string {
+  // Another tab may have written a draft since this one read them.
+  const { files } = readDrafts();
   const stem = fileName
     .replace(/\.\w+$/, "")
     .replace(/[^\w.-]+/g, "_")
     .slice(0, STEM_LENGTH_MAX);
-  const extension = /\.exs$/i.test(fileName) ? "exs" : EXTENSIONS[languageOf(fileName)];
+  const extension = /\.(exs|livemd)$/.exec(fileName.toLowerCase())?.[1] ?? EXTENSIONS[languageOf(fileName)];
   let name = `${stem}.${extension}`;
   for (let n = 2; Object.hasOwn(files, name) && files[name] !== text; n++) name = `${stem}-${n}.${extension}`;
   saveDraft(name, text);
-  openDraft(name);
   return name;
 }
 

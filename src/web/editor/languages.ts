@@ -1,5 +1,6 @@
 /** The language of a draft, by its name, and of a pasted text, by its content. */
 
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { isElixirFile } from "../../elixir/project/files.ts";
 import { isPython } from "../../host/user-code.ts";
 
@@ -15,7 +16,7 @@ const SIGNS: readonly (readonly [Language, RegExp])[] = [
 ];
 
 export function languageOf(fileName: string): Language {
-  return isPython(fileName) ? "Python" : isElixirFile(fileName) ? "Elixir" : "TypeScript";
+  return isPython(fileName) ? "Python" : isElixirFile(fileName) || NOTEBOOK_ENDING.test(fileName) ? "Elixir" : "TypeScript";
 }
 
 /** The language of a text, if that is plainly not the one of its draft. */

@@ -1,5 +1,8 @@
-/** Makes drafts of dropped or chosen files, and shows them. Several Elixir files become one draft, a bundle. */
+/** Makes drafts of dropped or chosen files, and shows them: Elixir in the Playground, others in the editor. Several Elixir files become one draft, a bundle. */
 
+import { NOTEBOOK_ENDING, whyNotebookTooLarge } from "../notebook/notebook-file.ts";
+import { openPlayground } from "../shell/open-playground.ts";
+import { languageOf } from "./languages.ts";
 import type { Place } from "../../elixir/diagnosis/report.ts";
 import { bundleOf, fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { isElixirFile, isErlangFile } from "../../elixir/project/files.ts";
@@ -11,7 +14,7 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { type Item, itemsOfFiles, readProject } from "../state/project-files.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { noteDeliberateSave } from "../storage/persistence.ts";
-import { draftStore, importDraft, openDraft, openLanguage } from "./drafts.ts";
+import { draftStore, importDraft, openDraft } from "./drafts.ts";
 
 function showEditor(): void {
   uiStore.getState().codeOffer?.decide(false);
@@ -34,12 +37,21 @@ async function readElixir(items: readonly Item[]): Promise<Result<UserCode>> {
   );
 }
 
+async function readZip(file: File): Promise<Result<UserCode>> {
+  const reader = await tryLoadCode(() => import("./zipped-folder.ts"));
+  const folder = reader.ok ? await reader.value.folderOfZip(file) : reader;
+  return folder.ok ? readElixir([folder.value]) : folder;
+}
+
 async function readCode(items: readonly Item[]): Promise<Result<UserCode>> {
   const [item] = items;
   const isProject = items.some((one) => "list" in one || isElixirFile(one.name) || isErlangFile(one.name));
   if (isProject || item === undefined || "list" in item) return readElixir(items);
   if (items.length > 1) return err("only Elixir code can have several files");
   const file = await item.file().catch(() => undefined);
+  if (file !== undefined && /\.zip$/i.test(item.name)) return readZip(file);
+  const tooLarge = NOTEBOOK_ENDING.test(item.name) && whyNotebookTooLarge(item.name, file?.size ?? 0);
+  if (tooLarge) return err(tooLarge);
   if ((file?.size ?? 0) > INPUT_LIMITS.bytes) return err(`it is larger than ${INPUT_LIMITS.bytes / 1e6} MB`);
   const bytes = await file?.arrayBuffer().catch(() => undefined);
   if (bytes === undefined) return err("it cannot be read");
@@ -52,8 +64,9 @@ export async function openItems(items: readonly Item[]): Promise<void> {
     const what = items.length === 1 ? `${items[0]?.name} was` : "The files were";
     return addNotice(uiStore, "problem", `${what} not opened: ${code.error}.`);
   }
-  importDraft(code.value.fileName, code.value.text);
   noteDeliberateSave();
+  if (languageOf(code.value.fileName) === "Elixir") return openPlayground(code.value);
+  importDraft(code.value.fileName, code.value.text);
   showEditor();
 }
 
@@ -63,8 +76,12 @@ export function openChosen(input: HTMLInputElement): void {
   if (files.length > 0) void openItems(itemsOfFiles(files));
 }
 
-export function chooseFolder(): void {
-  const input = Object.assign(document.createElement("input"), { type: "file", webkitdirectory: true });
+export const chooseFolder = (): void => choose({ webkitdirectory: true });
+
+export const chooseFiles = (): void => choose({ multiple: true, accept: ".ex,.exs,.livemd,.zip" });
+
+function choose(options: Partial<HTMLInputElement>): void {
+  const input = Object.assign(document.createElement("input"), { type: "file" }, options);
   input.onchange = () => openChosen(input);
   input.click();
 }
@@ -82,10 +99,5 @@ export function openPlaceOfRun({ file, line }: Place, note: string): void {
   const text = draftStore.getState().files[name] ?? "";
   openDraft(name);
   draftStore.setState({ finding: { text, line: (fileOffsetsOf(name, text).get(file) ?? 0) + line, note } });
-  showEditor();
-}
-
-export function openElixir(): void {
-  openLanguage("Elixir");
   showEditor();
 }

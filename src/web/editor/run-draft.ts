@@ -38,7 +38,7 @@ import { isLocked } from "../state/ui-store.ts";
 
 export type RunResult = { readonly reference: string; readonly error?: string };
 
-const LOCKED = "This link does not allow another scenario.";
+export const LOCKED = "This link does not allow another scenario.";
 
 /** The pages that name an application's processes and a test's results. */
 const FIRST_PAGES: ReadonlyMap<string, PageId> = new Map([
@@ -130,7 +130,7 @@ export async function diagnoseDraft(session: Session, project: UserCode): Promis
 }
 
 /** The session gives its reason as a notice, which the editor may cover. */
-function refusal(reference: string): RunResult {
+export function refusal(reference: string): RunResult {
   const reason = uiStore.getState().notices.findLast(({ tone }) => tone === "problem")?.text;
   return { reference, error: reason ?? "The run could not be opened." };
 }

@@ -1,5 +1,6 @@
 /** The frame of `embed=1`: the page's picture as a figure that fits the frame, or else the whole page, above a figure's controls. */
 
+import { useIsPlayground } from "../shell/open-playground.ts";
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { TopicParts } from "../picture/contract.ts";
@@ -38,7 +39,7 @@ export function Embed(): ReactNode {
   const needsPage = useUi(
     ({ lesson, notices }) => lesson !== null || notices.some(({ coversPage }) => coversPage),
   );
-  const isPage = isTroubled || needsPage;
+  const isPage = useIsPlayground() || isTroubled || needsPage;
   if (player === undefined) return isPage ? <PageArea /> : null;
   return <Playing {...{ player, isPage }} />;
 }

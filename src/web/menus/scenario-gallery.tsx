@@ -10,7 +10,7 @@ import { matching } from "../../analysis/search/match.ts";
 import { findScenarios, GALLERY, type GallerySection, placeOf, RECOMMENDED } from "../../catalog/gallery.ts";
 import { CLUSTER_EXAMPLE, EXAMPLE_PROJECTS, isExampleProject } from "../../host/user-code.ts";
 import { openPalette } from "../palette/open-palette.ts";
-import { openElixirEditor } from "../shell/open-editor.ts";
+import { openPlayground } from "../shell/open-playground.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRun, useRunState } from "../state/hooks.ts";
 import { loadMomentLinks, type MomentLink } from "../state/moment-links.ts";
@@ -154,7 +154,7 @@ function OwnElixir({ close }: { readonly close: () => void }): ReactNode {
   const session = useSession();
   const open = (): void => {
     close();
-    openElixirEditor();
+    void openPlayground();
   };
   const openExample = (scenario: string): void => {
     close();

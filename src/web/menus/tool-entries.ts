@@ -1,4 +1,5 @@
 /** The entries of the Tools menu, and the course's for a narrow window. Search offers them too. */
+import { openPlayground } from "../shell/open-playground.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { toggleEditor } from "../shell/editor-slot.tsx";
@@ -161,6 +162,12 @@ export const COURSE: MenuGroup = {
       description: "Chapters with live figures, lessons and labs",
       keywords: ["learn", "tutorial", "lessons", "progress"],
       run: () => openCourse(),
+    },
+    {
+      title: "Playground",
+      description: "Paste Elixir, and see its processes and messages",
+      keywords: ["Livebook", "notebook"],
+      run: () => openPlayground(),
     },
     {
       title: "Labs",

@@ -18,7 +18,7 @@ import { COURSE, galleryEntries, toolGroups } from "../menus/tool-entries.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
 import type { ExcerptPart } from "../search/text-index.ts";
 import { LICENCES } from "../shell/licences.ts";
-import { openElixirEditor } from "../shell/open-editor.ts";
+import { openPlayground } from "../shell/open-playground.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
 import { startDemo } from "../shell/start-demo.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
@@ -296,7 +296,7 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
         ".ex",
         ".exs",
       ],
-      run: openElixirEditor,
+      run: () => openPlayground(),
     },
     ...SEARCHABLE_EXAMPLES.map(
       (example): Command => ({ ...example, run: ({ session }) => session.openRun({ scenario: example.id }) }),

@@ -1,4 +1,5 @@
 /** The pages that apply to the open run: a column at the left, on a phone a bar at the bottom. */
+import { useIsPlayground } from "./open-playground.ts";
 import type { ReactNode } from "react";
 import { PAGE_ENTRIES } from "../pages/index.ts";
 import type { NavigationPage } from "../pages/navigation-pages.ts";
@@ -23,12 +24,15 @@ const PHONE_PLACES = 5;
 export function Navigation(): ReactNode {
   const pages = useNavigation();
   const isPhone = useMedia(PHONE);
+  const isPlayground = useIsPlayground();
   const inGroup = (group: number): readonly NavigationPage[] =>
     pages.filter(({ title }) => GROUPS.findIndex((titles) => titles.includes(title)) === group);
   return (
     <nav className="navigation" aria-label="Pages">
       {isPhone ? (
         <PhoneBar pages={pages} />
+      ) : isPlayground ? (
+        <PageList pages={pages} />
       ) : (
         [0, 1, -1].map((group) => <PageList key={group} pages={inGroup(group)} />)
       )}

@@ -9,7 +9,3 @@ export async function withEditor(use: (editor: typeof OpenFiles) => unknown): Pr
   if (isLocked(uiStore, "tools")) return;
   await withCode("The editor", () => import("../editor/open-files.ts"), use);
 }
-
-export function openElixirEditor(): void {
-  void withEditor((editor) => editor.openElixir());
-}

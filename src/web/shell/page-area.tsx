@@ -5,12 +5,14 @@
  * placeholder of the same size prevents layout shift; the first render is time-sliced.
  */
 
+import { useIsPlayground } from "./open-playground.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { startTransition, useCallback, useLayoutEffect, useState } from "react";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import { LoadFailure } from "../loading/load-failure.tsx";
 import type { PageId } from "../pages/index.ts";
 import { PAGE_ENTRIES } from "../pages/index.ts";
-import { usePage } from "../pages/use-page.tsx";
+import { type AnyPage, usePage } from "../pages/use-page.tsx";
 import { beginDrawing } from "../state/drawing.ts";
 import { uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
 import { type Params, select, setParams, themeOf } from "../state/ui-store.ts";
@@ -26,7 +28,22 @@ import "./page-area.css";
 
 const NO_PARAMS: Params = {};
 
+const Playground = lazyComponent(async () => (await import("../playground/playground.tsx")).Playground, {
+  subject: "The Playground",
+  place: "floating",
+  close: () => uiStore.setState({ playground: null }),
+});
+
+interface OpenPageProps {
+  /** Draws the page's view in place of the page's own component. */
+  readonly replacement?: AnyPage | undefined;
+}
+
 export function PageArea() {
+  return useIsPlayground() ? <Playground Page={OpenPage} /> : <OpenPage />;
+}
+
+function OpenPage({ replacement }: OpenPageProps) {
   const page = useUi((state) => state.lens);
   const isTroubled = useRunState(({ connection: { kind } }) => kind !== "connecting" && kind !== "live");
   const awaited = useUi((state) => state.notices.find(({ coversPage }) => coversPage));
@@ -45,7 +62,7 @@ export function PageArea() {
             title={`The ${PAGE_ENTRIES[page].title.toLowerCase()} page failed to render`}
             onRetry={() => setAttempt(attempt + 1)}
           >
-            {awaited === undefined ? <PageHost page={page} /> : <AwaitedFile notice={awaited} />}
+            {awaited === undefined ? <PageHost {...{ page, replacement }} /> : <AwaitedFile notice={awaited} />}
           </ErrorBoundary>
         </div>
       </ShowsOpenRun>
@@ -54,14 +71,15 @@ export function PageArea() {
   );
 }
 
-function PageHost({ page }: { readonly page: PageId }) {
+function PageHost({ page, replacement }: OpenPageProps & { readonly page: PageId }) {
   const session = useSession();
   const assigns = useRunState((state) => state.assigns[page]);
   const selection = useUi((state) => state.selection);
   const params = useUi((state) => state.params[page]) ?? NO_PARAMS;
   const theme = useUi(themeOf);
   const playing = useRun((run) => run.playing) ?? false;
-  const { code: PageComponent, failure } = usePage(page);
+  const { code, failure } = usePage(page);
+  const PageComponent = replacement ?? code;
   const onSelect = useCallback((target: string | null) => select(uiStore, target), []);
   const onParams = useCallback((next: Params) => setParams(uiStore, page, next), [page]);
   const act = useCallback((action: Parameters<typeof session.act>[0]) => void session.act(action), [session]);

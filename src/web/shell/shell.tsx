@@ -1,5 +1,6 @@
 /** The shell's layout. It renders once; state that changes per frame is read by the small components that show it. */
 
+import { useIsPlayground } from "./open-playground.ts";
 import { useEffect } from "react";
 import { LiveSlot } from "../../teaching/class/ui/live/live-slot.tsx";
 import { TeachSlot } from "../../teaching/class/ui/teach/teach-slot.tsx";
@@ -83,15 +84,16 @@ function Frame() {
 }
 
 function Dashboard({ isEmbed }: { readonly isEmbed: boolean }) {
+  const isPlayground = useIsPlayground();
   return (
     <>
       <Navigation />
-      <Headline />
+      {isPlayground ? null : <Headline />}
       <LabsSlot />
       <DemoSlot />
       {isEmbed ? <Embed /> : <PageArea />}
       <CompareSlot />
-      <ConsoleSlot />
+      {isPlayground ? null : <ConsoleSlot />}
       <Inspector />
       <BreakSlot />
       <LessonSlot />

@@ -1,4 +1,4 @@
-/** Sends dropped files where they belong: chapters to the course, code to the editor or to the tree import, and a table or a model to the data dialog. */
+/** Sends dropped files where they belong: chapters to the course, code to the Playground, the editor or the tree import, and a table or a model to the data dialog. */
 
 import { decodeBytes } from "../../engine/base/index.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../teaching/course/model/chapter-file.ts";
@@ -16,7 +16,7 @@ import { withEditor } from "./open-editor.ts";
 
 export type Dropped = FileSystemEntry | File;
 
-const CODE = /\.(exs?|erl|m?[tj]s|py)$/i;
+const CODE = /\.(exs?|erl|m?[tj]s|py|livemd|zip)$/i;
 
 const TREE = /\.(exs?|erl|json)$/i;
 
@@ -31,8 +31,8 @@ function takeCode(session: Session, dropped: readonly Dropped[]): boolean {
     dropped.some((one) => names.test(one.name) || ("isDirectory" in one && one.isDirectory));
   const items = dropped.map(itemOfEntry);
   const edit = (): void => void withEditor((editor) => editor.openItems(items));
-  const { lens, editorOpen } = uiStore.getState();
-  if (lens !== TREE_PAGE || editorOpen || !has(TREE)) {
+  const { lens, editorOpen, playground } = uiStore.getState();
+  if (lens !== TREE_PAGE || editorOpen || playground !== null || !has(TREE)) {
     if (has(CODE)) edit();
     return has(CODE);
   }
@@ -41,9 +41,9 @@ function takeCode(session: Session, dropped: readonly Dropped[]): boolean {
     addNotice(
       uiStore,
       "info",
-      "This page imports only the supervision tree. The editor runs the code itself.",
+      "This page imports only the supervision tree. The Playground runs the code itself.",
       {
-        label: "Open in the editor",
+        label: "Open in the Playground",
         press: edit,
       },
     );

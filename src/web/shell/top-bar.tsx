@@ -1,4 +1,5 @@
-/** The top bar: the scenario, the course, two menus, search and the demo. A narrow window has the course and the menus in one menu. */
+/** The top bar: the scenario, the course, the Playground, two menus, search and the demo. A narrow window has most of them in one menu. */
+import { openPlayground, useIsPlayground } from "./open-playground.ts";
 import type { ReactNode } from "react";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
@@ -14,8 +15,8 @@ import "./top-bar.css";
 export function TopBar(): ReactNode {
   const title = useRun((run) => run.scenarioTitle) ?? "–";
   const isNarrow = useMedia(NARROW);
-  // The title of the run behind the course would pass for the page's.
-  const isUntitled = useUi((state) => state.course !== null);
+  // The title of the run behind the course or the Playground would pass for the page's.
+  const isUntitled = useUi((state) => state.course !== null || state.playground !== null);
   return (
     <header className="top-bar">
       <h1 className="top-bar-brand">MABEAM Live</h1>
@@ -76,6 +77,7 @@ function VariantsButton(): ReactNode {
 
 function Menus(): ReactNode {
   const isInCourse = useUi((state) => state.course !== null);
+  const isInPlayground = useIsPlayground();
   const menu = (overlay: "tools" | "share", title: string): ReactNode => (
     <PopoverButton
       label={title}
@@ -97,6 +99,15 @@ function Menus(): ReactNode {
         onClick={() => openCourse()}
       >
         Course
+      </button>
+      <button
+        type="button"
+        className="button button-quiet"
+        title="Run your own Elixir, and see its processes and messages"
+        aria-current={isInPlayground ? "page" : undefined}
+        onClick={() => void openPlayground()}
+      >
+        Playground
       </button>
       <SearchButton className="button button-quiet">Search</SearchButton>
       {menu("tools", "Tools")}

@@ -1,5 +1,6 @@
 /** Opens a journal file in the page, with the decoder, limits and parser of the command line. */
 
+import { isSessionRun } from "../../host/session-file.ts";
 import { decodeBytes, INPUT_LIMITS, tooManyBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
@@ -52,7 +53,7 @@ export function pageOfProject({
   parameters,
 }: Pick<JournalRun, "scenario" | "parameters">): "diagnosis" | "distribution" | undefined {
   const { nodes } = parameters ?? {};
-  const project = scenario === ELIXIR_APPLICATION ? projectIn(parameters) : undefined;
+  const project = scenario === ELIXIR_APPLICATION && !isSessionRun(parameters) ? projectIn(parameters) : undefined;
   if (project === undefined || !isMixProject(project)) return undefined;
   return nodes === 1 ? "diagnosis" : "distribution";
 }

@@ -1,5 +1,7 @@
 /** Opens the run that an address describes, with the views that are on the screen. */
 
+import { isSessionRun } from "../../host/session-file.ts";
+import { BEHIND_SCREEN } from "./lab-place.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { referencesIn } from "../../engine/world/attachments.ts";
@@ -13,7 +15,7 @@ import { firstPageOf, PAGE_ENTRIES, PAGE_IDS } from "../pages/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
 import { countOpenRequest, type RunStore } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
-import { setParams, type UiState, type UiStore } from "./ui-store.ts";
+import { setParams, showPlayground, type UiState, type UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
 
 interface Opening {
@@ -22,7 +24,27 @@ interface Opening {
   readonly onRefused?: (() => void) | undefined;
 }
 
+/** Counts the addresses that were asked for. Only the latest says whether the Playground still covers the run. */
+let requests = 0;
+
 export async function openAddress(
+  options: SessionOptions,
+  address: Address,
+  report: (reply: Reply<unknown>) => boolean,
+  opening: Opening = {},
+): Promise<boolean> {
+  const { uiStore } = options;
+  const turn = ++requests;
+  const isSession = isSessionRun(address.parameters);
+  if (isSession) showPlayground(uiStore, "opening");
+  const before = uiStore.getState().playground;
+  const isOpen = await openRun(options, address, report, opening);
+  const isLatest = turn === requests && uiStore.getState().playground === before;
+  if (isLatest && !address.playground && (isOpen || before === "opening")) uiStore.setState({ playground: null });
+  return isOpen;
+}
+
+async function openRun(
   options: SessionOptions,
   address: Address,
   report: (reply: Reply<unknown>) => boolean,
@@ -41,20 +63,17 @@ export async function openAddress(
   /** The page needs some run to show while this one cannot open. */
   const showAnother = async (): Promise<false> => {
     const { parameters: _withFiles, defects: _bugs, runId: _saved, ...plain } = address;
-    const builtIn = code !== undefined && {
-      scenario: DEFAULT_SCENARIO.id,
-      lens: firstPageOf(DEFAULT_SCENARIO.id),
-      selection: null,
-    };
+    const scenario = isSessionRun(address.parameters) ? BEHIND_SCREEN.scenario : DEFAULT_SCENARIO.id;
+    const builtIn = code !== undefined && { scenario, lens: firstPageOf(scenario), selection: null };
     if (runStore.getState().assigns.run === undefined)
-      await openAddress(options, { ...plain, ...builtIn, inputs: [], atUs: 0 }, report);
+      await openRun(options, { ...plain, ...builtIn, inputs: [], atUs: 0 }, report);
     return false;
   };
   if (code === undefined && isExampleProject(address.scenario)) {
     const examples = await tryLoadCode(() => import("../../host/diagnosis/examples.ts"));
     if (!examples.ok) return isAccepted(examples);
     const example = { ...address, ...examples.value.exampleRun(address.scenario) };
-    return openAddress(options, example, report, { isPlaying, onRefused });
+    return openRun(options, example, report, { isPlaying, onRefused });
   }
   if (referencesIn(address.parameters).some((reference) => storedBytes(reference) === undefined)) {
     const files = await tryLoadCode(() => import("./missing-files.ts"));
@@ -69,7 +88,7 @@ export async function openAddress(
   for (const reference of programsIn(address.parameters)) {
     if (isApproved(reference) || (reference !== code && (await approveIfKnown(reference)))) continue;
     await showAnother();
-    if (!(await askToRun(uiStore, reference))) return false;
+    if (!(await askToRun(uiStore, reference, address))) return false;
   }
   const { lens, selection, runId } = address;
   const isSaved = runId !== undefined && isRunSaved(runId);
@@ -171,14 +190,15 @@ async function approveIfKnown(lab: string): Promise<boolean> {
   return isApproved(lab);
 }
 
-/** Shows the code in the editor, and waits for the user's decision. */
-function askToRun(uiStore: UiStore, reference: string): Promise<boolean> {
+/** Shows the code in the editor or the Playground, and waits for the user's decision. */
+function askToRun(uiStore: UiStore, reference: string, { inputs }: Address): Promise<boolean> {
+  const entries = inputs.flatMap(({ action }) => (action.kind === "console" ? String(action.text) : []));
   return new Promise((resolve) => {
     const decide = (isWanted: boolean): void => {
       if (isWanted) approveCode(reference);
       uiStore.setState({ codeOffer: null });
       resolve(isWanted);
     };
-    uiStore.setState({ editorOpen: true, codeOffer: { reference, decide } });
+    uiStore.setState({ editorOpen: !isSessionRun({ code: reference }), codeOffer: { reference, entries, decide } });
   });
 }

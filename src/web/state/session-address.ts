@@ -11,10 +11,12 @@
  * - A refused link is never overwritten: the next address gets an entry of its own.
  */
 
+import { isSessionRun } from "../../host/session-file.ts";
+import { fileNameOf } from "../../engine/world/attachments.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { defaultsOf, withEditionNumber } from "../../engine/world/edition.ts";
-import { programsIn } from "../../host/user-code.ts";
+import { codeIn, programsIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { firstPageOf, PAGE_ENTRIES } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
@@ -77,7 +79,7 @@ export interface AddressFollower {
   readonly stop: () => void;
 }
 
-const PLACES = ["lens", "labs", "course"] as const;
+const PLACES = ["lens", "labs", "course", "playground"] as const;
 const IN_ADDRESS = [...PLACES, "selection", "lesson", "carried"] as const;
 
 /** A reload does not start the demo again, so the address of its run opens the whole dashboard, at normal speed. */
@@ -155,9 +157,9 @@ export function followAddress(options: SessionOptions): AddressFollower {
   };
 }
 
-/** The labs and the course have links that say nothing of the run behind them. */
-export function isCovered({ labs, course }: Pick<Address, "labs" | "course"> | UiState): boolean {
-  return Boolean(labs ?? course);
+/** The labs, the course and a Playground without a run have links that say nothing of the run behind them. */
+export function isCovered({ labs, course, playground }: Pick<Address, "labs" | "course" | "playground"> | UiState): boolean {
+  return Boolean(labs ?? course ?? playground);
 }
 
 function linkedParamsOf({ lens, params }: UiState): readonly (readonly [name: string, value: string])[] {
@@ -170,7 +172,7 @@ const offerOf = ({ codeOffer, lineOffer }: UiState): object | null => codeOffer 
 
 /** A link's code may be waiting for approval. An embed resets and reloads to its link, and its history is the host's. */
 function keepsItsLink(state: UiState): boolean {
-  return offerOf(state) !== null || state.display.frame === "embed";
+  return offerOf(state) !== null || state.playground === "opening" || state.display.frame === "embed";
 }
 
 /** Features count, because they change the defaults of other parameters. */
@@ -209,7 +211,15 @@ function isElsewhere(one: Address, other: Address): boolean {
     return !one.course || !other.course || one.course.chapter !== other.course.chapter;
   // A lab file that waited for approval is not a place to return to.
   if (one.labs || other.labs) return other.labs?.file === undefined && one.labs?.id !== other.labs?.id;
-  return one.lens !== other.lens || !isSameRun(one, other);
+  // Back to a file that starts by itself would lead forward again.
+  if (one.playground || other.playground) return !other.playground;
+  return one.lens !== other.lens || !(isSameRun(one, other) || isSameFile(one, other));
+}
+
+/** Whether both are runs of one file of the Playground, whose editor has its own undo. */
+function isSameFile(one: Address, other: Address): boolean {
+  const nameOf = ({ parameters }: Address): string => fileNameOf(codeIn(parameters) ?? "");
+  return isSessionRun(one.parameters) && nameOf(one) === nameOf(other);
 }
 
 export function isSameRun(one: Address, other: Address): boolean {
@@ -274,14 +284,15 @@ export function linkToNow(options: SessionOptions): string {
   const address = withoutDefaults(shown, options);
   const state = options.runStore.getState();
   const atUs = exactNowUs(state) ?? address.atUs;
-  return withEndCheck(writeAddress({ ...address, atUs }, state.engineVersion ?? undefined));
+  const hash = writeAddress({ ...address, atUs }, state.engineVersion ?? undefined);
+  return address.playground ? hash : withEndCheck(hash);
 }
 
 /** The address of what is on the screen; the moment belongs to it only while the run is paused. */
 export function currentAddress(options: SessionOptions, ui = options.uiStore.getState()): Address {
   const { client, runStore } = options;
   const { assigns, scenarios, scrub } = runStore.getState();
-  const { lens, selection, display, lesson, labs, course, carried } = ui;
+  const { lens, selection, display, lesson, labs, course, playground, carried } = ui;
   const ids = scenarios.map((scenario) => scenario.id);
   const { run } = assigns;
   if (run === undefined) return readAddress(options, ids).address;
@@ -293,6 +304,7 @@ export function currentAddress(options: SessionOptions, ui = options.uiStore.get
     ...(lesson !== null && { lesson }),
     ...(labs !== null && { labs }),
     ...(course !== null && { course }),
+    ...(playground === "draft" && { playground }),
     ...(carried !== NOTHING_CARRIED && { carried }),
     scenario: run.scenario,
     seed: run.seed,

@@ -10,6 +10,7 @@
  * - The address bar is written when page, selection, pause, step or intervention change, never per frame.
  */
 
+import { isSessionRun } from "../../host/session-file.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import type { InspectorAction } from "../../host/assigns/views.ts";
@@ -124,7 +125,7 @@ export function createSession(options: SessionOptions): Session {
         return session.openAddressBar();
       const { lens, selection } = address;
       applyViewParams(options, address);
-      const uncovered = uiStore.getState().course === null ? { labs: null } : standing(address);
+      const uncovered = uiStore.getState().course === null ? { labs: null, playground: null } : standing(address);
       await follower.catchUp(async () => uiStore.setState({ lens, selection, ...uncovered }));
     },
     openLink: show,
@@ -174,10 +175,10 @@ function openersOf(options: SessionOptions) {
     dismissRunProblems(uiStore);
     return openAddress(options, address, report, { isPlaying, onRefused: refuse });
   };
-  // Only a link to the course opens a run behind it.
-  const show: typeof open = (...request) => {
+  // Only a link to the course or the Playground opens a run behind it.
+  const show: typeof open = ({ playground: _left, ...address }, ...request) => {
     uiStore.setState({ course: null });
-    return open(...request);
+    return open(address, ...request);
   };
   const openRunOfBar = async (refuse: () => void): Promise<void> => {
     const link = readBar(options);
@@ -301,20 +302,22 @@ function addressOfFreshRun({ parameters, defects, viewParams, ...now }: Address,
  * The UI state that is independent of the run. It is applied at once, because a run takes a while to open and a lesson
  * answer given meanwhile must not be overwritten.
  */
-function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs" | "course" | "carried"> {
+function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs" | "course" | "playground" | "carried"> {
   const {
     display = WHOLE_PAGE,
     lesson = null,
     labs = null,
     course = null,
+    playground = null,
     carried = NOTHING_CARRIED,
   } = address;
-  return { display, lesson, labs, course, carried };
+  return { display, lesson, labs, course, playground, carried };
 }
 
 /** The features of a user's code are not known before it has run, so its page stays. */
 function pageThatApplies({ scenario, parameters, lens }: Address): PageId {
   if (isLabRun(parameters)) return "lab";
+  if (isSessionRun(parameters)) return "supervision";
   const added = String(parameters?.["with" satisfies keyof PlatformParameters] ?? "").match(/[\w-]+/g);
   const pages = pagesOf({ scenario, features: added?.map((id) => ({ id })) });
   return pages.includes(lens) || codeIn(parameters) !== undefined ? lens : firstPageOf(scenario);

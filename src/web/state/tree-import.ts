@@ -16,6 +16,7 @@ export async function importTree(session: Session, items: readonly Item[]): Prom
   if (isLocked(uiStore, "scenario")) return;
   if (runStore.getState().assigns.run?.scenario !== TREE_SCENARIO)
     await session.openRun({ scenario: TREE_SCENARIO, parameters: {} });
+  uiStore.setState({ playground: null });
   setPage(uiStore, TREE_PAGE);
   treeFiles.setState({ items });
 }

@@ -49,6 +49,8 @@ export interface Explained {
 /** Code from a link or journal, which the editor shows until the user decides whether to run it. */
 export interface CodeOffer {
   readonly reference: string;
+  /** The run's console entries, which the Playground offers together with the code. */
+  readonly entries: readonly string[];
   readonly decide: (isApproved: boolean) => void;
 }
 
@@ -95,6 +97,11 @@ export interface UiState {
   readonly labs: LabPlace | null;
   /** The course, which is shown in place of the dashboard; null while it is closed. */
   readonly course: CoursePlace | null;
+  /**
+   * Why the Playground covers a run that is not its own: its open file has not started, or its run is on the way. The
+   * Playground is also shown while this is null, if the open run is an `iex -S mix` run.
+   */
+  readonly playground: "draft" | "opening" | null;
   /** Whether the teacher's panel (questions, answers, talks) is open. */
   readonly teachOpen: boolean;
   /** This tab presents a live class. */
@@ -141,6 +148,7 @@ export const INITIAL_UI: UiState = {
   lesson: null,
   labs: null,
   course: null,
+  playground: null,
   teachOpen: false,
   isClassLive: false,
   editorOpen: false,
@@ -192,6 +200,12 @@ export function toggleLessons(store: UiStore): void {
 
 export function toggleTeach(store: UiStore): void {
   store.setState({ teachOpen: !store.getState().teachOpen, breakOpen: false, lesson: null });
+}
+
+/** Closes the screens and panels that would cover or repeat the Playground. */
+export function showPlayground(store: UiStore, playground: UiState["playground"]): void {
+  const ofOtherRun = playground === "draft" && { selection: null, lesson: null, breakOpen: false, demoOpen: false };
+  store.setState({ playground, course: null, labs: null, editorOpen: false, consoleOpen: false, ...ofOtherRun });
 }
 
 /** Closing the console declines the lines that it offers. */

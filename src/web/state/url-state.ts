@@ -69,6 +69,8 @@ export interface Address {
   readonly labs?: LabPlace;
   /** Like `labs`. */
   readonly course?: CoursePlace;
+  /** The Playground with the user's last file. Once that runs, the address is the run's. */
+  readonly playground?: "draft" | undefined;
   /** Omitted when the link has no questions, talk or incident. */
   readonly carried?: Carried;
   /** The run to go on with, if it has been saved. It is never part of a link. */
@@ -115,6 +117,8 @@ export const LINK_LENGTH_MAX = 2_000;
  * The page adds further fields for lessons, class questions and talks. Questions travel in `ask`, which starts with
  * the lowest version that can hold them: 1, 2 with an introduction, 3 with an explanation, or 4 if “none of them” is correct.
  *
+ * `#/playground` opens the [Playground](docs/playground.md). A link that is copied there is a run's, with its code and entries.
+ *
  * `#/course/CHAPTER/SECTION` opens the course and `#/labs/ID` a lab; their later parts are optional. In a lab's link,
  * `?file=` carries a teacher's lab file in base64url. In the course's, it carries a teacher's chapter: the JSON object
  * `{ file, text }`, deflated, in base64url.
@@ -135,6 +139,7 @@ const READABLE_MAX = 6;
 export function writeAddress(address: Address, engineVersion?: string): string {
   if (address.labs !== undefined) return guardEnd(writeLabPlace(address.labs));
   if (address.course !== undefined) return writeCoursePlace(address.course);
+  if (address.playground !== undefined) return "#/playground";
   const parts = [`seed=${address.seed}`, `lens=${address.lens}`];
   if (engineVersion !== undefined) parts.unshift(`v=${encodeURIComponent(engineVersion)}`);
   if (address.selection !== null) parts.push(`sel=${writeTarget(address.selection)}`);
@@ -180,6 +185,8 @@ export function parseAddress(
   if (labs !== undefined) return { address: { ...fallback, ...BEHIND_SCREEN, labs }, problems };
   const course = parseCoursePlace(path, fields.get("file"));
   if (course !== undefined) return { address: { ...fallback, ...BEHIND_SCREEN, course }, problems };
+  if (/^\/playground\/?$/.test(path))
+    return { address: { ...fallback, ...BEHIND_SCREEN, ...readDisplay(fields, problems), playground: "draft" }, problems };
   // A user's code defines its own scenario.
   const own = /(?:^|;)code:/.test(fields.get("set") ?? "") ? [path.slice("/run/".length)] : [];
   const scenario = parseScenario(path, [...scenarios, ...own], fallback.scenario, problems);

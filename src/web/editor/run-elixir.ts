@@ -1,0 +1,104 @@
+/** Runs an Elixir draft as `iex -S mix` would. The shell shows such a run in the Playground. */
+
+import { readPastedTranscript } from "../../analysis/console/pasted-transcript.ts";
+import { filesOfBundle } from "../../elixir/project/bundle.ts";
+import { isTestBundle } from "../../elixir/project/files.ts";
+import { ok, type Result } from "../../engine/base/index.ts";
+import { attach } from "../../host/attachments/attach.ts";
+import { tryLoadCode } from "../../host/load-code.ts";
+import { approveCode } from "../../host/sandbox/approval.ts";
+import { prepareSandbox } from "../../host/sandbox/prepare.ts";
+import { isSessionRun } from "../../host/session-file.ts";
+import { CODE_PARAMETER, ELIXIR_APPLICATION, NEW_APPLICATION_RUN, type UserCode } from "../../host/user-code.ts";
+import { labIdIn } from "../../teaching/labs/host/lab-files.ts";
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
+import { approveLines } from "../state/approved-lines.ts";
+import { untilState } from "../state/arrival.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
+import type { TimedAction } from "../state/input-codec.ts";
+import type { Session } from "../state/session.ts";
+import { defaultAddress } from "../state/session-address.ts";
+import { isLocked } from "../state/ui-store.ts";
+import { openDraft } from "./drafts.ts";
+import { LOCKED, type RunResult, refusal, runDraft } from "./run-draft.ts";
+import { sessionCodeOf } from "./session-code.ts";
+
+export interface ElixirRun {
+  /** In place of those that the draft has itself. They count as approved. */
+  readonly entries?: readonly string[] | undefined;
+  readonly nodes?: number | undefined;
+  /** Called once the code has compiled. The run does not open if it answers false. */
+  readonly beforeOpening?: (code: string, entries: readonly string[]) => boolean;
+}
+
+const FIRST_NODE = "n1";
+
+/** A notebook's cells, or a transcript's entries. */
+async function entriesIn({ fileName, text }: UserCode): Promise<Result<readonly string[]>> {
+  if (!NOTEBOOK_ENDING.test(fileName))
+    return ok(readPastedTranscript(text)?.entries.map((entry) => entry.text) ?? []);
+  const cells = await tryLoadCode(() => import("../notebook/cell-entries.ts"));
+  return cells.ok ? ok(cells.value.entriesOfNotebook(text)) : cells;
+}
+
+/** Tests, a lab's solution and a voting policy have no console session. The editor stays beside their own pages. */
+async function runOwnScenario(session: Session, draft: UserCode): Promise<RunResult> {
+  const wasBeside = uiStore.getState().editorOpen;
+  const result = await runDraft(session, draft);
+  if (result.error === undefined && !wasBeside) {
+    openDraft(draft.fileName);
+    uiStore.setState({ editorOpen: true });
+  }
+  return result;
+}
+
+export async function runElixir(session: Session, draft: UserCode, options: ElixirRun = {}): Promise<RunResult> {
+  const reference = attach(draft.fileName, draft.text);
+  if (isLocked(uiStore, "scenario")) return { reference, error: LOCKED };
+  const { fileName, text } = sessionCodeOf(draft);
+  if (text === draft.text && (labIdIn(text) !== undefined || isTestBundle(filesOfBundle(draft.fileName, text))))
+    return runOwnScenario(session, draft);
+  const code = attach(fileName, text);
+  approveCode(code);
+  const loaded = await prepareSandbox({ [CODE_PARAMETER]: code });
+  if (!loaded.ok) return { reference, error: loaded.error };
+  if (loaded.value !== ELIXIR_APPLICATION) return runOwnScenario(session, draft);
+  const entries = options.entries ? ok(options.entries) : await entriesIn(draft);
+  if (!entries.ok) return { reference, error: entries.error };
+  // On a first visit, the run behind the Playground may still be opening.
+  await untilState(runStore, ({ opened }) => opened !== undefined).catch(() => undefined);
+  if (options.beforeOpening?.(code, entries.value) === false) return { reference };
+  return (await openSession(session, code, entries.value, options.nodes)) ? { reference } : refusal(reference);
+}
+
+async function openSession(
+  session: Session,
+  code: string,
+  entries: readonly string[],
+  nodes: number | undefined,
+): Promise<boolean> {
+  approveLines(entries);
+  // The console queues them.
+  const inputs = entries.map(
+    (text, index): TimedAction => ({ atUs: index + 1, action: { kind: "console", target: FIRST_NODE, text } }),
+  );
+  const { run } = runStore.getState().assigns;
+  const { lens, playground } = uiStore.getState();
+  const isRepeated = run !== undefined && playground === null && isSessionRun(run.parameters);
+  const address = {
+    ...defaultAddress([ELIXIR_APPLICATION]),
+    ...(isRepeated ? { seed: run.seed, lens } : { lens: "supervision" as const }),
+    parameters: { ...NEW_APPLICATION_RUN, ...(nodes !== undefined && { nodes }), [CODE_PARAMETER]: code },
+    inputs,
+  };
+  if (!(await session.openLink(address, true))) return false;
+  // The page reports a worker that fails meanwhile.
+  await untilState(
+    runStore,
+    ({ assigns, opened }) => assigns.timeline?.runId === opened?.id && assigns.run?.seekPercent === null,
+  ).then(
+    () => session.console.stepToAnswer(FIRST_NODE),
+    () => undefined,
+  );
+  return true;
+}

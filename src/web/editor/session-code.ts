@@ -1,0 +1,42 @@
+/**
+ * Converts between a draft and the code of its `iex -S mix` run.
+ *
+ * A notebook or a transcript is no Elixir source. Its text follows the code as a comment, so that links and journals carry it.
+ */
+
+import { readPastedTranscript } from "../../analysis/console/pasted-transcript.ts";
+import { decodeBytes } from "../../engine/base/index.ts";
+import { fileNameOf } from "../../engine/world/attachments.ts";
+import { storedBytes } from "../../host/attachments/store.ts";
+import { sessionFileName, sourceFileName } from "../../host/session-file.ts";
+import type { UserCode } from "../../host/user-code.ts";
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
+
+const NOTEBOOK_HEADING = "\n# Made from this notebook:\n";
+const TRANSCRIPT_HEADING = "\n# Made from this transcript:\n";
+const QUOTE = "#|";
+
+/** Elixir refuses the characters that change the direction of text, even in a comment. */
+const quoted = (text: string): string =>
+  QUOTE + text.replace(/[\u202a-\u202e\u2066-\u2069]/g, "").replace(/\r\n?|\n/g, `\n${QUOTE}`);
+
+export function sessionCodeOf({ fileName, text }: UserCode): UserCode {
+  const name = sessionFileName(fileName.replace(NOTEBOOK_ENDING, ".exs"));
+  if (NOTEBOOK_ENDING.test(fileName)) return { fileName: name, text: NOTEBOOK_HEADING + quoted(text) };
+  const source = readPastedTranscript(text)?.source;
+  // A link cannot carry an empty file.
+  return { fileName: name, text: source === undefined ? text || "\n" : source + TRANSCRIPT_HEADING + quoted(text) };
+}
+
+/** The user approves the draft, so a comment counts only if it gives exactly the code that would run. */
+export function draftOfSession(reference: string): UserCode {
+  const fileName = sourceFileName(fileNameOf(reference));
+  const text = decodeBytes(storedBytes(reference) ?? new Uint8Array());
+  const isNotebook = text.startsWith(NOTEBOOK_HEADING);
+  const comment = text.split(isNotebook ? NOTEBOOK_HEADING : TRANSCRIPT_HEADING).at(-1) ?? "";
+  const draft = {
+    fileName: isNotebook ? fileName.replace(/\.\w+$/, ".livemd") : fileName,
+    text: comment.slice(QUOTE.length).replaceAll(`\n${QUOTE}`, "\n"),
+  };
+  return comment !== text && sessionCodeOf(draft).text === text ? draft : { fileName, text };
+}

@@ -1,0 +1,128 @@
+/** The Playground's open file: its code with the mistakes at their lines, or its notebook. */
+
+import { type ReactNode, useMemo, useState } from "react";
+import { useStore } from "zustand";
+import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
+import { pluralize } from "../../engine/base/index.ts";
+import type { ConsoleLine } from "../../host/assigns/console.ts";
+import type { UserCode } from "../../host/user-code.ts";
+import { evaluateAtEnd } from "../console/give-input.ts";
+import { CodeView, type Place } from "../editor/code-view.tsx";
+import { draftStore, saveDraft, UNSAVED, useIsUnsaved } from "../editor/drafts.ts";
+import { FileChoice } from "../editor/elixir-bar.tsx";
+import { ELIXIR_LANGUAGE } from "../editor/elixir-language.ts";
+import { errorLinesOf, type Mark, whyOnlyTreeRuns } from "../editor/error-places.ts";
+import { ErrorText } from "../editor/error-text.tsx";
+import { FILE_LINE_NUMBERS } from "../editor/file-line-numbers.ts";
+import { Remedy } from "../editor/remedy.tsx";
+import { lazyComponent } from "../loading/lazy-component.tsx";
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { runStore, useRun } from "../state/hooks.ts";
+import type { EntryGroup } from "./entry-groups.ts";
+import { hashOfText, playgroundStore } from "./playground-store.ts";
+import { Toolbar } from "./toolbar.tsx";
+import { type Runs, runOpenFile } from "./use-runs.ts";
+
+const Notebook = lazyComponent(async () => (await import("../notebook/notebook.tsx")).Notebook, {
+  subject: "The notebook",
+});
+
+const LANGUAGE = [ELIXIR_LANGUAGE, FILE_LINE_NUMBERS];
+const NO_LINES: readonly ConsoleLine[] = [];
+
+interface CodeCardProps {
+  readonly runs: Runs;
+  readonly lines: readonly ConsoleLine[] | undefined;
+  readonly selected: EntryGroup | undefined;
+}
+
+export function CodeCard({ runs, lines = NO_LINES, selected }: CodeCardProps): ReactNode {
+  const session = useSession();
+  const { open: fileName, lastRun } = useStore(playgroundStore);
+  const text = useStore(draftStore, ({ files }) => files[fileName] ?? "");
+  const draft = useMemo(() => ({ fileName, text }), [fileName, text]);
+  const isEdited = useMemo(() => hashOfText(text), [text]) !== lastRun.textHash;
+  const isUnsaved = useIsUnsaved(fileName);
+  // An error belongs to the text that was run: after an edit its line may be wrong.
+  const error = runs.draft?.text === text ? runs.error : undefined;
+  const isNotebook = NOTEBOOK_ENDING.test(fileName);
+  const runEntries = async (entries: readonly string[]): Promise<void> => {
+    const node = runStore.getState().assigns.console?.node;
+    await (runs.isLive && node ? evaluateAtEnd(session, node, entries) : runOpenFile(session, { entries }));
+  };
+  const status = runs.isLive ? (isEdited ? "Edited" : "") : fileName;
+  return (
+    <section className="playground-card playground-code" aria-label="Code" data-notebook={isNotebook}>
+      <Toolbar draft={draft} status={runs.isStarting ? "Compiling…" : status} />
+      {isNotebook ? (
+        <div className="playground-notebook">
+          <Notebook key={fileName} {...{ fileName, text, lines, runEntries }} />
+        </div>
+      ) : (
+        <Source key={fileName} {...{ draft, error, selected }} isRunning={runs.isLive && !isEdited} />
+      )}
+      {(isUnsaved || (isNotebook && error)) && (
+        <p className="editor-error" role="alert">
+          {isUnsaved ? UNSAVED : error}
+        </p>
+      )}
+    </section>
+  );
+}
+
+interface SourceProps {
+  readonly draft: UserCode;
+  /** Why this text did not start. */
+  readonly error: string | undefined;
+  readonly selected: EntryGroup | undefined;
+  /** Whether this very text is the code of the open run. */
+  readonly isRunning: boolean;
+}
+
+function Source({ draft, error, selected, isRunning }: SourceProps): ReactNode {
+  const session = useSession();
+  const [place, setPlace] = useState<Place>();
+  const goTo = (line: number): void => setPlace({ line });
+  const notes = useRun((run) => (isRunning ? run.loadNotes : undefined)) ?? [];
+  const violation = useRun((run) => (isRunning ? run.invariants["application_runs"]?.violation?.text : undefined));
+  const errorLines = useMemo(() => (error === undefined ? [] : errorLinesOf(draft, error)), [draft, error]);
+  const raised = useRaised(draft, isRunning ? selected : undefined);
+  const marks = useMemo(() => (raised ? [raised] : errorLines.flatMap((line) => line.place ?? [])), [errorLines, raised]);
+  const lack = whyOnlyTreeRuns(error ?? [violation, ...notes].join("\n"));
+  return (
+    <>
+      <div className="editor-bar editor-project">
+        <FileChoice {...draft} goTo={goTo} />
+      </div>
+      <CodeView
+        text={draft.text}
+        label={`Code of ${draft.fileName}`}
+        language={LANGUAGE}
+        marks={marks}
+        place={place}
+        onChange={(changed) => saveDraft(draft.fileName, changed)}
+        onRun={() => void runOpenFile(session)}
+      />
+      {errorLines.length > 0 && <ErrorText lines={errorLines} goTo={goTo} />}
+      {notes.length > 0 && (
+        <details className="editor-output">
+          <summary>{pluralize(notes.length, "warning")}</summary>
+          <ErrorText lines={errorLinesOf(draft, notes.join("\n"))} goTo={goTo} />
+        </details>
+      )}
+      {lack !== undefined && (error ?? violation) && <Remedy draft={draft} lack={lack} isAlert={error === undefined} />}
+    </>
+  );
+}
+
+/** The line of the draft at which an entry, or a process that it reached, has raised. */
+function useRaised({ fileName, text }: UserCode, group: EntryGroup | undefined): Mark | undefined {
+  const report = group?.lines.find(({ place }) => place !== undefined);
+  const { file = "", line } = report?.place ?? {};
+  const note = report?.text.match(/\*\* \((?!EXIT|exit).*/)?.[0] ?? report?.text.trim().split("\n")[0] ?? "";
+  return useMemo(
+    () => (line === undefined ? undefined : { line: (fileOffsetsOf(fileName, text).get(file) ?? 0) + line, note }),
+    [fileName, text, file, line, note],
+  );
+}

@@ -1,0 +1,145 @@
+/** The Playground's console. Its entries can be selected, and it offers what to enter next. */
+
+import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef } from "react";
+import { useStore } from "zustand";
+import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
+import type { ConsoleAssigns } from "../../host/assigns/console.ts";
+import { consoleStore } from "../console/console-store.ts";
+import { evaluateAtEnd } from "../console/give-input.ts";
+import { handleConsoleKey } from "../console/console-keys.ts";
+import { LineReview, visible } from "../console/line-review.tsx";
+import { NodePicker } from "../console/node-picker.tsx";
+import { Prompt } from "../console/prompt.tsx";
+import { Status, useSpokenAnswer } from "../console/status.tsx";
+import { Line, Transcript } from "../console/transcript.tsx";
+import { useMessageCounts } from "../messages/use-exchanges.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { setPage } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import type { EntryGroup } from "./entry-groups.ts";
+import { playgroundStore, remember } from "./playground-store.ts";
+
+const PROMPT = "iex>";
+
+interface ConsoleCardProps {
+  readonly assigns: ConsoleAssigns;
+  readonly groups: readonly EntryGroup[];
+  readonly selected: EntryGroup | undefined;
+  readonly select: (group: EntryGroup) => void;
+}
+
+export function ConsoleCard(props: ConsoleCardProps): ReactNode {
+  const { assigns } = props;
+  const session = useSession();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const offer = useUi((state) => state.lineOffer);
+  const isAskedFor = useUi((state) => state.consoleOpen && state.lineOffer === null);
+  const { spoken, listen } = useSpokenAnswer(assigns);
+  // The console's key and menu entry lead here.
+  useEffect(() => {
+    if (!isAskedFor) return;
+    uiStore.setState({ consoleOpen: false });
+    field.current?.focus();
+  }, [isAskedFor]);
+  const run = (texts: readonly string[]): Promise<boolean> => {
+    listen();
+    return evaluateAtEnd(session, assigns.node, texts);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => handleConsoleKey(event, session, assigns, field.current);
+  if (offer !== null) return <WaitingEntries entries={[]} />;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveElementInteractions: it only sees the keys of the controls inside
+    <aside className="console playground-card" tabIndex={-1} aria-label="Console" onKeyDown={onKeyDown}>
+      <Transcript assigns={assigns}>
+        <Entries {...props} />
+      </Transcript>
+      <Status assigns={assigns} elixirNote="" field={field} />
+      <Suggestions {...{ assigns, field, run }} />
+      <Prompt field={field} node={assigns.node} label={PROMPT} isQuiet onRun={(text) => run(entriesOfPaste(text))}>
+        {assigns.nodes.length > 1 && <NodePicker assigns={assigns} />}
+      </Prompt>
+      <p className="visually-hidden" role="status">
+        {spoken}
+      </p>
+    </aside>
+  );
+}
+
+function Entries({ assigns: { node }, groups, selected, select }: ConsoleCardProps): ReactNode {
+  const counts = useMessageCounts();
+  const show = (group: EntryGroup): void => {
+    select(group);
+    setPage(uiStore, "supervision");
+  };
+  return groups.map((group) => {
+    const { id, entry, lines, isLater } = group;
+    const isSelected = entry !== undefined && group === selected;
+    return (
+      <div key={id} className="playground-entry" data-selected={isSelected} data-later={isLater}>
+        {entry && (
+          <button type="button" aria-pressed={isSelected} onClick={() => show(group)}>
+            <Line {...entry} prompt={PROMPT} isRemote={false} />
+            <span className="playground-count">{counts[id]}</span>
+          </button>
+        )}
+        {lines.map((line) => (
+          <Line key={line.id} {...line} isRemote={line.node !== node} />
+        ))}
+      </div>
+    );
+  });
+}
+
+interface SuggestionsProps {
+  readonly assigns: ConsoleAssigns;
+  readonly field: RefObject<HTMLTextAreaElement | null>;
+  readonly run: (texts: readonly string[]) => Promise<boolean>;
+}
+
+/** A suggestion may have placeholders for arguments, so it goes into the prompt. */
+function Suggestions({ assigns: { suggestions = [] }, field, run }: SuggestionsProps): ReactNode {
+  const earlier = useStore(playgroundStore, (state) => state.lastRun.earlier);
+  const isTyping = useStore(consoleStore, (state) => state.draft !== "");
+  const runAgain = async (): Promise<void> => {
+    field.current?.closest("aside")?.focus();
+    remember({ earlier: [] });
+    if (!(await run(earlier))) remember({ earlier });
+  };
+  const suggest = (draft: string): void => {
+    consoleStore.setState({ draft });
+    field.current?.focus();
+  };
+  if (isTyping || earlier.length + suggestions.length === 0) return null;
+  return (
+    <section className="playground-suggestions" aria-label="Suggestions">
+      {earlier.length > 0 && (
+        <Button hint={earlier.join("\n")} onPress={() => void runAgain()}>
+          {earlier.length === 1 ? "Run the entry again" : `Run the ${earlier.length} entries again`}
+        </Button>
+      )}
+      {suggestions.map((text) => (
+        <Button key={text} onPress={() => suggest(text)}>
+          <code>{text}</code>
+        </Button>
+      ))}
+    </section>
+  );
+}
+
+/** The console before its run: the entries that will follow the code, or lines that need an approval of their own. */
+export function WaitingEntries({ entries }: { readonly entries: readonly string[] }): ReactNode {
+  const offer = useUi((state) => state.lineOffer);
+  return (
+    <aside className="console playground-card" aria-label="Console" data-review={offer !== null}>
+      {offer !== null && <LineReview offer={offer} />}
+      {offer === null && entries.length > 0 && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
+        <section className="console-scroll playground-waiting" tabIndex={0} aria-label="Entries that will run">
+          <p className="console-hint">These entries run after the code:</p>
+          <pre>{entries.map((text) => `${PROMPT} ${visible(text)}`).join("\n")}</pre>
+        </section>
+      )}
+    </aside>
+  );
+}

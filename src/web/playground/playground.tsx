@@ -1,0 +1,121 @@
+/** The Playground: the editor and the console, beside the open page of their run. */
+
+import { type ComponentType, createContext, type ReactNode, use, useEffect, useMemo, useState } from "react";
+import { useStore } from "zustand";
+import type { ConsoleAssigns } from "../../host/assigns/console.ts";
+import { keepParts } from "../../host/keep-offline.ts";
+import { isSessionRun } from "../../host/session-file.ts";
+import { useConsoleView } from "../console/use-console-view.ts";
+import { EntryDiagram } from "../messages/entry-diagram.tsx";
+import type { PageProps } from "../page.ts";
+import { LivePicture } from "../pages/supervision/live-picture.tsx";
+import type { AnyPage } from "../pages/use-page.tsx";
+import { ConnectionPanel } from "../shell/connection-panel.tsx";
+import { onFileDrag } from "../shell/file-drop.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { usePausedRun } from "../shell/use-paused-run.ts";
+import { useUi } from "../state/hooks.ts";
+import { CodeCard } from "./code-card.tsx";
+import { ConsoleCard, WaitingEntries } from "./console-card.tsx";
+import { type EntryGroup, groupByEntry } from "./entry-groups.ts";
+import { playgroundStore } from "./playground-store.ts";
+import { Review } from "./review.tsx";
+import { useRuns } from "./use-runs.ts";
+import "../console/console.css";
+import "../editor/editor.css";
+import "./playground.css";
+
+interface PlaygroundProps {
+  /** The shell's open page. */
+  readonly Page: ComponentType<{ readonly replacement?: AnyPage | undefined }>;
+}
+
+/** The id of the entry whose messages are drawn. */
+const SelectedEntry = createContext<string | undefined>(undefined);
+
+export function Playground({ Page }: PlaygroundProps): ReactNode {
+  const session = useSession();
+  const runs = useRuns();
+  const { isLive } = runs;
+  const assigns = useConsoleView(false, isLive);
+  const { groups, selected, select } = useEntries(assigns);
+  const isPicture = useUi((state) => state.lens === "supervision");
+  const isOpening = useUi((state) => state.playground === "opening");
+  const offer = useUi(({ codeOffer }) => (codeOffer && isSessionRun({ code: codeOffer.reference }) ? codeOffer : null));
+  const lastRun = useStore(playgroundStore, (state) => state.lastRun);
+  // While a link opens, the open file is not yet the link's.
+  const isLinkOpening = isOpening && !runs.isStarting;
+  useEffect(() => keepParts("playground", "editor", "console"), []);
+  return (
+    <div
+      className="playground"
+      data-live={isLive}
+      // Before CodeMirror, which would insert the files as text.
+      onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}
+    >
+      <div className="playground-work">
+        {offer !== null && <Review key={offer.reference} offer={offer} />}
+        {offer === null && isLinkOpening && <div className="playground-card playground-code" />}
+        {!isLinkOpening && <CodeCard runs={runs} lines={assigns?.lines} selected={selected} />}
+        {assigns === undefined ? (
+          <WaitingEntries entries={offer?.entries ?? (isLinkOpening || lastRun.code !== "" ? [] : lastRun.entries)} />
+        ) : (
+          <ConsoleCard {...{ assigns, groups, selected, select }} />
+        )}
+      </div>
+      {isLive ? (
+        <SelectedEntry value={selected?.entry?.id}>
+          <Page replacement={isPicture ? (Pictures as AnyPage) : undefined} />
+        </SelectedEntry>
+      ) : (
+        <NoRun isStarting={offer === null && (isOpening || runs.isStarting === true)} />
+      )}
+    </div>
+  );
+}
+
+/** The newest entry is selected, until the user chooses another. The next entry ends that choice. */
+function useEntries(assigns: ConsoleAssigns | undefined) {
+  const { lines, laterLines } = assigns ?? {};
+  const groups = useMemo(() => groupByEntry(lines ?? [], laterLines ?? []), [lines, laterLines]);
+  const newest = groups.findLast(({ entry }) => entry?.status !== "queued");
+  const [choice, setChoice] = useState<{ readonly id: string; readonly newest: string | undefined }>();
+  if (assigns === undefined && choice !== undefined) setChoice(undefined);
+  const newestId = groups.at(-1)?.id;
+  const chosen = choice?.newest === newestId ? groups.find(({ id }) => id === choice?.id) : undefined;
+  const select = ({ id }: EntryGroup): void => setChoice({ id, newest: newestId });
+  return { groups, selected: chosen ?? (laterLines?.length ? groups.at(-1) : newest), select };
+}
+
+function Pictures(props: PageProps<"supervision">): ReactNode {
+  const entry = use(SelectedEntry);
+  return (
+    <div className="playground-pictures">
+      <LivePicture {...props} />
+      <section className="playground-card playground-messages" aria-label="Messages of the selected entry">
+        {entry === undefined ? (
+          <p className="playground-hint">Type Elixir into the console to see the messages that it causes.</p>
+        ) : (
+          <EntryDiagram entry={entry} />
+        )}
+      </section>
+    </div>
+  );
+}
+
+function NoRun({ isStarting }: { readonly isStarting: boolean }): ReactNode {
+  const isCovering = useUi(({ playground, codeOffer }) => playground === "draft" || codeOffer !== null);
+  return (
+    <main className="playground-card" id="page" tabIndex={-1} aria-label="Processes">
+      <p className="playground-hint" role="status">
+        {isStarting || !isCovering ? "Starting Elixir…" : "Run the code to see its processes and messages."}
+      </p>
+      {isCovering ? <PausedRun /> : <ConnectionPanel />}
+    </main>
+  );
+}
+
+function PausedRun(): null {
+  usePausedRun();
+  return null;
+}

@@ -1,0 +1,33 @@
+/** Shows the code of a link or journal until the user decides. One approval covers the entries listed below it too. */
+
+import { type ReactNode, useMemo } from "react";
+import { CodeView } from "../editor/code-view.tsx";
+import { ELIXIR_LANGUAGE } from "../editor/elixir-language.ts";
+import { draftOfSession } from "../editor/session-code.ts";
+import { approveLines } from "../state/approved-lines.ts";
+import type { CodeOffer } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import { openCode } from "./playground-store.ts";
+
+export function Review({ offer: { reference, entries, decide } }: { readonly offer: CodeOffer }): ReactNode {
+  const draft = useMemo(() => draftOfSession(reference), [reference]);
+  const approve = (): void => {
+    approveLines(entries);
+    decide(true);
+  };
+  return (
+    <section className="playground-card playground-code" aria-label="Code to approve">
+      <div className="editor-bar">
+        <Button variant="primary" onPress={approve}>
+          Run this code
+        </Button>
+        <Button onPress={() => openCode({ ...draft, entries })}>Edit without running</Button>
+      </div>
+      <p className="editor-note">
+        <span className="data">{draft.fileName}</span> would run in a sandbox without network or storage. Its results
+        are only as trustworthy as its author.
+      </p>
+      <CodeView text={draft.text} label={`Code of ${draft.fileName}`} language={ELIXIR_LANGUAGE} />
+    </section>
+  );
+}

@@ -1,0 +1,112 @@
+/** Starts the runs of the Playground's open file, and keeps that file in step with the open run. */
+
+import { useEffect, useEffectEvent } from "react";
+import { useStore } from "zustand";
+import { createStore } from "zustand/vanilla";
+import type { InputRecord } from "../../host/protocol.ts";
+import { codeIn, type UserCode } from "../../host/user-code.ts";
+import type { Runner } from "../editor/elixir-steps.ts";
+import { type ElixirRun, runElixir } from "../editor/run-elixir.ts";
+import { draftOfSession, sessionCodeOf } from "../editor/session-code.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { runStore, uiStore, useRunState, useUi } from "../state/hooks.ts";
+import { liveAssigns, type RunState } from "../state/run-store.ts";
+import type { Session } from "../state/session.ts";
+import {
+  entriesLeftOut,
+  followRun,
+  hashOfText,
+  openDraftOf,
+  openFirstExample,
+  playgroundStore,
+  remember,
+  startsByItself,
+} from "./playground-store.ts";
+
+interface Attempt {
+  readonly draft?: UserCode;
+  readonly isStarting?: boolean;
+  readonly error?: string | undefined;
+}
+
+/** The latest attempt to run a file. It outlasts the components, which an embed mounts twice. */
+const attemptStore = createStore<Attempt>(() => ({}));
+
+/** Runs the open file. A later attempt takes the place of one that is still compiling. */
+export async function attempt(session: Session, runner: Runner): Promise<void> {
+  const draft = openDraftOf();
+  if (draft === undefined) return;
+  attemptStore.setState({ draft, isStarting: true }, true);
+  const { error } = await runner(session, draft);
+  if (attemptStore.getState().draft === draft) attemptStore.setState({ draft, error }, true);
+}
+
+const modulesIn = (text: string): readonly string[] => text.match(/(?<=\bdefmodule )[\w.]+/g) ?? [];
+
+/** False for another program that was pasted over the file, and for a notebook or a transcript, which has its own entries. */
+function suitsEarlierEntries(draft: UserCode, earlierCode: string): boolean {
+  if (sessionCodeOf(draft).text !== draft.text) return false;
+  const [before, now] = [modulesIn(draftOfSession(earlierCode).text), modulesIn(draft.text)];
+  return before.length === 0 || before.some((name) => now.includes(name));
+}
+
+/** Run. Without options it keeps the number of nodes, and gives the entries that came with a file which has not run yet. */
+export function runOpenFile(session: Session, options: ElixirRun = {}): Promise<void> {
+  const { lastRun, openings } = playgroundStore.getState();
+  const { playground } = uiStore.getState();
+  const { code: shownCode } = runStore.getState();
+  const { nodes } = (playground === null && session.client.settings().parameters) || {};
+  const isStillWanted = (): boolean =>
+    playgroundStore.getState().openings === openings &&
+    uiStore.getState().course === null &&
+    uiStore.getState().playground === playground &&
+    runStore.getState().code === shownCode;
+  return attempt(session, (_, draft) =>
+    runElixir(session, draft, {
+      entries: lastRun.code === "" && lastRun.entries.length > 0 ? lastRun.entries : undefined,
+      nodes: nodes === undefined ? undefined : Number(nodes),
+      ...options,
+      beforeOpening(code, entries) {
+        if (!isStillWanted()) return false;
+        const earlier = suitsEarlierEntries(draft, lastRun.code) ? entriesLeftOut(lastRun, entries) : [];
+        remember({ code, textHash: hashOfText(draft.text), entries, earlier });
+        return true;
+      },
+    }),
+  );
+}
+
+/** Undefined until the first frame of the run that was opened last. */
+function inputsOf(state: RunState): readonly InputRecord[] | undefined {
+  const { timeline } = liveAssigns(state);
+  return timeline?.runId === state.opened?.id ? timeline?.inputs : undefined;
+}
+
+export interface Runs extends Attempt {
+  /** Whether the views show a run of the open file. */
+  readonly isLive: boolean;
+}
+
+export function useRuns(): Runs {
+  const session = useSession();
+  const place = useUi((state) => state.playground);
+  const code = useRunState((state) => state.code);
+  const inputs = useRunState(inputsOf);
+  const hasFrame = useRunState(({ assigns }) => codeIn(assigns.run?.parameters) === code);
+  const openings = useStore(playgroundStore, (state) => state.openings);
+  const begin = useEffectEvent((_opening: number): void => {
+    const { entries } = playgroundStore.getState().lastRun;
+    if (openDraftOf() === undefined) openFirstExample();
+    else if (startsByItself()) void runOpenFile(session, entries.length > 0 ? { entries } : {});
+  });
+  useEffect(() => {
+    if (place === "draft") begin(openings);
+  }, [place, openings]);
+  useEffect(() => {
+    if (place !== null || code === undefined) return;
+    followRun(code);
+    const entries = inputs?.flatMap(({ action }) => (action.kind === "console" ? action.text : []));
+    if (entries !== undefined) remember({ entries });
+  }, [place, code, inputs]);
+  return { ...useStore(attemptStore), isLive: place === null && hasFrame };
+}
