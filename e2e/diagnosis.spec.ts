@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { dropPath } from "./drop.ts";
+import { diagnose, dropPath } from "./drop.ts";
 import { waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, openPaused, pressToPlay, seek } from "./virtual-time.ts";
@@ -18,9 +18,9 @@ async function dropProject(page: Page, folder: string): Promise<void> {
   await openPaused(page, START);
   await expect(outcome(page)).toBeVisible();
   await dropPath(page, folder, { x: 400, y: 300 });
-  await expect(button(page, "Run and diagnose")).toBeVisible();
+  await expect(button(page, /^Run$/)).toBeVisible();
   await expect(page.locator("iframe[title=Sandbox]")).toHaveCount(0);
-  await button(page, "Run and diagnose").click();
+  await diagnose(page);
 }
 
 function writeProject(folder: string, files: Readonly<Record<string, string>>): string {

@@ -12,3 +12,9 @@ export async function dropPath(
   for (const type of ["dragEnter", "dragOver", "drop"] as const)
     await browser.send("Input.dispatchDragEvent", { type, ...at, data });
 }
+
+/** Diagnoses the project that is open in the Playground. */
+export async function diagnose(page: Page): Promise<void> {
+  await page.getByRole("region", { name: "Code" }).getByRole("button", { name: "More" }).click();
+  await page.getByRole("menuitem", { name: /^Diagnose/ }).click();
+}

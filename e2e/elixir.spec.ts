@@ -50,7 +50,8 @@ test(
       );
     await expect(editor(page).getByRole("textbox", { name: "Code of pasted.ex" })).toBeFocused();
     await expect(editor(page).getByRole("combobox")).not.toContainText("Edited");
-    await run(page);
+    await editor(page).getByRole("button", { name: "More" }).click();
+    await page.getByRole("menuitem", { name: /^Run on a cluster/ }).click();
     await isRunning(page);
     expect(fetched).not.toEqual([]);
     expect((await seek(page, 1)).hash).toBe(hash);
@@ -65,17 +66,22 @@ test(
   },
 );
 
-test("the gallery leads to a template, and a dropped project shows each unsupported call", async ({
+test("the gallery leads to the Playground, which runs a template, and a dropped project shows each unsupported call", async ({
   page,
 }, info) => {
+  const playground = page.locator(".playground");
+  await withoutTypeChecker(page);
   await openPaused(page, START);
   await page.getByRole("button", { name: /^Scenario: / }).click();
   await page.getByRole("button", { name: "Run my Elixir code" }).click();
+  await expect(page.getByRole("main")).toContainText("Chat.Archive");
+  await openTool(page, "Edit code");
+  await editor(page).getByRole("button", { name: "Elixir" }).click();
   await run(page);
-  await isRunning(page);
+  await expect(playground.getByRole("textbox", { name: "Code of supervised-app.ex" })).toBeVisible();
   await seek(page, 1);
   await expect(page.getByRole("main")).toContainText("Shop.Cache");
-  await advanceUntil(editor(page).locator(".editor-output"), { text: /n2: .*the cache is empty/ });
+  await advanceUntil(playground.locator(".console"), { text: /the cache is empty/ });
 
   const folder = info.outputPath("notes");
   const files = {
@@ -89,17 +95,19 @@ test("the gallery leads to a template, and a dropped project shows each unsuppor
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   }
-  const box = await editor(page).locator(".editor-code").boundingBox();
+  const box = await playground.locator(".editor-code").boundingBox();
   await dropPath(page, folder, { x: (box?.x ?? 0) + 200, y: (box?.y ?? 0) + 50 });
-  const code = editor(page).getByRole("textbox", { name: "Code of notes.ex" });
+  const code = playground.getByRole("textbox", { name: "Code of notes.ex" });
   await expect(code).toContainText("# ==> lib/b.ex <==");
   await expect(code).not.toContainText("never read");
-  await run(page);
-  await expect(editor(page).getByRole("alert")).toContainText("lib/b.ex:3: :gen_tcp.close/1");
+  await playground.getByRole("button", { name: "More" }).click();
+  await page.getByRole("menuitem", { name: /^Run on a cluster/ }).click();
+  await expect(playground.getByRole("alert")).toContainText("lib/b.ex:3: :gen_tcp.close/1");
   await expect(page.locator(".editor-error-line")).toHaveText([/Port\.open/, /:gen_tcp\.close/]);
-  await editor(page).getByRole("button", { name: "lib/b.ex:3" }).click();
+  await playground.getByRole("button", { name: "lib/b.ex:3" }).click();
   await expect(page.locator(".cm-activeLine")).toContainText(":gen_tcp.close");
-  expect(await axeFindings(page, ".editor")).toEqual([]);
-  await editor(page).getByRole("button", { name: "Import only its supervision tree" }).click();
+  expect(await axeFindings(page, ".playground")).toEqual([]);
+  await playground.getByRole("button", { name: "More" }).click();
+  await page.getByRole("menuitem", { name: /^Import only its supervision tree/ }).click();
   await expect(page.getByRole("main")).toContainText("Notes.Repo");
 });

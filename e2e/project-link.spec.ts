@@ -3,7 +3,7 @@
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "playwright/test";
-import { dropPath } from "./drop.ts";
+import { diagnose, dropPath } from "./drop.ts";
 import { test } from "./test.ts";
 import { openPaused } from "./virtual-time.ts";
 
@@ -22,7 +22,7 @@ test("a project's link leaves out an unread file, and opens on the same diagnosi
   await openPaused(page, "#/run/supervision-basics?t=0.1&lang=en");
   await expect(page.locator("main .topic-outcome")).toBeVisible();
   await dropPath(page, folder, { x: 400, y: 300 });
-  await page.getByRole("button", { name: "Run and diagnose" }).click();
+  await diagnose(page);
   await expect(page.locator("main .topic-outcome")).toContainText(FINDINGS);
   await expect(page).toHaveURL(/elixir-application/);
   expect(page.url()).not.toContain("file=");

@@ -3,7 +3,7 @@
 import { cpSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
-import { dropPath } from "./drop.ts";
+import { diagnose, dropPath } from "./drop.ts";
 import { goTo } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
@@ -49,7 +49,7 @@ test("a user's Elixir project has lanes in its sandbox", async ({ page }, info) 
   await openPaused(page, "#/run/supervision-basics?t=0.1&lens=ownership");
   await expect(cards(page)).toBeVisible();
   await dropPath(page, info.outputPath("store"), { x: 400, y: 300 });
-  await page.getByRole("button", { name: "Run and diagnose" }).click();
+  await diagnose(page);
   await expect(page.getByRole("main", { name: "Diagnosis page" })).toBeVisible();
   await goTo(page, "Registry");
   await advance(page, 1);

@@ -24,3 +24,10 @@ export function otherLanguageOf(fileName: string, text: string): Language | unde
   const found = SIGNS.find(([, sign]) => sign.test(text))?.[0];
   return found === languageOf(fileName) ? undefined : found;
 }
+
+/** Whether Elixir source is a rule for the agents' votes: `vote` gives their decisions, and the code has no processes. */
+export function isVotingPolicy(text: string): boolean {
+  const code = text.replace(/^[ \t]*#.*/gm, "");
+  const hasProcesses = /\b(GenServer|Supervisor|Agent\.\w|spawn|send\(|receive do)/.test(code);
+  return /\bdef vote\(/.test(code) && /[:"](accept|reject|abstain)\b/.test(code) && !hasProcesses;
+}

@@ -50,15 +50,20 @@ async function readCode(items: readonly Item[]): Promise<Result<UserCode>> {
   if (items.length > 1) return err("only Elixir code can have several files");
   const file = await item.file().catch(() => undefined);
   if (file !== undefined && /\.zip$/i.test(item.name)) return readZip(file);
-  const tooLarge = NOTEBOOK_ENDING.test(item.name) && whyNotebookTooLarge(item.name, file?.size ?? 0);
-  if (tooLarge) return err(tooLarge);
   if ((file?.size ?? 0) > INPUT_LIMITS.bytes) return err(`it is larger than ${INPUT_LIMITS.bytes / 1e6} MB`);
   const bytes = await file?.arrayBuffer().catch(() => undefined);
   if (bytes === undefined) return err("it cannot be read");
-  return ok({ fileName: item.name, text: decodeBytes(new Uint8Array(bytes)) });
+  return ok({ fileName: item.name.replace(NOTEBOOK_ENDING, ".livemd"), text: decodeBytes(new Uint8Array(bytes)) });
+}
+
+async function whyTooLarge(item: Item | undefined): Promise<string | undefined> {
+  if (item === undefined || "list" in item || !NOTEBOOK_ENDING.test(item.name)) return undefined;
+  return whyNotebookTooLarge(item.name, (await item.file().catch(() => undefined))?.size ?? 0);
 }
 
 export async function openItems(items: readonly Item[]): Promise<void> {
+  const tooLarge = await whyTooLarge(items[0]);
+  if (tooLarge !== undefined) return addNotice(uiStore, "problem", tooLarge);
   const code = await readCode(items);
   if (!code.ok) {
     const what = items.length === 1 ? `${items[0]?.name} was` : "The files were";

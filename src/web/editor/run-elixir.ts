@@ -1,8 +1,7 @@
 /** Runs an Elixir draft as `iex -S mix` would. The shell shows such a run in the Playground. */
 
+import { isVotingPolicy } from "./languages.ts";
 import { readPastedTranscript } from "../../analysis/console/pasted-transcript.ts";
-import { filesOfBundle } from "../../elixir/project/bundle.ts";
-import { isTestBundle } from "../../elixir/project/files.ts";
 import { ok, type Result } from "../../engine/base/index.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
@@ -56,7 +55,7 @@ export async function runElixir(session: Session, draft: UserCode, options: Elix
   const reference = attach(draft.fileName, draft.text);
   if (isLocked(uiStore, "scenario")) return { reference, error: LOCKED };
   const { fileName, text } = sessionCodeOf(draft);
-  if (text === draft.text && (labIdIn(text) !== undefined || isTestBundle(filesOfBundle(draft.fileName, text))))
+  if (text === draft.text && (labIdIn(text) !== undefined || isVotingPolicy(text)))
     return runOwnScenario(session, draft);
   const code = attach(fileName, text);
   approveCode(code);

@@ -18,7 +18,7 @@ const QUOTE = "#|";
 
 /** Elixir refuses the characters that change the direction of text, even in a comment. */
 const quoted = (text: string): string =>
-  QUOTE + text.replace(/[\u202a-\u202e\u2066-\u2069]/g, "").replace(/\r\n?|\n/g, `\n${QUOTE}`);
+  QUOTE + text.replace(/[\u202a-\u202e\u2066-\u2069]/g, "").replace(/\r\n?|[\n\u2028\u2029]/g, `\n${QUOTE}`);
 
 export function sessionCodeOf({ fileName, text }: UserCode): UserCode {
   const name = sessionFileName(fileName.replace(NOTEBOOK_ENDING, ".exs"));

@@ -1,5 +1,6 @@
 /** Sends dropped files where they belong: chapters to the course, code to the Playground, the editor or the tree import, and a table or a model to the data dialog. */
 
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { decodeBytes } from "../../engine/base/index.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../teaching/course/model/chapter-file.ts";
 import { withCode } from "../loading/retry.ts";
@@ -16,7 +17,7 @@ import { withEditor } from "./open-editor.ts";
 
 export type Dropped = FileSystemEntry | File;
 
-const CODE = /\.(exs?|erl|m?[tj]s|py|livemd|zip)$/i;
+const CODE = /\.(exs?|erl|m?[tj]s|py|zip)$/i;
 
 const TREE = /\.(exs?|erl|json)$/i;
 
@@ -77,6 +78,12 @@ export async function takeFiles(
   dropped: readonly Dropped[],
   files: readonly File[],
 ): Promise<readonly File[]> {
+  // Before the others, because its name may end as a chapter's or a table's does.
+  const notebook = files.find(({ name }) => NOTEBOOK_ENDING.test(name));
+  if (notebook !== undefined && !files.some(({ name }) => CODE.test(name))) {
+    await withEditor((editor) => editor.openItems([itemOfEntry(notebook)]));
+    return [];
+  }
   // On the dashboard, a single text file is a table.
   const mayBeList = files.length > 1 || uiStore.getState().course !== null;
   const isOfCourse = ({ name }: File): boolean =>

@@ -1,0 +1,56 @@
+// @vitest-environment happy-dom
+import { expect, test } from "vitest";
+import { attach } from "../../host/attachments/attach.ts";
+import { draftStore, saveDraft } from "../editor/drafts.ts";
+import { FIRST_EXAMPLE } from "./examples.ts";
+import { entriesLeftOut, followRun, openCode, openDraftOf, openFile, openFirstExample, playgroundStore, remember, startsByItself } from "./playground-store.ts";
+
+test("neither an example nor a link replaces the user's code, or its entries", () => {
+  openFirstExample();
+  saveDraft("chat.exs", "mine");
+  remember({ entries: ["my entry"] });
+  openFirstExample();
+  expect(openDraftOf()).toEqual({ fileName: "chat-2.exs", text: FIRST_EXAMPLE.text });
+  followRun(attach("chat.iex.exs", "theirs"));
+  expect(openDraftOf()).toEqual({ fileName: "chat-3.exs", text: "theirs" });
+  openFile("chat.exs");
+  expect(openDraftOf()?.text).toBe("mine");
+  expect(playgroundStore.getState().lastRun.entries).toEqual(["my entry"]);
+});
+
+test("a draft that another tab has written is not replaced either", () => {
+  localStorage.setItem("mabeam.code.draft.tab.exs", "of the other tab");
+  openCode({ fileName: "tab.exs", text: "new" });
+  expect(localStorage.getItem("mabeam.code.draft.tab.exs")).toBe("of the other tab");
+});
+
+test("a run that opens again finds its file with the edits made since", () => {
+  const code = attach("again.iex.exs", "1");
+  followRun(code);
+  saveDraft("again.exs", "2");
+  openFirstExample();
+  followRun(code);
+  expect(openDraftOf()).toEqual({ fileName: "again.exs", text: "2" });
+  expect(draftStore.getState().files).not.toHaveProperty(["again-2.exs"]);
+});
+
+test("only a trusted or already run text starts by itself, and never with foreign entries", () => {
+  const code = { fileName: "start.exs", text: "1" };
+  openCode(code);
+  expect(startsByItself()).toBe(false);
+  openCode({ ...code, isTrusted: true });
+  expect(startsByItself()).toBe(true);
+  openCode({ ...code, entries: ["foreign"] });
+  expect(startsByItself()).toBe(false);
+  openCode({ ...code, isTrusted: true });
+  expect(playgroundStore.getState().lastRun).toMatchObject({ entries: [], earlier: [] });
+  saveDraft("start.exs", "2");
+  expect(startsByItself()).toBe(false);
+});
+
+test("the entries to run again outlast a Run without any, and leave out those that ran", () => {
+  const run = { code: "", textHash: "", entries: ["a", "b"], earlier: ["old"] };
+  expect(entriesLeftOut(run, [])).toEqual(["a", "b"]);
+  expect(entriesLeftOut(run, ["a"])).toEqual(["b"]);
+  expect(entriesLeftOut({ ...run, entries: [] }, [])).toEqual(["old"]);
+});
