@@ -42,7 +42,9 @@ async function openExample(page: Page): Promise<void> {
   await expect(answer(page)).toHaveText("1");
 }
 
-test("a pasted server is repaired at its line, and outlasts a reload and an example", { tag: "@gate" }, async ({ page }) => {
+test("a pasted server is repaired at its line, and outlasts a reload and an example", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openExample(page);
   await expect(page.getByRole("main")).toContainText('Chat.Room "garden"');
   await expect(page.locator(".playground-messages")).toContainText('{:store, "hi"}');
@@ -69,7 +71,10 @@ test("a pasted server is repaired at its line, and outlasts a reload and an exam
   await expect(code(page)).toContainText("# not run");
 });
 
-test("a link and an embed show code and entries, and run them after one approval", async ({ page, browser }) => {
+test("a link and an embed show code and entries, and run them after one approval", async ({
+  page,
+  browser,
+}) => {
   await openExample(page);
   const hash = await inPage<string>(page, "session.linkHash()");
   expect(hash).toMatch(/&needs=\d/);
@@ -78,7 +83,9 @@ test("a link and an embed show code and entries, and run them after one approval
     await holdRuns(other);
     await other.goto(new URL(link, page.url()).href);
     await expect(code(other)).toContainText("defmodule Chat.Room");
-    await expect(other.getByRole("region", { name: "Entries that will run" })).toContainText("Chat.start_link()");
+    await expect(other.getByRole("region", { name: "Entries that will run" })).toContainText(
+      "Chat.start_link()",
+    );
     await expect(other.locator("iframe[title=Sandbox]")).toHaveCount(0);
     await button(other, "Run this code").click();
     await expect(answer(other)).toHaveText("1");
@@ -88,7 +95,9 @@ test("a link and an embed show code and entries, and run them after one approval
   }
 });
 
-test("a dropped notebook waits for Run, also after a reload, and Back leaves the Playground", async ({ page }, info) => {
+test("a dropped notebook waits for Run, also after a reload, and Back leaves the Playground", async ({
+  page,
+}, info) => {
   const cells = ["x = 6", 'raise "no"', "x * 7"].map((cell) => `\`\`\`elixir\n${cell}\n\`\`\`\n`);
   writeFileSync(info.outputPath("lesson.livemd"), `# A lesson\n\n${cells.join("\n")}`);
   await openPaused(page, "#/run/supervision-basics?t=0.1");

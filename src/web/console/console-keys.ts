@@ -4,13 +4,17 @@ import type { ConsoleAssigns } from "../../host/assigns/console.ts";
 import type { Session } from "../state/session.ts";
 import { interrupt } from "./give-input.ts";
 
-export function handleConsoleKey(event: KeyboardEvent, session: Session, assigns: ConsoleAssigns | undefined, field: HTMLTextAreaElement | null): void {
-    const { key, ctrlKey, metaKey, target } = event;
-    const isCopying =
-      getSelection()?.toString() !== "" || field?.selectionStart !== field?.selectionEnd;
-    if (key === "c" && ctrlKey && !isCopying && assigns?.isWaiting) void interrupt(session, assigns.node);
-    // Text that is typed beside the field goes into it, and is no shortcut: K would kill a process.
-    if (!/^\S$/u.test(key) || ctrlKey || metaKey || target instanceof HTMLSelectElement) return;
-    event.stopPropagation();
-    field?.focus();
-  }
+export function handleConsoleKey(
+  event: KeyboardEvent,
+  session: Session,
+  assigns: ConsoleAssigns | undefined,
+  field: HTMLTextAreaElement | null,
+): void {
+  const { key, ctrlKey, metaKey, target } = event;
+  const isCopying = getSelection()?.toString() !== "" || field?.selectionStart !== field?.selectionEnd;
+  if (key === "c" && ctrlKey && !isCopying && assigns?.isWaiting) void interrupt(session, assigns.node);
+  // Text that is typed beside the field goes into it, and is no shortcut: K would kill a process.
+  if (!/^\S$/u.test(key) || ctrlKey || metaKey || target instanceof HTMLSelectElement) return;
+  event.stopPropagation();
+  field?.focus();
+}

@@ -1,7 +1,5 @@
 /** The Elixir console beside the dashboard. While lines from a link, journal or plan wait for approval, it shows those instead. */
-import { handleConsoleKey } from "./console-keys.ts";
-import { NodePicker } from "./node-picker.tsx";
-import { useConsoleView } from "./use-console-view.ts";
+
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
 import type { ConsoleAssigns } from "../../host/assigns/console.ts";
 import { keepParts } from "../../host/keep-offline.ts";
@@ -11,11 +9,14 @@ import { toggleConsole } from "../state/ui-store.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { usePanelFocus } from "../widgets/panel-focus.ts";
+import { handleConsoleKey } from "./console-keys.ts";
 import { evaluate } from "./give-input.ts";
 import { LineReview } from "./line-review.tsx";
+import { NodePicker } from "./node-picker.tsx";
 import { Prompt } from "./prompt.tsx";
 import { Status, useElixir, useSpokenAnswer } from "./status.tsx";
 import { promptText, Transcript } from "./transcript.tsx";
+import { useConsoleView } from "./use-console-view.ts";
 import "./console.css";
 
 const close = (): void => toggleConsole(uiStore);
@@ -85,11 +86,15 @@ function Shell({ assigns, field, onEntry }: ShellProps): ReactNode {
     <>
       <Transcript assigns={assigns} onExample={runExample} />
       <Status assigns={assigns} elixirNote={elixir.note} field={field} />
-      <Prompt field={field} node={assigns.node} label={promptText(assigns.node, assigns.nextNumber)} onRun={run} />
+      <Prompt
+        field={field}
+        node={assigns.node}
+        label={promptText(assigns.node, assigns.nextNumber)}
+        onRun={run}
+      />
       <p className="visually-hidden" role="status">
         {spoken}
       </p>
     </>
   );
 }
-

@@ -1,7 +1,8 @@
 /** Gives a console its input. A paused run moves on until the answer is there, and is then paused again. */
-import { arriveAt } from "../state/arrival.ts";
+
 import type { Action, Transport } from "../../host/protocol.ts";
 import { approveLines } from "../state/approved-lines.ts";
+import { arriveAt } from "../state/arrival.ts";
 import { runStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { consoleStore } from "./console-store.ts";
@@ -13,11 +14,16 @@ export function evaluate(session: Session, node: string, typed: string): Promise
 }
 
 /** Gives entries in order. A rewound run returns to its end first, because a branch would leave the later entries behind. */
-export async function evaluateAtEnd(session: Session, node: string, texts: readonly string[]): Promise<boolean> {
+export async function evaluateAtEnd(
+  session: Session,
+  node: string,
+  texts: readonly string[],
+): Promise<boolean> {
   const { console: shown, timeline } = runStore.getState().assigns;
   if (shown?.laterLines?.length && timeline !== undefined) {
     // The page reports a worker that fails meanwhile.
-    const transport = async (command: Transport): Promise<void> => void (await session.client.transport(command));
+    const transport = async (command: Transport): Promise<void> =>
+      void (await session.client.transport(command));
     await arriveAt(runStore, timeline.frontierUs, transport).catch(() => undefined);
   }
   for (const text of texts.slice(0, -1)) if (!(await session.act(entryOf(node, text)))) return false;

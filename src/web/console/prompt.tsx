@@ -33,7 +33,7 @@ interface PromptProps {
 }
 
 export function Prompt(props: PromptProps): ReactNode {
-  const { field, node, label, isQuiet, children } = props;
+  const { field, label, isQuiet, children } = props;
   const id = useId();
   const editing = useEditing(props);
   const { draft, completions, setCaret } = editing;

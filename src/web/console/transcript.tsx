@@ -62,16 +62,16 @@ export function Transcript({ assigns, onExample, children }: TranscriptProps): R
       ) : (
         <>
           {hasEarlierLines ? <p className="console-hint">Rewind the run to see earlier lines.</p> : null}
-          {children ?? lines.map((line) => (
-            <Line key={line.id} {...line} isRemote={line.node !== node} />
-          ))}
+          {children ?? lines.map((line) => <Line key={line.id} {...line} isRemote={line.node !== node} />)}
         </>
       )}
     </section>
   );
 }
 
-export const Line = memo(function Line(line: ConsoleLine & { readonly isRemote: boolean; readonly prompt?: string }): ReactNode {
+export const Line = memo(function Line(
+  line: ConsoleLine & { readonly isRemote: boolean; readonly prompt?: string },
+): ReactNode {
   const { kind, node, number, text, status, isRemote, prompt = promptText(node, number) } = line;
   if (kind !== "entry")
     return (

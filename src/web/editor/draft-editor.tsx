@@ -1,14 +1,11 @@
 /** The open draft: a toolbar, the code, and the result of the type check and of the last run. */
 
-import { MenuButton } from "../aria/menu-button.tsx";
-import { elixirSteps, type Runner } from "./elixir-steps.ts";
-import { Remedy } from "./remedy.tsx";
-import { runElixir } from "./run-elixir.ts";
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { contentHashOf, fileNameOf } from "../../engine/world/attachments.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import type { UserCode } from "../../host/user-code.ts";
+import { MenuButton } from "../aria/menu-button.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRunState } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
@@ -17,10 +14,13 @@ import { CodeView, type Place } from "./code-view.tsx";
 import { DraftToolbar } from "./draft-toolbar.tsx";
 import { draftStore, importDraft, requestRun, saveDraft, UNSAVED, useIsUnsaved } from "./drafts.ts";
 import { ElixirBar } from "./elixir-bar.tsx";
+import { elixirSteps, type Runner } from "./elixir-steps.ts";
 import { errorLinesOf, whyOnlyTreeRuns } from "./error-places.ts";
 import { ErrorText } from "./error-text.tsx";
 import { EXTENSIONS, type Language, languageOf, otherLanguageOf } from "./languages.ts";
+import { Remedy } from "./remedy.tsx";
 import { diagnoseDraft, type RunResult, runDraft } from "./run-draft.ts";
+import { runElixir } from "./run-elixir.ts";
 import { RunOutput } from "./run-output.tsx";
 import { useLanguage } from "./use-language.ts";
 
@@ -85,13 +85,18 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
       />
       {isElixir && isShown && <RunOutput isOpen={lack === undefined} />}
       {lines.length === 0 ? null : <ErrorText lines={lines} goTo={goTo} />}
-      {lack === undefined ? null : <Remedy draft={{ fileName, text }} lack={lack} isAlert={lines.length === 0} />}
+      {lack === undefined ? null : (
+        <Remedy draft={{ fileName, text }} lack={lack} isAlert={lines.length === 0} />
+      )}
       <footer className="editor-bar">
         <Button variant="primary" hint="Ctrl+Enter" onPress={() => void run()}>
           Run
         </Button>
         {isElixir && (
-          <MenuButton label="More" groups={() => [{ title: "More", entries: elixirSteps(session, { fileName, text }, run) }]} />
+          <MenuButton
+            label="More"
+            groups={() => [{ title: "More", entries: elixirSteps(session, { fileName, text }, run) }]}
+          />
         )}
         <span role="status">
           {error === undefined ? status : ""} {isUnsaved ? UNSAVED : languageStatus}
@@ -147,7 +152,8 @@ function useDraftRun({ fileName, text, onStarted }: DraftProps) {
     setResult("starting");
     draftStore.setState({ finding: undefined });
     // A diagnosis needs the room. The editor stays only for someone who is working through its findings.
-    const staysOpen = runner !== diagnoseDraft || (uiStore.getState().lens === "diagnosis" && shownName === fileName);
+    const staysOpen =
+      runner !== diagnoseDraft || (uiStore.getState().lens === "diagnosis" && shownName === fileName);
     const outcome = await runner(session, { fileName, text });
     setResult({ ...outcome, reference: attachmentOf(fileName, text).reference });
     if (outcome.error !== undefined) return;

@@ -23,7 +23,12 @@ export function ElixirBar(props: ElixirBarProps): ReactNode {
 }
 
 /** Goes to a file of a project. A draft of one file shows the children instead. */
-export function FileChoice({ fileName, text, goTo, children }: ElixirBarProps & { readonly children?: ReactNode }): ReactNode {
+export function FileChoice({
+  fileName,
+  text,
+  goTo,
+  children,
+}: ElixirBarProps & { readonly children?: ReactNode }): ReactNode {
   const markers = useMemo(
     () => [...fileOffsetsOf(fileName, text)].filter(([, offset]) => offset > 0),
     [fileName, text],

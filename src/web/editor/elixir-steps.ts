@@ -20,7 +20,11 @@ export function importTreeOf(session: Session, { fileName, text }: UserCode): vo
 }
 
 /** `start` calls the runner, and shows its progress and its error. */
-export function elixirSteps(session: Session, draft: UserCode, start: (runner: Runner) => unknown): readonly MenuEntry[] {
+export function elixirSteps(
+  session: Session,
+  draft: UserCode,
+  start: (runner: Runner) => unknown,
+): readonly MenuEntry[] {
   return [
     {
       title: "Diagnose",

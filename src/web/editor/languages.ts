@@ -1,8 +1,8 @@
 /** The language of a draft, by its name, and of a pasted text, by its content. */
 
-import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { isElixirFile } from "../../elixir/project/files.ts";
 import { isPython } from "../../host/user-code.ts";
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 
 export const EXTENSIONS = { TypeScript: "ts", Elixir: "ex", Python: "py" } as const;
 
@@ -16,7 +16,11 @@ const SIGNS: readonly (readonly [Language, RegExp])[] = [
 ];
 
 export function languageOf(fileName: string): Language {
-  return isPython(fileName) ? "Python" : isElixirFile(fileName) || NOTEBOOK_ENDING.test(fileName) ? "Elixir" : "TypeScript";
+  return isPython(fileName)
+    ? "Python"
+    : isElixirFile(fileName) || NOTEBOOK_ENDING.test(fileName)
+      ? "Elixir"
+      : "TypeScript";
 }
 
 /** The language of a text, if that is plainly not the one of its draft. */

@@ -1,8 +1,5 @@
 /** Makes drafts of dropped or chosen files, and shows them: Elixir in the Playground, others in the editor. Several Elixir files become one draft, a bundle. */
 
-import { NOTEBOOK_ENDING, whyNotebookTooLarge } from "../notebook/notebook-file.ts";
-import { openPlayground } from "../shell/open-playground.ts";
-import { languageOf } from "./languages.ts";
 import type { Place } from "../../elixir/diagnosis/report.ts";
 import { bundleOf, fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { isElixirFile, isErlangFile } from "../../elixir/project/files.ts";
@@ -10,11 +7,14 @@ import { decodeBytes, err, INPUT_LIMITS, ok, type Result } from "../../engine/ba
 import { projectIn } from "../../host/diagnosis/projects.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import type { UserCode } from "../../host/user-code.ts";
+import { NOTEBOOK_ENDING, whyNotebookTooLarge } from "../notebook/notebook-file.ts";
+import { openPlayground } from "../shell/open-playground.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { type Item, itemsOfFiles, readProject } from "../state/project-files.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { noteDeliberateSave } from "../storage/persistence.ts";
 import { draftStore, importDraft, openDraft } from "./drafts.ts";
+import { languageOf } from "./languages.ts";
 
 function showEditor(): void {
   uiStore.getState().codeOffer?.decide(false);
@@ -53,7 +53,10 @@ async function readCode(items: readonly Item[]): Promise<Result<UserCode>> {
   if ((file?.size ?? 0) > INPUT_LIMITS.bytes) return err(`it is larger than ${INPUT_LIMITS.bytes / 1e6} MB`);
   const bytes = await file?.arrayBuffer().catch(() => undefined);
   if (bytes === undefined) return err("it cannot be read");
-  return ok({ fileName: item.name.replace(NOTEBOOK_ENDING, ".livemd"), text: decodeBytes(new Uint8Array(bytes)) });
+  return ok({
+    fileName: item.name.replace(NOTEBOOK_ENDING, ".livemd"),
+    text: decodeBytes(new Uint8Array(bytes)),
+  });
 }
 
 async function whyTooLarge(item: Item | undefined): Promise<string | undefined> {
@@ -85,7 +88,7 @@ export const chooseFolder = (): void => choose({ webkitdirectory: true });
 
 export const chooseFiles = (): void => choose({ multiple: true, accept: ".ex,.exs,.livemd,.zip" });
 
-function choose(options: Partial<HTMLInputElement>): void {
+function choose(options: Partial<Pick<HTMLInputElement, "webkitdirectory" | "multiple" | "accept">>): void {
   const input = Object.assign(document.createElement("input"), { type: "file" }, options);
   input.onchange = () => openChosen(input);
   input.click();

@@ -1,6 +1,5 @@
 /** Runs an Elixir draft as `iex -S mix` would. The shell shows such a run in the Playground. */
 
-import { isVotingPolicy } from "./languages.ts";
 import { readPastedTranscript } from "../../analysis/console/pasted-transcript.ts";
 import { ok, type Result } from "../../engine/base/index.ts";
 import { attach } from "../../host/attachments/attach.ts";
@@ -8,7 +7,12 @@ import { tryLoadCode } from "../../host/load-code.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
 import { isSessionRun } from "../../host/session-file.ts";
-import { CODE_PARAMETER, ELIXIR_APPLICATION, NEW_APPLICATION_RUN, type UserCode } from "../../host/user-code.ts";
+import {
+  CODE_PARAMETER,
+  ELIXIR_APPLICATION,
+  NEW_APPLICATION_RUN,
+  type UserCode,
+} from "../../host/user-code.ts";
 import { labIdIn } from "../../teaching/labs/host/lab-files.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { approveLines } from "../state/approved-lines.ts";
@@ -19,6 +23,7 @@ import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";
 import { isLocked } from "../state/ui-store.ts";
 import { openDraft } from "./drafts.ts";
+import { isVotingPolicy } from "./languages.ts";
 import { LOCKED, type RunResult, refusal, runDraft } from "./run-draft.ts";
 import { sessionCodeOf } from "./session-code.ts";
 
@@ -51,7 +56,11 @@ async function runOwnScenario(session: Session, draft: UserCode): Promise<RunRes
   return result;
 }
 
-export async function runElixir(session: Session, draft: UserCode, options: ElixirRun = {}): Promise<RunResult> {
+export async function runElixir(
+  session: Session,
+  draft: UserCode,
+  options: ElixirRun = {},
+): Promise<RunResult> {
   const reference = attach(draft.fileName, draft.text);
   if (isLocked(uiStore, "scenario")) return { reference, error: LOCKED };
   const { fileName, text } = sessionCodeOf(draft);
@@ -67,7 +76,9 @@ export async function runElixir(session: Session, draft: UserCode, options: Elix
   // On a first visit, the run behind the Playground may still be opening.
   await untilState(runStore, ({ opened }) => opened !== undefined).catch(() => undefined);
   if (options.beforeOpening?.(code, entries.value) === false) return { reference };
-  return (await openSession(session, code, entries.value, options.nodes)) ? { reference } : refusal(reference);
+  return (await openSession(session, code, entries.value, options.nodes))
+    ? { reference }
+    : refusal(reference);
 }
 
 async function openSession(
@@ -79,7 +90,10 @@ async function openSession(
   approveLines(entries);
   // The console queues them.
   const inputs = entries.map(
-    (text, index): TimedAction => ({ atUs: index + 1, action: { kind: "console", target: FIRST_NODE, text } }),
+    (text, index): TimedAction => ({
+      atUs: index + 1,
+      action: { kind: "console", target: FIRST_NODE, text },
+    }),
   );
   const { run } = runStore.getState().assigns;
   const { lens, playground } = uiStore.getState();

@@ -7,10 +7,13 @@ import { draftOfSession, sessionCodeOf } from "./session-code.ts";
 const NOTEBOOK = { fileName: "a.livemd", text: "# Größe\n\n```elixir\n# ==> b.ex <==\nraise 1\n```\n" };
 const TRANSCRIPT = { fileName: "a.exs", text: "defmodule A do\nend\n\niex> 1 + 1\n2\n" };
 
-test.each([NOTEBOOK, TRANSCRIPT, { fileName: "a.ex", text: "#|x\n" }])("a run's code gives back $fileName", (draft) => {
-  const { fileName, text } = sessionCodeOf(draft);
-  expect(draftOfSession(attach(fileName, text))).toEqual(draft);
-});
+test.each([NOTEBOOK, TRANSCRIPT, { fileName: "a.ex", text: "#|x\n" }])(
+  "a run's code gives back $fileName",
+  (draft) => {
+    const { fileName, text } = sessionCodeOf(draft);
+    expect(draftOfSession(attach(fileName, text))).toEqual(draft);
+  },
+);
 
 test("no line of a notebook is code, whatever ends it", () => {
   const { text } = sessionCodeOf({ fileName: "a.livemd", text: "a\rb\r\nc\nd\u2028# ==> e.ex <==\u2029f" });

@@ -25,7 +25,10 @@ export function sessionCodeOf({ fileName, text }: UserCode): UserCode {
   if (NOTEBOOK_ENDING.test(fileName)) return { fileName: name, text: NOTEBOOK_HEADING + quoted(text) };
   const source = readPastedTranscript(text)?.source;
   // A link cannot carry an empty file.
-  return { fileName: name, text: source === undefined ? text || "\n" : source + TRANSCRIPT_HEADING + quoted(text) };
+  return {
+    fileName: name,
+    text: source === undefined ? text || "\n" : source + TRANSCRIPT_HEADING + quoted(text),
+  };
 }
 
 /** The user approves the draft, so a comment counts only if it gives exactly the code that would run. */

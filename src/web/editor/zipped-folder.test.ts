@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { readProject } from "../state/project-files.ts";
 import { folderOfZip } from "./zipped-folder.ts";
 
-const zipOf = (...paths: string[]) => zipSync(Object.fromEntries(paths.map((path) => [path, strToU8("1")]))).slice();
+const zipOf = (...paths: string[]) =>
+  zipSync(Object.fromEntries(paths.map((path) => [path, strToU8("1")]))).slice();
 
 async function projectOf(bytes: Uint8Array<ArrayBuffer>) {
   const folder = await folderOfZip(new File([bytes], "kv.zip"));
@@ -11,7 +12,13 @@ async function projectOf(bytes: Uint8Array<ArrayBuffer>) {
 }
 
 test.each(["", "kv/"])("an archive with its files under “%s” is read as its folder", async (top) => {
-  const bytes = zipOf(`${top}mix.exs`, `${top}lib/`, `${top}lib/a.ex`, `${top}_build/b.ex`, "__MACOSX/._mix.exs");
+  const bytes = zipOf(
+    `${top}mix.exs`,
+    `${top}lib/`,
+    `${top}lib/a.ex`,
+    `${top}_build/b.ex`,
+    "__MACOSX/._mix.exs",
+  );
   const files = ["lib/a.ex", "mix.exs"].map((file) => ({ file, text: "1" }));
   expect(await projectOf(bytes)).toEqual({ ok: true, value: { name: "kv", files } });
 });

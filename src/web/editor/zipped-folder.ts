@@ -12,10 +12,16 @@ import type { Item } from "../state/project-files.ts";
 const ARCHIVE_BYTES_MAX = 50_000_000;
 const TOO_LARGE = `it holds more than ${ARCHIVE_BYTES_MAX / 1e6} MB`;
 
-function itemsAt(depth: number, entries: readonly ZipEntry[], unpack: (entry: ZipEntry) => File): readonly Item[] {
+function itemsAt(
+  depth: number,
+  entries: readonly ZipEntry[],
+  unpack: (entry: ZipEntry) => File,
+): readonly Item[] {
   return [...groupBy(entries, ({ path }) => path.split("/")[depth] ?? "")].map(([name, inside]): Item => {
     const file = inside.find(({ path }) => path.split("/").length === depth + 1);
-    return file ? { name, file: async () => unpack(file) } : { name, list: async () => itemsAt(depth + 1, inside, unpack) };
+    return file
+      ? { name, file: async () => unpack(file) }
+      : { name, list: async () => itemsAt(depth + 1, inside, unpack) };
   });
 }
 
@@ -25,7 +31,8 @@ export async function folderOfZip(archive: File): Promise<Result<Item>> {
   const unpack = ({ path, size, isEncrypted, isSupported, read }: ZipEntry): File => {
     unpackedBytes += size;
     if (unpackedBytes > ARCHIVE_BYTES_MAX) throw new Error(TOO_LARGE);
-    if (isEncrypted || !isSupported) throw new Error(`${path} cannot be unpacked here; drop the folder instead`);
+    if (isEncrypted || !isSupported)
+      throw new Error(`${path} cannot be unpacked here; drop the folder instead`);
     return new File([read().slice()], path);
   };
   try {

@@ -1,6 +1,5 @@
 /** The frame of `embed=1`: the page's picture as a figure that fits the frame, or else the whole page, above a figure's controls. */
 
-import { useIsPlayground } from "../shell/open-playground.ts";
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { TopicParts } from "../picture/contract.ts";
@@ -8,6 +7,7 @@ import { Pace, paceOf } from "../picture/pace.ts";
 import { OnMissingHeight } from "../picture/picture.tsx";
 import { ErrorBoundary } from "../shell/error-boundary.tsx";
 import { IncidentLine, ShowsOpenRun } from "../shell/incident-line.tsx";
+import { useIsPlayground } from "../shell/open-playground.ts";
 import { PageArea } from "../shell/page-area.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { WHOLE_PAGE } from "../state/display.ts";

@@ -1,9 +1,10 @@
 /** The entries of the Tools menu, and the course's for a narrow window. Search offers them too. */
-import { openPlayground } from "../shell/open-playground.ts";
+
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { toggleEditor } from "../shell/editor-slot.tsx";
 import { openDataDialog } from "../shell/open-data-dialog.ts";
+import { openPlayground } from "../shell/open-playground.ts";
 import { compareStore, toggleCompare } from "../state/compare-store.ts";
 import { partsOff } from "../state/display.ts";
 import { runStore, uiStore } from "../state/hooks.ts";

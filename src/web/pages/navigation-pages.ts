@@ -1,8 +1,8 @@
 /** The entries of the navigation. Each has one or more pages, which it shows as tabs. */
 
-import { isSessionRun } from "../../host/session-file.ts";
 import type { PageEntry } from "../../analysis/catalog.ts";
 import type { RunOutline } from "../../catalog/folders.ts";
+import { isSessionRun } from "../../host/session-file.ts";
 import { firstPageOf, PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
 
 export interface NavigationPage {
@@ -33,9 +33,14 @@ function pageTitleOf(id: PageId): string {
 }
 
 /** The Playground shares the window with its page, so it lists few. Search and the keys open the others. */
-function playgroundNavigation({ parameters = {} }: RunOutline, open: PageId = "supervision"): readonly NavigationPage[] {
+function playgroundNavigation(
+  { parameters = {} }: RunOutline,
+  open: PageId = "supervision",
+): readonly NavigationPage[] {
   const ofCluster: readonly PageId[] = Number(parameters["nodes"]) > 1 ? ["distribution", "stage"] : [];
-  const listed = [...new Set<PageId>(["supervision", "ownership", ...ofCluster, "telemetry", "events", "spacetime", open])];
+  const listed = [
+    ...new Set<PageId>(["supervision", "ownership", ...ofCluster, "telemetry", "events", "spacetime", open]),
+  ];
   return [...new Set(listed.map(pageTitleOf))].map((title) => ({
     title,
     icon: STANDARD.get(title) ?? "",
@@ -50,7 +55,7 @@ export function navigationOf(
   open?: PageId,
   processes: number = 0,
 ): readonly NavigationPage[] {
-  if (isSessionRun(run.parameters)) return playgroundNavigation(run, open);
+  if (isSessionRun({ code: String(run.parameters?.["code"]) })) return playgroundNavigation(run, open);
   const applicable: readonly string[] = pagesOf(run);
   const isUseful = ({ id, isDialog, replacedBy = "", processesMin = 0 }: PageEntry): boolean =>
     applicable.includes(id) && !isDialog && !applicable.includes(replacedBy) && processes >= processesMin;

@@ -85,10 +85,15 @@ function Source({ draft, error, selected, isRunning }: SourceProps): ReactNode {
   const [place, setPlace] = useState<Place>();
   const goTo = (line: number): void => setPlace({ line });
   const notes = useRun((run) => (isRunning ? run.loadNotes : undefined)) ?? [];
-  const violation = useRun((run) => (isRunning ? run.invariants["application_runs"]?.violation?.text : undefined));
+  const violation = useRun((run) =>
+    isRunning ? run.invariants["application_runs"]?.violation?.text : undefined,
+  );
   const errorLines = useMemo(() => (error === undefined ? [] : errorLinesOf(draft, error)), [draft, error]);
   const raised = useRaised(draft, isRunning ? selected : undefined);
-  const marks = useMemo(() => (raised ? [raised] : errorLines.flatMap((line) => line.place ?? [])), [errorLines, raised]);
+  const marks = useMemo(
+    () => (raised ? [raised] : errorLines.flatMap((line) => line.place ?? [])),
+    [errorLines, raised],
+  );
   const lack = whyOnlyTreeRuns(error ?? [violation, ...notes].join("\n"));
   return (
     <>
@@ -111,7 +116,9 @@ function Source({ draft, error, selected, isRunning }: SourceProps): ReactNode {
           <ErrorText lines={errorLinesOf(draft, notes.join("\n"))} goTo={goTo} />
         </details>
       )}
-      {lack !== undefined && (error ?? violation) && <Remedy draft={draft} lack={lack} isAlert={error === undefined} />}
+      {lack !== undefined && (error ?? violation) && (
+        <Remedy draft={draft} lack={lack} isAlert={error === undefined} />
+      )}
     </>
   );
 }
@@ -122,7 +129,8 @@ function useRaised({ fileName, text }: UserCode, group: EntryGroup | undefined):
   const { file = "", line } = report?.place ?? {};
   const note = report?.text.match(/\*\* \((?!EXIT|exit).*/)?.[0] ?? report?.text.trim().split("\n")[0] ?? "";
   return useMemo(
-    () => (line === undefined ? undefined : { line: (fileOffsetsOf(fileName, text).get(file) ?? 0) + line, note }),
+    () =>
+      line === undefined ? undefined : { line: (fileOffsetsOf(fileName, text).get(file) ?? 0) + line, note },
     [fileName, text, file, line, note],
   );
 }

@@ -4,9 +4,9 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef }
 import { useStore } from "zustand";
 import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
 import type { ConsoleAssigns } from "../../host/assigns/console.ts";
+import { handleConsoleKey } from "../console/console-keys.ts";
 import { consoleStore } from "../console/console-store.ts";
 import { evaluateAtEnd } from "../console/give-input.ts";
-import { handleConsoleKey } from "../console/console-keys.ts";
 import { LineReview, visible } from "../console/line-review.tsx";
 import { NodePicker } from "../console/node-picker.tsx";
 import { Prompt } from "../console/prompt.tsx";
@@ -56,7 +56,13 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
       </Transcript>
       <Status assigns={assigns} elixirNote="" field={field} />
       <Suggestions {...{ assigns, field, run }} />
-      <Prompt field={field} node={assigns.node} label={PROMPT} isQuiet onRun={(text) => run(entriesOfPaste(text))}>
+      <Prompt
+        field={field}
+        node={assigns.node}
+        label={PROMPT}
+        isQuiet
+        onRun={(text) => run(entriesOfPaste(text))}
+      >
         {assigns.nodes.length > 1 && <NodePicker assigns={assigns} />}
       </Prompt>
       <p className="visually-hidden" role="status">
@@ -134,8 +140,12 @@ export function WaitingEntries({ entries }: { readonly entries: readonly string[
     <aside className="console playground-card" aria-label="Console" data-review={offer !== null}>
       {offer !== null && <LineReview offer={offer} />}
       {offer === null && entries.length > 0 && (
+        <section
+          className="console-scroll playground-waiting"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
-        <section className="console-scroll playground-waiting" tabIndex={0} aria-label="Entries that will run">
+tabIndex={0}
+          aria-label="Entries that will run"
+        >
           <p className="console-hint">These entries run after the code:</p>
           <pre>{entries.map((text) => `${PROMPT} ${visible(text)}`).join("\n")}</pre>
         </section>

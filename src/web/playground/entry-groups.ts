@@ -11,7 +11,10 @@ export interface EntryGroup {
   readonly isLater: boolean;
 }
 
-export function groupByEntry(lines: readonly ConsoleLine[], laterLines: readonly ConsoleLine[]): readonly EntryGroup[] {
+export function groupByEntry(
+  lines: readonly ConsoleLine[],
+  laterLines: readonly ConsoleLine[],
+): readonly EntryGroup[] {
   const groups: EntryGroup[] = [];
   for (const [index, line] of [...lines, ...laterLines].entries()) {
     const group = { id: line.id, lines: [], isLater: index >= lines.length };

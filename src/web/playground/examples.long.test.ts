@@ -3,11 +3,14 @@ import { expect, test } from "vitest";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { EXAMPLES } from "./examples.ts";
 
-test.each(EXAMPLES)("$title runs its entries without an error or a warning", async ({ fileName, text, entries }) => {
-  const { enter, view } = await openIexSession(text, { fileName });
-  enter(...entries);
-  expect(view().lines.map(({ kind }) => kind)).toEqual(entries.flatMap(() => ["entry", "result"]));
-});
+test.each(EXAMPLES)(
+  "$title runs its entries without an error or a warning",
+  async ({ fileName, text, entries }) => {
+    const { enter, view } = await openIexSession(text, { fileName });
+    enter(...entries);
+    expect(view().lines.map(({ kind }) => kind)).toEqual(entries.flatMap(() => ["entry", "result"]));
+  },
+);
 
 test("the guide's three programs give the answers that it prints", async () => {
   const guide = readFileSync("docs/playground.md", "utf8");
@@ -22,7 +25,10 @@ test("the guide's three programs give the answers that it prints", async () => {
     [stashed, started + kill + kept],
   ] as const) {
     const { enter } = await openIexSession(text);
-    const steps = transcript.split("iex> ").slice(1).map((step) => step.split("\n"));
+    const steps = transcript
+      .split("iex> ")
+      .slice(1)
+      .map((step) => step.split("\n"));
     expect(steps.length).toBeGreaterThan(2);
     for (const [entry = "", answer] of steps)
       expect(enter(entry), entry).toEqual([answer || expect.stringMatching(/^\{:ok, #PID/)]);

@@ -17,7 +17,10 @@ const SOURCES = import.meta.glob<string>("../../../examples/playground/*.exs", {
 });
 
 function source(fileName: string): UserCode {
-  return { fileName, text: ensure(SOURCES[`../../../examples/playground/${fileName}`], `${fileName} is missing`) };
+  return {
+    fileName,
+    text: ensure(SOURCES[`../../../examples/playground/${fileName}`], `${fileName} is missing`),
+  };
 }
 
 /** What a first visit opens. */
@@ -25,7 +28,11 @@ export const FIRST_EXAMPLE: Example = {
   ...source("chat.exs"),
   title: "Registry and dynamic children",
   description: "Chat rooms that start on demand and are found by name",
-  entries: ["Chat.start_link()", 'Enum.each(["lobby", "garden"], &Chat.open/1)', 'Chat.Room.say("lobby", "hi")'],
+  entries: [
+    "Chat.start_link()",
+    'Enum.each(["lobby", "garden"], &Chat.open/1)',
+    'Chat.Room.say("lobby", "hi")',
+  ],
 };
 
 export const EXAMPLES: readonly Example[] = [

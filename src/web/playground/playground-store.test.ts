@@ -3,7 +3,17 @@ import { expect, test } from "vitest";
 import { attach } from "../../host/attachments/attach.ts";
 import { draftStore, saveDraft } from "../editor/drafts.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
-import { entriesLeftOut, followRun, openCode, openDraftOf, openFile, openFirstExample, playgroundStore, remember, startsByItself } from "./playground-store.ts";
+import {
+  entriesLeftOut,
+  followRun,
+  openCode,
+  openDraftOf,
+  openFile,
+  openFirstExample,
+  playgroundStore,
+  remember,
+  startsByItself,
+} from "./playground-store.ts";
 
 test("neither an example nor a link replaces the user's code, or its entries", () => {
   openFirstExample();

@@ -41,7 +41,9 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
   const { groups, selected, select } = useEntries(assigns);
   const isPicture = useUi((state) => state.lens === "supervision");
   const isOpening = useUi((state) => state.playground === "opening");
-  const offer = useUi(({ codeOffer }) => (codeOffer && isSessionRun({ code: codeOffer.reference }) ? codeOffer : null));
+  const offer = useUi(({ codeOffer }) =>
+    codeOffer && isSessionRun({ code: codeOffer.reference }) ? codeOffer : null,
+  );
   const lastRun = useStore(playgroundStore, (state) => state.lastRun);
   // While a link opens, the open file is not yet the link's.
   const isLinkOpening = isOpening && !runs.isStarting;
@@ -58,7 +60,9 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
         {offer === null && isLinkOpening && <div className="playground-card playground-code" />}
         {!isLinkOpening && <CodeCard runs={runs} lines={assigns?.lines} selected={selected} />}
         {assigns === undefined ? (
-          <WaitingEntries entries={offer?.entries ?? (isLinkOpening || lastRun.code !== "" ? [] : lastRun.entries)} />
+          <WaitingEntries
+            entries={offer?.entries ?? (isLinkOpening || lastRun.code !== "" ? [] : lastRun.entries)}
+          />
         ) : (
           <ConsoleCard {...{ assigns, groups, selected, select }} />
         )}

@@ -24,8 +24,8 @@ export function Review({ offer: { reference, entries, decide } }: { readonly off
         <Button onPress={() => openCode({ ...draft, entries })}>Edit without running</Button>
       </div>
       <p className="editor-note">
-        <span className="data">{draft.fileName}</span> would run in a sandbox without network or storage. Its results
-        are only as trustworthy as its author.
+        <span className="data">{draft.fileName}</span> would run in a sandbox without network or storage. Its
+        results are only as trustworthy as its author.
       </p>
       <CodeView text={draft.text} label={`Code of ${draft.fileName}`} language={ELIXIR_LANGUAGE} />
     </section>

@@ -24,7 +24,10 @@ const CLUSTER_NODES = 3;
 const FIRST_LINE = /\S.{0,50}/;
 
 function exampleGroups(): readonly MenuGroup[] {
-  const entries = EXAMPLES.map((example) => ({ ...example, run: () => openCode({ ...example, isTrusted: true }) }));
+  const entries = EXAMPLES.map((example) => ({
+    ...example,
+    run: () => openCode({ ...example, isTrusted: true }),
+  }));
   return [{ title: "Examples", entries }];
 }
 
@@ -71,7 +74,12 @@ function fileEntries({ fileName, text }: UserCode): readonly MenuEntry[] {
   };
   return [
     { title: "Download", description: "Save it on this computer", run: download },
-    { title: "Delete", description: "Remove it from this browser", isDisabled: templateOf(fileName) !== undefined, run: discard },
+    {
+      title: "Delete",
+      description: "Remove it from this browser",
+      isDisabled: templateOf(fileName) !== undefined,
+      run: discard,
+    },
   ];
 }
 
@@ -93,7 +101,8 @@ function moreGroups(session: Session, draft: UserCode): readonly MenuGroup[] {
 export function Toolbar({ draft, status }: { readonly draft: UserCode; readonly status: string }): ReactNode {
   const session = useSession();
   const hasMenus = useUi(
-    ({ display: { frame, lock } }) => frame !== "embed" && !lock.includes("tools") && !lock.includes("scenario"),
+    ({ display: { frame, lock } }) =>
+      frame !== "embed" && !lock.includes("tools") && !lock.includes("scenario"),
   );
   return (
     <div className="editor-bar">
@@ -105,7 +114,11 @@ export function Toolbar({ draft, status }: { readonly draft: UserCode; readonly 
         </>
       )}
       <span role="status">{status}</span>
-      <Button variant="primary" hint="Load the code on a new node (Ctrl+Enter)" onPress={() => void runOpenFile(session)}>
+      <Button
+        variant="primary"
+        hint="Load the code on a new node (Ctrl+Enter)"
+        onPress={() => void runOpenFile(session)}
+      >
         Run
       </Button>
     </div>

@@ -1,5 +1,5 @@
 /** The pages that apply to the open run: a column at the left, on a phone a bar at the bottom. */
-import { useIsPlayground } from "./open-playground.ts";
+
 import type { ReactNode } from "react";
 import { PAGE_ENTRIES } from "../pages/index.ts";
 import type { NavigationPage } from "../pages/navigation-pages.ts";
@@ -8,6 +8,7 @@ import { uiStore, useUi } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
+import { useIsPlayground } from "./open-playground.ts";
 import { PopoverButton } from "./popover-button.tsx";
 import { useNavigation } from "./use-navigation.ts";
 import "./navigation.css";

@@ -5,10 +5,9 @@
  * placeholder of the same size prevents layout shift; the first render is time-sliced.
  */
 
-import { useIsPlayground } from "./open-playground.ts";
-import { lazyComponent } from "../loading/lazy-component.tsx";
 import { startTransition, useCallback, useLayoutEffect, useState } from "react";
 import type { AssignsByView } from "../../host/assigns/views.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { LoadFailure } from "../loading/load-failure.tsx";
 import type { PageId } from "../pages/index.ts";
 import { PAGE_ENTRIES } from "../pages/index.ts";
@@ -21,6 +20,7 @@ import { ConnectionPanel } from "./connection-panel.tsx";
 import { ErrorBoundary } from "./error-boundary.tsx";
 import { Headline } from "./headline.tsx";
 import { ShowsOpenRun } from "./incident-line.tsx";
+import { useIsPlayground } from "./open-playground.ts";
 import { PageTabs } from "./page-tabs.tsx";
 import { RunPace } from "./run-pace.tsx";
 import { useSession } from "./session-context.tsx";
@@ -62,7 +62,11 @@ function OpenPage({ replacement }: OpenPageProps) {
             title={`The ${PAGE_ENTRIES[page].title.toLowerCase()} page failed to render`}
             onRetry={() => setAttempt(attempt + 1)}
           >
-            {awaited === undefined ? <PageHost {...{ page, replacement }} /> : <AwaitedFile notice={awaited} />}
+            {awaited === undefined ? (
+              <PageHost {...{ page, replacement }} />
+            ) : (
+              <AwaitedFile notice={awaited} />
+            )}
           </ErrorBoundary>
         </div>
       </ShowsOpenRun>

@@ -1,6 +1,5 @@
 /** The shell's layout. It renders once; state that changes per frame is read by the small components that show it. */
 
-import { useIsPlayground } from "./open-playground.ts";
 import { useEffect } from "react";
 import { LiveSlot } from "../../teaching/class/ui/live/live-slot.tsx";
 import { TeachSlot } from "../../teaching/class/ui/teach/teach-slot.tsx";
@@ -24,6 +23,7 @@ import { LabsSlot } from "./labs-slot.tsx";
 import { NarrationLine } from "./narration-line.tsx";
 import { Navigation } from "./navigation.tsx";
 import { Notices } from "./notices.tsx";
+import { useIsPlayground } from "./open-playground.ts";
 import { PageArea } from "./page-area.tsx";
 import { PaletteSheet } from "./palette-sheet.tsx";
 import { SessionProvider } from "./session-context.tsx";

@@ -1,9 +1,9 @@
 /** Sends dropped files where they belong: chapters to the course, code to the Playground, the editor or the tree import, and a table or a model to the data dialog. */
 
-import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { decodeBytes } from "../../engine/base/index.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../teaching/course/model/chapter-file.ts";
 import { withCode } from "../loading/retry.ts";
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
 import { FILE_BYTES_MAX } from "../state/link-files.ts";

@@ -1,5 +1,5 @@
 /** The top bar: the scenario, the course, the Playground, two menus, search and the demo. A narrow window has most of them in one menu. */
-import { openPlayground, useIsPlayground } from "./open-playground.ts";
+
 import type { ReactNode } from "react";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
@@ -8,6 +8,7 @@ import { openCourse } from "../state/open-course.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { NARROW, useMedia } from "../widgets/use-media.ts";
 import { JournalInput } from "./journal-input.tsx";
+import { openPlayground, useIsPlayground } from "./open-playground.ts";
 import { PopoverButton } from "./popover-button.tsx";
 import { startDemo } from "./start-demo.ts";
 import "./top-bar.css";

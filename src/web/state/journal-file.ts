@@ -1,12 +1,12 @@
 /** Opens a journal file in the page, with the decoder, limits and parser of the command line. */
 
-import { isSessionRun } from "../../host/session-file.ts";
 import { decodeBytes, INPUT_LIMITS, tooManyBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { isMixProject, projectIn } from "../../host/diagnosis/projects.ts";
 import * as format from "../../host/journal-format.ts";
 import type { RunSettings } from "../../host/protocol.ts";
+import { isSessionRun } from "../../host/session-file.ts";
 import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "../../host/user-code.ts";
 import type { Parsed, TimedAction } from "./input-codec.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";
@@ -53,7 +53,8 @@ export function pageOfProject({
   parameters,
 }: Pick<JournalRun, "scenario" | "parameters">): "diagnosis" | "distribution" | undefined {
   const { nodes } = parameters ?? {};
-  const project = scenario === ELIXIR_APPLICATION && !isSessionRun(parameters) ? projectIn(parameters) : undefined;
+  const project =
+    scenario === ELIXIR_APPLICATION && !isSessionRun(parameters) ? projectIn(parameters) : undefined;
   if (project === undefined || !isMixProject(project)) return undefined;
   return nodes === 1 ? "diagnosis" : "distribution";
 }

@@ -1,7 +1,5 @@
 /** Opens the run that an address describes, with the views that are on the screen. */
 
-import { isSessionRun } from "../../host/session-file.ts";
-import { BEHIND_SCREEN } from "./lab-place.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { referencesIn } from "../../engine/world/attachments.ts";
@@ -9,10 +7,12 @@ import { storedBytes } from "../../host/attachments/store.ts";
 import { isLoadFailure, naming, tryLoadCode } from "../../host/load-code.ts";
 import type { MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
 import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
+import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, isExampleProject, programsIn } from "../../host/user-code.ts";
 import { noticeLoadFailure } from "../loading/retry.ts";
 import { firstPageOf, PAGE_ENTRIES, PAGE_IDS } from "../pages/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
+import { BEHIND_SCREEN } from "./lab-place.ts";
 import { countOpenRequest, type RunStore } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
 import { setParams, showPlayground, type UiState, type UiStore } from "./ui-store.ts";
@@ -40,7 +40,8 @@ export async function openAddress(
   const before = uiStore.getState().playground;
   const isOpen = await openRun(options, address, report, opening);
   const isLatest = turn === requests && uiStore.getState().playground === before;
-  if (isLatest && !address.playground && (isOpen || before === "opening")) uiStore.setState({ playground: null });
+  if (isLatest && !address.playground && (isOpen || before === "opening"))
+    uiStore.setState({ playground: null });
   return isOpen;
 }
 
@@ -199,6 +200,9 @@ function askToRun(uiStore: UiStore, reference: string, { inputs }: Address): Pro
       uiStore.setState({ codeOffer: null });
       resolve(isWanted);
     };
-    uiStore.setState({ editorOpen: !isSessionRun({ code: reference }), codeOffer: { reference, entries, decide } });
+    uiStore.setState({
+      editorOpen: !isSessionRun({ code: reference }),
+      codeOffer: { reference, entries, decide },
+    });
   });
 }

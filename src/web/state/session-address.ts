@@ -11,11 +11,11 @@
  * - A refused link is never overwritten: the next address gets an entry of its own.
  */
 
-import { isSessionRun } from "../../host/session-file.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
+import { fileNameOf } from "../../engine/world/attachments.ts";
 import { defaultsOf, withEditionNumber } from "../../engine/world/edition.ts";
+import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, programsIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { firstPageOf, PAGE_ENTRIES } from "../pages/index.ts";
@@ -158,7 +158,11 @@ export function followAddress(options: SessionOptions): AddressFollower {
 }
 
 /** The labs, the course and a Playground without a run have links that say nothing of the run behind them. */
-export function isCovered({ labs, course, playground }: Pick<Address, "labs" | "course" | "playground"> | UiState): boolean {
+export function isCovered({
+  labs,
+  course,
+  playground,
+}: Pick<Address, "labs" | "course" | "playground"> | UiState): boolean {
   return Boolean(labs ?? course ?? playground);
 }
 

@@ -1,5 +1,7 @@
 // Tests the session's commands: the requests to the worker, the URL, and the notices for refusals.
 
+import { defaultAddress } from "./session-address.ts";
+import { attach } from "../../host/attachments/attach.ts";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { FIXTURE_SCENARIOS } from "../../dev/testkit/assigns/facts.ts";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
@@ -610,5 +612,31 @@ describe("the browser's history", () => {
     bar.hash = "#/run/learning-cluster?seed=9&lens=stage";
     await session.navigate();
     expect(named(calls, "open")).toMatchObject([{ seed: 9 }]);
+  });
+});
+
+describe("the Playground", () => {
+  test("keeps its address until another run is opened", async () => {
+    const { session, uiStore, bar, show } = setUp("#/playground");
+    await session.begin();
+    show();
+    vi.runOnlyPendingTimers();
+    expect([uiStore.getState().playground, bar.hash, texts(uiStore)]).toEqual(["draft", "#/playground", []]);
+    await session.openRun({ scenario: "bottleneck" });
+    expect(uiStore.getState().playground).toBeNull();
+  });
+
+  test("is offered a link's code with its entries, and neither reaches the worker before approval", async () => {
+    const { session, uiStore, calls } = setUp();
+    const parameters = { code: attach("offered.iex.exs", ":offered") };
+    const inputs = [{ atUs: 1, action: { kind: "console", target: "n1", text: "1 + 1" } }] as const;
+    const opening = session.openLink({ ...defaultAddress(["elixir-application"]), parameters, inputs }, true);
+    await vi.waitUntil(() => uiStore.getState().codeOffer);
+    expect(uiStore.getState()).toMatchObject({ playground: "opening", editorOpen: false, codeOffer: { entries: ["1 + 1"] } });
+    expect(named(calls, "open")).toMatchObject([{ scenario: "supervision-basics", inputs: [] }]);
+    uiStore.getState().codeOffer?.decide(true);
+    expect(await opening).toBe(true);
+    expect(named(calls, "open").at(-1)).toMatchObject({ parameters, inputs });
+    expect(uiStore.getState().playground).toBeNull();
   });
 });

@@ -10,13 +10,13 @@
  * - The address bar is written when page, selection, pause, step or intervention change, never per frame.
  */
 
-import { isSessionRun } from "../../host/session-file.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
 import { loadCode } from "../../host/load-code.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
+import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, isLabRun } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { firstPageOf, type PageId, pagesOf } from "../pages/index.ts";
@@ -125,7 +125,8 @@ export function createSession(options: SessionOptions): Session {
         return session.openAddressBar();
       const { lens, selection } = address;
       applyViewParams(options, address);
-      const uncovered = uiStore.getState().course === null ? { labs: null, playground: null } : standing(address);
+      const uncovered =
+        uiStore.getState().course === null ? { labs: null, playground: null } : standing(address);
       await follower.catchUp(async () => uiStore.setState({ lens, selection, ...uncovered }));
     },
     openLink: show,
@@ -302,7 +303,9 @@ function addressOfFreshRun({ parameters, defects, viewParams, ...now }: Address,
  * The UI state that is independent of the run. It is applied at once, because a run takes a while to open and a lesson
  * answer given meanwhile must not be overwritten.
  */
-function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs" | "course" | "playground" | "carried"> {
+function standing(
+  address: Address,
+): Pick<UiState, "display" | "lesson" | "labs" | "course" | "playground" | "carried"> {
   const {
     display = WHOLE_PAGE,
     lesson = null,

@@ -204,8 +204,20 @@ export function toggleTeach(store: UiStore): void {
 
 /** Closes the screens and panels that would cover or repeat the Playground. */
 export function showPlayground(store: UiStore, playground: UiState["playground"]): void {
-  const ofOtherRun = playground === "draft" && { selection: null, lesson: null, breakOpen: false, demoOpen: false };
-  store.setState({ playground, course: null, labs: null, editorOpen: false, consoleOpen: false, ...ofOtherRun });
+  const ofOtherRun = playground === "draft" && {
+    selection: null,
+    lesson: null,
+    breakOpen: false,
+    demoOpen: false,
+  };
+  store.setState({
+    playground,
+    course: null,
+    labs: null,
+    editorOpen: false,
+    consoleOpen: false,
+    ...ofOtherRun,
+  });
 }
 
 /** Closing the console declines the lines that it offers. */

@@ -186,7 +186,10 @@ export function parseAddress(
   const course = parseCoursePlace(path, fields.get("file"));
   if (course !== undefined) return { address: { ...fallback, ...BEHIND_SCREEN, course }, problems };
   if (/^\/playground\/?$/.test(path))
-    return { address: { ...fallback, ...BEHIND_SCREEN, ...readDisplay(fields, problems), playground: "draft" }, problems };
+    return {
+      address: { ...fallback, ...BEHIND_SCREEN, ...readDisplay(fields, problems), playground: "draft" },
+      problems,
+    };
   // A user's code defines its own scenario.
   const own = /(?:^|;)code:/.test(fields.get("set") ?? "") ? [path.slice("/run/".length)] : [];
   const scenario = parseScenario(path, [...scenarios, ...own], fallback.scenario, problems);
