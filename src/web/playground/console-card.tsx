@@ -142,8 +142,8 @@ export function WaitingEntries({ entries }: { readonly entries: readonly string[
       {offer === null && entries.length > 0 && (
         <section
           className="console-scroll playground-waiting"
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
-tabIndex={0}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
+          tabIndex={0}
           aria-label="Entries that will run"
         >
           <p className="console-hint">These entries run after the code:</p>

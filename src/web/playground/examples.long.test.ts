@@ -8,7 +8,10 @@ test.each(EXAMPLES)(
   async ({ fileName, text, entries }) => {
     const { enter, view } = await openIexSession(text, { fileName });
     enter(...entries);
-    expect(view().lines.map(({ kind }) => kind)).toEqual(entries.flatMap(() => ["entry", "result"]));
+    expect(view().lines.map(({ kind }) => kind)).toEqual([
+      "notice",
+      ...entries.flatMap(() => ["entry", "result"]),
+    ]);
   },
 );
 

@@ -1,7 +1,5 @@
 // Tests the session's commands: the requests to the worker, the URL, and the notices for refusals.
 
-import { defaultAddress } from "./session-address.ts";
-import { attach } from "../../host/attachments/attach.ts";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { FIXTURE_SCENARIOS } from "../../dev/testkit/assigns/facts.ts";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
@@ -9,10 +7,12 @@ import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingClient } from "../../dev/testkit/session-fixture.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
+import { attach } from "../../host/attachments/attach.ts";
 import { WHOLE_PAGE } from "./display.ts";
 import { INPUTS_MAX } from "./input-codec.ts";
 import { createRunStore } from "./run-store.ts";
 import { createSession, type Session } from "./session.ts";
+import { defaultAddress } from "./session-address.ts";
 import { createUiStore, select, setPage, setParams } from "./ui-store.ts";
 
 function setUp(hash = "", replies: Parameters<typeof recordingClient>[0] = {}) {
@@ -632,7 +632,11 @@ describe("the Playground", () => {
     const inputs = [{ atUs: 1, action: { kind: "console", target: "n1", text: "1 + 1" } }] as const;
     const opening = session.openLink({ ...defaultAddress(["elixir-application"]), parameters, inputs }, true);
     await vi.waitUntil(() => uiStore.getState().codeOffer);
-    expect(uiStore.getState()).toMatchObject({ playground: "opening", editorOpen: false, codeOffer: { entries: ["1 + 1"] } });
+    expect(uiStore.getState()).toMatchObject({
+      playground: "opening",
+      editorOpen: false,
+      codeOffer: { entries: ["1 + 1"] },
+    });
     expect(named(calls, "open")).toMatchObject([{ scenario: "supervision-basics", inputs: [] }]);
     uiStore.getState().codeOffer?.decide(true);
     expect(await opening).toBe(true);
