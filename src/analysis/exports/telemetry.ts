@@ -58,7 +58,14 @@ export function writeTelemetryJson(run: Run): string {
     seed: world.seed,
     virtualTimeUs: world.nowUs,
     samples: run.samples.map(
-      ({ accuracy, metrics: _, scrape: _scrape, telemetry: _telemetry, ...sample }) => ({
+      ({
+        accuracy,
+        metrics: _,
+        scrape: _scrape,
+        telemetry: _telemetry,
+        eventTotals: _totals,
+        ...sample
+      }) => ({
         ...sample,
         accuracy: accuracy ?? null,
       }),

@@ -1,5 +1,6 @@
 /** Samples a run's metrics once per virtual second, for time series. */
 
+import type { EventTotalsByNode } from "../../engine/world/telemetry-totals.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { METRICS_TABLE, readMetrics, totalsOf } from "../../platform/foundation/telemetry/index.ts";
@@ -10,6 +11,8 @@ declare module "../../engine/world/scenario.ts" {
   interface Scenario {
     /** Its metrics at each whole second, for Prometheus rules; kept in `Sample.scrape`. Must not touch the world. */
     readonly scrape?: (world: World) => Scrape;
+    /** Its `:telemetry` events so far; kept in `Sample.eventTotals`, which no export holds. */
+    readonly eventTotals?: (world: World) => EventTotalsByNode;
   }
 }
 
@@ -32,6 +35,7 @@ export interface Sample {
   readonly telemetry?: unknown;
   /** What `Scenario.scrape` returned. */
   readonly scrape?: Scrape;
+  readonly eventTotals?: EventTotalsByNode;
   /** The lines of the scenario's own charts, by chart. */
   readonly charts: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }
@@ -64,6 +68,7 @@ export function takeSample(world: World, accuracy: Accuracy | undefined): Sample
     custom: world.scenario.sample?.(world.nodes, world),
     charts,
     ...(world.scenario.sampleTelemetry && { telemetry: world.scenario.sampleTelemetry(world) }),
+    ...(world.scenario.eventTotals && { eventTotals: world.scenario.eventTotals(world) }),
     ...(world.scenario.scrape && { scrape: world.scenario.scrape(world) }),
   };
 }

@@ -1,6 +1,7 @@
 /** Makes `:telemetry` events visible: each is a domain event, and the node keeps a count and the last measurements of each name. */
 
 import { emit, type Term } from "../../engine/kernel/index.ts";
+import { TELEMETRY_TOTALS } from "../../engine/world/telemetry-totals.ts";
 import { hostOf } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { type ElixirMap, isAtom, isNumber } from "../terms/kinds.ts";
@@ -40,6 +41,7 @@ function record(name: Term, measurements: Term, metadata: Term): Term {
   const event = (itemsOf(name) ?? []).filter(isAtom).join(".");
   if (hostOf(ctx)?.takeTelemetry(ctx, event, new Map(numbersIn(measurements)))) return "ok";
   emit(ctx, TELEMETRY_EVENT, { event, measurements, metadata });
+  ctx.observe(TELEMETRY_TOTALS, 0, [event, numbersIn(measurements)]);
   ctx.tableNew(TELEMETRY_TABLE, { access: "public", outlivesOwner: true });
   const rows = (ctx.tableGet(TELEMETRY_TABLE, 0) ?? []) as readonly TelemetryRow[];
   const index = rows.findIndex(([known]) => known === event);

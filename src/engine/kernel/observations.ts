@@ -11,6 +11,8 @@ import type { Term } from "./term.ts";
 export interface ObservationLog {
   readonly name: string;
   readonly keysKept: number;
+  /** With it, a number has one fact: the summary of all that were filed under it. */
+  readonly reduce?: (summary: Term, fact: Term, nowUs: number) => Term;
 }
 
 export type Observations = Readonly<Record<string, ReadonlyMap<number, readonly Term[]>>>;
@@ -33,7 +35,7 @@ export class ObservationStore {
     return this.all;
   }
 
-  add({ name, keysKept }: ObservationLog, key: number, fact: Term): void {
+  add({ name, keysKept, reduce }: ObservationLog, key: number, fact: Term, nowUs = 0): void {
     let log = this.unshared.get(name);
     if (log === undefined) {
       log = { facts: new Map(this.all[name]), last: [] };
@@ -45,7 +47,8 @@ export class ObservationStore {
       log.last = facts.get(key)?.slice() ?? [];
       facts.set(key, log.last);
     }
-    log.last.push(fact);
+    if (reduce === undefined) log.last.push(fact);
+    else log.last[0] = reduce(log.last[0], fact, nowUs);
     if (facts.size <= keysKept) return;
     let oldest = key;
     for (const other of facts.keys()) oldest = Math.min(oldest, other);

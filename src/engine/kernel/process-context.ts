@@ -249,7 +249,7 @@ export class NodeContext extends TableContext implements Context {
   }
   observe(log: ObservationLog, key: number | "now", fact: Term): void {
     const node = this.home;
-    if (!isReplaying(node)) node.observations.add(log, key === "now" ? node.nowUs : key, fact);
+    if (!isReplaying(node)) node.observations.add(log, key === "now" ? node.nowUs : key, fact, node.nowUs);
   }
   connectedNodes(): readonly number[] {
     const node = this.home;

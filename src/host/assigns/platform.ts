@@ -1,6 +1,7 @@
 /** Assigns of the variables and telemetry pages. Conventions: host/assigns/views.ts. */
 
 import type { AlertsAssigns } from "./alerts.ts";
+import type { Board } from "./board.ts";
 
 /** Variables: universal variables, their proposals, and how well the agents do. */
 export interface VariablesAssigns {
@@ -148,7 +149,9 @@ export interface AgentStage {
 
 /** Telemetry: metric cards and series, sampled once per virtual second (bounded window). */
 export interface TelemetryAssigns {
-  /** In display order. Each card and each series is in one of them. */
+  /** On the platform, and in a program that has executed a `:telemetry` event. */
+  readonly board?: Board;
+  /** In display order. Each card is in one of them, and so is each series that the page draws. */
   readonly subsystems: readonly Subsystem[];
   readonly cards: readonly MetricCard[];
   /** Shared time axis of all series, in virtual seconds. */

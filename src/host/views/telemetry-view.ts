@@ -15,6 +15,7 @@ import {
   quantilesOf,
 } from "../../platform/foundation/telemetry/index.ts";
 import type { MetricCard, MetricSeries, Subsystem, TelemetryAssigns } from "../assigns/views.ts";
+import { measurementBoard } from "../board/measurement-board.ts";
 import type { LiveView } from "../live-view.ts";
 import { alertsOf } from "./alert-rows.ts";
 import { accuracyIn, perSecond, scenarioSeries, shownSamples, timeOf } from "./scenario-series.ts";
@@ -49,7 +50,7 @@ export function createTelemetryView(): LiveView<"telemetry"> {
   let curves: Curves = { timeS: [], series: {}, groups: {} };
   return {
     name: "telemetry",
-    render(run) {
+    render(run, _driving, params, timeline) {
       const last = run.samples.at(-1);
       const isDefined = defined.length > 0;
       if (!isDefined) defined = definitionsOf(run);
@@ -59,7 +60,13 @@ export function createTelemetryView(): LiveView<"telemetry"> {
       }
       const { timeS, series, groups } = curves;
       const cards = [...networkCards(run), ...metricCards(run, defined, Object.keys(groups))];
-      return { subsystems: subsystemsOf(groups, cards), cards, timeS, series, alerts: alertsOf(run) };
+      const board = measurementBoard(run, params, timeline);
+      // An Elixir program's own charts mix the figures that have a row each.
+      const subsystems = subsystemsOf(
+        run.world.scenario.eventTotals ? { ...groups, scenario: [] } : groups,
+        cards,
+      );
+      return { subsystems, cards, timeS, series, alerts: alertsOf(run), ...(board && { board }) };
     },
   };
 }

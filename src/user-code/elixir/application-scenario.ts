@@ -17,6 +17,7 @@ import {
 import type { Node } from "../../engine/kernel/index.ts";
 import { editionSpec } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
+import { readEventTotals } from "../../engine/world/telemetry-totals.ts";
 import { ELIXIR_APPLICATION, isExampleProject, NEW_APPLICATION_RUN } from "../../host/user-code.ts";
 import { CodeError, NOTHING_TO_RUN } from "../code-error.ts";
 import { messagesOf, summaryOf, TELEMETRY_CHARTS } from "./application-views.ts";
@@ -85,6 +86,7 @@ export function applicationScenario(
     ...processNamesOf(project),
     messages: messagesOf(program),
     ...(program.atoms.has("telemetry") && { charts: TELEMETRY_CHARTS }),
+    eventTotals: readEventTotals,
     nameTables: NAME_TABLES,
     measure: recordCluster,
     summarize: summaryOf,

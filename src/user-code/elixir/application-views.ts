@@ -103,6 +103,7 @@ function measurementsOf(nodes: readonly Node[]): (readonly [string, number])[] {
   return [...totalsOf(latest)].map(([name, values]) => [name, sumOf(values) / values.length]);
 }
 
+/** For exports, comparisons and claims. The Telemetry page has a row for each line instead. */
 export const TELEMETRY_CHARTS: readonly ScenarioChart[] = [
   {
     id: "telemetry_events",

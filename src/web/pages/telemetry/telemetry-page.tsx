@@ -5,13 +5,25 @@ import { Details } from "../../picture/topic.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { AlertsPanel } from "./alerts-panel.tsx";
 import { AllMetrics } from "./all-metrics.tsx";
+import { RowsBoard } from "./rows/rows-board.tsx";
+import { useBoard } from "./rows/use-board.ts";
 import { SeriesChart } from "./series-chart.tsx";
 
-export function PageComponent({ assigns, select, act }: PageProps<"telemetry">) {
+export function PageComponent({ assigns, params, setParams, select, act }: PageProps<"telemetry">) {
   const { subsystems, cards, timeS, series, alerts } = assigns;
   const alertsPanel = alerts === null ? null : <AlertsPanel alerts={alerts} select={select} act={act} />;
   // Where charts draw the thresholds of the rules, the alerts are the subject of the page.
   const leadsWithAlerts = Object.values(series).some(({ limits }) => limits !== undefined);
+  const board = useBoard(assigns.board, params);
+  const charts = (
+    <Grid columnMinPx={340}>
+      {subsystems
+        .flatMap(({ seriesIds }) => seriesIds.flatMap((id) => series[id] ?? []))
+        .map((one) => (
+          <SeriesChart key={one.id} series={one} timeS={timeS} />
+        ))}
+    </Grid>
+  );
   return (
     <Page label="Telemetry">
       {leadsWithAlerts ? alertsPanel : null}
@@ -21,13 +33,10 @@ export function PageComponent({ assigns, select, act }: PageProps<"telemetry">) 
           reason="Each node reports telemetry once per virtual second. Let the run play for a second."
         />
       ) : null}
-      <Grid columnMinPx={340}>
-        {subsystems
-          .flatMap(({ seriesIds }) => seriesIds.flatMap((id) => series[id] ?? []))
-          .map((one) => (
-            <SeriesChart key={one.id} series={one} timeS={timeS} />
-          ))}
-      </Grid>
+      {board && (
+        <RowsBoard {...{ board, params, setParams }} intro="Your :telemetry events, second by second." />
+      )}
+      {board ? <Details title="Runtime charts">{charts}</Details> : charts}
       <AllMetrics subsystems={subsystems} cards={cards} />
       {leadsWithAlerts || alertsPanel === null ? null : (
         <Details title="Alert thresholds">{alertsPanel}</Details>

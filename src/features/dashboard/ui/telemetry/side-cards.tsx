@@ -1,17 +1,33 @@
-/** The cards that open beside the rows: the nodes and events at the moment that is read, the failing services, and further rows. */
+/** The cards that open beside the rows: the nodes and events at the moment that is read, and the failing services. */
 
-import { type ReactNode, useRef, useState } from "react";
+import type { ReactNode } from "react";
+import type { Board, NodeLane } from "../../../../host/assigns/board.ts";
+import {
+  figureText,
+  isWorking,
+  ROLE_WORDS,
+  roleAt,
+  timeText,
+} from "../../../../web/pages/telemetry/rows/readings.ts";
+import type { MomentProps } from "../../../../web/pages/telemetry/rows/rows.tsx";
 import { Card } from "../../../../web/parts/page.tsx";
 import { type PlainColumn, PlainTable } from "../../../../web/parts/plain-table.tsx";
-import type { Board, NodeLane } from "../../view/telemetry/assigns.ts";
 import { plainWords, serviceName } from "../health-outcome.ts";
 import { openPage } from "../page-elements.tsx";
-import { figureText, isWorking, ROLE_WORDS, roleAt, timeText } from "./readings.ts";
-import type { ListRow, MomentProps } from "./rows.tsx";
 
-const SHOWN = { happenings: 6, laterHappenings: 2, servicesOfNode: 3, suggestions: 3 } as const;
+const SHOWN = { happenings: 6, laterHappenings: 2, servicesOfNode: 3 } as const;
 
-export function NodesCard({ board, index }: MomentProps): ReactNode {
+export function DetailCards(moment: MomentProps): ReactNode {
+  return (
+    <>
+      <NodesCard {...moment} />
+      <HappeningsCard {...moment} />
+      <ServicesCard {...moment} />
+    </>
+  );
+}
+
+function NodesCard({ board, index }: MomentProps): ReactNode {
   const atS = board.timeS[index];
   if (atS === undefined) return null;
   const columns: readonly PlainColumn<NodeLane>[] = [
@@ -44,7 +60,7 @@ export function NodesCard({ board, index }: MomentProps): ReactNode {
   );
 }
 
-export function HappeningsCard({ board: { happenings, timeS }, index }: MomentProps): ReactNode {
+function HappeningsCard({ board: { happenings, timeS }, index }: MomentProps): ReactNode {
   const newest = happenings.findLastIndex(({ atS }) => atS <= (timeS[index] ?? 0));
   const end = Math.max(SHOWN.happenings, newest + 1 + SHOWN.laterHappenings);
   // The last action and decision explain the rest, so alerts do not push them off the list.
@@ -81,7 +97,7 @@ function failureLines({ failing }: NonNullable<Board["services"]>): readonly str
   });
 }
 
-export function ServicesCard({ board: { services, nowS, timeS }, index }: MomentProps): ReactNode {
+function ServicesCard({ board: { services, nowS, timeS }, index }: MomentProps): ReactNode {
   // Health checks are not recorded, and present failures would contradict the cards of an earlier moment.
   const isPast = timeS[index] !== nowS || index < timeS.length - 1;
   if (isPast || !services?.failing.length) return null;
@@ -99,72 +115,6 @@ export function ServicesCard({ board: { services, nowS, timeS }, index }: Moment
           </li>
         ))}
       </ul>
-    </Card>
-  );
-}
-
-export function AddRowCard({
-  offers,
-  listRow,
-}: Pick<Board, "offers"> & { readonly listRow: ListRow }): ReactNode {
-  const [query, setQuery] = useState("");
-  const [showsAll, setShowsAll] = useState(false);
-  const [added, setAdded] = useState<Board["offers"][number]>();
-  const field = useRef<HTMLInputElement>(null);
-  const words = query.toLowerCase().split(/\s+/);
-  const found = offers.filter(({ id, title }) =>
-    words.every((word) => `${id} ${title}`.toLowerCase().includes(word)),
-  );
-  const add = (id: string, isByKey: boolean): void => {
-    listRow(id, { add: true, hide: false });
-    setAdded(offers.find((one) => one.id === id));
-    // The button goes away. After a tap, the focus would open the phone's keyboard.
-    if (isByKey) field.current?.focus();
-  };
-  const toggle = (
-    <button
-      type="button"
-      className="button button-quiet"
-      aria-expanded={showsAll}
-      onClick={() => setShowsAll(!showsAll)}
-    >
-      {showsAll ? "List fewer" : `List all ${offers.length}`}
-    </button>
-  );
-  return (
-    <Card title="Add a row" action={toggle}>
-      <input
-        ref={field}
-        type="search"
-        aria-label="Find a metric or variable"
-        placeholder="Find a metric or variable…"
-        value={query}
-        onChange={(event) => setQuery(event.target.value)}
-        onKeyDown={({ key }) => {
-          if (key !== "Enter" || query === "" || found[0] === undefined) return;
-          add(found[0].id, true);
-          setQuery("");
-        }}
-      />
-      {added && offers.every(({ id }) => id !== added.id) && (
-        <p role="status">Added above the row of nodes: {added.title}.</p>
-      )}
-      <div className="board-offers">
-        {found.length === 0 && <p role="status">No further metric or variable has this name.</p>}
-        {(query === "" && !showsAll ? found.slice(0, SHOWN.suggestions) : found).map(
-          ({ id, title, hint }) => (
-            <button
-              key={id}
-              type="button"
-              className="button"
-              title={`${id}, ${hint}`}
-              onClick={(event) => add(id, event.detail === 0)}
-            >
-              {title}
-            </button>
-          ),
-        )}
-      </div>
     </Card>
   );
 }

@@ -6,17 +6,24 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
+import type { Board, Span } from "../../../../host/assigns/board.ts";
+import { idsIn, spanOf } from "../../../../host/board/params.ts";
+import { linesOf, renderRow, sampledMoments } from "../../../../host/board/read-rows.ts";
 import type { ViewExtension, ViewParams } from "../../../../host/live-view.ts";
-import type { Moment, RowSpec, TelemetryDeclaration } from "../../../../host/telemetry-rows.ts";
+import type { Moment, TelemetryDeclaration } from "../../../../host/telemetry-rows.ts";
 import { readAccuracy, readPlacement, readStatus, readTeam } from "../../../../platform/cluster/index.ts";
 import { variableOf } from "../../../../platform/mabeam/variables/index.ts";
 import { hasPlatform } from "../has-platform.ts";
-import { readOffers } from "../offers.ts";
-import type { Board, Line, Row, Span } from "./assigns.ts";
+import { type Offers, readOffers } from "../offers.ts";
 import { actionsOf, alertLanes, eventsOf, laneHappenings, nodeLanes } from "./lanes.ts";
 import { metricRows, platformRows, RUNTIME_COLUMNS } from "./metric-rows.ts";
-import { idsIn, spanOf } from "./params.ts";
 import { decisionsOf, renderVariable, variableRowId, variableRows } from "./variable-rows.ts";
+
+declare module "../../../../host/assigns/platform.ts" {
+  interface TelemetryAssigns {
+    readonly offers?: Offers;
+  }
+}
 
 /** How many of a user's metrics and variables the page opens on. */
 const OWN_ROWS_MAX = { metrics: 4, variables: 2 } as const;
@@ -100,24 +107,18 @@ function readBoard(
   };
 }
 
-function momentsIn({ samples, world }: Run, [fromS, toS]: Span): readonly Moment[] {
-  const isInside = (atUs: number): boolean => atUs >= fromS * SECOND_US && atUs <= toS * SECOND_US;
-  const moments = samples.flatMap((sample, at): readonly Moment[] => {
-    // A long run keeps its first sample and the newest, and no line may bridge the gap between them.
-    if (!isInside(sample.atUs) || (at === 0 && (samples[1]?.atUs ?? 0) > SECOND_US)) return [];
-    const before = samples[at - 1];
-    return [{ ...sample, previous: before?.atUs === sample.atUs - SECOND_US ? before : undefined }];
-  });
-  const last = moments.at(-1);
-  if (last === undefined || !isInside(world.nowUs)) return moments;
+function momentsIn(run: Run, span: Span): readonly Moment[] {
+  return sampledMoments(run, span, (last) => presentOf(run, last));
+}
+
+function presentOf({ world }: Run, last: Moment): Moment {
   // The tiles of other pages show these two as they are now.
   const custom = {
     ...(last.custom as object),
     ...readAccuracy(world.nodes),
     running: readPlacement(world.nodes).running,
   };
-  const present = { ...last, custom, atUs: world.nowUs, telemetry: world.scenario.sampleTelemetry?.(world) };
-  return [...moments.filter(({ atUs }) => atUs < world.nowUs), present];
+  return { ...last, custom, atUs: world.nowUs, telemetry: world.scenario.sampleTelemetry?.(world) };
 }
 
 /** The rows of the features, and those that the user's actions have made interesting. Training fills a page that has few. */
@@ -144,31 +145,4 @@ function openingIds({ world, notes }: Run, declared: readonly TelemetryDeclarati
     ...(actions.some(({ spec }) => spec?.retunes === "training") ? ["accuracy"] : []),
     ...(variables.length > 0 ? variables : ["learning_rate"]).map(variableRowId),
   ];
-}
-
-function renderRow(
-  { read, readByNode, readFullness, ...heading }: RowSpec,
-  moments: readonly Moment[],
-  isByNode: boolean,
-): Row {
-  const lines =
-    isByNode && readByNode
-      ? linesOf(moments, readByNode).toSorted(
-          (a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1),
-        )
-      : linesOf(moments, read);
-  return {
-    ...heading,
-    lines,
-    ...(readByNode && { isByNode }),
-    ...(readFullness && { fullness: linesOf(moments, readFullness) }),
-  };
-}
-
-function linesOf(moments: readonly Moment[], read: RowSpec["read"]): readonly Line[] {
-  const readings = moments.map(read);
-  return [...new Set(readings.flatMap(Object.keys))].map((name) => ({
-    name,
-    values: readings.map((reading) => (Number.isFinite(reading[name]) ? Number(reading[name]) : null)),
-  }));
 }

@@ -8,11 +8,11 @@ import type { Run } from "../../../../analysis/run/run.ts";
 import { variableNames } from "../../../../analysis/tuning/variable-wording.ts";
 import { listedUpTo, nodeName, SECOND_US } from "../../../../engine/base/index.ts";
 import { fieldOf } from "../../../../engine/world/faults/action.ts";
+import type { AlertLane, Happening, NodeLane, NodeRole, Span } from "../../../../host/assigns/board.ts";
 import type { Moment, TelemetryDeclaration } from "../../../../host/telemetry-rows.ts";
 import { domainRow } from "../../../../host/views/domain-rows.ts";
 import { faultActionsOf } from "../../../../host/views/fault-spans.ts";
 import { readAlertHistory, type TelemetrySample } from "../../../../platform/cluster/index.ts";
-import type { AlertLane, Happening, NodeLane, NodeRole, Span } from "./assigns.ts";
 
 const ACTIONS_MAX = 100;
 const VERBS: Readonly<Record<string, string>> = { propose: "proposed", force: "forced" };

@@ -3,6 +3,7 @@
 import { formatVariableValue } from "../../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
+import type { Happening, Row } from "../../../../host/assigns/board.ts";
 import type { Moment, RowHeading } from "../../../../host/telemetry-rows.ts";
 import { readSource, readTeam, type TelemetrySample } from "../../../../platform/cluster/index.ts";
 import {
@@ -13,7 +14,6 @@ import {
 } from "../../../../platform/mabeam/variables/index.ts";
 import { capitalised } from "../messages.ts";
 import { readTrialSpans } from "../trial-spans.ts";
-import type { Happening, Row } from "./assigns.ts";
 
 export interface VariableRowSpec extends RowHeading {
   readonly variable: Variable;

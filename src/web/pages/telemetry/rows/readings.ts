@@ -4,9 +4,9 @@ import { csvTable } from "../../../../analysis/exports/csv.ts";
 import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
 import { formatSeconds, formatVariableValue } from "../../../../analysis/figures/numbers.ts";
 import { listed, listedUpTo, percentText } from "../../../../engine/base/index.ts";
-import { formatCount, formatNumber, unbroken } from "../../../../web/widgets/format.ts";
-import { counted } from "../../../../web/widgets/words.ts";
-import type { Board, NodeLane, NodeRole, Row, Span } from "../../view/telemetry/assigns.ts";
+import type { Board, NodeLane, NodeRole, Row, Span } from "../../../../host/assigns/board.ts";
+import { formatCount, formatNumber, unbroken } from "../../../widgets/format.ts";
+import { counted } from "../../../widgets/words.ts";
 
 export const ROLE_WORDS: Readonly<Record<NodeRole, string>> = {
   up: "up",
@@ -82,6 +82,12 @@ export function momentText(board: Board, index: number): string {
   const atS = board.timeS[index];
   if (atS === undefined) return "This range has no samples. Choose another one.";
   if (board.services === null) return "The cluster is starting.";
+  if (board.services === undefined) {
+    const figures = board.rows.map(
+      (row) => `${row.title} was ${figureText(row, row.lines[0]?.values[index])}`,
+    );
+    return `At ${timeText(atS)}, ${listed(figures) || "no row was shown"}.`;
+  }
   const lanesOf = (role: NodeRole) => board.nodes.filter((lane) => roleAt(lane, atS) === role);
   const over = board.rows.filter((row) => isInIncident(row, index));
   const firing = firingAt(board, index).length;

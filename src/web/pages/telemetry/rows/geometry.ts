@@ -1,8 +1,8 @@
 /** Where times, values and labels go in the rows. Places are shares of the plot, so that all rows agree at any size. */
 
 import type { CSSProperties } from "react";
-import { CHAR_WIDTH_PX } from "../../../../web/charts/plots/ticks.ts";
-import type { Happening, Row, Span } from "../../view/telemetry/assigns.ts";
+import type { Happening, Row, Span } from "../../../../host/assigns/board.ts";
+import { CHAR_WIDTH_PX } from "../../../charts/plots/ticks.ts";
 
 export function shareOf([fromS, toS]: Span, atS: number): number {
   return Math.min(1, Math.max(0, (atS - fromS) / (toS - fromS)));

@@ -1,9 +1,9 @@
 /** The controls of the rows: their time range, and the buttons that open a panel beside them. */
-import type { ReactNode } from "react";
-import { Card } from "../../../../web/parts/page.tsx";
-import { RANGE_S } from "../../view/telemetry/params.ts";
+import type { ComponentType, ReactNode } from "react";
+import { RANGE_S } from "../../../../host/board/params.ts";
+import { Card } from "../../../parts/page.tsx";
+import { AddRowCard } from "./add-row-card.tsx";
 import type { ListRow, MomentProps } from "./rows.tsx";
-import { AddRowCard, HappeningsCard, NodesCard, ServicesCard } from "./side-cards.tsx";
 
 const RANGES: ReadonlyMap<string, string> = new Map([
   ["10", "Last 10 s"],
@@ -18,13 +18,14 @@ const PANELS = ["Add a row", "Details", "Help"] as const;
 export type PanelName = (typeof PANELS)[number];
 
 interface ToolbarProps extends Pick<MomentProps, "board"> {
+  readonly hasDetails: boolean;
   readonly range: string;
   readonly panel: PanelName | null;
   readonly setRange: (range: string) => void;
   readonly setPanel: (panel: PanelName | null) => void;
 }
 
-export function Toolbar({ board, range, panel, setRange, setPanel }: ToolbarProps): ReactNode {
+export function Toolbar({ board, hasDetails, range, panel, setRange, setPanel }: ToolbarProps): ReactNode {
   return (
     <div className="board-range">
       <select aria-label="Time range" value={range} onChange={(event) => setRange(event.target.value)}>
@@ -35,7 +36,7 @@ export function Toolbar({ board, range, panel, setRange, setPanel }: ToolbarProp
           </option>
         ))}
       </select>
-      {PANELS.map((name) => (
+      {PANELS.filter((name) => hasDetails || name !== "Details").map((name) => (
         <button
           key={name}
           type="button"
@@ -50,20 +51,15 @@ export function Toolbar({ board, range, panel, setRange, setPanel }: ToolbarProp
   );
 }
 
-export function Panel({
-  panel,
-  listRow,
-  ...moment
-}: MomentProps & { readonly panel: PanelName; readonly listRow: ListRow }): ReactNode {
+interface PanelProps extends MomentProps {
+  readonly panel: PanelName;
+  readonly listRow: ListRow;
+  readonly Details: ComponentType<MomentProps> | undefined;
+}
+
+export function Panel({ panel, listRow, Details, ...moment }: PanelProps): ReactNode {
   if (panel === "Add a row") return <AddRowCard offers={moment.board.offers} listRow={listRow} />;
-  if (panel === "Details")
-    return (
-      <>
-        <NodesCard {...moment} />
-        <HappeningsCard {...moment} />
-        <ServicesCard {...moment} />
-      </>
-    );
+  if (panel === "Details") return Details && <Details {...moment} />;
   return (
     <Card title="How to read the rows">
       <p>Point, tap or use the arrow keys to read a moment. Click or press Enter to rewind to it.</p>

@@ -1,14 +1,14 @@
 /** The pictures of the rows. None depends on the cursor, so pointing draws none of them again. */
 
 import { type CSSProperties, memo, type ReactNode, useCallback, useMemo, useRef } from "react";
+import type { Board, Line, Row, Span } from "../../../../host/assigns/board.ts";
 import type { RunCurves } from "../../../../host/compare-protocol.ts";
-import { useGhost } from "../../../../web/charts/ghost.ts";
-import { LazyPlot } from "../../../../web/charts/lazy-plot.tsx";
-import type { RowPlotLine } from "../../../../web/charts/plots/row-plot.tsx";
-import { CHAR_WIDTH_PX } from "../../../../web/charts/plots/ticks.ts";
-import { GHOST_STYLE, type SeriesStyle, seriesStyle } from "../../../../web/charts/series-style.ts";
-import { useContainerSize } from "../../../../web/widgets/use-container-size.ts";
-import type { Board, Line, Row, Span } from "../../view/telemetry/assigns.ts";
+import { useGhost } from "../../../charts/ghost.ts";
+import { LazyPlot } from "../../../charts/lazy-plot.tsx";
+import type { RowPlotLine } from "../../../charts/plots/row-plot.tsx";
+import { CHAR_WIDTH_PX } from "../../../charts/plots/ticks.ts";
+import { GHOST_STYLE, type SeriesStyle, seriesStyle } from "../../../charts/series-style.ts";
+import { useContainerSize } from "../../../widgets/use-container-size.ts";
 import { boxOf, percent, scaleOf, shareOf } from "./geometry.ts";
 import { covers, figureText, ROLE_WORDS } from "./readings.ts";
 

@@ -2,11 +2,11 @@
 
 import { useEffect, useMemo, useRef } from "react";
 import { SECOND_US } from "../../../../engine/base/index.ts";
+import type { Board } from "../../../../host/assigns/board.ts";
+import { spanOf } from "../../../../host/board/params.ts";
 import type { ViewParams } from "../../../../host/live-view.ts";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
-import { useRun, useRunState } from "../../../../web/state/hooks.ts";
-import type { Board } from "../../view/telemetry/assigns.ts";
-import { spanOf } from "../../view/telemetry/params.ts";
+import { useThrottled } from "../../../charts/use-throttled.ts";
+import { useRun, useRunState } from "../../../state/hooks.ts";
 
 const REDRAW_MS = 500;
 

@@ -1,15 +1,7 @@
-/** The assigns of the platform's Telemetry page. Times are virtual seconds. */
+/** The assigns of the Telemetry page's rows. Times are virtual seconds. */
 
-import type { ColumnSpec, RowHeading } from "../../../../host/telemetry-rows.ts";
-import type { ServiceRow, TelemetrySample } from "../../../../platform/cluster/index.ts";
-import type { Offers } from "../offers.ts";
-
-declare module "../../../../host/assigns/platform.ts" {
-  interface TelemetryAssigns {
-    readonly board?: Board;
-    readonly offers?: Offers;
-  }
-}
+import type { ServiceRow, TelemetrySample } from "../../platform/cluster/index.ts";
+import type { ColumnSpec, RowHeading } from "../telemetry-rows.ts";
 
 export type Span = readonly [fromS: number, toS: number];
 
@@ -85,6 +77,6 @@ export interface Board {
   readonly alerts: readonly AlertLane[];
   /** In order of time. */
   readonly happenings: readonly Happening[];
-  /** At present. Null while the cluster is starting. */
-  readonly services: { readonly total: number; readonly failing: readonly ServiceRow[] } | null;
+  /** At present. Null while the cluster is starting. Absent outside the platform, where there are no rows of nodes and alerts. */
+  readonly services?: { readonly total: number; readonly failing: readonly ServiceRow[] } | null;
 }

@@ -3,8 +3,8 @@
 import { type ReactNode, useState } from "react";
 import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
 import { sumBy } from "../../../../engine/numeric/index.ts";
-import { saveFile } from "../../../../web/shell/save-file.ts";
-import type { Board, Row } from "../../view/telemetry/assigns.ts";
+import type { Board, Row } from "../../../../host/assigns/board.ts";
+import { saveFile } from "../../../shell/save-file.ts";
 import { AlertsPlot, HeatPlot, LinePlot, lineStyle, NodesPlot } from "./plots.tsx";
 import { covers, figureText, firingAt, isOverLimit, isWorking, roleAt, rowCsv } from "./readings.ts";
 
@@ -18,9 +18,6 @@ export interface MomentProps {
 export type ListRow = (id: string, lists: Partial<Record<"add" | "hide" | "split", boolean>>) => void;
 
 export function Rows({ board, index, listRow }: MomentProps & { readonly listRow: ListRow }): ReactNode {
-  const up = board.nodes.filter((lane) => isWorking(roleAt(lane, board.timeS[index]))).length;
-  const cutOff = board.nodes.filter((lane) => roleAt(lane, board.timeS[index]) === "cut_off").length;
-  const firing = firingAt(board, index).length;
   return (
     <>
       {board.rows.map((row) => (
@@ -37,6 +34,17 @@ export function Rows({ board, index, listRow }: MomentProps & { readonly listRow
           <Options {...{ row, listRow }} timeS={board.timeS} />
         </figure>
       ))}
+      {board.services === undefined ? null : <ClusterRows {...{ board, index }} />}
+    </>
+  );
+}
+
+function ClusterRows({ board, index }: MomentProps): ReactNode {
+  const up = board.nodes.filter((lane) => isWorking(roleAt(lane, board.timeS[index]))).length;
+  const cutOff = board.nodes.filter((lane) => roleAt(lane, board.timeS[index]) === "cut_off").length;
+  const firing = firingAt(board, index).length;
+  return (
+    <>
       <figure className="board-row" aria-label="Nodes">
         <Caption title="Nodes" hint="">
           <b data-trouble={up < board.nodes.length}>

@@ -1,10 +1,10 @@
 /** What lies across all rows: the time axis, the marks and the cursor. It takes the pointer and the keys. */
 
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useState } from "react";
-import { timeTicks } from "../../../../web/charts/plots/ticks.ts";
-import { useWidth } from "../../../../web/charts/use-width.ts";
-import type { Board, Span } from "../../view/telemetry/assigns.ts";
-import { rangeAround } from "../../view/telemetry/params.ts";
+import type { Board, Span } from "../../../../host/assigns/board.ts";
+import { rangeAround } from "../../../../host/board/params.ts";
+import { timeTicks } from "../../../charts/plots/ticks.ts";
+import { useWidth } from "../../../charts/use-width.ts";
 import { boxOf, percent, placeLabels, shareOf } from "./geometry.ts";
 import { OWN_EFFECT_S, timeText } from "./readings.ts";
 

@@ -1,0 +1,67 @@
+/** The Telemetry rows of an Elixir program. */
+
+import { expect, it } from "vitest";
+import { openIexSession } from "../../dev/testkit/iex-session.ts";
+import { figureText } from "../../web/pages/telemetry/rows/readings.ts";
+import { createTelemetryView } from "../views/telemetry-view.ts";
+
+const ALL = Number.POSITIVE_INFINITY;
+const { driver } = await openIexSession(
+  `Process.sleep(100)
+  :telemetry.span([:store], %{}, fn -> {Process.sleep(20), %{}} end)
+  :telemetry.execute([:job], %{wait_us: 1500, bytes: 2000, duration: 7, bytes_per_second: 5, label: "x"})
+  for n <- [1, 2, 3], do: :telemetry.execute([:cart], %{items: n})
+  :rpc.call(hd(Node.list()), :telemetry, :execute, [[:cart], %{items: 10}])
+  Process.sleep(2000)
+  :telemetry.execute([:cart], %{items: 1})`,
+  { parameters: { nodes: 2 } },
+);
+const { run, timeline } = driver;
+timeline.advance(3_500_000, ALL);
+const render = (params = {}) => createTelemetryView().render(run, driver.driving(), params, timeline);
+const linesOf = (id: string, params = {}) =>
+  Object.fromEntries(
+    render(params)
+      .board.rows.find((row) => row.id === id)
+      .lines.map(({ name, values }) => [name, values]),
+  );
+
+it("gives each measurement a row and its unit", () => {
+  const rows = render().board.rows.filter(({ id }) => !id.startsWith("events:"));
+  const figures = rows.map((row) => [
+    row.title,
+    figureText(row, row.lines[0].values.at(-1)).replace(/\s/, " "),
+  ]);
+  expect(Object.fromEntries(figures)).toEqual({
+    "store.stop.duration": "21 ms",
+    "job.wait_us": "1.50 ms",
+    "job.bytes": "2 kB",
+    "job.duration": "7",
+    "job.bytes_per_second": "5",
+    "cart.items": "1",
+  });
+});
+
+it("pools all values of a second over the nodes, and holds them until the next", () => {
+  expect(linesOf("cart.items")).toEqual({ mean: [null, 4, 4, 1, 1], max: [null, 10, 10, 1, 1] });
+  expect(linesOf("cart.items", { split: "cart.items" })).toEqual({
+    n1: [null, 2, 2, 1, 1],
+    n2: [null, 10, 10, 10, 10],
+  });
+  expect(linesOf("events:cart")).toEqual({ events: [null, 4, 0, 1, 1] });
+});
+
+it("keeps the released series, but does not draw them", () => {
+  const { series, subsystems } = render();
+  expect(series.telemetry_measurements.lines["store.stop.duration"].at(-1)).toBe(21e6);
+  expect(subsystems.flatMap(({ seriesIds }) => seriesIds)).not.toContain("telemetry_measurements");
+});
+
+it("is the same after a seek", () => {
+  const { board } = render();
+  for (const us of [110_000, 3_500_000]) {
+    timeline.seek({ kind: "time", us });
+    timeline.goTowards({ kind: "time", us }, ALL);
+  }
+  expect(render().board).toEqual(board);
+});

@@ -1,0 +1,142 @@
+/** The Telemetry rows of an Elixir program: one for each measurement of its `:telemetry` events, and one for each event's rate. */
+
+import type { Run } from "../../analysis/run/run.ts";
+import type { Sample } from "../../analysis/run/samples.ts";
+import type { Timeline } from "../../analysis/timeline/timeline.ts";
+import { nodeName, SECOND_US } from "../../engine/base/index.ts";
+import { sumBy } from "../../engine/numeric/index.ts";
+import type {
+  EventTotals,
+  EventTotalsByNode,
+  MeasurementTotals,
+} from "../../engine/world/telemetry-totals.ts";
+import type { Board } from "../assigns/board.ts";
+import type { ViewParams } from "../live-view.ts";
+import { growthOf, type Moment, type RowReading, type RowSpec } from "../telemetry-rows.ts";
+import { faultActionsOf } from "../views/fault-spans.ts";
+import { idsIn, spanOf } from "./params.ts";
+import { renderRow, sampledMoments } from "./read-rows.ts";
+
+const OPENING_ROWS_MAX = 12;
+const MARKS_MAX = 100;
+
+/** By the end of a measurement's full name: its unit, and how many of its values make one. */
+const UNITS: readonly (readonly [name: RegExp, unit: string, divisor: number])[] = [
+  [/[._]per_[a-z]+$/, "", 1],
+  [/[._](ns|nanoseconds?)$/, "ms", 1e6],
+  [/[._](us|usec|microseconds?)$/, "ms", 1e3],
+  [/[._](ms|msec|milliseconds?)$/, "ms", 1],
+  [/(_s|_sec|[._]seconds)$/, "s", 1],
+  [/[._](bytes(_\w+)?|byte_size|memory)$|^vm\.memory\./, "B", 1],
+  [/[._](percent|percentage|pct)$/, "%", 1],
+];
+/** By convention, these are in native time units. */
+const NATIVE_TIME = /[._](duration|latency|elapsed|time)$/;
+
+/** Undefined until the program has executed an event. */
+export function measurementBoard(
+  run: Run,
+  params: ViewParams,
+  timeline: Timeline | undefined,
+): Board | undefined {
+  const { world, samples } = run;
+  const eventTotals = world.scenario.eventTotals?.(world);
+  const specs = rowSpecs(eventTotals ?? [], samples.at(-1));
+  // The page must not change its form when a click on it rewinds to before the first event.
+  const isExpected = world.scenario.charts !== undefined && timeline?.isPast === true;
+  if (eventTotals === undefined || (specs.length === 0 && !isExpected)) return undefined;
+  const nowS = world.nowUs / SECOND_US;
+  const latestS = Math.max(nowS, (timeline?.branch.frontier.nowUs ?? 0) / SECOND_US);
+  const span = spanOf(params, nowS, latestS);
+  const moments = sampledMoments(run, span, (last) => ({ ...last, atUs: world.nowUs, eventTotals }));
+  const all = specs.map(({ id }) => id);
+  // The start of a span has the rate of its stop.
+  const opening = all.filter((id) => !(id.endsWith(".start") && all.includes(id.replace(/start$/, "stop"))));
+  const ids = [...opening.slice(0, OPENING_ROWS_MAX), ...idsIn(params, "add")];
+  const isShown = ({ id }: RowSpec): boolean => ids.includes(id) && !idsIn(params, "hide").includes(id);
+  return {
+    ...{ nowS, latestS, span, nodes: [], columns: [], alerts: [] },
+    timeS: moments.map(({ atUs }) => atUs / SECOND_US),
+    rows: specs
+      .filter(isShown)
+      .map((spec) => renderRow(spec, moments, idsIn(params, "split").includes(spec.id))),
+    offers: specs.filter((spec) => !isShown(spec)).map(({ id, title, hint }) => ({ id, title, hint })),
+    happenings: faultActionsOf(run, MARKS_MAX)
+      .map(({ fromUs, label }) => ({ atS: fromUs / SECOND_US, kind: "action" as const, label, text: label }))
+      .filter(({ atS }) => atS >= span[0] && atS <= span[1]),
+  };
+}
+
+/** Of one node, or of all. */
+function totalsOf(
+  { eventTotals = [] }: Pick<Sample, "eventTotals">,
+  event: string,
+  node?: number,
+): readonly EventTotals[] {
+  return eventTotals.flatMap((all, index) =>
+    (node ?? index) === index ? all.filter((one) => one.event === event) : [],
+  );
+}
+
+function rowSpecs(eventTotals: EventTotalsByNode, lastSample: Sample | undefined): readonly RowSpec[] {
+  const readers = (
+    read: (moment: Moment, node?: number) => RowReading,
+  ): Pick<RowSpec, "read" | "readByNode"> => ({
+    read: (moment) => read(moment),
+    ...(eventTotals.length > 1 && {
+      readByNode: (moment: Moment) =>
+        Object.fromEntries(
+          eventTotals.map((_, node) => [nodeName(node), Object.values(read(moment, node))[0]]),
+        ),
+    }),
+  });
+  const events = [...new Set(eventTotals.flat().map(({ event }) => event))];
+  const measurements = events.flatMap((event) => {
+    const read = (sample: Pick<Sample, "eventTotals">, node?: number): readonly MeasurementTotals[] =>
+      totalsOf(sample, event, node).flatMap((one) => one.measurements);
+    return [...new Set(read({ eventTotals }).map(({ key }) => key))].map((key): RowSpec => {
+      const [title, isOwn] = [`${event}.${key}`, (one: MeasurementTotals): boolean => one.key === key];
+      const [unit, divisor] = unitOf(title, read({ eventTotals }).filter(isOwn));
+      const reading = readers((moment, node) => newestFigures(read(moment, node).filter(isOwn), divisor));
+      return { id: idOf(title), title, hint: "", unit, ...reading };
+    });
+  });
+  const rates = events.map((event): RowSpec => {
+    const reading = readers((moment, node) => {
+      // A rate needs a whole second, so the present has that of the last one.
+      const whole = lastSample && moment.atUs > lastSample.atUs ? { ...moment, ...lastSample } : moment;
+      return {
+        events: growthOf(whole, (sample) => sumBy(totalsOf(sample, event, node), ({ count }) => count)),
+      };
+    });
+    return {
+      id: `events:${idOf(event)}`,
+      title: event,
+      hint: "events per second",
+      unit: "count",
+      ...reading,
+    };
+  });
+  return [...measurements, ...rates];
+}
+
+/** A link separates ids with commas. */
+const idOf = (name: string): string => name.replaceAll(",", "%2C");
+
+function unitOf(
+  name: string,
+  totals: readonly MeasurementTotals[],
+): readonly [unit: string, divisor: number] {
+  if (NATIVE_TIME.test(name) && totals.every(({ mayBeNative }) => mayBeNative)) return ["ms", 1e6];
+  const [, unit = "", divisor = 1] = UNITS.find(([pattern]) => pattern.test(name)) ?? [];
+  return [unit, divisor];
+}
+
+/** Over all values of the newest second that had any, on whichever nodes. */
+function newestFigures(totals: readonly MeasurementTotals[], divisor: number): RowReading {
+  const newest = Math.max(...totals.map(({ second }) => second));
+  const own = totals.filter(({ second }) => second === newest);
+  if (own.length === 0) return {};
+  const mean = sumBy(own, ({ sum }) => sum) / sumBy(own, ({ count }) => count);
+  return { mean: mean / divisor, max: Math.max(...own.map(({ max }) => max)) / divisor };
+}
