@@ -100,7 +100,7 @@ async function waitUntilIdle(page) {
  * @param {string} address
  * @returns {string[]} paths relative to dist
  */
-function requestedFiles(requests, address) {
+export function requestedFiles(requests, address) {
   return requests
     .map((request) => request.url())
     .filter((url) => url.startsWith(address))

@@ -21,6 +21,7 @@ import { measurePage, PAGES } from "./lighthouse.mjs";
 import { liveGoals } from "./live.mjs";
 import { pbftGoals } from "./pbft.mjs";
 import { overviewGoals, pictureGoals } from "./pictures.mjs";
+import { playgroundGoals } from "./playground.mjs";
 import { sizeGoals } from "./sizes.mjs";
 import { spacetimeGoals } from "./spacetime.mjs";
 
@@ -87,6 +88,7 @@ function measurements(browser, url) {
     { name: "PBFT", measure: () => pbftGoals(browser, url) },
     { name: "Overview", measure: () => overviewGoals(browser, url) },
     { name: "Pictures", measure: () => pictureGoals(browser, url) },
+    { name: "Playground", measure: () => playgroundGoals(browser, url) },
     { name: "Seek, drag and memory", measure: rewindGoals },
     { name: "Axe", measure: async () => [await axeGoal()] },
     ...PAGES.map((page) => ({
