@@ -56,6 +56,8 @@ export interface Complaint {
   readonly graceUs: number;
   /** The system waits by design, so the time since the last check does not count. */
   readonly isPaused?: boolean;
+  /** Its grace is longer than the healthy phase, which therefore waits for it. */
+  readonly extendsPhase?: boolean;
   readonly text: string;
 }
 
@@ -76,6 +78,8 @@ const ANSWER_US = 3_000_000;
 export class Convergence {
   /** Checkers that were overdue, but that the scenario is configured to break. */
   readonly expectedFailures = new Set<string>();
+  /** Whether the last check found a complaint that extends the healthy phase. */
+  isUndecided = false;
   #sinceUs = new Map<string, number>();
   #lookedUs = 0;
 
@@ -86,10 +90,12 @@ export class Convergence {
     const passedUs = nowUs - this.#lookedUs;
     this.#lookedUs = nowUs;
     this.#sinceUs = new Map();
+    this.isUndecided = false;
     let worst: Complaint | undefined;
     for (const complaint of [...complaintsOf(world), ...more]) {
       const key = `${complaint.checker} ${complaint.key}`;
       const sinceUs = Math.min(nowUs, (before.get(key) ?? nowUs) + (complaint.isPaused ? passedUs : 0));
+      this.isUndecided ||= complaint.extendsPhase === true;
       this.#sinceUs.set(key, sinceUs);
       if (nowUs - sinceUs <= complaint.graceUs) continue;
       if (world.scenario.whyExpected?.(complaint.checker, world.nodes) === undefined) worst ??= complaint;
@@ -160,7 +166,7 @@ function aboutTraffic(world: World): readonly Complaint[] {
   return [{ checker: "messages_conserved", key: "", graceUs: 0, text }];
 }
 
-function aboutNode({ nodes }: World, node: Node, graceUs: number): readonly Complaint[] {
+function aboutNode({ nodes, scenario }: World, node: Node, graceUs: number): readonly Complaint[] {
   if (!node.up) {
     const text = `${node.name} is still down after all faults have ended`;
     return [{ checker: "converges_nodes", key: node.name, graceUs, text }];
@@ -169,17 +175,20 @@ function aboutNode({ nodes }: World, node: Node, graceUs: number): readonly Comp
   const supervisors = new Map(
     rows.flatMap((row) => row.supervisor?.children.map((child) => [child, row.process] as const) ?? []),
   );
-  return rows.flatMap(({ path, child, process }) => {
+  return rows.flatMap(({ path, child, process }): Complaint[] => {
     if (child?.restart !== "permanent" || process !== undefined) return [];
     const supervisor = supervisors.get(child) as Process;
     if (child.pid === undefined && isStoppedOnPurpose(node, supervisor.pid, child.id)) return [];
     const home = child.pid instanceof Pid ? nodes[child.pid.node] : undefined;
     if (home?.up && home.find(child.pid as Pid) !== undefined) return [];
+    const complaint = {
+      checker: "converges_children",
+      text: `${path} is permanent but still not running`,
+    } as const;
+    const slowUs = supervisor.frame === undefined ? undefined : scenario.faultModel?.slowRestartUs;
+    if (slowUs !== undefined) return [{ ...complaint, key: path, graceUs: slowUs, extendsPhase: true }];
     // A supervisor with a backlog reaches its child eventually, so the key includes its mailbox length.
-    const key = `${path} behind ${supervisor.mailboxLength}`;
-    return [
-      { checker: "converges_children", key, graceUs, text: `${path} is permanent but still not running` },
-    ];
+    return [{ ...complaint, key: `${path} behind ${supervisor.mailboxLength}`, graceUs }];
   });
 }
 

@@ -53,6 +53,8 @@ export interface SeedOutcome {
 
 /** A fault injected while a node was paused may take effect only after it resumes, so the world is healed twice. */
 const SECOND_HEAL_US = 500_000;
+/** The healthy phase lasts up to this much longer while a check is undecided. Two calls can time out in that time. */
+const EXTENSION_MAX_US = 12_000_000;
 
 /** The faulty phase under a nemesis, then the healthy phase. */
 export function runSeed(options: SeedOptions): SeedOutcome {
@@ -150,8 +152,12 @@ function watchHealth(
   shuttingDown: Set<Node>,
 ): FirstViolation | undefined {
   const { world } = run;
-  while (world.nowUs < untilUs && !run.stopped) {
-    if (!passTime(run, Math.min(untilUs, world.nowUs + LOOK_EVERY_US))) return standstillOf(run);
+  const endUs = (): number =>
+    world.nowUs >= untilUs && (convergence.isUndecided || run.checks.isUndecided())
+      ? untilUs + EXTENSION_MAX_US
+      : untilUs;
+  while (world.nowUs < endUs() && !run.stopped) {
+    if (!passTime(run, Math.min(endUs(), world.nowUs + LOOK_EVERY_US))) return standstillOf(run);
     if (run.stopped) break;
     for (const node of shuttingDown)
       if (!node.up && shuttingDown.delete(node))

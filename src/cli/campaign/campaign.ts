@@ -30,7 +30,7 @@ const USAGE = `usage: mabeam campaign [SCENARIO] [options]
   --faults TIME   length of the phase with faults (default 8s)
   --kinds A,B     draw only these faults: families (network, node, process, storage) or kinds, such as partition or
                   crash_node (default: all; for an Elixir application: network,node,kill_process)
-  --healthy TIME  length of the healthy phase (default 4s)
+  --healthy TIME  length of the healthy phase (default 4s); up to 12s more while an Elixir workload fails or waits
   --threads N     seeds run in parallel (default: one per CPU core)
 ${natsUsage(18)}
   --tree PATH     your supervision tree, with --flip ID, as for run

@@ -66,6 +66,9 @@ export const CLUSTER_PARAMETERS = [
 
 type ClusterParameters = ParametersOf<typeof CLUSTER_PARAMETERS>;
 
+/** A user's `init/1` may connect to something, and a worker has 5 s to shut down. */
+const SLOW_RESTART_US = 10_000_000;
+
 const BEAM_FAULTS: FaultModel = {
   kinds: ["network", "node", "kill_process"],
   unusedFields: ["duplicatePercent", "replayMs", "reorderMs", "capacity", "storage"],
@@ -83,7 +86,10 @@ export function clusterScenario(parameters: Parameters): Pick<Scenario, "distrib
         preventsOverlap: preventOverlap,
         crashNoticeUs: CRASH_NOTICE_US,
       }),
-    faultModel: BEAM_FAULTS,
+    faultModel:
+      editionNamedIn(parameters) > DISTRIBUTION_EDITION
+        ? { ...BEAM_FAULTS, slowRestartUs: SLOW_RESTART_US }
+        : BEAM_FAULTS,
   };
 }
 

@@ -75,6 +75,7 @@ export const applicationRuns: Checker = {
         workload.recordExit(node, process, reason);
         crashes.recordExit(node, process, reason);
       },
+      isUndecided: () => workload.isUndecided(),
       warning: () => crashes.warning(),
       memory: [hasStarted, ...workload.memory, ...crashes.memory, ...(exits?.memory ?? [])],
       whyIdle: () => (world.nodes.some(isStarting) ? NOT_STARTED : undefined),

@@ -51,6 +51,7 @@ export interface Checks {
   afterEvent(node: Node): void;
   /** Absent if no checker follows exits. */
   readonly onExit?: RunningChecker["onExit"];
+  isUndecided(): boolean;
   states(): readonly CheckState[];
   readonly firstViolation: FirstViolation | undefined;
   /** To be taken between events. Immutable, cheap, and sharing with other captures what has not changed. */
@@ -135,6 +136,10 @@ class SideBySide implements Checks {
       if (violation === undefined || because === undefined) return { ...state, violation };
       return { ...state, violation: undefined, expectedFailure: { ...violation, because } };
     });
+  }
+
+  isUndecided(): boolean {
+    return this.running.some(({ isUndecided }) => isUndecided?.());
   }
 
   capture(): ChecksCapture {

@@ -139,6 +139,8 @@ export interface FaultModel {
   readonly unusedFields: readonly string[];
   /** The processes that a fault may hit. Must not touch the node. */
   readonly targetsOn: (node: Node) => readonly Process[];
+  /** How long a supervisor may wait for a child to stop or start after a fault, if that can be slow. */
+  readonly slowRestartUs?: number;
 }
 
 /** `P` is the `ParametersOf` its own list of parameters. */

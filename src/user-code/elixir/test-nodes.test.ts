@@ -32,6 +32,24 @@ it.each(testSeeds([1, 2, 3], 20))("what passes on real nodes passes under seed %
   expect(runs.map(({ peers }) => peers)).toEqual([1, 2, 1, 1, 2, 1, 1, 2, 2, 5]);
 });
 
+it("a peer lacks the code of test files as a real one does, except in stored runs", () => {
+  const suite = suiteOf(readFileSync("src/elixir/ex-unit/fixtures/peer-code_test.exs", "utf8"));
+  const runs = suite.tests.map((_, index) => suite.run(index + 1, 1));
+  expect(runs.map(({ failure, unsupported }) => failure ?? unsupported)).toEqual([[], [], [], []]);
+  expect(runAll(suite, { test: 1 }).violation).toContain(":global_group.monitor_nodes/1");
+  const closure = oneTest("assert :erpc.call(elem(:peer.start_link(), 2), fn -> 1 end) == 1");
+  expect([3, 4].map((edition) => runAll(closure, { edition }).passedUs.length)).toEqual([1, 0]);
+});
+
+it("a killed Registry stops its parent under some schedules", () => {
+  const suite = oneTest(`Process.flag(:trap_exit, true)
+    {:ok, top} = Supervisor.start_link([{Registry, keys: :unique, name: Rooms}], strategy: :one_for_one)
+    Process.exit(Process.whereis(Rooms), :kill)
+    refute_receive {:EXIT, ^top, :shutdown}, 200`);
+  const survived = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => suite.run(1, seed).failure === undefined);
+  expect(new Set(survived)).toEqual(new Set([true, false]));
+});
+
 it("a run does not depend on unused nodes, and rewinds across every start and change of name", () => {
   const { options, world, passedUs, violation } = runAll(recorded, { peers: 5 });
   expect([violation, passedUs.length]).toEqual([undefined, recorded.tests.length]);

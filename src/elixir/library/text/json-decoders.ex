@@ -61,8 +61,14 @@ defmodule :elixir_json do
   defp scalar(text) do
     JSON.__value__(text)
   catch
-    problem -> throw({__MODULE__, problem})
+    problem -> throw({__MODULE__, blamed(text, problem)})
   end
+
+  # OTP blames the second letter of a misspelt word, or the end of the text if nothing follows the word.
+  defp blamed(<<first, rest::binary>>, _problem) when first in ~c"tfn",
+    do: if(byte_size(rest) > if(first == ?f, do: 4, else: 3), do: rest, else: "")
+
+  defp blamed(_text, problem), do: problem
 
   defp decoded(nil, _written, decoders), do: decoders.null
   defp decoded(value, _written, _decoders) when is_boolean(value), do: value

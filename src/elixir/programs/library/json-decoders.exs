@@ -12,7 +12,7 @@ IO.inspect(:json.decode("[[], [1, 2]] [3]", 0, %{array_start: &(&1 + 10), array_
 IO.inspect(:json.decode(~s({"a": null, "a": 2}), :ok, %{}))
 IO.inspect(JSON.decode("[null, 1.5]x", :ok, float: & &1))
 
-for text <- ["", "[1,", "[1,]", "{1: 2}", "[nul!, 1, 2]"] do
+for text <- ["", "[1,", "[1,]", "{1: 2}", "nul!", "[nul!, 1, 2]"] do
   IO.inspect(JSON.decode(text, :ok, []))
   IO.inspect(try(do: :json.decode(text, :ok, %{}), catch: (:error, reason -> reason)))
 end

@@ -98,6 +98,8 @@ export interface RunningChecker extends Memory {
   /** Called during an event, while the exiting process still has its name and its links. */
   readonly onExit?: ((node: Node, process: Process, reason: Term) => void) | undefined;
   readonly warning?: (() => Warning | undefined) | undefined;
+  /** Whether it has a suspicion that only more time can settle. A campaign then extends its healthy phase. */
+  readonly isUndecided?: (() => boolean) | undefined;
   /** The first one; a checker that has found one looks no further. */
   readonly violation: Violation | undefined;
 }

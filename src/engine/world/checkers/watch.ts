@@ -19,6 +19,7 @@ export interface WatchOptions {
   readonly whyIdle?: RunningChecker["whyIdle"];
   readonly onExit?: RunningChecker["onExit"];
   readonly warning?: RunningChecker["warning"];
+  readonly isUndecided?: RunningChecker["isUndecided"];
   /** Everything `look` remembers. */
   readonly memory: readonly Memory[];
   /** The sequence number of the event to blame. Default: the newest in the trace. */
@@ -68,6 +69,7 @@ class Watch<C> implements RunningChecker {
   readonly whyIdle: RunningChecker["whyIdle"];
   readonly onExit: RunningChecker["onExit"];
   readonly warning: RunningChecker["warning"];
+  readonly isUndecided: RunningChecker["isUndecided"];
   private count = 0;
   private hasApplied: boolean;
   private readonly appliesTo: ChangeWatchOptions<C>["appliesTo"];
@@ -86,6 +88,7 @@ class Watch<C> implements RunningChecker {
       comparer,
       appliesTo,
       whyIdle,
+      isUndecided,
       onExit,
       warning,
       memory,
@@ -103,6 +106,7 @@ class Watch<C> implements RunningChecker {
     this.whyIdle = whyIdle;
     this.onExit = onExit;
     this.warning = warning;
+    this.isUndecided = isUndecided;
     this.memory = memory;
     this.blame = blame;
   }
