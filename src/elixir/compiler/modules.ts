@@ -44,6 +44,7 @@ import { lateCompiler } from "./late-compilation.ts";
 import { behaviourInfo, missingCallbacks, moduleInfo } from "./module-info.ts";
 import { fill, withHoles } from "./quote.ts";
 import type { Scope } from "./scope.ts";
+import { statementsOf } from "./top-level.ts";
 
 const ACCUMULATING = [
   "before_compile",
@@ -289,8 +290,10 @@ const defineLate = lateCompiler("defmodule", (target, id, name, values) => {
 /** Whether a script replaces a module that the lines before this one still use. */
 function isReplacement(name: Ast, scope: Scope): boolean {
   const isScript = activeProgram().compileOnDemand === undefined && scope.unit.origin === undefined;
-  const earlier =
-    isScript && scope.unit.prefix !== "" ? scope.unit.modules.get(atomIn(name) ?? "") : undefined;
+  const { modules, modulesBefore = modules, prefix } = scope.unit;
+  const found = modules.get(atomIn(name) ?? "");
+  const isOfSameEntry = found !== modulesBefore.get(atomIn(name) ?? "");
+  const earlier = (isScript || isOfSameEntry) && prefix !== "" ? found : undefined;
   // The lines after it are compiled before the replacement exists.
   if (earlier?.struct !== undefined || [...(earlier?.functions.values() ?? [])].some(isMacro))
     scope.fail(
@@ -301,13 +304,47 @@ function isReplacement(name: Ast, scope: Scope): boolean {
   return earlier !== undefined;
 }
 
+/** The expressions of a module's body that give an attribute its value or are unquoted into a function. */
+function evaluatedParts(body: Ast): Ast[] {
+  const parts: Ast[] = [];
+  for (const statement of statementsOf(body)) {
+    if (isCall(statement, "def") || isCall(statement, "defp")) withHoles(statement, parts);
+    const attribute = isCall(statement, "@", 1) ? statement.args[0] : undefined;
+    if (
+      attribute?.kind === "call" &&
+      !/^(spec|typep?|opaque|(macro)?callback)$/.test(String(attribute.target))
+    )
+      parts.push(...attribute.args);
+  }
+  return parts;
+}
+
+/** Whether a session's module reads a variable that only the run knows. Later code needs a struct or macros before that. */
+function needsRunningShell(body: Ast, scope: Scope): boolean {
+  if (scope.unit.modulesBefore === undefined) return false;
+  if (["defstruct", "defexception", "defmacro", "defguard"].some((name) => mentions(body, name)))
+    return false;
+  const parts = evaluatedParts(body);
+  return scope
+    .visible()
+    .some(
+      ({ variable, early }) => parts.some((part) => reads(part, variable.name)) && early?.() === undefined,
+    );
+}
+
+function reads(ast: Ast | string, name: string): boolean {
+  if (typeof ast === "string" || ast.kind === "literal" || isCall(ast, "@")) return false;
+  if (ast.kind === "variable") return ast.name === name;
+  return (ast.kind === "list" ? ast.items : [ast.target, ...ast.args]).some((child) => reads(child, name));
+}
+
 export function compileDefmodule(node: Call, scope: Scope): Operand {
   const { builder } = scope;
   const body =
     keywordsIn(node.args[1])?.get("do") ?? scope.fail('missing :do option in "defmodule"', node.line);
   const name = nameOf(argument(node, 0), scope);
   const here = scope.beforeRun().child({ line: node.line || scope.line, depth: 0 });
-  if (scope.isTopLevel && !isReplacement(name, scope))
+  if (scope.isTopLevel && !isReplacement(name, scope) && !needsRunningShell(body, scope))
     return defineNow(scope, () =>
       defineModule(name.kind === "literal" ? name.value : evaluate(name, here, [])[0], body, here, []),
     );

@@ -40,6 +40,8 @@ export interface Unit {
   readonly isTrial?: boolean;
   /** Set for an entry of a console: see `Fun`. */
   origin?: Term;
+  /** Set for an entry or a script of a session: the modules that there were before it. */
+  modulesBefore?: ReadonlyMap<string, ElixirModule>;
   /** Its code compiles in Elixir, so any error is the simulator's, and makes only that module unsupported. */
   isDependency?: boolean;
 }

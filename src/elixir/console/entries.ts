@@ -5,7 +5,7 @@
 
 /**
  * Unlike in iex, an entry that fails takes a number too. An entry is compiled whole before it runs, so its modules are
- * defined even if it raises earlier, and a module's body cannot use the console's variables. Modules from the console
+ * defined even if it raises earlier, and a module's body can use the console's variables only in the Playground. Modules from the console
  * exist only on its node, but its anonymous functions can run on others.
  *
  * @difference Console
@@ -22,6 +22,9 @@ import type { Parse } from "../syntax/syntax-node.ts";
 
 /** The modules that every console imports. An extension may define the second. */
 const CONSOLE_IMPORTS = ["Elixir.IEx.Helpers", "Elixir.IEx.ExtraHelpers"];
+
+/** Only a session imports it. */
+const SESSION_HELPERS = "Elixir.IEx.SessionHelpers";
 
 /** The key in the evaluator's dictionary under which an entry finds the values of its variables. */
 const VALUES_KEY = "$iex_values";
@@ -46,7 +49,7 @@ const importing = (modules: readonly string[]): Directives => ({
 });
 
 const FIRST_DIRECTIVES = importing(CONSOLE_IMPORTS);
-const SESSION_DIRECTIVES = importing(["Elixir.IEx.Helpers", "Elixir.IEx.SessionHelpers"]);
+const SESSION_DIRECTIVES = importing(["Elixir.IEx.Helpers", SESSION_HELPERS]);
 
 /** A file that a session's console evaluates like an entry. It begins without variables. */
 export interface Script extends Pick<Entry, keyof Compiled | "variables" | "directives"> {
@@ -104,6 +107,7 @@ export function compileScript(source: SourceFile, base: Program, parse: Parse): 
   const text = source.text.replace(KEEP_ALIVE, "");
   const result = compileSource({ ...source, text }, parse, base, (scope, ast) => {
     Object.assign(scope, directives);
+    scope.unit.modulesBefore = base.modules;
     variables = compileBody(scope, ast, ANY);
     directives = { aliases: scope.aliases, imports: scope.imports, requires: scope.requires };
   });
@@ -123,6 +127,7 @@ function compileEntry(
   const result = compileSource(source, parse, base, (scope, ast) => {
     Object.assign(scope, before);
     scope.unit.origin = history;
+    if (before.requires.includes(SESSION_HELPERS)) scope.unit.modulesBefore = base.modules;
     variables = compileBody(scope, ast, tuple(...given.map(variableNamed)));
     directives = { aliases: scope.aliases, imports: scope.imports, requires: scope.requires };
   });

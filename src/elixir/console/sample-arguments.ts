@@ -23,7 +23,7 @@ const BY_USE: readonly (readonly [RegExp, string])[] = [
 const BY_NAME: readonly (readonly [RegExp, string])[] = [
   [/^(|opts|options|args?|list|items|elements|entries|stack|state|config)$/, "[]"],
   [/^(name|room|user|topic|who)$/, '"alice"'],
-  [/^(text|message|msg|word|title|line|string|query)$/, '"hello"'],
+  [/^(text|message|msg|word|title|line|string|query|element|item|data)$/, '"hello"'],
   [/^key$/, ":a"],
   [/^date$/, "~D[2020-01-01]"],
   [/^(map|attrs|params)$/, "%{}"],

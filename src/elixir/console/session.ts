@@ -16,6 +16,7 @@ import { externalFun } from "../runtime/closures.ts";
 import { CALLS_MAX, withConsoleLimit } from "../runtime/execution.ts";
 import type { ElixirModule, Program } from "../runtime/modules.ts";
 import { createElixirCode, spawnable } from "../runtime/processes.ts";
+import { type Ast, isCall } from "../syntax/ast.ts";
 import { readSource } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import { stringOf } from "../terms/binaries.ts";
@@ -30,6 +31,11 @@ const WARNINGS_SHOWN = 5;
 
 const isMixFile = (file: string): boolean => /(^|\/)mix\.exs$/.test(file);
 
+/** An alias or import at the very end can only be meant for the console. */
+const isScript = (statements: readonly Ast[]): boolean =>
+  statements.some((ast) => !isDefinition(ast) && !isSetting(ast)) ||
+  ["alias", "import", "require"].some((name) => isCall(statements.at(-1), name));
+
 /** Mix runs no script of its project, and a simulation runs its own on each node. */
 function scriptsAmong(files: readonly ProjectFile[], parse: Parse): ProjectFile[] {
   const sources = files.filter(({ file }) => isElixirFile(file) && !/(^|\/)(config|deps)\//.test(file));
@@ -38,7 +44,7 @@ function scriptsAmong(files: readonly ProjectFile[], parse: Parse): ProjectFile[
   return withoutRequiredFiles(sources).filter(
     (source) =>
       (sources.length === 1 || source.file.endsWith(".exs")) &&
-      statementsOf(readSource(source, parse)).some((ast) => !isDefinition(ast) && !isSetting(ast)),
+      isScript(statementsOf(readSource(source, parse))),
   );
 }
 

@@ -125,7 +125,8 @@ function variableFor({ name }: ElixirModule, node: Node, texts: readonly string[
   const starts = texts.flatMap((text) => [...text.matchAll(/\b(\w+)\}? = ([\w.]+)\.start/g)]);
   return (table?.get(ROW.session) as Names | undefined)?.[0].find((variable, index) => {
     const pid = pids[index];
-    const process = pid instanceof Pid && pid.node === node.index ? node.find(pid) : undefined;
+    const process =
+      !variable.startsWith("_") && pid instanceof Pid && pid.node === node.index ? node.find(pid) : undefined;
     const starter = starts.findLast(([, bound]) => bound === variable)?.[2];
     return (
       process !== undefined && (callbackStateOf(process)?.module === name || starter === moduleText(name))
@@ -175,7 +176,12 @@ export function suggestCalls(
   const program = node.up ? programOn(node) : undefined;
   const modules = program === undefined ? [] : modulesOf(program).slice(0, MODULES_MAX);
   const texts = [...scripts, ...entries];
-  const serving = new Set(node.processes().map((process) => callbackStateOf(process)?.module));
+  const serving = new Map(node.processes().map((process) => [callbackStateOf(process)?.module, process]));
+  const addressOf = ({ name }: ElixirModule): string | undefined => {
+    const process = serving.get(name);
+    const registered = node.names.has(name) ? name : process?.name;
+    return registered === undefined ? process && `pid(0, ${process.pid.serial}, 0)` : moduleText(registered);
+  };
   const servers = new Map(modules.map((one) => [one, variableFor(one, node, texts)]));
   const isRunning = (module: ElixirModule): boolean =>
     servers.get(module) !== undefined ||
@@ -190,8 +196,6 @@ export function suggestCalls(
     .filter((one) => !hasBehaviour(one, "Application"))
     .filter((one) => isRunning(one) || (roots.length === 0 && startOf(one) === undefined))
     .sort((a, b) => rank(a) - rank(b))
-    .flatMap((one) =>
-      clientCallsOf(one, servers.get(one) ?? (node.names.has(one.name) ? moduleText(one.name) : undefined)),
-    );
+    .flatMap((one) => clientCallsOf(one, servers.get(one) ?? addressOf(one)));
   return [...starts, ...calls.filter((text) => !entries.includes(text))].slice(0, SUGGESTIONS_MAX);
 }

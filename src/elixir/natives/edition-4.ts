@@ -30,6 +30,14 @@ export const EDITION_4_MODULES: readonly NativeModule[] = [
   { name: "elixir_pid", functions: { "local/2": localPid } },
   added("c", "elixir_pid", { "pid/3": "from_numbers" }),
   added("erlang", "elixir_pid", { "list_to_pid/1": "from_list" }),
+  added("sys", "elixir_sys_debug", {
+    "trace/2": "trace",
+    "trace/3": "trace",
+    "statistics/2": "statistics",
+    "statistics/3": "statistics",
+    "no_debug/1": "no_debug",
+    "no_debug/2": "no_debug",
+  }),
   added("json", "elixir_json", { "decode/3": "erlang_decode" }),
   added("Elixir.JSON", "elixir_json", { "decode/3": "elixir_decode" }),
   added("global_group", "elixir_global_group", {

@@ -16,9 +16,9 @@ import {
 import { DECLINED, type Then } from "../../engine/otp/index.ts";
 import { isSmall, isTuple, type Tuple } from "../terms/kinds.ts";
 import { EMPTY } from "../terms/lists.ts";
-import { dictionaryOf, putStored } from "./dictionary.ts";
+import { dictionaryOf, NODE_STORE, putStored, storedAt } from "./dictionary.ts";
 import { exitReason, traced } from "./errors.ts";
-import { callEagerly } from "./execution.ts";
+import { callEagerly, editionOf } from "./execution.ts";
 import { findExported, linkTo } from "./modules.ts";
 
 type MayBlock = Term | Blocking<Term>;
@@ -62,6 +62,10 @@ function initResult(result: Term): Term {
   return goingOn(result, "ok", 2) ?? result;
 }
 
+/** Whether `:sys` has debugged some server of the node. Reading the setting would change the hashes of earlier editions. */
+const mayBeDebugged = (ctx: Context): boolean =>
+  editionOf(ctx) >= 4 && storedAt(ctx, NODE_STORE, "sys_debug") === true;
+
 /** One of `handle_call/3`, `handle_cast/2`, `handle_info/2` and `handle_continue/2`. */
 class Handler {
   private readonly module: string;
@@ -79,7 +83,9 @@ class Handler {
   handle(ctx: Context, args: Tuple): MayBlock {
     let result: MayBlock;
     try {
-      result = callEagerly(ctx, this.link, args);
+      result = mayBeDebugged(ctx)
+        ? callEagerly(ctx, linkTo("elixir_sys_debug", "handle", 3), [this.module, this.name, args])
+        : callEagerly(ctx, this.link, args);
     } catch (thrown) {
       return this.rescue(ctx, args, thrown);
     }

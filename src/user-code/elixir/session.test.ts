@@ -59,7 +59,7 @@ defmodule Tree, do: def(start_link, do: Supervisor.start_link([{My.Tally, 0}], s
 defmodule Echo, do: def(start, do: spawn(fn -> receive do: ({from, word} -> send(from, word)) end))`);
   expect(view().suggestions).toEqual(["Tree.start_link()", "echo = Echo.start()"]);
   enter(...view().suggestions);
-  enter(...view().suggestions, "flush()");
+  expect(enter(...view().suggestions, "flush()")[1]).toBe("1");
   expect(view().lines.at(-2).text).toBe('"hello"\n');
 });
 
@@ -99,6 +99,17 @@ test("each redefinition counts from its own place on", async () => {
     "3",
     "3",
   ]);
+});
+
+test("an entry can define a module twice, and use the console's variables in its body", async () => {
+  const { enter } = await openIexSession("alias String, as: S");
+  const twice = "defmodule D, do: def(n, do: 1)\nx = D.n()\ndefmodule D, do: def(n, do: 2)\n{x, D.n()}";
+  expect(enter(twice, "shell = self(); S")).toEqual(["{1, 2}", "String"]);
+  enter(
+    "defmodule V do\n  @x x\n  def both, do: {@x, unquote(shell)}\nend",
+    "defmodule W, do: def(x, do: 1)",
+  );
+  expect(enter("V.both() == {W.x(), self()}", "D.n()")).toEqual(["true", "2"]);
 });
 
 test("entries wait for a declared application, whose exit or failure leaves the node up", async () => {

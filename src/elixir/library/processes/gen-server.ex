@@ -353,7 +353,8 @@ defmodule :elixir_server do
       "\nClient #{inspect(:elixir_process.name_or_pid(pid))} is #{if Process.alive?(pid), do: "alive", else: "dead"}"
 end
 
-# `:sys.log` and `:sys.statistics` are unsupported.
+# `:sys.log` is unsupported. From edition 4 on, `:sys.trace` and `:sys.statistics` work on a running GenServer or Agent.
+# The option `:debug` starts neither.
 # @difference OTP
 
 defmodule :sys do
@@ -381,7 +382,7 @@ defmodule :sys do
   def handle_system_msg(request, from, parent, module, debug, state),
     do: :elixir_sys.serve(:running, request, from, parent, module, debug, state)
 
-  # Nothing here reads the log or the statistics of a process, so it keeps none.
+  # A special process keeps no log or statistics.
   def debug_options(options) do
     :elixir_process.check_debug(options)
     []
