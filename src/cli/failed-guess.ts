@@ -1,6 +1,5 @@
 /** Elixir source that declares nothing to start is started by a guess. When that fails, the guess is to blame, not the code. */
 
-import type { Violation } from "../engine/world/checkers/checker.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 
 /** The texts of `application_runs` about a start that fails or hangs. */
@@ -15,7 +14,7 @@ export interface FailedGuess {
 
 export function failedGuessOf(
   scenario: Scenario | undefined,
-  violation: Pick<Violation, "checker" | "text"> | undefined,
+  violation: { readonly checker: string; readonly text: string } | undefined,
 ): FailedGuess | undefined {
   const calls = scenario?.guessedStarts ?? [];
   if (calls.length === 0 || violation?.checker !== "application_runs" || !FAILED_START.test(violation.text))

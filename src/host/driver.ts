@@ -47,6 +47,9 @@ export interface DriverOptions {
   readonly budgetBytes?: number | undefined;
 }
 
+/** The commands that do not end a fast-forward. */
+const KEEP_FORWARD: readonly Transport["kind"][] = ["play", "speed", "holds", "hash_seconds"];
+
 const ON_THE_WAY = "Still seeking; try again when the seek has finished.";
 const REGROWING = "The run and its branches are being restored; try again when that has finished.";
 
@@ -144,7 +147,7 @@ export class Driver {
   command(transport: Transport): string | undefined {
     if (this.#legs !== undefined) return REGROWING;
     this.#usedAtMs = this.#clock();
-    if (transport.kind !== "play") this.#forward = undefined;
+    if (!KEEP_FORWARD.includes(transport.kind)) this.#forward = undefined;
     return this.#meter.measure(() => this.#command(transport));
   }
 

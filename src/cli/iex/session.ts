@@ -58,7 +58,8 @@ export class Session {
   }
 
   printSuggestions(): void {
-    for (const text of consoleSessionOf(this.node)?.suggest(this.node, []) ?? [])
+    const session = consoleSessionOf(this.node);
+    for (const text of session?.suggest(this.node, session.scriptEntries) ?? [])
       this.#write("stdio", `Try: ${text}\n`);
   }
 

@@ -110,6 +110,9 @@ function greetingOf(project: CompiledProject, notes: readonly string[]): Tuple[]
   ].map((text) => ["notice", stringOf(text)]);
 }
 
+/** What one would type into iex to evaluate the script. */
+const entryOf = ({ file }: ProjectFile): string => `import_file(${JSON.stringify(file)})`;
+
 export interface SessionStart {
   /** Every node has it beside the application's code. */
   readonly module: Module;
@@ -120,11 +123,11 @@ export interface SessionStart {
 export function sessionStart(project: CompiledProject, { boot, notes }: Application): SessionStart {
   const scripts = scriptsOf(project).map(({ source }) => source);
   const session: ConsoleSession = {
-    scriptEntries: scripts.map(({ file }) => `import_file(${JSON.stringify(file)})`),
+    scriptEntries: scripts.map(entryOf),
     files: new Set([...project.ownFiles, ...scripts.map(({ file }) => file)]),
     suggest: (node, entries) =>
       suggestCalls(node, (program) => ownModules(project, program), {
-        scripts: scripts.map(({ text }) => text),
+        scripts: scripts.flatMap((one) => (entries.includes(entryOf(one)) ? one.text : [])),
         entries,
       }),
   };

@@ -28,6 +28,8 @@ const MODULES_MAX = 300;
 const NO_CLIENT_FUNCTION =
   /^(_.*|start|start_link|init|child_spec|handle_\w+|terminate|code_change|format_status|callback_mode|loop|via\w*|behaviour_info)$/;
 const ADDRESSES_SERVER = /^(send|Agent\.\w+|.*\.(call|cast|stop))$/;
+/** A server in a registry has its key as its label: `"lobby"`, or with a tag `{Room, "lobby"}`. */
+const REGISTRY_KEY = /^(?:\{:?[\w.]+, )?("[^"]*"|:\w+|\d+)\}?$/;
 const STARTS_BEHAVIOUR = /^(GenServer|Agent|Task|Registry|.*Supervisor|gen_\w+)\.start(_link)?$/;
 
 /** What the console has evaluated without an error, oldest first. */
@@ -135,16 +137,17 @@ function variableFor({ name }: ElixirModule, node: Node, texts: readonly string[
 }
 
 /** A function that takes a server is offered only if `server` names one. Without any functions, the server's requests are. */
-function clientCallsOf(module: ElixirModule, server: string | undefined): string[] {
+function clientCallsOf(module: ElixirModule, server: string | undefined, key: string | undefined): string[] {
   const names = new Set([...module.functions.values()].map(({ name }) => name));
   const calls = [...names].flatMap((name) => {
     const head = NO_CLIENT_FUNCTION.test(name) ? undefined : headOf(module, name);
     if (head === undefined) return [];
     const [first] = head.patterns;
-    const takesServer =
-      first?.kind === "variable" && usesOf(first.name, head).some((use) => ADDRESSES_SERVER.test(use));
+    const uses = first?.kind === "variable" ? usesOf(first.name, head) : [];
+    const takesServer = uses.some((use) => ADDRESSES_SERVER.test(use));
     if (takesServer && server === undefined) return [];
-    const args = takesServer ? samplesOf(head).with(0, server as string) : samplesOf(head);
+    const address = takesServer ? server : uses.some((use) => /via|name/.test(use)) ? key : undefined;
+    const args = address === undefined ? samplesOf(head) : samplesOf(head).with(0, address);
     return `${moduleText(module.name)}.${name}(${args.join(", ")})`;
   });
   if (calls.length > 0 || server === undefined) return calls;
@@ -196,6 +199,12 @@ export function suggestCalls(
     .filter((one) => !hasBehaviour(one, "Application"))
     .filter((one) => isRunning(one) || (roots.length === 0 && startOf(one) === undefined))
     .sort((a, b) => rank(a) - rank(b))
-    .flatMap((one) => clientCallsOf(one, servers.get(one) ?? addressOf(one)));
+    .flatMap((one) =>
+      clientCallsOf(
+        one,
+        servers.get(one) ?? addressOf(one),
+        REGISTRY_KEY.exec(serving.get(one.name)?.label ?? "")?.[1],
+      ),
+    );
   return [...starts, ...calls.filter((text) => !entries.includes(text))].slice(0, SUGGESTIONS_MAX);
 }

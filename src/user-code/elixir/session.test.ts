@@ -63,6 +63,21 @@ defmodule Echo, do: def(start, do: spawn(fn -> receive do: ({from, word} -> send
   expect(view().lines.at(-2).text).toBe('"hello"\n');
 });
 
+test("suggestions use a live registry key, and offer the start again after a link has ended it", async () => {
+  const { view, enter } = await openIexSession(`defmodule Room do
+  use GenServer
+  def start_link(room), do: GenServer.start_link(Room, 0, name: via(room))
+  def size(room), do: GenServer.call(via(room), :size)
+  defp via(room), do: {:via, Registry, {Rooms, {Room, room}}}
+end
+Registry.start_link(keys: :unique, name: Rooms)
+Room.start_link("attic")`);
+  expect(view().suggestions).toEqual(['Room.size("attic")']);
+  const [shell] = enter("self()", "Process.exit(self(), :kill)");
+  expect(view().suggestions).toEqual(['{:ok, room} = Room.start_link("alice")']);
+  expect(enter(`Process.alive?(pid("${shell}"))`)).toEqual(["false"]);
+});
+
 test("a shell that a link kills comes back, and the error has its line", async () => {
   const { view, enter } = await openIexSession(SCRIPT);
   const [exit, variables] = enter("GenServer.call(tally, {:add, :x})", "binding()");

@@ -87,7 +87,9 @@ defmodule IEx.Helpers do
     pid(home, serial, zero)
   end
 
-  # A pid cannot be made from its numbers here, so only a live process is found.
+  def pid(0, serial, 0) when :elixir_net.since_edition?(4), do: :elixir_pid.from_numbers(0, serial, 0)
+
+  # Otherwise only a live process is found.
   def pid(home, serial, zero) when is_integer(home) and is_integer(serial) and is_integer(zero) do
     pids = if home == 0, do: Process.list(), else: :erpc.call(:"n#{home}", Process, :list, [])
     ending = ".#{serial}.#{zero}>"
