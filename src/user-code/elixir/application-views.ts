@@ -12,6 +12,7 @@ import {
 } from "../../elixir/index.ts";
 import { formatElixir, formatTerm, isTagged, type Node, type Term } from "../../engine/kernel/index.ts";
 import { callbackStateOf } from "../../engine/otp/index.ts";
+import { CONSOLE_EVENT, type ConsoleFact } from "../../engine/world/console.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { DeclaredMessages, Messages } from "../../engine/world/messages.ts";
 import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
@@ -44,6 +45,17 @@ export const CONNECTION_MESSAGES: DeclaredMessages = {
   },
 };
 
+const CONSOLE_LINE_LENGTH_MAX = 200;
+
+function consoleLineOf({ kind, number, text }: ConsoleFact): string {
+  const start = text.slice(0, CONSOLE_LINE_LENGTH_MAX).replace(/\s+/g, " ");
+  const line = text.length > CONSOLE_LINE_LENGTH_MAX ? `${start}…` : start;
+  if (number === 0) return line;
+  if (kind === "entry") return `iex(${number})> ${line}`;
+  if (kind === "error") return `entry ${number} failed with ${line}`;
+  return line === "" ? `entry ${number} ended` : `entry ${number} returned ${line}`;
+}
+
 export function messagesOf(program: CompiledProject["program"]): Messages {
   const formatValue = (term: Term, limit: number): string =>
     formatTerm(printValue(term, limit, program) ?? term, limit);
@@ -56,6 +68,10 @@ export function messagesOf(program: CompiledProject["program"]): Messages {
         importance: ({ data }) => (isTagged(data.reason, "already_started") ? 1 : 2),
       },
       ...CONNECTION_MESSAGES,
+      [CONSOLE_EVENT]: {
+        operator: "{node}: {text}",
+        fields: ({ data }) => ({ text: consoleLineOf(data) }),
+      },
       [OUTPUT_EVENT]: {
         operator: "{node}: {text}",
         importance: (event) => (isRoutine(event) ? 1 : 2),

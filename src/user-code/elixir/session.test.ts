@@ -1,5 +1,6 @@
 // The run that does what `iex -S mix` does, through the page's loader, driver and console view.
 import { expect, test } from "vitest";
+import { tellEvent } from "../../analysis/narration/narrate.ts";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { bundleOf } from "../../elixir/project/bundle.ts";
 
@@ -76,6 +77,15 @@ Room.start_link("attic")`);
   const [shell] = enter("self()", "Process.exit(self(), :kill)");
   expect(view().suggestions).toEqual(['{:ok, room} = Room.start_link("alice")']);
   expect(enter(`Process.alive?(pid("${shell}"))`)).toEqual(["false"]);
+});
+
+test("Events tells an entry and its answer", async () => {
+  const { domain, world } = (await openIexSession("{:ok, 1}")).driver.run;
+  const events = domain.since(0).filter(({ name }) => name === "console");
+  expect(events.map((event) => tellEvent(event, String, "operator", world))).toEqual([
+    'n1: iex(1)> import_file("main.exs")',
+    "n1: entry 1 returned {:ok, 1}",
+  ]);
 });
 
 test("a shell that a link kills comes back, and the error has its line", async () => {
