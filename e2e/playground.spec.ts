@@ -6,7 +6,7 @@ import { axeFindings } from "./axe.ts";
 import { dropPath } from "./drop.ts";
 import { inPage } from "./page.ts";
 import { test } from "./test.ts";
-import { holdRuns, openPaused } from "./virtual-time.ts";
+import { holdRuns, openPaused, seek } from "./virtual-time.ts";
 
 const tally = (sum: string): string => `defmodule Tally do
   use GenServer
@@ -93,6 +93,17 @@ test("a link and an embed show code and entries, and run them after one approval
     await expect(answer(other)).toHaveText("2");
     await other.close();
   }
+});
+
+test("a reload after a rewind keeps the later entries, and a new entry follows them", async ({ page }) => {
+  await openExample(page);
+  await enter(page, 'Chat.Room.say("lobby", "again")');
+  await expect(answer(page)).toHaveText("2");
+  await seek(page, 0.02);
+  await page.reload();
+  await expect(page.locator(".playground-entry[data-later=true]").last()).toContainText("again");
+  await enter(page, 'Chat.Room.say("lobby", "last")');
+  await expect(answer(page)).toHaveText("3");
 });
 
 test("a dropped notebook waits for Run, also after a reload, and Back leaves the Playground", async ({

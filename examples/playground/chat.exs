@@ -1,5 +1,5 @@
 defmodule Chat.Room do
-  use GenServer, restart: :temporary
+  use GenServer
 
   def say(room, text),
     do: GenServer.call(via(room), {:say, text})
@@ -21,7 +21,7 @@ defmodule Chat.Archive do
   use GenServer
 
   def start_link(_),
-    do: GenServer.start_link(__MODULE__, [], name: __MODULE__)
+    do: GenServer.start_link(__MODULE__, 0, name: __MODULE__)
 
   def init(_), do: {:ok, :ets.new(:lines, [:named_table])}
 

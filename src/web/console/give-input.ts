@@ -47,8 +47,9 @@ export function interrupt(session: Session, node: string): Promise<boolean> {
 
 async function give(session: Session, action: Action): Promise<boolean> {
   if (!(await session.act(action))) return false;
+  const wasPlaying = runStore.getState().assigns.run?.playing === true;
   const mustPlay = await session.console.stepToAnswer(action.target);
-  if (mustPlay.ok && mustPlay.value) await playUntilAnswered(session, action.target);
+  if (mustPlay.ok && mustPlay.value && !wasPlaying) await playUntilAnswered(session, action.target);
   return true;
 }
 

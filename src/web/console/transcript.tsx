@@ -10,12 +10,19 @@ const STATUS_NOTES = { queued: "  # queued", lost: "  # no result: the console e
 interface TranscriptProps {
   readonly assigns: ConsoleAssigns;
   readonly onExample?: (text: string) => void;
+  /** When it changes, the end is scrolled into view. The default is the number in the prompt. */
+  readonly newest?: string | number | undefined;
   /** In place of the plain lines. */
   readonly children?: ReactNode;
 }
 
-export function Transcript({ assigns, onExample, children }: TranscriptProps): ReactNode {
-  const { node, lines, hasEarlierLines, examples, nextNumber } = assigns;
+export function Transcript({
+  assigns,
+  onExample,
+  newest = assigns.nextNumber,
+  children,
+}: TranscriptProps): ReactNode {
+  const { node, lines, hasEarlierLines, examples } = assigns;
   const box = useRef<HTMLElement>(null);
   const isAtEnd = useRef(true);
   const scrolledTo = useRef(0);
@@ -23,7 +30,7 @@ export function Transcript({ assigns, onExample, children }: TranscriptProps): R
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new entry is followed even after scrolling back.
   useLayoutEffect(() => {
     isAtEnd.current = true;
-  }, [node, nextNumber, hasExamples]);
+  }, [node, newest, hasExamples]);
   // The box shrinks when the prompt grows, so this runs on its resizing too.
   // biome-ignore lint/correctness/useExhaustiveDependencies: new lines move the end.
   useLayoutEffect(() => {

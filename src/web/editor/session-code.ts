@@ -31,6 +31,11 @@ export function sessionCodeOf({ fileName, text }: UserCode): UserCode {
   };
 }
 
+/** Whether the draft is neither a notebook nor a transcript. */
+export function isPlainSource({ fileName, text }: UserCode): boolean {
+  return !NOTEBOOK_ENDING.test(fileName) && readPastedTranscript(text) === undefined;
+}
+
 /** The user approves the draft, so a comment counts only if it gives exactly the code that would run. */
 export function draftOfSession(reference: string): UserCode {
   const fileName = sourceFileName(fileNameOf(reference));

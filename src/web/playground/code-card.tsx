@@ -127,7 +127,10 @@ function Source({ draft, error, selected, isRunning }: SourceProps): ReactNode {
 function useRaised({ fileName, text }: UserCode, group: EntryGroup | undefined): Mark | undefined {
   const report = group?.lines.find(({ place }) => place !== undefined);
   const { file = "", line } = report?.place ?? {};
-  const note = report?.text.match(/\*\* \((?!EXIT|exit).*/)?.[0] ?? report?.text.trim().split("\n")[0] ?? "";
+  const note =
+    report?.text.match(/\*\* \((?!EXIT|exit)(?:.*:\n\s*)?.*/)?.[0].replace(/\s+/g, " ") ??
+    report?.text.trim().split("\n")[0] ??
+    "";
   return useMemo(
     () =>
       line === undefined ? undefined : { line: (fileOffsetsOf(fileName, text).get(file) ?? 0) + line, note },

@@ -51,10 +51,11 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
   return (
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: it only sees the keys of the controls inside
     <aside className="console playground-card" tabIndex={-1} aria-label="Console" onKeyDown={onKeyDown}>
-      <Transcript assigns={assigns}>
+      <Transcript assigns={assigns} newest={props.groups.at(-1)?.id}>
         <Entries {...props} />
       </Transcript>
-      <Status assigns={assigns} elixirNote="" field={field} />
+      {/* An entry that the run was rewound into has its answer already. */}
+      {assigns.laterLines?.length ? null : <Status assigns={assigns} elixirNote="" field={field} />}
       <Suggestions {...{ assigns, field, run }} />
       <Prompt
         field={field}

@@ -20,6 +20,7 @@ import { ConsoleCard, WaitingEntries } from "./console-card.tsx";
 import { type EntryGroup, groupByEntry } from "./entry-groups.ts";
 import { playgroundStore } from "./playground-store.ts";
 import { Review } from "./review.tsx";
+import { useLaterEntries } from "./use-later-entries.ts";
 import { useRuns } from "./use-runs.ts";
 import "../console/console.css";
 import "../editor/editor.css";
@@ -47,11 +48,13 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
   const lastRun = useStore(playgroundStore, (state) => state.lastRun);
   // While a link opens, the open file is not yet the link's.
   const isLinkOpening = isOpening && !runs.isStarting;
+  useLaterEntries(isLive, runs.isStarting === true);
   useEffect(() => keepParts("playground", "editor", "console"), []);
   return (
     <div
       className="playground"
       data-live={isLive}
+      data-waiting={offer !== null || !(isLive || isOpening || runs.isStarting)}
       // Before CodeMirror, which would insert the files as text.
       onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}
     >

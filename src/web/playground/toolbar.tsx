@@ -8,7 +8,7 @@ import { deleteDraft, draftStore, keepDraft, templateOf } from "../editor/drafts
 import { elixirSteps } from "../editor/elixir-steps.ts";
 import { languageOf } from "../editor/languages.ts";
 import { chooseFiles, chooseFolder } from "../editor/open-files.ts";
-import { sessionCodeOf } from "../editor/session-code.ts";
+import { isPlainSource } from "../editor/session-code.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useUi } from "../state/hooks.ts";
@@ -90,8 +90,7 @@ function moreGroups(session: Session, draft: UserCode): readonly MenuGroup[] {
     description: "Run again, with the modules and a console on each node",
     run: () => runOpenFile(session, { nodes: isCluster ? 1 : CLUSTER_NODES }),
   };
-  const isSource = sessionCodeOf(draft).text === draft.text;
-  const steps = isSource ? elixirSteps(session, draft, (runner) => attempt(session, runner)) : [];
+  const steps = isPlainSource(draft) ? elixirSteps(session, draft, (runner) => attempt(session, runner)) : [];
   return [
     { title: "Next steps", entries: [nodes, ...steps] },
     { title: draft.fileName, entries: fileEntries(draft) },

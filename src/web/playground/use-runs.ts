@@ -5,9 +5,10 @@ import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import type { InputRecord } from "../../host/protocol.ts";
 import { codeIn, type UserCode } from "../../host/user-code.ts";
+import { consoleStore } from "../console/console-store.ts";
 import type { Runner } from "../editor/elixir-steps.ts";
 import { type ElixirRun, runElixir } from "../editor/run-elixir.ts";
-import { draftOfSession, sessionCodeOf } from "../editor/session-code.ts";
+import { draftOfSession, isPlainSource } from "../editor/session-code.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useRunState, useUi } from "../state/hooks.ts";
 import { liveAssigns, type RunState } from "../state/run-store.ts";
@@ -45,7 +46,7 @@ const modulesIn = (text: string): readonly string[] => text.match(/(?<=\bdefmodu
 
 /** False for another program that was pasted over the file, and for a notebook or a transcript, which has its own entries. */
 function suitsEarlierEntries(draft: UserCode, earlierCode: string): boolean {
-  if (sessionCodeOf(draft).text !== draft.text) return false;
+  if (!isPlainSource(draft)) return false;
   const [before, now] = [modulesIn(draftOfSession(earlierCode).text), modulesIn(draft.text)];
   return before.length === 0 || before.some((name) => now.includes(name));
 }
@@ -56,6 +57,9 @@ export function runOpenFile(session: Session, options: ElixirRun = {}): Promise<
   const { playground } = uiStore.getState();
   const { code: shownCode } = runStore.getState();
   const { nodes } = (playground === null && session.client.settings().parameters) || {};
+  // An example's entries do not suit code that was pasted over it while it started.
+  const hasWaitingEntries =
+    lastRun.code === "" && lastRun.entries.length > 0 && (lastRun.textHash === "" || startsByItself());
   const isStillWanted = (): boolean =>
     playgroundStore.getState().openings === openings &&
     uiStore.getState().course === null &&
@@ -63,13 +67,14 @@ export function runOpenFile(session: Session, options: ElixirRun = {}): Promise<
     runStore.getState().code === shownCode;
   return attempt(session, (_, draft) =>
     runElixir(session, draft, {
-      entries: lastRun.code === "" && lastRun.entries.length > 0 ? lastRun.entries : undefined,
+      entries: hasWaitingEntries ? lastRun.entries : undefined,
       nodes: nodes === undefined ? undefined : Number(nodes),
       ...options,
       beforeOpening(code, entries) {
         if (!isStillWanted()) return false;
         const earlier = suitsEarlierEntries(draft, lastRun.code) ? entriesLeftOut(lastRun, entries) : [];
         remember({ code, textHash: hashOfText(draft.text), entries, earlier });
+        consoleStore.setState({ node: "" });
         return true;
       },
     }),
