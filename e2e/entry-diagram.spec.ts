@@ -38,5 +38,6 @@ test("an entry's diagram folds, exports, and rewinds without losing later entrie
 
   await page.getByRole("navigation", { name: "Pages" }).getByRole("button", { name: "Telemetry" }).click();
   await expect(page.getByRole("figure", { name: "chat.stored.bytes" })).toContainText("max 3 B");
+  await expect(page.locator(".board-plot svg")).toHaveCount(2);
   expect(await axeFindings(page, ".playground")).toEqual([]);
 });

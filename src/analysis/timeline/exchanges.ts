@@ -9,6 +9,7 @@ import type { TranscriptLine } from "../console/transcript.ts";
 import type { Timeline } from "./timeline.ts";
 
 export interface EntrySequence extends Sequence {
+  readonly entry: string;
   /** The entry went on to cause more than is recorded. */
   readonly isTruncated: boolean;
 }

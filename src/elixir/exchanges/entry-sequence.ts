@@ -68,7 +68,7 @@ export function entrySequence(
       from: places.get(String(step.from)) ?? 0,
       to: places.get(String(step.to)) ?? 0,
       ...((kind === "exit" || kind === "exit signal") && isCrash(term) && { trouble: "crash" }),
-      ...(exchange.losses.has(index) && { trouble: "lost" }),
+      ...(isLost(exchange, index) && { trouble: "lost" }),
       ...(seq > (nodes[node]?.trace.seq ?? 0) && { isLater: true }),
     };
   });
@@ -76,6 +76,7 @@ export function entrySequence(
   return {
     ...(pids.size > LIFELINES_MAX ? withSharedLifeline(sequence, LIFELINES_MAX - 1) : sequence),
     ...(count > 0 && { fold: { at: FOLD.first, count, isOpen: isUnfolded } }),
+    entry: exchange.entry,
     isTruncated: exchange.truncatedAt !== undefined,
   };
 }
@@ -83,11 +84,21 @@ export function entrySequence(
 /** `:rpc` returns its result as an exit reason. */
 const isCrash = (reason: Term): boolean => !isOrderly(reason) && !isTagged(reason, "outcome");
 
-/** An observer has no node, and prints each pid with its node's number. The console prints 0 for its own. Strings stay as they are. */
+/** A message to another node counts as lost until it arrives. The arrivals of a truncated exchange are not all known. */
+function isLost({ steps, losses, arrivals, truncatedAt }: Exchange, index: number): boolean {
+  const { node, to } = steps[index] as Step;
+  return losses.has(index) || (node !== to.node && !arrivals.has(index) && truncatedAt === undefined);
+}
+
+/** A string, which stays as it is; a closure; or the node's number in a pid or a reference. */
+const OPAQUE = /"(?:[^"\\]|\\.)*"|(#Function<[^>]*>)|(#PID<|#Reference<)(\d+)\./g;
+
+/** An observer has no node, whereas the console prints 0 for its own. A closure's numbers tell a reader nothing. */
 function asSeenFrom(home: number, text: string): string {
-  return text.replace(/"(?:[^"\\]|\\.)*"|(#PID<|#Reference<)(\d+)\./g, (whole, start, node) =>
-    Number(node) === home + 1 ? `${start}0.` : whole,
-  );
+  return text.replace(OPAQUE, (whole, closure, start, node) => {
+    if (closure !== undefined) return "fn";
+    return Number(node) === home + 1 ? `${start}0.` : whole;
+  });
 }
 
 /** As the console of the node `home` prints it. */
@@ -95,23 +106,21 @@ function pidText({ node, serial }: Pick<Pid, "node" | "serial">, home: number): 
   return `#PID<${node === home ? 0 : node + 1}.${serial}.0>`;
 }
 
-/** A process shows its pid if it shares its name with another, or if a message mentions it. */
+/** A process shows its pid if it shares its name with another, or if another's message mentions it. */
 function participantsOf(
   exchange: Exchange,
   pids: readonly Pid[],
   arrows: readonly SequenceArrow[],
 ): Participant[] {
-  const mentioned = new Set(
-    arrows.flatMap(({ kind, text }) => (kind === "ack" ? [] : (text.match(/#PID<[\d.]+>/g) ?? []))),
-  );
   const named = pids.map((process) => {
     const [id, pid] = [String(process), pidText(process, exchange.node)];
     const known = identityOf(exchange, process)?.name ?? id;
     const name = known === id || known.startsWith("#PID<") ? pid : known;
     return { id, pid, name: process.node === exchange.node ? name : `${name} on ${nodeName(process.node)}` };
   });
-  return named.map(({ id, name, pid }) => {
-    const isNeeded = mentioned.has(pid) || named.some((other) => other.name === name && other.id !== id);
+  return named.map(({ id, name, pid }, place) => {
+    const isMentioned = arrows.some(({ from, text }) => from !== place && text.includes(pid));
+    const isNeeded = isMentioned || named.some((other) => other.name === name && other.id !== id);
     return isNeeded && !name.includes(pid) ? { id, name, pid } : { id, name };
   });
 }

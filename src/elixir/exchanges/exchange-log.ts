@@ -45,6 +45,8 @@ export interface Identity extends EventId {
   readonly name: string;
   readonly isRuntime: boolean;
   readonly isSupervisor: boolean;
+  /** The Registry whose partition it is. */
+  readonly registry: Pid | undefined;
 }
 
 export interface Exchange extends EventId {
@@ -57,6 +59,8 @@ export interface Exchange extends EventId {
   readonly identities: Map<string, readonly Identity[]>;
   /** The messages that nobody got, by their place in `steps`. */
   readonly losses: Map<number, EventId>;
+  /** The signals that have reached another node, by their place in `steps`, with the event in which the network took each. */
+  readonly arrivals: Map<number, EventId & { readonly atUs: number }>;
   spanCount: number;
   truncatedAt: EventId | undefined;
 }
@@ -98,7 +102,7 @@ export class ExchangeLog {
     const number = ++this.#count;
     const exchange: Exchange = {
       ...{ entry, number, evaluator, node, seq, spanCount: 0, truncatedAt: undefined },
-      ...{ steps: [], identities: new Map(), losses: new Map() },
+      ...{ steps: [], identities: new Map(), losses: new Map(), arrivals: new Map() },
     };
     this.exchanges.set(number, exchange);
     const oldest = number - ENTRIES_MAX;
@@ -141,8 +145,8 @@ export class ExchangeLog {
     if (exchange !== undefined && ++exchange.spanCount > SPANS_MAX) exchange.truncatedAt ??= { node, seq };
   }
 
-  /** The log as it was when each node's trace had reached its number in `seqs`. */
-  until(seqs: readonly number[]): ExchangeLog {
+  /** The log as it was at `nowUs`, when each node's trace had reached its number in `seqs`. */
+  until(seqs: readonly number[], nowUs: number): ExchangeLog {
     const copy = new ExchangeLog();
     const isPast = ({ node, seq }: EventId): boolean => seq <= (seqs[node] ?? 0);
     for (const exchange of [...this.exchanges.values()].filter(isPast)) {
@@ -153,6 +157,7 @@ export class ExchangeLog {
         steps: steps.filter(isPast),
         identities: new Map([...identities].map(([pid, all]) => [pid, all.filter(isPast)])),
         losses: new Map([...losses].filter(([, event]) => isPast(event))),
+        arrivals: new Map([...exchange.arrivals].filter(([, one]) => isPast(one) && one.atUs <= nowUs)),
         spanCount: 0,
         truncatedAt: truncatedAt && isPast(truncatedAt) ? truncatedAt : undefined,
       });

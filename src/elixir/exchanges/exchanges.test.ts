@@ -124,6 +124,26 @@ describe("an entry's diagram", () => {
     ).toEqual(["iex > #PID on n2: spawn", "#PID on n2 > iex: 1", "#PID on n2 > #PID on n2: exit :normal"]);
   });
 
+  it("marks a message that the network has not delivered", async () => {
+    const { draw, wait, timeline } = await open("", { parameters: { nodes: 2 } });
+    wait(500_000);
+    draw("far = Node.spawn(hd(Node.list()), fn -> Process.sleep(:infinity) end)");
+    expect(draw("send(far, fn -> 1 end); Process.sleep(50)")).toEqual(["iex > #PID on n2: fn"]);
+    expect(timeline.act({ kind: "cut_link", target: "n1-n2" }).ok).toBe(true);
+    expect(draw("send(far, 2); Process.sleep(50)")).toEqual(["iex > #PID on n2: not delivered: 2"]);
+  });
+
+  it("draws a Registry as one process", async () => {
+    const { draw } = await open("");
+    expect(draw("Registry.start_link(keys: :unique, name: Names)")).toEqual([
+      "iex > Names: spawn_link",
+      "Names > iex: ack {:ok, #PID}",
+    ]);
+    expect(draw("spawn(fn -> Registry.register(Names, 1, 2) end)").at(-1)).toBe(
+      "#PID > Names: {:EXIT, #PID, :normal}",
+    );
+  });
+
   it("shows a large state by the parts that changed", async () => {
     const { draw } = await open(
       "Agent.start_link(fn -> %{stock: Map.new(1..99, &{&1, 0}), log: Enum.to_list(1..99)} end, name: A)",

@@ -2,7 +2,7 @@
 
 import { isRuntimeProcess, processName } from "../../analysis/narration/process-name.ts";
 import { type EventId, type Node, Pid, type Process, type Term } from "../../engine/kernel/index.ts";
-import { isSupervisor, readSupervisor } from "../../engine/otp/index.ts";
+import { isSupervisor, readSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
 import type { Exchange, Identity } from "./exchange-log.ts";
 
 /** Reading a supervisor takes time for each child. One with more has dynamic children, which have no ids. */
@@ -15,7 +15,10 @@ export function identityOf({ identities }: Exchange, pid: Pid): Identity | undef
 /** Does nothing for a process that is known, or dead. */
 export function identify(exchange: Exchange, node: Node | undefined, pid: Pid, now: EventId): void {
   const process = identityOf(exchange, pid) === undefined ? node?.find(pid) : undefined;
-  if (node !== undefined && process !== undefined) note(exchange, describe(node, process), now);
+  if (node === undefined || process === undefined) return;
+  const description = describe(node, process);
+  note(exchange, description, now);
+  if (description.registry !== undefined) identify(exchange, node, description.registry, now);
 }
 
 /** In its turn a process may have taken a name, and a supervisor may have given ids to its children. */
@@ -43,6 +46,7 @@ function describe(node: Node, process: Process, childIds?: ReadonlyMap<Pid, Term
     name: processName(process, (childIds ?? childIdsOf(parent)).get(process.pid)),
     isRuntime: isRuntimeProcess(process),
     isSupervisor: isSupervisor(process),
+    registry: serverModuleOf(process) === "registry_partition" ? process.parent : undefined,
   };
 }
 
@@ -52,6 +56,7 @@ function note({ identities }: Exchange, next: Description, now: EventId): void {
   if (
     last?.name !== next.name ||
     last.isRuntime !== next.isRuntime ||
+    last.registry?.serial !== next.registry?.serial ||
     last.isSupervisor !== next.isSupervisor
   )
     identities.set(next.pid, [...known, { ...next, ...now }]);

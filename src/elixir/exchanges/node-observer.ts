@@ -95,6 +95,19 @@ export class NodeObserver implements SignalObserver {
     else if (notice[2] !== "normal") this.#add(exchange, { kind: "exit signal", from, to, term: notice[2] });
   }
 
+  arrived({ kind: signal, from, to: address, body, causeNode: node, causeSeq: seq }: RemoteSignal): void {
+    const exchange = this.#log().ofEvent({ node, seq });
+    const content = exchange && contentOf(signal, body);
+    if (exchange === undefined || content === undefined) return;
+    const { steps, arrivals } = exchange;
+    if ([...arrivals.values()].some((one) => one.node === node && one.seq === seq)) return;
+    const ends = `${from} ${this.#receiver(address, exchange)}`;
+    const place = steps.findIndex(
+      (step, index) => !arrivals.has(index) && step.kind === content[0] && `${step.from} ${step.to}` === ends,
+    );
+    if (place >= 0) arrivals.set(place, { node, seq, atUs: this.#node.nowUs });
+  }
+
   /** Signals between two processes keep their order, so those that are lost are the last ones. */
   dropped({ kind: signal, from, to: address, body }: RemoteSignal): void {
     const exchange = this.#current();

@@ -17,7 +17,10 @@ export function observeExchanges(timeline: Timeline): Exchanges {
   const logOf = (branch: Branch = timeline.branch): ExchangeLog => {
     let log = logs.get(branch);
     if (log === undefined) {
-      log = branch.parent === undefined ? new ExchangeLog() : logOf(branch.parent).until(branch.forkSeqs);
+      log =
+        branch.parent === undefined
+          ? new ExchangeLog()
+          : logOf(branch.parent).until(branch.forkSeqs, branch.fork.nowUs);
       logs.set(branch, log);
     }
     return log;

@@ -50,8 +50,17 @@ export function visibleSteps(exchange: Exchange): readonly VisibleStep[] {
     if (isHidden(step.to)) return toRuntime(step) ?? [];
     if (isHidden(step.from)) return fromRuntime(step) ?? [];
     const isRelease = step.kind === "reply" && step.term === "go" && clients.has(String(step.to));
-    return isRelease || isTaskAssignment(step) ? [] : step;
+    return isRelease || isTaskAssignment(step) ? [] : (onRegistryLifeline(exchange, step) ?? []);
   });
+}
+
+/** As in the process tree, a Registry stands for its partitions. What passes between them is left out. */
+function onRegistryLifeline(exchange: Exchange, step: VisibleStep): VisibleStep | undefined {
+  const [from = step.from, to = step.to] = [step.from, step.to].map(
+    (pid) => identityOf(exchange, pid)?.registry,
+  );
+  if (from === step.from && to === step.to) return step;
+  return String(from) === String(to) ? undefined : { ...step, from, to };
 }
 
 /** `{owner, ref, origin, {module, function, arguments}}`, by which a new task gets its work. */

@@ -12,6 +12,8 @@ export interface SignalObserver {
   timerFired(to: Address, message: Term): void;
   /** The EXIT of a link or the DOWN of a monitor has reached a process. */
   notified(process: Process, notice: Term): void;
+  /** From another node. This alone is called before any record, because a busy receiver leaves none. */
+  arrived(signal: RemoteSignal): void;
   /** Its receiver is dead, or its name or alias is gone. */
   dropped(signal: RemoteSignal): void;
   spawned(process: Process): void;

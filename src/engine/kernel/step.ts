@@ -63,6 +63,7 @@ export function stepNode(node: Node): boolean {
     if (inbound.nextUs > node.nowUs) node.nowUs = inbound.nextUs;
     node.delivered++;
     ({ kind, to, from, body, causeNode, causeSeq } = inbound.take());
+    node.signalObserver?.arrived({ kind, to, from, body, causeNode, causeSeq });
   }
   const process = to instanceof Pid ? node.find(to) : resolve(node, kind, to);
   if (process === undefined) answerForNobody(node, { kind, to, from, body, causeNode, causeSeq });

@@ -8,6 +8,6 @@ export type { Participant, Sequence, SequenceArrow } from "../../analysis/consol
 export interface ExchangesAssigns {
   /** "3 messages", for each entry that has caused anything. */
   readonly counts: Readonly<Record<string, string>>;
-  /** Those of `entries`. Null for one that has not begun, or is no longer kept. */
+  /** Those of `entries`, and the newest. Null for one that has not begun, or is no longer kept. */
   readonly sequences: Readonly<Record<string, EntrySequence | null>>;
 }

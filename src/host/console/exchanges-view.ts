@@ -14,6 +14,9 @@ export function createExchangesView(): LiveView<"exchanges"> {
         id,
         exchanges?.sequenceOf(id, unfolded.includes(id)) ?? null,
       ]);
+      // The page turns to each new entry, and need not ask for its diagram first.
+      const newest = sequences.length > 0 ? exchanges?.sequenceOf("", false) : undefined;
+      if (newest !== undefined) sequences.unshift([newest.entry, newest]);
       return { counts: exchanges?.counts() ?? {}, sequences: Object.fromEntries(sequences) };
     },
   };

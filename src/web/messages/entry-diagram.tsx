@@ -37,7 +37,7 @@ export function EntryDiagram({ entry = "" }: { readonly entry?: string | undefin
   return (
     <div className="entry-diagram" ref={holder}>
       <SequenceDiagram
-        key={sequence.arrows[0]?.event}
+        key={sequence.entry}
         {...sequence}
         footnote={sequence.isTruncated ? "The entry caused more than this diagram can keep." : undefined}
         onGo={(event) => void rewind(event)}

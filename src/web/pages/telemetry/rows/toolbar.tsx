@@ -64,7 +64,7 @@ export function Panel({ panel, listRow, Details, ...moment }: PanelProps): React
     <Card title="How to read the rows">
       <p>Point, tap or use the arrow keys to read a moment. Click or press Enter to rewind to it.</p>
       <p>{`Drag, or press + and −, to zoom in as far as ${RANGE_S.min} s.`}</p>
-      <p>A point counts the second before it. An alert judges several seconds, so it starts and ends late.</p>
+      <p>{`A point counts the second before it. ${moment.board.services === undefined ? "A measurement stays until its next event." : "An alert judges several seconds, so it starts and ends late."}`}</p>
     </Card>
   );
 }
