@@ -7,9 +7,9 @@ import { Run } from "../../analysis/run/run.ts";
 import type { Target } from "../../analysis/timeline/target.ts";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { callbackStateOf } from "../../engine/otp/index.ts";
-import { createConsoleView } from "../../host/console/console-view.ts";
 import { labelText } from "../../web/parts/sequence-layout.ts";
-import { STEPS_MAX } from "./exchange-log.ts";
+import { createConsoleView } from "./console-view.ts";
+import { createExchangesView } from "./exchanges-view.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 const read = (name: string): string => readFileSync(new URL(`fixtures/${name}`, import.meta.url), "utf8");
@@ -22,7 +22,13 @@ async function open(text: string, options?: Parameters<typeof openIexSession>[1]
   const { driver, view, enter } = await openIexSession(text, options);
   const { timeline, run } = driver;
   const ids = (): string[] => view().lines.flatMap(({ kind, id }) => (kind === "entry" ? id : []));
-  const sequence = (entry = "", isUnfolded = true) => timeline.exchanges.sequenceOf(entry, isUnfolded);
+  const sequence = (entry = "", isUnfolded = true) =>
+    createExchangesView().render(
+      run,
+      driver.driving(),
+      { entries: [entry], unfolded: isUnfolded ? [entry] : [] },
+      timeline,
+    ).sequences[entry] ?? undefined;
   const lines = (entry = ""): string[] => {
     const { participants, arrows } = sequence(entry);
     return arrows.map((arrow) =>
@@ -161,7 +167,7 @@ describe("an entry's diagram", () => {
     expect(sequence("", false)).toMatchObject({ fold: { at: 10, count: 16 }, isTruncated: false });
     expect([sequence("", false).arrows.length, sequence().arrows.length]).toEqual([14, 30]);
     enter("for _ <- 1..400, do: GenServer.call(Ledger, :items)");
-    expect([sequence().arrows.length, sequence().isTruncated]).toEqual([STEPS_MAX, true]);
+    expect([sequence().arrows.length, sequence().isTruncated]).toEqual([500, true]);
     expect(timeline.exchanges.counts()[ids().at(-1)]).toBe("500+ messages");
     expect(draw(SELL)).toHaveLength(5);
   });
