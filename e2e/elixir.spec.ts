@@ -102,12 +102,12 @@ test("the gallery leads to the Playground, which runs a template, and a dropped 
   await expect(code).not.toContainText("never read");
   await playground.getByRole("button", { name: "More" }).click();
   await page.getByRole("menuitem", { name: /^Run on a cluster/ }).click();
-  await expect(playground.getByRole("alert")).toContainText("lib/b.ex:3: :gen_tcp.close/1");
+  await expect(editor(page).getByRole("alert")).toContainText("lib/b.ex:3: :gen_tcp.close/1");
   await expect(page.locator(".editor-error-line")).toHaveText([/Port\.open/, /:gen_tcp\.close/]);
-  await playground.getByRole("button", { name: "lib/b.ex:3" }).click();
+  await editor(page).getByRole("button", { name: "lib/b.ex:3" }).click();
   await expect(page.locator(".cm-activeLine")).toContainText(":gen_tcp.close");
-  expect(await axeFindings(page, ".playground")).toEqual([]);
-  await playground.getByRole("button", { name: "More" }).click();
+  expect(await axeFindings(page, ".editor")).toEqual([]);
+  await editor(page).getByRole("button", { name: "More" }).click();
   await page.getByRole("menuitem", { name: /^Import only its supervision tree/ }).click();
   await expect(page.getByRole("main")).toContainText("Notes.Repo");
 });

@@ -10,6 +10,7 @@ import { itemOfEntry } from "../state/project-files.ts";
 import type { Session } from "../state/session.ts";
 import { importTree } from "../state/tree-import.ts";
 import { diagnoseDraft, type RunResult, runDraft } from "./run-draft.ts";
+import { runBesideEditor } from "./run-elixir.ts";
 
 export type Runner = (session: Session, draft: UserCode) => Promise<RunResult>;
 
@@ -40,7 +41,7 @@ export function elixirSteps(
     {
       title: "Run on a cluster",
       description: "Start it on every node, as mabeam run does",
-      run: () => start(runDraft),
+      run: () => start(runBesideEditor),
     },
     {
       title: "Import only its supervision tree",

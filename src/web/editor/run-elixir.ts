@@ -45,8 +45,8 @@ async function entriesIn({ fileName, text }: UserCode): Promise<Result<readonly 
   return cells.ok ? ok(cells.value.entriesOfNotebook(text)) : cells;
 }
 
-/** Tests, a lab's solution and a voting policy have no console session. The editor stays beside their own pages. */
-async function runOwnScenario(session: Session, draft: UserCode): Promise<RunResult> {
+/** For tests, a cluster and other runs that the Playground does not show. The editor has their output and warnings. */
+export async function runBesideEditor(session: Session, draft: UserCode): Promise<RunResult> {
   const wasBeside = uiStore.getState().editorOpen;
   const result = await runDraft(session, draft);
   if (result.error === undefined && !wasBeside) {
@@ -65,12 +65,12 @@ export async function runElixir(
   if (isLocked(uiStore, "scenario")) return { reference, error: LOCKED };
   const { fileName, text } = sessionCodeOf(draft);
   if (text === draft.text && (labIdIn(text) !== undefined || isVotingPolicy(text)))
-    return runOwnScenario(session, draft);
+    return runBesideEditor(session, draft);
   const code = attach(fileName, text);
   approveCode(code);
   const loaded = await prepareSandbox({ [CODE_PARAMETER]: code });
   if (!loaded.ok) return { reference, error: loaded.error };
-  if (loaded.value !== ELIXIR_APPLICATION) return runOwnScenario(session, draft);
+  if (loaded.value !== ELIXIR_APPLICATION) return runBesideEditor(session, draft);
   const entries = options.entries ? ok(options.entries) : await entriesIn(draft);
   if (!entries.ok) return { reference, error: entries.error };
   // On a first visit, the run behind the Playground may still be opening.

@@ -3,6 +3,7 @@
 import type { PageEntry } from "../../analysis/catalog.ts";
 import type { RunOutline } from "../../catalog/folders.ts";
 import { isSessionRun } from "../../host/session-file.ts";
+import { CODE_PARAMETER } from "../../host/user-code.ts";
 import { firstPageOf, PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
 
 export interface NavigationPage {
@@ -34,10 +35,11 @@ function pageTitleOf(id: PageId): string {
 
 /** The Playground shares the window with its page, so it lists few. Search and the keys open the others. */
 function playgroundNavigation(
-  { parameters = {} }: RunOutline,
+  { parameters }: RunOutline,
   open: PageId = "supervision",
 ): readonly NavigationPage[] {
-  const ofCluster: readonly PageId[] = Number(parameters["nodes"]) > 1 ? ["distribution", "stage"] : [];
+  const { nodes } = parameters ?? {};
+  const ofCluster: readonly PageId[] = Number(nodes) > 1 ? ["distribution", "stage"] : [];
   const listed = [
     ...new Set<PageId>(["supervision", "ownership", ...ofCluster, "telemetry", "events", "spacetime", open]),
   ];
@@ -55,7 +57,8 @@ export function navigationOf(
   open?: PageId,
   processes: number = 0,
 ): readonly NavigationPage[] {
-  if (isSessionRun({ code: String(run.parameters?.["code"]) })) return playgroundNavigation(run, open);
+  if (isSessionRun({ code: String(run.parameters?.[CODE_PARAMETER]) }))
+    return playgroundNavigation(run, open);
   const applicable: readonly string[] = pagesOf(run);
   const isUseful = ({ id, isDialog, replacedBy = "", processesMin = 0 }: PageEntry): boolean =>
     applicable.includes(id) && !isDialog && !applicable.includes(replacedBy) && processes >= processesMin;
