@@ -200,7 +200,7 @@ export function crashCards(full: Telling, { isByUser, isSettled }: Circumstances
   const response = responseCard(telling, isSettled);
   const isOver = isSettled || !exits.some(isLost);
   return [
-    { tone: "problem", title, ...((isOver || exits.length > 1) && { detail }) },
+    { tone: "problem", title, ...((isOver || exits.length > 1 || reason !== "killed") && { detail }) },
     ...(response ? [{ tone: "response" as const, ...response }] : []),
     ...(isOver && !isTruncated(telling) ? [resultCard(telling)] : []),
   ];

@@ -30,7 +30,12 @@ end
 
 defmodule App do
   use Application
-  def start(_, _), do: Supervisor.start_link([{Registry, keys: :unique, name: Names}, Archive, Writer], strategy: :one_for_one, name: Top)
+  def start(_, _) do
+    Process.register(spawn(fn -> for _ <- 1..99, do: (receive do: (_ -> :ok)) end), Ticker)
+    spawn(fn -> Process.sleep(1); send(Ticker, :hello) end)
+    for n <- 1..40, do: Process.send_after(Ticker, n, 10 * n)
+    Supervisor.start_link([{Registry, keys: :unique, name: Names}, Archive, Writer], strategy: :one_for_one, name: Top)
+  end
 end`;
 
 const scenario = await scenarioOfElixir({ fileName: "app.ex", text });
@@ -99,4 +104,8 @@ it("names the peer of each message where several share a lifeline", () => {
   const { participants, arrows } = inspect("Top").messages;
   expect(participants.map(({ name }) => name)).toEqual(["Top", "others"]);
   expect(arrows.filter(({ to }) => to === 0).map(({ peer }) => peer)).toEqual(["Names", "Archive", "Writer"]);
+});
+
+it("keeps an exchange in view while the process's own ticks go on", () => {
+expect(inspect("Ticker").messages.arrows.map(({ text }) => text)).toEqual([":hello", "38", "39", "40"]);
 });

@@ -265,3 +265,15 @@ test("what an entry starts is in view, however many older processes there are", 
   expect(items).toEqual(expect.arrayContaining(["iex", "Agent state: :new"]));
   expect(items.length).toBeLessThanOrEqual(6);
 });
+
+test("the next entry ends the story of a kill, and its own crash is told at once", async () => {
+const { enter, kill, render } = await openConsole();
+await enter("for name <- [A, B], do: Agent.start(fn -> 0 end, name: name)");
+expect(kill("A").crash.isLatest).toBe(true);
+await enter("1");
+expect(render().crash.isLatest).toBe(false);
+await enter("Agent.cast(B, &(1 / &1))");
+const { isLatest, cards } = render().crash;
+expect([isLatest, cards[0].title]).toEqual([true, "B crashed."]);
+expect(cards[0].detail).toContain("ArithmeticError");
+});
