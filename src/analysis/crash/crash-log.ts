@@ -141,7 +141,7 @@ export class CrashLog {
     const isShown =
       isDeliberate ||
       shown === undefined ||
-(ending.process.entry.module === "elixir" && hasEntrySince(this.#world, shown.exits[0].atUs)) ||
+      (ending.process.entry.module === "elixir" && hasEntrySince(this.#world, shown.exits[0].atUs)) ||
       shown.exits[0].successor?.pid === ending.process.pid ||
       this.#world.nowUs - shown.exits[0].atUs >= SHOWN_US[shown.isDeliberate ? "deliberate" : "other"];
     const serials = this.#world.nodes.map(({ serial }) => serial);
@@ -237,7 +237,7 @@ export class CrashLog {
 
 /** A user who has typed on is done with the last crash, and wants to see what the new entry does. */
 function hasEntrySince({ inputs, nowUs }: World, sinceUs: number): boolean {
-return inputs.some(({ action, atUs }) => action.kind === "console" && atUs > sinceUs && atUs <= nowUs);
+  return inputs.some(({ action, atUs }) => action.kind === "console" && atUs > sinceUs && atUs <= nowUs);
 }
 
 function readSpecs(supervisor: Process, specs: Crash["specs"]): void {

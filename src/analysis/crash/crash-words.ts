@@ -103,7 +103,12 @@ function othersText(telling: Telling, verb: readonly [string, string]): string {
   if (one === undefined) return `No other process ${verb[0]}.`;
   const isShared = others.every(({ cause, by }) => cause === one.cause && by === one.by);
   const nameOf: Telling["nameOf"] = (pid) => (pid === first.pid ? "it" : telling.nameOf(pid));
-  const why = isShared && one.by !== undefined ? `: ${causeText({ ...telling, nameOf }, one)}` : "";
+  const why =
+    isShared && one.by !== undefined
+      ? `: ${causeText({ ...telling, nameOf }, one)}`
+      : others.every(({ cause }) => cause === "link")
+        ? ", through links"
+        : "";
   return `${inShort(others)} ${verb[others.length === 1 ? 0 : 1]} too${why}.`;
 }
 
@@ -148,18 +153,20 @@ export function crashLines(telling: Telling): string[] {
   ];
 }
 
-/** What would happen, in two sentences. */
+/** What would happen, in short. */
 export function forecastText(telling: Telling): string {
   return forecastHeadline(telling, "it").join(" ").trimEnd();
 }
 
-/** What would stop, and what would come back. */
+/** What would stop, and what would follow. */
 export function forecastHeadline(full: Telling, subject = firstOf(full).name): readonly [string, string] {
   const telling = withWholeRegistries(full);
   const stops = othersText(telling, ["stops", "stop"]).replace(/^(No other|All of)/, (words) =>
     words.toLowerCase(),
   );
-  return [`If ${subject} crashes, ${stops}`, returnsText(telling)];
+  const top = telling.exits.findLast(({ cause }) => cause === "gave_up");
+  const escalation = top === undefined ? "" : `${top.name} exceeds its restart limit. `;
+  return [`If ${subject} crashes, ${stops}`, `${escalation}${returnsText(telling)}`];
 }
 
 function returnsText(telling: Telling): string {
@@ -174,7 +181,8 @@ function returnsText(telling: Telling): string {
     return first.successor ? `${nameOf(first.successor.by)} restarts it.` : "It stays down.";
   if (lost.length === 0 || lost.length === exits.length)
     return `${exits.length === 2 ? "Both" : "All"} ${lost.length === 0 ? "come back" : "stay down"}.`;
-  if (lost.length === exits.length - 1 && !isLost(first)) return `Only ${first.name} comes back.`;
+  if (lost.length === exits.length - 1)
+    return `Only ${inShort(exits.filter((exit) => !isLost(exit)))} comes back.`;
   return `${inShort(lost)} ${lost.length === 1 ? "stays" : "stay"} down.`;
 }
 

@@ -151,11 +151,13 @@ const SEARCHED_MAX = 20;
  */
 export function exitsOf(world: World, crash: Crash): readonly Exit[] {
   const taken = new Set<Process>();
-  return crash.exits.map((exit, place) => {
+  const exits = [...crash.exits];
+  const withSuccessor = (exit: Exit, place: number): Exit => {
     const node = world.nodes[exit.pid.node];
-    if (exit.successor !== undefined || node === undefined) return exit;
+    if (node === undefined) return exit;
     if (place >= SEARCHED_MAX && exit.address === undefined) return exit;
-    const parent = liveProcess(world, exitIn(crash, exit.parent)?.successor?.pid ?? exit.parent);
+    const parentExit = exit.parent && exits[crash.places.get(keyOf(exit.parent)) ?? -1];
+    const parent = liveProcess(world, parentExit?.successor?.pid ?? exit.parent);
     const isNew = (one: Process | undefined): one is Process =>
       one !== undefined &&
       one.spawnedAtUs >= exit.atUs &&
@@ -181,5 +183,10 @@ export function exitsOf(world: World, crash: Crash): readonly Exit[] {
     if (!isNew(found) || isSupervised(found)) return exit;
     taken.add(found);
     return { ...exit, successor: { pid: found.pid, atUs: found.spawnedAtUs, by: found.parent } };
-  });
+  };
+  // Oldest first, so that a parent's successor is known before those of its children are sought.
+  const open = [...exits.entries()].filter(([, { successor }]) => successor === undefined);
+  for (const [place, exit] of open.sort(([, a], [, b]) => a.pid.serial - b.pid.serial))
+    exits[place] = withSuccessor(exit, place);
+  return exits;
 }

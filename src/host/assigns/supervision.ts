@@ -170,9 +170,9 @@ export interface ExitPreview {
   readonly reason: string;
   readonly orderly: boolean;
   readonly explanation: string;
-  /** The outcome in two sentences, or why there is no forecast. */
+  /** The outcome in short, or why there is no forecast. */
   readonly summary: string;
-  /** The same two sentences, with the name of the process. */
+  /** The same in two parts, with the name of the process. */
   readonly headline: readonly [stops: string, returns: string];
   /** When and for how long it was tried. */
   readonly basis: string | null;

@@ -1,5 +1,6 @@
 /** The view of the Registry page: the lanes of the names that match a search, and the story of one name. */
 
+import { isRuntimeProcess } from "../../analysis/narration/process-name.ts";
 import type { InputNote } from "../../analysis/run/input-note.ts";
 import { type Holding, isVoluntary, NAMES_MAX } from "../../analysis/run/ownership-log.ts";
 import type { Run } from "../../analysis/run/run.ts";
@@ -177,6 +178,13 @@ function search(names: readonly RecordedName[], filter: string, world: World): r
   return found.sort((a, b) => Number(isNamed(b)) - Number(isNamed(a)));
 }
 
+/** Such a name is listed only when it is searched for. */
+function isOfRuntime({ kind, key, label }: RecordedName): boolean {
+  return (
+    kind === "local" && (isRuntimeProcess({ name: String(key), label: "" }) || label.endsWith(".partition"))
+  );
+}
+
 export function createOwnershipView(): LiveView<"ownership"> {
   return {
     name: "ownership",
@@ -184,7 +192,9 @@ export function createOwnershipView(): LiveView<"ownership"> {
       const { world } = run;
       const names = recordedNames(run);
       const [wanted, filter] = [textParam(params, "name"), textParam(params, "filter").trim()];
-      const matching = search(names, filter, world);
+      const matching = search(names, filter, world).filter(
+        (name) => filter !== "" || name.id === wanted || name.label === wanted || !isOfRuntime(name),
+      );
       const asked = matching.filter(({ id, label }) => id === wanted || label === wanted);
       const chosen = defaultName(asked.length > 0 ? asked : matching, run);
       const shown = matching.slice(

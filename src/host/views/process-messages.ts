@@ -11,7 +11,8 @@ import { findBySerial } from "./find-by-serial.ts";
 import { namesOf } from "./names.ts";
 
 const MESSAGES_MAX = 12;
-const SEARCHED_MAX = 5 * MESSAGES_MAX;
+const SEARCHED_MAX = 25 * MESSAGES_MAX;
+const OWN_MAX = 3;
 const TEXT_LENGTH_MAX = 200;
 /** The inspector has room for so many lifelines beside the process's own. More peers share one. */
 const PEERS_MAX = 2;
@@ -23,12 +24,20 @@ interface ProcessId {
 
 const pidText = ({ node, serial }: ProcessId): string => `<${nodeName(node)}.${serial}>`;
 
+/** Timers and messages to itself leave room for the exchanges with others, which a busy loop would push out. */
+function newestOf(all: readonly TraceRecord[]): readonly TraceRecord[] {
+  if (all.length <= MESSAGES_MAX) return all;
+  const own = all.filter((record) => new Set(endsOf(record).map(pidText)).size === 1);
+  const older = new Set(own.slice(0, -OWN_MAX));
+  return all.filter((record) => !older.has(record)).slice(-MESSAGES_MAX);
+}
+
 export function recentMessages(run: Run, self: ProcessId, isElixir: boolean): Sequence {
-  const records = run.world.nodes
+  const found = run.world.nodes
     .flatMap(({ trace }) => trace.messagesOf(self.node, self.serial, SEARCHED_MAX))
     .filter(({ payload }) => !isConsoleProtocol(payload))
-    .sort((a, b) => a.timeUs - b.timeUs || a.node - b.node || a.seq - b.seq)
-    .slice(-MESSAGES_MAX);
+    .sort((a, b) => a.timeUs - b.timeUs || a.node - b.node || a.seq - b.seq);
+  const records = newestOf(found);
   const names = namesOf(run);
   const nameOf = (id: ProcessId): string => {
     const node = run.world.nodes[id.node];

@@ -1,14 +1,14 @@
 /** What the live picture says about the processes of an Elixir program: their state in a few words, their links, and which are new. */
 
-import { formatCount } from "../../analysis/figures/numbers.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { groupBy } from "../../engine/base/index.ts";
+import { groupBy, pluralize } from "../../engine/base/index.ts";
 import {
   formatElixir,
   type Node,
   type Process,
   readElixirTable,
   type TableContents,
+  type Term,
 } from "../../engine/kernel/index.ts";
 import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 import type { ProgramFacts } from "../assigns/supervision.ts";
@@ -16,8 +16,10 @@ import type { ProgramFacts } from "../assigns/supervision.ts";
 const STATE_LENGTH_MAX = 48;
 const LINKS_MAX = 40;
 
-const counted = (count: number, noun: string): string =>
-  `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
+/** As the node's own console prints it, where the first number of a local pid is 0. */
+function stateText(node: Node, state: Term): string {
+  return formatElixir(state, STATE_LENGTH_MAX, node).replaceAll(`#PID<${node.index + 1}.`, "#PID<0.");
+}
 
 /** A Registry is a supervisor, whose one child holds the names and is linked to their holders. */
 export function partitionOf(node: Node, { name }: Process): Process | undefined {
@@ -49,16 +51,14 @@ export function programFacts(run: Run, node: Node): (process: Process) => Progra
   const summaryOf = (process: Process): string | undefined => {
     const partition = partitionOf(node, process);
     const entries = partition && tablesOf(partition).find(({ name }) => name.endsWith(".entries"));
-    if (entries !== undefined) return `Registry, ${counted(entries.rows.size, "name")}`;
+    if (entries !== undefined) return `Registry, ${pluralize(entries.rows.size, "name")}`;
     if (isSupervisor(process)) return undefined;
     const tables = tablesOf(process).flatMap(({ name, rows }) => {
       const [first] = rows;
       return readElixirTable(name, first?.[1], 0) ?? [];
     });
     const server = callbackStateOf(process);
-    return (
-      tablesText(node, tables) ?? (server && `state: ${formatElixir(server.state, STATE_LENGTH_MAX, node)}`)
-    );
+    return tablesText(node, tables) ?? (server && `state: ${stateText(node, server.state)}`);
   };
   return (process) => {
     const { entry, parent, spawnedAtUs } = process;
@@ -79,8 +79,8 @@ function tablesText(node: Node, tables: readonly TableContents[]): string | unde
   const which =
     tables.length === 1
       ? `table ${formatElixir(first.name, STATE_LENGTH_MAX, node)}`
-      : counted(tables.length, "table");
-  return `${which}, ${counted(
+      : pluralize(tables.length, "table");
+  return `${which}, ${pluralize(
     tables.reduce((sum, { size }) => sum + size, 0),
     "row",
   )}`;

@@ -156,7 +156,9 @@ describe("what would follow", () => {
     const summary = () => look({ at: "n1/root/one_for_one/a" }).preview?.summary;
     expect(summary()).toBe("If it crashes, no other process stops. one_for_one restarts it.");
     for (let kills = 0; kills < 4; kills++) kill(run, look(), "n1/root/one_for_one/b");
-    expect(summary()).toBe("If it crashes, 3 processes stop too. All come back.");
+    expect(summary()).toBe(
+      "If it crashes, 3 processes stop too. one_for_one exceeds its restart limit. All come back.",
+    );
   });
   test("does not come from the future after a rewind while the run plays", () => {
     const { run, look, advance } = watched(1);

@@ -107,5 +107,5 @@ it("names the peer of each message where several share a lifeline", () => {
 });
 
 it("keeps an exchange in view while the process's own ticks go on", () => {
-expect(inspect("Ticker").messages.arrows.map(({ text }) => text)).toEqual([":hello", "38", "39", "40"]);
+  expect(inspect("Ticker").messages.arrows.map(({ text }) => text)).toEqual([":hello", "38", "39", "40"]);
 });

@@ -5,6 +5,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
 import { compareForecasts } from "../../dev/testkit/sim/compare-forecasts.ts";
 import { prepareInputs } from "../../host/load-console.ts";
+import { createOwnershipView } from "../../host/views/ownership-view.ts";
 import { createProcessesView } from "../../host/views/processes-view.ts";
 import { createSupervisionView } from "../../host/views/supervision-view.ts";
 import { restartToDraw } from "../../web/pages/supervision/restarted-part.ts";
@@ -267,13 +268,33 @@ test("what an entry starts is in view, however many older processes there are", 
 });
 
 test("the next entry ends the story of a kill, and its own crash is told at once", async () => {
-const { enter, kill, render } = await openConsole();
-await enter("for name <- [A, B], do: Agent.start(fn -> 0 end, name: name)");
-expect(kill("A").crash.isLatest).toBe(true);
-await enter("1");
-expect(render().crash.isLatest).toBe(false);
-await enter("Agent.cast(B, &(1 / &1))");
-const { isLatest, cards } = render().crash;
-expect([isLatest, cards[0].title]).toEqual([true, "B crashed."]);
-expect(cards[0].detail).toContain("ArithmeticError");
+  const { enter, kill, render } = await openConsole();
+  await enter("for name <- [A, B], do: Agent.start(fn -> 0 end, name: name)");
+  expect(kill("A").crash.isLatest).toBe(true);
+  await enter("1");
+  expect(render().crash.isLatest).toBe(false);
+  await enter("Agent.cast(B, &(1 / &1))");
+  const { isLatest, cards } = render().crash;
+  expect([isLatest, cards[0].title]).toEqual([true, "B crashed."]);
+  expect(cards[0].detail).toContain("ArithmeticError");
+});
+
+test("workers that a restarted server's own child starts again are back", async () => {
+  const { enter, select } = await openConsole();
+  await enter(`pool = fn -> for n <- 1..2, do: Agent.start_link(fn -> n end) end
+Supervisor.start_link([{Agent, fn -> Agent.start_link(pool, name: Pool) end}], strategy: :one_for_one)`);
+  expect(select("Pool").preview.headline).toEqual([
+    "If Pool crashes, 3 Agent processes stop too: linked to it.",
+    "All come back.",
+  ]);
+});
+
+test("the Registry page lists the runtime's names only in a search", async () => {
+  const { enter, run } = await openConsole();
+  await enter("Registry.start_link(keys: :unique, name: Names)");
+  const labels = (filter: string) =>
+    createOwnershipView()
+      .render(run, {}, { filter })
+      .lanes.map(({ label }) => label);
+  expect([labels(""), labels("IEx")]).toEqual([["Names"], ["IEx.Server"]]);
 });

@@ -36,10 +36,15 @@ const LEGEND: Readonly<Record<Relation["kind"], string>> = {
   monitored_by: "monitors",
 };
 
+const FATES = [
+  ["loss", "would stop"],
+  ["forecast", "would restart"],
+] as const;
+
 const LINE_PX = { min: 30, max: 46 } as const;
 const LINES = { min: 8, compactMin: 4, max: 14 } as const;
 /** The padding, with the lanes of the relations or their legend. */
-const MARGIN_PX = { x: 48, y: 44 } as const;
+const MARGIN_PX = { x: 48, y: 44, compactY: 36 } as const;
 /** Rows that one press unfolds. */
 const UNFOLDED = 25;
 
@@ -48,7 +53,7 @@ function layOutToFit(
   options: Omit<FoldOptions, "linesMax" | "isOutline">,
   size: { width: number; height: number },
 ): TreeLayout {
-  const room = size.height - MARGIN_PX.y;
+  const room = size.height - (options.isCompact ? MARGIN_PX.compactY : MARGIN_PX.y);
   const linesMax = Math.max(
     options.isCompact ? LINES.compactMin : LINES.min,
     Math.min(LINES.max, Math.floor(room / LINE_PX.min)),
@@ -102,6 +107,13 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
         </Items>
       )}
       <div className="process-tree-legend">
+        {FATES.filter(([tone]) => layout?.items.some((item) => item.fate && item.tone === tone)).map(
+          ([tone, text]) => (
+            <span key={tone} data-tone={tone}>
+              {text}
+            </span>
+          ),
+        )}
         {hasLinks && <span data-relation="link">link</span>}
         {lines
           .filter(({ kind }) => kind !== "link" || !hasLinks)

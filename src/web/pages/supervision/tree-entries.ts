@@ -17,17 +17,24 @@ export interface Scope {
   readonly isCompact?: boolean | undefined;
 }
 
+export const NATURAL: Intl.Collator = new Intl.Collator("en", { numeric: true });
+
 export function entriesOf(
   { order, loose = [], rows, crash }: SupervisionAssigns,
   scope: Scope,
 ): readonly Entry[] {
   const { node, subject, isCompact } = scope;
   const gone = crash?.exited.filter(({ id, isBack }) => !isBack && rows[id] === undefined) ?? [];
+  // What is gone stays about where it was: in the order of starts, and a tree above the other processes.
+  gone.sort((a, b) => NATURAL.compare(a.pid, b.pid));
+  const isTree = ({ kind, parent }: Entry): boolean => kind === "supervisor" && parent === node;
   const isHidden = ({ id, isIncidental, isPartition }: Entry): boolean =>
     Boolean(isCompact && (isIncidental || isPartition)) && id !== subject;
-  const all: Entry[] = [...[...order, ...loose].flatMap((id) => rows[id] ?? []), ...gone].filter(
-    (entry) => entry.id.startsWith(`${node}/`) && !isHidden(entry),
-  );
+  const all: Entry[] = [
+    ...gone.filter(isTree),
+    ...[...order, ...loose].flatMap((id) => rows[id] ?? []),
+    ...gone.filter((entry) => !isTree(entry)),
+  ].filter((entry) => entry.id.startsWith(`${node}/`) && !isHidden(entry));
   const workers = new Map(
     all.flatMap(({ id, pid, kind, isIncidental }) =>
       pid && kind !== "supervisor" && !isIncidental ? [[pid, id]] : [],

@@ -5,7 +5,7 @@ import { EVALUATOR_LABEL } from "../../../engine/world/console.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { MARK_WORDS } from "./row-messages.ts";
-import { type Entry, entriesOf, type Scope } from "./tree-entries.ts";
+import { type Entry, entriesOf, NATURAL, type Scope } from "./tree-entries.ts";
 
 export interface TreeItem extends Pick<Entry, "pid" | "links" | "isLinked"> {
   readonly id: string;
@@ -39,8 +39,6 @@ const WHOLE_MAX = 20;
 const FILLED_LINES = 9;
 /** Rows that are tried for each reason to draw one. */
 const WANTED_MAX = 12;
-
-const NATURAL = new Intl.Collator("en", { numeric: true });
 
 export function linesOf(items: readonly TreeItem[], isOutline: boolean): number {
   return items.reduce((sum, { children }) => {
@@ -112,6 +110,19 @@ function noteOf(
   return { note: depth === 1 && kind !== "supervisor" && !isIncidental ? "no supervisor" : "" };
 }
 
+function moreItem(parent: string, count: number, listed: readonly Entry[]): TreeItem {
+  return {
+    id: `${parent}/`,
+    label: `${formatCount(count)} more`,
+    shape: "more",
+    note: "",
+    backlog: 0,
+    children: [],
+    isLinked: listed[0]?.isLinked === true,
+    folded: listed.map(({ id }) => id),
+  };
+}
+
 export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): readonly TreeItem[] {
   const { node, subject, opened, linesMax, isOutline, isCompact } = options;
   const entries = entriesOf(assigns, options);
@@ -133,30 +144,11 @@ export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): rea
       shown.sort((a, b) => NATURAL.compare(a.label, b.label) || NATURAL.compare(a.id, b.id));
     const items = shown.map((entry) => itemOf(entry, itemsBelow(entry.id, drawn)));
     if (count === 0 || isLastDrawn) return items;
-    const more = {
-      id: `${parent}/`,
-      label: `${formatCount(count)} more`,
-      note: "",
-      backlog: 0,
-      children: [],
-    };
-    return [
-      ...items,
-      { ...more, shape: "more", isLinked: all[0]?.isLinked === true, folded: rest.map(({ id }) => id) },
-    ];
+    return [...items, moreItem(parent, count, rest)];
   };
   const itemOf = (entry: Entry, children: readonly TreeItem[]): TreeItem => {
-    const {
-      id,
-      label,
-      kind,
-      strategy,
-      backlog = 0,
-      childCount,
-      pid = null,
-      links = [],
-      isLinked = false,
-    } = entry;
+    const { id, label, kind, strategy, backlog = 0, childCount } = entry;
+    const { pid = null, links = [], isLinked = false } = entry;
     const folded =
       children.length > 0
         ? []

@@ -37,8 +37,8 @@ const BOX_WIDTH_MAX = 260;
 /** Room for "would restart", so that a selection moves nothing. */
 const NOTE_PX = 88;
 
-/** A note below a box makes that no wider than this. */
-const INNER_NOTE_PX = 150;
+/** A note below a worker's box makes that no wider than this. */
+const INNER_NOTE_PX = 112;
 /** A line of this height has room for a note below the box. */
 const TWO_LINES_PX = 44;
 /** How far a link between top-level processes bends into the padding. */
@@ -58,6 +58,8 @@ export function backlogPx(backlog: number): number {
   return Math.round(4 * Math.log2(1 + backlog));
 }
 
+const boxPx = ({ label }: TreeItem): number => Math.min(BOX_WIDTH_MAX, textPx(label) + 22);
+
 /** Notes end before `widthMax`. */
 export function layOutTree(
   roots: readonly TreeItem[],
@@ -67,7 +69,6 @@ export function layOutTree(
 ): TreeLayout {
   const links: string[] = [];
   const edges: string[] = [];
-  const boxPx = ({ label }: TreeItem): number => Math.min(BOX_WIDTH_MAX, textPx(label) + 22);
   const place = (
     siblings: readonly TreeItem[],
     from: { x: number; line: number; level: number; parent: string | null },
@@ -83,7 +84,11 @@ export function layOutTree(
       const width = isOutline
         ? boxPx(item)
         : isInner
-          ? Math.max(boxPx(item), NOTE_PX, Math.min(INNER_NOTE_PX, textPx(item.note)))
+          ? Math.max(
+              boxPx(item),
+              NOTE_PX,
+              Math.min(item.shape === "worker" ? INNER_NOTE_PX : BOX_WIDTH_MAX, textPx(item.note)),
+            )
           : sharedPx;
       const childX = x + (isOutline ? INDENT_PX : width + GAP_PX);
       const below = place(item.children, {
@@ -100,20 +105,10 @@ export function layOutTree(
       const trunk = isOutline
         ? { from: x + INDENT_PX / 2, x: x + INDENT_PX / 2 }
         : { from: x + width, x: x + width + GAP_PX / 2 };
-      edges.push(
-        branchPath(
-          trunk,
-          children.filter(({ isLinked }) => !isLinked),
-          y,
-        ),
-      );
-      links.push(
-        branchPath(
-          trunk,
-          children.filter(({ isLinked }) => isLinked),
-          y,
-        ),
-      );
+      const linked = children.filter(({ isLinked }) => isLinked);
+      const supervised = children.filter(({ isLinked }) => !isLinked);
+      edges.push(branchPath(trunk, supervised, y));
+      links.push(branchPath(trunk, linked, y));
       line += linesOf([item], isOutline);
       const box = { ...item, parent, level, x, y, width, isInner };
       return [
@@ -211,7 +206,8 @@ export function routeRelations(
   const { items, linePx, width } = layout;
   const from = items.find(({ id }) => id === subject);
   const holderOf = (row: string | null): PlacedItem | undefined =>
-    items.find(({ id, folded }) => id === row || folded.some((one) => `${row}/`.startsWith(`${one}/`)));
+    items.find(({ id, folded }) => id === row || folded.some((one) => `${row}/`.startsWith(`${one}/`))) ??
+    items.find(({ id }) => row === `${id}/partition`);
   const lines: RelationLine[] = [];
   for (const kind of new Set(relations.map((relation) => relation.kind))) {
     const ends = new Set(
