@@ -189,11 +189,12 @@ function Name(props: {
   );
 }
 
-/** A supervisor's rule loses its count of restarts first, and then some words. */
+/** A supervisor's rule loses its period first, then its count of restarts, and then some words. */
 function shorterRule(caption: string, room: number): string {
   const bare = caption.replace(/ \(restart .*/, "");
   return (
-    [caption, bare].find(({ length }) => length <= room) ?? bare.replace("the crashed child and", "it and")
+    [caption, caption.replace(/ allowed in .*/, ")"), bare].find(({ length }) => length <= room) ??
+    bare.replace("the crashed child and", "it and")
   );
 }
 
