@@ -65,7 +65,6 @@ export function SequenceDiagram({
                   type="button"
                   className="sequence-row"
                   title={`Rewind to ${labelText(row.arrow)}`}
-                  aria-label={spokenText(row, layout)}
                   tabIndex={place === Math.min(focused, layout.rows.length - 1) ? 0 : -1}
                   data-kind={row.arrow.kind}
                   data-trouble={row.arrow.trouble}
@@ -74,6 +73,7 @@ export function SequenceDiagram({
                   onKeyDown={moveFocus}
                   onClick={() => onGo(row.arrow.event)}
                 >
+                  <span className="visually-hidden">{spokenText(row, layout)}</span>
                   <Drawing {...{ row, layout, lives }} />
                 </button>
               </li>
