@@ -3,7 +3,7 @@
 import { SECOND_US } from "../../engine/base/index.ts";
 
 export const NBSP = "\u00a0";
-export const MISSING = "–";
+const MISSING = "–";
 /** Enough for three digits of the smallest number written without an exponent. */
 const DECIMALS_MAX = 6;
 
@@ -71,7 +71,7 @@ function scale(value: number): readonly [number, string] {
 }
 
 /** Three significant digits without an exponent; integers below 1000 stay integers. */
-export function significant(value: number): string {
+function significant(value: number): string {
   const size = Math.abs(value);
   if (size === 0) return "0";
   if (Number.isInteger(value) && size < 1000) return signed(value, String(size));
