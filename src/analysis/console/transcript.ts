@@ -5,6 +5,7 @@ import {
   CONSOLE_SERVER,
   CONSOLE_TABLE,
   type ConsoleFact,
+  type ConsoleFigure,
   ENTRY_COUNT_ROW,
   ENTRY_LOG,
   OUTPUT_LOG,
@@ -21,6 +22,7 @@ export interface TranscriptLine {
   readonly number: number;
   /** Output is as it was written, with its line ends. */
   readonly text: string;
+  readonly figure?: ConsoleFigure;
   /** Of an entry. `lost`: its console or node ended first. */
   readonly status?: "queued" | "running" | "done" | "lost";
 }
@@ -89,6 +91,19 @@ function inTurn(placed: readonly Placed[], isLost: (entry: ConsoleFact) => boole
   return [...ordered, ...waiting];
 }
 
+/** Limits the output and the other lines separately, so that a talkative process does not evict the entries and their answers. */
+export function newestOfEachKind<Line extends TranscriptLine>(
+  lines: readonly Line[],
+  newest: (some: readonly Line[]) => readonly Line[],
+): readonly Line[] {
+  const isOutput = ({ kind, figure }: Line): boolean => (kind === "stdio" || kind === "stderr") && !figure;
+  const kept = new Set([
+    ...newest(lines.filter(isOutput)),
+    ...newest(lines.filter((line) => !isOutput(line))),
+  ]);
+  return lines.filter((line) => kept.has(line));
+}
+
 /** For a prompt. */
 export function nextEntryNumber(node: Node): number {
   const count = node.up ? node.tables.get(CONSOLE_TABLE)?.get(ENTRY_COUNT_ROW) : 0;
@@ -109,9 +124,10 @@ export function readTranscript(nodes: readonly Node[], own: Node): Transcript {
   const lines = inTurn(placed, isLost)
     .filter(({ fact }) => fact.kind !== "result" || fact.text !== "")
     .map(({ atUs, node, fact }): TranscriptLine => {
-      const { kind, number, text, order } = fact;
+      const { kind, number, text, order, figure } = fact;
       const line = { id: `${node.name} ${atUs} ${order}`, atUs, node: node.name, kind, number, text };
+      if (figure !== undefined) return { ...line, figure };
       return kind === "entry" ? { ...line, status: statusOf(fact) } : line;
     });
-  return { lines: lines.slice(-LINES_MAX), unfinished };
+  return { lines: newestOfEachKind(lines, (some) => some.slice(-LINES_MAX)), unfinished };
 }

@@ -45,3 +45,10 @@ it.each([
   }
   expect(digest.digest("hex").slice(0, 16)).toBe(expected);
 });
+
+it("keeps the hash that 0.4.0 gave to entries which call functions of edition 4", async () => {
+  const line =
+    "waiting.ex --until 300ms --set nodes=1 --set edition=3 --json --allow-code --faults src/cli/compatibility/fixtures/later-functions.plan";
+  const { stdout } = await runCli("run", ...`src/cli/compatibility/fixtures/${line}`.split(" "));
+  expect(JSON.parse(stdout).hash).toBe("767e1dddd396bd1c");
+});

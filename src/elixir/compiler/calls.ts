@@ -1,6 +1,7 @@
 /** Compiles calls of functions, and captures with `&`. */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import { isAddedInEdition4 } from "../natives/edition-4.ts";
 import { callRemote, codeOf, externalFun } from "../runtime/closures.ts";
 import { realKindOf } from "../runtime/elixir-modules.ts";
 import { elixirText } from "../runtime/execution.ts";
@@ -73,6 +74,9 @@ export function callDefinition(definition: Definition, node: Call, scope: Scope,
   const { module, name, arity, native } = definition;
   noteCompilerUse(module, name, scope);
   noteCommand(definition, node, scope);
+  // The console of an older edition warns of such a call.
+  if (scope.unit.origin !== undefined && isAddedInEdition4({ module, key: `${name}/${arity}` }))
+    noteReference([module, name], arity, scope, node.line);
   if (scope.context === "guard" && native !== "guard")
     scope.fail(`cannot invoke ${moduleText(module)}.${name}/${arity} inside a guard`, node.line);
   if (native !== undefined) {

@@ -103,11 +103,14 @@ function unsupportedWarning({ file, line, message }: Problem): Problem {
   return { file, line, message: unsupportedText(message), isUnsupported: true };
 }
 
-/** The warnings, once all modules of the active program are known. */
-export function check({ references, unsupported }: Pick<Unit, "references" | "unsupported">): Problem[] {
+/** The warnings, once all modules of the active program are known. `isLacking` names further undefined functions. */
+export function check(
+  { references, unsupported }: Pick<Unit, "references" | "unsupported">,
+  isLacking?: (call: Reference) => boolean,
+): Problem[] {
   // A module that is unsupported has its one warning.
   const missing = references.filter(
-    (one) => isUndefined(one) && findModule(one.module)?.unsupported === undefined,
+    (one) => (isUndefined(one) || isLacking?.(one)) && findModule(one.module)?.unsupported === undefined,
   );
   return byLine([...unsupported.map(unsupportedWarning), ...missing.flatMap(warningFor)]);
 }

@@ -1,6 +1,7 @@
 /** Finds the function that a call of an undefined one most likely means. */
 
 import { editDistance } from "../../engine/base/index.ts";
+import { isKinoAbsent } from "../natives/kino.ts";
 import { findModule } from "../runtime/modules.ts";
 import { moduleText } from "../terms/kinds.ts";
 
@@ -17,6 +18,7 @@ function mistakesIn(typed: string, name: string): number {
 
 /** `Enum.map/2` for `mpa/2` or `map/3`. Undefined unless only the name is a little wrong, or only the arity. */
 export function suggestionFor(module: string, key: string): string | undefined {
+  if (isKinoAbsent(module)) return undefined;
   const slash = key.lastIndexOf("/");
   const [typed, arity] = [key.slice(0, slash), Number(key.slice(slash + 1))];
   const allowed = typed.length >= LONG_NAME ? 2 : 1;

@@ -11,8 +11,9 @@
  * @difference Console
  */
 
-import { type Compiled, compileSource } from "../compiler/compile-source.ts";
+import { type Compiled, check, compileSource } from "../compiler/compile-source.ts";
 import { KERNEL, keyOf, type Scope } from "../compiler/scope.ts";
+import { isAddedInEdition4 } from "../natives/edition-4.ts";
 import { withConsoleLimit } from "../runtime/execution.ts";
 import type { Program } from "../runtime/modules.ts";
 import { ANY, type Ast, call, literal, remote, tuple, type Variable } from "../syntax/ast.ts";
@@ -80,6 +81,8 @@ export interface Entry extends Compiled {
   readonly atoms: readonly string[];
   /** Whether later entries depend on it. */
   readonly isKept: boolean;
+  /** Its warnings before edition 4, if it calls a function that came with that. Stored runs have printed them. */
+  readonly earlierWarnings: Compiled["warnings"] | undefined;
 }
 
 /** A restored process compiles its entry again, and that must be quick and give the same closures. */
@@ -114,15 +117,24 @@ export function compileScript(source: SourceFile, base: Program, parse: Parse): 
   return { ...result, source, variables, directives };
 }
 
+/** The first line of a notebook's cell. */
+const CELL_HEADING = /^# Cell \d+.*\n/;
+
+/** As in iex, lines count from the entry's number, and a leading pipe goes on from the last result. A cell counts its own lines. */
+function textToCompile(number: number, text: string, isSession: boolean): string {
+  if (isSession && CELL_HEADING.test(text)) return `${text.replace(CELL_HEADING, "")} # ${number}`;
+  return "\n".repeat(number - 1) + text.replace(/^\s*(?=\|>)/, "v() ");
+}
+
 function compileEntry(
   history: readonly EntrySource[],
   base: Program,
-  before: Directives,
+  { before, isSession }: { readonly before: Directives; readonly isSession: boolean },
   parse: Parse,
 ): Entry {
   const [number, text, given] = history.at(-1) as EntrySource;
-  // As in iex, an entry that begins with a pipe goes on from the last result.
-  const source = { file: "iex", text: "\n".repeat(number - 1) + text.replace(/^\s*(?=\|>)/, "v() ") };
+  const source = { file: "iex", text: textToCompile(number, text, isSession) };
+  let earlierWarnings: Entry["earlierWarnings"];
   let [variables, directives] = [given, before];
   const result = compileSource(source, parse, base, (scope, ast) => {
     Object.assign(scope, before);
@@ -130,6 +142,7 @@ function compileEntry(
     if (before.requires.includes(SESSION_HELPERS)) scope.unit.modulesBefore = base.modules;
     variables = compileBody(scope, ast, tuple(...given.map(variableNamed)));
     directives = { aliases: scope.aliases, imports: scope.imports, requires: scope.requires };
+    if (scope.unit.references.some(isAddedInEdition4)) earlierWarnings = check(scope.unit, isAddedInEdition4);
   });
   const modules = [...result.program.modules].flatMap(([name, one]) =>
     base.modules.get(name) === one ? [] : name,
@@ -139,6 +152,7 @@ function compileEntry(
   );
   return {
     ...result,
+    earlierWarnings,
     variables,
     directives,
     modules,
@@ -163,7 +177,12 @@ export function compileHistory(
     try {
       const before = directivesAfter(after, entries, base);
       entry ??= withConsoleLimit(() =>
-        compileEntry(history.slice(0, index + 1), { ...previous, id }, before, parse),
+        compileEntry(
+          history.slice(0, index + 1),
+          { ...previous, id },
+          { before, isSession: SESSION_SCRIPTS.has(base) },
+          parse,
+        ),
       );
     } catch (thrown) {
       if (!(thrown instanceof CompileError)) throw thrown;

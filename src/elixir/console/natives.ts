@@ -20,7 +20,7 @@ import { CHANGE_KINDS, changeCode, withChanges } from "../runtime/code-changes.t
 import { CONSOLE_PROGRAMS, countUp, ROW, transcribe } from "../runtime/console-state.ts";
 import { NODE_STORE, putStored } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { ELIXIR, type Settings } from "../runtime/execution.ts";
+import { ELIXIR, type Settings, sinceEdition } from "../runtime/execution.ts";
 import { activate, EMPTY_PROGRAM, type Program } from "../runtime/modules.ts";
 import { spawnable } from "../runtime/processes.ts";
 import { CompileError } from "../syntax/compile-error.ts";
@@ -69,10 +69,10 @@ function createTable(ctx: Context): Term {
 }
 
 /** A call at the prompt raises at once, so only a module gets a warning about a missing function, unless that says more. */
-function warningsOf({ replaced, modules, warnings }: Entry): Term {
+function warningsOf({ replaced, modules, warnings, earlierWarnings = warnings }: Entry): Term {
   const texts = [
     ...replaced.map((name) => `redefining module ${moduleText(name)} (current version defined in memory)`),
-    ...warnings
+    ...(sinceEdition(4) ? warnings : earlierWarnings)
       .filter(({ isLikelyTypo, isUnsupported }) => modules.length > 0 || isLikelyTypo || isUnsupported)
       .map(({ file, line, message }) => `${message}\n  ${file}:${line}`),
   ];
@@ -139,7 +139,11 @@ export function consoleNatives(parse: Parse): NativeModule {
         emit(
           ctx,
           CONSOLE_EVENT,
-          transcribe(ctx, kind as ConsoleFact["kind"], Number(number), textOf(text as Binary)),
+          transcribe(ctx, {
+            kind: kind as ConsoleFact["kind"],
+            number: Number(number),
+            text: textOf(text as Binary),
+          }),
         );
         return "ok";
       },

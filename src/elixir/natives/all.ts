@@ -15,6 +15,7 @@ import { IDENTIFIER_MODULES } from "./identifiers.ts";
 import { INSPECT_MODULES } from "./inspect.ts";
 import { IO_MODULES } from "./io.ts";
 import { KERNEL_MODULES } from "./kernel.ts";
+import { KINO_MODULE } from "./kino.ts";
 import { LIST_MODULES } from "./lists.ts";
 import { LOCALHOST_MODULES } from "./localhost.ts";
 import { MAP_MODULES } from "./maps.ts";
@@ -30,6 +31,7 @@ import { TIME_MODULES } from "./time.ts";
 export const NATIVE_MODULES: readonly NativeModule[] = [
   ATOM_MODULE,
   DISK_MODULE,
+  KINO_MODULE,
   PHASH_MODULE,
   OBSERVER_MODULE,
   TELEMETRY_MODULE,

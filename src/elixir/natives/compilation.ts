@@ -31,6 +31,7 @@ import { cons, EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Entry } from "../terms/map-entries.ts";
 import { mapOf } from "../terms/maps.ts";
 import { atomArgument, bytesArgument, listArgument, textArgument, tupleArgument } from "./arguments.ts";
+import { isKinoAbsent } from "./kino.ts";
 import { delegateTo, type NativeModule } from "./native-module.ts";
 
 const DOCS = ["doc", "moduledoc", "typedoc"];
@@ -278,7 +279,10 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
       "next_counter/0": () => scopeOf(null)?.nextCounter() ?? context().makeRef().serial,
       "struct_info/1": (name) => structInfo(requireModule(atomArgument(name))),
       "module?/1": (name) =>
-        typeof name === "string" && findModule(name) !== undefined && !isAbsentOnPeer(name),
+        typeof name === "string" &&
+        findModule(name) !== undefined &&
+        !isAbsentOnPeer(name) &&
+        !isKinoAbsent(name),
       "of_missing_dependency?/1": (name) => typeof name === "string" && isOfMissingDependency(name),
       "definition_kind/3": (module, name, arity) =>
         findModule(atomArgument(module))?.functions.get(keyOf([name, arity] as Tuple))?.kind ?? null,

@@ -45,4 +45,26 @@ export const EDITION_4_MODULES: readonly NativeModule[] = [
     "own_nodes/0": "own_nodes",
     "global_groups/0": "global_groups",
   }),
+  added("Elixir.Mix", "elixir_mix_install", { "install/1": "install", "install/2": "install" }),
+  added("Elixir.Kino.DataTable", "elixir_kino", { "new/1": "data_table", "new/2": "data_table" }),
+  added("Elixir.Kino.Process", "elixir_kino", {
+    "sup_tree/1": "sup_tree",
+    "sup_tree/2": "sup_tree",
+    "render_sup_tree/1": "render_sup_tree",
+    "render_sup_tree/2": "render_sup_tree",
+    "render_seq_trace/1": "render_seq_trace",
+    "render_seq_trace/2": "render_seq_trace",
+    "render_seq_trace/3": "render_seq_trace",
+  }),
 ];
+
+/** `key` is `name/arity`. */
+export function isAddedInEdition4({
+  module,
+  key,
+}: {
+  readonly module: string;
+  readonly key: string;
+}): boolean {
+  return EDITION_4_MODULES.some(({ name, blocking }) => name === module && blocking?.[key] !== undefined);
+}

@@ -5,7 +5,13 @@
  */
 
 import type { Context } from "../../engine/kernel/index.ts";
-import { CONSOLE_TABLE, type ConsoleFact, ENTRY_LOG, OUTPUT_LOG } from "../../engine/world/console.ts";
+import {
+  CONSOLE_TABLE,
+  type ConsoleFact,
+  type ConsoleFigure,
+  ENTRY_LOG,
+  OUTPUT_LOG,
+} from "../../engine/world/console.ts";
 import type { Program } from "./modules.ts";
 
 /** By id. The thread that runs a node has compiled each program that the node's table has ever named. */
@@ -39,9 +45,8 @@ export function countUp(ctx: Context, row: string): number {
 /** Adds to the node's transcript, and returns the fact with its whole text. */
 export function transcribe(
   ctx: Context,
-  kind: ConsoleFact["kind"],
-  number: number,
-  text: string,
+  { kind, number, text }: Pick<ConsoleFact, "kind" | "number" | "text">,
+  figure?: ConsoleFigure,
 ): ConsoleFact {
   const fact = { kind, number, text, writer: ctx.self.serial, order: countUp(ctx, ROW.facts) };
   const plain = text.slice(0, TEXT_LENGTH_MAX).replace(ANSI_STYLE, "");
@@ -53,6 +58,8 @@ export function transcribe(
 `
         : plain,
   };
-  ctx.observe(kind === "stdio" || kind === "stderr" ? OUTPUT_LOG : ENTRY_LOG, "now", kept);
+  // A figure is kept for as long as its entry.
+  if (figure !== undefined) ctx.observe(ENTRY_LOG, "now", { ...kept, figure });
+  else ctx.observe(kind === "stdio" || kind === "stderr" ? OUTPUT_LOG : ENTRY_LOG, "now", kept);
   return fact;
 }

@@ -141,8 +141,9 @@ export function moduleNames(): Set<string> {
   return new Set([...active.program.modules.keys(), ...active.library.names]);
 }
 
+/** False for the stand-ins for Kino, which give way to a program's own modules of those names. */
 export function isLibraryModule(name: string): boolean {
-  return active.library.names.has(name);
+  return active.library.names.has(name) && !name.startsWith("Elixir.Kino.");
 }
 
 /** The library's helpers check nothing, so a program may not call them. */

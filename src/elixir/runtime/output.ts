@@ -1,7 +1,7 @@
 /** What Elixir code prints. It is a domain event, so it rewinds with the run. */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import { CONSOLE_TABLE } from "../../engine/world/console.ts";
+import { CONSOLE_TABLE, type ConsoleFigure } from "../../engine/world/console.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { capture } from "./captures.ts";
@@ -24,12 +24,16 @@ export const outputTextOf = (data: Term): string => textOf((data as Tuple)[1] as
 /** What the body of a module has printed. */
 export const COMPILE_TIME_OUTPUT: Tuple[] = [];
 
-export function writeOutput(device: Term, text: Term): Term {
+export function writeOutput(device: Term, text: Term, figure?: ConsoleFigure): Term {
   if (MACHINE.context !== undefined && capture(MACHINE.context, device, (text as Binary).bytes)) return "ok";
   if (MACHINE.context === undefined) COMPILE_TIME_OUTPUT.push([device, text]);
   else MACHINE.context.emit(OUTPUT_EVENT, [device, text]);
   if (MACHINE.context?.tableExists(CONSOLE_TABLE) === true) {
-    transcribe(MACHINE.context, device === "stderr" ? device : "stdio", 0, textOf(text as Binary));
+    transcribe(
+      MACHINE.context,
+      { kind: device === "stderr" ? device : "stdio", number: 0, text: textOf(text as Binary) },
+      figure,
+    );
     // Writing is slow, so it counts as many calls: an endless loop that prints is stopped as soon as any other.
     MACHINE.fuel = 0;
   }

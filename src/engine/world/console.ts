@@ -39,6 +39,26 @@ declare module "../kernel/events.ts" {
   }
 }
 
+export type FigureProcess = {
+  /** The top supervisor has 0. Each process follows its supervisor or a sibling's branch. */
+  readonly depth: number;
+  readonly label: string;
+  readonly isSupervisor: boolean;
+  /** As Elixir prints it, or why there is none. */
+  readonly pid: string;
+};
+
+/** A picture that a notebook draws in place of an output's text. A sequence is that of the entry that wrote it. */
+export type ConsoleFigure =
+  | { readonly kind: "sequence" }
+  | { readonly kind: "tree"; readonly processes: readonly FigureProcess[] }
+  | {
+      readonly kind: "table";
+      readonly title: string;
+      readonly head: readonly string[];
+      readonly rows: readonly (readonly string[])[];
+    };
+
 export type ConsoleFact = {
   /** A `result` or an `error` ends the entry with its number. A result has no text if it is not to be shown. */
   readonly kind: "entry" | "result" | "error" | "notice" | "stdio" | "stderr";
@@ -49,6 +69,7 @@ export type ConsoleFact = {
   readonly writer: number;
   /** Orders the facts of one node within an instant. */
   readonly order: number;
+  readonly figure?: ConsoleFigure;
 };
 
 /** Both are filed by time. Output has its own log, so that a talkative process does not evict the entries. */

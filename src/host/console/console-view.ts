@@ -1,6 +1,6 @@
 /** The transcript of a node's console at the moment shown. It needs no Elixir. */
 
-import { nextEntryNumber, readTranscript } from "../../analysis/console/transcript.ts";
+import { newestOfEachKind, nextEntryNumber, readTranscript } from "../../analysis/console/transcript.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { consoleSessionOf } from "../../engine/world/console.ts";
@@ -34,7 +34,9 @@ export function createConsoleView(): LiveView<"console"> {
       const { nodes, nowUs } = run.world;
       const node = nodeFor(run, textParam(params, "node"));
       const transcript = readTranscript(nodes, node);
-      const lines = newest(transcript.lines);
+      const lines = consoleSessionOf(node)
+        ? newestOfEachKind(transcript.lines, newest)
+        : newest(transcript.lines);
       const hasExamples =
         consoleSessionOf(node) === undefined && (lines.length === 0 || params["examples"] === true);
       const key = `${node.name} ${node.names.size} ${Math.floor(nowUs / EXAMPLES_EVERY_US)}`;
@@ -81,7 +83,7 @@ function joinOutput(lines: readonly ConsoleLine[]): readonly ConsoleLine[] {
   for (const line of lines) {
     const last = joined.at(-1);
     const isOutput = line.kind === "stdio" || line.kind === "stderr";
-    if (isOutput && last?.kind === line.kind && last.node === line.node)
+    if (isOutput && last?.kind === line.kind && last.node === line.node && !last.figure && !line.figure)
       joined[joined.length - 1] = { ...last, text: last.text + line.text };
     else joined.push(line);
   }

@@ -1,5 +1,6 @@
 /** Gives a console its input. A paused run moves on until the answer is there, and is then paused again. */
 
+import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
 import type { Action, Transport } from "../../host/protocol.ts";
 import { approveLines } from "../state/approved-lines.ts";
 import { arriveAt } from "../state/arrival.ts";
@@ -8,9 +9,9 @@ import type { Session } from "../state/session.ts";
 import { consoleStore } from "./console-store.ts";
 import { addToHistory } from "./history.ts";
 
-/** False when the entry was refused, and a notice has said why. */
+/** Takes an entry or a pasted transcript. False when an entry was refused, and a notice has said why. */
 export function evaluate(session: Session, node: string, typed: string): Promise<boolean> {
-  return give(session, entryOf(node, typed));
+  return giveEntries(session, node, entriesOfPaste(typed));
 }
 
 /** Gives entries in order. A rewound run returns to its end first, because a branch would leave the later entries behind. */
@@ -26,9 +27,13 @@ export async function evaluateAtEnd(
       void (await session.client.transport(command));
     await arriveAt(runStore, timeline.frontierUs, transport).catch(() => undefined);
   }
+  return giveEntries(session, node, texts);
+}
+
+async function giveEntries(session: Session, node: string, texts: readonly string[]): Promise<boolean> {
   for (const text of texts.slice(0, -1)) if (!(await session.act(entryOf(node, text)))) return false;
   const last = texts.at(-1);
-  return last === undefined || evaluate(session, node, last);
+  return last === undefined || give(session, entryOf(node, last));
 }
 
 /** The user's own entry, which needs no approval and joins the history. */

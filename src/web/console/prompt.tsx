@@ -7,6 +7,7 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useId, useRef, useS
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { isIncomplete } from "../../analysis/console/incomplete.ts";
+import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
 import type { Completions } from "../../engine/world/console.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
@@ -108,7 +109,8 @@ function useEditing({ field, node, onRun }: PromptProps) {
   const actionOf = (event: KeyboardEvent<HTMLTextAreaElement>): (() => unknown) | undefined => {
     const { key, shiftKey, ctrlKey, metaKey, altKey, currentTarget } = event;
     if (event.nativeEvent.isComposing || shiftKey || altKey) return undefined;
-    if (key === "Enter") return ctrlKey || metaKey || !isIncomplete(draft) ? run : undefined;
+    if (key === "Enter")
+      return ctrlKey || metaKey || !isIncomplete(entriesOfPaste(draft).at(-1) ?? "") ? run : undefined;
     if (key === "Tab") return wasTab.current || known?.choices.length === 0 ? undefined : complete;
     const { selectionStart, selectionEnd } = currentTarget;
     if (key === "ArrowUp" && (isRecalled(draft, caret) || !draft.slice(0, selectionStart).includes("\n")))

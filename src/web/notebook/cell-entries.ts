@@ -3,12 +3,17 @@
  * belongs where, also after a reload or a rewind, and when two cells have the same code.
  */
 
+import { ENTRY_LENGTH_MAX } from "../../engine/world/console.ts";
 import type { ConsoleLine } from "../../host/assigns/console.ts";
 import { type Cell, readNotebook } from "./read-notebook.ts";
 
 /** `:elixir_notebook` (elixir/library/console/notebook.ex) reads the first line. */
-export function entryOf({ number, after, code }: Cell): string {
-  return `# Cell ${number}${after === number - 1 ? "" : `, after cell ${after}`}\n${code}`;
+export function entryOf({ number, branch, code }: Cell): string {
+  const heading = `# Cell ${number}${branch ? `, in branch ${branch.section} from cell ${branch.from}` : ""}\n`;
+  // The console would refuse it, and with it the whole run.
+  if (heading.length + code.length > ENTRY_LENGTH_MAX)
+    return `${heading}raise "a cell may have ${ENTRY_LENGTH_MAX} characters"`;
+  return heading + code;
 }
 
 /** Empty for a notebook that cannot be read. */

@@ -7,6 +7,7 @@ import { ElixirCode } from "../../teaching/course/ui/elixir-code.tsx";
 import { ProseView, Words } from "../../teaching/course/ui/prose-view.tsx";
 import { Button } from "../widgets/button.tsx";
 import { type Evaluation, entriesThrough, entryOf, evaluationsIn } from "./cell-entries.ts";
+import { CellFigure } from "./cell-figure.tsx";
 import { notebookProse, notebookTitle } from "./notebook-prose.ts";
 import { type Cell, type NotebookBlock, readNotebook } from "./read-notebook.ts";
 import "./notebook.css";
@@ -125,11 +126,15 @@ function CellView({ cell, evaluation, onRun }: CellProps): ReactNode {
       </pre>
       {evaluation !== undefined && evaluation.lines.length > 0 && (
         <div className="notebook-answer" translate="no">
-          {evaluation.lines.map((line) => (
-            <pre key={line.id} data-kind={line.kind}>
-              {line.text.replace(/^\n+/, "").trimEnd()}
-            </pre>
-          ))}
+          {evaluation.lines.map((line) =>
+            line.figure ? (
+              <CellFigure key={line.id} figure={line.figure} entry={evaluation.entry.id} />
+            ) : (
+              <pre key={line.id} data-kind={line.kind}>
+                {line.text.replace(/^\n+/, "").trimEnd()}
+              </pre>
+            ),
+          )}
         </div>
       )}
     </article>

@@ -14,6 +14,15 @@ export interface Cell {
   readonly code: string;
   /** The cell whose variables it starts with, or 0 for none. A branching section makes that another than the previous one. */
   readonly after: number;
+  /** Undefined in the main flow. */
+  readonly branch: Branch | undefined;
+}
+
+interface Branch {
+  /** The index of its section, which is never 0. */
+  readonly section: number;
+  /** The last cell of the section from which it branches. */
+  readonly from: number;
 }
 
 export type NotebookBlock =
@@ -42,12 +51,13 @@ type Annotation = Readonly<Record<string, unknown>>;
 
 interface Reading {
   readonly lines: string[];
+  readonly detailsTags: readonly { readonly line: number; readonly isClosing: boolean }[];
   at: number;
   cellCount: number;
   /** The last cell outside the branching sections. */
   lastMain: number;
   /** For each section so far, the cell that a further one in it would follow. */
-  readonly sections: { readonly isBranch: boolean; last: number }[];
+  readonly sections: { readonly branch: Branch | undefined; last: number }[];
 }
 
 /** Takes the lines up to and including the first that passes, or else all. */
@@ -101,13 +111,14 @@ function nextCell(reading: Reading, code: string): Cell {
   const after = section?.last ?? reading.lastMain;
   const number = ++reading.cellCount;
   if (section !== undefined) section.last = number;
-  if (section?.isBranch !== true) reading.lastMain = number;
-  return { kind: "cell", number, code: code.trimEnd(), after };
+  if (section?.branch === undefined) reading.lastMain = number;
+  return { kind: "cell", number, code: code.trimEnd(), after, branch: section?.branch };
 }
 
 function startSection(reading: Reading, { branch_parent_index: index }: Annotation): void {
   const parent = typeof index === "number" ? reading.sections[index] : undefined;
-  reading.sections.push({ isBranch: parent !== undefined, last: parent?.last ?? reading.lastMain });
+  const branch = parent && { section: reading.sections.length, from: parent.last };
+  reading.sections.push({ branch, last: parent?.last ?? reading.lastMain });
 }
 
 /** Takes a fenced block, a heading or `<details>`. Undefined if the next line begins none of them. */
@@ -136,6 +147,10 @@ function takeBlock(
   return [{ kind: "heading", depth: marks.length, markdown: title.trimEnd().replace(/ #+$/, "") }];
 }
 
+function isDetailsClosed({ detailsTags, at }: Reading): boolean {
+  return detailsTags.find(({ line }) => line >= at)?.isClosing === true;
+}
+
 /** Takes blocks to the end of the file or, at a `depth` above 0, to the end of the `<details>`. */
 function takeBlocks(reading: Reading, depth: number): NotebookBlock[] {
   const blocks: NotebookBlock[] = [];
@@ -144,6 +159,8 @@ function takeBlocks(reading: Reading, depth: number): NotebookBlock[] {
   let annotation: Annotation = {};
   let isInList = false;
   for (let line = reading.lines[reading.at]; line !== undefined; line = reading.lines[reading.at]) {
+    // A `<details>` that is never closed ends with its section.
+    if (depth > 0 && line.startsWith("## ") && !isDetailsClosed(reading)) break;
     if (/^ {0,3}<!--/.test(line)) {
       endText();
       annotation = { ...annotation, ...takeComment(reading) };
@@ -175,6 +192,9 @@ export function readNotebook(fileName: string, text: string): Result<readonly No
   const lines = normaliseText(text).split("\n");
   if (lines.length > NOTEBOOK_LINES_MAX)
     return err(`${fileName} is too long: a notebook may have ${NOTEBOOK_LINES_MAX} lines.`);
-  const blocks = takeBlocks({ lines, at: 0, cellCount: 0, lastMain: 0, sections: [] }, 0);
+  const detailsTags = lines.flatMap((one, line) =>
+    /<\/?details\b/i.test(one) ? { line, isClosing: !/<details/i.test(one) } : [],
+  );
+  const blocks = takeBlocks({ lines, detailsTags, at: 0, cellCount: 0, lastMain: 0, sections: [] }, 0);
   return blocks.length === 0 ? err(`${fileName} is empty.`) : ok(blocks);
 }

@@ -121,5 +121,6 @@ defmodule :elixir_console do
   end
 
   defp show(:"do not show this result in output"), do: ""
+  defp show(%{__struct__: Kino.Figure} = figure), do: :elixir_kino.show(figure)
   defp show(result), do: inspect(result, pretty: true)
 end

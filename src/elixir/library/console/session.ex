@@ -70,7 +70,9 @@ defmodule :elixir_session do
     Process.flag(:trap_exit, true)
     :elixir_console.mark_process(self())
     queue = for {text, index} <- Enum.with_index(scripts), do: {announce(text), index}
-    %{evaluator: nil, phase: {:starting, 1}, queue: queue, session: nil} |> renew(@fresh) |> take()
+    %{evaluator: nil, phase: {:starting, 1}, queue: queue, session: nil, notebook: :elixir_notebook.new()}
+    |> renew(@fresh)
+    |> take()
   end
 
   defp announce(text) do
@@ -93,8 +95,9 @@ defmodule :elixir_session do
   end
 
   defp take(%{phase: :idle, queue: [{number, source} | queue]} = state) do
-    send(state.evaluator, {:"$iex", self(), number, source, state.session})
-    take(%{state | phase: {:running, number}, queue: queue})
+    {notebook, session} = :elixir_notebook.enter(state.notebook, source, state.session)
+    send(state.evaluator, {:"$iex", self(), number, source, session})
+    take(%{state | phase: {:running, number}, queue: queue, notebook: notebook, session: session})
   end
 
   defp take(state) do
@@ -138,7 +141,11 @@ defmodule :elixir_session do
   defp handle({:EXIT, pid, reason}, %{evaluator: pid} = state) do
     banner = "** (EXIT from #{inspect(pid)}) shell process exited with reason: "
     text = banner <> String.trim_trailing(Exception.format_exit(reason))
-    state |> fail(text <> "\n\nThis is a new shell, without variables, aliases or imports.") |> renew(@fresh)
+
+    # A notebook's later cells need the variables of its earlier ones.
+    if state.notebook.cell > 0,
+      do: state |> fail(text) |> renew(state.session),
+      else: state |> fail(text <> "\n\nThis is a new shell, without variables, aliases or imports.") |> renew(@fresh)
   end
 
   defp handle(_message, state), do: state

@@ -1,0 +1,107 @@
+import { describe, expect, it } from "vitest";
+import { entriesOfNotebook, entriesThrough, entryOf, evaluationsIn } from "./cell-entries.ts";
+import { whyNotebookTooLarge } from "./notebook-file.ts";
+import { notebookProse } from "./notebook-prose.ts";
+import { readNotebook } from "./read-notebook.ts";
+
+const fenced = (code: string, language = "elixir"): string => `\`\`\`${language}\n${code}\n\`\`\``;
+const annotated = (settings: object): string => `<!-- livebook:${JSON.stringify(settings)} -->`;
+const blocksOf = (...parts: string[]) => readNotebook("a.livemd", parts.join("\n\n")).value;
+const cellsOf = (...parts: string[]) => blocksOf(...parts).filter(({ kind }) => kind === "cell");
+
+describe("a notebook's cells", () => {
+  it.each([
+    ["forced Markdown", `${annotated({ force_markdown: true })}\n\n${fenced("no")}`],
+    ["another language", fenced("no.", "erlang")],
+    ["a solution", `<details style="a">\n<summary>Hint</summary>\n\n${fenced("no")}\n\n</details>`],
+    ["nested details", `<details>\n<details><summary>a</summary>b</details>\n${fenced("no")}\n</details>`],
+    ["details that are never closed", "<details>\n\n## Next"],
+    ["a list", `* item\n\n${fenced("no").replace(/^/gm, "  ")}`],
+    ["a quote", fenced("no").replace(/^/gm, "> ")],
+    ["a comment", `<!--\n${fenced("no")}\n-->`],
+    ["a longer fence", `\`\`\`\`markdown\n${fenced("no")}\n\`\`\`\``],
+    ["an empty cell", fenced("")],
+    ["a damaged annotation", "<!-- livebook:{ -->"],
+    ["a smart cell's settings", annotated({ attrs: { source: "a --> b" }, livebook_object: "smart_cell" })],
+  ])("do not include %s", (_what, text) => {
+    expect(cellsOf("# Title", text, fenced("yes")).map(({ code }) => code)).toEqual(["yes"]);
+  });
+
+  it("come without stored outputs, annotations and the stamp, also from Windows", () => {
+    const output = [annotated({ output: true }), fenced("1", ""), fenced("1", "output")];
+    const parts = [
+      annotated({ persist_outputs: true }),
+      "# Jar",
+      fenced("a\n## b"),
+      ...output,
+      "End",
+      annotated({ stamp: {} }),
+    ];
+    expect(blocksOf(`\uFEFF${parts.join("\n\n").replaceAll("\n", "\r\n")}`)).toEqual([
+      { kind: "heading", depth: 1, markdown: "Jar" },
+      { kind: "cell", number: 1, code: "a\n## b", after: 0 },
+      { kind: "text", markdown: "End" },
+    ]);
+  });
+
+  const x = fenced("x");
+  const BRANCHED = ["## A", x, "## B", x, annotated({ branch_parent_index: 0 }), "## C", x, x, "## D", x];
+
+  it("name their branch in their entries", () => {
+    expect(entriesOfNotebook(BRANCHED.join("\n")).slice(3)).toEqual([
+      "# Cell 4, in branch 2 from cell 1\nx",
+      "# Cell 5\nx",
+    ]);
+  });
+
+  it("run after the cells that lead to them and have not run", () => {
+    const cells = cellsOf(...BRANCHED);
+    const entries = (...numbers: number[]): string[] => numbers.map((number) => entryOf(cells[number - 1]));
+    const ran = (...numbers: number[]) =>
+      evaluationsIn(entries(...numbers).map((text) => ({ kind: "entry", text })));
+    expect(entriesThrough(cells[3], cells, ran())).toEqual(entries(1, 3, 4));
+    expect(entriesThrough(cells[4], cells, ran(1))).toEqual(entries(2, 5));
+    expect(entriesThrough(cells[1], cells, ran(5))).toEqual(entries(2));
+  });
+});
+
+it.each([
+  ["x".repeat(500_001), "too large"],
+  ["x\n".repeat(10_001), "too long"],
+  ["PK\0", "not a text file"],
+  ["\n<!DOCTYPE html>", "a web page"],
+  [" \n", "empty"],
+])("refuses bad file %#, and says why", (text, cause) => {
+  expect(readNotebook("a.livemd", text).error).toContain(`a.livemd is ${cause}`);
+});
+
+it("refuses a file by its size alone", () => {
+  expect(whyNotebookTooLarge("a", 500_000)).toBeUndefined();
+  expect(whyNotebookTooLarge("a", 2e9)).toContain("500 kB");
+});
+
+describe("a notebook's text", () => {
+  it("links only to the web, and has links for images", () => {
+    const text =
+      '[a](javascript:b) [c](#/run/d) [e](figure:f) ![g](https://a.test/g) <img src="https://a.test/h"> <a href="../i">j</a>';
+    const parts = notebookProse(text)[0].parts.filter(({ kind }) => kind !== "text");
+    expect(parts.map(({ href, parts: [words] }) => [words.text, href])).toEqual([
+      ["a", undefined],
+      ["c", undefined],
+      ["e", undefined],
+      ["Image: g", "https://a.test/g"],
+      ["Image", "https://a.test/h"],
+      ["j", undefined],
+    ]);
+  });
+
+  it("loses the tags that only format, and keeps all others as text", () => {
+    const [{ parts }] = notebookProse('<span style="a">#PID<0.1.0></span> <<a>> <script>b</script> `<div>`');
+    expect(parts.map(({ text }) => text).join("")).toBe("#PID<0.1.0> <<a>> <script>b</script> <div>");
+  });
+
+  it.each([">", "- ", "*a ", "[", "a"])("is not parsed if it repeats %j without end", (mark) => {
+    const text = mark.repeat(20_000);
+    expect(notebookProse(text)).toEqual([{ kind: "listing", text }]);
+  });
+});
