@@ -67,6 +67,12 @@ async function checkStarter(page) {
 
 /** @type {import("../pictures.mjs").Recipes} */
 export const RECIPES = {
+  "playground.png": {
+    link: "#/playground",
+    act: (page) => page.getByText("3 messages").waitFor(),
+    show: ".playground",
+    width: 1_366,
+  },
   "elixir.svg": { command: "mabeam elixir examples/counter.exs" },
   "elixir-projects.svg": { command: "mabeam test examples/shop-repaired --seeds 5" },
   "elixir-applications.svg": {
