@@ -67,6 +67,10 @@ const FILES = {
   end`,
   ...project("plain", "aliases: []"),
   ...project("aliased", 'aliases: [test: "test --no-start"]'),
+  "crashing.ex": `defmodule Sim do
+    use MABEAM.Simulation, nodes: 1
+    def workload, do: Process.sleep(1000) && spawn(fn -> raise "oops" end) && workload()
+  end`,
   "app.ex": `defmodule Sim do
     use MABEAM.Simulation, nodes: 2
     def unused, do: :net_kernel.allow([])
@@ -90,6 +94,8 @@ it.each([
   ["run app.ex --set edition=2,join=seeded", 2, "join needs edition 3"],
   ["run app.ex --set join=seeded", 0, "n1 is connected to n2."],
   ["run app.ex --workers 2", 0, "runs on one worker"],
+  ["run crashing.ex --until 2500ms", 0, /passed, with 2 crashes that no fault caused\n {2}warning .*oops/],
+  ["campaign crashing.ex --seeds 1 --threads 1", 0, /oops.*\n.*0 failed, 1 passed with a warning/],
   ["run configured", 1, "it has 6 shards"],
   ["run misconfigured", 2, ":env must give each variable a string"],
   ["campaign app.ex --kinds cuts", 2, 'there is no fault "cuts"'],

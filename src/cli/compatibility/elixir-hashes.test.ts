@@ -26,6 +26,11 @@ it.each([
   expect(JSON.parse(stdout).hash).toBe(hash);
 });
 
+it("a run of a cluster keeps the hash of release 290687c3 in edition 3", async () => {
+  const line = "run src/cli/compatibility/fixtures/cluster.ex --until 3s --set edition=3 --json";
+  expect(JSON.parse((await runCli(...line.split(" "))).stdout).hash).toBe("232a93e3c5594be2");
+});
+
 const FAULTS = "at 500 ms: cut off n3 for 2 s\nat 3500 ms: kill n1:root";
 
 it.each([
