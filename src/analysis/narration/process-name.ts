@@ -77,7 +77,7 @@ export function processName(process: Process, childId?: Term): string {
   if (entry.module !== "elixir" && !isAlias(module)) return written(childId ?? label);
   if (name !== undefined) return written(name);
   if (isAlias(childId)) return written(childId);
-  const own = label === "fn" ? undefined : written(label);
+  const own = label === "fn" ? undefined : written(label.replace(/^fn in /, ""));
   // The console has printed the pid of what it started.
   const anonymous = isConsoleProcess(pid) ? `#PID<0.${pid.serial}.0>` : pid.toString();
   const id = written(childId ?? "undefined");

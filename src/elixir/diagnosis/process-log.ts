@@ -37,7 +37,7 @@ const KEY_LENGTH_MAX = 40;
 export function nameOf(process: Process): string {
   if (process.name !== undefined) return moduleText(process.name);
   if (process.label === "Agent.Server") return "Agent";
-  if (process.label === "fn") return `#PID<0.${process.pid.serial}.0>`;
+  if (/^fn( in |$)/.test(process.label)) return `#PID<0.${process.pid.serial}.0>`;
   const module = KEY.test(process.label) ? callbackStateOf(process)?.module : undefined;
   if (module === undefined) return process.label;
   const kind = isSupervisor(process) ? "Supervisor" : moduleText(module).replace(/^Agent\.Server$/, "Agent");

@@ -51,7 +51,7 @@ function entryOf(what: readonly Term[], priority: Term): readonly [Mfa, string] 
   if (what.length === 1) {
     const fun = isFun(first) ? first : badArgument(1, "not a fun");
     const owner = sinceEdition(4) ? userModuleOf(fun) : undefined;
-    return [spawnable(fun, [], before), owner === undefined ? "fn" : moduleText(owner)];
+    return [spawnable(fun, [], before), owner === undefined ? "fn" : `fn in ${moduleText(owner)}`];
   }
   const [module, fn, args] = [atomArgument(first), atomArgument(name, 2), listArgument(list, 3)];
   return [
