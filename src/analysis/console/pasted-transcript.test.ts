@@ -28,6 +28,19 @@ it.each<[string, string, string[]]>([
     "me@pc:~/jar$ iex -S mix\r\nErlang/OTP 27 [jit]\r\n\r\nInteractive Elixir (1.19)\r\niex(1)> a\r\n1",
     ["a"],
   ],
+  [
+    "a project's start",
+    "➜  jar git:(main) iex -S mix\n==> jar\nwarning: unused x\n  lib/jar.ex:3\n\njar: ready\niex(1)> a",
+    ["a"],
+  ],
+  ["logs before the first prompt", `${JAR}\n\n10:00:00.000 [info] ready\niex(1)> a`, [JAR, "a"]],
+  ["an earlier result", "{:ok, #PID<0.1.0>}\niex(2)> a", ["a"]],
+  ["an earlier error", "** (RuntimeError) no\n    iex:1: (file)\niex(2)> a", ["a"]],
+  [
+    "code whose comments quote output",
+    "# $ iex\n{:ok, a} = b() #PID<0.1.0>\niex> a",
+    ["# $ iex\n{:ok, a} = b() #PID<0.1.0>", "a"],
+  ],
   ["prose and fences", "Let's try it:\n```elixir\niex> a\n1\n```\n\nThat's it (nearly).", ["a"]],
   ["an e-book's marks and spaces", 'iex(1)>\u00a0a\u00a0=\u00a0"\u00a0"   ❶\n1', ['a = "\u00a0"']],
   [

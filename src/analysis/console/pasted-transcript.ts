@@ -34,11 +34,16 @@ const SENTENCE = /^\s*\p{Lu}[\p{L}'’]*(?::$|,? (?!(?:in|not|and|or) )[\p{L}\d`
 const CALLOUT = /\s[\u2460-\u2473\u2776-\u2793]$/;
 const PIPE = /^\s*\|>/;
 const ERROR = /^\s*\*\* \(/;
+/** The command that starts iex, after any shell's prompt, or the first line that it prints. */
+const IEX_START = /^(?:[^"=#]*[\s$%>])?iex(?:\.bat)?(?: -.*| \S+\.exs?)?$|^\s*Erlang\/OTP /;
+/** A log's line, a result with a pid or a reference, and a comment of Markdown. */
+const PRINTED = /^\s*(?:\d\d:\d\d:\d\d|[{[%][^"=#]*#(?:PID|Reference)<|<!--)/;
 /** Each test for completeness reads the whole expression, so one that never ends is not tested for ever. */
 const TESTS_MAX = 500;
 
 const indentOf = (line: string): number => line.search(/\S|$/);
 const startsEntry = (line: string): boolean => PROMPT.exec(line)?.groups?.["word"] === "iex";
+const startsOutput = (line: string): boolean => [IEX_START, PRINTED, ERROR].some((sign) => sign.test(line));
 const counterOf = (line: string): string | undefined => PROMPT.exec(line)?.groups?.["counter"];
 
 /** Web pages indent with no-break spaces, which Elixir refuses outside a string. */
@@ -93,8 +98,9 @@ function piecesOf(lines: readonly string[]): readonly Piece[] {
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] ?? "";
     const hasPrompt = startsEntry(line);
-    if (hasPrompt) promptIndent = indentOf(line);
-    else if (!isCode(line, at)) continue;
+    // Output also precedes the first prompt: an application logs as it starts, and a copy may begin at a result.
+    if (hasPrompt || (promptIndent === undefined && startsOutput(line))) promptIndent = indentOf(line);
+    if (!hasPrompt && !isCode(line, at)) continue;
     const taken = (hasPrompt ? promptedAt : unpromptedAt)(lines, at);
     pieces.push({ text: taken.join("\n").trim(), line: at + 1, hasPrompt });
     at += taken.length - 1;
