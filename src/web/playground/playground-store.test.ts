@@ -4,6 +4,7 @@ import { attach } from "../../host/attachments/attach.ts";
 import { draftStore, saveDraft } from "../editor/drafts.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
 import {
+  deleteFile,
   entriesLeftOut,
   followRun,
   openCode,
@@ -12,6 +13,7 @@ import {
   openFirstExample,
   playgroundStore,
   remember,
+  rememberEntries,
   startsByItself,
 } from "./playground-store.ts";
 
@@ -63,4 +65,29 @@ test("the entries to run again outlast a Run without any, and leave out those th
   expect(entriesLeftOut(run, [])).toEqual(["a", "b"]);
   expect(entriesLeftOut(run, ["a"])).toEqual(["b"]);
   expect(entriesLeftOut({ ...run, entries: [] }, [])).toEqual(["old"]);
+});
+
+test("the user's entries outlast a link with the same code, and dropping the file twice", () => {
+  const code = attach("same.iex.exs", "1");
+  followRun(code);
+  rememberEntries(["start"]);
+  rememberEntries(["start", "mine"]);
+  expect(playgroundStore.getState().lastRun.earlier).toEqual([]);
+  followRun(code);
+  rememberEntries([]);
+  expect(playgroundStore.getState().lastRun.earlier).toEqual(["start", "mine"]);
+  openCode({ fileName: "same.exs", text: "1" });
+  openCode({ fileName: "same.exs", text: "1" });
+  expect(playgroundStore.getState().lastRun.earlier).toEqual(["start", "mine"]);
+});
+
+test("Delete leaves nothing of a file in the storage, and Undo restores its entries", () => {
+  const file = { fileName: "gone.exs", text: "1" };
+  const keys = (): string[] => Object.keys(localStorage).filter((key) => key.endsWith(file.fileName));
+  openCode({ ...file, entries: ["mine"], isTrusted: true });
+  expect(keys()).toHaveLength(2);
+  const undo = deleteFile(file);
+  expect(keys()).toEqual([]);
+  undo();
+  expect([openDraftOf(), playgroundStore.getState().lastRun.entries]).toEqual([file, ["mine"]]);
 });

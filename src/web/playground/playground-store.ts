@@ -9,7 +9,7 @@
 import { createStore } from "zustand/vanilla";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import type { UserCode } from "../../host/user-code.ts";
-import { draftStore, keepDraft } from "../editor/drafts.ts";
+import { deleteDraft, draftStore, keepDraft } from "../editor/drafts.ts";
 import { draftOfSession } from "../editor/session-code.ts";
 import { uiStore } from "../state/hooks.ts";
 import { showPlayground } from "../state/ui-store.ts";
@@ -74,6 +74,11 @@ export function remember(change: Partial<LastRun>): void {
   playgroundStore.setState({ lastRun });
 }
 
+/** A link with the same code may bring other entries. The user's own are then offered to run again. */
+export function rememberEntries(entries: readonly string[]): void {
+  remember({ entries, earlier: entriesLeftOut(playgroundStore.getState().lastRun, entries) });
+}
+
 function choose(open: string): void {
   writeText(OPEN_KEY, open);
   playgroundStore.setState(({ openings }) => ({ open, lastRun: lastRunOf(open), openings: openings + 1 }));
@@ -90,12 +95,25 @@ export function openCode({ fileName, text, entries = [], isTrusted = false }: Pl
   openFile(keepDraft(fileName, text));
   const textHash = hashOfText(text);
   const { lastRun } = playgroundStore.getState();
-  const earlier = lastRun.textHash === textHash ? entriesLeftOut(lastRun, entries) : [];
+  // Entries that still wait for their first Run may be a link's, so they are never offered as the user's.
+  const earlier = lastRun.textHash === textHash ? entriesLeftOut(lastRun, entries) : lastRun.earlier;
   remember({ code: "", textHash: isTrusted ? textHash : "", entries, earlier });
 }
 
 export function openFirstExample(): void {
   openCode({ ...FIRST_EXAMPLE, isTrusted: true });
+}
+
+/** Removes a file together with its entries, and opens an example. Returns the function that undoes it. */
+export function deleteFile({ fileName, text }: UserCode): () => void {
+  const lastRun = lastRunOf(fileName);
+  deleteDraft(fileName);
+  storedRecord(RUN_KEY + fileName, salvage).remove();
+  openFirstExample();
+  return () => {
+    openFile(keepDraft(fileName, text));
+    remember(lastRun);
+  };
 }
 
 /** What there is to run again after a new run that begins with `entries`. */

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { UserCode } from "../../host/user-code.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { MenuButton } from "../aria/menu-button.tsx";
-import { deleteDraft, draftStore, keepDraft, templateOf } from "../editor/drafts.ts";
+import { draftStore, templateOf } from "../editor/drafts.ts";
 import { elixirSteps } from "../editor/elixir-steps.ts";
 import { languageOf } from "../editor/languages.ts";
 import { chooseFiles, chooseFolder } from "../editor/open-files.ts";
@@ -17,7 +17,7 @@ import { addNotice } from "../state/ui-store.ts";
 import { noteDeliberateSave } from "../storage/persistence.ts";
 import { Button } from "../widgets/button.tsx";
 import { EXAMPLES } from "./examples.ts";
-import { openCode, openFile, openFirstExample } from "./playground-store.ts";
+import { deleteFile, openCode, openFile } from "./playground-store.ts";
 import { attempt, runOpenFile } from "./use-runs.ts";
 
 const CLUSTER_NODES = 3;
@@ -67,9 +67,7 @@ function fileEntries({ fileName, text }: UserCode): readonly MenuEntry[] {
     saveFile(fileName, new Blob([text], { type: "text/plain" }));
   };
   const discard = (): void => {
-    deleteDraft(fileName);
-    openFirstExample();
-    const press = (): void => openFile(keepDraft(fileName, text));
+    const press = deleteFile({ fileName, text });
     addNotice(uiStore, "info", `${fileName} was deleted.`, { label: "Undo", press });
   };
   return [

@@ -21,6 +21,7 @@ import {
   openFirstExample,
   playgroundStore,
   remember,
+  rememberEntries,
   startsByItself,
 } from "./playground-store.ts";
 
@@ -111,7 +112,7 @@ export function useRuns(): Runs {
     if (place !== null || code === undefined) return;
     followRun(code);
     const entries = inputs?.flatMap(({ action }) => (action.kind === "console" ? action.text : []));
-    if (entries !== undefined) remember({ entries });
+    if (entries !== undefined) rememberEntries(entries);
   }, [place, code, inputs]);
   return { ...useStore(attemptStore), isLive: place === null && hasFrame };
 }

@@ -24,6 +24,7 @@ const TITLES: ReadonlyMap<string, string> = new Map([
   ["tallies", "Answers of live classes"],
   ["student", "Place in a live class"],
   ["console", "Console history"],
+  ["playground", "Entries of a Playground file"],
   ["preferences", "Preferences"],
   ["incident", "Last on-call incident"],
 ]);
