@@ -21,3 +21,9 @@ export function sessionFileName(name: string): string {
 export function isSessionRun(parameters: Parameters | undefined): boolean {
   return isSessionFile(fileNameOf(codeIn(parameters) ?? ""));
 }
+
+/** The code of a notebook's run is one comment, which begins with this. */
+export const NOTEBOOK_HEADING = "\n# Made from this notebook:\n";
+
+/** `lesson.livemd` for `lesson.exs`. */
+export const notebookFileName = (name: string): string => name.replace(/\.\w+$/, ".livemd");

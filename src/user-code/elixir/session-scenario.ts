@@ -11,7 +11,7 @@ import {
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
 import { isElixirFile, isTestBundle, TESTS_MARK } from "../../elixir/project/files.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
-import { sessionFileName } from "../../host/session-file.ts";
+import { NOTEBOOK_HEADING, notebookFileName, sessionFileName } from "../../host/session-file.ts";
 import { applicationScenario } from "./application-scenario.ts";
 import { codeReadOf } from "./code-read.ts";
 
@@ -42,6 +42,7 @@ export function sessionScenario(
   return {
     ...scenario,
     ...codeReadOf(project, sessionFileName(fileName)),
+    ...(files[0]?.text.startsWith(NOTEBOOK_HEADING) && { title: notebookFileName(fileName) }),
     summary: "Your Elixir code, with a console on each node.",
     code: (parameters, resources) => [...scenario.code(parameters, resources), module],
     boot,

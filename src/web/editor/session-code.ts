@@ -8,11 +8,15 @@ import { readPastedTranscript } from "../../analysis/console/pasted-transcript.t
 import { decodeBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
-import { sessionFileName, sourceFileName } from "../../host/session-file.ts";
+import {
+  NOTEBOOK_HEADING,
+  notebookFileName,
+  sessionFileName,
+  sourceFileName,
+} from "../../host/session-file.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 
-const NOTEBOOK_HEADING = "\n# Made from this notebook:\n";
 const TRANSCRIPT_HEADING = "\n# Made from this transcript:\n";
 const QUOTE = "#|";
 
@@ -43,7 +47,7 @@ export function draftOfSession(reference: string): UserCode {
   const isNotebook = text.startsWith(NOTEBOOK_HEADING);
   const comment = text.split(isNotebook ? NOTEBOOK_HEADING : TRANSCRIPT_HEADING).at(-1) ?? "";
   const draft = {
-    fileName: isNotebook ? fileName.replace(/\.\w+$/, ".livemd") : fileName,
+    fileName: isNotebook ? notebookFileName(fileName) : fileName,
     text: comment.slice(QUOTE.length).replaceAll(`\n${QUOTE}`, "\n"),
   };
   return comment !== text && sessionCodeOf(draft).text === text ? draft : { fileName, text };

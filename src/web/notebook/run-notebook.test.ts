@@ -2,6 +2,7 @@
 
 import { expect, it } from "vitest";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
+import { sessionCodeOf } from "../editor/session-code.ts";
 import { entriesOfNotebook, evaluationsIn } from "./cell-entries.ts";
 
 /** A part is a cell's code, unless it is a section's heading. Returns the texts and figures under each cell. */
@@ -110,4 +111,22 @@ it("draws a table from rows or columns", async () => {
 it("lets a program define Kino's modules itself", async () => {
   const { enter } = await openIexSession("defmodule Kino.DataTable do\n def new(_), do: :own\nend");
   expect(enter("Kino.DataTable.new([])", "Code.ensure_loaded?(Kino)")).toEqual([":own", "false"]);
+});
+
+it("goes on beside a branch that never ends, and keeps the linked processes", async () => {
+  const [, ...answers] = await run(
+    "## A",
+    "{:ok, jar} = Agent.start_link(fn -> 3 end)",
+    '<!-- livebook:{"branch_parent_index":0} -->\n## Branch',
+    "Process.sleep(:infinity)",
+    "## B",
+    "Process.sleep(62_000)",
+    "Agent.get(jar, & &1)",
+  );
+  expect(answers).toEqual([has("still running"), [":ok"], ["3"]]);
+});
+
+it("titles the run with the notebook's name", async () => {
+  const { fileName, text } = sessionCodeOf({ fileName: "lesson.livemd", text: "# A" });
+  expect((await openIexSession(text, { fileName })).driver.run.world.scenario.title).toBe("lesson.livemd");
 });

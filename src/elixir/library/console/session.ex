@@ -9,6 +9,8 @@ defmodule :elixir_session do
   @fresh %{names: {{}, -1}, values: {}, results: []}
   @settle_ms 10
   @poll_max_ms 100
+  # It is less than the time that the Playground skips for one entry.
+  @branch_wait_ms 60_000
 
   # The node's first process calls it before anything else, so that the console has all output.
   def open(greeting, scripts) do
@@ -104,13 +106,23 @@ defmodule :elixir_session do
     receive do
       message -> take(handle(message, state))
     after
-      timeout_ms(state.phase) -> take(go_on(state))
+      timeout_ms(state) -> take(go_on(state))
     end
   end
 
-  defp timeout_ms({:starting, poll_ms}), do: poll_ms
-  defp timeout_ms({:settling, _, _, _}), do: @settle_ms
-  defp timeout_ms(_phase), do: :infinity
+  defp timeout_ms(%{phase: {:starting, poll_ms}}), do: poll_ms
+  defp timeout_ms(%{phase: {:settling, _, _, _}}), do: @settle_ms
+
+  defp timeout_ms(%{phase: {:running, _}, notebook: %{branch: branch}, queue: [_ | _]}) when branch > 0,
+    do: @branch_wait_ms
+
+  defp timeout_ms(_state), do: :infinity
+
+  # In Livebook a branch does not block the other sections. Killing its evaluator would also end the linked processes.
+  defp go_on(%{phase: {:running, _}} = state) do
+    text = "This branch is still running after a minute. The other cells go on in a new process, without its result."
+    state |> fail(text) |> renew(state.session)
+  end
 
   defp go_on(%{phase: {:starting, poll_ms}} = state) do
     started? = :elixir_process.setting(:started, false)
