@@ -7,6 +7,9 @@ import { firstOf, loaded, nearestIn } from "../../analysis/timeline/past.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
 import type { Background } from "../background.ts";
 
+/** The replay lacks a whole entry, so it cannot tell the effects of a kill from those of the entry's other expressions. */
+const SOLE_KILL = /^\s*Process\.exit\([^;\n]*\)\s*$/;
+
 export function createDelayedExits(
   background: Background,
 ): (run: Run, timeline: Timeline | undefined) => readonly Exit[] {
@@ -35,6 +38,8 @@ export function createDelayedExits(
     const given = notes.filter(({ number }) => number > (world.scenario.script?.length ?? 0));
     const kill = notes.findLast(({ record }) => record.atUs <= atUs);
     if (kill === undefined || !given.includes(kill)) return [];
+    const { action } = kill.record;
+    if (action.kind === "console" && !SOLE_KILL.test(action.text)) return [];
     if (comparedUs !== atUs) {
       [comparedUs, survivors] = [atUs, undefined];
       background.start("delayed exits", replay(timeline, kill.record.atUs, atUs + FORECAST_US));

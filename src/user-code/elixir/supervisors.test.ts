@@ -74,7 +74,7 @@ async function open(text: string) {
     return render();
   };
   pass();
-  return { run, render, kill, select: (name: string) => render({ at: rowOf(name).id }) };
+  return { run, timeline, render, kill, select: (name: string) => render({ at: rowOf(name).id }) };
 }
 
 function drawn(assigns): string[] {
@@ -226,8 +226,8 @@ async function openConsole() {
   const enter = async (text: string, linesMax = 12) => {
     const action = { kind: "console", target: "n1", text };
     await prepareInputs([{ atUs: 0, action }]);
-    opened.run.world.take(action);
-    opened.run.advance(opened.run.world.nowUs + 100_000, Number.POSITIVE_INFINITY);
+    opened.timeline.act(action);
+    opened.timeline.advance(opened.run.world.nowUs + 100_000, Number.POSITIVE_INFINITY);
     const items = foldTree(opened.render(), { node: "n1", opened: [], linesMax, isCompact: true });
     return layOutTree(items, false, 30)
       .items.filter(({ label }) => label !== "script")
@@ -297,4 +297,17 @@ test("the Registry page lists the runtime's names only in a search", async () =>
       .render(run, {}, { filter })
       .lanes.map(({ label }) => label);
   expect([labels(""), labels("IEx")]).toEqual([["Names"], ["IEx.Server"]]);
+});
+
+test.each([
+  ["", ["A", "poller"]],
+  ["; Process.send_after(:other, :stop, 100)", ["A"]],
+])("a kill in the console is not blamed for what else its entry does: %s", async (rest, expected) => {
+  const { enter, run, render } = await openConsole();
+  await enter(`{:ok, a} = Agent.start(fn -> 0 end, name: A)
+Process.register(spawn(fn -> Process.sleep(500); true = Process.alive?(a); Process.sleep(:infinity) end), :poller)
+Process.register(spawn(fn -> receive do: (:stop -> :ok) end), :other)`);
+  await enter(`Process.exit(a, :kill)${rest}`);
+  run.advance(run.world.nowUs + 1e6, Number.POSITIVE_INFINITY);
+  expect(render().crash.exited.map(({ label }) => label)).toEqual(expected);
 });
