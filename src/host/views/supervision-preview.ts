@@ -31,7 +31,7 @@ type Answer = Pick<ExitPreview, "summary" | "headline" | "basis" | "lines" | "ma
 /** A playing run handles this many times the events of a trial before it repeats the trial for no other reason than time. */
 const REPEAT_FACTOR = 30;
 
-/** A trial with fewer events is repeated whenever a process has started or exited. */
+/** A trial with fewer events is repeated whenever a process has started or exited, and each second in which anything has happened. */
 const CHEAP_EVENTS = 500;
 const JOB = "forecast";
 
@@ -56,7 +56,8 @@ export function createPreviews(
     if (tried?.key !== now.key || now.atUs < tried.atUs) return false;
     if (!playing) return tried.moment === now.moment;
     if (last === undefined || background.has(JOB)) return true;
-    if (last.events < CHEAP_EVENTS && tried.population !== now.population) return false;
+    const isOld = now.atEvents > tried.atEvents && now.atUs >= tried.atUs + SECOND_US;
+    if (last.events < CHEAP_EVENTS && (isOld || tried.population !== now.population)) return false;
     return now.atEvents < tried.atEvents + REPEAT_FACTOR * last.events;
   };
   function* preview(origin: Origin | string, question: Question, exit: string): Generator<void, void> {

@@ -311,3 +311,13 @@ Process.register(spawn(fn -> receive do: (:stop -> :ok) end), :other)`);
   run.advance(run.world.nowUs + 1e6, Number.POSITIVE_INFINITY);
   expect(render().crash.exited.map(({ label }) => label)).toEqual(expected);
 });
+
+test("the forecast of a quiet playing run follows a process that begins to trap exits", async () => {
+  const { run, select } = await open(`{:ok, store} = Agent.start(fn -> 0 end, name: Store)
+spawn(fn -> Process.link(store); Process.sleep(3000); Process.flag(:trap_exit, true); Process.sleep(:infinity) end)`);
+  const [view, at] = [createSupervisionView(), select("Store").preview.row];
+  const summary = () => view.render(run, { playing: true }, { at }).preview.summary;
+  expect(summary()).toContain("stops too");
+  run.advance(4e6, Number.POSITIVE_INFINITY);
+  expect(summary()).toContain("no other process stops");
+});
