@@ -38,6 +38,8 @@ export interface Step extends EventId {
   readonly program: Program | undefined;
   /** The reference of a call, as text. */
   readonly tag?: string;
+  /** The whole message, if it has the form of a reply but answers no call. */
+  readonly plainMessage?: Term;
 }
 
 export interface Identity extends EventId {

@@ -76,7 +76,12 @@ export class NodeObserver implements SignalObserver {
     const [kind, term] = content;
     const caller = kind === "call" || kind === "system" ? (body as readonly Term[])[1] : undefined;
     const tag = Array.isArray(caller) && caller[1] instanceof Ref ? { tag: String(caller[1]) } : {};
-    this.#add(exchange, { kind, from: this.#node.running.pid, to, term, ...tag });
+    const isPlain =
+      kind === "reply" &&
+      !(address instanceof Ref) &&
+      String(this.#receiver((body as readonly [Ref, Term])[0], exchange)) !== String(to);
+    const from = this.#node.running.pid;
+    this.#add(exchange, { kind, from, to, term, ...tag, ...(isPlain && { plainMessage: body }) });
   }
 
   timerFired(address: Address, term: Term): void {

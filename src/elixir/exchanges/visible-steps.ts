@@ -50,7 +50,9 @@ export function visibleSteps(exchange: Exchange): readonly VisibleStep[] {
     if (isHidden(step.to)) return toRuntime(step) ?? [];
     if (isHidden(step.from)) return fromRuntime(step) ?? [];
     const isRelease = step.kind === "reply" && step.term === "go" && clients.has(String(step.to));
-    return isRelease || isTaskAssignment(step) ? [] : (onRegistryLifeline(exchange, step) ?? []);
+    if (isRelease || isTaskAssignment(step)) return [];
+    const { plainMessage: term } = step;
+    return onRegistryLifeline(exchange, term === undefined ? step : { ...step, kind: "message", term }) ?? [];
   });
 }
 

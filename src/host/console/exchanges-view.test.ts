@@ -139,6 +139,11 @@ describe("an entry's diagram", () => {
     expect(draw("send(far, 2); Process.sleep(50)")).toEqual(["iex > #PID on n2: not delivered: 2"]);
   });
 
+  it("does not take every pair that begins with a reference for a reply", async () => {
+    const { draw } = await open("Process.register(spawn(fn -> Process.sleep(:infinity) end), Idle)");
+    expect(draw("send(Idle, {make_ref(), :ping})")).toEqual(["iex > Idle: {#Reference, :ping}"]);
+  });
+
   it("draws a Registry as one process", async () => {
     const { draw } = await open("");
     expect(draw("Registry.start_link(keys: :unique, name: Names)")).toEqual([

@@ -10,6 +10,8 @@ import { useEntrySequence } from "./use-exchanges.ts";
 import "../widgets/button.css";
 import "./entry-diagram.css";
 
+const TRUNCATED = "The entry caused more than this diagram can keep.";
+
 const Menu = lazyComponent(async () => (await import("../aria/menu.tsx")).Menu, {
   subject: "The menu",
   place: "floating",
@@ -27,7 +29,9 @@ export function EntryDiagram({ entry = "" }: { readonly entry?: string | undefin
   if (sequence === null || sequence.arrows.length === 0)
     return (
       <div className="entry-diagram">
-        <p className="entry-diagram-empty">{emptyText(entry, sequence !== null)}</p>
+        <p className="entry-diagram-empty">
+          {sequence?.isTruncated ? TRUNCATED : emptyText(entry, sequence !== null)}
+        </p>
       </div>
     );
   const rewind = async (event: string): Promise<void> => {
@@ -39,7 +43,7 @@ export function EntryDiagram({ entry = "" }: { readonly entry?: string | undefin
       <SequenceDiagram
         key={sequence.entry}
         {...sequence}
-        footnote={sequence.isTruncated ? "The entry caused more than this diagram can keep." : undefined}
+        footnote={sequence.isTruncated ? TRUNCATED : undefined}
         onGo={(event) => void rewind(event)}
         onFold={(isOpen) => setUnfolded(isOpen ? entry : null)}
       />
