@@ -28,6 +28,8 @@ export type MeasurementTotals = {
   readonly max: number;
   /** Whether every value so far could be a time in native units. Those are nanoseconds, and the clock ticks in microseconds. */
   readonly mayBeNative: boolean;
+  /** The largest value since the start of the run. */
+  readonly peak: number;
 };
 
 export type EventTotals = {
@@ -62,6 +64,7 @@ function withExecution(
       sum: sum + value,
       max: Math.max(max, value),
       mayBeNative,
+      peak: Math.max(known?.peak ?? value, value),
     });
   }
   const totals = { event, count: (all[index]?.count ?? 0) + 1, measurements: [...byKey.values()] };

@@ -127,7 +127,9 @@ function unitOf(
   name: string,
   totals: readonly MeasurementTotals[],
 ): readonly [unit: string, divisor: number] {
-  if (NATIVE_TIME.test(name) && totals.every(({ mayBeNative }) => mayBeNative)) return ["ms", 1e6];
+  // A made-up or averaged time is no multiple of the clock's tick, but its size shows the unit.
+  const isNative = totals.every(({ mayBeNative }) => mayBeNative) || totals.some(({ peak }) => peak >= 1e6);
+  if (NATIVE_TIME.test(name) && isNative) return ["ms", 1e6];
   const [, unit = "", divisor = 1] = UNITS.find(([pattern]) => pattern.test(name)) ?? [];
   return [unit, divisor];
 }
