@@ -195,3 +195,20 @@ test("further nodes have the modules but do not run the script, and the run repl
   }
   expect([again.driver.run.world.hash(), again.view()]).toEqual([hash, shown]);
 });
+
+test("a script's imports stay, and its modules may reuse the names of the console's helpers", async () => {
+  const { enter } = await openIexSession(`defmodule My.Buffer do
+  def all, do: {flush(), clear(), pid(1), h(2), r(3)}
+  def flush, do: :flushed
+  def clear, do: :cleared
+  defp pid(n), do: n
+  defp h(n), do: n
+  defp r(n), do: n
+end
+alias My.Buffer
+import String, only: [upcase: 1]
+box = %URI{%URI{} | host: "a,}", # last
+}`);
+  expect(enter("upcase(box.host)", "Buffer.all()")).toEqual(['"A,}"', "{:flushed, :cleared, 1, 2, 3}"]);
+  expect(enter("import Buffer", "clear()")[1]).toBe(":cleared");
+});

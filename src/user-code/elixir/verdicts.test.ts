@@ -107,3 +107,24 @@ it("a campaign waits for calls that time out after its healthy phase", async () 
     "application_runs",
   );
 });
+
+const simulation = (body: string): string => `defmodule Sim do
+  use MABEAM.Simulation, nodes: 2
+  def children, do: [Supervisor.child_spec({Task, fn -> :ok end}, restart: :transient)]
+  def workload do
+    ${body}
+  end
+end`;
+
+it("calls that fail on one node only fail the run, and a child that finishes is no crash", async () => {
+  const { violation, warning } = await verdictOf(simulation("if node() == :n2, do: GenServer.call(Absent, 1)"));
+  expect(violation).toMatch(/^on n2, the workload keeps failing/);
+  expect(warning?.details.join() ?? "").not.toContain("Task");
+});
+
+it("crashes at the same moment do not count the processes that follow them", async () => {
+  const text = simulation(`for n <- 1..3 do
+      spawn(fn -> spawn_link(fn -> Process.sleep(100); raise "no #{n}" end); Process.sleep(:infinity) end)
+    end`);
+  expect((await verdictOf(text)).warning.summary).toBe("6 crashes that no fault caused");
+});
