@@ -42,6 +42,7 @@ import { addAlias } from "./directives.ts";
 import { expand, isMacro } from "./expand.ts";
 import { lateCompiler } from "./late-compilation.ts";
 import { behaviourInfo, missingCallbacks, moduleInfo } from "./module-info.ts";
+import { countDefinition, definingVersion, definitionCount } from "./module-versions.ts";
 import { fill, withHoles } from "./quote.ts";
 import type { Scope } from "./scope.ts";
 import { statementsOf } from "./top-level.ts";
@@ -182,7 +183,8 @@ export function defineModule(
     outer.fail(`redefining the module ${moduleText(name)}`, 0, "unsupported");
   const [known, printed] = [unit.unsupported.length, COMPILE_TIME_OUTPUT.length];
   const attempt = (expandsAtOnce: boolean): Term => {
-    const isAgain = unit.modules.has(name) && unit.prefix !== "" && unit.origin === undefined;
+    const isOfThisUnit = unit.origin === undefined || definitionCount(unit, name) > 0;
+    const isAgain = unit.modules.has(name) && unit.prefix !== "" && isOfThisUnit;
     // The closures of the earlier definition keep their ids.
     const scope = isAgain
       ? outer.child({ unit: { ...unit, prefix: `${unit.prefix}${unit.count++}:` } })
@@ -261,7 +263,7 @@ function defineNow(scope: Scope, define: () => Term): Operand {
   const printed = COMPILE_TIME_OUTPUT.length;
   const known = scope.unit.modules.size;
   const changes = BODY_CHANGES.get(builder) ?? [];
-  const result = recordingBodyChanges(changes, define);
+  const result = definingVersion(scope, () => recordingBodyChanges(changes, define));
   if (changes.length > 0) addBodyChanges(builder, changes);
   // A script that gets here has reached what the body has reached. It goes on, since it may never call the module.
   for (const { unsupported } of [...scope.unit.modules.values()].slice(known))
@@ -290,10 +292,10 @@ const defineLate = lateCompiler("defmodule", (target, id, name, values) => {
 /** Whether a script replaces a module that the lines before this one still use. */
 function isReplacement(name: Ast, scope: Scope): boolean {
   const isScript = activeProgram().compileOnDemand === undefined && scope.unit.origin === undefined;
-  const { modules, modulesBefore = modules, prefix } = scope.unit;
-  const found = modules.get(atomIn(name) ?? "");
-  const isOfSameEntry = found !== modulesBefore.get(atomIn(name) ?? "");
-  const earlier = (isScript || isOfSameEntry) && prefix !== "" ? found : undefined;
+  // A session keeps each of its own versions: see module-versions.ts.
+  if (definitionCount(scope.unit, atomIn(name) ?? "") > 0) return false;
+  const { modules, prefix } = scope.unit;
+  const earlier = isScript && prefix !== "" ? modules.get(atomIn(name) ?? "") : undefined;
   // The lines after it are compiled before the replacement exists.
   if (earlier?.struct !== undefined || [...(earlier?.functions.values() ?? [])].some(isMacro))
     scope.fail(
@@ -348,6 +350,7 @@ export function compileDefmodule(node: Call, scope: Scope): Operand {
     return defineNow(scope, () =>
       defineModule(name.kind === "literal" ? name.value : evaluate(name, here, [])[0], body, here, []),
     );
+  if (scope.isTopLevel && name.kind === "literal") countDefinition(scope.unit, atomIn(name) ?? "");
   const isInBody =
     scope.module !== undefined && scope.function === undefined && OPEN_MODULES.has(scope.module);
   const variables = scope

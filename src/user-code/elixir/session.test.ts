@@ -212,3 +212,40 @@ box = %URI{%URI{} | host: "a,}", # last
   expect(enter("upcase(box.host)", "Buffer.all()")).toEqual(['"A,}"', "{:flushed, :cleared, 1, 2, 3}"]);
   expect(enter("import Buffer", "clear()")[1]).toBe(":cleared");
 });
+
+const VERSIONS = `defmodule Box, do: def(old, do: fn -> :plain end)
+a = Box.old().()
+defmodule Box do
+  defstruct size: 1
+  def new, do: fn -> %Box{} end
+  defmacro twice(x), do: quote(do: 2 * unquote(x))
+end
+require Box
+b = {inspect(Box.new().()), Box.twice(%Box{}.size)}
+defmodule Box do
+  defstruct width: 5
+  def new, do: fn -> %Box{} end
+  defmacro twice(x), do: [x, x]
+end
+{a, b, Box.new().(), Box.twice(%Box{}.width)}`;
+const OF_VERSIONS = '{:plain, {"%Box{size: 1}", 2}, %Box{width: 5}, [5, 5]}';
+
+test("a script can redefine a struct and macros, and other nodes get the last version", async () => {
+  const hashes: string[] = [];
+  for (const _run of [1, 2]) {
+    const { driver, view, enter } = await openIexSession(VERSIONS, { parameters: { nodes: 2 } });
+    expect(view().lines.slice(1)).toMatchObject([{ text: OF_VERSIONS }]);
+    expect(enter("%Box{}", ":erpc.call(:n2, fn -> Box.new().() end)")).toEqual(
+      Array(2).fill("%Box{width: 5}"),
+    );
+    expect(enter("defmodule Box, do: def(new, do: 3)", "Box.new()")[1]).toBe("3");
+    hashes.push(driver.run.world.hash());
+  }
+  expect(hashes[1]).toBe(hashes[0]);
+});
+
+test("an entry can redefine a struct, or a module that has read a variable", async () => {
+  const { enter } = await openIexSession("me = self()");
+  const twice = "defmodule M, do: def(n, do: unquote(me))\ndefmodule M, do: def(n, do: 2)\nM.n()";
+  expect(enter(VERSIONS, VERSIONS, twice)).toEqual([OF_VERSIONS, OF_VERSIONS, "2"]);
+});
