@@ -11,15 +11,20 @@
  * @difference Console
  */
 
+import { CONSOLE_TABLE } from "../../engine/world/console.ts";
 import { type Compiled, check, compileSource } from "../compiler/compile-source.ts";
-import { KERNEL, keyOf, type Scope } from "../compiler/scope.ts";
+import { type Binding, KERNEL, keyOf, type Scope } from "../compiler/scope.ts";
+import { statementsOf } from "../compiler/top-level.ts";
 import { isAddedInEdition4 } from "../natives/edition-4.ts";
+import { ROW } from "../runtime/console-state.ts";
+import { context } from "../runtime/errors.ts";
 import { withConsoleLimit } from "../runtime/execution.ts";
 import type { Program } from "../runtime/modules.ts";
 import { ANY, type Ast, call, literal, remote, tuple, type Variable } from "../syntax/ast.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import type { SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
+import type { Tuple } from "../terms/kinds.ts";
 
 /** The modules that every console imports. An extension may define the second. */
 const CONSOLE_IMPORTS = ["Elixir.IEx.Helpers", "Elixir.IEx.ExtraHelpers"];
@@ -29,6 +34,7 @@ const SESSION_HELPERS = "Elixir.IEx.SessionHelpers";
 
 /** The key in the evaluator's dictionary under which an entry finds the values of its variables. */
 const VALUES_KEY = "$iex_values";
+const TAKE_VALUES = remote("erlang", "erase", [literal(VALUES_KEY)]);
 
 /** `after` is the index in the history of the entry whose aliases and imports it starts with, -1 for none, or an `afterScript`. */
 export type EntrySource = readonly [
@@ -90,28 +96,49 @@ const compiled = new Map<string, Entry | CompileError>();
 
 const variableNamed = (name: string): Variable => ({ ...ANY, name });
 
-/** Returns the variables that exist afterwards. Those that macros have made are left out. */
+/** The variables in scope, without those that macros have made. */
+const ownBindings = (scope: Scope): Binding[] =>
+  scope.visible().filter(({ key, variable }) => key === keyOf(variableNamed(variable.name)));
+
+/** Returns the variables that exist afterwards. */
 function compileBody(scope: Scope, ast: Ast, valuesPattern: Ast): string[] {
   const { builder } = scope;
-  scope.value(call("=", [valuesPattern, remote("erlang", "erase", [literal(VALUES_KEY)])]));
+  scope.value(call("=", [valuesPattern, TAKE_VALUES]));
   const result = builder.named(scope.value(ast));
-  const kept = scope.visible().filter(({ key, variable }) => key === keyOf(variableNamed(variable.name)));
+  const kept = ownBindings(scope);
   builder.add({ kind: "exit", code: `return [${result},[${kept.map(({ operand }) => operand).join(",")}]]` });
   return kept.map(({ variable }) => variable.name);
+}
+
+/** Adds code that stores the variables so far, which the console keeps if the script fails or is interrupted. */
+function addProgress(scope: Scope, index: number): void {
+  const { builder } = scope;
+  const kept = ownBindings(scope);
+  const names = [kept.map(({ variable }) => variable.name), afterScript(index)];
+  const store = (values: Tuple): void => context().tablePut(CONSOLE_TABLE, ROW.progress, [names, values]);
+  builder.add({ kind: "code", code: builder.apply(store, `[${kept.map(({ operand }) => operand).join()}]`) });
 }
 
 /** A last line that only keeps `elixir` from ending would keep the console from answering. */
 const KEEP_ALIVE = /^(Process|:timer)\.sleep\(:infinity\)\s*(?![\s\S])/m;
 
 /** Every thread compiles it with the scenario, so its closures need no `origin`. Throws a `CompileError`. */
-export function compileScript(source: SourceFile, base: Program, parse: Parse): Script {
+export function compileScript(source: SourceFile, index: number, base: Program, parse: Parse): Script {
   let variables: readonly string[] = [];
   let directives = SESSION_DIRECTIVES;
   const text = source.text.replace(KEEP_ALIVE, "");
   const result = compileSource({ ...source, text }, parse, base, (scope, ast) => {
     Object.assign(scope, directives);
     scope.unit.modulesBefore = base.modules;
-    variables = compileBody(scope, ast, ANY);
+    const statements = statementsOf(ast);
+    scope.value(TAKE_VALUES);
+    addProgress(scope, index);
+    for (const statement of statements.slice(0, -1)) {
+      const { bindings } = scope;
+      scope.value(statement);
+      if (scope.bindings !== bindings) addProgress(scope, index);
+    }
+    variables = compileBody(scope, statements.at(-1) ?? ast, ANY);
     directives = { aliases: scope.aliases, imports: scope.imports, requires: scope.requires };
   });
   return { ...result, source, variables, directives };

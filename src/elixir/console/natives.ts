@@ -161,6 +161,12 @@ export function consoleNatives(parse: Parse): NativeModule {
         );
         return "ok";
       },
+      /** `{names, values}` as far as a script has come, once. Otherwise nil. */
+      "take_progress/0": () => {
+        const progress = context().tableGet(CONSOLE_TABLE, ROW.progress) ?? null;
+        context().tableDelete(CONSOLE_TABLE, ROW.progress);
+        return progress;
+      },
       "mark_process/1": (pid) => {
         markConsoleProcess(pid as Pid);
         return "ok";

@@ -57,7 +57,7 @@ export function compileSession(files: readonly ProjectFile[], parse: Parse): Com
     const scripts: Script[] = [];
     let { program } = project;
     for (const source of sources) {
-      const script = compileScript(source, program, parse);
+      const script = compileScript(source, scripts.length, program, parse);
       scripts.push(script);
       program = script.program;
     }

@@ -23,6 +23,7 @@ export const ROW = {
   history: "history",
   session: "session",
   pids: "pids",
+  progress: "progress",
   facts: "facts",
 } as const;
 

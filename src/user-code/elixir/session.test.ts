@@ -249,3 +249,14 @@ test("an entry can redefine a struct, or a module that has read a variable", asy
   const twice = "defmodule M, do: def(n, do: unquote(me))\ndefmodule M, do: def(n, do: 2)\nM.n()";
   expect(enter(VERSIONS, VERSIONS, twice)).toEqual([OF_VERSIONS, OF_VERSIONS, "2"]);
 });
+
+test.each(['raise "no"', "receive do: (:never -> 1)"])("a script that stops at %s keeps its variables", async (stop) => {
+  const { driver, enter } = await openIexSession(`${SCRIPT}n = 1\nn = n + 1\n${stop}\nlate = n`);
+  driver.act({ kind: "interrupt_console", target: "n1" });
+  expect(enter("{Tally, n, Keyword.keys(binding())}")).toEqual(["{My.Tally, 2, [:n, :shell, :tally]}"]);
+});
+
+test("an entry's error does not bring back the script's values", async () => {
+  const { enter } = await openIexSession("n = 1\nlast = 5");
+  expect(enter("n = 2", 'n = 3; raise "no"', "{n, last}")[2]).toBe("{2, 5}");
+});

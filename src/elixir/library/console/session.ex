@@ -90,7 +90,17 @@ defmodule :elixir_session do
     with_session(%{state | evaluator: evaluator}, session)
   end
 
+  # A script that fails keeps the variables of its earlier lines, as if it had been pasted into iex.
+  defp with_progress(session) do
+    case :elixir_console.take_progress() do
+      {names, values} -> %{session | names: names, values: values}
+      nil -> session
+    end
+  end
+
   defp with_session(state, session) do
+    # A later entry's failure must not bring a script's variables back.
+    :elixir_console.take_progress()
     :elixir_console.publish_names(session.names)
     :elixir_console.publish_pids(session.values)
     %{state | session: session}
@@ -137,18 +147,20 @@ defmodule :elixir_session do
   defp handle({:evaluate, text}, state) when is_binary(text),
     do: %{state | queue: state.queue ++ [{announce(text), text}]}
 
-  defp handle({:evaluated, pid, kind, text, session}, %{evaluator: pid, phase: {:running, number}} = state),
-    do: with_session(%{state | phase: {:settling, number, kind, text}}, session)
+  defp handle({:evaluated, pid, kind, text, session}, %{evaluator: pid, phase: {:running, number}} = state) do
+    session = if kind == :error, do: with_progress(session), else: session
+    with_session(%{state | phase: {:settling, number, kind, text}}, session)
+  end
 
   defp handle(:interrupt, %{phase: {:starting, _}} = state), do: %{state | phase: :idle}
 
   defp handle(:interrupt, %{phase: {:running, _}} = state) do
     Process.exit(state.evaluator, :kill)
-    state |> fail("** (EXIT) interrupted") |> renew(state.session)
+    state |> fail("** (EXIT) interrupted") |> renew(with_progress(state.session))
   end
 
   defp handle({:EXIT, pid, {:endless_loop, _} = reason}, %{evaluator: pid} = state),
-    do: state |> fail("** (EXIT) " <> Exception.format_exit(reason)) |> renew(state.session)
+    do: state |> fail("** (EXIT) " <> Exception.format_exit(reason)) |> renew(with_progress(state.session))
 
   defp handle({:EXIT, pid, reason}, %{evaluator: pid} = state) do
     banner = "** (EXIT from #{inspect(pid)}) shell process exited with reason: "
