@@ -27,7 +27,7 @@ const mixFile = (options: string) => ({
   file: "mix.exs",
   text: `defmodule My.MixProject do
   use Mix.Project
-  def project, do: [app: :my, version: "1.0.0"]
+  def project, do: [app: :shop, version: "1.0.0"]
   def application, do: [${options}]
 end`,
 });
@@ -250,13 +250,27 @@ test("an entry can redefine a struct, or a module that has read a variable", asy
   expect(enter(VERSIONS, VERSIONS, twice)).toEqual([OF_VERSIONS, OF_VERSIONS, "2"]);
 });
 
-test.each(['raise "no"', "receive do: (:never -> 1)"])("a script that stops at %s keeps its variables", async (stop) => {
-  const { driver, enter } = await openIexSession(`${SCRIPT}n = 1\nn = n + 1\n${stop}\nlate = n`);
-  driver.act({ kind: "interrupt_console", target: "n1" });
-  expect(enter("{Tally, n, Keyword.keys(binding())}")).toEqual(["{My.Tally, 2, [:n, :shell, :tally]}"]);
-});
+test.each(['raise "no"', "receive do: (:never -> 1)"])(
+  "a script that stops at %s keeps its variables",
+  async (stop) => {
+    const { driver, enter } = await openIexSession(`${SCRIPT}n = 1\nn = n + 1\n${stop}\nlate = n`);
+    driver.act({ kind: "interrupt_console", target: "n1" });
+    expect(enter("{Tally, n, Keyword.keys(binding())}")).toEqual(["{My.Tally, 2, [:n, :shell, :tally]}"]);
+  },
+);
 
 test("an entry's error does not bring back the script's values", async () => {
   const { enter } = await openIexSession("n = 1\nlast = 5");
   expect(enter("n = 2", 'n = 3; raise "no"', "{n, last}")[2]).toBe("{2, 5}");
+});
+
+test("respawn gives a new shell and spares a linked server, and clear answers as iex does", async () => {
+  const { view, enter } = await openIexSession("{:ok, _} = Agent.start_link(fn -> 1 end, name: A)\nx = 1");
+  const [shell] = enter("self()", "respawn");
+  const check = `{binding(), Agent.get(A, & &1), Process.alive?(pid("${shell}"))}`;
+  expect(enter(check, "y = 2", "clear", "y").at(-1)).toBe("2");
+  const texts = view().lines.map(({ text }) => text);
+  expect(texts).toContain("{[], 1, false}");
+  expect(texts.join()).toContain("Cannot clear the screen");
+  expect(view().lines.filter(({ kind }) => kind === "error")).toEqual([]);
 });

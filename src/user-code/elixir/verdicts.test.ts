@@ -117,7 +117,9 @@ const simulation = (body: string): string => `defmodule Sim do
 end`;
 
 it("calls that fail on one node only fail the run, and a child that finishes is no crash", async () => {
-  const { violation, warning } = await verdictOf(simulation("if node() == :n2, do: GenServer.call(Absent, 1)"));
+  const { violation, warning } = await verdictOf(
+    simulation("if node() == :n2, do: GenServer.call(Absent, 1)"),
+  );
   expect(violation).toMatch(/^on n2, the workload keeps failing/);
   expect(warning?.details.join() ?? "").not.toContain("Task");
 });

@@ -7,6 +7,7 @@ defmodule :elixir_session do
   import :elixir_console, only: [transcribe: 3, next_number: 0]
 
   @fresh %{names: {{}, -1}, values: {}, results: []}
+  @fresh_note "This is a new shell, without variables, aliases or imports."
   @settle_ms 10
   @poll_max_ms 100
   # It is less than the time that the Playground skips for one entry.
@@ -72,7 +73,7 @@ defmodule :elixir_session do
     Process.flag(:trap_exit, true)
     :elixir_console.mark_process(self())
     queue = for {text, index} <- Enum.with_index(scripts), do: {announce(text), index}
-    %{evaluator: nil, phase: {:starting, 1}, queue: queue, session: nil, notebook: :elixir_notebook.new()}
+    %{evaluator: nil, phase: {:starting, 1}, queue: queue, session: nil, respawns?: false, notebook: :elixir_notebook.new()}
     |> renew(@fresh)
     |> take()
   end
@@ -87,7 +88,7 @@ defmodule :elixir_session do
     server = self()
     evaluator = :elixir_console.spawn_evaluator(fn -> :elixir_console.start_evaluator(server) end)
     :elixir_console.mark_process(evaluator)
-    with_session(%{state | evaluator: evaluator}, session)
+    with_session(%{state | evaluator: evaluator, respawns?: false}, session)
   end
 
   # A script that fails keeps the variables of its earlier lines, as if it had been pasted into iex.
@@ -149,8 +150,11 @@ defmodule :elixir_session do
 
   defp handle({:evaluated, pid, kind, text, session}, %{evaluator: pid, phase: {:running, number}} = state) do
     session = if kind == :error, do: with_progress(session), else: session
-    with_session(%{state | phase: {:settling, number, kind, text}}, session)
+    state = with_session(%{state | phase: {:settling, number, kind, text}}, session)
+    if state.respawns?, do: respawn(state), else: state
   end
+
+  defp handle({:respawn, pid}, %{evaluator: pid} = state), do: %{state | respawns?: true}
 
   defp handle(:interrupt, %{phase: {:starting, _}} = state), do: %{state | phase: :idle}
 
@@ -169,10 +173,17 @@ defmodule :elixir_session do
     # A notebook's later cells need the variables of its earlier ones.
     if state.notebook.cell > 0,
       do: state |> fail(text) |> renew(state.session),
-      else: state |> fail(text <> "\n\nThis is a new shell, without variables, aliases or imports.") |> renew(@fresh)
+      else: state |> fail(text <> "\n\n" <> @fresh_note) |> renew(@fresh)
   end
 
   defp handle(_message, state), do: state
+
+  # The old shell exits normally, so a linked process lives on unless it traps exits.
+  defp respawn(state) do
+    send(state.evaluator, {:EXIT, self(), :normal})
+    transcribe(:notice, 0, @fresh_note)
+    renew(state, @fresh)
+  end
 
   defp fail(%{phase: phase} = state, text) when elem(phase, 0) in [:running, :settling],
     do: %{state | phase: {:settling, elem(phase, 1), :error, text}}
@@ -184,6 +195,7 @@ defmodule :elixir_session do
 end
 
 # In the Playground, all source is loaded when the run starts. So `c/1`, `r/1` and `recompile/0` compile nothing.
+# `clear/0` answers as iex does without ANSI escape codes.
 # @difference Console
 
 # A session's console imports it beside `IEx.Helpers`.
@@ -197,6 +209,16 @@ defmodule IEx.SessionHelpers do
 
   def r(modules), do: {:reloaded, Enum.map(List.wrap(modules), &Code.ensure_loaded!/1)}
   def recompile(_options \\ []), do: :noop
+
+  def respawn do
+    if Process.get(:iex_evaluator), do: send(IEx.Server, {:respawn, self()})
+    IEx.dont_display_result()
+  end
+
+  def clear do
+    IO.puts("Cannot clear the screen because ANSI escape codes are not enabled on this shell")
+    IEx.dont_display_result()
+  end
 
   def i(term \\ IEx.Helpers.v()) do
     for {title, text} <- [{"Term", inspect(term)}, {"Data type", type_of(term)} | details_of(term)],
