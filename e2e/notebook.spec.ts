@@ -43,6 +43,14 @@ test("a dropped notebook shows text as text, and runs one cell or all with their
   await expect(answer(5).getByRole("cell")).toHaveText(["<b>jar</b>", "3"]);
   expect(await axeFindings(page, ".playground")).toEqual([]);
 
+  await notebook.getByRole("article", { name: "Cell 4" }).getByRole("button", { name: "2 messages" }).click();
+  await expect(page.locator(".playground-messages")).toContainText("reply 3");
+  await answer(4)
+    .getByRole("button", { name: /reply 3/ })
+    .click();
+  await expect(notebook.getByRole("article", { name: "Cell 5" })).toHaveAttribute("data-later", "true");
+  await expect(answer(4)).toContainText("reply 3");
+
   const prompt = page.getByRole("textbox", { name: /^Elixir entry/ });
   await prompt.fill("iex(1)> id = jar.id\n:jar\niex(2)> {id,\n...(2)> 1}\n{:old, 0}\niex(3)>");
   await prompt.press("Enter");

@@ -4,7 +4,7 @@
  */
 
 import { ENTRY_LENGTH_MAX } from "../../engine/world/console.ts";
-import type { ConsoleLine } from "../../host/assigns/console.ts";
+import type { EntryGroup } from "../playground/entry-groups.ts";
 import { type Cell, readNotebook } from "./read-notebook.ts";
 
 /** `:elixir_notebook` (elixir/library/console/notebook.ex) reads the first line. */
@@ -22,30 +22,16 @@ export function entriesOfNotebook(text: string): readonly string[] {
   return blocks.ok ? blocks.value.filter((block) => block.kind === "cell").map(entryOf) : [];
 }
 
-export interface Evaluation {
-  readonly entry: ConsoleLine;
-  /** Its answer, and what was printed until the next entry began. */
-  readonly lines: readonly ConsoleLine[];
-}
-
 /** The latest evaluation of each entry, by its text. */
-export function evaluationsIn(transcript: readonly ConsoleLine[]): ReadonlyMap<string, Evaluation> {
-  const evaluations = new Map<string, Evaluation>();
-  let lines: ConsoleLine[] = [];
-  for (const line of transcript) {
-    if (line.kind === "entry") {
-      lines = [];
-      evaluations.set(line.text, { entry: line, lines });
-    } else lines.push(line);
-  }
-  return evaluations;
+export function evaluationsIn(groups: readonly EntryGroup[]): ReadonlyMap<string | undefined, EntryGroup> {
+  return new Map(groups.map((group) => [group.entry?.text, group]));
 }
 
 /** The entries that run a cell. As in Livebook, the cells that lead to it run first if they have not yet. */
 export function entriesThrough(
   cell: Cell,
   cells: readonly Cell[],
-  evaluations: ReadonlyMap<string, Evaluation>,
+  evaluations: ReadonlyMap<string | undefined, EntryGroup>,
 ): readonly string[] {
   const entries = [entryOf(cell)];
   // A long transcript has lost its first entries, so a later cell that has run also vouches for those that lead to it.

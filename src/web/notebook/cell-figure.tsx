@@ -65,7 +65,16 @@ function assignsOf(processes: readonly FigureProcess[]): SupervisionAssigns {
     path[depth + 1] = id;
     const kind = isSupervisor ? "supervisor" : "worker";
     const state = pid.startsWith("#PID") ? "running" : "stopped";
-    return { ...PLAIN_ROW, id, parent, depth: depth + 1, kind, label, state, summary: pid };
+    return {
+      ...PLAIN_ROW,
+      id,
+      parent,
+      depth: depth + 1,
+      kind,
+      label,
+      state,
+      summary: isSupervisor ? undefined : pid,
+    };
   });
   return {
     order: rows.map(({ id }) => id),

@@ -2,11 +2,12 @@
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the blocks of one text have no other identity
 import { memo, type ReactNode, useMemo } from "react";
-import type { ConsoleLine } from "../../host/assigns/console.ts";
 import { ElixirCode } from "../../teaching/course/ui/elixir-code.tsx";
 import { ProseView, Words } from "../../teaching/course/ui/prose-view.tsx";
+import { useMessageCounts } from "../messages/use-exchanges.ts";
+import type { EntryGroup } from "../playground/entry-groups.ts";
 import { Button } from "../widgets/button.tsx";
-import { type Evaluation, entriesThrough, entryOf, evaluationsIn } from "./cell-entries.ts";
+import { entriesThrough, entryOf, evaluationsIn } from "./cell-entries.ts";
 import { CellFigure } from "./cell-figure.tsx";
 import { notebookProse, notebookTitle } from "./notebook-prose.ts";
 import { type Cell, type NotebookBlock, readNotebook } from "./read-notebook.ts";
@@ -15,14 +16,18 @@ import "./notebook.css";
 interface NotebookProps {
   readonly fileName: string;
   readonly text: string;
-  /** The console's transcript. */
-  readonly lines: readonly ConsoleLine[];
+  /** The console's entries, also those after the moment shown. */
+  readonly groups: readonly EntryGroup[];
+  /** The entry whose messages the Playground draws. */
+  readonly selected: EntryGroup | undefined;
+  readonly select: (group: EntryGroup) => void;
   readonly runEntries: (texts: readonly string[]) => Promise<unknown>;
 }
 
-export function Notebook({ fileName, text, lines, runEntries }: NotebookProps): ReactNode {
+export function Notebook({ fileName, text, groups, selected, select, runEntries }: NotebookProps): ReactNode {
   const blocks = useMemo(() => readNotebook(fileName, text), [fileName, text]);
-  const evaluations = useMemo(() => evaluationsIn(lines), [lines]);
+  const evaluations = useMemo(() => evaluationsIn(groups), [groups]);
+  const counts = useMessageCounts();
   if (!blocks.ok)
     return (
       <p className="notebook" role="alert">
@@ -38,6 +43,7 @@ export function Notebook({ fileName, text, lines, runEntries }: NotebookProps): 
           <CellView
             key={index}
             cell={block}
+            {...{ counts, selected, select }}
             evaluation={evaluations.get(entryOf(block))}
             onRun={() => void runEntries(entriesThrough(block, cells, evaluations))}
           />
@@ -105,20 +111,26 @@ function Listing({ language, code }: { readonly language: string; readonly code:
   );
 }
 
-interface CellProps {
+interface CellProps extends Pick<NotebookProps, "selected" | "select"> {
+  readonly counts: ReturnType<typeof useMessageCounts>;
   readonly cell: Cell;
-  readonly evaluation: Evaluation | undefined;
+  readonly evaluation: EntryGroup | undefined;
   readonly onRun: () => void;
 }
 
 const STATUS_WORDS = { queued: "Queued", running: "Running", lost: "No result", done: "" } as const;
 
-function CellView({ cell, evaluation, onRun }: CellProps): ReactNode {
-  const status = evaluation?.entry.status;
+function CellView({ cell, evaluation, counts, selected, select, onRun }: CellProps): ReactNode {
+  const status = evaluation?.isLater ? undefined : evaluation?.entry?.status;
   return (
-    <article className="notebook-cell" aria-label={`Cell ${cell.number}`} data-status={status}>
+    <article className="notebook-cell" aria-label={`Cell ${cell.number}`} data-later={evaluation?.isLater}>
       <div className="notebook-run">
         <small>{status && STATUS_WORDS[status]}</small>
+        {evaluation && counts[evaluation.id] && (
+          <Button pressed={evaluation === selected} onPress={() => select(evaluation)}>
+            {counts[evaluation.id]}
+          </Button>
+        )}
         <Button onPress={onRun}>Run cell {cell.number}</Button>
       </div>
       <pre translate="no">
@@ -128,7 +140,7 @@ function CellView({ cell, evaluation, onRun }: CellProps): ReactNode {
         <div className="notebook-answer" translate="no">
           {evaluation.lines.map((line) =>
             line.figure ? (
-              <CellFigure key={line.id} figure={line.figure} entry={evaluation.entry.id} />
+              <CellFigure key={line.id} figure={line.figure} entry={evaluation.id} />
             ) : (
               <pre key={line.id} data-kind={line.kind}>
                 {line.text.replace(/^\n+/, "").trimEnd()}

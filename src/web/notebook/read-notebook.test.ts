@@ -58,7 +58,7 @@ describe("a notebook's cells", () => {
     const cells = cellsOf(...BRANCHED);
     const entries = (...numbers: number[]): string[] => numbers.map((number) => entryOf(cells[number - 1]));
     const ran = (...numbers: number[]) =>
-      evaluationsIn(entries(...numbers).map((text) => ({ kind: "entry", text })));
+      evaluationsIn(entries(...numbers).map((text) => ({ entry: { text } })));
     expect(entriesThrough(cells[3], cells, ran())).toEqual(entries(1, 3, 4));
     expect(entriesThrough(cells[4], cells, ran(1))).toEqual(entries(2, 5));
     expect(entriesThrough(cells[1], cells, ran(5))).toEqual(entries(2));

@@ -3,6 +3,7 @@
 import { expect, it } from "vitest";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { sessionCodeOf } from "../editor/session-code.ts";
+import { groupByEntry } from "../playground/entry-groups.ts";
 import { entriesOfNotebook, evaluationsIn } from "./cell-entries.ts";
 
 /** A part is a cell's code, unless it is a section's heading. Returns the texts and figures under each cell. */
@@ -12,7 +13,7 @@ async function run(...parts: string[]): Promise<unknown[][]> {
   );
   const { enter, view } = await openIexSession("");
   enter(...entries);
-  const evaluations = evaluationsIn(view().lines);
+  const evaluations = evaluationsIn(groupByEntry(view().lines, []));
   return entries.map((entry) => evaluations.get(entry)?.lines.map(({ figure, text }) => figure ?? text));
 }
 

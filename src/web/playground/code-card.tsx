@@ -4,7 +4,6 @@ import { type ReactNode, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { pluralize } from "../../engine/base/index.ts";
-import type { ConsoleLine } from "../../host/assigns/console.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { evaluateAtEnd } from "../console/give-input.ts";
 import { CodeView, type Place } from "../editor/code-view.tsx";
@@ -29,15 +28,15 @@ const Notebook = lazyComponent(async () => (await import("../notebook/notebook.t
 });
 
 const LANGUAGE = [ELIXIR_LANGUAGE, FILE_LINE_NUMBERS];
-const NO_LINES: readonly ConsoleLine[] = [];
 
 interface CodeCardProps {
   readonly runs: Runs;
-  readonly lines: readonly ConsoleLine[] | undefined;
+  readonly groups: readonly EntryGroup[];
+  readonly select: (group: EntryGroup) => void;
   readonly selected: EntryGroup | undefined;
 }
 
-export function CodeCard({ runs, lines = NO_LINES, selected }: CodeCardProps): ReactNode {
+export function CodeCard({ runs, groups, selected, select }: CodeCardProps): ReactNode {
   const session = useSession();
   const { open: fileName, lastRun } = useStore(playgroundStore);
   const text = useStore(draftStore, ({ files }) => files[fileName] ?? "");
@@ -57,7 +56,7 @@ export function CodeCard({ runs, lines = NO_LINES, selected }: CodeCardProps): R
       <Toolbar draft={draft} status={runs.isStarting ? "Compiling…" : status} />
       {isNotebook ? (
         <div className="playground-notebook">
-          <Notebook key={fileName} {...{ fileName, text, lines, runEntries }} />
+          <Notebook key={fileName} {...{ fileName, text, groups, selected, select, runEntries }} />
         </div>
       ) : (
         <Source key={fileName} {...{ draft, error, selected }} isRunning={runs.isLive && !isEdited} />

@@ -61,7 +61,7 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
       <div className="playground-work">
         {offer !== null && <Review key={offer.reference} offer={offer} />}
         {offer === null && isLinkOpening && <div className="playground-card playground-code" />}
-        {!isLinkOpening && <CodeCard runs={runs} lines={assigns?.lines} selected={selected} />}
+        {!isLinkOpening && <CodeCard {...{ runs, groups, selected, select }} />}
         {assigns === undefined ? (
           <WaitingEntries
             entries={offer?.entries ?? (isLinkOpening || lastRun.code !== "" ? [] : lastRun.entries)}
