@@ -50,7 +50,7 @@ export const IO_MODULES: readonly NativeModule[] = [
   {
     name: "elixir",
     functions: {
-      "write/2": writeOutput,
+      "write/2": (device, text) => writeOutput(device, text),
       "chardata_or_nil/1": (data) => {
         const bytes = flattenBytes(data, character);
         return bytes === undefined ? null : binary(bytes);
