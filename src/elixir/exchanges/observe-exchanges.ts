@@ -43,7 +43,9 @@ export function observeExchanges(timeline: Timeline): Exchanges {
       if (!timeline.isPast) return [];
       const ids = new Set(shown.map(({ id }) => id));
       const lines = transcripts.get(timeline.branch)?.get(node.index) ?? [];
-      return lines.filter(({ id, atUs }) => atUs >= world.nowUs && !ids.has(id));
+      // An entry that is still queued comes again at its turn, so that its answer follows it.
+      const queued = new Set(shown.flatMap(({ id, status }) => (status === "queued" ? id : [])));
+      return lines.filter(({ id, atUs }) => queued.has(id) || (atUs >= world.nowUs && !ids.has(id)));
     },
     beforeJump() {
       if (timeline.isPast) return;

@@ -16,8 +16,10 @@ export function groupByEntry(
   laterLines: readonly ConsoleLine[],
 ): readonly EntryGroup[] {
   const groups: EntryGroup[] = [];
-  for (const [index, line] of [...lines, ...laterLines].entries()) {
-    const group = { id: line.id, lines: [], isLater: index >= lines.length };
+  // A queued entry is in both lists.
+  const laterIds = new Set(laterLines.map(({ id }) => id));
+  for (const line of [...lines.filter(({ id }) => !laterIds.has(id)), ...laterLines]) {
+    const group = { id: line.id, lines: [], isLater: laterIds.has(line.id) };
     if (line.kind === "entry") groups.push({ ...group, entry: line });
     else if (groups.length === 0) groups.push({ ...group, lines: [line] });
     else groups.at(-1)?.lines.push(line);
