@@ -10,6 +10,11 @@ import type { Session } from "../state/session.ts";
 /** The id of the last run that was checked. */
 let checkedRun: string | undefined;
 
+/** Run may end before React has seen its run, which must then not be taken for a link's and sent back. */
+export function markOpenRunAsOwn(): void {
+  checkedRun = runStore.getState().opened?.id;
+}
+
 /** The console lists only what has been simulated, so the run goes to its last answer and returns. */
 async function visitLastAnswer({ client, console: worker }: Session): Promise<void> {
   const { run, console: shown } = runStore.getState().assigns;

@@ -24,6 +24,7 @@ import {
   rememberEntries,
   startsByItself,
 } from "./playground-store.ts";
+import { markOpenRunAsOwn } from "./use-later-entries.ts";
 
 interface Attempt {
   readonly draft?: UserCode;
@@ -40,6 +41,7 @@ export async function attempt(session: Session, runner: Runner): Promise<void> {
   if (draft === undefined) return;
   attemptStore.setState({ draft, isStarting: true }, true);
   const { error } = await runner(session, draft);
+  if (error === undefined) markOpenRunAsOwn();
   if (attemptStore.getState().draft === draft) attemptStore.setState({ draft, error }, true);
 }
 
