@@ -86,6 +86,7 @@ test("the leader's crash is told in slow motion, and the speed returns", { tag: 
   const story = page.getByRole("list", { name: "What happened" });
   await expect(story).toContainText("2 agents restarted");
   await expect(story).toContainText(/was elected leader after \d+\sms/);
+  await expect(story.getByRole("button", { name: "Consensus" })).toBeVisible();
   await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
   expect(page.url()).toContain("speed=0.5");
 

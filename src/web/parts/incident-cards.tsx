@@ -34,7 +34,9 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
   const canReplay = onReplay && cause.kind === "action" && !isInLesson && !locks.includes("time");
   const actions = [
     canReplay ? <CardButton key="replay" label="Replay" onPress={() => onReplay(atUs)} /> : undefined,
-    undefined,
+    findResponse(incident, "election") && !locks.includes("lens") ? (
+      <CardButton key="election" label="Consensus" onPress={() => setPage(uiStore, "decision-log")} />
+    ) : undefined,
     <>
       {restart?.pid && !locks.includes("lens") && <RestartLinks {...restart} />}
       {why !== null && <CardButton label="Why?" onPress={() => select(uiStore, why)} />}
