@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { formatRoundedDuration } from "../../analysis/figures/numbers.ts";
 import { formatCount, formatDuration, formatNumber, formatSpeed, formatTime, unbroken } from "./format.ts";
 
 const plain = (text: string) => text.replaceAll("\u00a0", " ");
@@ -57,4 +58,9 @@ test("a sentence does not break inside a quantity or a sum", () => {
   const shown = (text: string) => unbroken(text).replaceAll("\u00a0", "_");
   expect(shown("after 5 s, 12.3 ms before 4 of 7")).toBe("after 5_s, 12.3_ms before 4 of 7");
   expect(shown("5 servers: 7 − 4 = 3, and 4 × 1 s.")).toBe("5 servers: 7_−_4_=_3, and 4_×_1_s.");
+});
+
+test("a rounded duration is never zero, and changes its unit before it would read 1000", () => {
+  const texts = [3, 2_440, 203_400, 999_499, 999_500].map(formatRoundedDuration);
+  expect(texts).toEqual(["0.1 ms", "2.4 ms", "203 ms", "999 ms", "1.0 s"]);
 });
