@@ -15,8 +15,8 @@ const EVENTS_MAX = 50;
  * @limit Elixir
  */
 const MEASUREMENTS_MAX = 16;
-/** The clocks of `:telemetry.span/3` measure nothing. */
-const CLOCK = /^(monotonic|system)_time$/;
+/** The readings of a clock, such as those of `:telemetry.span/3`, measure nothing. */
+const CLOCK = /^((monotonic|system|os)_time|timestamp)$/;
 
 /** The values of the newest second that had any. */
 export type MeasurementTotals = {

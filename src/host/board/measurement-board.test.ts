@@ -9,7 +9,7 @@ const ALL = Number.POSITIVE_INFINITY;
 const { driver } = await openIexSession(
   `Process.sleep(100)
   :telemetry.span([:store], %{}, fn -> {Process.sleep(20), %{}} end)
-  :telemetry.execute([:job], %{wait_us: 1500, bytes: 2000, duration: 7, latency: 21_000_123, bytes_per_second: 5, label: "x"})
+  :telemetry.execute([:job], %{wait_us: 1500, bytes: 2000, duration: 7, latency: 21_000_123, bytes_per_second: 5, label: "x", timestamp: System.os_time()})
   for n <- [1, 2, 3], do: :telemetry.execute([:cart], %{items: n})
   :rpc.call(hd(Node.list()), :telemetry, :execute, [[:cart], %{items: 10}])
   Process.sleep(2000)
