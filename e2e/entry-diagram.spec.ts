@@ -32,6 +32,8 @@ test("an entry's diagram folds, exports, and rewinds without losing later entrie
   expect(await axeFindings(page, ".playground")).toEqual([]);
 
   await page.reload();
+  await page.getByRole("button", { name: "Back to now" }).click();
+  await expect(page.locator(".playground-entry[data-later=true]")).toHaveCount(0);
   await later.click();
   await diagram.getByRole("button", { name: /reply 10/ }).click();
   await expect(tree).toContainText("state: 10");

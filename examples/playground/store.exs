@@ -1,4 +1,4 @@
-# Kill Store.Cart. Then try :one_for_one and :one_for_all.
+# Select Store.Cart and kill it. Then try :one_for_one.
 defmodule Store do
   def start_link do
     Supervisor.start_link(

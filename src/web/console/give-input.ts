@@ -20,6 +20,12 @@ export async function evaluateAtEnd(
   node: string,
   texts: readonly string[],
 ): Promise<boolean> {
+  await returnToEnd(session);
+  return giveEntries(session, node, texts);
+}
+
+/** Does nothing unless the run was rewound to before a line of the console. */
+export async function returnToEnd(session: Session): Promise<void> {
   const { console: shown, timeline } = runStore.getState().assigns;
   if (shown?.laterLines?.length && timeline !== undefined) {
     // The page reports a worker that fails meanwhile.
@@ -27,7 +33,6 @@ export async function evaluateAtEnd(
       void (await session.client.transport(command));
     await arriveAt(runStore, timeline.frontierUs, transport).catch(() => undefined);
   }
-  return giveEntries(session, node, texts);
 }
 
 async function giveEntries(session: Session, node: string, texts: readonly string[]): Promise<boolean> {

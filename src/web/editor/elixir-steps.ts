@@ -29,7 +29,7 @@ export function elixirSteps(
   return [
     {
       title: "Diagnose",
-      description: "Find unsupervised processes, bottlenecks and leaks",
+      description: "Find unsupervised processes, bottlenecks and leaks in a fresh run",
       run: () => start(diagnoseDraft),
     },
     {

@@ -6,7 +6,7 @@ import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
 import type { ConsoleAssigns } from "../../host/assigns/console.ts";
 import { handleConsoleKey } from "../console/console-keys.ts";
 import { consoleStore } from "../console/console-store.ts";
-import { evaluateAtEnd } from "../console/give-input.ts";
+import { evaluateAtEnd, returnToEnd } from "../console/give-input.ts";
 import { LineReview, visible } from "../console/line-review.tsx";
 import { NodePicker } from "../console/node-picker.tsx";
 import { Prompt } from "../console/prompt.tsx";
@@ -55,7 +55,11 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
         <Entries {...props} />
       </Transcript>
       {/* An entry that the run was rewound into has its answer already. */}
-      {assigns.laterLines?.length ? null : <Status assigns={assigns} elixirNote="" field={field} />}
+      {assigns.laterLines?.length ? (
+        <Rewound field={field} />
+      ) : (
+        <Status assigns={assigns} elixirNote="" field={field} />
+      )}
       <Suggestions {...{ assigns, field, run }} />
       <Prompt
         field={field}
@@ -70,6 +74,20 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
         {spoken}
       </p>
     </aside>
+  );
+}
+
+function Rewound({ field }: Pick<SuggestionsProps, "field">): ReactNode {
+  const session = useSession();
+  const goBack = (): void => {
+    field.current?.closest("aside")?.focus();
+    void returnToEnd(session);
+  };
+  return (
+    <div className="console-bar console-status">
+      <p role="status">The run is rewound.</p>
+      <Button onPress={goBack}>Back to now</Button>
+    </div>
   );
 }
 
