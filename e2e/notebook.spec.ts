@@ -52,6 +52,7 @@ test("a dropped notebook shows text as text, and runs one cell or all with their
   await expect(answer(4)).toContainText("reply 3");
 
   const prompt = page.getByRole("textbox", { name: /^Elixir entry/ });
+  await expect(prompt).toBeInViewport({ ratio: 1 });
   await prompt.fill("iex(1)> id = jar.id\n:jar\niex(2)> {id,\n...(2)> 1}\n{:old, 0}\niex(3)>");
   await prompt.press("Enter");
   await expect(page.locator(".console [data-kind=result]").last()).toHaveText("{:jar, 1}");
