@@ -218,9 +218,7 @@ test("of a large tree, the chosen process is drawn with its ancestors, and the r
   const clock = { playing: false, drawTimeUs: () => 0, onChoose: () => undefined };
   const forecast = Object.fromEntries(lanes.slice(70).map(({ id }) => [id, "would restart"]));
   const picture = <RestartPicture {...{ lanes, forecast, ...clock }} restart={null} chosen="w69" />;
-  expect(shown({ picture })).toMatch(
-    /Select root.*Select w69.*Not drawn: 88 more processes, 19 affected/,
-  );
+  expect(shown({ picture })).toMatch(/Select root.*Select w69.*Not drawn: 88 more processes, 19 affected/);
 });
 
 test.each([

@@ -55,7 +55,7 @@ export function notebookProse(markdown: string): readonly Prose[] {
   const text = markdown.replace(/\bdata:image\/[^\s)"]*/g, "");
   if (text.split("\n\n").some(isTooCostly)) return [{ kind: "listing", text }];
   return blockTokensOf(withoutHtml(text), 1).flatMap((located) => {
-    walkTokens([located.token], restrictLink);
+    void walkTokens([located.token], restrictLink);
     return proseOf(located, () => undefined) ?? [];
   });
 }
