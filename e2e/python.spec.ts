@@ -53,7 +53,19 @@ test("a file that does not load shows its line, and the clock stops one that tak
     /arrays.py:2: .*Only Python's standard library/,
   );
   await expect(page.locator(".editor-error-line")).toContainText("import numpy");
+  // The start has a limit of its own, which a hurried clock would reach on a slow machine.
+  await page.evaluate(() => {
+    window.MessageChannel = class extends MessageChannel {
+      constructor() {
+        super();
+        this.port1.addEventListener("message", ({ data }) => {
+          if (data?.kind === "booted") document.body.setAttribute("data-booted", "");
+        });
+      }
+    };
+  });
   await runFile(page, "stuck.py", "import itertools\nsum(itertools.repeat(0))");
+  await expect(page.locator("body[data-booted]")).toBeAttached();
   await expect(async () => {
     await page.clock.runFor(1_000);
     await expect(editor(page).getByRole("alert")).toContainText("stopped after 15 s", { timeout: 500 });
