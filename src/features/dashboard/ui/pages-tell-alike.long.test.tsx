@@ -31,10 +31,14 @@ async function openLanding(atUs: number, set = {}) {
       for (const fact of facts)
         expect(shown.match(new RegExp(fact, "g")) ?? [], `${page}: ${shown}`).toHaveLength(1);
     }
-    // Events lists earlier incidents too, so only its newest is compared.
+    // Events gives the cards' titles without their details.
+    await open("overview");
+    const titles = [...document.querySelectorAll('.story-cards > :not([data-tone="prompt"]) strong')];
+    const story = titles.map(({ textContent }) => textContent.replaceAll("\u00a0", " ")).join(" ");
+    expect(story).not.toBe("");
     await open("events");
-    for (const fact of facts)
-      expect(textOf('.digest > li:is([data-kind="Incident"], [data-kind="Action"])')).toMatch(fact);
+    const rows = [...document.querySelectorAll(".digest > li > button > span")];
+    expect(rows.map(({ textContent }) => textContent.replaceAll("\u00a0", " "))).toContain(story);
   };
   return { ...live, open, expectOnEveryPage };
 }
@@ -60,6 +64,7 @@ test("every page states a forced value, a surge and a crash, each once", async (
   const facts = [/Traffic rose to 1.000 requests a second/, /Not fixed yet/];
   for (const fact of facts) expect(textOf(".story-cards")).toMatch(fact);
   await expectOnEveryPage(...facts);
+  await open("serving");
   expect(textOf(".picture svg")).toMatch(/\d{3} failed.*failed requests/);
   const alerts = (withRoutine: boolean) =>
     createDomainRows()(run(), "operator", withRoutine).filter(({ text }) =>
