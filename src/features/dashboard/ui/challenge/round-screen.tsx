@@ -5,6 +5,7 @@ import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
 import { copyResultLink } from "../../../../web/menus/copy-link.ts";
 import type { PageProps } from "../../../../web/page.ts";
+import { ChallengeStatus } from "../../../../web/parts/challenge-status.tsx";
 import { Card, Page } from "../../../../web/parts/page.tsx";
 import { PageIntro, type StoryCard, StoryCards } from "../../../../web/parts/story-cards.tsx";
 import { TradeOffSlider } from "../../../../web/parts/trade-off-slider.tsx";
@@ -103,9 +104,7 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
               isDisabled={isOver || seconds.length === 0}
               onChange={(to) => moveSlider(session, rules, to)}
             />
-            <p className="challenge-status" role="status" data-tone={status.tone}>
-              <strong>{status.title}</strong> <span>{status.detail}</span>
-            </p>
+            <ChallengeStatus {...status} />
           </Card>
         </div>
       </div>

@@ -1,18 +1,13 @@
 /** What the screen of "Tune it yourself" says about a round. */
 
 import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
+import type { Status } from "../../../../web/parts/challenge-status.tsx";
 import type { StoryCard } from "../../../../web/parts/story-cards.tsx";
 import { ROUND, type Rules } from "../../view/challenge/rules.ts";
 import type { Score } from "../../view/challenge/score.ts";
 
 /** A run that is still being computed has no score. */
 export type Scores = Readonly<Record<"you" | "agents" | "untuned", Score | undefined>>;
-
-export interface Status {
-  readonly title: string;
-  readonly detail?: string;
-  readonly tone?: "good" | "problem";
-}
 
 export const BROKEN_ROUND: Status = {
   title: "This round has no result.",
