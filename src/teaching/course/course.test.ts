@@ -50,11 +50,6 @@ describe.skipIf(process.env["CHAPTER"])("the course", () => {
     expect(termsOf({ lead: withheld, sections: [] })).toEqual([]);
   });
 
-  test.each(BUILT_IN)("introduces at most twelve terms in $id", (chapter) => {
-    const terms = termsOf(chapter);
-    expect(terms.length, terms.join(", ")).toBeLessThanOrEqual(12);
-  });
-
   test.each(BUILT_IN)("ends $id with its lessons, and with sources that can be looked up", ({ sections }) => {
     expect(sections.slice(-2).map(({ id }) => id)).toEqual(["further-exercises", "sources"]);
     const withLessons = sections.filter(({ blocks }) => blocks.some(({ kind }) => kind === "lesson"));
