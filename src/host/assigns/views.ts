@@ -21,6 +21,7 @@ import type { DensityAssigns } from "./density.ts";
 import type { DiagnosisAssigns } from "./diagnosis.ts";
 import type { DistributionAssigns } from "./distribution.ts";
 import type { EventsAssigns } from "./events.ts";
+import type { FactsAssigns } from "./facts.ts";
 import type { ClusterFacts, RequestFacts } from "./incident.ts";
 import type { InspectorAssigns } from "./inspector.ts";
 import type { LabAssigns } from "./lab.ts";
@@ -318,6 +319,7 @@ export interface AssignsByView {
   readonly variables: VariablesAssigns;
   readonly telemetry: TelemetryAssigns;
   readonly output: { readonly text: string };
+  readonly facts: FactsAssigns;
   readonly events: EventsAssigns;
   readonly spacetime: SpacetimeAssigns;
   readonly lab: LabAssigns;

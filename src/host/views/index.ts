@@ -23,6 +23,7 @@ const HOST_VIEWS: ViewLoaders = {
   variables: async () => (await import("./variables-view.ts")).createVariablesView,
   telemetry: async () => (await import("./telemetry-view.ts")).createTelemetryView,
   output: async () => (await import("./output-view.ts")).createOutputView,
+  facts: async () => (await import("./facts-view.ts")).createFactsView,
   events: async () => (await import("./events-view.ts")).createEventsView,
   spacetime: async () => (await import("./spacetime-view.ts")).createSpacetimeView,
   lab: async () => (await import("../../teaching/labs/host/lab-view.ts")).createLabView,

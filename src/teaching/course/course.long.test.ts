@@ -16,6 +16,7 @@ test.each(CHOSEN)("chapter $id says what its runs show", { timeout: 480_000 }, a
     onFacts: process.env["CHAPTER_FACTS"]
       ? (...facts) => process.stdout.write(describeFacts(...facts))
       : undefined,
+    onAttempt: process.env["CHAPTER_FACTS"] ? (text) => process.stdout.write(`${text}\n`) : undefined,
     onEnd: (block, figure) => (stills[block.id] = drawStill(block, figure, COLUMN_PX)),
     isBuiltIn: true,
   });

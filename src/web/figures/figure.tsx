@@ -41,6 +41,8 @@ interface FigureProps {
   readonly ref?: Ref<FigureHandle> | undefined;
   /** Each time that it has played or been moved to its end, or has played to an invariant violation. */
   readonly onEnd?: (() => void) | undefined;
+  /** Further controls, between the picture and the bar. */
+  readonly controls?: ((player: Player) => ReactNode) | undefined;
 }
 
 const pool = createPool(() => connect({ startWorker: startFigureWorker, afterPaint }));
@@ -132,6 +134,7 @@ function Contents(
         )}
         {problem === undefined ? null : <FigureProblem player={player} text={problem} />}
       </div>
+      {props.controls?.(player)}
       <FigureBar {...{ player, state, topic }} range={[state.spec.startUs, state.spec.endUs]}>
         <UseFigureButton source={handle} isDisabled={topic === null} />
       </FigureBar>

@@ -1,5 +1,6 @@
 /** What a menu, an export or a chapter can do with a figure. */
 
+import type { AssignsByView } from "../../host/assigns/views.ts";
 import type { Stepping, StoryStep, TopicOutcome } from "../picture/contract.ts";
 import type { FigureSpec } from "./spec.ts";
 
@@ -48,5 +49,7 @@ export interface FrameRenderer {
   frameAt(us: number): Promise<FigureMoment & { readonly picture: HTMLElement }>;
   /** Presses the primary button at the moment of the last frame. False if it cannot be pressed. */
   press(): Promise<boolean>;
+  /** What the run knows at the moment of the last frame, beyond its picture. */
+  facts(): Promise<Pick<AssignsByView, "facts" | "run">>;
   close(): void;
 }

@@ -25,6 +25,12 @@ import type { Holder, Need, Pool } from "./pool.ts";
 import type { FigureSpec } from "./spec.ts";
 
 export interface PlayerState {
+  /** The figure as it opens, and as Reset restores it. */
+  readonly opening: FigureSpec;
+  /** The latest time that has been shown since then. */
+  readonly furthestUs: number;
+  /** Whether the reader has acted on the run since then. */
+  readonly isAltered: boolean;
   /** With the reader's actions, and the present range. */
   readonly spec: FigureSpec;
   readonly frame?: { readonly run: RunAssigns; readonly assigns: TopicInput<PageId>["assigns"] };
@@ -47,7 +53,6 @@ interface PlayerOptions {
 
 export class Player implements Holder {
   readonly store: StoreApi<PlayerState>;
-  readonly opening: FigureSpec;
   readonly #pool: Pool;
   readonly #options: PlayerOptions;
   readonly #clock = createDrawClock(() => performance.now());
@@ -71,15 +76,21 @@ export class Player implements Holder {
   #isClosed = false;
 
   constructor(opening: FigureSpec, pool: Pool, options: PlayerOptions = {}) {
-    this.opening = opening;
     this.#pool = pool;
     this.#options = options;
     this.store = createStore<PlayerState>(() => ({
+      opening,
+      furthestUs: 0,
+      isAltered: false,
       spec: opening,
       selection: null,
       isPlaying: false,
       endings: 0,
     }));
+  }
+
+  get opening(): FigureSpec {
+    return this.store.getState().opening;
   }
 
   /** Null until the run has loaded, and if it has nothing for the page. */
@@ -179,9 +190,28 @@ export class Player implements Holder {
   }
 
   reset(): Promise<void> {
+    return this.#restart(() => this.opening, false);
+  }
+
+  /** Plays another run of the same page from its start. Reset then returns to that run. */
+  playInstead(opening: FigureSpec): Promise<void> {
+    return this.#restart(() => opening, true);
+  }
+
+  #restart(openingOf: () => FigureSpec, isPlaying: boolean): Promise<void> {
     [this.#isUsed, this.#isPressed, this.#presses] = [true, false, []];
-    this.store.setState({ isPlaying: false, selection: null });
-    return this.#enqueue(() => this.#open(this.opening, this.opening.startUs));
+    this.store.setState({ isPlaying, selection: null });
+    return this.#enqueue(async () => {
+      const opening = openingOf();
+      this.store.setState({ opening, furthestUs: 0, isAltered: false });
+      try {
+        await this.#open(opening, opening.startUs);
+      } catch (error) {
+        // "Try again" must open this run, and not the one that it replaces.
+        this.store.setState({ spec: opening });
+        throw error;
+      }
+    });
   }
 
   async showEnd(): Promise<void> {
@@ -334,13 +364,14 @@ export class Player implements Holder {
     const { run, timeline, [this.opening.page]: assigns } = state.assigns;
     if (run === undefined || timeline === undefined || assigns === undefined || run.seekPercent !== null)
       return;
-    const { spec } = { ...this.store.getState(), ...change };
+    const { spec, furthestUs } = { ...this.store.getState(), ...change };
     const { inputs } = timeline;
     this.#clock.observe(run);
     this.#reachedUs = Math.max(this.#reachedUs, run.nowUs);
     this.store.setState({
       ...change,
       frame: { run, assigns },
+      furthestUs: Math.max(furthestUs, run.nowUs),
       spec: inputs === spec.inputs ? spec : { ...spec, inputs },
     });
     if (!run.playing && run.nowUs > (this.#playsFromUs ?? Number.POSITIVE_INFINITY)) this.#end();
@@ -356,6 +387,7 @@ export class Player implements Holder {
     [this.#isUsed, this.#isPressed] = [true, true];
     return this.#enqueue(async () => {
       const connection = await this.#connect();
+      this.store.setState({ isAltered: true });
       const isRewound = await this.#hold();
       const { spec, frame } = this.store.getState();
       const before = { opening: this.opening, spec, run: frame?.run as RunAssigns, isRewound };

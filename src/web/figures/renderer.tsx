@@ -1,10 +1,12 @@
-/** Draws a picture off screen, at any time of a private run, for exports. */
+/** Draws a picture off screen, at any time of a private run, for exports and goals. */
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
+import { ensure } from "../../engine/base/index.ts";
 import { startFigureWorker } from "../../host/start-figure-worker.ts";
 import { IsOffScreen } from "../picture/motion.ts";
 import { PictureWidth } from "../picture/picture.tsx";
-import { connect } from "./connection.ts";
+import { untilState } from "../state/arrival.ts";
+import { accepted, type Connection, connect } from "./connection.ts";
 import type { FrameRenderer } from "./handle.ts";
 import { Player } from "./player.ts";
 import { createPool } from "./pool.ts";
@@ -12,12 +14,15 @@ import type { FigureSpec } from "./spec.ts";
 
 /** It has a worker of its own, which does not wait for paints, so that it also works in a hidden tab. */
 export function openRenderer(spec: FigureSpec, widthPx: number): FrameRenderer {
-  const pool = createPool(() =>
-    connect({ startWorker: startFigureWorker, afterPaint: (callback) => callback() }),
-  );
+  let connection: Connection | undefined;
+  const pool = createPool(() => {
+    connection = connect({ startWorker: startFigureWorker, afterPaint: (callback) => callback() });
+    return connection;
+  });
   const player = new Player(spec, pool);
   const element = document.createElement("div");
   element.inert = true;
+  element.translate = false;
   element.style.cssText = `position:fixed;top:0;left:${-2 * widthPx}px;width:${widthPx}px`;
   document.body.append(element);
   let failure: string | undefined;
@@ -48,6 +53,13 @@ export function openRenderer(spec: FigureSpec, widthPx: number): FrameRenderer {
       const isPressed = await player.press(false);
       check();
       return isPressed;
+    },
+    async facts() {
+      const { client, store } = ensure(connection, "a frame is drawn before its facts are read");
+      const { run } = ensure(player.store.getState().frame, "a connected player has a frame");
+      accepted(await client.mount({ view: "facts", params: {} }));
+      await untilState(store, ({ assigns }) => assigns.facts?.nowUs === run.nowUs);
+      return { run, facts: ensure(store.getState().assigns.facts, "the facts have arrived") };
     },
     close() {
       failure = "The export was cancelled.";

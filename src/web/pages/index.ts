@@ -8,7 +8,7 @@ import type { ViewName } from "../../host/assigns/views.ts";
 import { CLUSTER_EXAMPLE, isExampleProject } from "../../host/user-code.ts";
 
 /** The views that can be opened as a page; `run`, `timeline` and `inspector` are always mounted. */
-export type PageId = Exclude<ViewName, "run" | "timeline" | "inspector" | "output">;
+export type PageId = Exclude<ViewName, "run" | "timeline" | "inspector" | "output" | "facts">;
 
 /** They apply to every scenario. */
 const GENERIC_PAGES: readonly PageEntry[] = [

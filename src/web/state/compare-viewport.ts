@@ -40,7 +40,7 @@ interface Memory {
 
 /** The view of B to request. */
 interface Wanted extends LookRequest {
-  readonly view: Exclude<LookRequest["view"], "run" | "timeline" | "inspector" | "output">;
+  readonly view: Exclude<LookRequest["view"], "run" | "timeline" | "inspector" | "output" | "facts">;
   readonly b: CompareState["b"];
 }
 

@@ -33,6 +33,7 @@ export async function checkChapters(
     const { file } = chapter;
     const ofRuns = await verifyChapter(chapter, {
       onFacts: showsFacts ? (...facts) => print(describeFacts(...facts)) : undefined,
+      onAttempt: showsFacts ? print : undefined,
     });
     const mistakes = [...unknownNames(chapter, all), ...ofRuns];
     for (const part of missingParts(chapter)) print(`${file}:1: note: the built-in chapters have ${part}`);
@@ -40,7 +41,10 @@ export async function checkChapters(
       print(`${file}:${line}: note: “${word}” has not been explained yet`);
     for (const mistake of mistakes) print(mistake);
     const checked = `${pluralize(figuresOf(chapter).length, "figure")}, ${pluralize(claimsOf(chapter).length, "claim")}`;
-    print(`checked ${file}: “${chapter.title}”, ${checked}`);
+    const goals = figuresOf(chapter).filter(({ goal }) => goal !== undefined).length;
+    print(
+      `checked ${file}: “${chapter.title}”, ${checked}${goals > 0 ? `, ${pluralize(goals, "goal")}` : ""}`,
+    );
     count += mistakes.length;
   }
   return count;

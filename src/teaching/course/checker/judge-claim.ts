@@ -1,21 +1,7 @@
 /** Whether what a figure says and shows bears out a claim. */
 
 import { type Check, NUMBER, numbersIn, plain, type Stated, toNumber } from "../model/check.ts";
-
-/** What a figure says and shows at one moment. */
-export interface Facts {
-  readonly scenario: string;
-  readonly outcome: string;
-  /** The picture's labels and its text alternative. */
-  readonly shows: readonly string[];
-  /** The narration so far. */
-  readonly story: readonly string[];
-  /** The last value of each line, by `CHART/LINE`. */
-  readonly charts: Readonly<Record<string, number>>;
-  /** The ids of the run's invariants, and of those that are violated. */
-  readonly invariants: readonly string[];
-  readonly violated: readonly string[];
-}
+import type { Facts } from "./facts.ts";
 
 /** How far off a number may be after "about". */
 const ABOUT_SHARE = 0.1;
@@ -51,37 +37,61 @@ function patternOf(text: string, scenario: string): RegExp {
   return new RegExp(source, "g");
 }
 
-/** Whether the facts bear out the check, and what they have in its place. */
-function compare({ kind, text }: Check, stated: readonly Stated[], facts: Facts): readonly [boolean, string] {
+interface Comparison {
+  /** Whether the facts bear out the check, without its `not`. */
+  readonly isTrue: boolean;
+  /** What the facts have, in words. */
+  readonly found: string;
+  /** The numbers that the check has read. */
+  readonly numbers: readonly number[];
+}
+
+export function compare({ kind, text }: Check, stated: readonly Stated[], facts: Facts): Comparison {
   const areStated = (values: readonly number[]): boolean =>
     values.every((value, i) => stated[i] !== undefined && fits(stated[i], value));
+  const ofNumber = (value: number, verb: string): Comparison => ({
+    isTrue: areStated([value]),
+    found: `${verb} ${value}`,
+    numbers: [value],
+  });
   if (kind === "invariants") {
     const holds = text === "hold" ? facts.violated.length === 0 : facts.violated.includes(text);
-    return [holds, `violated: ${facts.violated.join(", ") || "none"}`];
+    return { isTrue: holds, found: `violated: ${facts.violated.join(", ") || "none"}`, numbers: [] };
   }
-  if (kind === "chart") return [areStated([facts.charts[text] ?? Number.NaN]), `it is ${facts.charts[text]}`];
+  if (kind === "chart") return ofNumber(facts.charts[text] ?? Number.NaN, "it is");
   const texts = { outcome: [facts.outcome], shows: facts.shows, story: facts.story, count: facts.story }[
     kind
   ];
   const found = texts
     .map((one) => [...plain(one).matchAll(patternOf(text, facts.scenario))])
     .filter(({ length }) => length > 0);
-  if (kind === "count") return [areStated([found.length]), `there are ${found.length}`];
+  if (kind === "count") return ofNumber(found.length, "there are");
   const matches = found.flat();
   const seen = [...new Set(matches.map(([whole]) => `“${whole}”`))].slice(0, 5).join(", ");
-  return [
-    matches.some(([, ...numbers]) => areStated(numbers.map(toNumber))),
-    kind === "outcome" ? `it is “${facts.outcome}”` : `found ${seen || "nothing"}`,
-  ];
+  const readings = matches.map(([, ...numbers]) => numbers.map(toNumber));
+  return {
+    isTrue: readings.some(areStated),
+    found: kind === "outcome" ? `it is “${facts.outcome}”` : `found ${seen || "nothing"}`,
+    numbers: readings.find(areStated) ?? readings.at(-1) ?? [],
+  };
 }
 
-/** Undefined if the claim holds. A name that the run lacks never does, not even with `not`. */
-export function whyFalse(check: Check, words: string, facts: Facts): string | undefined {
-  const { kind, text, isNegated } = check;
+/** A check that cannot be made never holds, not even with `not`. */
+export function whyUncheckable({ kind, text, isNegated }: Check, facts: Facts): string | undefined {
+  if (facts.isStoryCut && (kind === "count" || (kind === "story" && isNegated)))
+    return "the run has too many events to count; use “shows:”";
   const names = kind === "chart" ? Object.keys(facts.charts) : ["hold", ...facts.invariants];
   if ((kind === "chart" || kind === "invariants") && !names.includes(text))
-    return `the run has no “${text}”; there are ${names.join(", ")}`;
-  const [isTrue, actual] = compare(check, numbersIn(words), facts);
+    return `the run has no “${text}”; there are ${names.join(", ") || "no charts"}`;
+  return undefined;
+}
+
+/** Undefined if the claim holds. */
+export function whyFalse(check: Check, words: string, facts: Facts): string | undefined {
+  const { kind, text, isNegated } = check;
+  const mistake = whyUncheckable(check, facts);
+  if (mistake !== undefined) return mistake;
+  const { isTrue, found } = compare(check, numbersIn(words), facts);
   if (isTrue !== isNegated) return undefined;
-  return `“${words}” is not what the run gives for “${isNegated ? "not " : ""}${kind}: ${text}”: ${actual}`;
+  return `“${words}” is not what the run gives for “${isNegated ? "not " : ""}${kind}: ${text}”: ${found}`;
 }

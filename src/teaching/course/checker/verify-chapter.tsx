@@ -1,12 +1,12 @@
-/** Runs a chapter's figures and programs, and lists where its text disagrees with them. Each figure is run once. */
+/** Runs a chapter's figures and programs, and lists where its text disagrees with them. */
 
 import { runInNewContext } from "node:vm";
 import { renderToStaticMarkup } from "react-dom/server";
-import { narrate } from "../../../analysis/narration/narrate.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { LESSONS } from "../../../catalog/lessons.ts";
 import { describeAction } from "../../../engine/world/input.ts";
-import { namesOf } from "../../../host/views/names.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
+import { readFacts } from "../../../host/views/facts-view.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { runProgram } from "../host/run-program.ts";
 import type { Chapter, Claim, FigureBlock, Program, Report } from "../model/chapter.ts";
@@ -15,56 +15,26 @@ import { isSameOutput } from "../model/output.ts";
 import { createReport } from "../model/read-chapter.ts";
 import { COLUMN_PX } from "../model/still.ts";
 import { figureOptions } from "../ui/figure-options.ts";
+import { type Facts, factsOf } from "./facts.ts";
 import { type FigureReading, type HeadlessFigure, openFigure } from "./figure-run.ts";
-import { type Facts, whyFalse } from "./judge-claim.ts";
+import { whyFalse } from "./judge-claim.ts";
+import { judgeGoal, type Verdict } from "./judge-goal.ts";
+import { verifyGoal } from "./verify-goal.ts";
 
 const PROGRAM_TIMEOUT_S = 60;
 const STORY_SHOWN_MAX = 40;
-/** All that React escapes. */
-const ESCAPED: Readonly<Record<string, string>> = {
-  "&amp;": "&",
-  "&lt;": "<",
-  "&gt;": ">",
-  "&quot;": '"',
-  "&#x27;": "'",
-};
 
 interface VerifyOptions {
   readonly isBuiltIn?: boolean;
   readonly onFacts?: ((figure: FigureBlock, atUs: number, facts: Facts) => void) | undefined;
+  /** Takes a line for each value of a goal's controls. */
+  readonly onAttempt?: ((text: string) => void) | undefined;
   readonly onEnd?: (block: FigureBlock, figure: HeadlessFigure) => void;
 }
 
-function labelsOf({ picture }: FigureReading): readonly string[] {
+function factsIn({ picture, outcome, run }: FigureReading, simulation: Run): Facts {
   const markup = renderToStaticMarkup(<PictureWidth value={COLUMN_PX}>{picture}</PictureWidth>);
-  return [...markup.matchAll(/<(text|figcaption)\b[^>]*>(.*?)<\/\1>/gs)].map(([, , inner = ""]) =>
-    inner
-      .replace(/<[^>]*>/g, (tag) => (tag.startsWith("<tspan") ? " " : ""))
-      .replace(/&[#\w]+;/g, (entity) => ESCAPED[entity] ?? entity)
-      .trim(),
-  );
-}
-
-function factsOf(reading: FigureReading, run: Run): Facts {
-  const { nameOf } = namesOf(run);
-  const { messages } = run.world.scenario;
-  const lights = Object.entries(reading.run.invariants);
-  const lines = Object.entries(run.samples.at(-1)?.charts ?? {}).flatMap(([chart, values]) =>
-    Object.entries(values).map(([line, value]) => [`${chart}/${line}`, value]),
-  );
-  return {
-    scenario: run.world.scenario.id,
-    outcome: reading.outcome.text,
-    shows: labelsOf(reading),
-    story: run.domain
-      .withArchive()
-      .flatMap((event) => narrate(event, nameOf, "operator", messages)?.text ?? []),
-    charts: Object.fromEntries(lines),
-    invariants: lights.map(([id]) => id),
-    violated: lights.flatMap(([id, { violation, expectedFailure }]) =>
-      (violation ?? expectedFailure) ? id : [],
-    ),
-  };
+  return factsOf(readFacts(simulation), run, outcome.text, markup);
 }
 
 /** What an author needs to write a claim. */
@@ -84,29 +54,30 @@ export function describeFacts(
   ].join("\n");
 }
 
-async function verifyFigure(
+async function verifyRun(
   block: FigureBlock,
   claims: readonly Claim[],
   report: Report,
   { isBuiltIn, onFacts, onEnd }: VerifyOptions,
-) {
+): Promise<{ readonly scenario: Scenario; readonly verdicts: readonly Verdict[] } | undefined> {
   const options = await figureOptions(block, isBuiltIn);
-  if (!options.ok) return report(options.error.line, options.error.cause);
+  if (!options.ok) return void report(options.error.line, options.error.cause);
   const figure = await openFigure(options.value);
   await figure.press(0);
   const endUs = figure.endUs();
-  const timeOf = ({ check }: Claim): number => check.atUs ?? endUs;
-  for (const atUs of [...new Set([...claims.map(timeOf), endUs])].sort((a, b) => a - b)) {
+  const timeOf = ({ check }: Pick<Claim, "check">): number => check.atUs ?? endUs;
+  const conditions = block.goal?.conditions ?? [];
+  const factsByTime = new Map<number, Facts>();
+  for (const atUs of [...new Set([...claims.map(timeOf), ...conditions.map(timeOf), endUs])].sort(
+    (a, b) => a - b,
+  )) {
     const reading = figure.seek(atUs);
     const run = figure.simulation();
-    const facts = factsOf(reading, run);
+    const facts = factsIn(reading, run);
+    factsByTime.set(atUs, facts);
     onFacts?.(block, atUs, facts);
     for (const { line, check, words } of claims.filter((claim) => timeOf(claim) === atUs)) {
-      const needsAll = check.kind === "count" || (check.kind === "story" && check.isNegated);
-      const isCut = needsAll && run.domain.since(0).length < run.domain.count;
-      const cause = isCut
-        ? "the run has too many events to count; use “shows:”"
-        : whyFalse(check, words, facts);
+      const cause = whyFalse(check, words, facts);
       if (cause !== undefined) report(line, cause);
     }
     if (atUs !== endUs) continue;
@@ -117,6 +88,28 @@ async function verifyFigure(
     if (violation !== undefined && block.defects.length === 0)
       report(block.line, `the run violates the invariant ${violation[0]} without a seeded bug`);
   }
+  const verdicts = await judgeGoal(conditions, (us) => factsByTime.get(us) as Facts);
+  for (const { condition, mistake } of verdicts) if (mistake !== undefined) report(condition.line, mistake);
+  return { scenario: figure.simulation().world.scenario, verdicts };
+}
+
+async function verifyFigure(
+  block: FigureBlock,
+  claims: readonly Claim[],
+  report: Report,
+  options: VerifyOptions,
+): Promise<void> {
+  const { isBuiltIn = false, onAttempt } = options;
+  const { goal } = block;
+  const first = await verifyRun(block, claims, report, options);
+  if (first === undefined || goal === undefined) return;
+  await verifyGoal({
+    ...{ block, goal, report, isBuiltIn, onAttempt },
+    scenario: first.scenario,
+    atStart: first.verdicts,
+    attempt: async (changed, reportOfRun) =>
+      (await verifyRun(changed, [], reportOfRun, { isBuiltIn }))?.verdicts ?? [],
+  });
 }
 
 function programsOf(chapter: Chapter): readonly Program[] {

@@ -18,7 +18,8 @@ const USAGE = `usage: mabeam chapter list
           It runs every figure and compares the claims with it, and runs the Elixir
           blocks as "mabeam elixir" does
 
-  --facts    check: also print what each figure says and shows, to write claims from
+  --facts    check: also print what each figure says and shows, to write claims from,
+             and what a goal measures with each value of its controls
 
 A mistake is printed as FILE:LINE: cause, and the exit code is then 1. A note is only
 advice. A wrong command exits with 2. See docs/writing-chapters.md.`;

@@ -77,6 +77,33 @@ export interface FigureBlock extends Directive {
   readonly untilUs: number;
   readonly speed: number;
   readonly button: string | undefined;
+  /** With a goal, `parameters` and `plan` are those of its starting values. */
+  readonly goal?: Goal;
+}
+
+/** A slider for a parameter, or for a value in the plan. */
+export interface Control {
+  readonly line: number;
+  readonly name: string;
+  readonly label: string;
+  readonly values: readonly Parameters[string][];
+  readonly ends: readonly [low: string, high: string];
+}
+
+/** A claim that the reader has to make true. */
+export interface Condition extends Omit<Claim, "figure"> {
+  readonly atUs: number;
+}
+
+export interface Goal {
+  readonly controls: readonly Control[];
+  readonly conditions: readonly Condition[];
+  /** These two have a value for each control. */
+  readonly start: Parameters;
+  readonly solution: Parameters;
+  /** The figure's plan as it was written, with `$NAME` for the value of a control. */
+  readonly plan: FigureBlock["plan"];
+  readonly because: readonly Inline[];
 }
 
 export type Question =
@@ -170,6 +197,8 @@ export interface SectionEntry {
   readonly title: string;
   /** The ids of the sections that have moved to this one. */
   readonly formerIds?: readonly string[];
+  /** The ids of its figures that have a goal. */
+  readonly goals?: readonly string[];
   readonly predictions: readonly string[];
   readonly exercises: readonly string[];
   readonly lessons: readonly string[];

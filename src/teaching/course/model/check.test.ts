@@ -1,6 +1,7 @@
 // Each kind of check, with words that the facts bear out and words that they do not.
 import { expect, test } from "vitest";
-import { type Facts, whyFalse } from "../checker/judge-claim.ts";
+import type { Facts } from "../checker/facts.ts";
+import { whyFalse } from "../checker/judge-claim.ts";
 import { readCheck } from "./check.ts";
 
 const FACTS: Facts = {

@@ -11,7 +11,11 @@ export function idsOf(blocks: readonly Block[], kind: Block["kind"]): readonly s
 }
 
 export function figuresOf(chapter: Chapter): readonly FigureBlock[] {
-  return blocksOf(chapter).flatMap((block) =>
+  return figuresIn(blocksOf(chapter));
+}
+
+function figuresIn(blocks: readonly Block[]): readonly FigureBlock[] {
+  return blocks.flatMap((block) =>
     block.kind === "figure" ? block : block.kind === "predict" ? (block.figure ?? []) : [],
   );
 }
@@ -36,8 +40,14 @@ export function passagesOf(block: Block): readonly (readonly Inline[])[] {
       const { question, line, because } = block;
       const options = question.kind === "choice" ? question.options : [];
       const asked = question.kind === "lesson" ? [] : [question.text, ...options];
-      return [...asked.map((text): readonly Inline[] => [{ kind: "text", text, line }]), because];
+      return [
+        ...asked.map((text): readonly Inline[] => [{ kind: "text", text, line }]),
+        because,
+        ...(block.figure ? passagesOf(block.figure) : []),
+      ];
     }
+    case "figure":
+      return block.goal ? [block.goal.because] : [];
     case "exercise":
       return [block.task, block.answer];
     case "lesson":
@@ -105,9 +115,11 @@ export function entryOf(chapter: Chapter): ChapterOutline {
   const { file, id, number, title, summary, minutes } = chapter;
   const sections = chapter.sections.map(({ blocks, ...section }): SectionEntry => {
     const formerIds = [...chapter.moved].flatMap(([from, to]) => (to === section.id ? from : []));
+    const goals = figuresIn(blocks).flatMap((figure) => (figure.goal ? figure.id : []));
     return {
       ...section,
       ...(formerIds.length > 0 && { formerIds }),
+      ...(goals.length > 0 && { goals }),
       predictions: idsOf(blocks, "predict"),
       exercises: idsOf(blocks, "exercise"),
       lessons: idsOf(blocks, "lesson"),

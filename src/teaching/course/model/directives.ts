@@ -2,10 +2,10 @@
 
 import { nearestName } from "../../../engine/base/index.ts";
 import { editionSpec, withEditionNumber } from "../../../engine/world/edition.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { Block, CardBlock, Claim, FigureBlock, Program, Question, Report } from "./chapter.ts";
 import { readCheck } from "./check.ts";
-import { type Field, type Fields, readFields } from "./fields.ts";
+import { type Field, type Fields, parametersOf, readFields } from "./fields.ts";
+import { GOAL_KEYS, withGoal } from "./goal.ts";
 import { readInline, wordsOf } from "./prose.ts";
 
 export interface Fence {
@@ -31,19 +31,6 @@ function idOf({ words: [kind, id = "", ...more], line }: Fence, report: Report):
   return id;
 }
 
-function parametersOf(settings: readonly Field[], report: Report): Parameters {
-  const entries = settings.flatMap(({ text, line }): readonly (readonly [string, Parameters[string]])[] => {
-    const [, name, value] = /^([\w.]+) *= *(\S.*)$/.exec(text) ?? [];
-    if (name === undefined || value === undefined) {
-      report(line, `“${text}” is not a setting: write name = value`);
-      return [];
-    }
-    if (value === "true" || value === "false") return [[name, value === "true"]];
-    return [[name, Number.isFinite(Number(value)) ? Number(value) : value]];
-  });
-  return Object.fromEntries(entries);
-}
-
 /**
  * A directive is a fenced block of `key: value` lines, in which an indented line continues the value above it. Text values
  * are Markdown and may have claims. **`figure ID`** has these keys:
@@ -67,15 +54,15 @@ function parametersOf(settings: readonly Field[], report: Report): Parameters {
 function readFigure(fence: Fence, { report }: Reader): FigureBlock {
   const keys = {
     required: ["title", "scenario", "until"],
-    optional: ["seed", "from", "speed", "page", "button"],
-    repeated: ["set", "show", "bug", "plan"],
+    optional: ["seed", "from", "speed", "page", "button", ...GOAL_KEYS.optional],
+    repeated: ["set", "show", "bug", "plan", ...GOAL_KEYS.repeated],
   };
   const fields = readFields(fence.body, fence.line, keys, report);
   const lineOf = (key: string): number => fields.one(key)?.line ?? fence.line;
   const [fromUs = 0, untilUs] = [fields.timeUs("from"), fields.timeUs("until")];
   if (untilUs !== undefined && untilUs <= fromUs)
     report(lineOf("until"), "“until” must be later than “from”");
-  return {
+  const block: FigureBlock = {
     kind: "figure",
     id: idOf(fence, report),
     line: fence.line,
@@ -93,6 +80,7 @@ function readFigure(fence: Fence, { report }: Reader): FigureBlock {
     speed: fields.number("speed", 0.01, 100) ?? 1,
     button: fields.text("button"),
   };
+  return withGoal(block, fields, report);
 }
 
 function orderOf(given: Field | undefined, count: number, report: Report): readonly number[] {

@@ -2,6 +2,7 @@
 
 import { nearestName } from "../../../engine/base/index.ts";
 import { parseNumber, parseTime } from "../../../engine/world/faults/quantities.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { Inline, Report } from "./chapter.ts";
 import { readInline } from "./prose.ts";
 
@@ -78,4 +79,22 @@ export function readFields(body: string, line: number, keys: Keys, report: Repor
       return time.ok ? time.value : undefined;
     },
   };
+}
+
+export function parameterValue(text: string): Parameters[string] {
+  if (text === "true" || text === "false") return text === "true";
+  return Number.isFinite(Number(text)) ? Number(text) : text;
+}
+
+/** Reads values of the form `name = value`. */
+export function parametersOf(settings: readonly Field[], report: Report): Parameters {
+  const entries = settings.flatMap(({ text, line }): readonly (readonly [string, Parameters[string]])[] => {
+    const [, name, value] = /^([\w.]+) *= *(\S.*)$/.exec(text) ?? [];
+    if (name === undefined || value === undefined) {
+      report(line, `“${text}” is not a setting: write name = value`);
+      return [];
+    }
+    return [[name, parameterValue(value)]];
+  });
+  return Object.fromEntries(entries);
 }

@@ -7,6 +7,7 @@ export interface ChapterProgress {
   readonly read: readonly string[];
   /** By prediction, the guess in the form that links use; null where it was skipped. */
   readonly answers: Readonly<Record<string, string | null>>;
+  /** The ids of the solved exercises, and the `goalKey` of each goal that was met. */
   readonly solved: readonly string[];
   /** By exercise, the reader's code. In a teacher's chapter, the key is `own:` and the exercise's id. */
   readonly code: Readonly<Record<string, string>>;
@@ -14,7 +15,14 @@ export interface ChapterProgress {
 
 export const NOT_BEGUN: ChapterProgress = { read: [], answers: {}, solved: [], code: {} };
 
+/** Goals share the list of the exercises, which older versions of the page keep when they store or merge progress. */
+export function goalKey(figure: string): string {
+  return `goal:${figure}`;
+}
+
 export interface Standing {
+  /** The sections that have goals, all of which are met. A section or a chapter can be done without them. */
+  readonly sectionsWithGoalsMet: readonly string[];
   readonly doneSections: readonly string[];
   readonly isDone: boolean;
 }
@@ -39,6 +47,9 @@ export function standingIn(
     return tasks.length === 0 || tasks.includes(true);
   };
   return {
+    sectionsWithGoalsMet: sections
+      .filter(({ goals }) => goals?.every((id) => solved.includes(goalKey(id))))
+      .map(({ id }) => id),
     doneSections: sections.filter((one) => isStudied(one) && isPractised([one])).map(({ id }) => id),
     isDone:
       sections.every((one) => OPTIONAL_SECTIONS.includes(one.id) || isStudied(one)) && isPractised(sections),

@@ -4,6 +4,7 @@ import { type ReactNode, useCallback, useLayoutEffect, useMemo } from "react";
 import { Figure } from "../../../web/figures/figure.tsx";
 import { FigureOutcome, FigureTitle } from "../../../web/figures/figure-parts.tsx";
 import type { FigureHandle } from "../../../web/figures/handle.ts";
+import type { Player } from "../../../web/figures/player.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
@@ -12,6 +13,7 @@ import type { FigureBlock } from "../model/chapter.ts";
 import { figureNumber } from "../model/contents.ts";
 import { useChapter } from "./chapter-context.ts";
 import { figureOptions } from "./figure-options.ts";
+import { GoalExplanation, GoalPanel, PrintedGoal } from "./goal-panel.tsx";
 import { MistakeNote } from "./prose-view.tsx";
 
 interface ChapterFigureProps {
@@ -32,6 +34,7 @@ export function ChapterFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
     <div className="chapter-figure" data-figure={block.id}>
       <StillFigure block={block} />
       <LiveFigure {...{ block, onEnd }} />
+      {block.goal && <GoalExplanation block={block} goal={block.goal} />}
     </div>
   );
 }
@@ -40,7 +43,9 @@ export function ChapterFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
 export function StillFigure({ block }: Pick<ChapterFigureProps, "block">): ReactNode {
   const { chapter, isPrinting, stills } = useChapter();
   const still = stills?.get(block.id);
-  if (!isPrinting || still === undefined) return null;
+  if (!isPrinting) return null;
+  const goal = block.goal && <PrintedGoal goal={block.goal} />;
+  if (still === undefined) return goal;
   const outcome = { text: still.outcome, tone: still.tone as TopicOutcome["tone"] };
   return (
     <section className="figure chapter-still" aria-label={block.title}>
@@ -48,6 +53,7 @@ export function StillFigure({ block }: Pick<ChapterFigureProps, "block">): React
       <FigureOutcome topic={{ outcome }} />
       {/* biome-ignore lint/security/noDangerouslySetInnerHtml: React wrote this markup, and escaped its text */}
       <div className="figure-picture" dangerouslySetInnerHTML={{ __html: still.picture }} />
+      {goal}
     </section>
   );
 }
@@ -71,5 +77,13 @@ function LiveFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
   if (!options.ok) return <MistakeNote {...options.error} />;
   const ref = (given: FigureHandle | null): void => void (given && give(given));
   const origin = ownText === undefined ? undefined : `${chapter.file}:${block.line}`;
-  return <Figure spec={figureSpec(options.value)} title={block.title} {...{ label, origin, ref, onEnd }} />;
+  const { goal } = block;
+  const controls = goal && ((player: Player) => <GoalPanel {...{ block, goal, player }} />);
+  return (
+    <Figure
+      spec={figureSpec(options.value)}
+      title={block.title}
+      {...{ label, origin, ref, onEnd, controls }}
+    />
+  );
 }

@@ -60,7 +60,7 @@ export function changeChapter(id: string, change: (now: ChapterProgress) => Part
   keepChapters({ ...course.chapters, [id]: { ...now, ...change(now) } });
 }
 
-/** Notes that a section is read or an exercise is solved. */
+/** Notes that a section is read, an exercise is solved or a goal is met. */
 export function mark(chapter: string, list: "read" | "solved", id: string): void {
   if (!progressIn(courseStore.getState(), chapter)[list].includes(id))
     changeChapter(chapter, (now) => ({ [list]: [...now[list], id] }));

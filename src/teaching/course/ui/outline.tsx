@@ -67,7 +67,7 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
         </div>
       </div>
       <ol className="course-chapters">
-        {chapters.map(({ id, number, title, isDone, doneSections, sections }) => (
+        {chapters.map(({ id, number, title, isDone, doneSections, sectionsWithGoalsMet, sections }) => (
           <li key={id}>
             <PlaceLink place={{ chapter: id }} current={id === place.chapter && "page"} isDone={isDone}>
               <span className="course-number" data-done={isDone}>
@@ -84,7 +84,14 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
                       current={one.id === section && "location"}
                       isDone={doneSections.includes(one.id)}
                     >
-                      {one.title}
+                      <span>
+                        {one.title}
+                        {one.goals && (
+                          <span className="course-goal lesson-hint">
+                            {sectionsWithGoalsMet.includes(one.id) ? "Goal met" : "Goal to meet"}
+                          </span>
+                        )}
+                      </span>
                     </PlaceLink>
                   </li>
                 ))}

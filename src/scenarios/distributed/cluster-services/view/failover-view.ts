@@ -41,7 +41,7 @@ export interface FailoverHistory extends OutageWindow {
   readonly observer: string;
   /** The running node with the highest number takes the lead, without asking a majority. */
   readonly isBully: boolean;
-  /** The page's setting `picture = heartbeats` leaves out the leaders and the jobs. */
+  /** The page's setting `picture = heartbeats` leaves out the leaders and the jobs, and `picture = jobs` only the leaders. */
   readonly showsLeaders: boolean;
   readonly showsJobs: boolean;
   readonly silences: readonly Silence[];
@@ -71,7 +71,7 @@ export function createFailoverView(): LiveView<"failover"> {
     name: "failover",
     render(run, driving, params) {
       const hasDetector = run.world.scenario.parameters.some(({ name }) => name === "election");
-      const history = hasDetector ? historyOf(run, params["picture"] !== "heartbeats") : null;
+      const history = hasDetector ? historyOf(run, params["picture"]) : null;
       return { cluster: cluster.render(run, driving, {}), history };
     },
   };
@@ -81,7 +81,7 @@ function isOfFailover({ name }: DomainEvent): boolean {
   return /^(detector|election|placement)\./.test(name);
 }
 
-function historyOf(run: Run, showsLeaders: boolean): FailoverHistory {
+function historyOf(run: Run, picture: unknown): FailoverHistory {
   const window = outageWindowOf(run, WINDOW_US);
   const nodes = clusterNodes(run.world);
   const running = nodes.filter(({ up, paused }) => up && !paused);
@@ -93,9 +93,9 @@ function historyOf(run: Run, showsLeaders: boolean): FailoverHistory {
     ...window,
     observer: observer.name,
     isBully,
-    showsLeaders,
+    showsLeaders: picture !== "heartbeats" && picture !== "jobs",
     // A bully election is about the leaders alone.
-    showsJobs: showsLeaders && !isBully,
+    showsJobs: picture !== "heartbeats" && !isBully,
     silences: silencesOf(events, observer, window),
     leads: nodes.flatMap((node) => leadsOf(events, node, window)),
     jobChanges: jobChangesOf(events, window),

@@ -163,9 +163,10 @@ export function topicOf({
     picture: (
       <Picture
         label="Test runs"
-        description={variants
-          .map((variant, node) => `${titles[node]}: ${verdictOf(variant).text}.`)
-          .join(" ")}
+        description={[
+          ...variants.map((variant, node) => `${titles[node]}: ${verdictOf(variant).text}.`),
+          `Runs with a sleep: ${variants[0]?.tests}, of which ${variants[0]?.failed} failed.`,
+        ].join(" ")}
         legend={LEGEND}
         wide={{ width: 720, height: HEIGHT }}
         narrow={{ width: 360, height: HEIGHT }}

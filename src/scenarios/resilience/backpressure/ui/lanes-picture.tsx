@@ -120,6 +120,11 @@ function captionOf({ waiting, waitingMax, abandoned }: QueueLane): string {
   return `mailbox: ${formatCount(waiting)}${abandoned > 0 ? `, of which ${formatCount(abandoned)} timed out` : ""}`;
 }
 
+function lossOf({ policy, lost }: QueueLane): string {
+  if (policy !== "drop" && policy !== "drop_oldest") return "";
+  return ` Dropped so far: ${formatCount(lost)} ${policy === "drop" ? "new" : "old"}.`;
+}
+
 function Lane({ lane, layout: { y, rows, sender, receiver }, canvas, perSquare }: LaneProps): ReactNode {
   const pill = canvas.isNarrow ? 72 : 84;
   const room = roomIn(canvas);
@@ -223,7 +228,7 @@ export function LanesPicture({ lanes, isSingle, ...clock }: LanesProps): ReactNo
     <Picture
       label="Mailboxes"
       description={lanes
-        .map((lane) => `${titleOf(lane)[0]}: ${verdictOf(lane).text}; ${captionOf(lane)}.`)
+        .map((lane) => `${titleOf(lane)[0]}: ${verdictOf(lane).text}; ${captionOf(lane)}.${lossOf(lane)}`)
         .join(" ")}
       legend={legend}
       wide={{ width: 720, height: height + 12 }}

@@ -1,0 +1,67 @@
+/** Whether a run meets the conditions of a goal, and what it measured for each. */
+
+import type { Condition } from "../model/chapter.ts";
+import { numbersIn } from "../model/check.ts";
+import type { Facts } from "./facts.ts";
+import { compare, whyUncheckable } from "./judge-claim.ts";
+
+export interface Verdict {
+  readonly condition: Condition;
+  readonly isMet: boolean;
+  /** What the reader sees beside the condition, such as "420 ms". Undefined if the check reads no number. */
+  readonly measured: string | undefined;
+  /** For the author: what the check found. */
+  readonly found: string;
+  /** Why the check cannot be made on this run. The condition is then not met. */
+  readonly mistake: string | undefined;
+}
+
+const US_PER_UNIT: Readonly<Record<string, number>> = { µs: 1, ms: 1_000, s: 1_000_000 };
+const TIME = /(\d+(?:\.\d+)?)\s(µs|ms|s)\b/g;
+const GROUP_SEPARATOR = /(?<=\d)[,\u00a0\u2009\u202f](?=\d{3}\b)/g;
+
+const rounded = (value: number): number => Number(value.toPrecision(6));
+
+/** As a slider moves, "950 ms" becomes "1.2 s" and "950" becomes "1 200". One check must read both forms. */
+function normaliserFor(pattern: string): (text: string) => string {
+  const [unit = "", ...others] = new Set([...pattern.matchAll(/# (µs|ms|s)\b/g)].map(([, one]) => one));
+  const usPerUnit = others.length === 0 ? US_PER_UNIT[unit] : undefined;
+  return (text) =>
+    text
+      .replace(GROUP_SEPARATOR, "")
+      .replace(TIME, (whole, number: string, from: string) =>
+        usPerUnit ? `${rounded((Number(number) * (US_PER_UNIT[from] ?? 1)) / usPerUnit)} ${unit}` : whole,
+      );
+}
+
+function judge(condition: Condition, facts: Facts): Verdict {
+  const { check, words } = condition;
+  const stated = numbersIn(words);
+  const normalise = normaliserFor(check.text);
+  const { isTrue, found, numbers } = compare({ ...check, text: normalise(check.text) }, stated, {
+    ...facts,
+    outcome: normalise(facts.outcome),
+    shows: facts.shows.map(normalise),
+    story: facts.story.map(normalise),
+  });
+  const values = numbers.map((value, i) => `${rounded(value)} ${stated[i]?.unit ?? ""}`.trim());
+  const lacking = check.text.includes("#") ? "it did not happen" : undefined;
+  const measured = values.join(", ").replaceAll(" %", "%") || lacking;
+  const mistake = whyUncheckable(check, facts);
+  return { condition, isMet: mistake === undefined && isTrue !== check.isNegated, measured, found, mistake };
+}
+
+/** It asks for the facts of each time once, and in the order of time. */
+export async function judgeGoal(
+  conditions: readonly Condition[],
+  factsAt: (us: number) => Facts | Promise<Facts>,
+): Promise<readonly Verdict[]> {
+  const facts = new Map<number, Facts>();
+  for (const us of new Set(conditions.map(({ atUs }) => atUs).sort((a, b) => a - b)))
+    facts.set(us, await factsAt(us));
+  return conditions.map((condition) => judge(condition, facts.get(condition.atUs) as Facts));
+}
+
+export function verdictText({ isMet, measured }: Verdict): string {
+  return `${isMet ? "Met" : "Missed"}${measured === undefined ? "" : `: ${measured}`}`;
+}

@@ -1,0 +1,78 @@
+/** Proves that a figure's goal is missed at the start and met by its solution, and that the scenario takes every value. */
+
+import { type Parameters, resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";
+import { figureSpec } from "../../../web/figures/spec.ts";
+import type { FigureBlock, Goal, Report } from "../model/chapter.ts";
+import { withValues } from "../model/goal.ts";
+import { figureOptions } from "../ui/figure-options.ts";
+import { type Verdict, verdictText } from "./judge-goal.ts";
+
+interface GoalCheck {
+  readonly block: FigureBlock;
+  readonly goal: Goal;
+  readonly scenario: Scenario;
+  readonly atStart: readonly Verdict[];
+  /** Runs the figure with other values, and reports the mistakes of that run. */
+  readonly attempt: (block: FigureBlock, report: Report) => Promise<readonly Verdict[]>;
+  readonly report: Report;
+  /** A built-in goal must also be a trade-off. */
+  readonly isBuiltIn: boolean;
+  /** If it is given, each value of each control is run and described. */
+  readonly onAttempt: ((text: string) => void) | undefined;
+}
+
+function settingsText(values: Parameters): string {
+  return Object.entries(values)
+    .map(([name, value]) => `${name} = ${value}`)
+    .join(" and ");
+}
+
+async function takesEveryValue({ block, goal, scenario, report, isBuiltIn }: GoalCheck): Promise<boolean> {
+  for (const { name, values, line } of goal.controls)
+    for (const value of values) {
+      const options = await figureOptions(withValues(block, { ...goal.start, [name]: value }), isBuiltIn);
+      const taken = options.ok ? resolveParameters(scenario, figureSpec(options.value).parameters) : options;
+      if (taken.ok) continue;
+      const cause = typeof taken.error === "string" ? taken.error : taken.error.cause;
+      report(line, `the figure cannot run with ${name} = ${value}: ${cause}`);
+      return false;
+    }
+  return true;
+}
+
+export async function verifyGoal(check: GoalCheck): Promise<void> {
+  const { block, goal, atStart, attempt, report, isBuiltIn, onAttempt } = check;
+  const { controls, start, solution } = goal;
+  if (!(await takesEveryValue(check)) || atStart.some(({ mistake }) => mistake !== undefined)) return;
+  const known = new Map([[settingsText(start), atStart]]);
+  const verdictsWith = async (changes: Parameters, reportOfRun = report): Promise<readonly Verdict[]> => {
+    const values = { ...start, ...solution, ...changes };
+    const text = settingsText(values);
+    const verdicts =
+      known.get(text) ??
+      (await attempt(withValues(block, values), (line, cause) =>
+        reportOfRun(line, `with ${text}, ${cause}`),
+      ));
+    known.set(text, verdicts);
+    return verdicts;
+  };
+  if (atStart.every(({ isMet }) => isMet))
+    report(block.line, `the goal is already met at the start, with ${settingsText(start)}`);
+  for (const { isMet, condition, found } of await verdictsWith({}))
+    if (!isMet)
+      report(condition.line, `the solution ${settingsText(solution)} misses “${condition.words}”: ${found}`);
+  for (const { name, values, line } of isBuiltIn ? controls : []) {
+    const missed: number[] = [];
+    for (const value of [...values.slice(0, 1), ...values.slice(-1)])
+      missed.push((await verdictsWith({ [name]: value })).findIndex(({ isMet }) => !isMet));
+    if (missed.includes(-1) || missed[0] === missed[1])
+      report(line, "the two ends of a built-in control must miss the goal for different reasons");
+  }
+  if (onAttempt === undefined) return;
+  for (const { name, values } of controls)
+    for (const value of values) {
+      const verdicts = await verdictsWith({ [name]: value }, () => undefined);
+      const settings = settingsText({ ...solution, [name]: value });
+      onAttempt(`goal ${block.id} with ${settings}: ${verdicts.map(verdictText).join(" | ")}`);
+    }
+}

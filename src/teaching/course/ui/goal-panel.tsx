@@ -1,0 +1,146 @@
+/** The goal below a figure's picture: its conditions with what was measured, its sliders, and the verdict. */
+
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { useStore } from "zustand";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Player } from "../../../web/figures/player.ts";
+import { figureSpec } from "../../../web/figures/spec.ts";
+import { ChallengeStatus, type Status } from "../../../web/parts/challenge-status.tsx";
+import { type StoryCard, StoryCards } from "../../../web/parts/story-cards.tsx";
+import { TradeOffSlider } from "../../../web/parts/trade-off-slider.tsx";
+import type { VariableAxis } from "../../../web/picture/search/scales.ts";
+import { type Verdict, verdictText } from "../checker/judge-goal.ts";
+import type { Condition, Control, FigureBlock, Goal } from "../model/chapter.ts";
+import { withValues } from "../model/goal.ts";
+import { goalKey } from "../model/progress.ts";
+import { useChapter } from "./chapter-context.ts";
+import { courseStore, mark, progressIn } from "./chapter-progress.ts";
+import { figureOptions } from "./figure-options.ts";
+import { Words } from "./prose-view.tsx";
+import { type Attempt, useAttempt } from "./use-attempt.ts";
+import "./goal-panel.css";
+
+interface GoalProps {
+  readonly block: FigureBlock;
+  readonly goal: Goal;
+}
+
+const ALTERED: Status = {
+  title: "This run has no result.",
+  detail: "You changed it in the picture. Press Reset, or move the slider.",
+};
+
+function useWasMet({ id }: FigureBlock): boolean {
+  const { chapter } = useChapter();
+  return useStore(courseStore, (course) => progressIn(course, chapter.id).solved.includes(goalKey(id)));
+}
+
+function axisOf({ values }: Control): VariableAxis {
+  return { stops: values, shareOf: (value) => values.indexOf(value) / (values.length - 1), isNumeric: false };
+}
+
+function statusOf({ hasBegun, verdicts, problem }: Attempt, { conditions }: Goal, wasMet: boolean): Status {
+  if (problem !== undefined)
+    return { title: "The goal could not be checked.", detail: problem, tone: "problem" };
+  if (!hasBegun)
+    return {
+      title: wasMet ? "You have met this goal." : "Can you meet the goal?",
+      detail: "Move the slider to try a value.",
+    };
+  if (verdicts.length < conditions.length) return { title: "No result yet." };
+  if (verdicts.every(({ isMet }) => isMet)) return { title: "Goal met.", tone: "good" };
+  return { title: "Goal missed.", detail: "Try another value.", tone: "problem" };
+}
+
+function cardOf({ words, atUs }: Condition, verdict: Verdict | undefined, player: Player): StoryCard {
+  const time = `${atUs / 1e6}\u00a0s`;
+  if (verdict === undefined) return { tone: "prompt", title: words, detail: `Measured at ${time}` };
+  return {
+    tone: verdict.isMet ? "good" : "problem",
+    title: words,
+    detail: verdictText(verdict),
+    actions: verdict.isMet ? undefined : (
+      <button type="button" onClick={() => void player.seek(atUs)}>{`Show ${time}`}</button>
+    ),
+  };
+}
+
+export function GoalPanel({ block, goal, player }: GoalProps & { readonly player: Player }): ReactNode {
+  const { chapter, ownText } = useChapter();
+  const [values, setValues] = useState(goal.start);
+  const [refusal, setRefusal] = useState<string>();
+  const newest = useRef(values);
+  const attempt = useAttempt(player, goal.conditions);
+  const isAltered = useStore(player.store, (state) => state.isAltered);
+  const problem = useStore(player.store, (state) => refusal ?? state.problem ?? attempt.problem);
+  const verdicts = isAltered || problem !== undefined ? [] : attempt.verdicts;
+  const isMet = verdicts.filter((verdict) => verdict.isMet).length === goal.conditions.length;
+  const wasMet = useWasMet(block);
+  useEffect(() => {
+    if (isMet) mark(chapter.id, "solved", goalKey(block.id));
+  }, [isMet, chapter, block]);
+  const choose = async (change: Parameters): Promise<void> => {
+    newest.current = { ...newest.current, ...change };
+    setValues(newest.current);
+    const options = await figureOptions(withValues(block, newest.current), ownText === undefined);
+    setRefusal(options.ok ? undefined : `${chapter.file}:${options.error.line}: ${options.error.cause}`);
+    if (options.ok) await player.playInstead(figureSpec(options.value));
+  };
+  const verdictOn = (wanted: Condition) => verdicts.find(({ condition }) => condition === wanted);
+  return (
+    <div className="goal">
+      <StoryCards label="Goal" cards={goal.conditions.map((one) => cardOf(one, verdictOn(one), player))} />
+      <div>
+        {goal.controls.map((control) => (
+          <div key={control.name}>
+            <b dir="auto">{control.label}</b>
+            <TradeOffSlider
+              label={control.label}
+              axis={axisOf(control)}
+              ends={control.ends}
+              value={values[control.name] ?? ""}
+              isDisabled={false}
+              onChange={(value) => choose({ [control.name]: value })}
+            />
+          </div>
+        ))}
+      </div>
+      <ChallengeStatus {...(isAltered ? ALTERED : statusOf({ ...attempt, problem }, goal, wasMet))} />
+    </div>
+  );
+}
+
+/** Why the goal is a trade-off, once the reader has met it. */
+export function GoalExplanation({ block, goal }: GoalProps): ReactNode {
+  if (!useWasMet(block) || goal.because.length === 0) return null;
+  return (
+    <p className="chapter-result goal-explanation" dir="auto">
+      <Words parts={goal.because} />
+    </p>
+  );
+}
+
+/** On paper, a goal is a question about its picture. */
+export function PrintedGoal({ goal }: Pick<GoalProps, "goal">): ReactNode {
+  const { hidesAnswers } = useChapter();
+  const { controls, conditions, start, solution, because } = goal;
+  return (
+    <div className="chapter-card goal-printed">
+      <p className="chapter-card-kind">Goal</p>
+      <ul>
+        {conditions.map(({ line, words }) => (
+          <li key={line}>{words}</li>
+        ))}
+      </ul>
+      {controls.map(({ name, label, values }) => (
+        <p key={name}>{`${label}: choose from ${values.join(", ")}. The figure starts at ${start[name]}.`}</p>
+      ))}
+      {hidesAnswers ? null : (
+        <p>
+          <b>{`One solution: ${controls.map(({ name }) => solution[name]).join(" and ")}.`}</b>{" "}
+          <Words parts={because} />
+        </p>
+      )}
+    </div>
+  );
+}
