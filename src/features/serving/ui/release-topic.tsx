@@ -1,5 +1,7 @@
 /** The top of the Serving page: a release goes through the canary, or past it. */
+
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 import { PageTopic } from "../../../web/picture/page-topic.tsx";
@@ -45,6 +47,10 @@ export function topicOf(input: TopicInput<"serving">, deferred?: TopicAction): T
     },
   };
   const outcome = releaseOutcome(release, settings.requestsPerSecond, lastSecond);
+  const peak =
+    release.peakError === null
+      ? ""
+      : ` In the worst second, ${percentText(release.peakError)} of all answers were wrong.`;
   const scene = {
     release,
     withdraw,
@@ -55,7 +61,7 @@ export function topicOf(input: TopicInput<"serving">, deferred?: TopicAction): T
     outcome,
     action: step === "deploy" ? deploying : { label: LABELS[step], onPress: presses[step] },
     picture: (
-      <Picture label="Traffic split" description={outcome.text} {...{ playing, drawTimeUs }}>
+      <Picture label="Traffic split" description={outcome.text + peak} {...{ playing, drawTimeUs }}>
         {({ isNarrow }) => (
           <ReleaseScene
             {...scene}

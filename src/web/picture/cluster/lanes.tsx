@@ -106,6 +106,7 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
       {hasLaneLabels(lanes) && !isLost && (
         <LaneLabels
           queue={props.hasFigures ? queue : null}
+          objectiveMs={clients.objectiveMs}
           note={isFirst ? trial?.note : undefined}
           {...{ height, lanes }}
         />
@@ -118,12 +119,14 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
 function LaneLabels({
   queue,
   note,
+  objectiveMs,
   height,
   lanes,
-}: BoxProps & { readonly note: Note | undefined }): ReactNode {
+}: BoxProps & { readonly note: Note | undefined; readonly objectiveMs: number }): ReactNode {
   const [right, y] = [lanes.batchLeft + lanes.batchWidth, height / 2 + 10];
   const length = Math.floor((right - lanes.left) / CHARACTER_WIDTH);
-  const failures = queue?.failedShare ? `${percentText(queue.failedShare)} fail` : "";
+  const lateness = (queue?.p95Ms ?? 0) > objectiveMs ? "too slow" : "";
+  const failures = queue?.failedShare ? `${percentText(queue.failedShare)} fail` : lateness;
   const size =
     queue?.p95Ms == null || (lanes.isNarrow && failures !== "") ? "" : `${queue.concurrency} at a time`;
   const batch =

@@ -1,10 +1,11 @@
 /** The words of the cluster picture: the notes on a node's rim, and the text alternative. */
 
-import type {
-  ClusterPictureData,
-  PictureAgent,
-  PictureClients,
-  PictureNode,
+import {
+  type ClusterPictureData,
+  failedShareOf,
+  type PictureAgent,
+  type PictureClients,
+  type PictureNode,
 } from "../../../analysis/cluster/picture-data.ts";
 import { percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Tone } from "../tone.ts";
@@ -135,7 +136,14 @@ export function describeCluster(
   });
   const trouble =
     outsideTrouble(data) ?? (clients && `${pluralize(clients.sentPerSecond, "request")} a second`);
-  return [...nodes, ...(trouble ? [`Clients: ${trouble}.`] : []), `Links cut: ${data.cuts.length}.`].join(
-    " ",
-  );
+  const results =
+    clients?.p95Ms == null
+      ? []
+      : [`Last second: ${percentText(failedShareOf(clients))} failed, p95 ${Math.round(clients.p95Ms)} ms.`];
+  return [
+    ...nodes,
+    ...(trouble ? [`Clients: ${trouble}.`] : []),
+    `Links cut: ${data.cuts.length}.`,
+    ...results,
+  ].join(" ");
 }
