@@ -164,8 +164,8 @@ test("a chapter is done when it is read, predicted, and one lab or exercise is p
   const studied = { ...NOT_BEGUN, read: ["idea", "lab", "more"], answers: { p: null } };
   const standing = (change: object, hasPassed: boolean) =>
     standingIn({ sections }, { ...studied, ...change }, () => hasPassed);
-  expect(standing({}, false)).toEqual({ doneSections: ["idea"], isDone: false });
-  expect(standing({}, true)).toEqual({ doneSections: ["idea", "lab"], isDone: true });
+  expect(standing({}, false)).toMatchObject({ doneSections: ["idea"], isDone: false });
+  expect(standing({}, true)).toMatchObject({ doneSections: ["idea", "lab"], isDone: true });
   expect(standing({ solved: ["x"] }, false).isDone).toBe(true);
   expect(standing({ answers: {} }, true).isDone).toBe(false);
   expect(standing({ read: ["idea", "lab"] }, true).isDone).toBe(false);

@@ -1,0 +1,87 @@
+// A teacher's goal, starting from the example in the manual. course.long.test.ts runs the built-in goals at both ends.
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { judgeGoal, verdictText } from "./checker/judge-goal.ts";
+import { verifyChapter } from "./checker/verify-chapter.tsx";
+import { entryOf, figuresOf } from "./model/contents.ts";
+import { NOT_BEGUN, standingIn } from "./model/progress.ts";
+import { readChapter } from "./model/read-chapter.ts";
+import { BUILT_IN, chapterOf } from "./testkit/chapters.ts";
+
+const [EXAMPLE] = /```figure sleep.*?```/s.exec(readFileSync("docs/writing-chapters.md", "utf8"));
+const TEXT = `---\ntitle: T\nsummary: S\nminutes: 1\n---\n## A\n${EXAMPLE}\n`;
+
+async function mistakesIn(text: string, options = {}): Promise<string> {
+  const chapter = readChapter("1-t.md", text);
+  return chapter.ok ? (await verifyChapter(chapter.value, options)).join("\n") : chapter.error;
+}
+
+test("the manual's goal is a trade-off, and each value can be listed with its measurements", async () => {
+  const lines: string[] = [];
+  expect(await mistakesIn(TEXT, { isBuiltIn: true, onAttempt: (line) => lines.push(line) })).toBe("");
+  expect(lines).toHaveLength(4);
+  expect(lines[1]).toBe("goal sleep with sleepMs = 50: Missed: 5 | Met: 145");
+});
+
+test.each([
+  ["set: sleepMs = 50", "set: sleepMs = 200", /:7: the goal is already met at the start/],
+  ["solution: sleepMs = 200", "solution: sleepMs = 50", /:16: .* misses “No run fails”: .*5 failed/],
+  ["solution: sleepMs = 200", "solution: sleepMs = 140", /:19: 140 is not among the control's values/],
+  ["solution: sleepMs", "solution: sleep", /:19: there is no control “sleep”/],
+  ["set: sleepMs = 50", "", /:13: add “set: sleepMs = …”/],
+  ["400", "4000", /:13: the figure cannot run with sleepMs = 4000: .*at most 2000/],
+  ["400", "1,000", /:13: .*without a comma/],
+  ["400", "400 ms", /:13: write the values without a unit/],
+  ["25, 50, 200, 400", "25 to 400", /:13: a control needs 2 to 20 values/],
+  ["Sleep (ms): ", "", /:13: write a control such as/],
+  [/sleepMs/g, "sleep", /:7: true-tests has no parameter "sleep"/],
+  [/control:.*/, "", /:7: a figure with a goal needs/],
+  ["tests, fewer", "tests or fewer", /:14: “ends” needs two labels/],
+  ["check: shows: of which # failed", "", /:15: this “goal:” needs a “check:”/],
+  ["goal: No run fails", "", /:16: each “check:” comes after its own “goal:”/],
+  ["check: shows", "check: at 9 s, shows", /:16: the time of this check/],
+  ["shows: of which # failed", "not invariants: typo", /:16: the run has no “typo”/],
+  ["of which #", "of wich #", /:16: .*found nothing/],
+  ["from: 0.5 s", "plan: at 1 s: pause n1 for $gap ms", /:10: there is no control “gap”/],
+])("writing %s as “%s” is reported at its line", async (from, to, expected) => {
+  expect(await mistakesIn(TEXT.replace(from, () => to))).toMatch(expected);
+});
+
+test("a second control can be a value in the plan", async () => {
+  const second = "control: Pause: gap = 1, 3000\nset: gap = 3000\nplan: at 1 s: pause n1 for $gap ms";
+  const solvedBy = (gap) => mistakesIn(TEXT.replace("because", `${second}\nsolution: gap = ${gap}\nbecause`));
+  expect(await solvedBy(1)).toBe("");
+  expect(await solvedBy(3000)).toContain("gap = 3000 misses “At least 30 runs finish”");
+});
+
+test("at least eight chapters have a goal, and a built-in goal may not be met at an end", async () => {
+  const withGoals = BUILT_IN.filter((chapter) => figuresOf(chapter).some(({ goal }) => goal));
+  expect(withGoals.length).toBeGreaterThanOrEqual(8);
+  const oneSided = TEXT.replace(", 400", "");
+  expect(await mistakesIn(oneSided)).toBe("");
+  expect(await mistakesIn(oneSided, { isBuiltIn: true })).toContain("the two ends");
+});
+
+test.each([
+  ["took 950 ms", "Met: 950 ms"],
+  ["took 1.2\u00a0s", "Met: 1200 ms"],
+  ["took 2\u00a0000 ms", "Missed: 2000 ms"],
+  ["still waiting", "Missed: it did not happen"],
+])("a condition reads “%s”", async (outcome, expected) => {
+  const text = TEXT.replace(/No run fails\n.*/, "At most 1500 ms\ncheck: outcome: took # ms");
+  const [{ goal }] = figuresOf(chapterOf(text));
+  const [verdict] = await judgeGoal(goal.conditions, () => ({
+    outcome,
+    shows: [],
+    story: [],
+    invariants: [],
+  }));
+  expect(verdictText(verdict)).toBe(expected);
+});
+
+test("a chapter that was done before it had a goal stays done", () => {
+  const standing = (solved) =>
+    standingIn(entryOf(chapterOf(TEXT)), { ...NOT_BEGUN, read: ["a"], solved }, () => false);
+  expect(standing(["sleep"])).toEqual({ isDone: true, doneSections: ["a"], sectionsWithGoalsMet: [] });
+  expect(standing(["goal:sleep"]).sectionsWithGoalsMet).toEqual(["a"]);
+});
