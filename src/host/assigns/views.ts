@@ -10,6 +10,7 @@
  */
 
 import type { Incident } from "../../analysis/incident/incident.ts";
+import type { RunFacts } from "../../analysis/run/run-facts.ts";
 import type { Action } from "../../engine/world/input.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
@@ -21,7 +22,6 @@ import type { DensityAssigns } from "./density.ts";
 import type { DiagnosisAssigns } from "./diagnosis.ts";
 import type { DistributionAssigns } from "./distribution.ts";
 import type { EventsAssigns } from "./events.ts";
-import type { FactsAssigns } from "./facts.ts";
 import type { ClusterFacts, RequestFacts } from "./incident.ts";
 import type { InspectorAssigns } from "./inspector.ts";
 import type { LabAssigns } from "./lab.ts";
@@ -319,7 +319,7 @@ export interface AssignsByView {
   readonly variables: VariablesAssigns;
   readonly telemetry: TelemetryAssigns;
   readonly output: { readonly text: string };
-  readonly facts: FactsAssigns;
+  readonly facts: RunFacts;
   readonly events: EventsAssigns;
   readonly spacetime: SpacetimeAssigns;
   readonly lab: LabAssigns;

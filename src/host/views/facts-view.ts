@@ -2,11 +2,11 @@
 
 import { narrate } from "../../analysis/narration/narrate.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import type { FactsAssigns } from "../assigns/facts.ts";
+import type { RunFacts } from "../../analysis/run/run-facts.ts";
 import type { LiveView } from "../live-view.ts";
 import { namesOf } from "./names.ts";
 
-export function readFacts(run: Run): FactsAssigns {
+export function readFacts(run: Run): RunFacts {
   const { domain, samples, world } = run;
   const { nameOf } = namesOf(run);
   const { id, messages } = world.scenario;

@@ -1,9 +1,9 @@
 // A teacher's goal, starting from the example in the manual. course.long.test.ts runs the built-in goals at both ends.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { judgeGoal, verdictText } from "./checker/judge-goal.ts";
 import { verifyChapter } from "./checker/verify-chapter.tsx";
 import { entryOf, figuresOf } from "./model/contents.ts";
+import { judgeGoal, verdictText } from "./model/judge-goal.ts";
 import { NOT_BEGUN, standingIn } from "./model/progress.ts";
 import { readChapter } from "./model/read-chapter.ts";
 import { BUILT_IN, chapterOf } from "./testkit/chapters.ts";

@@ -11,14 +11,14 @@ import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { runProgram } from "../host/run-program.ts";
 import type { Chapter, Claim, FigureBlock, Program, Report } from "../model/chapter.ts";
 import { blocksOf, claimsOf, figuresOf } from "../model/contents.ts";
+import { type Facts, factsOf } from "../model/facts.ts";
+import { whyFalse } from "../model/judge-claim.ts";
+import { judgeGoal, type Verdict } from "../model/judge-goal.ts";
 import { isSameOutput } from "../model/output.ts";
 import { createReport } from "../model/read-chapter.ts";
 import { COLUMN_PX } from "../model/still.ts";
 import { figureOptions } from "../ui/figure-options.ts";
-import { type Facts, factsOf } from "./facts.ts";
 import { type FigureReading, type HeadlessFigure, openFigure } from "./figure-run.ts";
-import { whyFalse } from "./judge-claim.ts";
-import { judgeGoal, type Verdict } from "./judge-goal.ts";
 import { verifyGoal } from "./verify-goal.ts";
 
 const PROGRAM_TIMEOUT_S = 60;

@@ -4,8 +4,8 @@ import { type Parameters, resolveParameters, type Scenario } from "../../../engi
 import { figureSpec } from "../../../web/figures/spec.ts";
 import type { FigureBlock, Goal, Report } from "../model/chapter.ts";
 import { withValues } from "../model/goal.ts";
+import { type Verdict, verdictText } from "../model/judge-goal.ts";
 import { figureOptions } from "../ui/figure-options.ts";
-import { type Verdict, verdictText } from "./judge-goal.ts";
 
 interface GoalCheck {
   readonly block: FigureBlock;

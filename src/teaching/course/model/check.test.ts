@@ -1,8 +1,8 @@
 // Each kind of check, with words that the facts bear out and words that they do not.
 import { expect, test } from "vitest";
-import type { Facts } from "../checker/facts.ts";
-import { whyFalse } from "../checker/judge-claim.ts";
 import { readCheck } from "./check.ts";
+import type { Facts } from "./facts.ts";
+import { whyFalse } from "./judge-claim.ts";
 
 const FACTS: Facts = {
   scenario: "example",

@@ -9,9 +9,9 @@ import { ChallengeStatus, type Status } from "../../../web/parts/challenge-statu
 import { type StoryCard, StoryCards } from "../../../web/parts/story-cards.tsx";
 import { TradeOffSlider } from "../../../web/parts/trade-off-slider.tsx";
 import type { VariableAxis } from "../../../web/picture/search/scales.ts";
-import { type Verdict, verdictText } from "../checker/judge-goal.ts";
 import type { Condition, Control, FigureBlock, Goal } from "../model/chapter.ts";
 import { withValues } from "../model/goal.ts";
+import { type Verdict, verdictText } from "../model/judge-goal.ts";
 import { goalKey } from "../model/progress.ts";
 import { useChapter } from "./chapter-context.ts";
 import { courseStore, mark, progressIn } from "./chapter-progress.ts";

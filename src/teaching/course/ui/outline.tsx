@@ -100,15 +100,21 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
           </li>
         ))}
       </ol>
-      <div className="course-more">
-        <a href={writeLabPlace(LAB_LIST)}>Labs</a>
-        <button type="button" onClick={() => toggleTeach(uiStore)}>
-          Teach
-        </button>
-        <a href="./manual/index.html" target="_blank" rel="noreferrer">
-          Manual
-        </a>
-      </div>
+      <MoreLinks />
     </nav>
+  );
+}
+
+function MoreLinks(): ReactNode {
+  return (
+    <div className="course-more">
+      <a href={writeLabPlace(LAB_LIST)}>Labs</a>
+      <button type="button" onClick={() => toggleTeach(uiStore)}>
+        Teach
+      </button>
+      <a href="./manual/index.html" target="_blank" rel="noreferrer">
+        Manual
+      </a>
+    </div>
   );
 }

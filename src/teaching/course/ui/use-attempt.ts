@@ -8,9 +8,9 @@ import { useStore } from "zustand";
 import { loadRenderer } from "../../../web/figure-export/renderer-loader.ts";
 import type { Player } from "../../../web/figures/player.ts";
 import type { FigureSpec } from "../../../web/figures/spec.ts";
-import { factsOf } from "../checker/facts.ts";
-import { judgeGoal, type Verdict } from "../checker/judge-goal.ts";
 import type { Condition } from "../model/chapter.ts";
+import { factsOf } from "../model/facts.ts";
+import { judgeGoal, type Verdict } from "../model/judge-goal.ts";
 import { COLUMN_PX } from "../model/still.ts";
 
 export interface Attempt {

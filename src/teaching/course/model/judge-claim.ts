@@ -1,6 +1,6 @@
 /** Whether what a figure says and shows bears out a claim. */
 
-import { type Check, NUMBER, numbersIn, plain, type Stated, toNumber } from "../model/check.ts";
+import { type Check, NUMBER, numbersIn, plain, type Stated, toNumber } from "./check.ts";
 import type { Facts } from "./facts.ts";
 
 /** How far off a number may be after "about". */

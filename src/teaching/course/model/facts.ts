@@ -1,9 +1,8 @@
 /** What a figure says and shows at one moment. The command line and the page judge the same facts. */
 
-import type { FactsAssigns } from "../../../host/assigns/facts.ts";
-import type { RunAssigns } from "../../../host/assigns/views.ts";
+import type { RunFacts } from "../../../analysis/run/run-facts.ts";
 
-export interface Facts extends FactsAssigns {
+export interface Facts extends RunFacts {
   readonly outcome: string;
   /** The picture's labels and its text alternative. */
   readonly shows: readonly string[];
@@ -31,8 +30,14 @@ function labelsIn(markup: string): readonly string[] {
   );
 }
 
+interface WithInvariants {
+  readonly invariants: Readonly<
+    Record<string, { readonly violation: object | null; readonly expectedFailure?: object }>
+  >;
+}
+
 /** `markup` is that of the picture, at the width of a chapter's column. */
-export function factsOf(ofRun: FactsAssigns, run: RunAssigns, outcome: string, markup: string): Facts {
+export function factsOf(ofRun: RunFacts, run: WithInvariants, outcome: string, markup: string): Facts {
   const lights = Object.entries(run.invariants);
   return {
     ...ofRun,

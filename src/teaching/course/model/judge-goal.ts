@@ -1,7 +1,7 @@
 /** Whether a run meets the conditions of a goal, and what it measured for each. */
 
-import type { Condition } from "../model/chapter.ts";
-import { numbersIn } from "../model/check.ts";
+import type { Condition } from "./chapter.ts";
+import { numbersIn } from "./check.ts";
 import type { Facts } from "./facts.ts";
 import { compare, whyUncheckable } from "./judge-claim.ts";
 

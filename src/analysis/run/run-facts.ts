@@ -1,6 +1,6 @@
-/** What a chapter's checks read from a run, apart from its picture. Conventions: views.ts. */
+/** What a chapter's checks read from a run, apart from its picture. */
 
-export interface FactsAssigns {
+export interface RunFacts {
   readonly scenario: string;
   readonly nowUs: number;
   /** The narration so far. */
