@@ -9,7 +9,9 @@ import {
   gainBetween,
   isLogarithmic,
   lossOf,
+  lossOfLevel,
   mergeAll,
+  sampleIn,
   sampleOf,
   samplesBySide,
   valueOfLoss,
@@ -28,6 +30,7 @@ import {
   type Sample,
   type Trial,
   type Verdict,
+  type Window,
 } from "../../tuning/model/index.ts";
 import { penalisedShare } from "./client-figures.ts";
 import { includesPenalty } from "./edition-2-latency.ts";
@@ -84,6 +87,12 @@ export function figureOf(goal: Goal, loss: number): number {
   return goalText(goal).scale * valueOfLoss(goal, loss);
 }
 
+/** The figure of these windows together; undefined if they had no events. */
+export function figureIn(goal: Goal, windows: readonly Window[]): number | undefined {
+  const sample = sampleIn(goal, windows);
+  return sample.count === 0 ? undefined : figureOf(goal, lossOfLevel(goal, sample));
+}
+
 /** A live trial's samples of one goal with the old and the new values. A probation compares the nodes with their own past. */
 export function samplesOf(loop: Loop, goal: Goal, trial: Trial): readonly [old: Sample, next: Sample] {
   if (trial.purpose !== "probation") return samplesBySide(loop, goal, trial);
@@ -95,11 +104,12 @@ export function samplesOf(loop: Loop, goal: Goal, trial: Trial): readonly [old: 
 function effectBetween(goal: Goal, old: Sample, next: Sample): Effect | null {
   if (old.count === 0 || next.count === 0) return null;
   const { error } = gainBetween(goal, old, next);
+  const [before, after] = [lossOfLevel(goal, old), lossOfLevel(goal, next)];
   const share = isLogarithmic(goal) ? 1 : Math.max(Math.abs(old.mean), Math.abs(next.mean)) || 1;
   return {
-    before: figureOf(goal, old.mean),
-    after: figureOf(goal, next.mean),
-    size: (goal.isMaximized ? -1 : 1) * (next.mean - old.mean) + 0,
+    before: figureOf(goal, before),
+    after: figureOf(goal, after),
+    size: (goal.isMaximized ? -1 : 1) * (after - before) + 0,
     margin: error === null ? null : Z_95 * error * share,
   };
 }

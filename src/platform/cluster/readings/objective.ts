@@ -5,13 +5,14 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { variableOf } from "../../mabeam/variables/index.ts";
 import { ROUND_US } from "../../tuning/log/index.ts";
-import { lossOf, sampleLosses } from "../../tuning/measure/index.ts";
+import { sampleLosses } from "../../tuning/measure/index.ts";
 import type { Window } from "../../tuning/model/index.ts";
 import {
   agreedValues,
   criteriaOf,
   FEATURE_VARIABLES,
   type FeatureVariable,
+  type Goal,
   goalText,
   includesValues,
   type LiveStudy,
@@ -21,7 +22,7 @@ import {
   valuesOf,
 } from "../../tuning/model/index.ts";
 import { levelLog, readFacts, WINDOW_LOG } from "../tuning/evidence-log.ts";
-import { figureOf, type Quantity, quantityOf } from "./evidence.ts";
+import { figureIn, type Quantity, quantityOf } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";
 import { readTeam } from "./team.ts";
 import { readTuning } from "./trials.ts";
@@ -75,6 +76,22 @@ function inRounds<Fact>(facts: readonly (readonly [number, Fact])[]): ReadonlyMa
   return rounds;
 }
 
+/** Merging the histograms of a whole run is slow, so each round's figure is kept under its first window. */
+const roundFigures = memoizeByObject(
+  (_goal: Goal) => new WeakMap<Window, { windows: readonly Window[]; figure: number | undefined }>(),
+);
+
+function figureOfRound(goal: Goal, windows: readonly Window[]): number | undefined {
+  const [first] = windows;
+  if (first === undefined) return undefined;
+  const known = roundFigures(goal).get(first);
+  if (known?.windows.length === windows.length && windows.every((one, at) => one === known.windows[at]))
+    return known.figure;
+  const figure = figureIn(goal, windows);
+  roundFigures(goal).set(first, { windows, figure });
+  return figure;
+}
+
 function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): ObjectiveSeries {
   const { objective: goal, id, target, variables } = study;
   const names = Object.keys(readTeam(nodes).variables).filter((name) => sourceOf(loop, name) === "live");
@@ -82,8 +99,8 @@ function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): Objectiv
   // A node's windows share their point until a value changes.
   const keyOf = memoizeByObject((point: Values) => JSON.stringify(names.map((name) => point[name])));
   const meanOf = (windows: readonly Window[], atS: number): readonly CurvePoint[] => {
-    const losses = windows.flatMap(({ values }) => values[goal.key] ?? []).map((one) => lossOf(goal, one));
-    return losses.length === 0 ? [] : [[atS, figureOf(goal, sumBy(losses, (one) => one) / losses.length)]];
+    const figure = figureOfRound(goal, windows);
+    return figure === undefined ? [] : [[atS, figure]];
   };
   const current: CurvePoint[] = [];
   const trials: { values: Values; points: CurvePoint[] }[] = [];

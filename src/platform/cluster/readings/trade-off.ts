@@ -1,9 +1,9 @@
 /** What each tried value of a live variable gives each interest, and the names under which the pages show those figures. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
+
 import { metricText } from "../../tuning/interests/index.ts";
-import { lossOf, mergeAll, sampleOf } from "../../tuning/measure/index.ts";
+import { mergeAll, sampleOf } from "../../tuning/measure/index.ts";
 import {
   agreedValues,
   type Cause,
@@ -19,7 +19,7 @@ import {
   type Window,
 } from "../../tuning/model/index.ts";
 import { DROPPED_LOG, type DroppedFact, readFacts, WINDOW_LOG } from "../tuning/evidence-log.ts";
-import { figureOf, type Quantity, quantityOf } from "./evidence.ts";
+import { figureIn, figureOf, type Quantity, quantityOf } from "./evidence.ts";
 import { objectiveOf } from "./interests.ts";
 import { loopOn } from "./proposals.ts";
 import { readTeam } from "./team.ts";
@@ -157,10 +157,11 @@ export function readRecentLevels(nodes: readonly Node[], nowUs: number): Levels 
       nowUs - atUs < RECENT_US && includesValues(point, agreedValues(team, Object.keys(point))),
   );
   const levels = (loopOn(nodes)?.interests ?? []).flatMap(({ id, goal }) => {
-    const all = windows.flatMap(([, { values }]) => values[goal.key] ?? []);
-    return all.length === 0
-      ? []
-      : [[id, figureOf(goal, sumBy(all, (one) => lossOf(goal, one)) / all.length)]];
+    const figure = figureIn(
+      goal,
+      windows.map(([, window]) => window),
+    );
+    return figure === undefined ? [] : [[id, figure]];
   });
   return Object.fromEntries(levels);
 }

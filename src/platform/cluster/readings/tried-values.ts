@@ -1,8 +1,16 @@
 /** The values that a live or a measured variable's study knows, now or at the moment of a past decision. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import { mergeMoments, varianceOf } from "../../../engine/numeric/index.ts";
-import { CORRELATION, excessOf, lossOf, withFewValues, Z_95 } from "../../tuning/measure/index.ts";
+import { varianceOf } from "../../../engine/numeric/index.ts";
+import {
+  CORRELATION,
+  excessOf,
+  lossOf,
+  lossOfLevel,
+  mergeAll,
+  withFewValues,
+  Z_95,
+} from "../../tuning/measure/index.ts";
 import {
   agreedValues,
   criteriaOf,
@@ -120,7 +128,7 @@ function merged(observations: readonly Observation[]): readonly Observation[] {
   for (const one of observations) {
     const key = JSON.stringify(one.values);
     const known = byValues.get(key);
-    byValues.set(key, known === undefined ? one : { ...one, loss: mergeMoments(known.loss, one.loss) });
+    byValues.set(key, known === undefined ? one : { ...one, loss: mergeAll([known.loss, one.loss]) });
   }
   return [...byValues.values()].filter(({ loss }) => loss.count > 0);
 }
@@ -133,7 +141,7 @@ function pointOf(
 ): TriedValue {
   const isLive = typeof scale !== "number";
   const figure = (one: number): number => (isLive ? figureOf(scale, one) : scale * one + 0);
-  const { mean, count } = loss;
+  const [mean, { count }] = [isLive ? lossOfLevel(scale, loss) : loss.mean, loss];
   const error = (isLive ? CORRELATION : 1) * Math.sqrt(varianceOf(loss) / count);
   const margin = count < 2 ? null : Z_95 * withFewValues(error, count - 1);
   const [a, b] = [figure(mean - (margin ?? 0)), figure(mean + (margin ?? 0))];
@@ -153,8 +161,8 @@ function observationsIn(loop: Loop, goal: Goal, trial: Trial, agreed: Values): r
     const sample = (of: Goal): Sample => samplesOf(loop, of, trial)[side] as Sample;
     const isBroken = study?.constraints.some((one) => excessOf(one, sample(one)) > 0);
     const loss = sample(goal);
-    const mean = voted ? lossOf(goal, side === 0 ? voted.current : voted.candidate) : loss.mean;
-    return { values, loss: { ...loss, mean }, excess: isBroken ? 1 : 0 };
+    const mean = voted ? lossOf(goal, side === 0 ? voted.current : voted.candidate) : lossOfLevel(goal, loss);
+    return { values, loss: { count: loss.count, mean, squares: loss.squares }, excess: isBroken ? 1 : 0 };
   });
 }
 

@@ -32,6 +32,16 @@ interface Edition {
   readonly tuning: "per_agent" | "pooled";
   /** Whether live trials compare the objective between nodes only, or are guarded by the service-level objectives and remember. */
   readonly liveTuning: "basic" | "guarded";
+  /** Whether an outage brings the last good values back without proof only soon after a change, or however old that is. */
+  readonly returns: "recent_change" | "any_change";
+  /** Whether a quantile is the geometric mean of the windows' quantiles, or comes from their merged histograms. */
+  readonly quantiles: "per_window" | "merged";
+  /** Whether the load outside a trial is compared with the earlier mean of all nodes, or with that of the same nodes. */
+  readonly loadChanges: "mean_of_nodes" | "same_nodes";
+  /** Whether a holdback needs a significant loss to fail a change, or also fails one that stays twice as bad in noisy windows. */
+  readonly holdbacks: "significant_loss" | "severe_loss";
+  /** Whether an agent's fencing tokens are a part of its checkpoint, or have a record that is synced before a save counts. */
+  readonly fencing: "in_checkpoint" | "durable";
   /** Whether every ballot on a live change follows its trial's one verdict, or each agent votes for an interest. */
   readonly votes: "by_verdict" | "by_interest";
   /** Whether `serving` measures a failed request as a long response time, or only as a failure. */
@@ -69,6 +79,11 @@ const EDITION_2: Edition = {
   protocols: "robust",
   tuning: "pooled",
   liveTuning: "basic",
+  returns: "recent_change",
+  quantiles: "per_window",
+  loadChanges: "mean_of_nodes",
+  holdbacks: "significant_loss",
+  fencing: "in_checkpoint",
   votes: "by_verdict",
   failedRequests: "penalty",
   batching: "per_node",
@@ -96,6 +111,11 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     protocols: "basic",
     tuning: "per_agent",
     liveTuning: "basic",
+    returns: "recent_change",
+    quantiles: "per_window",
+    loadChanges: "mean_of_nodes",
+    holdbacks: "significant_loss",
+    fencing: "in_checkpoint",
     votes: "by_verdict",
     failedRequests: "penalty",
     batching: "per_replica",
@@ -105,7 +125,15 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
   },
   2: EDITION_2,
   3: EDITION_3,
-  4: { ...EDITION_3, times: "exact" },
+  4: {
+    ...EDITION_3,
+    times: "exact",
+    returns: "any_change",
+    quantiles: "merged",
+    loadChanges: "same_nodes",
+    holdbacks: "severe_loss",
+    fencing: "durable",
+  },
 };
 
 export function editionOf(parameters: Parameters): Edition {

@@ -61,7 +61,8 @@ export function withLoop(
   { parameters, objectives, interests, ...run }: Run,
   added: ClusterExtension,
 ): { readonly added: ClusterExtension; readonly guards: readonly MachineGuard[] } {
-  const hasInterests = editionOf(parameters).votes === "by_interest";
+  const edition = editionOf(parameters);
+  const hasInterests = edition.votes === "by_interest";
   const [declared] = interests.flatMap((one) => Object.keys(one.interests));
   if (!hasInterests && declared !== undefined)
     mistake('interests need edition 3 or later; set edition to "latest"');
@@ -70,7 +71,7 @@ export function withLoop(
       `interest ${declared}: the run has no live variable; add a variable with a setting or an objective`,
     );
   if (!hasLoop(parameters)) return { added, guards: [] };
-  const isGuarded = editionOf(parameters).liveTuning === "guarded";
+  const isGuarded = edition.liveTuning === "guarded";
   const slos = objectives.map(({ id, title, target, judgesModel = false }) => ({
     id,
     title,
@@ -80,6 +81,10 @@ export function withLoop(
   const loop = createLoop({
     ...run,
     live: isGuarded ? LIVE_RULES : EDITION_2_RULES,
+    returnsAfterAnyChange: edition.returns === "any_change",
+    mergesQuantiles: edition.quantiles === "merged",
+    comparesSameNodes: edition.loadChanges === "same_nodes",
+    failsSevereLoss: edition.holdbacks === "severe_loss",
     slos: isGuarded ? slos : [],
     declared: hasInterests ? interests : undefined,
     weighsGains: parameters.protocol === "auction",

@@ -14,12 +14,13 @@ import {
   type Estimate,
   improvedBy,
   isLogarithmic,
+  levelOf,
   mergeAll,
+  quantileGain,
   readingsIn,
   sampleIn,
   settledRounds,
   totalEffect,
-  valueOfLoss,
   withPrior,
 } from "../measure/index.ts";
 import { type Effect, type Effects, type Interest, type LiveStudy, TUNING_BUGS } from "../model/index.ts";
@@ -67,6 +68,18 @@ function pooledWith(prior: Estimate | undefined, own: Estimate): Estimate {
   return Math.abs(own.gain - prior.gain) > doubt ? own : withPrior(own, prior);
 }
 
+/**
+ * The windows' quantiles give the more precise gain, but overlook a rare tail. The merged quantile decides where it clearly
+ * shows more, and an effect whose direction the two dispute counts as unknown.
+ */
+function reconciled(ofWindows: Estimate, merged: Estimate): Estimate {
+  const { gain, error } = ofWindows;
+  if (error === null) return ofWindows;
+  const isDisputed = gain * merged.gain < 0;
+  if (isClearEffect(merged) && (isDisputed || Math.abs(merged.gain) > 2 * Math.abs(gain))) return merged;
+  return isDisputed ? { gain: 0, error: Math.max(error, Math.abs(gain)) } : ofWindows;
+}
+
 /** `total` replaces the estimate of the gain, where the trial's own judge has a better one. */
 function effectOn(interest: Interest, trial: Case, total?: Estimate): Effect | undefined {
   const [{ goal }, given] = [interest, caseFor(trial, interest)];
@@ -86,11 +99,11 @@ function effectOn(interest: Interest, trial: Case, total?: Estimate): Effect | u
   const level = isDisturbed ? usual : isUnsteady ? direct.control : mergeAll([usual, direct.control]);
   const hasRatio =
     isLogarithmic(goal) || [level, direct.trial].every(({ mean }) => mean * direct.control.mean > 0);
+  const merged = isDisturbed ? undefined : quantileGain(goal, level, direct.trial);
   return {
-    gain,
-    error,
-    current: valueOfLoss(goal, level.mean),
-    candidate: valueOfLoss(goal, (hasRatio ? improvedBy(goal, level, gain) : direct.trial).mean),
+    ...(merged === undefined ? { gain, error } : reconciled({ gain, error }, merged)),
+    current: levelOf(goal, level),
+    candidate: levelOf(goal, hasRatio && merged === undefined ? improvedBy(goal, level, gain) : direct.trial),
   };
 }
 

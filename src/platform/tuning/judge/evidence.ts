@@ -4,6 +4,7 @@ import {
   type Comparison,
   directEffect,
   type Estimate,
+  levelOf,
   longestUsIn,
   readingsIn,
   type SteadyState,
@@ -47,6 +48,8 @@ export interface Case extends Pick<TrialReadings, "before" | "during" | "stop" |
   readonly isShared?: boolean;
   /** The SLOs that earlier moves in this direction have missed. A short trial without bad events does not clear them. */
   readonly slosAtRisk?: readonly string[];
+  /** A holdback fails a change that stays twice as bad, however noisy its windows are. */
+  readonly failsSevereLoss?: boolean;
   /** The effect in an earlier, inconclusive trial of the same change. */
   readonly prior?: Estimate;
   /** What earlier trials suggest of this change's effect on an interest. */
@@ -113,15 +116,15 @@ export function shownRounds(given: Case): readonly Round[] {
   return steadyState(mainGoalOf(given), given.before, rounds).rounds;
 }
 
-/** The figures of two samples, with the gain as a share of the first. Null if one of them is empty. */
+/** The figures of two samples, with the gain of their windows as a share of the first. Null if one of them is empty. */
 export function pooledOf(goal: Goal, old: Sample, next: Sample, { gain, error }: Estimate): Pooled | null {
   if (old.count === 0 || next.count === 0) return null;
   const [current, candidate] = [valueOfLoss(goal, old.mean), valueOfLoss(goal, next.mean)];
   const size = Math.abs(current) || Math.abs(candidate) || 1;
   const share = ((current - candidate) * (goal.isMaximized ? -1 : 1)) / size + 0;
   return {
-    current,
-    candidate,
+    current: levelOf(goal, old),
+    candidate: levelOf(goal, next),
     gain: share,
     margin: error === null ? null : Z_95 * error * Math.abs(gain === 0 ? 1 : share / gain),
   };

@@ -1,6 +1,5 @@
 /** What a change must not do, whatever it gains: miss a service-level objective, break a constraint, or leave requests unfinished. */
 
-import { varianceOf } from "../../../engine/numeric/index.ts";
 import {
   badShare,
   budgetZ,
@@ -16,6 +15,7 @@ import {
   isOverBudget,
   isSignificant,
   outcomesIn,
+  quantileGain,
   readingsIn,
   reversed,
   sampleIn,
@@ -30,6 +30,9 @@ const GUARDRAIL_ROUNDS_MIN = 4;
 const UNFINISHED_MAX = 0.1;
 /** An objective has one event for each request if their rates differ by less than this share. */
 const RATES_ALIKE = 0.15;
+
+/** The standard deviations by which too many events must be beyond the limit of a quantile. */
+const SHARE_Z = 3;
 
 /** A node counts as cured once it would have had so many bad events at its earlier rate. */
 const AVOIDED_MIN = 4;
@@ -148,9 +151,17 @@ export function curedOnOneNode(
 /** Whether the trial side is clearly worse, and beyond the goal's limit or, without one, twice as bad. */
 export function breaksConstraint(
   goal: Goal,
-  effect: Estimate & Pick<Comparison, "trial">,
+  effect: Estimate & Pick<Comparison, "trial" | "control">,
   rounds: number,
 ): boolean {
+  // A rare tail hardly moves the windows' quantiles, but shows in the share of events beyond the limit.
+  if (
+    effect.trial.histograms &&
+    effect.control.histograms &&
+    excessOf(goal, effect.trial, -SHARE_Z) > 0 &&
+    excessOf(goal, effect.control) === 0
+  )
+    return true;
   if (!isSignificant(reversed(effect))) return false;
   return goal.limit === null
     ? -effect.gain > GUARDRAIL_LOSS && rounds >= GUARDRAIL_ROUNDS_MIN
@@ -159,9 +170,9 @@ export function breaksConstraint(
 
 /** Whether the control side breaks this constraint beyond doubt, and the trial side does better. */
 export function repairsConstraint(goal: Goal, effect: Comparison): boolean {
-  const { control } = effect;
-  const doubt = Z_95 * Math.sqrt(varianceOf(control) / Math.max(1, control.count));
-  return isSignificant(effect) && excessOf(goal, { ...control, mean: control.mean - doubt }) > 0;
+  const isGain =
+    isSignificant(effect) || isSignificant(quantileGain(goal, effect.control, effect.trial) ?? effect);
+  return isGain && excessOf(goal, effect.control, -Z_95) > 0;
 }
 
 /** Whether the trial side is further beyond this constraint than the control side, however uncertain that is. */
@@ -193,6 +204,5 @@ export function leavesUnfinished(rate: Estimate): boolean {
 /** Whether the trial side has moved towards this constraint, and is within a standard error of breaking it. */
 export function mayBreak(goal: Goal, effect: Comparison): boolean {
   const { trial, control } = effect;
-  const doubt = CORRELATION * Math.sqrt(varianceOf(trial) / Math.max(1, trial.count));
-  return effect.gain < 0 && excessOf(goal, { ...trial, mean: trial.mean + doubt }) > excessOf(goal, control);
+  return effect.gain < 0 && excessOf(goal, trial, CORRELATION) > excessOf(goal, control);
 }

@@ -24,7 +24,7 @@ import {
   UNDECIDED,
 } from "./evidence.ts";
 import { curedOnOneNode, findingOf, mayHarmSlo, repairedSlo, repairsConstraint } from "./guards.ts";
-import { directHarm, spilloverOf } from "./trial.ts";
+import { directHarm, SEVERE, spilloverOf } from "./trial.ts";
 
 /** The least loss for which a change is rolled back. */
 const ROLLBACK_MIN = 0.08;
@@ -34,6 +34,9 @@ const ROUNDS_MIN = { variable: 3, setting: 6 } as const;
 const RELIEF_Z = 1.5;
 /** The old values are given longer if they improve by so many standard errors. */
 const IMPROVING_Z = 2.5;
+
+/** Settled rounds after which a change that is twice as bad needs no further proof. */
+const SEVERE_ROUNDS = 8;
 
 /** The same rounds with the changed values on the trial side. */
 function swapped(rounds: readonly Round[]): readonly Round[] {
@@ -131,7 +134,14 @@ export function judgeHoldback(given: Case, showedNoGain = true): Judgement {
     study === undefined
       ? "no_gain"
       : testGain(effect, { gainMin: ROLLBACK_MIN, rounds, roundsMax: rounds + Math.max(0, roundsLeft) });
-  if (tested === "better" && !mayHarmSlo(slos, old, next)) return { verdict: "harmful" };
+  // Rare and very slow requests make the windows too noisy for a proof, and are no reason to keep the change.
+  const isSevere =
+    given.failsSevereLoss &&
+    study !== undefined &&
+    (tested !== undefined || rounds >= SEVERE_ROUNDS) &&
+    effect.gain > SEVERE &&
+    effect.rawGain > 0;
+  if ((tested === "better" || isSevere) && !mayHarmSlo(slos, old, next)) return { verdict: "harmful" };
   if (roundsLeft > 0 && (tested === undefined || mayHarmSlo(slos, next, old) || effect.trendZ > IMPROVING_Z))
     return UNDECIDED;
   return { verdict: excessOverBudgets(slos, [...old, ...next]) > 0 ? "not_sure" : "harmless" };

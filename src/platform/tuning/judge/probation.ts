@@ -76,9 +76,9 @@ function breaksGuard(given: Case, settled: readonly Round[]): boolean {
   const { study, constraints, before } = given;
   const during = readingsIn(settled, "trial");
   const isBroken = constraints.some((goal) => {
-    const trial = sampleIn(goal, during);
-    if (sampleIn(goal, before).count < 2) return settled.length >= ROUNDS.decide && excessOf(goal, trial) > 0;
-    return breaksConstraint(goal, { ...changeOnNodes(goal, before, during), trial }, settled.length);
+    const [control, trial] = [sampleIn(goal, before), sampleIn(goal, during)];
+    if (control.count < 2) return settled.length >= ROUNDS.decide && excessOf(goal, trial) > 0;
+    return breaksConstraint(goal, { ...changeOnNodes(goal, before, during), control, trial }, settled.length);
   });
   if (isBroken || study === undefined || settled.length < ROUNDS.silence) return isBroken;
   if (sampleIn(study.objective, during).count === 0)

@@ -91,6 +91,8 @@ function mayBeLoadChange(
 export interface Patience {
   readonly patienceUs: number;
   readonly isLikelyCause: boolean;
+  /** The good values return in a miss on most nodes, however old the change is. A few nodes cannot relieve a shared backend. */
+  readonly needsNoProof: boolean;
   /** How long the change had been in force when the trial began. */
   readonly sinceChangeUs: number;
   /** The miss began with a rise of the load, or under a peak load that the good values have never had. They may bear it even less. */
@@ -104,7 +106,7 @@ export interface Patience {
 export function judgeReturn(
   given: Case,
   study: LiveStudy,
-  { patienceUs, isLikelyCause, followsLoad, sinceChangeUs }: Patience,
+  { patienceUs, isLikelyCause, needsNoProof, followsLoad, sinceChangeUs }: Patience,
 ): Judgement {
   const rounds = settledRounds(given.during, 0);
   const missed = given.slos.filter(
@@ -137,7 +139,12 @@ export function judgeReturn(
   const isStillMissed = given.slos.some(
     (slo) => !slo.judgesModel && isMissed(slo, outcomesIn(slo, control)) && missesOnMostNodes(slo, control),
   );
-  if (isLikelyCause && isStillMissed && rounds.length >= WIDE_ROUNDS && !mayHarmSlo(slos, tested, control))
+  if (
+    (isLikelyCause || needsNoProof) &&
+    isStillMissed &&
+    rounds.length >= WIDE_ROUNDS &&
+    !mayHarmSlo(slos, tested, control)
+  )
     return { verdict: "harmless", finding: { kind: "last_good" } };
   const direct = directEffect(study.objective, given.before, newest);
   const spillover = spilloverOf(given, study, newest);

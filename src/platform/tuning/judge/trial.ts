@@ -16,6 +16,7 @@ import {
   mayHideUnfinished,
   missesOnMostNodes,
   outcomesIn,
+  quantileGain,
   readingsIn,
   reversed,
   sampleIn,
@@ -237,6 +238,7 @@ export function hasDoubts(given: Case, study: LiveStudy, effect: LastingEffect):
   const isLast = given.roundsLeft <= 0 || given.stop !== null;
   return (
     effect.rawGain <= 0 ||
+    (given.stop === null && (quantileGain(study.objective, effect.control, effect.trial)?.gain ?? 0) < 0) ||
     mayHarmSlo(slos, readingsIn(during, "trial"), readingsIn(during, "control")) ||
     lacksMargin(slos, whole, [...before, ...control], { atRisk: given.slosAtRisk, isLast }) ||
     isOutsideConstraints(given, effect.rounds) ||

@@ -20,6 +20,7 @@ function earlierBy(memory: Memory, byUs: number): Memory {
     goods: memory.goods.map(withLeft),
     previous: memory.previous && withLeft(memory.previous),
     failures: memory.failures.map(withTime),
+    ...(memory.rise && { rise: withTime(memory.rise) }),
     visits: memory.visits.map(withTime),
   };
 }

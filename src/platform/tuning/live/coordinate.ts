@@ -112,6 +112,7 @@ function watchOf(ctx: Context, loop: Loop, { view, study, heard }: StudySituatio
         : started.some(({ purpose }) => purpose === "probation" || purpose === "holdback")
           ? "probation"
           : "lease",
+    comparesSameNodes: loop.comparesSameNodes,
     isClockBehind: ctx.systemTimeUs() < view[TUNING].nowUs,
     nowUs: ctx.systemTimeUs(),
   };

@@ -5,7 +5,7 @@ import { sumBy } from "../../../engine/numeric/index.ts";
 import type { VariableValue } from "../../mabeam/variables/index.ts";
 import { excessOverLimit, interestStateOf, limitOf, trendsOf } from "../interests/index.ts";
 import { GAIN_MIN } from "../judge/index.ts";
-import { contextAt, logGain, lossOf, valueOfLoss } from "../measure/index.ts";
+import { contextAt, levelOf, logGain, lossOf, lossOfLevel } from "../measure/index.ts";
 import {
   areSameValues,
   changedValues,
@@ -99,7 +99,7 @@ function isRefused({ speaker }: Scene, { refusal }: Observation): boolean {
 export function isWithinLimit({ speaker, study, sampler }: Scene, point: Observation | undefined): boolean {
   if (speaker === undefined || point === undefined) return false;
   const limit = limitOf(sampler.view[TUNING], speaker.interest);
-  return excessOverLimit(speaker.interest, limit, valueOfLoss(study.objective, point.loss.mean)) <= 0;
+  return excessOverLimit(speaker.interest, limit, levelOf(study.objective, point.loss)) <= 0;
 }
 
 /** Whether the point's trial was inconclusive, or its refusal has been overtaken by a limit that it would restore. */
@@ -250,7 +250,7 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
   const isTargetMet =
     study.target !== null &&
     own !== undefined &&
-    own.loss.mean <= lossOf(study.objective, study.target) &&
+    lossOfLevel(study.objective, own.loss) <= lossOf(study.objective, study.target) &&
     (own.excess ?? 0) === 0;
   const isCautious =
     isPeakLoad(scene) ||

@@ -2,11 +2,11 @@
 
 import { listed } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
-import { varianceOf } from "../../../engine/numeric/index.ts";
+
 import { agentOf, closeAsStale } from "../../mabeam/variables/index.ts";
 import { excessOverLimit, findInterest, interestStateOf, LIMIT_MARGIN, limitOf } from "../interests/index.ts";
 import { adopt, revise, reviseStudy } from "../log/index.ts";
-import { byNode, typicalLevel, valueOfLoss } from "../measure/index.ts";
+import { byNode, levelOf, typicalLevel } from "../measure/index.ts";
 import {
   type Draft,
   type Interest,
@@ -44,10 +44,8 @@ function isPastLimit(tuning: Tuning, interest: Interest, { recent, all }: Levels
   const limit = limitOf(tuning, interest);
   const [short, long] = [typicalLevel(interest.goal, recent), typicalLevel(interest.goal, all)];
   if (short === null || long === null || short.count < 2 * WINDOWS_MIN) return was && limit !== null;
-  const excessOf = (level: Sample, z: number): number => {
-    const doubt = z * Math.sqrt(varianceOf(level) / level.count);
-    return excessOverLimit(interest, limit, valueOfLoss(interest.goal, level.mean - doubt));
-  };
+  const excessOf = (level: Sample, z: number): number =>
+    excessOverLimit(interest, limit, levelOf(interest.goal, level, -z));
   if (was) return excessOf(short, 0) > 0 || (excessOf(long, 0) > 0 && excessOf(short, -Z.long) > 0);
   return (
     excessOf(short, Z.short) > LIMIT_MARGIN ||
@@ -60,7 +58,7 @@ export function areLimitsKnown({ interests }: Loop, tuning: Tuning, readings: re
   return interests.every((one) => {
     const [limit, level] = [limitOf(tuning, one), typicalLevel(one.goal, readings)];
     if (limit === null || level === null) return limit === null;
-    const excess = excessOverLimit(one, limit, valueOfLoss(one.goal, level.mean));
+    const excess = excessOverLimit(one, limit, levelOf(one.goal, level));
     return interestStateOf(tuning).pastLimit.includes(one.id) ? excess > 0 : excess <= LIMIT_MARGIN;
   });
 }

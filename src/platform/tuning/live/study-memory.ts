@@ -24,6 +24,7 @@ import {
   pendingReturn,
   recalledCure,
   returnTarget,
+  withRise,
 } from "../memory/index.ts";
 import {
   agreedValues,
@@ -174,7 +175,9 @@ export function applyAssessment(draft: Draft, command: Command): void {
   const before = areSameValues(stored.values, values)
     ? stored
     : afterChange(stored, values, nowUs, { isRollback, exposedUs });
-  const memory = withoutRiskyReturns(draft, afterDevelopment(before, known, command, nowUs));
+  const told = withoutRiskyReturns(draft, afterDevelopment(before, known, command, nowUs));
+  const memory =
+    development === "load" && draft.loop.returnsAfterAnyChange ? withRise(told, known.load, nowUs) : told;
   const isSevere = development === "missed" && isNewlySevere(before, memory);
   const cause =
     isSevere && !(known.cause === "load" && memory.misses.followsLoad && known.observations.length === 0)

@@ -24,6 +24,7 @@ import {
   excessOverBudgets,
   excessOverConstraints,
   improvedBy,
+  isLogarithmic,
   logGain,
   readingsIn,
   sampleIn,
@@ -33,6 +34,7 @@ import {
 import {
   afterTrial,
   awaitsRecovery,
+  followsRise,
   isChangeRecent,
   isOlderOutage,
   mayOverloadTarget,
@@ -136,6 +138,7 @@ export function caseOf({ state, loop, hasDefect }: Draft, trial: Started): Case 
       trial.purpose === "search" && memory !== undefined
         ? slosAtRisk(memory, { ...memory.values, ...valuesOf(trial.changes) })
         : [],
+    failsSevereLoss: loop.failsSevereLoss,
     roundsLeft: trial.roundsMax - trial.rounds,
     share: trial.leased.length / trial.nodes.length,
     priorFor: (interest) => priorEffect({ state, loop }, trial, interest),
@@ -144,7 +147,7 @@ export function caseOf({ state, loop, hasDefect }: Draft, trial: Started): Case 
 }
 
 /** The gain in the objective with which a change has won its trial; 0 for a repair, and without a trial. */
-function promisedGainOf({ state }: Draft, { proposal }: Trial, lead: Interest | undefined): number {
+function promisedGainOf({ state, loop }: Draft, { proposal }: Trial, lead: Interest | undefined): number {
   const won = state[TUNING].trials.find((one) => one.proposal === proposal && one.verdict === "better");
   if (
     won?.pooled == null ||
@@ -153,8 +156,11 @@ function promisedGainOf({ state }: Draft, { proposal }: Trial, lead: Interest | 
   )
     return 0;
   if (lead !== undefined) return Math.max(0, won.effects?.[lead.id]?.gain ?? 0);
-  const { current, candidate } = won.pooled;
-  return current * candidate > 0 && won.pooled.gain > 0 ? Math.abs(ln(current / candidate)) : 0;
+  const { current, candidate, gain } = won.pooled;
+  // The probation compares windows, so it looks for their gain and not for that of the merged quantiles.
+  if (loop.mergesQuantiles && isLogarithmic(mainGoalOf(criteriaOf(loop, won.changes))))
+    return gain > 0 ? Math.abs(ln(won.metric.isMaximized ? 1 + gain : 1 - gain)) : 0;
+  return current * candidate > 0 && gain > 0 ? Math.abs(ln(current / candidate)) : 0;
 }
 
 /** Whether the change was found while an outage was still growing, so that the time before it looks too good. */
@@ -162,6 +168,18 @@ function wonAtOnset({ trials }: Tuning, { proposal }: Trial, memory: Memory | un
   const won = trials.find((one) => one.proposal === proposal && one.isWide);
   if (won?.startedUs == null || memory === undefined) return false;
   return won.startedUs >= memory.missedUs && won.startedUs - memory.missedUs < ONSET_US;
+}
+
+/** Whether no rise of the load explains the miss, and the team has not yet gone back during it. */
+function isReturnDue({ state, loop }: Draft, { study }: Trial, memory: Memory): boolean {
+  const hasReturned = state[TUNING].trials.some(
+    (one) =>
+      one.study === study &&
+      one.finding?.kind === "last_good" &&
+      one.proposal !== null &&
+      (one.endedUs ?? 0) >= memory.missedUs,
+  );
+  return loop.returnsAfterAnyChange && !hasReturned && !followsRise(memory) && !mayOverloadTarget(memory);
 }
 
 /** `hasCure`: one of several candidates that run at once has ended every miss. */
@@ -199,6 +217,7 @@ export function judge(draft: Draft, trial: Started, hasCure: boolean): Judgement
     return judgeReturn(given, study, {
       patienceUs: trial.patienceUs,
       isLikelyCause: memory?.regression?.isRecent === true,
+      needsNoProof: memory !== undefined && isReturnDue(draft, trial, memory),
       followsLoad: memory !== undefined && mayOverloadTarget(memory),
       sinceChangeUs: Math.max(0, (trial.startedUs ?? 0) - (memory?.changedUs ?? 0)),
     });

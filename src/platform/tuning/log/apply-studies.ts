@@ -1,7 +1,7 @@
 /** Applies the commands that add to a study's evidence, and drop it when conditions change. */
 
-import { mergeMoments } from "../../../engine/numeric/index.ts";
 import { agentsUp } from "../../mabeam/variables/index.ts";
+import { compacted, mergeAll } from "../measure/index.ts";
 import type { Exploration } from "../model/index.ts";
 import {
   type Cause,
@@ -26,7 +26,7 @@ export function observe(draft: Draft, id: string, added: Observation): void {
   const merged = {
     ...known,
     ...added,
-    loss: known === undefined ? added.loss : mergeMoments(known.loss, added.loss),
+    loss: compacted(known === undefined ? added.loss : mergeAll([known.loss, added.loss])),
   };
   reviseStudy(draft, id, {
     observations: [...observations.filter((one) => one !== known), merged].slice(-OBSERVATIONS_KEPT),

@@ -11,6 +11,7 @@ import {
   variableOf,
   variablesOf,
 } from "../../mabeam/variables/index.ts";
+import { compacted } from "../measure/index.ts";
 import {
   criteriaOf,
   type Draft,
@@ -20,6 +21,7 @@ import {
   isRunning,
   type Loop,
   SAMPLES,
+  type Samples,
   type Source,
   type Study,
   sourceOf,
@@ -165,10 +167,21 @@ function roundsFor(draft: Draft, wanted: WantedTrial): number {
   );
 }
 
+function compactedAll(samples: Samples): Samples {
+  return Object.fromEntries(Object.entries(samples).map(([key, sample]) => [key, compacted(sample)]));
+}
+
 /** Ends a trial, and with it the probation that it decides. The leader then rolls a failed one back. */
 export function endTrial(draft: Draft, { readings: _dropped, ...trial }: Trial, verdict: Verdict): void {
   const { nowUs } = draft.state[TUNING];
-  putTrial(draft, { ...trial, verdict, endedUs: nowUs, startedUs: trial.startedUs ?? nowUs });
+  const nodes = draft.loop.mergesQuantiles
+    ? trial.nodes.map((one) => ({
+        ...one,
+        before: compactedAll(one.before),
+        during: compactedAll(one.during),
+      }))
+    : trial.nodes;
+  putTrial(draft, { ...trial, nodes, verdict, endedUs: nowUs, startedUs: trial.startedUs ?? nowUs });
   if (!isProbation(trial) || trial.proposal === null || verdict === "suspect") return;
   const others = draft.state[TUNING].trials.filter(
     (one) => one.proposal === trial.proposal && isRunning(one),

@@ -1,7 +1,7 @@
 /** How the agreed values of a study do, from the nodes' newest windows: their load, their level and the SLOs that they miss. */
 
 import { median, sumBy } from "../../../engine/numeric/index.ts";
-import type { Goal, LiveStudy, Misses, Reading, Sample, Slo } from "../model/index.ts";
+import type { Goal, LiveStudy, Misses, NodeLoads, Reading, Sample, Slo } from "../model/index.ts";
 import { sampleIn, varianceOverTime } from "./effects.ts";
 import {
   byNode,
@@ -31,6 +31,7 @@ export function loadGoalOf({ load, completions }: LiveStudy): Goal | null {
 export interface Load {
   readonly rate: number;
   readonly seconds: number;
+  readonly nodeLoads?: NodeLoads;
 }
 
 export function loadIn({ key }: Goal, readings: readonly Reading[]): Load | undefined {
@@ -38,6 +39,42 @@ export function loadIn({ key }: Goal, readings: readonly Reading[]): Load | unde
   return rates.length === 0
     ? undefined
     : { rate: sumBy(rates, (one) => one) / rates.length, seconds: rates.length / 2 };
+}
+
+/**
+ * The load of all `nodes`, where only some may have readings. The others are taken to have changed by the same factor since
+ * `known`, so leaving out a busy or an idle node is no change of load.
+ */
+export function loadOnSameNodes(
+  goal: Goal,
+  readings: readonly Reading[],
+  nodes: readonly number[],
+  known: NodeLoads = {},
+): Load | undefined {
+  const measured = nodes.flatMap((node) => {
+    const load = loadIn(
+      goal,
+      readings.filter((one) => one.node === node),
+    );
+    return load === undefined ? [] : { node, ...load };
+  });
+  if (measured.length === 0) return undefined;
+  const total = sumBy(measured, ({ rate }) => rate);
+  const earlier = sumBy(measured, ({ node, rate }) => known[node] ?? rate);
+  const entries = nodes.flatMap((node) => {
+    const inferred = known[node] && known[node] * (earlier > 0 ? total / earlier : 1);
+    const own = measured.find((one) => one.node === node)?.rate ?? inferred;
+    return own === undefined ? [] : [[node, own] as const];
+  });
+  const rate = sumBy(entries, ([, own]) => own) / entries.length;
+  // These are the node-seconds over which an even load would be measured as precisely.
+  const weights = measured.map((one) => ({ ...one, rate: one.rate + (known[one.node] ?? one.rate) }));
+  const [part, whole] = [total + earlier, sumBy(entries, ([node, own]) => own + (known[node] ?? own))];
+  const seconds =
+    part === 0
+      ? sumBy(measured, (one) => one.seconds)
+      : (entries.length * part * part) / whole / sumBy(weights, (one) => one.rate / one.seconds);
+  return { rate, seconds: Math.round(1_000 * seconds) / 1_000, nodeLoads: Object.fromEntries(entries) };
 }
 
 /** Whether the load differs from the known rate by this factor, and by more than Poisson arrivals would. */
@@ -49,13 +86,13 @@ export function loadDiffers({ rate, seconds }: Load, known: Load, factor: number
   );
 }
 
-/** The sample of these readings with the mean of a typical node, so that one slow node does not move it. */
+/** The sample of these readings with the mean of a typical node, so that one slow node does not move it. Histograms keep all events. */
 export function typicalLevel(goal: Goal, readings: readonly Reading[]): Sample | null {
   const samples = byNode(readings)
     .map((own) => sampleIn(goal, own))
     .filter(({ count }) => count > 0);
   if (samples.length === 0) return null;
-  const { count, squares } = mergeAll(samples);
+  const { count, squares, histograms } = mergeAll(samples);
   const within = sumBy(samples, (one) => one.squares);
   const freedom = count - samples.length;
   const independent = freedom > 0 ? (within * (count - 1)) / freedom : squares;
@@ -63,6 +100,7 @@ export function typicalLevel(goal: Goal, readings: readonly Reading[]): Sample |
     count,
     mean: median(samples.map(({ mean }) => mean)),
     squares: Math.max(independent, varianceOverTime(goal, readings) * count * (count - 1)),
+    ...(histograms && { histograms }),
   };
 }
 

@@ -14,6 +14,7 @@ import {
   varianceOf,
 } from "../../../engine/numeric/index.ts";
 import type { Goal, NodeEvidence, Reading, Round, Sample, Samples } from "../model/index.ts";
+import { scaledHistogram } from "./histograms.ts";
 import { byNode } from "./outcomes.ts";
 import { CORRELATION, gainBetween, isLogarithmic, lossOf, mergeAll, sampleOf } from "./samples.ts";
 import { type Estimate, withFewValues } from "./sequential.ts";
@@ -39,17 +40,22 @@ export function logGain(goal: Goal, first: Sample, second: Sample): Estimate {
 
 /** The sample as it would be with this gain. */
 export function improvedBy(goal: Goal, sample: Sample, gain: number): Sample {
-  if (isLogarithmic(goal)) return { ...sample, mean: sample.mean - gain };
+  const histograms = sample.histograms?.map((one) => scaledHistogram(one, goal.isMaximized ? gain : -gain));
+  if (isLogarithmic(goal)) return { ...sample, mean: sample.mean - gain, ...(histograms && { histograms }) };
   const factor = exp(-Math.sign(sample.mean) * gain);
   return { count: sample.count, mean: sample.mean * factor, squares: sample.squares * factor * factor };
 }
 
-function lossesIn(goal: Goal, readings: readonly Reading[]): readonly number[] {
+type Measurements = readonly Pick<Reading, "values" | "histograms">[];
+
+function lossesIn(goal: Goal, readings: Measurements): readonly number[] {
   return readings.flatMap(({ values }) => values[goal.key] ?? []).map((value) => lossOf(goal, value));
 }
 
-export function sampleIn(goal: Goal, readings: readonly Reading[]): Sample {
-  return momentsOf(lossesIn(goal, readings));
+export function sampleIn(goal: Goal, readings: Measurements): Sample {
+  const moments = momentsOf(lossesIn(goal, readings));
+  const histograms = readings.map((one) => one.histograms?.[goal.key]).filter((one) => one !== undefined);
+  return histograms.length === 0 ? moments : { ...moments, histograms };
 }
 
 /** The p-value of a rank test that the typical window of `second` is better than that of `first`; 1 if it is not. */

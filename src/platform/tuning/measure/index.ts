@@ -2,9 +2,11 @@
 
 export {
   excessOverConstraints,
+  type Load,
   loadDiffers,
   loadGoalOf,
   loadIn,
+  loadOnSameNodes,
   missesIn,
   newest,
   typicalLevel,
@@ -45,11 +47,15 @@ export {
 } from "./outcomes.ts";
 export {
   CORRELATION,
+  compacted,
   excessOf,
   gainBetween,
   isLogarithmic,
+  levelOf,
   lossOf,
+  lossOfLevel,
   mergeAll,
+  quantileGain,
   sampleOf,
   samplesBySide,
   samplesIn,
@@ -72,4 +78,13 @@ export {
   settledRounds,
   steadyState,
 } from "./steady-state.ts";
-export { NO_TOTAL, ranOn, readingOf, type Total, type Totals, tailIn, valueIn } from "./window-values.ts";
+export {
+  histogramsIn,
+  NO_TOTAL,
+  ranOn,
+  readingOf,
+  type Total,
+  type Totals,
+  tailIn,
+  valueIn,
+} from "./window-values.ts";

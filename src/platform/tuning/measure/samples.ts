@@ -9,7 +9,8 @@ import {
   varianceOf,
 } from "../../../engine/numeric/index.ts";
 import type { Goal, Loop, Sample, Samples, Trial, Window } from "../model/index.ts";
-import { type Estimate, withFewValues } from "./sequential.ts";
+import { mergeLogHistograms, quantileOf } from "./histograms.ts";
+import { type Estimate, withFewValues, Z_95 } from "./sequential.ts";
 
 /** Consecutive windows of a queue are correlated. */
 export const CORRELATION = 1.2;
@@ -55,7 +56,45 @@ export function sampleOf(goal: Goal, samples: Samples): Sample {
 }
 
 export function mergeAll(samples: readonly Sample[]): Sample {
-  return samples.reduce<Sample>(mergeMoments, EMPTY_MOMENTS);
+  const merged = samples.reduce<Sample>(mergeMoments, EMPTY_MOMENTS);
+  return samples.some(({ histograms }) => histograms !== undefined)
+    ? { ...merged, histograms: samples.flatMap(({ histograms = [] }) => histograms) }
+    : merged;
+}
+
+/** The same sample with its histograms merged into one, which takes less room in the replicated state. */
+export function compacted(sample: Sample): Sample {
+  return sample.histograms === undefined
+    ? sample
+    : { ...sample, histograms: [mergeLogHistograms(sample.histograms)] };
+}
+
+/**
+ * A sample's figure in the metric's unit, made worse by `z` standard errors. The mean of small windows' quantiles is far
+ * below the quantile of all their events, so histograms come first where the sample has them.
+ */
+export function levelOf(goal: Goal, sample: Sample, z = 0): number {
+  const { mean, count, histograms } = sample;
+  if (histograms === undefined)
+    return valueOfLoss(goal, z === 0 ? mean : mean + z * Math.sqrt(varianceOf(sample) / Math.max(1, count)));
+  const p = Number(goal.statistic.slice(1)) / 100;
+  return quantileOf(mergeLogHistograms(histograms), p, goal.isMaximized ? -z : z);
+}
+
+/** A sample's figure as a loss. */
+export function lossOfLevel(goal: Goal, sample: Sample): number {
+  return sample.histograms === undefined ? sample.mean : lossOf(goal, levelOf(goal, sample));
+}
+
+/** How much better the second sample's merged quantile is than the first's. Undefined unless both have histograms. */
+export function quantileGain(goal: Goal, first: Sample, second: Sample): Estimate | undefined {
+  if (first.histograms === undefined || second.histograms === undefined) return undefined;
+  const [old, next] = [compacted(first), compacted(second)];
+  const gainAt = (z: number): number =>
+    lossOf(goal, levelOf(goal, old, z)) - lossOf(goal, levelOf(goal, next, -z));
+  const gain = gainAt(0);
+  // A quantile's interval is lopsided, and only the side towards no effect puts the gain in doubt.
+  return { gain, error: Math.abs(gain - gainAt(-Math.sign(gain) * Z_95)) / Z_95 };
 }
 
 /** How much lower the second loss is than the first, as a share. */
@@ -67,10 +106,10 @@ export function gainBetween(goal: Goal, first: Sample, second: Sample): Estimate
   return { gain, error: withFewValues(error, first.count + second.count - 2) / size };
 }
 
-/** How far a loss is beyond the goal's limit, in the metric's unit. */
-export function excessOf(goal: Goal, { mean, count }: Sample): number {
-  if (goal.limit === null || count === 0) return 0;
-  return Math.max(0, (valueOfLoss(goal, mean) - goal.limit) * (goal.isMaximized ? -1 : 1));
+/** How far a sample is beyond the goal's limit, in the metric's unit, if it is worse by `z` standard errors. */
+export function excessOf(goal: Goal, sample: Sample, z = 0): number {
+  if (goal.limit === null || sample.count === 0) return 0;
+  return Math.max(0, (levelOf(goal, sample, z) - goal.limit) * (goal.isMaximized ? -1 : 1));
 }
 
 /** The samples of all goals in these windows. */

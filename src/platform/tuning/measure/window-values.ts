@@ -9,12 +9,31 @@ import {
   sumBy,
 } from "../../../engine/numeric/index.ts";
 import type { Goal, Reading, Tail, Values, Window } from "../model/index.ts";
+import { toLogHistogram } from "./histograms.ts";
+import { isLogarithmic } from "./samples.ts";
 
 /** All series of one metric together. */
 export type Total = { readonly count: number; readonly value: number; readonly histogram: Histogram };
 export type Totals = { readonly [metric: string]: Total };
 
 export const NO_TOTAL: Total = { count: 0, value: 0, histogram: EMPTY_HISTOGRAM };
+
+function addedTo(metric: string, before: Totals, after: Totals): Histogram {
+  return subtractHistogram((after[metric] ?? NO_TOTAL).histogram, (before[metric] ?? NO_TOTAL).histogram);
+}
+
+/** The events of one window, for each goal that is a quantile and has any. */
+export function histogramsIn(
+  goals: readonly Goal[],
+  before: Totals,
+  after: Totals,
+): NonNullable<Reading["histograms"]> {
+  const entries = goals.filter(isLogarithmic).flatMap(({ key, metric }) => {
+    const added = addedTo(metric.id, before, after);
+    return added.count === 0 ? [] : [[key, toLogHistogram(added)]];
+  });
+  return Object.fromEntries(entries);
+}
 
 /** A goal's statistic over one window. Undefined if the window had no events to compute it from. */
 export function valueIn(
@@ -31,10 +50,7 @@ export function valueIn(
   if (statistic === "ratio")
     return sumBy(per, amountOf) > 0 ? amountOf(metric.id) / sumBy(per, amountOf) : undefined;
   if (metric.kind === "gauge") return after[metric.id]?.value;
-  const added = subtractHistogram(
-    (after[metric.id] ?? NO_TOTAL).histogram,
-    (before[metric.id] ?? NO_TOTAL).histogram,
-  );
+  const added = addedTo(metric.id, before, after);
   if (added.count === 0) return undefined;
   return statistic === "mean"
     ? added.sum / added.count
@@ -46,10 +62,7 @@ const SLOW_FACTOR = 4;
 
 /** The slow end of a histogram of durations in one window; undefined if it had no events. */
 export function tailIn({ metric }: Goal, unitUs: number, before: Totals, after: Totals): Tail | undefined {
-  const added = subtractHistogram(
-    (after[metric.id] ?? NO_TOTAL).histogram,
-    (before[metric.id] ?? NO_TOTAL).histogram,
-  );
+  const added = addedTo(metric.id, before, after);
   if (added.count === 0) return undefined;
   const slowFrom = SLOW_FACTOR * quantileOfHistogram(added, 0.5);
   const bars = barsOf(added);
@@ -62,7 +75,7 @@ export function tailIn({ metric }: Goal, unitUs: number, before: Totals, after: 
 
 /** A window as evidence on these variables. */
 export function readingOf(node: number, window: Window, names: readonly string[]): Reading {
-  const { startUs, endUs, point, changedUs, values, outcomes = {}, tails = {} } = window;
+  const { startUs, endUs, point, changedUs, values, outcomes = {}, tails = {}, histograms } = window;
   return {
     node,
     endUs,
@@ -71,6 +84,7 @@ export function readingOf(node: number, window: Window, names: readonly string[]
     values,
     outcomes,
     tails,
+    ...(histograms && { histograms }),
   };
 }
 

@@ -211,8 +211,13 @@ function afterLevel(memory: Memory, nowUs: number): Memory {
   return { ...memory, baseline: null, visits: [], failures, quietUs: nowUs - 1_100_000 };
 }
 
-function afterBaseline(before: Memory, { loss, load, loadSeconds, misses }: Assessment): Memory {
-  const memory = { ...before, baseline: loss, ...(loadSeconds > 0 && { load, loadSeconds }) };
+function withLoad(memory: Memory, { load, loadSeconds, nodeLoads }: Assessment): Memory {
+  return { ...memory, load, loadSeconds, ...(nodeLoads && { nodeLoads }) };
+}
+
+function afterBaseline(before: Memory, assessment: Assessment): Memory {
+  const { loss, loadSeconds, misses } = assessment;
+  const memory = { ...(loadSeconds > 0 ? withLoad(before, assessment) : before), baseline: loss };
   const good = memory.goods.find((one) => areSameValues(one.values, memory.values));
   // The initial values count as good whatever they do: the system is never worse for having them.
   const isFirst = good?.load === null && good.loss === null && memory.changedUs === 0;
@@ -294,8 +299,7 @@ export function afterDevelopment(
 ): Memory {
   const { development, assessment } = news;
   if (development === "load") return afterLoad(before, study, assessment, nowUs);
-  if (development === "load_measured")
-    return { ...before, load: assessment.load, loadSeconds: assessment.loadSeconds };
+  if (development === "load_measured") return withLoad(before, assessment);
   if (development === "eased") return { ...before, misses: { ...before.misses, isSevere: false } };
   if (development === "changed") return before;
   const followsLoad = study.cause === "load" && nowUs - study.sinceUs < FOLLOWS_LOAD_US;

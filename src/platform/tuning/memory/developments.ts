@@ -7,9 +7,11 @@ import {
   excessOverBudgets,
   excessOverConstraints,
   isOverBudget,
+  type Load,
   loadDiffers,
   loadGoalOf,
   loadIn,
+  loadOnSameNodes,
   logGain,
   missesIn,
   newest,
@@ -78,6 +80,8 @@ export interface Watch {
   readonly hasSearched: boolean;
   /** The coordinator's clock is earlier than in the last command. */
   readonly isClockBehind: boolean;
+  /** A change of load is judged on the same nodes before and after. */
+  readonly comparesSameNodes: boolean;
   readonly nowUs: number;
 }
 
@@ -146,6 +150,12 @@ function loadReadings(watch: Watch): readonly Reading[] {
   return fresh.filter((one) => settled.has(one));
 }
 
+function loadOf(watch: Watch, goal: Goal, readings: readonly Reading[]): Load | undefined {
+  if (!watch.comparesSameNodes) return loadIn(goal, readings);
+  const nodes = [...new Set(watch.readings.map(({ node }) => node))];
+  return loadOnSameNodes(goal, readings, nodes, watch.memory.nodeLoads);
+}
+
 function assess(
   watch: Watch,
   levelWindows: number = LEVEL.windows,
@@ -163,12 +173,13 @@ function assess(
       ? newest(watch.readings, 1)
       : []);
   const goal = loadGoalOf(study);
-  const load = goal && loadIn(goal, newest(loadReadings(watch), loadWindows));
+  const load = goal && loadOf(watch, goal, newest(loadReadings(watch), loadWindows));
   return {
     loss: typicalLevel(study.objective, level),
     excess: excessOverConstraints(study, level) + excessOverBudgets(slos, newest(outcomes, LEVEL.windows)),
     load: load?.rate ?? null,
     loadSeconds: load?.seconds ?? 0,
+    ...(load?.nodeLoads && { nodeLoads: load.nodeLoads }),
     misses: missesIn(slos, outcomes),
   };
 }
@@ -206,7 +217,7 @@ function loadNews(
     return isMeasured ? { development: "load_measured", assessment: assess(watch, 1, 2) } : undefined;
   }
   const change = changes.find(({ windows, factor, z }) => {
-    const load = loadIn(goal, newest(readings, windows));
+    const load = loadOf(watch, goal, newest(readings, windows));
     // Harm lowers the completions too, so during a trial only their rise shows another load.
     return (
       load !== undefined &&
@@ -220,7 +231,7 @@ function loadNews(
       ? undefined
       : { development: "load", assessment };
   }
-  const longer = loadIn(goal, newest(readings, LOAD_WINDOWS_MAX));
+  const longer = loadOf(watch, goal, newest(readings, LOAD_WINDOWS_MAX));
   return longer !== undefined && longer.seconds >= 3 * memory.loadSeconds
     ? { development: "load_measured", assessment: assess(watch, 1, LOAD_WINDOWS_MAX) }
     : undefined;

@@ -22,4 +22,12 @@ export {
   slosAtRisk,
   weakNodeFor,
 } from "./failures.ts";
-export { afterChange, afterTrial, isChangeRecent, newMemory, withSettling } from "./remember.ts";
+export {
+  afterChange,
+  afterTrial,
+  followsRise,
+  isChangeRecent,
+  newMemory,
+  withRise,
+  withSettling,
+} from "./remember.ts";

@@ -13,7 +13,7 @@ import {
   type Values,
   valuesOf,
 } from "../model/index.ts";
-import { areSameValues, changedValues, returnTarget } from "./failures.ts";
+import { areSameValues, changedValues, isSameLoad, returnTarget } from "./failures.ts";
 
 /** The longest that an effect is taken to need to show. Values that have done well for so long count as good. */
 export const DELAY_MAX_US = 30_000_000;
@@ -226,4 +226,18 @@ export function regressionTo(memory: Memory, goods: readonly GoodValues[], nowUs
 /** Whether harm that shows now may still come from the last change. */
 export function isChangeRecent({ changedUs, settleUs }: Memory, nowUs: number): boolean {
   return nowUs - changedUs < DELAY_MAX_US + 2 * settleUs;
+}
+
+/** Notes that the load has risen from this rate. The steps of a ramp count as one rise. */
+export function withRise(memory: Memory, from: number | null, nowUs: number): Memory {
+  const { rise, load } = memory;
+  if (from === null || Number(load) <= from) return memory;
+  const isRamp = rise !== undefined && nowUs - rise.atUs < DELAY_MAX_US;
+  return { ...memory, rise: { from: isRamp ? Math.min(rise.from, from) : from, atUs: nowUs } };
+}
+
+/** Whether a rise of the load explains the present miss. A slight overload needs many seconds to fill its queues. */
+export function followsRise({ misses, missedUs, rise, load }: Memory): boolean {
+  if (rise === undefined || Number(load) < rise.from) return false;
+  return misses.followsLoad || (!isSameLoad(rise.from, load) && missedUs - rise.atUs < DELAY_MAX_US);
 }

@@ -43,7 +43,7 @@ export type Window = {
   readonly changedUs: { readonly [variable: string]: number };
   /** By goal. One without events is absent. */
   readonly values: { readonly [goal: string]: number };
-} & Partial<Pick<Reading, "outcomes" | "tails">>;
+} & Partial<Pick<Reading, "outcomes" | "tails" | "histograms">>;
 
 /** What an agent has seen of a measured variable in one round of its search. */
 export type Exploration = {

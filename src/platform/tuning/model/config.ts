@@ -47,7 +47,15 @@ export interface LiveStudy {
   readonly unitUs: number | null;
 }
 
-export interface Loop {
+/** The rules that edition 4 adds. The table of editions describes each. */
+interface AddedRules {
+  readonly returnsAfterAnyChange: boolean;
+  readonly mergesQuantiles: boolean;
+  readonly comparesSameNodes: boolean;
+  readonly failsSevereLoss: boolean;
+}
+
+export interface Loop extends AddedRules {
   /** The platform's nodes, without extra ones. */
   readonly nodes: number;
   readonly deadlineUs: number;
@@ -90,7 +98,8 @@ export const TRAINING_VARIABLES: readonly string[] = [
 const TRAINING_PROGRESS = { metric: "agents.tasks", direction: "maximize" } as const;
 
 interface Given
-  extends Pick<Loop, "nodes" | "deadlineUs" | "variables" | "settings" | "slos" | "live" | "weighsGains"> {
+  extends AddedRules,
+    Pick<Loop, "nodes" | "deadlineUs" | "variables" | "settings" | "slos" | "live" | "weighsGains"> {
   readonly metrics: readonly MetricDefinition[];
   /** For each feature; undefined in an edition without interests. */
   readonly declared: readonly DeclaredInterests[] | undefined;

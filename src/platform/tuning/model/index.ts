@@ -58,10 +58,21 @@ export type {
   GoodValues,
   Memory,
   Misses,
+  NodeLoads,
   Regression,
   Visit,
 } from "./memory.ts";
-export type { Finding, Outcomes, Reading, Round, Slo, Stop, Tail, TrialReadings } from "./readings.ts";
+export type {
+  Finding,
+  LogHistogram,
+  Outcomes,
+  Reading,
+  Round,
+  Slo,
+  Stop,
+  Tail,
+  TrialReadings,
+} from "./readings.ts";
 export type {
   Draft,
   Heard,

@@ -9,6 +9,9 @@ export type Misses = {
   readonly isSevere: boolean;
 };
 
+/** Events per second, by node. */
+export type NodeLoads = { readonly [node: string]: number };
+
 /** How the agreed values do now, on the nodes that run on them. */
 export type Assessment = {
   /** Of the objective, with the mean of a typical node. Null without enough windows. */
@@ -19,6 +22,7 @@ export type Assessment = {
   readonly load: number | null;
   /** The node-seconds that it was counted over; 0 if it is not to replace the known load. */
   readonly loadSeconds: number;
+  readonly nodeLoads?: NodeLoads;
   /** Null if the windows show neither a miss nor that all SLOs are met. */
   readonly misses: Misses | null;
   /** For a regression: the good values that did better. */
@@ -125,6 +129,9 @@ export type Memory = {
   readonly load: number | null;
   /** The node-seconds behind `Study.load`. */
   readonly loadSeconds: number;
+  /** From edition 4 on: each node's part of `Study.load`, and the load before its latest rise. */
+  readonly nodeLoads?: NodeLoads;
+  readonly rise?: { readonly from: number; readonly atUs: number };
   /** Earlier windows show other conditions, or the effect of a trial on all nodes. */
   readonly quietUs: number;
   /** `followsLoad`: they began with a rise of the load. `followsChange`: with changed values that had done well at first. */

@@ -23,6 +23,9 @@ export type Tail = {
   readonly longestUs: number;
 };
 
+/** A sparse histogram on a logarithmic scale: the buckets in use, ascending, and the number of events in each. */
+export type LogHistogram = { readonly buckets: readonly number[]; readonly counts: readonly number[] };
+
 /** What one node has measured in one window. */
 export type Reading = {
   readonly node: number;
@@ -38,6 +41,8 @@ export type Reading = {
   readonly outcomes: { readonly [slo: string]: Outcomes };
   /** By goal, for objectives that are durations. */
   readonly tails: { readonly [goal: string]: Tail };
+  /** By goal, for quantiles, from edition 4 on. */
+  readonly histograms?: { readonly [goal: string]: LogHistogram };
 };
 
 /** Half a second of a trial. A probation has all nodes on the `trial` side. */

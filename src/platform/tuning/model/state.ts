@@ -15,7 +15,7 @@ import {
 } from "../../mabeam/variables/index.ts";
 import type { Effects, InterestState } from "./interests.ts";
 import type { Memory } from "./memory.ts";
-import type { Finding, TrialReadings } from "./readings.ts";
+import type { Finding, LogHistogram, TrialReadings } from "./readings.ts";
 
 /** The tag of its commands and notices, and its field of the replicated state. */
 export const TUNING = "tuning_loop";
@@ -27,7 +27,13 @@ export type Values = { readonly [variable: string]: VariableValue };
 export type Versions = { readonly [variable: string]: number };
 
 /** As `Moments`, but a term. */
-export type Sample = { readonly count: number; readonly mean: number; readonly squares: number };
+export type Sample = {
+  readonly count: number;
+  readonly mean: number;
+  readonly squares: number;
+  /** For a quantile, from edition 4 on: the events of its windows. They are merged only when a level is needed. */
+  readonly histograms?: readonly LogHistogram[];
+};
 export type Samples = { readonly [goal: string]: Sample };
 
 /** Where evidence comes from: a feature's `measure`, training copies of the model, or the running nodes' metrics. */

@@ -4,7 +4,7 @@ import { nodeName } from "../../../../engine/base/index.ts";
 import type { Context } from "../../../../engine/kernel/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
 import { effectText, findInterest } from "../../../tuning/interests/index.ts";
-import { samplesBySide, valueOfLoss } from "../../../tuning/measure/index.ts";
+import { levelOf, samplesBySide } from "../../../tuning/measure/index.ts";
 import {
   decisiveGoal,
   type Goal,
@@ -50,8 +50,8 @@ const OF_PROBATION: Partial<typeof OF_TRIAL> = {
 function constraintText(loop: Loop, goal: Goal, trial: Trial): string {
   const { name, unit, scale } = goalText(goal);
   const [old, next] = samplesBySide(loop, goal, trial);
-  const [candidate, current] = [next, old].map(({ mean }) => {
-    const figure = Number((scale * valueOfLoss(goal, mean)).toPrecision(3));
+  const [candidate, current] = [next, old].map((sample) => {
+    const figure = Number((scale * levelOf(goal, sample)).toPrecision(3));
     return unit === "%" || unit === "" ? `${figure}${unit}` : `${figure} ${unit}`;
   });
   return `the ${name} is ${candidate}, against ${current} with the old value`;

@@ -6,7 +6,14 @@ import { leasedValues, SETTINGS_ROW } from "../../../foundation/config/index.ts"
 import { CONFIG_SERVER, type Settings } from "../../../foundation/service/index.ts";
 import { METRICS_TABLE, seriesHere } from "../../../foundation/telemetry/index.ts";
 import { variableOf } from "../../../mabeam/variables/index.ts";
-import { NO_TOTAL, type Total, type Totals, tailIn, valueIn } from "../../../tuning/measure/index.ts";
+import {
+  histogramsIn,
+  NO_TOTAL,
+  type Total,
+  type Totals,
+  tailIn,
+  valueIn,
+} from "../../../tuning/measure/index.ts";
 import type { LoopView, Values, Window } from "../../../tuning/model/index.ts";
 import { type Goal, type Loop, nameOf, type Reading } from "../../../tuning/model/index.ts";
 import { outcomesHere } from "../../slo/node-outcomes.ts";
@@ -87,6 +94,7 @@ export function closeWindow(ctx: Context, loop: Loop, recorder: Recorder): Recor
   const requests = next.outcomes && {
     outcomes: outcomesBetween(recorder.outcomes ?? {}, next.outcomes),
     tails: tailsIn(loop, before, totals),
+    ...(loop.mergesQuantiles && { histograms: histogramsIn(goals, before, totals) }),
   };
   const window = { startUs, endUs, point, changedUs, values: Object.fromEntries(values), ...requests };
   return { ...next, windows: [...windows, window].slice(-WINDOWS_KEPT) };
