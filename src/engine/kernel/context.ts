@@ -161,6 +161,8 @@ export interface Context {
   diskGet(key: string): Term;
   diskPut(key: string, value: Term): void;
   diskDelete(key: string): void;
+  /** Whether every write of this record is durable. On a slow disk, a crash can undo a write until then. */
+  diskIsSynced(key: string): boolean;
 
   /** A domain event for observers: recorded in the trace with its cause, never visible to other processes. */
   emit(event: string, data: Term): void;

@@ -229,6 +229,15 @@ export class NodeContext extends TableContext implements Context {
     const node = this.home;
     return isReplaying(node) ? replay(node) : answer(node, node.disk.get(key));
   }
+  diskIsSynced(key: string): boolean {
+    const node = this.home;
+    return isReplaying(node)
+      ? (replay(node) as boolean)
+      : answer(
+          node,
+          node.disk.pending.every((write) => write.key !== key),
+        );
+  }
   diskPut(key: string, value: Term): void {
     writeOrRaise(this.home, key, value, false);
   }

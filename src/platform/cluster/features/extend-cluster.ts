@@ -4,6 +4,7 @@ import { mistake } from "../../../engine/base/index.ts";
 import type { Resources } from "../../../engine/world/scenario.ts";
 import { type HookValue, hookModules, valuesOf } from "../../foundation/hooks/index.ts";
 import { RESILIENCE } from "../../foundation/service/index.ts";
+import { DURABLE_FENCING } from "../../mabeam/agents/index.ts";
 import {
   type DeclaredInterests,
   FEATURE_VARIABLES,
@@ -11,6 +12,7 @@ import {
   variablesOfFeatures,
 } from "../../tuning/model/index.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
+import { editionOf } from "../setup/editions.ts";
 import { handwritingHooks } from "../setup/handwriting.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
@@ -52,6 +54,7 @@ export function extendCluster(
   const variables = defined.ok ? defined.value : mistake(defined.error);
   const hooks = [
     ...(parameters.resilience === "on" ? [RESILIENCE.add(true)] : []),
+    ...(editionOf(parameters).fencing === "durable" ? [DURABLE_FENCING.add(true)] : []),
     ...handwritingHooks(parameters),
     ...variables.map(FEATURE_VARIABLES.add),
     ...tuningHooks(features, parameters),

@@ -5,8 +5,8 @@
  * The store is a fenced resource: it refuses a save by an earlier incarnation, or one made with an older version of a variable
  * than a previous save.
  *
- * Invariant: the incarnation and tokens of an agent's saved state never decrease. The tokens are part of the checkpoint, so
- * they go back with it if a crash damages it or undoes its unsynced write.
+ * Invariant: the incarnation and tokens of an agent's saved state never decrease. From edition 4 on, a save is accepted only
+ * once its tokens are durable (`fence.ts`). In older editions they go back with a checkpoint that a crash damages or undoes.
  */
 
 import { type Context, isDamaged, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
@@ -25,6 +25,7 @@ import { writeUnlessRefused } from "../../foundation/service/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import type { AppliedValue } from "../coordination/index.ts";
 import type { BatchCursor, PackedModel } from "../learning/index.ts";
+import { hasDurableFencing, raiseFence } from "./fence.ts";
 import type { Plain } from "./plain.ts";
 
 /** Name of the module, of the registered process and of its table. */
@@ -50,7 +51,11 @@ export type Restored = { readonly saved: SavedAgent; readonly from: "memory" | "
 /** One in this many saves of an agent goes to disk, so a node crash loses at most this many tasks. */
 const CHECKPOINT_EVERY = 5;
 
-type StoreState = { readonly saves: { readonly [agent: string]: number } };
+type StoreState = {
+  readonly saves: { readonly [agent: string]: number };
+  /** Each agent's newest save, while its tokens wait for the disk. A restarted agent goes on from it. */
+  readonly waiting?: { readonly [agent: string]: SavedAgent };
+};
 
 function init(ctx: Context): InitResult<StoreState> {
   ctx.tableNew(AGENT_STATES);
@@ -70,7 +75,7 @@ function handleCall(ctx: Context, request: Term, _from: unknown, state: StoreSta
   }
   if (!isTagged(request, "load")) return reply(undefined, state);
   const agent = request[1] as string;
-  const inMemory = ctx.tableGet(AGENT_STATES, agent) as SavedAgent | undefined;
+  const inMemory = newestSave(ctx, state, agent);
   if (inMemory !== undefined) return reply({ saved: inMemory, from: "memory" }, state);
   const onDisk = savedOnDisk(ctx, agent);
   return reply(onDisk === undefined ? undefined : { saved: onDisk, from: "disk" }, state);
@@ -80,16 +85,34 @@ function handleCast(ctx: Context, request: Term, state: StoreState): NoreplyResu
   if (!isTagged(request, "save")) return noreply(state);
   const saved = request[1] as SavedAgent;
   const { agent } = saved;
-  const before = ctx.tableGet(AGENT_STATES, agent) as SavedAgent | undefined;
-  if (before !== undefined && isOutOfDate(saved, before)) {
+  const status = admit(ctx, saved, newestSave(ctx, state, agent));
+  if (status === "stale") {
     record(ctx, "agent.save_refused", { agent, incarnation: saved.incarnation });
     return noreply(state);
   }
-  ctx.tablePut(AGENT_STATES, agent, saved);
+  const { [agent]: _replaced, ...others } = state.waiting ?? {};
+  const waiting = status === "unsynced" ? { ...others, [agent]: saved } : others;
+  if (status === "durable") ctx.tablePut(AGENT_STATES, agent, saved);
   const saves = (state.saves[agent] ?? 0) + 1;
   if (saves % CHECKPOINT_EVERY === 1 || request[2] === true)
     writeUnlessRefused(ctx, () => ctx.diskPut(savedAgentKey(agent), saved));
-  return noreply({ saves: { ...state.saves, [agent]: saves } });
+  return noreply({
+    saves: { ...state.saves, [agent]: saves },
+    ...(Object.keys(waiting).length > 0 && { waiting }),
+  });
+}
+
+function newestSave(ctx: Context, { waiting }: StoreState, agent: string): SavedAgent | undefined {
+  return waiting?.[agent] ?? (ctx.tableGet(AGENT_STATES, agent) as SavedAgent | undefined);
+}
+
+function admit(
+  ctx: Context,
+  saved: SavedAgent,
+  before: SavedAgent | undefined,
+): ReturnType<typeof raiseFence> {
+  if (before !== undefined && isOutOfDate(saved, before)) return "stale";
+  return hasDurableFencing(ctx) ? raiseFence(ctx, saved.agent, saved.applied) : "durable";
 }
 
 function isOutOfDate(saved: SavedAgent, before: SavedAgent): boolean {

@@ -2,7 +2,7 @@
 
 import { isDamaged, type Node } from "../../../engine/kernel/index.ts";
 import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
-import { AGENT_STATES, type SavedAgent, savedAgentKey } from "../agents/index.ts";
+import { AGENT_STATES, hasDurableFencing, type SavedAgent, savedAgentKey } from "../agents/index.ts";
 import { firstProblem, variablesChecker } from "./variables-checker.ts";
 
 /** An agent's last accepted state, and whether the store had written its tokens to disk. */
@@ -29,7 +29,7 @@ export const tokensNeverGoBack = variablesChecker(
         look(node, compared) {
           const rows = node.tables.get(AGENT_STATES)?.rows;
           if (rows === undefined) return undefined;
-          if (rows.size === 0) forgetLostTokens(accepted, node);
+          if (rows.size === 0 && !hasDurableFencing(node)) forgetLostTokens(accepted, node);
           for (const row of rows.values()) {
             const saved = row as unknown as SavedAgent;
             const key = keyOf(node, saved);
@@ -57,6 +57,7 @@ function tokensOnDisk(node: Node, agent: string): SavedAgent["applied"] {
 }
 
 /**
+ * Only in editions 1 to 3.
  * Goes back to the tokens on disk, for a store that starts again. A crash can damage a checkpoint or undo an unsynced one, and
  * then the newer state is no longer there to protect. Tokens that the store never wrote are not excused, and nor are incarnations.
  */
