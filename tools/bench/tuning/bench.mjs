@@ -4,6 +4,7 @@ import { parseArgs } from "node:util";
 import { NEWEST_EDITION, whyNoEdition } from "../../../src/engine/world/edition.ts";
 import { openPool } from "./pool.mjs";
 import { ROWS } from "./rows/index.mjs";
+import { SERVICES } from "./rows/services.mjs";
 import { SURGE_PLANS } from "./surge-plans.mjs";
 
 const PASSING_SHARE = 0.9;
@@ -19,6 +20,9 @@ for the rows generated and generated-interests:
   --problems N        how many, from --first-seed on; 100 by default
   --trials            print every problem, with its live trials, its votes and the changes of its values
   --no-invariants     do not check invariants, which is faster
+for the row services, whose baselines are edition 3 and tuning=off:
+  --services A,B      of ${SERVICES.map(({ id }) => id).join(", ")}; all by default
+  --no-invariants     as above
 for the row surges:
   --plans A,B         of ${SURGE_PLANS.map(({ id }) => id).join(", ")}; all by default`;
 
@@ -32,6 +36,7 @@ const TEXTS = [
   "workers",
   "problems",
   "plans",
+  "services",
 ];
 const FLAGS = ["trials", "no-invariants"];
 
@@ -85,6 +90,7 @@ function readOptions(args) {
     showsTrials: values["trials"] === true,
     checksProblems: values["no-invariants"] !== true,
     plans: choose("plan", SURGE_PLANS, values["plans"]),
+    services: choose("service", SERVICES, values["services"]),
     workers: whole("workers", availableParallelism(), 1),
   };
 }

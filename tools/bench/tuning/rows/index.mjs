@@ -8,6 +8,7 @@ import { grid } from "./grid.mjs";
 import { interests, visitor } from "./interests.mjs";
 import { harm, noEffect, optimum, solved, teamSize } from "./measures.mjs";
 import { ruin } from "./ruin.mjs";
+import { services } from "./services.mjs";
 import { surges } from "./surges.mjs";
 
 /**
@@ -18,8 +19,9 @@ import { surges } from "./surges.mjs";
  * @property {number} phaseS
  * @property {readonly number[]} problemSeeds those of the generated problems
  * @property {boolean} showsTrials
- * @property {boolean} checksProblems whether the generated problems have their invariants checked
+ * @property {boolean} checksProblems whether the generated problems and the services have their invariants checked
  * @property {readonly import("../surge-plans.mjs").SurgePlan[]} plans
+ * @property {readonly import("./services.mjs").Service[]} services
  * @property {import("../pool.mjs").RunJob} run runs one of the row's `jobs` on a worker thread
  */
 
@@ -45,6 +47,7 @@ export const ROWS = [
   visitor,
   generated,
   generatedInterests,
+  services,
   optimum,
   solved,
   harm,
