@@ -65,7 +65,7 @@ test("a chapter from end to end, and its progress on another computer", { tag: "
   await code.fill(repaired);
   await code.press("ControlOrMeta+Enter");
   await expect(exercise.getByRole("status")).toContainText("Correct");
-  await page.getByRole("heading", { name: "Further exercises" }).scrollIntoViewIfNeeded();
+  await page.getByRole("heading", { name: "Sources" }).scrollIntoViewIfNeeded();
   await expect(outline(page).getByRole("link", { name: "Exercise done" })).toBeVisible();
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
 
@@ -100,12 +100,21 @@ test("the course pauses the run, Back returns to it, a lesson leads back to its 
   await expect(outline(page)).toHaveCount(0);
   expect(await readRun(page)).toMatchObject({ scenario: "two-halves" });
   await page.goForward();
-  await page.getByRole("link", { name: "Flaky tests", exact: true }).click();
+  await expect(page.getByRole("main")).toContainText("Lab: ");
+  await expect(page.getByRole("main")).not.toContainText("Lesson");
+  await page.keyboard.press("ControlOrMeta+k");
+  await page.getByRole("combobox", { name: "Command" }).fill("Flaky tests");
+  await page
+    .getByRole("option")
+    .filter({ hasText: "Flaky tests" })
+    .filter({ hasText: /Lesson/ })
+    .first()
+    .click();
   await expect(
     page.getByRole("complementary", { name: "Lessons" }).getByRole("slider").first(),
   ).toBeVisible();
   await button(page, "Chapter 10").click();
-  await expect(page.getByRole("heading", { name: "Further exercises" })).toBeFocused();
+  await expect(page.getByRole("heading", { name: "A test that fails for no reason" })).toBeFocused();
   await expect(button(page.getByRole("banner"), "Scenarios")).toBeVisible();
   await outline(page).getByRole("link", { name: "A test that fails for no reason" }).click();
   await expect(figure(page, 1)).toBeInViewport();
@@ -219,10 +228,13 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
   const relay = await startRelay();
   try {
     await open(page, `${relay.url}#/course`);
+    await button(outline(page), "Teach").click();
+    await page.getByRole("tab", { name: "Live" }).click();
     await button(page, "Start a live class").click();
     const dialog = page.getByRole("dialog", { name: "Join the class" });
     const code = (await dialog.locator(".live-code").innerText()).replace(" ", "");
     await page.keyboard.press("Escape");
+    await button(page.getByRole("banner"), "Course").click();
     const phone = await joinClass(browser, relay.url, code);
     await page
       .getByRole("main")
@@ -236,7 +248,8 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
     await expect(phone.getByText(/with only two copies/)).toBeVisible();
     await expect(page.getByRole("region", { name: /^The bug is still in/ })).toBeVisible();
     // The tally belongs to the class, not to the run behind the course.
-    expect(await readRun(page)).toMatchObject({ nowUs: 0, playing: false });
+    expect(await readRun(page)).toMatchObject({ playing: false });
+    expect(await page.evaluate(() => window.mabeam?.client.inputs())).toEqual([]);
     await page.reload();
     await button(page, "Next question").click();
     await expect(page.getByRole("img", { name: /At the next write: 1/ })).toBeVisible();

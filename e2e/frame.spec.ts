@@ -64,7 +64,7 @@ test("a panel opened from a menu by keyboard takes the focus and gives it back; 
   await tools.press("ArrowDown");
   await expect(page.getByRole("menuitem", { name: "Inject fault" })).toBeFocused();
   await page.keyboard.press("End");
-  for (const name of ["Help and keyboard", "Manual", "Presentation mode"]) {
+  for (const name of ["Help and keyboard", "Manual"]) {
     await expect(page.getByRole("menuitem", { name })).toBeFocused();
     await page.keyboard.press("ArrowUp");
   }

@@ -22,9 +22,12 @@ describe.each(CHOSEN)("chapter $id", (chapter) => {
   });
 });
 
-test.skipIf(process.env["CHAPTER"])("every lesson and every lab is in exactly one chapter", () => {
+test.skipIf(process.env["CHAPTER"])("each lesson and lab has one card, or repeats a section", () => {
   const idsOf = (all: readonly { id: string }[]) => all.map(({ id }) => id).sort();
-  expect(CHAPTERS.flatMap(({ lessons }) => lessons).sort()).toEqual(idsOf(LESSONS));
+  const repeating = LESSONS.filter(({ repeats }) =>
+    CHAPTERS.find(({ id }) => id === repeats?.chapter)?.sections.some(({ id }) => id === repeats.section),
+  );
+  expect([...CHAPTERS.flatMap(({ lessons }) => lessons), ...idsOf(repeating)].sort()).toEqual(idsOf(LESSONS));
   expect(CHAPTERS.flatMap(({ labs }) => labs).sort()).toEqual(idsOf(LABS));
 });
 
@@ -51,9 +54,9 @@ describe.skipIf(process.env["CHAPTER"])("the course", () => {
   });
 
   test.each(BUILT_IN)("ends $id with its lessons, and with sources that can be looked up", ({ sections }) => {
-    expect(sections.slice(-2).map(({ id }) => id)).toEqual(["further-exercises", "sources"]);
-    const withLessons = sections.filter(({ blocks }) => blocks.some(({ kind }) => kind === "lesson"));
-    expect(withLessons.map(({ id }) => id)).toEqual(["further-exercises"]);
+    expect(sections.at(-1).id).toBe("sources");
+    for (const section of sections.filter(({ blocks }) => blocks.some(({ kind }) => kind === "lesson")))
+      expect([section.id, sections.at(-2).id]).toEqual(["further-exercises", "further-exercises"]);
     const sources = sections.at(-1).blocks.flatMap(passagesOf);
     expect(sources.length).toBeGreaterThanOrEqual(2);
     for (const parts of sources) {
@@ -62,6 +65,10 @@ describe.skipIf(process.env["CHAPTER"])("the course", () => {
         parts.some(({ kind }) => kind === "emphasis") && /, \d{4}\./.test(wordsOf(parts));
       expect(hasLink || hasTitleAndYear, wordsOf(parts)).toBe(true);
     }
+  });
+
+  test.each(BUILT_IN)("keeps the released link to the further exercises of $id", ({ sections, moved }) => {
+    expect([...sections.map(({ id }) => id), ...moved.keys()]).toContain("further-exercises");
   });
 
   const own = BUILT_IN.flatMap(blocksOf).flatMap((block) => {

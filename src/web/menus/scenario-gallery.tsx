@@ -1,17 +1,18 @@
 /**
- * Everything there is to open: a path for newcomers, the entries of each chapter with their variants, and moments worth
- * seeing, with a filter.
+ * Everything there is to open: the entries of each chapter with their variants, and moments worth seeing, with a filter.
+ * Newcomers are sent to the course.
  *
  * Invariant: a moment is an ordinary link: it opens through the address, and can be copied or opened in another tab.
  */
 import { type ReactNode, useEffect, useState } from "react";
 import type { ScenarioEntry } from "../../analysis/catalog.ts";
 import { matching } from "../../analysis/search/match.ts";
-import { findScenarios, GALLERY, type GallerySection, placeOf, RECOMMENDED } from "../../catalog/gallery.ts";
+import { findScenarios, GALLERY, type GallerySection, placeOf } from "../../catalog/gallery.ts";
 import { CLUSTER_EXAMPLE, EXAMPLE_PROJECTS, isExampleProject } from "../../host/user-code.ts";
 import { openPalette } from "../palette/open-palette.ts";
 import { openPlayground } from "../shell/open-playground.ts";
 import { useSession } from "../shell/session-context.tsx";
+import { writeCoursePlace } from "../state/course-place.ts";
 import { uiStore, useRun, useRunState } from "../state/hooks.ts";
 import { loadMomentLinks, type MomentLink } from "../state/moment-links.ts";
 import { addNotice } from "../state/ui-store.ts";
@@ -21,13 +22,12 @@ import { counted } from "../widgets/words.ts";
 import { SEARCHABLE_EXAMPLES } from "./example-projects.ts";
 import "./scenario-gallery.css";
 
-const START = "Start here";
 const MOMENTS = "Moments worth seeing";
-const TABS = [{ title: START, number: null }, ...GALLERY, { title: MOMENTS, number: null }];
+const TABS = [...GALLERY, { title: MOMENTS, number: null }];
 
 /** The tab on which the open run can be seen. */
 function firstTab(current: string): string {
-  return RECOMMENDED.some(({ id }) => id === current) ? START : (placeOf(current)?.section.title ?? START);
+  return (placeOf(current)?.section ?? GALLERY[0])?.title ?? MOMENTS;
 }
 
 type Choice = Pick<ScenarioEntry, "id" | "title" | "summary">;
@@ -86,7 +86,7 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
         />
         <IconButton label="Close the gallery" icon={<Icon name="close" />} onPress={close} />
       </div>
-      <Tabs {...{ shown, choose }} />
+      <Tabs {...{ shown, choose, close }} />
       <section className="gallery-results" aria-label={shown}>
         <div className="gallery-heading">
           <p role="status">{found ? resultsText(found.length, filter) : headingOf(tab, section)}</p>
@@ -104,11 +104,7 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
         {shown === MOMENTS ? (
           <Moments close={close} />
         ) : (
-          <Entries
-            entries={section?.entries ?? entriesOf(found ?? RECOMMENDED)}
-            isNumbered={shown === START}
-            {...{ current, open }}
-          />
+          <Entries entries={section?.entries ?? entriesOf(found ?? [])} {...{ current, open }} />
         )}
       </section>
       <OwnElixir close={close} />
@@ -117,7 +113,6 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
 }
 
 function headingOf(tab: string, section: GallerySection | undefined): string {
-  if (tab === START) return "New here? Take these in order.";
   return section?.number == null ? tab : `Chapter ${section.number}: ${tab}`;
 }
 
@@ -129,12 +124,17 @@ function reveal(tab: HTMLElement | null): void {
 function Tabs({
   shown,
   choose,
+  close,
 }: {
+  readonly close: () => void;
   readonly shown: string;
   readonly choose: (title: string) => void;
 }): ReactNode {
   return (
     <nav className="gallery-topics" aria-label="Chapters">
+      <a href={writeCoursePlace({})} title="Opens the course" onClick={close}>
+        Start here
+      </a>
       {TABS.map(({ title, number }) => (
         <button
           key={title}
@@ -177,14 +177,13 @@ function resultsText(count: number, filter: string): string {
 interface EntriesProps {
   readonly entries: readonly { readonly scenario: Choice; readonly variants: readonly Choice[] }[];
   readonly current: string;
-  readonly isNumbered: boolean;
   readonly open: (id: string) => void;
 }
 
-function Entries({ entries, current, isNumbered, open }: EntriesProps): ReactNode {
+function Entries({ entries, current, open }: EntriesProps): ReactNode {
   return (
     <ul className="scenario-list">
-      {entries.map(({ scenario: { id, title, summary }, variants }, i) => (
+      {entries.map(({ scenario: { id, title, summary }, variants }) => (
         <li key={id}>
           <button
             type="button"
@@ -195,7 +194,7 @@ function Entries({ entries, current, isNumbered, open }: EntriesProps): ReactNod
             {isExampleProject(id) ? null : (
               <img className="scenario-thumbnail" src={`./thumbnails/${id}.webp`} alt="" loading="lazy" />
             )}
-            <span className="scenario-name">{isNumbered ? `${i + 1}. ${title}` : title}</span>
+            <span className="scenario-name">{title}</span>
             <span className="scenario-summary">{summary}</span>
           </button>
           {variants.length === 0 ? null : (

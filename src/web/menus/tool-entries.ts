@@ -124,15 +124,9 @@ export const TEACH: MenuGroup = {
   entries: [
     {
       title: "Teach",
-      description: "Quizzes, talks, and a live class with phones",
+      description: "Presentation mode, talks, quizzes and a live class with phones",
       shortcut: "E",
       run: () => toggleTeach(uiStore),
-    },
-    {
-      title: "Presentation mode",
-      description: "Large text and no tools, for a projector",
-      // What a link has locked stays locked.
-      run: () => uiStore.setState(({ display }) => ({ display: { ...display, frame: "present" } })),
     },
     {
       title: "Manual",
@@ -160,7 +154,7 @@ export const COURSE: MenuGroup = {
   entries: [
     {
       title: "Course",
-      description: "Chapters with live figures, lessons and labs",
+      description: "Chapters with live figures and labs",
       keywords: ["learn", "tutorial", "lessons", "progress"],
       run: () => openCourse(),
     },

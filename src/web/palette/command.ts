@@ -26,6 +26,7 @@ import { incidentHash } from "../state/incident-place.ts";
 import { openCourse } from "../state/open-course.ts";
 import type { RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
+import { startPresenting } from "../state/start-presenting.ts";
 import { select, setPage, type UiStore } from "../state/ui-store.ts";
 import { parseSeed, parseTime, SPEEDS } from "../state/url-state.ts";
 import { formatTime } from "../widgets/format.ts";
@@ -267,6 +268,14 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       ? []
       : [{ id: "whole", group: "Page", text: "Leave presentation mode", run: leave }]),
     { id: "demo", group: "Page", text: "3-minute demo", keywords: ["guided tour"], run: startDemo },
+    {
+      id: "present",
+      group: COURSE.title,
+      text: "Presentation mode",
+      description: "Large text and no tools, for a projector",
+      bias: 3,
+      run: startPresenting,
+    },
     {
       id: "progress",
       group: COURSE.title,

@@ -186,8 +186,8 @@ export function labsPage(): string {
     summary,
     stages.join("; "),
   ]);
-  const lessons = LESSONS.map(({ id, number, title, minutes, question }) => [
-    `${number}. ${title.en}`,
+  const lessons = LESSONS.map(({ id, title, minutes, question }) => [
+    title.en,
     code(`#/?lesson=${id}`),
     question.en.replace(/\{\w+\}/g, "…"),
     String(minutes),

@@ -20,6 +20,7 @@ const PERCENT = { kind: "number", min: 0, max: 100, step: 5, tolerance: 10 } as 
 export const modelPoisoningLesson: Lesson = {
   id: "model-poisoning",
   number: 25,
+  repeats: { chapter: "training", section: "training-without-sharing-data" },
   minutes: 6,
   after: ["poison_updates", "poison_client", "set_aggregator"],
   title: { en: "Poisoning in federated learning" },

@@ -28,6 +28,7 @@ const run: LessonRun = {
 export const canaryReleaseLesson: Lesson = {
   id: "canary-release",
   number: 26,
+  repeats: { chapter: "training", section: "releasing-a-model" },
   minutes: 6,
   after: ["deploy_model", "promote_model", "roll_back_model", "set_canary_split"],
   title: { en: "Canary releases" },

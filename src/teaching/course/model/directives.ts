@@ -237,7 +237,7 @@ function readExercise(fence: Fence, reader: Reader): Block {
 
 /**
  * **`lesson ID`** and **`lab ID`** are cards with an optional `text`, and a lab's may have `minutes`. A lab links back
- * to its card, or to the `section` whose id the card gives. Every lesson and lab is in exactly one built-in chapter.
+ * to its card, or to the `section` whose id the card gives.
  *
  * @format Chapter
  */

@@ -23,7 +23,7 @@ export function Mistakes({ mistakes }: { readonly mistakes: readonly string[] })
   );
 }
 
-export function WritingGuideLink(): ReactNode {
+function WritingGuideLink(): ReactNode {
   return (
     <a href="./manual/writing-chapters.html" target="_blank" rel="noreferrer">
       How to write a chapter

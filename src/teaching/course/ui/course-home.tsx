@@ -1,47 +1,26 @@
-/** The course's first page: where to go on, each chapter with its lessons and labs, the progress record and the live class. */
+/** The course's first page: where to go on, each chapter with its labs, and the progress record. */
 
 import { type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { LABS } from "../../../catalog/labs.ts";
-import { useCode } from "../../../web/loading/use-code.ts";
 import { PersistenceText } from "../../../web/saved/persistence-text.tsx";
 import { writeCoursePlace } from "../../../web/state/course-place.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";
-import { LiveTab } from "../../class/ui/live/live-tab.tsx";
 import { keptStore, progressOf } from "../../labs/ui/storage.ts";
-import { loadLessons } from "../../lessons/host/load-lessons.ts";
-import { progressStore } from "../../lessons/ui/progress.ts";
-import { languageOfLesson, textIn } from "../../lessons/ui/text.ts";
 import { OpenChapterButton } from "./chapter-files.tsx";
-import { Mistakes, WritingGuideLink } from "./chapter-offer.tsx";
+import { Mistakes } from "./chapter-offer.tsx";
 import { lengthOf } from "./chapter-page.tsx";
 import { FULL_MARKS, useStandings } from "./chapter-progress.ts";
 import { chaptersStore, useChapters } from "./course-chapters.ts";
-import { lessonLink } from "./lesson-parts.tsx";
 import { ProgressActions } from "./progress-actions.tsx";
 import { useTeachOnCourseHome } from "./teach-figure.ts";
 
-function Practice({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
-  const lessons = useCode(loadLessons, false).code?.lessons ?? [];
-  const { language, taken } = useStore(progressStore);
+function Labs({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
   const kept = useStore(keptStore);
+  if (chapter.labs.length === 0) return null;
   return (
     <ul className="course-practice">
-      {lessons.map((lesson) => {
-        const score = taken[lesson.id];
-        return (
-          chapter.lessons.includes(lesson.id) && (
-            <li key={lesson.id}>
-              {"Lesson: "}
-              <a href={lessonLink(lesson)} lang={languageOfLesson(lesson, language)}>
-                {textIn(lesson.title, language)}
-              </a>
-              {score && ` · ${score.right} of ${score.of} right`}
-            </li>
-          )
-        );
-      })}
       {LABS.filter(({ id }) => chapter.labs.includes(id)).map(({ id, title }) => {
         const { best } = progressOf(kept, id);
         return (
@@ -107,10 +86,13 @@ export function CourseHome({ unknown }: { readonly unknown: string | undefined }
             </h2>
             <span className="lesson-hint">{standingIn(chapter).isDone ? "Done" : lengthOf(chapter)}</span>
             <p>{chapter.summary}</p>
-            <Practice chapter={chapter} />
+            <Labs chapter={chapter} />
           </li>
         ))}
       </ol>
+      <div className="course-actions">
+        <OpenChapterButton />
+      </div>
       <section className="chapter-card">
         <h2>Your progress</h2>
         <p>
@@ -118,24 +100,6 @@ export function CourseHome({ unknown }: { readonly unknown: string | undefined }
           file, which has what you have read, your answers, scores and code. Loading adds to what is there.
         </p>
         <ProgressActions />
-      </section>
-      <section className="chapter-card">
-        <h2>With a class</h2>
-        <LiveTab />
-        <p>
-          During a live class, the chapters’ predictions have the button “Ask the class”.{" "}
-          <a href="./manual/teaching.html" target="_blank" rel="noreferrer">
-            More for teachers
-          </a>
-        </p>
-      </section>
-      <section className="chapter-card">
-        <h2>Your own chapters</h2>
-        <p>A chapter is a Markdown file. Download one from its page, edit it, and drop it here.</p>
-        <div className="course-actions">
-          <OpenChapterButton />
-          <WritingGuideLink />
-        </div>
       </section>
     </article>
   );

@@ -43,7 +43,7 @@ export function WithLesson({ id, line, children }: WithLessonProps): ReactNode {
 }
 
 /** It names the lesson's run too, so that one Back returns to the chapter. */
-export function lessonLink(lesson: Lesson): string {
+function lessonLink(lesson: Lesson): string {
   const { open } = progressStore.getState();
   const guesses = open?.id === lesson.id && open.step === "predict" ? open.guesses : {};
   return writeAddress({

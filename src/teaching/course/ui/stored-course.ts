@@ -4,6 +4,7 @@ import { useEffect } from "react";
 import { prefetchCode } from "../../../host/load-code.ts";
 import type { CoursePlace } from "../../../web/state/course-place.ts";
 import { readText } from "../../../web/storage/stored-text.ts";
+import type { Lesson } from "../../lessons/model/lesson.ts";
 import { type CourseChapter, STORAGE_KEYS, useChapters } from "./course-chapters.ts";
 
 export function useStoredChapters(): readonly CourseChapter[] {
@@ -14,13 +15,22 @@ export function useStoredChapters(): readonly CourseChapter[] {
   return useChapters();
 }
 
+type ChapterWithPlace = CourseChapter & { readonly place: CoursePlace };
+
 /** The chapter that has this lesson or lab, with the place of its card. A teacher's comes before a built-in one. */
-export function useChapterWith(
-  kind: "lessons" | "labs",
-  id: string | null,
-): (CourseChapter & { readonly place: CoursePlace }) | undefined {
+export function useChapterWith(kind: "lessons" | "labs", id: string | null): ChapterWithPlace | undefined {
   const has = (part: Pick<CourseChapter, typeof kind>): boolean => id !== null && part[kind].includes(id);
   const chapters = useStoredChapters().filter(has);
   const chapter = chapters.find(({ source }) => source !== undefined) ?? chapters[0];
   return chapter && { ...chapter, place: { chapter: chapter.id, section: chapter.sections.find(has)?.id } };
+}
+
+/** The chapter that has the lesson's card, or else the one that the lesson repeats. */
+export function useChapterOfLesson(lesson: Lesson | undefined): ChapterWithPlace | undefined {
+  const withCard = useChapterWith("lessons", lesson?.id ?? null);
+  const { chapter: id, section } = lesson?.repeats ?? {};
+  const repeated = useChapters().find((chapter) => chapter.id === id);
+  // A teacher's version of the chapter may lack the section.
+  const place = { chapter: id, section: repeated?.sections.find((one) => one.id === section)?.id };
+  return withCard ?? (repeated && { ...repeated, place });
 }

@@ -153,8 +153,10 @@ export interface LessonMeasure {
 export interface Lesson {
   /** Also part of its address: `lesson=two-halves`. */
   readonly id: string;
-  /** Its place in the curriculum: L7. */
+  /** Lists are sorted by it. It is never shown. */
   readonly number: number;
+  /** The section of the course that teaches the same. Such a lesson has no card in the chapter. */
+  readonly repeats?: { readonly chapter: string; readonly section: string };
   readonly minutes: number;
   /** The lesson is offered first after one of these actions, and in every run of its scenario. */
   readonly after: readonly Action["kind"][];

@@ -5,7 +5,7 @@ import { useSession } from "../../../web/shell/session-context.tsx";
 import { openCourse } from "../../../web/state/open-course.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { IncidentLink } from "../../../web/widgets/incident-link.tsx";
-import { useChapterWith } from "../../course/ui/stored-course.ts";
+import { useChapterOfLesson } from "../../course/ui/stored-course.ts";
 import type { LessonFacade } from "../host/lesson-facade.ts";
 import type { Stated } from "../model/figures.ts";
 import type { Lesson, LessonRun, Text } from "../model/lesson.ts";
@@ -115,7 +115,7 @@ function OpenRun({ run, label }: { readonly run: LessonRun; readonly label: stri
 function Onwards() {
   const { lesson, messages, go } = useLesson();
   const session = useSession();
-  const chapter = useChapterWith("lessons", lesson.id);
+  const chapter = useChapterOfLesson(lesson);
   return (
     <div className="lesson-verbs">
       <Button

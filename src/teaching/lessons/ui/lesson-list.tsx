@@ -1,4 +1,4 @@
-/** The lessons to take from here: the unfinished one, and those about the open run. The course has all of them. */
+/** The lessons to take from here: the unfinished one, and those about the open run. Search finds all of them. */
 
 import { useStore } from "zustand";
 import type { Language } from "../../../analysis/narration/language.ts";
@@ -37,12 +37,11 @@ export function LessonList({ facade: { lessons }, language }: ListProps) {
       {fitting.length === 0 ? null : <h3>{messages.fits}</h3>}
       <ul className="lesson-cards">
         {fitting.map((lesson) => {
-          const { id, number, minutes, title, question } = lesson;
+          const { id, minutes, title, question } = lesson;
           const score = taken[id];
           return (
             <li key={id} lang={languageOfLesson(lesson, language)}>
               <button type="button" onClick={() => open({ id, step: null, guesses: {} })}>
-                <span className="lesson-card-number">{number}</span>
                 <span className="lesson-card-title">{textIn(title, language)}</span>
                 <span className="lesson-card-facts">
                   {`${minutes} ${messages.minutes}`}

@@ -17,7 +17,7 @@ import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { usePanelFocus } from "../../../web/widgets/panel-focus.ts";
-import { useChapterWith } from "../../course/ui/stored-course.ts";
+import { useChapterOfLesson } from "../../course/ui/stored-course.ts";
 import type { LessonFacade } from "../host/lesson-facade.ts";
 import { loadLessons } from "../host/load-lessons.ts";
 import { LessonContext } from "./lesson-context.ts";
@@ -39,7 +39,7 @@ export function LessonPanel() {
   const panel = usePanelFocus(close);
   const messages = MESSAGES[language];
   const [isCollapsed, setIsCollapsed] = useState(false);
-  const chapter = useChapterWith("lessons", place.id);
+  const chapter = useChapterOfLesson(facade?.lessons.find(({ id }) => id === place.id));
   const size = isCollapsed ? "bar" : place.step === "run" ? "caption" : "full";
   return (
     <aside
@@ -111,7 +111,7 @@ function OpenLesson({ facade, place, language: wanted }: ContentProps) {
     <LessonContext value={context}>
       {language === wanted ? null : <p className="lesson-hint">{MESSAGES[wanted].onlyEnglish}</p>}
       <div className="lesson-content" lang={language}>
-        <p className="lesson-title">{`${messages.lesson} ${context.lesson.number} · ${textIn(context.lesson.title, language)}`}</p>
+        <p className="lesson-title">{`${messages.lesson} · ${textIn(context.lesson.title, language)}`}</p>
         <LessonPlayer key={context.lesson.id} facade={facade} />
       </div>
     </LessonContext>

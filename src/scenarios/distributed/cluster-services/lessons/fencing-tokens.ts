@@ -16,6 +16,7 @@ const run: LessonRun = {
 export const fencingTokensLesson: Lesson = {
   id: "fencing-tokens",
   number: 23,
+  repeats: { chapter: "time", section: "locks-that-expire" },
   minutes: 6,
   after: ["pause_node", "resume_node"],
   title: { en: "Locks, leases and fencing tokens" },

@@ -28,6 +28,7 @@ const EVENT_TEXTS: Readonly<Record<(typeof EVENTS)[number], Text>> = {
 export const lettersLesson: Lesson = {
   id: "letters",
   number: 8,
+  repeats: { chapter: "time", section: "order-without-clocks" },
   minutes: 7,
   after: ["clock"],
   title: { en: "Logical clocks and causality", de: "Logische Uhren und Kausalität" },

@@ -17,6 +17,7 @@ const run: LessonRun = {
 export const capTheoremLesson: Lesson = {
   id: "cap-theorem",
   number: 21,
+  repeats: { chapter: "replication", section: "what-about-reads" },
   minutes: 7,
   after: ["partition", "split"],
   title: { en: "CAP and linearizability" },

@@ -26,6 +26,7 @@ const aroundCut = { ...run, fromUs: CUT_US - 20_000, untilUs: 1_400_000, speed: 
 export const greenForYearsLesson: Lesson = {
   id: scenario,
   number: 16,
+  repeats: { chapter: "finding-bugs", section: "search-replay-and-shrink" },
   minutes: 10,
   after: [],
   title: { en: "Deterministic simulation testing", de: "Deterministische Simulationstests" },

@@ -29,6 +29,7 @@ const unhealed: LessonRun = { ...run, inputs: [cut("n1", "n2")], untilUs: 1_900_
 export const twoHalvesLesson: Lesson = {
   id: "two-halves",
   number: 7,
+  repeats: { chapter: "raft", section: "a-partition" },
   minutes: 7,
   after: ["partition", "split", "cut_link", "cut_links", "crash_node"],
   title: { en: "Raft under a network partition", de: "Raft bei einer Netzwerkpartition" },

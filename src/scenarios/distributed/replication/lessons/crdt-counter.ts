@@ -15,6 +15,7 @@ const run: LessonRun = {
 export const crdtCounterLesson: Lesson = {
   id: "crdt-counter",
   number: 24,
+  repeats: { chapter: "replication", section: "ask-nobody" },
   minutes: 6,
   after: ["partition", "split", "heal_all"],
   title: { en: "CRDTs: convergence and invariants" },

@@ -14,6 +14,7 @@ const run: LessonRun = {
 export const stragglerLesson: Lesson = {
   id: "straggler",
   number: 12,
+  repeats: { chapter: "training", section: "eight-workers" },
   minutes: 7,
   after: ["slow_node"],
   title: { en: "Stragglers in data-parallel SGD", de: "Straggler bei datenparallelem SGD" },

@@ -15,6 +15,7 @@ const run: LessonRun = {
 export const trueTestsLesson: Lesson = {
   id: "true-tests",
   number: 15,
+  repeats: { chapter: "finding-bugs", section: "a-test-that-fails-for-no-reason" },
   minutes: 7,
   after: [],
   title: { en: "Flaky tests", de: "Flaky Tests" },

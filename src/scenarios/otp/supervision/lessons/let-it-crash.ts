@@ -33,6 +33,7 @@ const restarted = (figure: string, is: readonly string[]): Figure => ({
 export const letItCrashLesson: Lesson = {
   id: "let-it-crash",
   number: 6,
+  repeats: { chapter: "supervision", section: "three-strategies" },
   minutes: 6,
   after: ["kill_process", "exit_process", "fail_next"],
   title: { en: "Restart strategies and restart intensity", de: "Neustartstrategien und Neustartintensität" },

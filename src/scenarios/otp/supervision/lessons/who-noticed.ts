@@ -14,6 +14,7 @@ const run: LessonRun = {
 export const whoNoticedLesson: Lesson = {
   id: "who-noticed",
   number: 1,
+  repeats: { chapter: "supervision", section: "who-notices-a-crash" },
   minutes: 6,
   after: ["kill_process", "exit_process"],
   title: { en: "Why processes need supervisors", de: "Warum Prozesse Supervisoren brauchen" },

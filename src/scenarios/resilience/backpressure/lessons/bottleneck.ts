@@ -15,6 +15,7 @@ const run: LessonRun = {
 export const bottleneckLesson: Lesson = {
   id: "bottleneck",
   number: 3,
+  repeats: { chapter: "processes", section: "one-at-a-time-has-a-limit" },
   minutes: 7,
   after: ["flood_process", "slow_node", "suspend_process"],
   title: { en: "The GenServer bottleneck", de: "Der GenServer als Engpass" },

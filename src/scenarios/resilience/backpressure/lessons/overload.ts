@@ -18,6 +18,7 @@ const PIDS = ["<n1.5>", "<n1.8>", "<n1.11>", "<n1.14>"];
 export const overloadLesson: Lesson = {
   id: "overload",
   number: 5,
+  repeats: { chapter: "overload", section: "put-a-limit-on-the-mailbox" },
   minutes: 7,
   after: ["limit_process", "flood_process"],
   title: { en: "Backpressure and load shedding", de: "Backpressure und Lastabwurf" },

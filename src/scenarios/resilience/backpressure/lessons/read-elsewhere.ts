@@ -16,6 +16,7 @@ const charts: LessonRun = { ...run, page: "telemetry" };
 export const readElsewhereLesson: Lesson = {
   id: "read-elsewhere",
   number: 4,
+  repeats: { chapter: "overload", section: "take-the-reads-away" },
   minutes: 7,
   after: [],
   title: { en: "ETS reads and CQRS", de: "Lesen aus ETS und CQRS" },

@@ -15,6 +15,7 @@ const run: LessonRun = {
 export const failFastLesson: Lesson = {
   id: "fail-fast",
   number: 13,
+  repeats: { chapter: "overload", section: "when-a-service-hangs" },
   minutes: 8,
   after: ["hang_process"],
   title: { en: "Circuit breakers and fallbacks", de: "Circuit Breaker und Fallbacks" },

@@ -18,7 +18,10 @@ export function LiveTab() {
   }, []);
   return (
     <>
-      <p>Students join from their phones and take part in the run on your screen, with no account.</p>
+      <p>
+        Students join from their phones and take part in the run on your screen, with no account. The course’s
+        predictions then have the button “Ask the class”.
+      </p>
       {hasRelay === true ? (
         <div className="lesson-verbs">
           <Button variant="primary" onPress={start}>

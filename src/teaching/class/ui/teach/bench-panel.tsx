@@ -7,7 +7,8 @@ import { useEffect } from "react";
 import { useStore } from "zustand";
 import { TabList, TabPanel, Tabs } from "../../../../web/aria/tabs.tsx";
 import { uiStore } from "../../../../web/state/hooks.ts";
-import { IconButton } from "../../../../web/widgets/button.tsx";
+import { startPresenting } from "../../../../web/state/start-presenting.ts";
+import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { usePanelFocus } from "../../../../web/widgets/panel-focus.ts";
 import { keepFocus } from "../../model/keep-focus.ts";
@@ -54,6 +55,17 @@ export function BenchPanel() {
           {tab === "talk" ? <TalkTab /> : null}
         </TabPanel>
       </Tabs>
+      <footer className="bench-footer">
+        <Button hint="Large text and no tools, for a projector" onPress={startPresenting}>
+          Presentation mode
+        </Button>
+        <a href="./manual/writing-chapters.html" target="_blank" rel="noreferrer">
+          Write a chapter
+        </a>
+        <a href="./manual/teaching.html" target="_blank" rel="noreferrer">
+          Guide
+        </a>
+      </footer>
     </aside>
   );
 }

@@ -138,10 +138,7 @@ export function FromLesson() {
       <div className="lesson-part">
         <CommandSelect
           label="Start from a lesson: its run and its questions"
-          options={facade.lessons.map(({ id, number, title }) => [
-            id,
-            `${number} ${textIn(title, language)}`,
-          ])}
+          options={facade.lessons.map(({ id, title }) => [id, textIn(title, language)])}
           verb="Use lesson"
           onRun={(id) => void (isMeasuring || take(id))}
         />
