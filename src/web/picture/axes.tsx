@@ -30,13 +30,14 @@ interface TimeAxisProps extends Span {
   readonly y: number;
   readonly fromS: number;
   readonly toS: number;
+  readonly textSize?: number;
 }
 
 const TICK_GAP_MIN = 46;
 const STEPS_S = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_800];
 
 /** Round times, as many as fit. It takes 16 units below `y`. */
-export function TimeAxis({ left, right, y, fromS, toS }: TimeAxisProps): ReactNode {
+export function TimeAxis({ left, right, y, fromS, toS, textSize = 11 }: TimeAxisProps): ReactNode {
   const unitsPerS = (right - left) / (toS - fromS);
   const leastS = TICK_GAP_MIN / unitsPerS;
   const stepS = STEPS_S.find((step) => step >= leastS) ?? 3_600 * Math.ceil(leastS / 3_600);
@@ -47,7 +48,7 @@ export function TimeAxis({ left, right, y, fromS, toS }: TimeAxisProps): ReactNo
     return (
       <g key={atS}>
         <Link from={{ x, y }} to={{ x, y: y + 3 }} width={1} />
-        <Label at={{ x, y: y + 10 }} anchor={x > right - 14 ? "end" : "middle"} size={11} tone="quiet">
+        <Label at={{ x, y: y + 10 }} anchor={x > right - 14 ? "end" : "middle"} size={textSize} tone="quiet">
           {`${atS} s`}
         </Label>
       </g>

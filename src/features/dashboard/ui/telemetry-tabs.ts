@@ -3,3 +3,4 @@
 export { PageComponent as AlertsPage } from "./alerts-page.tsx";
 export { PageComponent as ServicesPage } from "./services-page.tsx";
 export { Extension } from "./telemetry/telemetry-extension.tsx";
+export { topicOf } from "./telemetry/telemetry-topic.tsx";

@@ -40,7 +40,7 @@ function idOf({ words: [kind, id = "", ...more], line }: Fence, report: Report):
  * | `title`, `scenario`, `until` | required. `title` is its heading, and names its files. `scenario` may also be `example-shop` or `example-shop-repaired`, for that example project's diagnosis |
  * | `seed`, `from`, `speed` | 1, 0 s and 1 unless given; `speed` is in virtual seconds per second |
  * | `page` | the page whose picture is shown, if not the scenario's first |
- * | `show` | a setting of that page, such as `picture = search` |
+ * | `show` | a setting of that page, such as `picture = search`. The page `decision-log` needs `picture = log`, and `telemetry` needs its rows, as in `rows = requests, latency, failed` |
  * | `set`, `bug` | a parameter as `name = value`, on top of the scenario's preset, and a seeded bug; both can be repeated |
  * | `plan` | a line of a fault plan, such as `at 2 s: crash n1`; can be repeated |
  * | `button` | the label of a button that only plays the run and its `plan`, in place of the picture's own action |

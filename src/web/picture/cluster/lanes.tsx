@@ -105,8 +105,8 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
       )}
       {hasLaneLabels(lanes) && !isLost && (
         <LaneLabels
-          queue={props.hasFigures ? queue : null}
           objectiveMs={clients.objectiveMs}
+          queue={props.hasFigures && clients.sentPerSecond > 0 ? queue : null}
           note={isFirst ? trial?.note : undefined}
           {...{ height, lanes }}
         />
@@ -127,13 +127,13 @@ function LaneLabels({
   const length = Math.floor((right - lanes.left) / CHARACTER_WIDTH);
   const lateness = (queue?.p95Ms ?? 0) > objectiveMs ? "too slow" : "";
   const failures = queue?.failedShare ? `${percentText(queue.failedShare)} fail` : lateness;
-  const size =
-    queue?.p95Ms == null || (lanes.isNarrow && failures !== "") ? "" : `${queue.concurrency} at a time`;
+  const isShort = lanes.isNarrow && failures !== "";
+  const size = queue === null ? "" : isShort ? `size ${queue.concurrency}` : `${queue.concurrency} at a time`;
   const batch =
     note === undefined ? size : note.text.length <= length ? note.text : shortened(note.short, length);
   return (
     <>
-      {failures !== "" && failures.length + batch.length < length - 1 && (
+      {failures !== "" && failures.length + batch.length < length - (lanes.isNarrow ? 0 : 1) && (
         <Label at={{ x: lanes.left, y }} anchor="start" tone="bad">
           {failures}
         </Label>

@@ -80,11 +80,41 @@ function legendOf(
   ];
 }
 
+/** With `picture = vote`, a figure leaves out the plot, and then fits a phone's screen. */
 export function ConflictPicture(props: ConflictProps): ReactNode {
+  const isFigure = use(PictureWidth) !== null || use(OnMissingHeight) !== null;
+  return isFigure && props.params["picture"] === "vote" ? (
+    <Vote {...props} />
+  ) : (
+    <PlotAndVote {...props} isFigure={isFigure} />
+  );
+}
+
+function Vote({ data, conflict, playing, drawTimeUs }: ConflictProps): ReactNode {
+  const vote = conflict.hasVote ? data.shown : null;
+  const wide = conflictSize(conflict.interests.length, "compact");
+  const narrow = { ...conflictSize(conflict.interests.length, "narrow"), height: wide.height };
+  return (
+    <Picture
+      label="The vote"
+      description={describe(conflict, vote)}
+      {...{ wide, narrow, playing, drawTimeUs }}
+    >
+      {({ width, height }) => (
+        <Sides
+          {...{ data, conflict, vote }}
+          area={{ x: 1, y: 0, width: width - 2, height }}
+          onMove={undefined}
+        />
+      )}
+    </Picture>
+  );
+}
+
+function PlotAndVote({ isFigure, ...props }: ConflictProps & { readonly isFigure: boolean }): ReactNode {
   const { data, conflict, playing, drawTimeUs, act, params, setParams } = props;
   const { interests, isPastTeam } = conflict;
   const vote = conflict.hasVote ? data.shown : null;
-  const isFigure = use(PictureWidth) !== null || use(OnMissingHeight) !== null;
   const pair = pairOf(props, vote);
   const axes = { x: pair.x.id, y: pair.y.id };
   const actAndFollow: typeof act = (action) => {

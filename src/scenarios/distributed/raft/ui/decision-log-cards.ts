@@ -1,6 +1,7 @@
 /** The three cards of the Consensus page: the fault, the election, and what became of the log's entries. */
 
 import { listedUpTo } from "../../../../engine/base/index.ts";
+import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { StoryCard } from "../../../../web/parts/story-cards.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
@@ -11,6 +12,9 @@ const NODES_MAX = 3;
 
 export const entriesText = ({ count, mayBeMore }: StaleEntries): string =>
   mayBeMore ? `at least ${count} entries` : counted(count, "entry", "entries");
+
+export const violatesRaft = ({ invariants }: RunAssigns): boolean =>
+  Object.entries(invariants).some(([id, { violation }]) => id.startsWith("raft_") && violation !== null);
 
 function faultText({ kind, nodes, lostLeader }: LogStory): string {
   if (kind === "links cut") return "Links were cut";

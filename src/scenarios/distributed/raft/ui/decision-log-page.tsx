@@ -1,7 +1,6 @@
 /** The Consensus page: the decisions in the Raft log, which server has them, and what a failed leader does to them. */
 
 import { type ReactNode, use } from "react";
-import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { type PageId, pagesOf } from "../../../../web/pages/index.ts";
 import { Page } from "../../../../web/parts/page.tsx";
@@ -13,9 +12,11 @@ import { type Params, setPage, setParams } from "../../../../web/state/ui-store.
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import type { LogColumn } from "../view/decision-log-assigns.ts";
 import { crashAction, cutAction, type LogAction } from "./decision-log-actions.ts";
-import { cardsOf } from "./decision-log-cards.ts";
+import { cardsOf, violatesRaft } from "./decision-log-cards.ts";
 import { DecisionLogTable, pendingText } from "./decision-log-table.tsx";
 import "./decision-log.css";
+
+export { topicOf } from "./decision-log-topic.tsx";
 
 const INTRO =
   "Every node keeps the same list of decisions, the Raft log, and a majority must store each one.";
@@ -24,9 +25,6 @@ function open(page: PageId, params: Params): void {
   setParams(uiStore, page, { ...uiStore.getState().params[page], ...params });
   setPage(uiStore, page);
 }
-
-const violatesRaft = ({ invariants }: RunAssigns): boolean =>
-  Object.entries(invariants).some(([id, { violation }]) => id.startsWith("raft_") && violation !== null);
 
 export function PageComponent(page: PageProps<"decision-log">): ReactNode {
   const { log } = page.assigns;

@@ -6,15 +6,15 @@ import { counted } from "../../../../web/widgets/words.ts";
 import type { DecisionLog, LogColumn, LogServer } from "../view/decision-log-assigns.ts";
 import { entriesText } from "./decision-log-cards.ts";
 
-function Cell({
-  column: { from, to },
-  server: { matchIndex, stale },
-}: {
-  readonly column: LogColumn;
-  readonly server: LogServer;
-}): ReactNode {
-  const share = Math.max(0, Math.min(1, (matchIndex - from + 1) / (to - from + 1)));
-  if (stale?.from === from)
+/** The share of the column's entries that the server has. */
+export function storedShare({ from, to }: LogColumn, { matchIndex }: LogServer): number {
+  return Math.max(0, Math.min(1, (matchIndex - from + 1) / (to - from + 1)));
+}
+
+function Cell({ column, server }: { readonly column: LogColumn; readonly server: LogServer }): ReactNode {
+  const { stale } = server;
+  const share = storedShare(column, server);
+  if (stale?.from === column.from)
     return (
       <span className="log-stale" data-overwritten={stale.isOverwritten}>
         <span>{entriesText(stale)}</span> <span>{stale.isOverwritten ? "overwritten" : "uncommitted"}</span>
