@@ -263,6 +263,26 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
   }
 });
 
+test("the gallery leads to the course, whose example is drawn and goes on in the Playground", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/supervision-basics?t=1");
+  await page.getByRole("button", { name: /^Scenario: / }).click();
+  await page.getByRole("link", { name: "Start here" }).click();
+  await page.getByRole("link", { name: /^Start chapter 1/ }).click();
+  const example = page.locator(".chapter-example").filter({ hasText: "defmodule Counter" });
+  await button(example, "Run").click();
+  await expect(example.getByRole("tree")).toContainText("state: 2");
+  await example.getByRole("button", { name: /reply 1/ }).press("Enter");
+  await expect(example.getByRole("tree")).toContainText("state: 1");
+  expect(await axeFindings(page)).toEqual([]);
+  await button(example, "Open in Playground").click();
+  await expect(page.locator(".live-picture")).toContainText("state: 2");
+  await page.locator(".playground textarea").fill("GenServer.call(counter, :increment)");
+  await page.keyboard.press("Enter");
+  await expect(page.locator(".live-picture")).toContainText("state: 3");
+});
+
 test("a reload returns to the section that was being read", async ({ page }) => {
   await open(page, CHAPTER);
   const heading = page.locator(".chapter h2").nth(2);

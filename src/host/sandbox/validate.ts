@@ -99,7 +99,7 @@ const experimentOutcome = v.variant("kind", [
   }),
 ]);
 
-const programResult = v.object({ output: text, isOk: v.boolean() });
+const programResult = v.object({ output: text, isOk: v.boolean(), drawing: v.optional(v.looseObject({})) });
 
 /** By method. All others answer with null. */
 const RESULTS: Readonly<Record<string, v.GenericSchema>> = {

@@ -3,7 +3,7 @@
 import { loadElixir } from "../../elixir/index.ts";
 import { ok } from "../../engine/base/index.ts";
 import type { UserCode } from "../../host/user-code.ts";
-import { type ProgramApi, type ProgramResult, runProgram } from "../../teaching/course/host/run-program.ts";
+import { type ProgramApi, type ProgramResult, runAndDraw } from "../../teaching/course/host/run-program.ts";
 
 /** It resolves once Elixir has started, so that the start does not count against the program's time. */
 export async function createProgramHost(
@@ -11,5 +11,5 @@ export async function createProgramHost(
   onOverflow: (result: ProgramResult) => void,
 ): Promise<ProgramApi> {
   await loadElixir();
-  return { runProgram: async () => ok(await runProgram(text, onOverflow)) };
+  return { runProgram: async () => ok(await runAndDraw(text, onOverflow)) };
 }

@@ -2,11 +2,11 @@
 
 import { expose } from "comlink";
 import { progressReporter } from "../../../host/remote-worker.ts";
-import { type ProgramResult, runProgram } from "./run-program.ts";
+import { type ProgramResult, runAndDraw } from "./run-program.ts";
 
 export type RunProgram = (code: string) => Promise<ProgramResult>;
 
 export function begin(): void {
-  const run: RunProgram = (code) => runProgram(code, progressReporter(self));
+  const run: RunProgram = (code) => runAndDraw(code, progressReporter(self));
   expose(run);
 }

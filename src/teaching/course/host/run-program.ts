@@ -1,12 +1,15 @@
 /** Runs a chapter's Elixir as `mabeam elixir` runs a script. */
 
 import { CompileError, loadElixir, runScript } from "../../../elixir/index.ts";
+import { loadCode } from "../../../host/load-code.ts";
 import type { Reply } from "../../../host/protocol.ts";
+import type { ProgramDrawing } from "./draw-program.ts";
 
 export interface ProgramResult {
   /** Standard output and standard error, in the order in which they were written. */
   readonly output: string;
   readonly isOk: boolean;
+  readonly drawing?: ProgramDrawing | undefined;
 }
 
 /** Of a sandbox, whose file is the program. */
@@ -45,4 +48,20 @@ export async function runProgram(
     if (!(error instanceof CompileError)) throw error;
     return { output: error.message, isOk: false };
   }
+}
+
+/** A program without any of these words has nothing to draw, and is spared the second run. */
+const USES_PROCESSES = /spawn|send|start|async/;
+
+/** The output stands by itself if the program does not compile, or the code for drawing cannot be fetched. */
+export async function runAndDraw(
+  code: string,
+  onOverflow: (result: ProgramResult) => void,
+): Promise<ProgramResult> {
+  const result = await runProgram(code, onOverflow);
+  if (!USES_PROCESSES.test(code)) return result;
+  const drawing = await loadCode(() => import("./draw-program.ts"))
+    .then(({ drawProgram }) => drawProgram(code))
+    .catch(() => undefined);
+  return { ...result, drawing };
 }

@@ -2,6 +2,7 @@
 // Where the code of a teacher's chapter may run. e2e/own-course.spec.ts has the real sandbox.
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
+import { openPlayground } from "../../../web/shell/open-playground.ts";
 import { ChapterContext } from "./chapter-context.ts";
 import { Exercise } from "./program.tsx";
 
@@ -11,6 +12,7 @@ vi.mock("../host/program-client.ts", () => ({
 vi.mock("../host/program-sandbox.ts", () => ({
   runInSandbox: async (code) => ({ output: `sandbox: ${code}` }),
 }));
+vi.mock("../../../web/shell/open-playground.ts", () => ({ openPlayground: vi.fn() }));
 afterEach(cleanup);
 
 function open(id: string, ownText?: string): void {
@@ -36,6 +38,15 @@ test("a teacher's code runs in the sandbox after approval, and a changed chapter
     await screen.findByText("Run", {}, { timeout: 60_000 });
     expect(status()).toContain("sandbox: starter");
   }
+});
+
+test.each([
+  [undefined, true],
+  ["a teacher's text", false],
+])("only a built-in chapter's code starts by itself in the Playground (%s)", (ownText, isTrusted) => {
+  open("time", ownText);
+  press("Open in Playground");
+  expect(openPlayground).toHaveBeenLastCalledWith(expect.objectContaining({ text: "starter", isTrusted }));
 });
 
 test("its draft does not pass to the built-in chapter with the same id, which runs code without approval", () => {

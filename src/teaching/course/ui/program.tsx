@@ -3,6 +3,9 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { tryLoadCode } from "../../../host/load-code.ts";
+import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
+import { ErrorBoundary } from "../../../web/shell/error-boundary.tsx";
+import { openPlayground } from "../../../web/shell/open-playground.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { runInWorker } from "../host/program-client.ts";
@@ -14,6 +17,10 @@ import { changeChapter, courseStore, mark, progressIn } from "./chapter-progress
 import { ElixirCode } from "./elixir-code.tsx";
 import { WithLesson } from "./lesson-parts.tsx";
 import { Listing, Words } from "./prose-view.tsx";
+
+const ProgramPicture = lazyComponent(async () => (await import("./program-picture.tsx")).ProgramPicture, {
+  subject: "The picture",
+});
 
 interface EditorProps {
   readonly original: string;
@@ -65,6 +72,12 @@ function Approval({ onApproved }: { readonly onApproved: () => void }): ReactNod
   );
 }
 
+function PlaygroundButton({ code }: Pick<EditorProps, "code">): ReactNode {
+  const { chapter, ownText } = useChapter();
+  const file = { fileName: `chapter_${chapter.number}.exs`, text: code, isTrusted: ownText === undefined };
+  return <Button onPress={() => void openPlayground(file)}>Open in Playground</Button>;
+}
+
 function Editor(props: EditorProps): ReactNode {
   const { original, code, onChange } = props;
   const { result, running, isAsking, run } = useProgram(props);
@@ -101,6 +114,7 @@ function Editor(props: EditorProps): ReactNode {
         <Button variant="primary" hint="Ctrl+Enter" onPress={() => (running ? running.abort() : void run())}>
           {running ? "Stop" : "Run"}
         </Button>
+        <PlaygroundButton code={code} />
         {isOriginal && replaced === undefined ? null : (
           <Button onPress={swap}>{isOriginal ? "Undo reset" : "Reset"}</Button>
         )}
@@ -111,6 +125,11 @@ function Editor(props: EditorProps): ReactNode {
         {result && <Listing text={result.output.trimEnd() || "It printed nothing."} />}
         {result?.verdict && <p>{result.verdict}</p>}
       </div>
+      {result?.drawing && (
+        <ErrorBoundary title="This picture failed to render" onRetry={() => void run()}>
+          <ProgramPicture drawing={result.drawing} />
+        </ErrorBoundary>
+      )}
     </div>
   );
 }

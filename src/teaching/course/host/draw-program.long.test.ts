@@ -1,0 +1,58 @@
+// The course's examples as the reader gets them: drawn below their output, and opened in the Playground.
+
+import { expect, test } from "vitest";
+import { openIexSession } from "../../../dev/testkit/iex-session.ts";
+import { labelText } from "../../../web/parts/sequence-layout.ts";
+import { blocksOf } from "../model/contents.ts";
+import { BUILT_IN } from "../testkit/chapters.ts";
+import { runAndDraw } from "./run-program.ts";
+
+const PROGRAMS = BUILT_IN.flatMap((chapter) =>
+  blocksOf(chapter).flatMap((block) => {
+    const program = block.kind === "elixir" ? block : block.coding?.solution;
+    return program ? { ...program, chapter: chapter.number } : [];
+  }),
+);
+
+const run = (code: string) => runAndDraw(code, () => undefined);
+
+test.each(PROGRAMS)("chapter $chapter, line $line prints its output in the Playground", async (program) => {
+  const { lines } = (await openIexSession(program.code)).view();
+  const shown = lines.filter(({ kind }) => kind !== "entry" && kind !== "result");
+  expect(shown.map(({ text }) => text).join("")).toBe(`${program.output}\n`);
+});
+
+test.each(PROGRAMS.filter(({ chapter }) => chapter <= 2))(
+  "chapter $chapter, line $line is drawn as in the Playground",
+  async ({ code }) => {
+    const { arrows } = (await openIexSession(code)).driver.timeline.exchanges.sequenceOf("", true);
+    expect((await run(code)).drawing.sequence.arrows).toEqual(arrows.slice(0, 30));
+  },
+);
+
+test("each message of the supervised counter has the processes of its moment", async () => {
+  const { drawing } = await run(PROGRAMS.find(({ code }) => code.includes("Supervisor.start_link")).code);
+  const counterIn = ({ rows }) => Object.values(rows).find(({ label, pid }) => label === "counter" && pid);
+  const after = (text: string) =>
+    counterIn(drawing.moments[drawing.sequence.arrows.find((arrow) => labelText(arrow) === text).event]);
+  expect(after("reply 2").summary).toBe("state: 2");
+  expect(after("exit :killed")).toBeUndefined();
+  expect(counterIn(drawing.end).summary).toBe("state: 1");
+  expect(counterIn(drawing.end).pid).not.toBe(after("reply 2").pid);
+});
+
+test("a process without a name has the same label in both pictures", async () => {
+  const { sequence, end } = (await run("spawn(fn -> Process.sleep(:infinity) end)")).drawing;
+  expect(Object.values(end.rows).map(({ label }) => label)).toContain(sequence.participants[1].name);
+});
+
+test("a program that does not compile keeps its error, and one without messages has no picture", async () => {
+  expect(await run("spawn(")).toEqual({ isOk: false, output: expect.stringContaining("example.exs:1") });
+  expect(await run('IO.puts("send")')).toEqual({ isOk: true, output: "send\n" });
+});
+
+test("a process that never stops sending is drawn up to a limit", async () => {
+  const loop = "loop = fn again -> send(self(), 1); receive do _ -> again.(again) end end";
+  const { drawing } = await run(`${loop}\nspawn(fn -> loop.(loop) end)`);
+  expect([drawing.isTruncated, drawing.sequence.arrows.length]).toEqual([true, 30]);
+});

@@ -1,0 +1,103 @@
+/** Runs a chapter's Elixir as the Playground does, and records its messages and its processes after each of them. */
+
+import { provideScenario } from "../../../catalog/load-scenario.ts";
+import {
+  CLUSTER_PARAMETERS,
+  clusterScenario,
+  clusterSettings,
+  compileSession,
+  declaredApplication,
+  loadElixir,
+  sessionStart,
+} from "../../../elixir/index.ts";
+import { editionSpec } from "../../../engine/world/edition.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
+import type { Sequence } from "../../../host/assigns/sequence.ts";
+import type { SupervisionAssigns } from "../../../host/assigns/supervision.ts";
+import { stepToAnswer } from "../../../host/console/requests.ts";
+import { Driver } from "../../../host/driver.ts";
+import { loadConsole } from "../../../host/load-console.ts";
+import { openSpec } from "../../../host/open-spec.ts";
+import { ELIXIR_APPLICATION, NEW_APPLICATION_RUN } from "../../../host/user-code.ts";
+import { createSupervisionView } from "../../../host/views/supervision-view.ts";
+
+export interface ProgramDrawing {
+  readonly sequence: Sequence;
+  /** The program went on after the last arrow. */
+  readonly isTruncated: boolean;
+  /** By the event of an arrow, the processes just after it. */
+  readonly moments: Readonly<Record<string, SupervisionAssigns>>;
+  readonly end: SupervisionAssigns;
+}
+
+const FILE = "example.exs";
+const ARROWS_MAX = 30;
+
+/** One node, whose console evaluates the program. It needs none of the Playground's fault targets, charts and journals. */
+async function scenarioOf(text: string): Promise<Scenario> {
+  const project = compileSession([{ file: FILE, text }], (await loadElixir()).parse);
+  const application = declaredApplication(project);
+  const { module, boot } = sessionStart(project, application);
+  return {
+    id: ELIXIR_APPLICATION,
+    title: FILE,
+    summary: "",
+    defaultSpeed: 1,
+    nodes: 1,
+    link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
+    schedulers: 4,
+    handlerCostUs: 10,
+    parameters: [editionSpec(), ...CLUSTER_PARAMETERS],
+    withParameters: clusterScenario,
+    resources: [],
+    checkers: [],
+    code: (parameters) => [...application.code(clusterSettings(parameters, 1)), module],
+    boot,
+  };
+}
+
+/** Labels a process without a name as the diagram and the program's output do. */
+function withElixirPids({ rows, crash, ...others }: SupervisionAssigns): SupervisionAssigns {
+  const relabel = <T extends { readonly label: string }>(row: T): T => ({
+    ...row,
+    label: row.label.replace(/^<n1\.(\d+)>$/, "#PID<0.$1.0>"),
+  });
+  return {
+    ...others,
+    rows: Object.fromEntries(Object.entries(rows).map(([id, row]) => [id, relabel(row)])),
+    ...(crash && { crash: { ...crash, exited: crash.exited.map(relabel) } }),
+  };
+}
+
+async function openSession(text: string): Promise<Driver | undefined> {
+  if (!(await loadConsole()).ok) return undefined;
+  const scenario = await scenarioOf(text);
+  provideScenario(scenario);
+  const spec = { scenario: scenario.id, seed: 1, inputs: [], parameters: NEW_APPLICATION_RUN };
+  const opened = await openSpec(spec, (name) => Promise.reject(new Error(`an example cannot load ${name}`)));
+  provideScenario(undefined);
+  if (!opened.ok) return undefined;
+  const run = opened.value;
+  return new Driver({ run, clock: () => 0, speed: 1, playing: false, seekUs: 0, untilUs: undefined });
+}
+
+/** Undefined for a program that neither starts a process nor sends a message. Rejects with a `CompileError`. */
+export async function drawProgram(code: string): Promise<ProgramDrawing | undefined> {
+  const driver = await openSession(code);
+  if (driver === undefined) return undefined;
+  stepToAnswer(driver, "n1");
+  const whole = driver.timeline.exchanges?.sequenceOf("", true);
+  if (whole === undefined || whole.arrows.length === 0) return undefined;
+  const readProcesses = (): SupervisionAssigns =>
+    withElixirPids(createSupervisionView().render(driver.run, driver.driving(), {}, driver.timeline));
+  const end = readProcesses();
+  const arrows = whole.arrows.slice(0, ARROWS_MAX);
+  const moments: Record<string, SupervisionAssigns> = {};
+  for (const event of new Set(arrows.map((arrow) => arrow.event))) {
+    driver.command({ kind: "seek_event", event });
+    while (driver.tick());
+    moments[event] = readProcesses();
+  }
+  const isTruncated = whole.isTruncated || arrows.length < whole.arrows.length;
+  return { sequence: { participants: whole.participants, arrows }, isTruncated, moments, end };
+}

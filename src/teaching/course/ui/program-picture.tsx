@@ -1,0 +1,56 @@
+/** The processes and the messages of a program that has run. A press on a message shows the processes at that moment. */
+
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { ProcessTree } from "../../../web/pages/supervision/process-tree.tsx";
+import { SequenceDiagram } from "../../../web/parts/sequence-diagram.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
+import type { ProgramDrawing } from "../host/draw-program.ts";
+import "./program-picture.css";
+
+export function ProgramPicture({ drawing }: { readonly drawing: ProgramDrawing }): ReactNode {
+  const { sequence, isTruncated, moments, end } = drawing;
+  const [event, setEvent] = useState("");
+  const [subject, setSubject] = useState<string>();
+  const last = sequence.arrows.findLastIndex((arrow) => arrow.event === event);
+  const arrows = useMemo(
+    () =>
+      sequence.arrows.map((arrow, index) =>
+        last >= 0 && index > last ? { ...arrow, isLater: true as const } : arrow,
+      ),
+    [sequence, last],
+  );
+  const root = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const reached = root.current?.querySelectorAll(".sequence-row:not([data-later])") ?? [];
+    if (last >= 0) [...reached].at(-1)?.scrollIntoView({ block: "nearest" });
+  }, [last]);
+  const events = Object.keys(moments);
+  return (
+    <section ref={root} className="program-picture" aria-label="Processes and messages">
+      <header>
+        <b aria-live="polite">
+          {last < 0
+            ? "Processes at the end"
+            : `Processes at step ${events.indexOf(event) + 1} of ${events.length}`}
+        </b>
+        <Button onPress={() => setEvent(events[events.indexOf(event) + 1] ?? "")}>
+          {last < 0 ? "Step through" : "Next step"}
+        </Button>
+      </header>
+      <ProcessTree
+        assigns={moments[event] ?? end}
+        node="n1"
+        isCompact
+        subject={subject}
+        isSelected={false}
+        onSelect={setSubject}
+      />
+      <SequenceDiagram
+        participants={sequence.participants}
+        arrows={arrows}
+        footnote={isTruncated ? "These are the first steps. The Playground shows more." : undefined}
+        onGo={setEvent}
+      />
+    </section>
+  );
+}
