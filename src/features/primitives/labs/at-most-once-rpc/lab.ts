@@ -179,6 +179,14 @@ function crashAfterLostAnswer(atMs: number): LabEpisode {
   };
 }
 
+/** Holds back the answers to a stub's first calls until it has restarted and taken new calls, which it may number alike. */
+function crashBeforeFirstAnswers(stub: string): LabEpisode[] {
+  return [
+    { atMs: 150, forMs: 700, fault: `clog ${SERVER}>${stub}` },
+    { atMs: 460, forMs: 150, fault: `crash node ${stub}` },
+  ];
+}
+
 export default defineLab({
   id: "at-most-once-rpc",
   order: 2,
@@ -188,7 +196,7 @@ export default defineLab({
   hints: [
     "A stub that hears nothing cannot tell whether its request or the reply was lost. It has to send the request again, so the server has to recognise a repeat.",
     "Give every call an id, and send it again every 100 ms until the answer comes. The server remembers the answer for each id, and repeats it without booking again.",
-    "An id must never be used twice, not even after the stub's node restarts. Count the node's starts on its disk, and make the id from the node, that count and a sequence number.",
+    "An id must never be used twice, not even after the stub's node restarts. Count the node's starts on its disk, and make the id from the node, that count and a sequence number. Match answers by the whole id too.",
     "The server can crash after the ledger has booked and before the receipt arrives. So store `unknown` under the id on disk before you call the ledger, and replace it with the receipt afterwards.",
   ],
   server: "rpc",
@@ -274,7 +282,8 @@ export default defineLab({
       seeds: 5,
       faults: ({ random }) => [
         LOSSY,
-        ...[600, 1800].map((fromMs) => ({
+        ...crashBeforeFirstAnswers(random.pick(["n2", "n3"])),
+        ...[1000, 2000].map((fromMs) => ({
           atMs: fromMs + random.between(0, 600),
           forMs: random.between(150, 400),
           fault: `crash node ${random.pick(["n2", "n3"])}`,

@@ -23,6 +23,18 @@ export default [
     replace: [['ctx.diskPut("boot", boot);', ""]],
   },
   {
+    title: "matches answers by their sequence number alone",
+    language: "typescript",
+    stage: "stub-crashes",
+    check: "right_receipt",
+    replace: [
+      [
+        "const { [id]: from, ...waiting }",
+        'const { [[state.node, state.boot, id.split("/")[2]].join("/")]: from, ...waiting }',
+      ],
+    ],
+  },
+  {
     title: "never retries",
     language: "typescript",
     stage: "lossy-links",
