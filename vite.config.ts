@@ -16,6 +16,7 @@ import {
   typescriptLicence,
 } from "./tools/build/code-plugins.mjs";
 import { joinPage } from "./tools/build/join-plugin.mjs";
+import { assetFileName, mathsFonts } from "./tools/build/maths-plugin.mjs";
 import {
   contentSecurityPolicy,
   evaluated,
@@ -48,6 +49,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     typeService(),
     typescriptLicence(),
     pythonFiles(),
+    mathsFonts(),
     joinPage(),
     manual(),
     styleInPage(),
@@ -91,7 +93,11 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
       output:
         isSsrBuild === true
           ? {}
-          : { chunkFileNames: chunkFileName, codeSplitting: { groups: chunkGroups(pageChunks) } },
+          : {
+              assetFileNames: assetFileName,
+              chunkFileNames: chunkFileName,
+              codeSplitting: { groups: chunkGroups(pageChunks) },
+            },
     },
     // Compressing every chunk takes time, and the budgets report the sizes that matter.
     reportCompressedSize: false,

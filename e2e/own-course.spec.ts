@@ -92,3 +92,54 @@ test("a list beside the page chooses and numbers the chapters, and the others st
     host.stop();
   }
 });
+
+test("hosted lecture notes have maths, images and footnotes, but no comment and nothing from another site", async ({
+  page,
+}, info) => {
+  const host = new StaticHost();
+  host.root = info.outputPath("site");
+  mkdirSync(join(host.root, "week/images"), { recursive: true });
+  for (const name of readdirSync(DIST))
+    if (name !== "course.txt") symlinkSync(join(DIST, name), join(host.root, name));
+  const files = {
+    "course.txt": "prices.md\nweek/notes.md",
+    "prices.md": "It costs $5 or $10. [Read on](week/notes.md).",
+    "week/notes.md": readFileSync("src/teaching/course/testkit/lecture-notes.md"),
+    "week/images/a queue.svg":
+      '<svg xmlns="http://www.w3.org/2000/svg" width="90" height="30"><path d="M0 5h80v20H0"/></svg>',
+  };
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(host.root, name), content);
+  const address = await host.start();
+  const requests: string[] = [];
+  page.on("request", (request) => requests.push(request.url()));
+  try {
+    await page.goto(`${address}#/course/prices`);
+    await expect(page.locator("p.chapter-prose")).toHaveText("It costs $5 or $10. Read on.");
+    expect(requests.filter((url) => url.includes("optional.maths"))).toEqual([]);
+    await page.getByRole("link", { name: "Read on" }).press("Enter");
+    await expect(page.locator(".chapter .katex")).toHaveCount(6);
+    await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load())));
+    // The service worker precaches every file that is not named as optional.
+    const ofMaths = requests.filter((url) => /katex|maths-library/i.test(url));
+    expect(new Set(ofMaths.map((url) => url.includes("/optional.maths.")))).toEqual(new Set([true]));
+    await expect(page.getByAltText("A queue")).toHaveJSProperty("naturalWidth", 90);
+    await expect(page.getByRole("link", { name: "slides" })).toHaveJSProperty(
+      "href",
+      `${address}week/slides.pdf`,
+    );
+    await expect(page.locator(".chapter-list").last()).toHaveCSS("direction", "rtl");
+    await button(page, "Footnote 1").press("Enter");
+    await expect(button(page, "Back from footnote 1")).toBeFocused();
+    await page.getByRole("link", { name: "the leader" }).press("Enter");
+    await expect(page.getByRole("heading", { name: "القائد" })).toBeFocused();
+    await page.getByRole("radio").last().press("Space");
+    await button(page, "Check my answer").press("Enter");
+    await expect(page.locator("tr[data-right=true] annotation")).toHaveText("\\rho < 1");
+    expect(await axeFindings(page, ".course")).toEqual([]);
+    const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download").click()]);
+    expect((await page.content()) + readFileSync(await download.path(), "utf8")).not.toMatch(/secret/i);
+    expect(requests.filter((url) => url.startsWith("http") && !url.startsWith(address))).toEqual([]);
+  } finally {
+    host.stop();
+  }
+});

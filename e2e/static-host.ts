@@ -20,7 +20,7 @@ export class StaticHost {
   headers: Readonly<Record<string, string>> = {};
   readonly requests: { readonly file: string }[] = [];
   readonly #server: Server = createServer((request, response) => {
-    const path = new URL(request.url ?? "/", "http://host").pathname;
+    const path = decodeURI(new URL(request.url ?? "/", "http://host").pathname);
     const file = path.startsWith(FOLDER) ? path.slice(FOLDER.length) || "index.html" : "nothing";
     this.requests.push({ file });
     const type = TYPES[extname(file)] ?? "application/octet-stream";

@@ -93,7 +93,10 @@ const architecture: Architecture = {
     },
     analysis: layer("analysis/", platform),
     "teaching model": layer("teaching/(labs|lessons)/model/", analysis),
-    "course model": { ...layer("teaching/course/model/", [...analysis, "teaching model"]), npm: ["marked"] },
+    "course model": {
+      ...layer("teaching/course/model/", [...analysis, "teaching model"]),
+      npm: ["entities", "katex", "marked"],
+    },
     "course testkit": layer("teaching/course/testkit/", [], []),
     chapter: layer("teaching/course/chapters/", []),
     "feature ui": layer(
@@ -137,6 +140,7 @@ const architecture: Architecture = {
         ...editor,
         "fflate",
         "gifenc",
+        "katex",
         "marked",
         "mediabunny",
         "idb",

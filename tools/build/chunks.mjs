@@ -147,6 +147,8 @@ export const optionalParts = [
   // The encoders of a figure's video. A browser fetches one of them.
   { id: "video", test: /^node_modules\/mediabunny\// },
   { id: "gif", test: /^node_modules\/gifenc\// },
+  // Its style sheet and fonts are named in maths-plugin.mjs.
+  { id: "maths", test: /^node_modules\/katex\// },
   { id: "console", test: /^src\/web\/console\// },
   // Not chunks, but a folder of files (tools/build/python-plugin.mjs).
   { id: "python" },

@@ -21,6 +21,7 @@ const policy = [
   // The page's style sheet is inline.
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data: blob:",
+  "font-src 'self'",
   "connect-src 'self' RELAY",
   "manifest-src 'self'",
   "base-uri 'none'",

@@ -6,7 +6,8 @@
 
 import { type Token, walkTokens } from "marked";
 import type { Inline, Prose } from "../../teaching/course/model/chapter.ts";
-import { blockTokensOf, proseOf } from "../../teaching/course/model/prose.ts";
+import { blockTokensOf } from "../../teaching/course/model/markdown.ts";
+import { proseOf } from "../../teaching/course/model/prose.ts";
 
 const WEB_ADDRESS = /^https?:\/\//;
 const BLOCK_TAGS =

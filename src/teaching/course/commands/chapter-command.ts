@@ -1,12 +1,15 @@
 /** `mabeam chapter`: lists and prints the built-in chapters, and checks a teacher's chapters or course list. */
 
-import { dirname, join } from "node:path";
+import { existsSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { decodeText, err, ok, pluralize, type Result } from "../../../engine/base/index.ts";
 import { readBytes } from "../../../host/node/files.ts";
 import { type CommandBody, fail, parseOptions } from "../../../host/node/subcommand.ts";
 import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile } from "../model/chapter-file.ts";
-import { readCourseList, readOwnChapter } from "../model/own-course.ts";
+import { hostedPath } from "../model/hosted-files.ts";
+import { chapterIdOf, readCourseList } from "../model/own-course.ts";
+import { hasComments, readDraft } from "../model/read-chapter.ts";
 
 const USAGE = `usage: mabeam chapter list
        mabeam chapter show ID
@@ -21,8 +24,9 @@ const USAGE = `usage: mabeam chapter list
   --facts    check: also print what each figure says and shows, to write claims from,
              and what a goal measures with each value of its controls
 
-A mistake is printed as FILE:LINE: cause, and the exit code is then 1. A note is only
-advice. A wrong command exits with 2. See docs/writing-chapters.md.`;
+A mistake is printed as FILE:LINE: cause, and the exit code is then 1. A warning names
+what the page will not render, and a note is advice; neither changes the exit code.
+A wrong command exits with 2. See docs/writing-chapters.md.`;
 
 /** A chapter may be someone else's, and control characters would act on the terminal. */
 function print(text: string): void {
@@ -42,9 +46,17 @@ function printChapters(chapters: readonly { readonly id: string; readonly title:
     print(`${String(index + 1).padStart(2)}  ${id.padEnd(width)}  ${title}`);
 }
 
+/** `site` is the folder of the course list, or else that of the chapter. */
+function fileProblem(file: string, href: string, site = dirname(file)): string | undefined {
+  const path = hostedPath(relative(site, file), href);
+  if (path === undefined) return "is outside the course's folder, so the page will not open it";
+  return existsSync(join(site, path)) ? undefined : "is not beside the chapter";
+}
+
 async function check(files: readonly string[], showsFacts: boolean): Promise<number> {
   const sources: ChapterFile[] = [];
   const mistakes: string[] = [];
+  const sites = new Map<string, string>();
   let listedIds = CHAPTERS.map(({ id }) => id);
   for (const file of files) {
     const isChapter = CHAPTER_ENDING.test(file);
@@ -56,15 +68,28 @@ async function check(files: readonly string[], showsFacts: boolean): Promise<num
     else {
       const list = readCourseList(source.value, CHAPTERS, (path) => open(join(dirname(file), path)));
       printChapters(list.chapters);
+      for (const chapter of list.chapters) sites.set(chapter.file, dirname(file));
       listedIds = list.chapters.map(({ id }) => id);
       sources.push(...list.chapters.flatMap((chapter) => chapter.source ?? []));
       mistakes.push(...list.mistakes);
     }
   }
-  const read = sources.map(readOwnChapter);
-  mistakes.push(...read.flatMap((chapter) => (chapter.ok ? [] : chapter.error.split("\n"))));
+  const drafts = sources.map((source) =>
+    readDraft(source.file, source.text, { id: chapterIdOf(source), number: 1 }),
+  );
+  mistakes.push(...drafts.flatMap((draft) => draft.mistakes));
   for (const mistake of mistakes) print(mistake);
-  const chapters = read.flatMap((chapter) => (chapter.ok ? chapter.value : []));
+  const { renderingWarnings } = await import("../checker/rendering.ts");
+  const warnings = drafts.flatMap(({ chapter }) =>
+    chapter ? renderingWarnings(chapter, (file, href) => fileProblem(file, href, sites.get(file))) : [],
+  );
+  for (const warning of warnings) print(warning);
+  for (const { file, text } of sources)
+    if (sites.has(file) && hasComments(text))
+      print(
+        `${file}:1: note: anyone can read the comments in a hosted file; Download on its page gives a copy without them`,
+      );
+  const chapters = drafts.flatMap((draft) => (draft.mistakes.length === 0 ? (draft.chapter ?? []) : []));
   const order = [...new Set([...listedIds, ...chapters.map(({ id }) => id)])];
   let count = mistakes.length;
   if (chapters.length > 0)

@@ -34,3 +34,15 @@ test("a course list and its chapters have each mistake named by file and line", 
   );
   expect(stdout).toContain("checked right.md: “Café limits”, 1 figure, 1 claim");
 });
+
+test("lecture notes pass, with a warning for each part that will not be rendered", async () => {
+  const { exitCode, stdout } = await runBinary("chapter check lecture-notes.md", {
+    cwd: "src/teaching/course/testkit",
+  });
+  expect(exitCode).toBe(0);
+  expect(stdout.match(/\d+: warning: .*/g)).toEqual(
+    [/^24: .*not loaded/, /^24: .*queue.svg” is not beside/, /^27: .*slides.pdf/, /^33: .*nosuchmacro/].map(
+      (pattern) => expect.stringMatching(pattern),
+    ),
+  );
+});

@@ -3,6 +3,8 @@
 export interface ChapterFile {
   readonly file: string;
   readonly text: string;
+  /** Given where another chapter has taken the id that follows from the file's name. */
+  readonly id?: string;
 }
 
 export const LIST_FILE = "course.txt";
@@ -11,4 +13,4 @@ export const LIST_FILE = "course.txt";
 export const CHAPTER_BYTES_MAX = 1_000_000;
 
 /** Notepad adds `.txt`, and browsers number a repeated download. */
-export const CHAPTER_ENDING = /(?: ?\(\d+\))?\.(?:md|markdown)(?:(?: ?\(\d+\))?\.txt)?$/i;
+export const CHAPTER_ENDING = /(?: ?\(\d+\))?\.(?:[qr]?md|markdown)(?:(?: ?\(\d+\))?\.txt)?$/i;

@@ -2,11 +2,13 @@
 
 /**
  * A [chapter](docs/writing-chapters.md) is the file `ID.md` or `NN-ID.md`, where `NN` orders the files. Its header, between two lines of
- * `---`, has `title`, `summary` and `minutes`. `everyday: term, link` lists the glossary terms that it uses only in their
+ * `---`, may give `title`, `summary` and `minutes`. Their defaults are the first heading or the file's name, the `description`
+ * or `subtitle`, and a minute for each 1,000 characters. Keys of other tools are ignored. `everyday: term, link` lists the glossary terms that it uses only in their
  * everyday sense. Each line `moved: OLD to NEW` passes the links and the progress of a section that is gone on to another. The sections
- * "Further exercises" and "Sources" need not be read for the chapter to count as done. A `#` heading directly below the header is not shown.
+ * "Further exercises" and "Sources" need not be read for the chapter to count as done. Each `#` or `##` heading begins a
+ * section, except a single `#` heading at the top.
  *
- * A link leads to `https://…`, to an address of the page or to `manual/PAGE.html`. `[crash](colour:red)` is bold in a
+ * A link leads to `https://…`, to a file beside the chapter, to `#a-heading`, to an address of the page or to `manual/PAGE.html`. `[crash](colour:red)` is bold in a
  * figure's colour: `blue`, `green`, `amber` or `red`. `[](figure:ID)` reads "figure 2.2". HTML is shown as text.
  *
  * @format Chapter
@@ -15,8 +17,13 @@
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { Check } from "./check.ts";
 
-/** Takes a mistake in a chapter's file. */
-export type Report = (line: number, cause: string) => void;
+/** Takes a mistake in a chapter's file, or a warning, with which the chapter still opens. */
+export type Report = (line: number, cause: string, severity?: "warning") => void;
+
+export interface Warning {
+  readonly line: number;
+  readonly cause: string;
+}
 
 /** Words of the prose that a figure's run must bear out. */
 export interface Claim {
@@ -28,7 +35,25 @@ export interface Claim {
 
 export type Inline =
   | { readonly kind: "text" | "code"; readonly text: string; readonly line: number }
-  | { readonly kind: "emphasis"; readonly parts: readonly Inline[] }
+  /** Its text is the formula between dollar signs. */
+  | {
+      readonly kind: "maths";
+      readonly tex: string;
+      readonly isDisplay: boolean;
+      readonly text: string;
+      readonly line: number;
+    }
+  /** Its address is relative to the chapter's file, or contains the image's data. */
+  | { readonly kind: "image"; readonly href: string; readonly text: string; readonly line: number }
+  | { readonly kind: "footnoteMark"; readonly label: string; readonly text: ""; readonly line: number }
+  /** A link to a file beside the chapter, or to one of its headings. */
+  | {
+      readonly kind: "file" | "anchor";
+      readonly href: string;
+      readonly line: number;
+      readonly parts: readonly Inline[];
+    }
+  | { readonly kind: "emphasis" | "deleted"; readonly parts: readonly Inline[] }
   /** Its colour is the one that the figures give the thing that it names. */
   | { readonly kind: "strong"; readonly colour?: string; readonly parts: readonly Inline[] }
   | { readonly kind: "link"; readonly href: string; readonly line: number; readonly parts: readonly Inline[] }
@@ -41,11 +66,33 @@ export type Inline =
       readonly parts: readonly Inline[];
     };
 
+export interface Heading {
+  readonly kind: "heading";
+  readonly parts: readonly Inline[];
+  /** From Pandoc's `{#anchor}`. */
+  readonly anchor: string | undefined;
+}
+
+export interface Footnote {
+  readonly kind: "footnote";
+  readonly label: string;
+  readonly line: number;
+  readonly blocks: readonly Prose[];
+}
+
 export type Prose =
-  | { readonly kind: "paragraph" | "heading"; readonly parts: readonly Inline[] }
+  | Heading
+  | Footnote
+  | { readonly kind: "paragraph"; readonly parts: readonly Inline[] }
   | { readonly kind: "listing"; readonly text: string }
-  | { readonly kind: "quote"; readonly blocks: readonly Prose[] }
-  | { readonly kind: "list"; readonly isOrdered: boolean; readonly items: readonly (readonly Prose[])[] }
+  /** A folded one shows its first paragraph, and the rest on request. */
+  | { readonly kind: "quote"; readonly isFolded?: boolean; readonly blocks: readonly Prose[] }
+  | {
+      readonly kind: "list";
+      readonly isOrdered: boolean;
+      readonly start?: number;
+      readonly items: readonly (readonly Prose[])[];
+    }
   | { readonly kind: "rule" }
   /** The first row is the header. */
   | {
@@ -172,6 +219,7 @@ export type Block =
 export interface Section {
   readonly id: string;
   readonly title: string;
+  readonly heading: Heading;
   readonly blocks: readonly Block[];
 }
 
@@ -189,6 +237,9 @@ export interface Chapter {
   /** What comes before the first section. */
   readonly lead: readonly Block[];
   readonly sections: readonly Section[];
+  /** In the order of their first marks. Each is also a block, where it was defined. */
+  readonly footnotes: readonly Footnote[];
+  readonly warnings: readonly Warning[];
 }
 
 /** What the outline and the progress record need to know of a section. */

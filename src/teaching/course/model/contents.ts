@@ -1,6 +1,7 @@
 /** What a chapter contains, in reading order. */
 
 import type { Block, Chapter, ChapterOutline, Claim, FigureBlock, Inline, SectionEntry } from "./chapter.ts";
+import { splitMaths } from "./maths.ts";
 
 export function blocksOf({ lead, sections }: Chapter): readonly Block[] {
   return [...lead, ...sections.flatMap(({ blocks }) => blocks)];
@@ -30,6 +31,7 @@ export function passagesOf(block: Block): readonly (readonly Inline[])[] {
   switch (block.kind) {
     case "paragraph":
       return [block.parts];
+    case "footnote":
     case "quote":
       return block.blocks.flatMap(passagesOf);
     case "list":
@@ -58,17 +60,40 @@ export function passagesOf(block: Block): readonly (readonly Inline[])[] {
   }
 }
 
-/** Every part of the chapter's sentences, those inside others too. */
-export function partsOf(chapter: Chapter): readonly Inline[] {
-  return blocksOf(chapter).flatMap(partsIn);
+/** A block, and those inside it. */
+export function withNested(block: Block): readonly Block[] {
+  const inner = block.kind === "list" ? block.items.flat() : "blocks" in block ? block.blocks : [];
+  return [block, ...inner.flatMap(withNested)];
+}
+
+/** Every part of the chapter's sentences, those inside others too, and what its headings have besides words. */
+export function partsOf({ lead, sections }: Chapter): readonly Inline[] {
+  return [...lead, ...sections.flatMap(({ heading, blocks }) => [heading, ...blocks])].flatMap(partsIn);
 }
 
 function partsIn(block: Block): readonly Inline[] {
-  const withInner = (part: Inline): readonly Inline[] => [
-    part,
-    ...("parts" in part ? part.parts.flatMap(withInner) : []),
-  ];
-  return passagesOf(block).flat().flatMap(withInner);
+  // A claim or reference in a heading is only its words, and is not checked.
+  const inHeadings = withNested(block)
+    .flatMap((one) => (one.kind === "heading" ? one.parts.flatMap(withInner) : []))
+    .filter(({ kind }) => !["text", "claim", "reference"].includes(kind));
+  return [...inHeadings, ...passagesOf(block).flat().flatMap(withInner)];
+}
+
+function withInner(part: Inline): readonly Inline[] {
+  return [part, ...("parts" in part ? part.parts.flatMap(withInner) : [])];
+}
+
+/** Those of questions too, which are plain text. */
+export function formulasOf(
+  chapter: Chapter,
+): readonly { readonly tex: string; readonly isDisplay: boolean; readonly line: number }[] {
+  return partsOf(chapter).flatMap((part) => {
+    if (part.kind !== "text")
+      return part.kind === "maths" ? [{ tex: part.tex, isDisplay: part.isDisplay, line: part.line }] : [];
+    return splitMaths(part.text).flatMap((one) =>
+      typeof one === "string" ? [] : { ...one, line: part.line },
+    );
+  });
 }
 
 export interface Step {
@@ -95,7 +120,9 @@ export function withholdAnswers(blocks: readonly Block[]): readonly Step[] {
 }
 
 function blocksAbout(figure: FigureBlock, blocks: readonly Block[]): readonly Block[] {
-  const end = blocks.findIndex(({ kind }) => !["paragraph", "list", "table", "quote", "rule"].includes(kind));
+  const end = blocks.findIndex(
+    ({ kind }) => !["paragraph", "list", "table", "quote", "rule", "footnote"].includes(kind),
+  );
   const next = blocks[end];
   if (next?.kind === "figure" && next.scenario === figure.scenario)
     return [...blocks.slice(0, end + 1), ...blocksAbout(next, blocks.slice(end + 1))];
@@ -113,7 +140,7 @@ export function claimsOf(chapter: Chapter): readonly Claim[] {
 
 export function entryOf(chapter: Chapter): ChapterOutline {
   const { file, id, number, title, summary, minutes } = chapter;
-  const sections = chapter.sections.map(({ blocks, ...section }): SectionEntry => {
+  const sections = chapter.sections.map(({ blocks, heading: _heading, ...section }): SectionEntry => {
     const formerIds = [...chapter.moved].flatMap(([from, to]) => (to === section.id ? from : []));
     const goals = figuresIn(blocks).flatMap((figure) => (figure.goal ? figure.id : []));
     return {

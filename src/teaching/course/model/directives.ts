@@ -1,12 +1,12 @@
 /** Reads the fenced blocks of a chapter that are more than code: figures, predictions, Elixir, lessons, labs and exercises. */
 
-import { nearestName } from "../../../engine/base/index.ts";
+import { editDistance, nearestName } from "../../../engine/base/index.ts";
 import { editionSpec, withEditionNumber } from "../../../engine/world/edition.ts";
 import type { Block, CardBlock, Claim, FigureBlock, Program, Question, Report } from "./chapter.ts";
 import { readCheck } from "./check.ts";
 import { type Field, type Fields, parametersOf, readFields } from "./fields.ts";
 import { GOAL_KEYS, withGoal } from "./goal.ts";
-import { readInline, wordsOf } from "./prose.ts";
+import { listingOf, readInline, wordsOf } from "./prose.ts";
 
 export interface Fence {
   /** The words after the backticks. */
@@ -136,12 +136,12 @@ function proofOf(fields: Fields, report: Report): Claim | undefined {
 const QUESTION_KEYS = {
   lesson: { required: ["lesson", "gate"], optional: ["figure", "because"] },
   answer: {
-    required: ["question", "answer", "range", "figure", "check"],
-    optional: ["tolerance", "because"],
+    required: ["question", "answer", "range"],
+    optional: ["figure", "check", "tolerance", "because"],
   },
   choice: {
-    required: ["question", "figure", "check"],
-    optional: ["right", "order", "because"],
+    required: ["question"],
+    optional: ["figure", "check", "right", "order", "because"],
     repeated: ["option"],
   },
 } as const;
@@ -154,6 +154,8 @@ const QUESTION_KEYS = {
  * | a choice | `question`, lines of `option` and one of `right`, `figure` and `check`. An optional `order: 3, 1, 2` shows the third option first, and keeps stored answers valid |
  * | a number | `question`, `answer: 520 ms`, `range: 0 to 1000`, an optional `tolerance`, `figure` and `check` |
  * | a lesson's question | `lesson`, and as `gate` the `figure` of one of the lesson's `gates`; `figure` is optional, and folds the lesson's introduction away |
+ *
+ * A question that needs no run leaves out both `figure` and `check`.
  *
  * The figure's own block comes right after the prediction. It stays hidden until the reader has answered or skipped, and
  * so does the text after it, up to the last paragraph with a claim about it. If the next figure shows the same
@@ -171,6 +173,8 @@ function readPrediction(fence: Fence, reader: Reader): Block {
       ? { kind: "lesson", lesson: fields.text("lesson") ?? "", gate: fields.text("gate") ?? "" }
       : (form === "answer" ? numberOf : choiceOf)(fields, line, report);
   const named = fields.one("figure");
+  if (form !== "lesson" && (named === undefined) !== (fields.one("check") === undefined))
+    report(line, `“${named === undefined ? "figure" : "check"}:” is missing`);
   const figure = named && take("figure", named.text);
   if (named !== undefined && figure === undefined)
     report(named.line, `the block “figure ${named.text}” must come right after this prediction`);
@@ -265,18 +269,27 @@ const DIRECTIVES: ReadonlyMap<string, (fence: Fence, reader: Reader) => Block> =
   ["lab", readCard],
 ]);
 
+/** Whether a fence with these words after its backticks holds text for the reader, and no code. */
+export function hasProseFields(info: string): boolean {
+  const [name = ""] = info.split(/\s/);
+  return name !== "elixir" && DIRECTIVES.has(name);
+}
+
 /** A fence with the name of a language, or with none, is a listing. */
 export function readFence(fence: Fence, reader: Reader): Block {
   const { words, body, line } = fence;
   const [name = ""] = words;
-  const read = name === "elixir" && words.length === 1 ? undefined : DIRECTIVES.get(name);
+  // Other tools put options after the language, such as title="a.ex" or {1,3}.
+  const hasId = /^[\w-]+$/.test(words[1] ?? "");
+  const nearest = nearestName(name, DIRECTIVES.keys()) ?? "";
+  const read = name === "elixir" && !hasId ? undefined : DIRECTIVES.get(name);
   if (read !== undefined) return read(fence, reader);
   if (name === "output")
     reader.report(line, "“output” must come right after “elixir run” or “elixir solution”");
-  else if (words.length > 1)
-    reader.report(
-      line,
-      `there is no directive “${name}”; did you mean “${nearestName(name, DIRECTIVES.keys())}”?`,
-    );
-  return { kind: "listing", text: body };
+  else if (hasId && /^\w/.test(name)) {
+    if (editDistance(name.toLowerCase(), nearest) <= nearest.length / 3)
+      reader.report(line, `there is no directive “${name}”; did you mean “${nearest}”?`);
+    else reader.report(line, `“${name}” is no directive, so this block is shown as code`, "warning");
+  }
+  return listingOf(name, body, line, reader.report);
 }

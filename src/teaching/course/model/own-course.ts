@@ -1,20 +1,42 @@
 /** A teacher's own chapters, and the list that makes a course of them and of built-in ones. */
 
-import { err, nearestName, normaliseText, type Result } from "../../../engine/base/index.ts";
+import { nearestName, normaliseText, type Result } from "../../../engine/base/index.ts";
 import type { Chapter, ChapterOutline } from "./chapter.ts";
 import { CHAPTER_ENDING, type ChapterFile } from "./chapter-file.ts";
 import { entryOf } from "./contents.ts";
-import { readChapter, slugOf } from "./read-chapter.ts";
+import { readChapter } from "./read-chapter.ts";
+import { slugOf } from "./section-ids.ts";
 
 const LISTED_MAX = 100;
 
-/** Its id is the file's name without a leading number. The course gives it its number. */
-export function readOwnChapter({ file, text }: ChapterFile): Result<Chapter> {
-  const name = (file.split(/[\\/]/).at(-1) ?? "").replace(CHAPTER_ENDING, "");
-  const id = slugOf(name)?.replace(/^\d+-/, "");
-  if (id === undefined)
-    return err(`${file}:1: the file's name is the chapter's id, and needs a Latin letter or a digit`);
-  return readChapter(file, text, { id, number: 1 });
+/** Without its folder and its ending. */
+export function baseNameOf(file: string): string {
+  return (file.split(/[\\/]/).at(-1) ?? "").replace(CHAPTER_ENDING, "").normalize();
+}
+
+/** A name without Latin letters is spelt by its code points. */
+function slugOfName(name: string): string {
+  return slugOf(name) ?? `chapter-${[...name].map((letter) => letter.codePointAt(0)?.toString(36)).join("")}`;
+}
+
+/** Unless it is given, the id is the file's name without a leading number. */
+export function chapterIdOf({ file, id }: ChapterFile): string {
+  return id ?? slugOfName(baseNameOf(file)).replace(/^\d+-/, "");
+}
+
+/** The course gives it its number. */
+export function readOwnChapter(source: ChapterFile): Result<Chapter> {
+  return readChapter(source.file, source.text, { id: chapterIdOf(source), number: 1 });
+}
+
+/** If another of the teacher's chapters has its id, it gets one from its whole path. It may replace a built-in chapter. */
+export function withFreeId(source: ChapterFile, course: readonly ListedChapter[]): ChapterFile {
+  const holderOf = (id: string): ListedChapter | undefined => course.find((chapter) => chapter.id === id);
+  if (holderOf(chapterIdOf(source))?.source === undefined) return source;
+  const whole = slugOfName(source.file.replace(CHAPTER_ENDING, ""));
+  let id = whole;
+  for (let number = 2; holderOf(id) !== undefined; number++) id = `${whole}-${number}`;
+  return { ...source, id };
 }
 
 export interface ListedChapter extends ChapterOutline {
@@ -28,6 +50,7 @@ export interface ListedChapter extends ChapterOutline {
  * words are "chapter 4" follows. A list without chapters gives the built-in course.
  *
  * A chapter's id is its file's name without the number, so `06-raft.md` takes over the links and the progress of `raft`.
+ * If an earlier file has that id, the whole path counts: `01-lecture.md` is `lecture`, and `02-lecture.md` is `02-lecture`.
  * A built-in chapter that is not listed still opens from a link. The search has the full text of built-in chapters only.
  *
  * The page reads the list when the course is first opened in a visit, and keeps a copy of it and its files for use offline.
@@ -76,11 +99,14 @@ export function readCourseList(
         )
       );
     if (!isInFolder(name)) return refuse(`“${name}” must be in the list's folder or below it`);
-    const source = open(name);
-    if (!source.ok) return refuse(`${name}: ${source.error}`);
-    const chapter = readOwnChapter(source.value);
+    const opened = open(name);
+    if (!opened.ok) return refuse(`${name}: ${opened.error}`);
+    if (chapters.some(({ file }) => file === opened.value.file))
+      return refuse(`the list already has “${name}”`);
+    const source = { ...withFreeId({ ...opened.value, file: name }, chapters), file: opened.value.file };
+    const chapter = readOwnChapter(source);
     return chapter.ok
-      ? { ...entryOf(chapter.value), source: source.value }
+      ? { ...entryOf(chapter.value), source }
       : void mistakes.push(...chapter.error.split("\n"));
   };
   for (const [index, { line, name }] of linesOf(list.text)

@@ -1,51 +1,58 @@
 /**
  * Turns Markdown into a chapter's prose.
  *
- * Invariant: nothing in the result is markup. HTML stays text, and a link leads only to the web, the page or the manual.
+ * Invariant: nothing in the result is markup. HTML stays text, and an image is never loaded from another site.
  */
 
-import { Lexer, Marked, type MarkedToken, type Token, type Tokens } from "marked";
-import type { Inline, Prose, Report } from "./chapter.ts";
+import { decodeHTMLStrict } from "entities/decode";
+import type { Token, Tokens } from "marked";
+import type { Heading, Inline, Prose, Report } from "./chapter.ts";
 import { readCheck } from "./check.ts";
+import { isRelative } from "./hosted-files.ts";
+import { inlineTokensOf, type Located, locate } from "./markdown.ts";
 
-const noMatch = (): undefined => undefined;
-/** Pids look like HTML tags, and a tilde is more often "about" than a strikethrough. */
-const OPTIONS = new Marked({ tokenizer: { html: noMatch, tag: noMatch, del: noMatch } }).defaults;
-const ALLOWED_LINK = /^(https?:\/\/|#\/|manual\/)/;
+const ALLOWED_LINK = /^(https?:\/\/|mailto:|#\/|manual\/)/i;
 const COLOURS: readonly string[] = ["blue", "green", "amber", "red"];
-const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', nbsp: "\u00a0" };
+/** Pandoc puts them after a heading or an image. */
+const ATTRIBUTES = String.raw`\{:? *(?:-|(?:[#.][a-z]|[\w-]{3,}=)[^{}]*)\}`;
+const DIAGRAM = /^\{?(mermaid|plantuml|graphviz|dot|tikz|sequence|flow|dataview)\b/;
 
-export interface Located {
-  readonly token: MarkedToken;
-  readonly line: number;
-}
-
-/** Gives each token its line in the file. `source` begins at `line`. */
-function locate(tokens: readonly Token[], source: string, line: number): readonly Located[] {
-  let [searched, counted, current] = [0, 0, line];
-  return tokens.map((token) => {
-    // A token in a list or quote has lost the indentation of its further lines, so it is found line by line.
-    const starts = token.raw.split("\n").map((part) => {
-      const at = source.indexOf(part, searched);
-      if (at >= 0) searched = at + part.length;
-      return at;
-    });
-    for (; counted < (starts[0] ?? 0); counted++) if (source[counted] === "\n") current++;
-    return { token: token as MarkedToken, line: current };
-  });
-}
-
-export function blockTokensOf(text: string, line: number): readonly Located[] {
-  return locate(new Lexer({ ...OPTIONS }).lex(text), text, line);
-}
+/** The syntax of other tools, which stays text. */
+const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
+  [/<img\b/i, "HTML is shown as text; write an image as ![description](file.png)"],
+  [/<(?!img)(\/[a-z]\w*>|(br|hr) ?\/?>|[a-z]\w* +[\w-]+=)/i, "HTML is shown as text"],
+  [/(?<![\w\]])\[\[\p{L}[^[\]\n]*\]\]/u, "a wiki link is shown as text; write [words](file.md)"],
+  [/^(:::+|!!!) *[{\w]/m, "the marks of this block are shown as text; write a callout as > [!NOTE]"],
+  [/\{%|\{\{[<% ]/, "a template tag is shown as text"],
+  [/\[-?@\w|(?<!\w)@(fig|tbl|eq|sec)-/, "a citation or cross-reference is shown as text"],
+  [/\^\[/, "an inline footnote is shown as text; write [^1] and define it below"],
+  [/==[^\s=][^=\n]*(?<! )==/, "the marks of a highlight are shown as text"],
+  [/(?<=\w)([~^])[\w+-]+\1/, "the marks of a subscript or superscript are shown as text; write it as maths"],
+  [/\[toc\]|\{: ?[.#]|\{:toc|\]\{[.#]/i, "this instruction for another tool is shown as text"],
+  [/\n: +\S/, "a definition list is shown as a paragraph"],
+  [/(?<!\S):[a-z_]{3,}:(?!\S)/, "an emoji's name is shown as text"],
+  [
+    /!\[[^[\]]*\][([]|\]\([^()]*\)/,
+    "this link or image is shown as text; write a space in its address as %20",
+  ],
+  [/\$\$|(?<![\w:])\\[a-zA-Z]{2,}/, "this TeX is shown as text; write $x$, with no space inside the signs"],
+];
 
 export function readInline(text: string, line: number, report: Report): readonly Inline[] {
-  return inlineOf({ raw: text, tokens: Lexer.lexInline(text, { ...OPTIONS }) }, line, report);
+  return inlineOf({ raw: text, tokens: inlineTokensOf(text) }, line, report);
 }
 
 /** The words without their formatting. A reference to a figure has only those that the author gave it. */
 export function wordsOf(parts: readonly Inline[]): string {
   return parts.map((part) => ("parts" in part ? wordsOf(part.parts) : part.text)).join("");
+}
+
+/** Most words decide, because a sentence in Arabic or Hebrew may well begin with a Latin name. */
+export function directionOf(text: string): "rtl" | undefined {
+  const rightToLeft = text.match(/[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]+/g)?.length ?? 0;
+  if (rightToLeft === 0) return undefined;
+  const words = text.replace(/\$[^$]*\$/g, "").match(/[\p{L}\p{M}]{2,}/gu)?.length ?? 0;
+  return 2 * rightToLeft >= words || /^\P{L}*[\u0590-\u08ff]/u.test(text) ? "rtl" : undefined;
 }
 
 interface Parent {
@@ -54,12 +61,22 @@ interface Parent {
 }
 
 function inlineOf({ raw, tokens = [] }: Parent, firstLine: number, report: Report): readonly Inline[] {
-  return locate(tokens, raw, firstLine).map(({ token, line }): Inline => {
+  return locate(tokens, raw, firstLine).map(({ token, line }, index): Inline => {
     switch (token.type) {
       case "strong":
         return { kind: "strong", parts: inlineOf(token, line, report) };
       case "em":
         return { kind: "emphasis", parts: inlineOf(token, line, report) };
+      case "del":
+        return { kind: "deleted", parts: inlineOf(token, line, report) };
+      case "maths":
+        return mathsOf(token.tex, token.isDisplay, line);
+      case "footnoteMark":
+        return { kind: "footnoteMark", label: token.label, text: "", line };
+      case "image":
+        return imageOf(token, line, report);
+      case "checkbox":
+        return { kind: "text", text: "", line };
       case "codespan":
         return { kind: "code", text: token.text, line };
       case "link":
@@ -68,39 +85,147 @@ function inlineOf({ raw, tokens = [] }: Parent, firstLine: number, report: Repor
         return { kind: "text", text: " ", line };
       case "escape":
         return { kind: "text", text: token.text, line };
-      default:
-        if (token.type === "image") report(line, "a chapter has no images; use a figure");
-        else if (/\]\((claim|figure):/.test(token.raw))
-          report(
-            line,
-            'this link is not complete: write [words](claim:FIGURE "CHECK"), with straight quotes around the check and none in it',
-          );
-        return { kind: "text", text: token.raw.replace(/&(\w+);/g, entityOf), line };
+      default: {
+        const followsImage = tokens[index - 1]?.type === "image";
+        return textOf(
+          followsImage ? token.raw.replace(new RegExp(`^${ATTRIBUTES}`), "") : token.raw,
+          line,
+          report,
+        );
+      }
     }
   });
 }
 
-function entityOf(whole: string, name: string): string {
-  return Object.hasOwn(ENTITIES, name) ? (ENTITIES[name] ?? whole) : whole;
+function textOf(raw: string, line: number, report: Report): Inline {
+  if (/\]\((claim|figure):/.test(raw))
+    report(
+      line,
+      'this link is not complete: write [words](claim:FIGURE "CHECK"), with straight quotes around the check and none in it',
+    );
+  else
+    for (const [pattern, cause] of UNSUPPORTED) {
+      const index = raw.search(pattern);
+      if (index >= 0) report(line + raw.slice(0, index).split("\n").length - 1, cause, "warning");
+    }
+  return { kind: "text", text: decodeHTMLStrict(raw), line };
+}
+
+function mathsOf(tex: string, isDisplay: boolean, line: number): Inline {
+  return { kind: "maths", tex, isDisplay, text: `$${tex}$`, line };
+}
+
+function imageOf({ href, text: given }: Tokens.Image, line: number, report: Report): Inline {
+  const text = decodeHTMLStrict(given);
+  const isDocument = /\.(pdf|eps|mp[34]|mov|webm)$/i.test(href);
+  if ((isRelative(href) && !isDocument) || /^data:image\/(png|jpeg|gif|webp);/.test(href))
+    return { kind: "image", href, text, line };
+  const parts: readonly Inline[] = [{ kind: "text", text: text === "" ? "Image" : `Image: ${text}`, line }];
+  if (isRelative(href)) {
+    report(line, `“${href}” is not an image that browsers show, so it becomes a link`, "warning");
+    return { kind: "file", href, line, parts };
+  }
+  report(line, "this image is not loaded; put it beside the chapter, and give its relative path", "warning");
+  return /^https?:\/\//i.test(href) ? { kind: "link", href, line, parts } : { kind: "emphasis", parts };
 }
 
 function linkOf(token: Tokens.Link, line: number, report: Report): Inline {
   const { href, title, raw } = token;
-  const parts = inlineOf(token, line, report);
+  // An image from another site has become a link, and links cannot be nested.
+  const parts = inlineOf(token, line, report).flatMap((part) => (part.kind === "link" ? part.parts : part));
   const [, scheme, figure = ""] = /^(claim|figure):(.*)$/.exec(href) ?? [];
   if (scheme === "figure") return { kind: "reference", figure, line, parts };
   if (COLOURS.some((colour) => href === `colour:${colour}`))
     return { kind: "strong", colour: href.slice("colour:".length), parts };
   if (ALLOWED_LINK.test(href)) return { kind: "link", href, line, parts };
+  if (href.startsWith("#")) return { kind: "anchor", href, line, parts };
+  if (isRelative(href)) return { kind: "file", href, line, parts };
   if (scheme === "claim") {
     const words = wordsOf(parts);
     const check = readCheck(title ?? "", words);
     if (check.ok) return { kind: "claim", claim: { line, figure, words, check: check.value }, parts };
     report(line, check.error);
   } else if (/^colou?r:/.test(href)) report(line, `write “colour:” and one of ${COLOURS.join(", ")}`);
-  else if (raw.startsWith("["))
-    report(line, `a link must begin with https://, #/ or manual/, and “${href}” does not`);
+  else if (raw.startsWith("[")) {
+    const cause = `a link must begin with https://, # or a relative path, and “${href}” does not`;
+    // With a title, it is probably a misspelt claim.
+    const isMistake = /^(javascript|data):/i.test(href) || (!!title && /^\w+:\w/.test(href));
+    report(line, cause, isMistake ? undefined : "warning");
+    return { kind: "emphasis", parts };
+  }
   return { kind: "text", text: raw, line };
+}
+
+export function headingOf(token: Tokens.Heading, line: number, report: Report): Heading {
+  const parts = inlineOf(token, line, report);
+  const last = parts.at(-1);
+  const attributes = last?.kind === "text" ? new RegExp(` ?${ATTRIBUTES}$`).exec(last.text) : null;
+  if (attributes === null) return { kind: "heading", parts, anchor: undefined };
+  const text = attributes.input.slice(0, attributes.index);
+  return {
+    kind: "heading",
+    parts: parts.with(-1, { kind: "text", text, line }),
+    anchor: /#[\w:-]+/.exec(attributes[0])?.[0],
+  };
+}
+
+/** A fenced block that is no directive. */
+export function listingOf(language: string, text: string, line: number, report: Report): Prose {
+  if (language === "math") return { kind: "paragraph", parts: [mathsOf(text, true, line)] };
+  if (DIAGRAM.test(language)) report(line, "this diagram is shown as code; export it as an image", "warning");
+  else if (/^\{\w/.test(language)) report(line, "this cell is shown as code, and is not run", "warning");
+  return { kind: "listing", text };
+}
+
+/** GitHub and Obsidian begin a callout with `[!NOTE]`, which a title may follow. A minus sign folds it. */
+function quoteOf(blocks: readonly Prose[]): Prose {
+  const [first, ...others] = blocks;
+  const [opening, ...parts] = first?.kind === "paragraph" ? first.parts : [];
+  const [mark, type = "", fold] =
+    (opening?.kind === "text" && /^\[!([\w-]+)\]([+-]?) */.exec(opening.text)) || [];
+  if (opening?.kind !== "text" || mark === undefined) return { kind: "quote", blocks };
+  const pieces = [{ ...opening, text: opening.text.slice(mark.length) }, ...parts].flatMap(
+    (part): Inline[] =>
+      part.kind === "text" ? part.text.split(/(\n)/).map((text) => ({ ...part, text })) : [part],
+  );
+  const lineEnd = pieces.findIndex((part) => part.kind === "text" && part.text === "\n");
+  const text: readonly Prose[] =
+    lineEnd < 0 ? [] : [{ kind: "paragraph", parts: pieces.splice(lineEnd).slice(1) }];
+  const name = { ...opening, text: type.charAt(0).toUpperCase() + type.slice(1).toLowerCase() };
+  const title: Inline = { kind: "strong", parts: wordsOf(pieces) === "" ? [name] : pieces };
+  return {
+    kind: "quote",
+    isFolded: fold === "-",
+    blocks: [{ kind: "paragraph", parts: [title] }, ...text, ...others],
+  };
+}
+
+function withCheckbox(
+  blocks: readonly Prose[],
+  isChecked: boolean | undefined,
+  line: number,
+): readonly Prose[] {
+  const [first] = blocks;
+  if (isChecked === undefined || first?.kind !== "paragraph") return blocks;
+  return blocks.with(0, {
+    ...first,
+    parts: [{ kind: "text", text: isChecked ? "☑ " : "☐ ", line }, ...first.parts],
+  });
+}
+
+function warnOfLostCells({ raw, header }: Tokens.Table, line: number, report: Report): void {
+  for (const [index, row] of raw.split("\n").entries())
+    if (
+      row
+        .trim()
+        .replace(/^\||\|$/g, "")
+        .split(/(?<!\\)\|/).length > header.length
+    )
+      report(
+        line + index,
+        "this row has more cells than the header, and loses them; write a bar as \\|",
+        "warning",
+      );
 }
 
 /** Undefined for a token that shows nothing. */
@@ -112,19 +237,32 @@ export function proseOf({ token, line }: Located, report: Report): Prose | undef
     case "text":
       return { kind: "paragraph", parts: inlineOf(token, line, report) };
     case "heading":
-      return { kind: "heading", parts: inlineOf(token, line, report) };
+      return headingOf(token, line, report);
+    case "maths":
+      return { kind: "paragraph", parts: [mathsOf(token.tex, true, line)] };
+    case "footnote":
+      return { kind: "footnote", label: token.label, line, blocks: inside(token, line) };
     case "code":
-      if (/\s/.test(token.lang ?? "")) report(line, "a directive cannot be inside a list or quote");
-      return { kind: "listing", text: token.text };
+      if (/^(figure|predict|exercise|lesson|lab|elixir)\s[\w\s-]+$/.test(token.lang ?? ""))
+        report(line, "a directive cannot be inside a list or quote");
+      return listingOf(token.lang ?? "", token.text, line, report);
     case "hr":
       return { kind: "rule" };
     case "blockquote":
-      return { kind: "quote", blocks: inside(token, line) };
+      return quoteOf(inside(token, line));
     case "list": {
-      const items = locate(token.items, token.raw, line).map((item) => inside(item.token, item.line));
-      return { kind: "list", isOrdered: token.ordered, items };
+      const items = locate(token.items, token.raw, line).map((item, index) =>
+        withCheckbox(inside(item.token, item.line), token.items[index]?.checked, item.line),
+      );
+      return {
+        kind: "list",
+        isOrdered: token.ordered,
+        ...(token.start !== "" && { start: token.start }),
+        items,
+      };
     }
     case "table": {
+      warnOfLostCells(token, line, report);
       const rows = [token.header, ...token.rows].map((cells, row) =>
         cells.map(({ text, tokens }) =>
           inlineOf({ raw: text, tokens }, line + row + Math.min(row, 1), report),

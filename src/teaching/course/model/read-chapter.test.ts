@@ -82,7 +82,6 @@ test("a rule and the alignment of a table's columns are kept", () => {
 test.each([
   ["[x](javascript:alert(1))", 9, "a link must begin with"],
   ["[x](data:text/html,hi)", 9, "a link must begin with"],
-  ["one\ntwo ![x](https://example.org/x.png)", 10, "no images"],
   [
     `- a\n- b\n  [x](claim:nope "story: y")\n\n${figure("note")}`,
     11,
@@ -114,7 +113,7 @@ test.each([
   [fence("elixir run", "1"), 9, "“output” block"],
   [fence("output", "1"), 9, "right after"],
   [fence("exercise x", "title: a", "task: b"), 9, "needs an “answer:”"],
-  ["## First steps", 9, "already a section"],
+  [fence("predict p", ...QUESTION.toSpliced(3, 1)), 9, "“figure:” is missing"],
 ])("%j is refused at line %i: %s", (text, line, cause) => {
   const read = readChapter("01-a.md", HEAD + text);
   const mistakes = read.ok ? [] : read.error.split("\n");
@@ -123,7 +122,9 @@ test.each([
 
 test.each([
   ["My chapter.md", GOOD, "name the file"],
-  ["01-a.md", "", "a chapter begins with"],
+  ["01-a.md", "", "has no text"],
+  ["01-a.md", "---\ntitle: A\n\n## B", "no closing line"],
+  ["01-a.md", ">".repeat(300), "nested too deeply"],
   ["01-a.md", "x".repeat(1_000_000), "at most"],
 ])("the file %s is refused as a whole", (file, text, cause) => {
   expect(readChapter(file, text)).toEqual({ ok: false, error: expect.stringContaining(cause) });

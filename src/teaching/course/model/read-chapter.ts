@@ -1,22 +1,25 @@
 /** Reads a chapter's Markdown file. Every mistake is reported, each as `FILE:LINE: cause`. */
 
 import { err, nearestName, normaliseText, ok, type Result } from "../../../engine/base/index.ts";
-import type { Block, Chapter, Report, Section } from "./chapter.ts";
-import { blocksOf, claimsOf, figuresOf, partsOf } from "./contents.ts";
+import type { Block, Chapter, Footnote, Heading, Report, Section, Warning } from "./chapter.ts";
+import { CHAPTER_ENDING } from "./chapter-file.ts";
+import { withoutComments } from "./comments.ts";
+import { blocksOf, claimsOf, figuresOf, partsOf, withNested } from "./contents.ts";
 import { type Fence, readFence } from "./directives.ts";
-import { type Field, readFields } from "./fields.ts";
-import { blockTokensOf, type Located, proseOf, readInline, wordsOf } from "./prose.ts";
+import type { Field } from "./fields.ts";
+import { readHeader, splitHeader } from "./header.ts";
+import { blockTokensOf, type Located } from "./markdown.ts";
+import { splitMaths } from "./maths.ts";
+import { headingOf, proseOf, wordsOf } from "./prose.ts";
+import { headingSlug, idsWithComments, sectionAt, withDistinctIds } from "./section-ids.ts";
 
 /** About ten times the longest chapter. */
 const LENGTH_MAX = 200_000;
-const HEADER = /^\s*---[ \t]*\n(.*?)\n---[ \t]*(?:\n|$)/s;
+const CHARACTERS_PER_MINUTE = 1_000;
+/** The lexer's stack grows with the nesting. */
+const TOO_DEEP = /^(?:[ \t]*(?:>|[-+*] |\d+[.)] |\[\^[^\]\s]+\]:)){200}/m;
 /** Text from a web page or a word processor has no-break spaces, after which Markdown sees no heading or list. */
 const MARKED_LINE = /^(?:#+\u00a0.*|(?:[-*]|\d+\.)\u00a0)/gm;
-const HEADER_KEYS = {
-  required: ["title", "summary", "minutes"],
-  optional: ["everyday"],
-  repeated: ["moved"],
-};
 
 /** Collects mistakes, and lists them in the order of their lines. */
 export function createReport(file: string): { readonly report: Report; readonly list: () => string[] } {
@@ -36,48 +39,126 @@ function nameIn(file: string): ChapterName | undefined {
   return id === undefined ? undefined : { id, number: Number(number) };
 }
 
+function normalised(given: string): string {
+  return normaliseText(given)
+    .replace(/(?<![ \t])[ \t]+$/gm, "")
+    .replace(MARKED_LINE, (line) => line.replaceAll("\u00a0", " "));
+}
+
+/** Why a text is not even parsed. */
+export function whyUnreadable(text: string): string | undefined {
+  if (text.length > LENGTH_MAX) return `a chapter has at most ${LENGTH_MAX} characters`;
+  if (text.includes("\0\0")) return "this is not a text file";
+  return TOO_DEEP.test(text) ? "its lists or quotes are nested too deeply" : undefined;
+}
+
+function publicParts(text: string, report: Report): ReturnType<typeof splitHeader> {
+  // Foreign keys go first, since their values may look like comments. A comment may also stand above the header.
+  const { header, body } = splitHeader(text);
+  return splitHeader(withoutComments(header + body, report));
+}
+
+/** A chapter's file as students may see it: without comments, and without the header keys of other tools. */
+export function publicText(given: string): string {
+  const { header, body } = publicParts(normalised(given), () => undefined);
+  return header + body;
+}
+
+export function hasComments(given: string): boolean {
+  const text = normalised(given);
+  return withoutComments(text, () => undefined) !== text;
+}
+
 /** `file` is the path, whose last part gives the chapter's number and id unless `name` does. */
 export function readChapter(file: string, given: string, name = nameIn(file)): Result<Chapter> {
+  const { chapter, mistakes } = readDraft(file, given, name);
+  return chapter !== undefined && mistakes.length === 0 ? ok(chapter) : err(mistakes.join("\n"));
+}
+
+interface Draft {
+  readonly chapter?: Chapter;
+  readonly mistakes: readonly string[];
+}
+
+/** As much of a chapter as can be read in spite of its mistakes. */
+export function readDraft(file: string, given: string, name: ChapterName | undefined): Draft {
+  const refuse = (cause: string): Draft => ({ mistakes: [`${file}:1: ${cause}`] });
   if (name === undefined)
-    return err(
-      `${file}:1: name the file NUMBER-ID.md, with lower-case letters, digits and hyphens in the id`,
-    );
-  if (given.length > LENGTH_MAX) return err(`${file}:1: a chapter has at most ${LENGTH_MAX} characters`);
-  const text = normaliseText(given)
-    .replace(/[ \t]+$/gm, "")
-    .replace(MARKED_LINE, (line) => line.replaceAll("\u00a0", " "));
-  const [header, body] = HEADER.exec(text) ?? [];
-  if (header === undefined || body === undefined)
-    return err(
-      `${file}:1: a chapter begins with “title:”, “summary:” and “minutes:” between two lines of ---`,
-    );
-  const { report, list } = createReport(file);
-  const lineAt = (index: number): number => text.slice(0, index).split("\n").length;
-  const fields = readFields(body, lineAt(header.indexOf("---")), HEADER_KEYS, report);
-  const { lead, sections } = readSections(
-    blockTokensOf(text.slice(header.length), lineAt(header.length)),
-    report,
-  );
+    return refuse("name the file NUMBER-ID.md, with lower-case letters, digits and hyphens in the id");
+  const obstacle = whyUnreadable(given);
+  if (obstacle !== undefined) return refuse(obstacle);
+  const mistakes = createReport(file);
+  const warnings: Warning[] = [];
+  const report: Report = (line, cause, severity) =>
+    severity === undefined ? mistakes.report(line, cause) : void warnings.push({ line, cause });
+  const text = normalised(given);
+  const { header, body } = publicParts(text, report);
+  if (body.trim() === "") return refuse("the chapter has no text outside its header and comments");
+  if (header === "" && /^\s*---\n\w+:/.test(body)) return refuse("the header has no closing line of ---");
+  const fields = readHeader(header, report);
+  const firstLine = header.split("\n").length;
+  const tokens = blockTokensOf(body, firstLine).filter(({ token }) => token.type !== "space");
+  const opening = takeTitle(tokens, fields.text("title"), report);
+  const title = opening || file.replace(/.*[\\/]/, "").replace(CHAPTER_ENDING, "");
+  const withComments = splitHeader(text).body;
+  const formerIds = idsWithComments(withComments === body ? "" : withComments, firstLine);
+  const { lead, sections, moved } = readSections(tokens, { title, formerIds }, report);
   const chapter: Chapter = {
     file,
     id: name.id,
     number: name.number,
-    title: unquoted(fields.text("title")),
-    summary: unquoted(fields.text("summary")),
-    minutes: fields.number("minutes", 1, 1_000, true) ?? 0,
-    everyday: (fields.text("everyday") ?? "").split(",").flatMap((word) => word.trim().toLowerCase() || []),
-    moved: readMoved(fields.all("moved"), sections, report),
+    title,
+    summary: fields.text("summary") ?? fields.text("description") ?? fields.text("subtitle") ?? "",
+    minutes: fields.number("minutes", 1, 1_000, true) ?? Math.ceil(body.length / CHARACTERS_PER_MINUTE),
+    everyday: (fields.text("everyday") ?? "")
+      .split(/[,[\]"]|(?:^| )- /)
+      .flatMap((word) => word.trim().toLowerCase() || []),
+    moved: new Map([...moved, ...readMoved(fields.all("moved"), sections, report)]),
     lead,
     sections,
+    footnotes: [],
+    warnings,
   };
   checkIds(chapter, report);
-  const mistakes = list();
-  return mistakes.length === 0 ? ok(chapter) : err(mistakes.join("\n"));
+  warnOfPlainParts(chapter, report);
+  return { chapter: { ...chapter, footnotes: citedFootnotes(chapter, report) }, mistakes: mistakes.list() };
 }
 
-/** Editors that take the header for YAML put quotes around a value. */
-function unquoted(text = ""): string {
-  return /^"([^"]*)"$/.exec(text)?.[1] ?? text;
+/** Removes a `#` heading at the top, unless the file uses such headings for its sections. The header's title comes first. */
+function takeTitle(tokens: Located[], given: string | undefined, report: Report): string | undefined {
+  const [first, second] = tokens.filter(({ token }) => token.type === "heading" && token.depth === 1);
+  if (first?.token.type !== "heading" || first !== tokens[0]) return given;
+  if (second === undefined) tokens.shift();
+  return given ?? wordsOf(headingOf(first.token, first.line, report).parts);
+}
+
+function citedFootnotes(chapter: Chapter, report: Report): readonly Footnote[] {
+  const defined = blocksOf(chapter)
+    .flatMap(withNested)
+    .filter((block) => block.kind === "footnote");
+  const byLabel = new Map(defined.toReversed().map((note) => [note.label, note]));
+  const cited = new Set<Footnote>();
+  for (const { label, line } of partsOf(chapter).filter((part) => part.kind === "footnoteMark")) {
+    const note = byLabel.get(label);
+    if (note === undefined)
+      report(line, `there is no footnote “${label}”, so its mark is shown as text`, "warning");
+    else cited.add(note);
+  }
+  for (const note of defined)
+    if (!cited.has(note)) report(note.line, "no mark leads to this footnote, so it is not shown", "warning");
+  return [...cited];
+}
+
+function warnOfPlainParts(chapter: Chapter, report: Report): void {
+  for (const part of partsOf(chapter))
+    if (part.kind === "anchor" && sectionAt(chapter, part.href) === undefined)
+      report(part.line, `there is no heading “${part.href}”, so this link is shown as text`, "warning");
+  for (const { title, line } of [
+    ...figuresOf(chapter),
+    ...blocksOf(chapter).filter((block) => block.kind === "exercise"),
+  ])
+    if (splitMaths(title).length > 1)
+      report(line, "a formula in this block's title is shown as TeX", "warning");
 }
 
 function readMoved(given: readonly Field[], sections: readonly Section[], report: Report): Chapter["moved"] {
@@ -99,20 +180,13 @@ function fenceOf(located: Located | undefined): Fence | undefined {
   return { words: lang.split(/\s+/).filter(Boolean), body: text, line: located.line };
 }
 
-/** An id is part of a link, so it has only ASCII. Undefined for a title without a Latin letter or digit. */
-export function slugOf(title: string): string | undefined {
-  const letters = title.normalize("NFKD").replace(/\p{M}/gu, "");
-  return letters
-    .toLowerCase()
-    .match(/[a-z0-9]+/g)
-    ?.join("-");
-}
-
-function readSections(tokens: readonly Located[], report: Report): Pick<Chapter, "lead" | "sections"> {
-  const coming = tokens.filter(({ token }) => token.type !== "space").reverse();
-  // Markdown files often begin with their title, which the header already gives.
-  const first = coming.at(-1)?.token;
-  if (first?.type === "heading" && first.depth === 1) coming.pop();
+function readSections(
+  tokens: readonly Located[],
+  { title, formerIds }: { readonly title: string; readonly formerIds: ReadonlyMap<number, string> },
+  report: Report,
+): Pick<Chapter, "lead" | "sections" | "moved"> {
+  const coming = tokens.toReversed();
+  const moved = new Map<string, string>();
   const take = (...words: readonly string[]): Fence | undefined => {
     const fence = fenceOf(coming.at(-1));
     return words.every((word, i) => fence?.words[i] === word) ? fenceOf(coming.pop()) : undefined;
@@ -124,13 +198,13 @@ function readSections(tokens: readonly Located[], report: Report): Pick<Chapter,
     const { token, line } = next;
     const fence = fenceOf(next);
     if (token.type === "heading" && token.depth <= 2) {
-      const title = wordsOf(readInline(token.text, line, report));
-      const id = slugOf(title) ?? `section-${sections.length + 1}`;
-      if (token.depth === 1) report(line, "the title comes from the header; begin a section with ##");
-      else if (sections.some((other) => other.id === id && wordsKey(other.title) === wordsKey(title)))
-        report(line, `there is already a section “${title}”`);
+      const heading = headingOf(token, line, report);
+      const formerId = formerIds.get(line);
+      const id =
+        headingSlug(token.text) ?? formerId?.match(/^section-\d+$/)?.[0] ?? `section-${sections.length + 1}`;
+      if (formerId !== undefined) moved.set(formerId, id);
       blocks = [];
-      sections.push({ id, title, blocks });
+      sections.push({ id, title: wordsOf(heading.parts), heading, blocks });
       continue;
     }
     if (fence !== undefined && isUnclosed(token.raw)) report(line, "this block has no closing ```");
@@ -140,29 +214,14 @@ function readSections(tokens: readonly Located[], report: Report): Pick<Chapter,
       report(line, `“${block.kind}” belongs in a section, after a ## heading`);
     blocks.push(block);
   }
-  if (sections.length === 0) report(tokens[0]?.line ?? 1, "a chapter needs a section, which begins with ##");
-  return { lead, sections: withDistinctIds(sections) };
-}
-
-/** A title without its letter case, spacing and punctuation. */
-function wordsKey(title: string): string {
-  return title
-    .normalize()
-    .toLowerCase()
-    .replace(/[\s.,:;!?-]/g, "");
-}
-
-/** Different titles may share their Latin letters. The later one is numbered, and never takes another section's id. */
-function withDistinctIds(sections: readonly Section[]): readonly Section[] {
-  const taken = new Set(sections.map(({ id }) => id));
-  return sections.map((section) => {
-    if (sections.find(({ id }) => id === section.id) === section) return section;
-    let number = 2;
-    while (taken.has(`${section.id}-${number}`)) number++;
-    const id = `${section.id}-${number}`;
-    taken.add(id);
-    return { ...section, id };
-  });
+  if (sections.length === 0) {
+    // Progress is kept by section, so notes without headings get one.
+    const heading: Heading = { kind: "heading", parts: [], anchor: undefined };
+    return { lead: [], sections: [{ id: "section-1", title, heading, blocks: lead }], moved };
+  }
+  const distinct = withDistinctIds(sections);
+  for (const { id } of distinct) moved.delete(id);
+  return { lead, sections: distinct, moved };
 }
 
 /** Such a block runs to the end of the file, or swallows the start of the next one. */

@@ -1,20 +1,24 @@
 /** A chapter as a file: opening one, downloading one, and removing one that was added. */
 
 import { type ReactNode, useRef } from "react";
-import { decodeText } from "../../../engine/base/index.ts";
+import { decodeText, pluralize } from "../../../engine/base/index.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
+import type { Warning } from "../model/chapter.ts";
 import { CHAPTER_BYTES_MAX, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
-import { readOwnChapter } from "../model/own-course.ts";
-import { setAddedChapter } from "./chapter-library.ts";
+import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
+import { publicText, whyUnreadable } from "../model/read-chapter.ts";
+import { assembleCourse, placeInCourse, setAddedChapter } from "./chapter-library.ts";
 import { packChapter } from "./chapter-link.ts";
-import type { CourseChapter } from "./course-chapters.ts";
+import { type CourseChapter, chaptersStore } from "./course-chapters.ts";
 
 /** Adds the chapters in the order of their names, and opens the last. It stops at a file with mistakes, and shows those. */
 export async function takeChapterFiles(files: readonly File[]): Promise<void> {
+  // The course may not have been opened yet in this visit.
+  assembleCourse();
   for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }))) {
     const refuse = (cause: string): void =>
       addNotice(uiStore, "problem", `${file.name} was not opened: ${cause}`);
@@ -26,11 +30,24 @@ export async function takeChapterFiles(files: readonly File[]): Promise<void> {
     const bytes = await file.arrayBuffer().catch(() => undefined);
     if (bytes === undefined) return refuse("it cannot be read.");
     const source = { file: file.name, text: decodeText(new Uint8Array(bytes)) };
+    const obstacle = whyUnreadable(source.text);
+    if (obstacle !== undefined) return refuse(`${obstacle}.`);
     const chapter = readOwnChapter(source);
     if (!chapter.ok) return openCourse({ file: packChapter(source) });
-    setAddedChapter(chapter.value.id, source);
-    openCourse({ chapter: chapter.value.id });
+    addChapter(placeInCourse(source, chapter.value.title, chaptersStore.getState().chapters));
   }
+}
+
+function addChapter(source: ChapterFile): void {
+  const id = chapterIdOf(source);
+  const earlier = chaptersStore.getState().chapters.find((one) => one.id === id && one.isAdded)?.source;
+  setAddedChapter(id, source);
+  openCourse({ chapter: id });
+  if (earlier !== undefined && earlier.text !== source.text)
+    addNotice(uiStore, "info", `${source.file} has replaced its earlier version.`, {
+      label: "Undo",
+      press: () => setAddedChapter(id, earlier),
+    });
 }
 
 export function OpenChapterButton(): ReactNode {
@@ -41,7 +58,7 @@ export function OpenChapterButton(): ReactNode {
       <input
         ref={picker}
         type="file"
-        accept=".md,.markdown,.txt"
+        accept=".md,.markdown,.qmd,.rmd,.txt"
         multiple
         hidden
         aria-label="Chapter file"
@@ -55,8 +72,9 @@ export function OpenChapterButton(): ReactNode {
   );
 }
 
-export async function downloadChapter({ file, text }: CourseChapter): Promise<void> {
-  saveFile(file.replace(/.*\//, ""), new Blob([await text()], { type: "text/markdown" }));
+export async function downloadChapter({ file, text, source }: CourseChapter): Promise<void> {
+  const content = source === undefined ? await text() : publicText(source.text);
+  saveFile(file.replace(/.*\//, ""), new Blob([content], { type: "text/markdown" }));
 }
 
 export function AddedNote({ id, source }: { readonly id: string; readonly source: ChapterFile }): ReactNode {
@@ -73,5 +91,20 @@ export function AddedNote({ id, source }: { readonly id: string; readonly source
       <span className="lesson-hint">{`Added to this browser from ${source.file}.`}</span>
       <Button onPress={remove}>Remove</Button>
     </div>
+  );
+}
+
+export function Warnings({ warnings }: { readonly warnings: readonly Warning[] }): ReactNode {
+  const rows = new Set(
+    warnings.toSorted((a, b) => a.line - b.line).map(({ line, cause }) => `Line ${line}: ${cause}.`),
+  );
+  if (rows.size === 0) return null;
+  return (
+    <details className="chapter-warnings lesson-hint">
+      <summary>{`${pluralize(rows.size, "warning")} about this file`}</summary>
+      {[...rows].map((row) => (
+        <p key={row}>{row}</p>
+      ))}
+    </details>
   );
 }

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { readOwnChapter } from "../model/own-course.ts";
+import { takeChapterFiles } from "./chapter-files.tsx";
 import { loadCourse, setAddedChapter } from "./chapter-library.ts";
 import { packChapter, placeToShare, unpackChapter } from "./chapter-link.ts";
 import { chaptersStore } from "./course-chapters.ts";
@@ -80,3 +81,32 @@ test.each(["my-topic.md", "11_My Topic.MD", "11-my-topic (2).md", "my-topic.md.t
     expect(readOwnChapter({ file, text }).value.id).toBe("my-topic");
   },
 );
+
+test("a dropped chapter replaces only its own earlier version", async () => {
+  await visit({});
+  const files = [
+    ["01-lecture.md", "# A\na"],
+    ["02-lecture.md", "# B\nb"],
+    ["02-lecture (1).md", "# B\nnew"],
+    ["01-lecture.md", "# C\nc"],
+    ["选举.md", "d"],
+    ["日志.md", "e"],
+  ];
+  for (const [name, content] of files) await takeChapterFiles([new File([content], name)]);
+  await visit({});
+  const added = chaptersStore.getState().chapters.filter(({ isAdded }) => isAdded);
+  expect(added.map(({ source }) => source.text)).toEqual(["# A\na", "# B\nnew", "# C\nc", "d", "e"]);
+  expect(added.slice(0, 3).map(({ id }) => id)).toEqual(["lecture", "02-lecture", "01-lecture"]);
+  expect(unpackChapter(placeToShare({ chapter: "02-lecture" }).file).id).toBe("02-lecture");
+});
+
+test("listed files may share a name", async () => {
+  await visit({ "./course.txt": "a/index.md\nb/index.md", "./a/index.md": text, "./b/index.md": text });
+  expect(course()).toEqual(["1 index", "2 b-index"]);
+});
+
+test("a link carries no comment, and leads to the same section", () => {
+  setAddedChapter("a", { file: "a.md", text: "<!--\n## 旧\n-->\n## 新" });
+  const { file, section } = placeToShare({ chapter: "a", section: "section-2" });
+  expect([unpackChapter(file).text.trim(), section]).toEqual(["## 新", "section-1"]);
+});

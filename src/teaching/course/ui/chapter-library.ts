@@ -6,7 +6,14 @@ import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { storedRecord, validItems } from "../../../web/storage/stored-record.ts";
 import { type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
 import { entryOf } from "../model/contents.ts";
-import { type ListedChapter, readCourseList, readOwnChapter } from "../model/own-course.ts";
+import {
+  baseNameOf,
+  chapterIdOf,
+  type ListedChapter,
+  readCourseList,
+  readOwnChapter,
+  withFreeId,
+} from "../model/own-course.ts";
 import { isChapterFile } from "./chapter-link.ts";
 import { type CourseChapter, chaptersStore, STORAGE_KEYS } from "./course-chapters.ts";
 import { refreshSiteFiles, siteFile } from "./site-course.ts";
@@ -54,6 +61,23 @@ export async function loadCourse(): Promise<true> {
   await refreshSiteFiles();
   assembleCourse();
   return true;
+}
+
+/**
+ * The file with the id under which it joins the course. It replaces a teacher's chapter only as a new version of that,
+ * which has the same name and title.
+ */
+export function placeInCourse(
+  source: ChapterFile,
+  title: string,
+  course: readonly CourseChapter[],
+): ChapterFile {
+  const earlier = course.find(
+    (one) =>
+      one.source !== undefined && one.title === title && baseNameOf(one.file) === baseNameOf(source.file),
+  );
+  if (earlier === undefined) return withFreeId(source, course);
+  return earlier.id === chapterIdOf(source) ? source : { ...source, id: earlier.id };
 }
 
 /** Adds or replaces the user's chapter with this id, or removes it if there is no `source`. */

@@ -5,15 +5,18 @@ import { fromBase64Url, toBase64Url } from "../../../web/state/base64url.ts";
 import type { CoursePlace } from "../../../web/state/course-place.ts";
 import { fieldsOf, isText } from "../../../web/storage/stored-record.ts";
 import { CHAPTER_BYTES_MAX, type ChapterFile } from "../model/chapter-file.ts";
+import { readOwnChapter } from "../model/own-course.ts";
+import { publicText } from "../model/read-chapter.ts";
 import { chaptersStore, findChapter } from "./course-chapters.ts";
 
 export function isChapterFile(json: unknown): json is ChapterFile {
-  const { file, text } = fieldsOf(json);
-  return isText(file) && isText(text);
+  const { file, text, id } = fieldsOf(json);
+  return isText(file) && isText(text) && (id === undefined || (isText(id) && /^[a-z0-9-]+$/.test(id)));
 }
 
+/** Anyone can unpack a link, so it carries only what students may see. */
 export function packChapter(source: ChapterFile): string {
-  return toBase64Url(deflateSync(strToU8(JSON.stringify(source))));
+  return toBase64Url(deflateSync(strToU8(JSON.stringify({ ...source, text: publicText(source.text) }))));
 }
 
 /** Undefined for a link that is damaged, cut off or too large. */
@@ -22,7 +25,9 @@ export function unpackChapter(packed: string): ChapterFile | undefined {
   try {
     const json: unknown =
       bytes && JSON.parse(strFromU8(inflateSync(bytes, { out: new Uint8Array(CHAPTER_BYTES_MAX) })));
-    return isChapterFile(json) ? { file: json.file, text: json.text } : undefined;
+    return isChapterFile(json)
+      ? { file: json.file, text: json.text, ...(json.id !== undefined && { id: json.id }) }
+      : undefined;
   } catch {
     return undefined;
   }
@@ -31,5 +36,12 @@ export function unpackChapter(packed: string): ChapterFile | undefined {
 /** The link to a chapter that only this browser has carries its file. */
 export function placeToShare(place: CoursePlace): CoursePlace {
   const chapter = findChapter(chaptersStore.getState().chapters, place.chapter);
-  return chapter?.isAdded && chapter.source ? { file: packChapter(chapter.source), ...place } : place;
+  if (!chapter?.isAdded || chapter.source === undefined) return place;
+  // A section that is known by its number has another one in the copy if a comment hid an earlier heading.
+  const copy = readOwnChapter({ ...chapter.source, text: publicText(chapter.source.text) });
+  const index = chapter.sections.findIndex(({ id, formerIds = [] }) =>
+    [id, ...formerIds].includes(place.section ?? ""),
+  );
+  const section = (copy.ok && copy.value.sections[index]?.id) || place.section;
+  return { file: packChapter(chapter.source), ...place, section };
 }

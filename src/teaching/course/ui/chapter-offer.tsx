@@ -5,9 +5,10 @@ import type { CoursePlace } from "../../../web/state/course-place.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
 import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import { readOwnChapter } from "../model/own-course.ts";
+import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
+import { publicText } from "../model/read-chapter.ts";
 import { OpenChapterButton } from "./chapter-files.tsx";
-import { setAddedChapter } from "./chapter-library.ts";
+import { placeInCourse, setAddedChapter } from "./chapter-library.ts";
 import { unpackChapter } from "./chapter-link.ts";
 import { findChapter, useChapters } from "./course-chapters.ts";
 
@@ -35,14 +36,18 @@ export function ChapterOffer({ place: { file = "", section } }: { readonly place
   const source = useMemo(() => unpackChapter(file), [file]);
   const read = useMemo(() => source && readOwnChapter(source), [source]);
   const chapter = read?.ok ? read.value : undefined;
-  const present = findChapter(useChapters(), chapter?.id);
-  const isPresent = source !== undefined && present?.source?.text === source.text;
+  const chapters = useChapters();
+  const placed = source && chapter && placeInCourse(source, chapter.title, chapters);
+  const id = placed && chapterIdOf(placed);
+  const present = findChapter(chapters, id);
+  const isPresent =
+    !!placed && !!present?.source && publicText(present.source.text) === publicText(placed.text);
   useLinkRefusal(chapter === undefined && file);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (isPresent) openCourse({ chapter: chapter?.id, section });
+    if (isPresent) openCourse({ chapter: id, section });
     else heading.current?.focus();
-  }, [isPresent, chapter, section]);
+  }, [isPresent, id, section]);
   if (isPresent) return null;
   return (
     <article className="chapter">
@@ -69,7 +74,7 @@ export function ChapterOffer({ place: { file = "", section } }: { readonly place
             its code runs.
           </p>
           <div className="course-actions">
-            <Button variant="primary" onPress={() => setAddedChapter(chapter.id, source)}>
+            <Button variant="primary" onPress={() => id && setAddedChapter(id, placed)}>
               Add this chapter
             </Button>
             <Button onPress={() => openCourse()}>Cancel</Button>

@@ -11,16 +11,18 @@ import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Block, Chapter, Section } from "../model/chapter.ts";
 import { type Step, withholdAnswers } from "../model/contents.ts";
+import { directionOf } from "../model/prose.ts";
 import { readChapter } from "../model/read-chapter.ts";
 import { ChapterContext, type OpenChapter } from "./chapter-context.ts";
 import { ChapterFigure } from "./chapter-figure.tsx";
-import { AddedNote, downloadChapter } from "./chapter-files.tsx";
+import { AddedNote, downloadChapter, Warnings } from "./chapter-files.tsx";
 import { mark } from "./chapter-progress.ts";
 import { type CourseChapter, useChapters } from "./course-chapters.ts";
 import { LabCard, LessonCard } from "./lesson-parts.tsx";
+import { withMaths } from "./maths-view.tsx";
 import { Prediction } from "./prediction.tsx";
 import { Exercise, ProgramView } from "./program.tsx";
-import { Listing, ProseView } from "./prose-view.tsx";
+import { Footnotes, Listing, ProseView, Words } from "./prose-view.tsx";
 import { useTeachOnFigure } from "./teach-figure.ts";
 import { useIsPrinting, useStills } from "./use-printing.ts";
 
@@ -108,8 +110,12 @@ function SectionView(
   }, [entry, section, onSection, whole, end]);
   return (
     <section ref={whole} className="chapter-section">
-      <h2 ref={heading} tabIndex={-1} data-section={section.id}>
-        {section.title}
+      <h2 ref={heading} tabIndex={-1} data-section={section.id} dir={directionOf(section.title)}>
+        {section.heading.parts.length > 0 ? (
+          <Words parts={section.heading.parts} />
+        ) : (
+          <span className="visually-hidden">{section.title}</span>
+        )}
       </h2>
       <Blocks blocks={section.blocks} />
       <div ref={end} className="chapter-section-end" />
@@ -172,14 +178,18 @@ function Article({
             with answers
           </label>
         </div>
-        <h1 tabIndex={-1}>{chapter.title}</h1>
+        <h1 tabIndex={-1} dir={directionOf(chapter.title)}>
+          {withMaths(chapter.title)}
+        </h1>
       </header>
       {entry.isAdded && entry.source && <AddedNote id={entry.id} source={entry.source} />}
+      {entry.isAdded && <Warnings warnings={chapter.warnings} />}
       <ChapterContext value={context}>
         <Blocks blocks={chapter.lead} />
         {chapter.sections.map((section) => (
           <SectionView key={section.id} {...{ entry, section, onSection }} />
         ))}
+        <Footnotes />
       </ChapterContext>
       <Neighbours entry={entry} />
     </article>

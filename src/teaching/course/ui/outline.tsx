@@ -8,6 +8,7 @@ import { toggleTeach } from "../../../web/state/ui-store.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { useStandings } from "./chapter-progress.ts";
 import { useChapters } from "./course-chapters.ts";
+import { withMaths } from "./maths-view.tsx";
 
 interface LinkProps {
   readonly place: CoursePlace;
@@ -73,7 +74,7 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
               <span className="course-number" data-done={isDone}>
                 {number}
               </span>
-              {title}
+              <bdi>{withMaths(title)}</bdi>
             </PlaceLink>
             {id === place.chapter && (
               <ol className="course-sections">
@@ -85,7 +86,7 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
                       isDone={doneSections.includes(one.id)}
                     >
                       <span>
-                        {one.title}
+                        <bdi>{withMaths(one.title)}</bdi>
                         {one.goals && (
                           <span className="course-goal lesson-hint">
                             {sectionsWithGoalsMet.includes(one.id) ? "Goal met" : "Goal to meet"}

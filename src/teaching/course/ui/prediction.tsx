@@ -21,8 +21,9 @@ import { changeChapter, courseStore, progressIn } from "./chapter-progress.ts";
 import { unknownName } from "./figure-options.ts";
 import { knownAnswer } from "./known-answer.ts";
 import { WithLesson } from "./lesson-parts.tsx";
+import { withMaths } from "./maths-view.tsx";
 import { ownQuestion } from "./own-question.ts";
-import { MistakeNote, Words } from "./prose-view.tsx";
+import { directionIn, MistakeNote, Words } from "./prose-view.tsx";
 
 interface BlockProps {
   readonly block: PredictionBlock;
@@ -116,7 +117,7 @@ function useAnswer({ block, lesson, measurement, onMeasure }: AskingProps) {
     void figures.get(figure)?.then((handle) => handle?.showEnd());
   };
   const context: LessonContextValue = {
-    ...{ lesson, language: "en", messages: MESSAGES.en },
+    ...{ lesson, language: "en", messages: MESSAGES.en, renderText: withMaths },
     place: {
       id: lesson.id,
       step: null,
@@ -162,6 +163,7 @@ function Asking(props: AskingProps): ReactNode {
   const { chapter, isPrinting, hidesAnswers } = useChapter();
   const answer = useAnswer(props);
   const { gate, phase, setPhase, hasGuess, finish, context } = answer;
+  const hasRun = block.figure !== undefined || block.question.kind === "lesson";
   const isOpen = phase === "asking" || phase === "recalled";
   const figures = measurement.done === measurement.of ? measurement.figures : null;
   const { form, outcome, begin, askAgain } = useButtons(answer, phase === "answered" && figures !== null);
@@ -176,14 +178,14 @@ function Asking(props: AskingProps): ReactNode {
         onSubmit={(event) => event.preventDefault()}
       >
         <p className="chapter-card-kind">Predict</p>
-        <fieldset disabled={!isOpen}>
+        <fieldset disabled={!isOpen} dir={directionIn(block)}>
           <GateField gate={gate} />
         </fieldset>
         <Setting text={lesson.setting.en} isOpen={block.figure === undefined} />
         <div className="course-actions">
           {isOpen && (
             <Button variant="primary" disabled={!hasGuess} onPress={begin}>
-              Run it and see
+              {hasRun ? "Run it and see" : "Check my answer"}
             </Button>
           )}
           {isOpen && !hasGuess && <Button onPress={begin}>Skip prediction</Button>}
@@ -194,7 +196,7 @@ function Asking(props: AskingProps): ReactNode {
             onReveal={begin}
           />
           <span className="lesson-hint">
-            {hintFor(phase, block.figure && figureNumber(chapter, block.figure.id))}
+            {hasRun && hintFor(phase, block.figure && figureNumber(chapter, block.figure.id))}
           </span>
         </div>
       </form>

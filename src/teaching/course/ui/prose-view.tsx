@@ -1,13 +1,20 @@
-/** The prose of a chapter or a notebook. Its text only ever becomes text nodes. */
+/** The prose of a chapter or a notebook. Outside formulas, its text only ever becomes text nodes. */
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
-import type { ReactNode } from "react";
+import { type ReactNode, use } from "react";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
-import type { Inline, Prose } from "../model/chapter.ts";
-import { figureNumber } from "../model/contents.ts";
-import { wordsOf } from "../model/prose.ts";
-import { useChapter } from "./chapter-context.ts";
+import type { Block, Inline, Prose } from "../model/chapter.ts";
+import { figureNumber, passagesOf } from "../model/contents.ts";
+import { directionOf, wordsOf } from "../model/prose.ts";
+import { ChapterContext, useChapter } from "./chapter-context.ts";
 import { findChapter, useChapters } from "./course-chapters.ts";
+import { Maths } from "./maths-view.tsx";
+import { AnchorLink, FileLink, FootnoteButton, FootnoteMark, HostedImage } from "./prose-links.tsx";
+import "./prose.css";
+
+export function directionIn(block: Block): "rtl" | undefined {
+  return directionOf((block.kind === "heading" ? [block.parts] : passagesOf(block)).map(wordsOf).join(" "));
+}
 
 export function Words({ parts }: { readonly parts: readonly Inline[] }): ReactNode {
   return parts.map((part, index) => {
@@ -24,6 +31,9 @@ function Part({
   readonly part: Inline;
   readonly beginsSentence: boolean;
 }): ReactNode {
+  if (part.kind === "maths") return <Maths {...part} />;
+  if (part.kind === "image") return <HostedImage {...part} />;
+  if (part.kind === "footnoteMark") return <FootnoteMark label={part.label} />;
   if (!("parts" in part)) return part.kind === "code" ? <code>{part.text}</code> : part.text;
   const words = <Words parts={part.parts} />;
   switch (part.kind) {
@@ -31,6 +41,12 @@ function Part({
       return <b data-colour={part.colour}>{words}</b>;
     case "emphasis":
       return <em>{words}</em>;
+    case "deleted":
+      return <s>{words}</s>;
+    case "file":
+      return <FileLink href={part.href}>{words}</FileLink>;
+    case "anchor":
+      return <AnchorLink href={part.href}>{words}</AnchorLink>;
     case "claim":
       return words;
     case "reference":
@@ -63,36 +79,81 @@ export function Listing({ text }: { readonly text: ReactNode }): ReactNode {
   return <pre tabIndex={0}>{text}</pre>;
 }
 
-function Table({ rows: [head = [], ...rows], align }: Extract<Prose, { readonly kind: "table" }>): ReactNode {
+function Table(table: Extract<Prose, { readonly kind: "table" }>): ReactNode {
+  const [head = [], ...rows] = table.rows;
   const columns = head.map((parts, index) => ({
     title: parts.length > 0 ? <Words parts={parts} /> : undefined,
     cell: (row: typeof head) => <Words parts={row[index] ?? []} />,
-    data: { "data-align": align[index] ?? "left" },
+    data: { "data-align": table.align[index] ?? "left" },
   }));
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a table that scrolls must be reached by keys
-    <div className="chapter-table" tabIndex={0}>
+    <div className="chapter-table" dir={directionIn(table)} tabIndex={0}>
       <PlainTable hasRowHeaders={false} columns={columns} rows={rows} rowId={(_row, index) => index} />
     </div>
   );
 }
 
+function inside(blocks: readonly Prose[]): ReactNode {
+  return blocks.map((one, index) => <ProseView key={index} block={one} />);
+}
+
+function Quote({ blocks, isFolded }: Extract<Prose, { readonly kind: "quote" }>): ReactNode {
+  const open = use(ChapterContext);
+  const [title, ...rest] = blocks;
+  if (!isFolded || title?.kind !== "paragraph") return inside(blocks);
+  return (
+    <details className="prose-callout" open={open?.isPrinting}>
+      <summary>
+        <Words parts={title.parts} />
+      </summary>
+      {!open?.hidesAnswers && inside(rest)}
+    </details>
+  );
+}
+
+export function Footnotes(): ReactNode {
+  const { footnotes } = useChapter().chapter;
+  if (footnotes.length === 0) return null;
+  return (
+    <ol className="prose-footnotes" aria-label="Footnotes">
+      {footnotes.map((note, index) => (
+        <li key={note.label} dir={directionIn(note)}>
+          <FootnoteButton number={index + 1} isMark={false} />
+          <div>{inside(note.blocks)}</div>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
 export function ProseView({ block }: { readonly block: Prose }): ReactNode {
-  const inside = (blocks: readonly Prose[]): ReactNode =>
-    blocks.map((one, index) => <ProseView key={index} block={one} />);
+  const dir = directionIn(block);
   switch (block.kind) {
+    case "footnote":
+      // A chapter lists its footnotes at its end, and a notebook leaves them in place.
+      return use(ChapterContext) ? null : (
+        <blockquote dir={dir}>
+          {`[^${block.label}]`}
+          {inside(block.blocks)}
+        </blockquote>
+      );
     case "listing":
       return <Listing text={block.text} />;
     case "rule":
       return <hr />;
     case "quote":
-      return <blockquote>{inside(block.blocks)}</blockquote>;
+      return (
+        <blockquote dir={dir}>
+          <Quote {...block} />
+        </blockquote>
+      );
     case "table":
       return <Table {...block} />;
     case "list": {
       const List = block.isOrdered ? "ol" : "ul";
       return (
-        <List className="chapter-list">
+        <List className="chapter-list" dir={dir} start={block.start}>
           {block.items.map((item, index) => (
             <li key={index}>{inside(item)}</li>
           ))}
@@ -102,7 +163,7 @@ export function ProseView({ block }: { readonly block: Prose }): ReactNode {
     default: {
       const Tag = block.kind === "heading" ? "h3" : "p";
       return (
-        <Tag className="chapter-prose">
+        <Tag className="chapter-prose" dir={dir}>
           <Words parts={block.parts} />
         </Tag>
       );

@@ -3,6 +3,7 @@
 import { decodeText } from "../../../engine/base/index.ts";
 import { isText, storedRecord, validEntries } from "../../../web/storage/stored-record.ts";
 import { LIST_FILE } from "../model/chapter-file.ts";
+import { addressOf } from "../model/hosted-files.ts";
 import { filesInList } from "../model/own-course.ts";
 import { STORAGE_KEYS } from "./course-chapters.ts";
 
@@ -17,8 +18,10 @@ export const siteFile = (path: string): string | undefined => record.read()?.[pa
 
 async function fetchText(path: string): Promise<string | undefined> {
   try {
-    const address = `./${path.split("/").map(encodeURIComponent).join("/")}`;
-    const response = await fetch(address, { cache: "no-cache", signal: AbortSignal.timeout(TIMEOUT_MS) });
+    const response = await fetch(addressOf(path), {
+      cache: "no-cache",
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+    });
     if (!response.ok) return ABSENT.includes(response.status) ? undefined : siteFile(path);
     const text = decodeText(new Uint8Array(await response.arrayBuffer()));
     // Other hosts answer with the page.

@@ -9,7 +9,9 @@ import { labFileOf, mistakesOf, referencesOf, TESTED_LABS } from "./testkit/solu
 const [FIRST] = testSeeds([1000]);
 /** The first seed of each of ten sets that do not overlap. */
 const SETS = Array.from({ length: 10 }, (_, index) => FIRST + 100 * index);
-const CHOSEN = TESTED_LABS.filter(({ id }) => ["at-most-once-rpc", "primary-backup", "fencing-lock"].includes(id));
+const CHOSEN = TESTED_LABS.filter(({ id }) =>
+  ["at-most-once-rpc", "primary-backup", "fencing-lock"].includes(id),
+);
 
 describe.each(CHOSEN)("$id", { timeout: 600_000 }, (entry) => {
   const lab = loadLab(labFileOf(entry));

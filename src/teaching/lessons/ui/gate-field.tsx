@@ -5,12 +5,12 @@ import { select } from "../../../web/state/ui-store.ts";
 import type { Gate } from "../model/lesson.ts";
 import { CurveField } from "./curve-field.tsx";
 import { readGuess, writeGuess } from "./guess.ts";
-import { useGuess, useLesson, useQuantity, useText } from "./lesson-context.ts";
+import { useGuess, useLesson, useQuantity, useRenderedText, useText } from "./lesson-context.ts";
 
 type GateOf<K extends Gate["kind"]> = Extract<Gate, { readonly kind: K }>;
 
 export function GateField({ gate }: { readonly gate: Gate }) {
-  const text = useText();
+  const text = useRenderedText();
   return (
     <fieldset className="lesson-gate">
       <legend>{text(gate.question)}</legend>
@@ -63,7 +63,7 @@ function NumberField({ gate }: { readonly gate: GateOf<"number"> }) {
 }
 
 function ChoiceField({ gate }: { readonly gate: GateOf<"choice"> }) {
-  const text = useText();
+  const text = useRenderedText();
   const [guess, setGuess] = useGuess(gate);
   return (
     <div className="lesson-gate-options">

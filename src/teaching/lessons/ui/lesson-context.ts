@@ -1,6 +1,6 @@
 /** React context of the open lesson: the lesson, the language with its messages, and navigation. */
 
-import { createContext, use } from "react";
+import { createContext, type ReactNode, use } from "react";
 import type { Language } from "../../../analysis/narration/language.ts";
 import type { LessonPlace } from "../../../web/state/lesson-place.ts";
 import { unbroken } from "../../../web/widgets/format.ts";
@@ -14,6 +14,8 @@ export interface LessonContextValue {
   readonly language: Language;
   readonly messages: Messages;
   readonly place: LessonPlace;
+  /** A chapter typesets the formulas in its questions and options. */
+  readonly renderText?: (text: string) => ReactNode;
   readonly go: (change: Partial<LessonPlace>) => void;
 }
 
@@ -29,6 +31,12 @@ export function useLesson(): LessonContextValue {
 export function useText(): (text: Text) => string {
   const { language } = useLesson();
   return (text) => unbroken(textIn(text, language));
+}
+
+export function useRenderedText(): (text: Text) => ReactNode {
+  const { renderText } = useLesson();
+  const textOf = useText();
+  return (text) => renderText?.(textOf(text)) ?? textOf(text);
 }
 
 /** How quantities are written in the chosen language. */

@@ -6,7 +6,7 @@ import type { Stated } from "../model/figures.ts";
 import type { Figure, Gate } from "../model/lesson.ts";
 import { CurveVerdict } from "./curve-verdict.tsx";
 import { readGuess } from "./guess.ts";
-import { useLesson, useQuantity, useText } from "./lesson-context.ts";
+import { useLesson, useQuantity, useRenderedText, useText } from "./lesson-context.ts";
 import { NumberVerdict } from "./number-verdict.tsx";
 import type { GradeOf } from "./use-measured.ts";
 
@@ -79,7 +79,7 @@ interface OptionsVerdictProps {
 /** Two columns of marks: what was guessed, and what was measured. */
 function OptionsVerdict({ gate, guess, measured }: OptionsVerdictProps) {
   const { messages } = useLesson();
-  const text = useText();
+  const text = useRenderedText();
   const isIn = (value: Stated["value"] | undefined, id: string): boolean =>
     Array.isArray(value) ? (value as readonly unknown[]).includes(id) : value === id;
   return (

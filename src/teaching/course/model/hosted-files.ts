@@ -1,0 +1,30 @@
+/** Where the images and files lie that a chapter names. */
+
+/** A percent sign in a file's name need not begin an escape. */
+export function decodeAddress(address: string): string {
+  try {
+    return decodeURIComponent(address);
+  } catch {
+    return address;
+  }
+}
+
+export function isRelative(href: string): boolean {
+  return !/^([a-z][\w+.-]*:|[\\/#?]|$)/i.test(href);
+}
+
+/** The path from the site's folder of what `href` names in the chapter `file`. Undefined if it leads out of that folder. */
+export function hostedPath(file: string, href: string): string | undefined {
+  const path: string[] = [];
+  const target = decodeAddress(href.replace(/[?#].*/, ""));
+  for (const name of [...file.split(/[\\/]/).slice(0, -1), ...target.split(/[\\/]/)]) {
+    if (name === "" || name === ".") continue;
+    if (name !== "..") path.push(name);
+    else if (path.pop() === undefined) return undefined;
+  }
+  return path.join("/");
+}
+
+export function addressOf(path: string): string {
+  return `./${path.toWellFormed().split("/").map(encodeURIComponent).join("/")}`;
+}

@@ -1,0 +1,168 @@
+// Notes as other tools save them: comments, headers, maths, footnotes, files and headings.
+import { describe, expect, test } from "vitest";
+import { BUILT_IN, chapterOf } from "../testkit/chapters.ts";
+import { blocksOf, formulasOf, partsOf, passagesOf } from "./contents.ts";
+import { addressOf, hostedPath } from "./hosted-files.ts";
+import { directionOf, wordsOf } from "./prose.ts";
+import { publicText, readChapter } from "./read-chapter.ts";
+import { createTypesetter } from "./typeset.ts";
+
+const shown = (text) => blocksOf(chapterOf(text)).flatMap(passagesOf).map(wordsOf).filter(Boolean).join("|");
+const idsOf = (text) => chapterOf(text).sections.map(({ id }) => id);
+
+describe("comments", () => {
+  test.each([
+    ["a <!-- SECRET --> b", "a b"],
+    ["a\n<!-- SECRET\nSECRET -->\nb", "a\nb"],
+    ["a <!-- SECRET\n\n## SECRET\n\n```lab SECRET\n```\n-->\n\nb", "a|b"],
+    ["a <!-- ` SECRET --> b <!-- SECRET ` -->", "a b"],
+    ["<!--\n```\nSECRET\n-->\na <!-- SECRET -->", "a"],
+    ["a\n<!--\n```\nSECRET\n-->\n\nb <!-- SECRET -->", "a|b"],
+    ["- a\n  - b\n\n    <!-- SECRET -->\n- c", "a|b|c"],
+    ["> a\n> <!-- SECRET\n> SECRET -->\n> b", "a\nb"],
+    ["|a|\n|-|\n<!-- |SECRET| -->\n|b <!-- x | SECRET -->|", "a|b"],
+    ["a %%SECRET%% b\n\n%%\nSECRET\n\nSECRET\n%%", "a b"],
+    ["a %%SECRET 1%% b, 1%%SECRET%%", "a b, 1"],
+    ["a{% comment %}SECRET{% endcomment %}{::comment}SECRET{:/}", "a"],
+    ["a\n[//]: # (SECRET)\n\n::: notes\nSECRET\n:::", "a"],
+    ["a\n\n[todo]: # (SECRET)", "a"],
+    ["a <!--> b <!— SECRET —>", "a b"],
+    ["a <!-- SECRET\n\nb\n\n<!-- SECRET\n\nSECRET", "a|b"],
+    ["<!-- SECRET -->\n---\ntitle: T <!-- SECRET -->\n# SECRET\nminutes: 5 # SECRET\nx: SECRET\n---\na", "a"],
+    [
+      "## A\n```predict p\nquestion: a <!-- SECRET -->\n<!-- option: SECRET -->\noption: b\nright: c\n```",
+      "a|b|c",
+    ],
+  ])("%j is read and shared as %j", (text, words) => {
+    expect([shown(text), shown(publicText(text))]).toEqual([words, words]);
+    const chapter = chapterOf(text);
+    expect(JSON.stringify(chapter) + publicText(text)).not.toMatch(/secret/i);
+  });
+
+  test.each([
+    "`<!-- a -->` and `%%b%%`",
+    "```html\n<!-- a -->\n```",
+    "- a\n\n  ~~~erlang\n  %% b\n  %% c\n  ~~~",
+    "a\n\n    <!-- b -->",
+    '```elixir run\n"<!-- a -->"\n```',
+    "\\<!-- a --> and 7 %% 2",
+  ])("%j has none", (text) => expect(publicText(text)).toBe(text));
+
+  test("leave the lines of mistakes as they are", () => {
+    expect(readChapter("1-a.md", "a <!--\n\n-->\n\n<!--\n-->\n[](figure:b)").error).toMatch(/^1-a.md:7: /);
+  });
+});
+
+test.each([
+  [
+    "---\ntitle: 'It''s \"T\"'\ntags:\n- a\nheader-includes: |\n  title: x\nsummary: |\n  S\n  s\n...\na",
+    'It\'s "T"',
+    "S s",
+  ],
+  [
+    '---\nTitle: "\\"T\\"" # x\nformat:\n  html: {\n    toc: true\n}\nsubtitle: S\nsummary:\n---\na',
+    '"T"',
+    "S",
+  ],
+  ['---\ntitle: Lecture #3: T\nsummary: "S" is s\n---\na', "Lecture #3: T", '"S" is s'],
+  ['+++\ntitle = "T"\n+++\na', "T", ""],
+  ["---\n---\n# T\na", "T", ""],
+  ["a", "01-example", ""],
+])("%j has the title %j", (text, title, summary) => {
+  expect(chapterOf(text)).toMatchObject({ title, summary, minutes: 1 });
+  expect(shown(text)).toBe("a");
+});
+
+describe("maths", () => {
+  test.each([
+    ["$a_1 * b_2$ and *the $c*d$th*", ["a_1 * b_2", "c*d"]],
+    ["a $$\\text{if $z$}$$ b", ["\\text{if $z$}"]],
+    ["For $5, or $10 ($n$ times), 2$\\times$ $2n + 1$", ["n", "\\times", "2n + 1"]],
+    ["a\n$$\nb\n=\n- c\\,d\n$$\ne $$f$$", ["b\n=\n- c\\,d", "f"]],
+    ["\\(a\\) $ b_1 $ $`c`$\n\n\\[\nd\n\\]\n\n```math\ne\n```", ["a", "b_1", "c", "d", "e"]],
+    ["\\begin{align}a\\\\b\\end{align}", ["\\begin{align}a\\\\b\\end{align}"]],
+    ...[
+      "$5 and $10",
+      "$5-$10",
+      "5$/10$",
+      "5 $ or 10 $",
+      "$5 or 10$",
+      "US$5 in US$",
+      "$HOME/$USER",
+      "`$a$`",
+      "\\$a\\$",
+      "\\[1\\] node\\(s\\)",
+    ].map((text) => [text, []]),
+  ])("%j has the formulas %j", (text, formulas) => {
+    expect(formulasOf(chapterOf(text)).map(({ tex }) => tex)).toEqual(formulas);
+  });
+
+  test("shares macros within a chapter, and makes no markup of the author's", () => {
+    const typeset = createTypesetter([{ tex: "\\newcommand{\\R}{7}" }]);
+    expect(typeset("\\R", false).value).toContain("<mn>7</mn>");
+    expect(createTypesetter([])("\\R", false).value).not.toContain("<mn>7</mn>");
+    expect(typeset("\\text{<img src=x>}", false).value).not.toContain("<img");
+    for (const tex of ["\\includegraphics{a.png}", "\\def\\a{\\a}\\a"])
+      expect(typeset(tex, false).ok).toBe(false);
+  });
+});
+
+test("footnotes are numbered by their first marks", () => {
+  const { footnotes } = chapterOf("a[^y] b[^x] c[^y]\n[^x]: X\n[^y]: Y\n\n    Z\n\nd");
+  expect(footnotes.map((note) => passagesOf(note).map(wordsOf))).toEqual([["Y", "Z"], ["X"]]);
+});
+
+test.each([
+  ["&mdash; &#955; &amp;lt; &nope; `&lt;`", "— λ &lt; &nope; &lt;"],
+  ["> [!WARNING]\n> a\n\n> [!tip] A *b*\n> c", "Warning|a|A b|c"],
+  ["- [ ] a\n\n- [x] ~~b~~", "☐ a|☑ b"],
+  ["![a](b.png){width=50%}", "a"],
+])("%j reads %j", (text, words) => expect(shown(text)).toBe(words));
+
+test.each([
+  ["<b>a</b>", "HTML"],
+  ["[[Other note]]", "wiki link"],
+  ["::: {.callout-note}", "callout"],
+  ["[@lamport]", "citation"],
+  ["```mermaid\na\n```", "diagram"],
+  ["```{r, echo=FALSE}\na\n```", "not run"],
+  ["![a](my file.png)", "%20"],
+  ["a[^1]", "no footnote"],
+  ["[^1]: a", "not shown"],
+  ["[a](#b)", "no heading"],
+  ["$\\alpha $", "TeX"],
+  ["<!-- a", "not closed"],
+])("%j gets a warning", (text, cause) => {
+  expect(chapterOf(`a\n\n${text}`).warnings).toEqual([{ line: 3, cause: expect.stringContaining(cause) }]);
+});
+
+test("the built-in chapters have a summary, and no warning", () => {
+  expect(BUILT_IN.flatMap(({ warnings }) => warnings)).toEqual([]);
+  expect(BUILT_IN.map(({ summary }) => summary)).not.toContain("");
+});
+
+test("only images in the site's folder are loaded", () => {
+  const text =
+    "![](https://a.test/a.png) ![](//a.test/a.png) ![](/a.png) ![](../b.png) ![[c d.png|30]] ![](../%2e%2e/e.png)";
+  const images = partsOf(chapterOf(text)).filter(({ kind }) => kind === "image");
+  expect(images.map(({ href }) => hostedPath("week/a.md", href))).toEqual([
+    "b.png",
+    "week/c d.png",
+    undefined,
+  ]);
+  expect(addressOf(hostedPath("//a.test/a.md", "b.png"))).toBe("./a.test/b.png");
+});
+
+test("sections keep the ids of version 0.4.0", () => {
+  const text = "## A &mdash; $\\mu$ &amp; B[^1] {#c}\n<!--\n## 旧\n-->\n## 新\n## D <!-- e -->";
+  expect(idsOf(text)).toEqual(["a-mdash-mu-b-1-c", "section-3", "d"]);
+  expect([...chapterOf(text).moved]).toEqual([["d-e", "d"]]);
+});
+
+test("headings may repeat, and be of the first level", () => {
+  expect(idsOf("# A\n## Example\n# B\n## Example")).toEqual(["a", "example", "b", "example-2"]);
+});
+
+test("most words decide the direction", () => {
+  expect(["Raft يرسل رسالة", "The word שלום is Hebrew"].map(directionOf)).toEqual(["rtl", undefined]);
+});
