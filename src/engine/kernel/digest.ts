@@ -10,6 +10,7 @@
  */
 
 import { createLanes, type Lanes, mistake, mix, mixNumber, mixString } from "../base/index.ts";
+import { fillBottomUp, isStackOverflow } from "./deep-terms.ts";
 import { Pid, Ref, type Term } from "./term.ts";
 
 const KIND = {
@@ -37,7 +38,23 @@ const START = createLanes();
 
 /** Folds the digest of `term` into `lanes`. */
 export function mixTerm(lanes: Lanes, term: Term): void {
-  mixCounting(lanes, term);
+  const a = lanes[0] as number;
+  const b = lanes[1] as number;
+  try {
+    mixCounting(lanes, term);
+  } catch (error) {
+    if (!isStackOverflow(error)) throw error;
+    fillBottomUp(remembered, term, digestOfParts);
+    lanes[0] = a;
+    lanes[1] = b;
+    mixCounting(lanes, term);
+  }
+}
+
+function digestOfParts(term: object): readonly [number, number] {
+  const lanes = createLanes();
+  mixParts(lanes, term);
+  return [lanes[0] as number, lanes[1] as number];
 }
 
 /** Folds in a term and returns how many values the next digest of it will have to visit. */

@@ -3,6 +3,7 @@
  * 64-bit V8 without pointer compression, and within a factor of two elsewhere.
  */
 
+import { fillBottomUp, isStackOverflow } from "./deep-terms.ts";
 import type { Term } from "./term.ts";
 
 const OBJECT_BYTES = 24;
@@ -18,6 +19,28 @@ export function stateBytes(state: Term): number {
 
 /** Bytes of a term, excluding what it shares with `other`, its previous value. */
 export function termBytes(term: Term, other: Term, seen: Seen): number {
+  try {
+    return unsharedBytes(term, other, seen);
+  } catch (error) {
+    if (!isStackOverflow(error)) throw error;
+    return deepBytes(term);
+  }
+}
+
+/** Counts the whole term, also what it shares with its previous value. */
+function deepBytes(root: Term): number {
+  const sizes = new WeakMap<object, number>();
+  const sizeOf = (term: Term): number =>
+    sizes.get(term as object) ?? unsharedBytes(term, undefined, new Set());
+  fillBottomUp(sizes, root, (term): number =>
+    ArrayBuffer.isView(term)
+      ? sizeOf(term as Term)
+      : Object.values(term).reduce<number>((bytes, part) => bytes + WORD_BYTES + sizeOf(part), OBJECT_BYTES),
+  );
+  return sizeOf(root);
+}
+
+function unsharedBytes(term: Term, other: Term, seen: Seen): number {
   if (term === other || term === null || term === undefined) return 0;
   if (typeof term === "string") return OBJECT_BYTES + term.length;
   if (typeof term !== "object") return 0;
@@ -30,14 +53,14 @@ export function termBytes(term: Term, other: Term, seen: Seen): number {
   if (Array.isArray(term)) {
     const before = Array.isArray(other) ? (other as readonly Term[]) : [];
     let bytes = OBJECT_BYTES + WORD_BYTES * term.length;
-    for (let i = 0; i < term.length; i++) bytes += termBytes(term[i] as Term, before[i], seen);
+    for (let i = 0; i < term.length; i++) bytes += unsharedBytes(term[i] as Term, before[i], seen);
     return bytes;
   }
   if (proto !== Object.prototype && proto !== null) return 0;
   const before = isRecord(other) ? other : {};
   let bytes = OBJECT_BYTES;
   for (const [key, value] of Object.entries(term))
-    bytes += WORD_BYTES + termBytes(value as Term, before[key], seen);
+    bytes += WORD_BYTES + unsharedBytes(value as Term, before[key], seen);
   return bytes;
 }
 
