@@ -30,6 +30,8 @@ export interface Frames {
   /** Forgets what was sent. Called when another run opens. */
   reset(): void;
   acknowledged(frameId: number): void;
+  /** Lets the next frame follow without an acknowledgement. The port keeps their order. */
+  stopAwaiting(): void;
   /** Whether the page has yet to acknowledge the newest frame. */
   isAwaited(): boolean;
   /** Whether a mounted view wants a frame at every refresh of the display. */
@@ -67,6 +69,9 @@ export function createFrames(): Frames {
     },
     acknowledged(id) {
       acknowledgedId = Math.max(acknowledgedId, id);
+    },
+    stopAwaiting() {
+      acknowledgedId = frameId;
     },
     isAwaited: () => acknowledgedId < frameId,
     isSmooth: () => [...mounted.values()].some(({ view }) => view?.isSmooth === true),

@@ -5,13 +5,14 @@
  * changed and the page has acknowledged the frame before.
  *
  * Invariants
- * - At most one frame is under way: a slow page gets fewer frames, never a queue.
+ * - At most one frame is under way: a slow page gets fewer frames, never a queue. Only the answer to a session's console
+ *   entry does not wait for the frame before it.
  * - A programmer error inside the run stops that run and is reported with seed, time and last events; the host lives.
  */
 
 import { roleOf } from "../analysis/run/action-role.ts";
 import type { Run } from "../analysis/run/run.ts";
-import { needsConsole } from "../engine/world/console.ts";
+import { consoleSessionOf, needsConsole } from "../engine/world/console.ts";
 import { meansLatest, NEWEST_EDITION } from "../engine/world/edition.ts";
 import { parseAction } from "../engine/world/input.ts";
 import { journalOf } from "../engine/world/journal.ts";
@@ -138,13 +139,30 @@ export class RunHost implements WorkerApi {
   }
 
   async act(action: Action, forUs?: number): Promise<Reply<InputRecord>> {
-    return this.#withInputs([{ action }], (driver) => {
+    const given = await this.#withInputs([{ action }], (driver) => {
       const parsed = parseAction(action, driver.run.world.actions);
       if (!parsed.ok) return parsed;
       const reply = driver.act(parsed.value, forUs);
       if (reply.ok && roleOf(parsed.value, driver.run.world.actions) !== "order")
         this.#pacer.holdAt(reply.value.atUs);
       return reply;
+    });
+    if (given.ok && action.kind === "console") await this.#showAnswer(action.target);
+    return given;
+  }
+
+  /** In a session, one request gives an entry and one frame shows it with its answer. */
+  async #showAnswer(nodeName: string): Promise<void> {
+    const driver = this.#driver;
+    const node = driver?.run.world.nodes.find(({ name }) => name === nodeName);
+    if (driver === undefined || node === undefined || consoleSessionOf(node) === undefined) return;
+    const requests = await prefetchCode(() => import("./console/requests.ts"));
+    if (driver !== this.#driver) return;
+    this.#guarded(() => {
+      requests?.stepToPromptAnswer(driver, node);
+      this.#frames.stopAwaiting();
+      this.#answer();
+      this.#post();
     });
   }
 

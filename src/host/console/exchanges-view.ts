@@ -15,7 +15,7 @@ export function createExchangesView(): LiveView<"exchanges"> {
         exchanges?.sequenceOf(id, unfolded.includes(id)) ?? null,
       ]);
       // The page turns to each new entry, and need not ask for its diagram first.
-      const newest = sequences.length > 0 ? exchanges?.sequenceOf("", false) : undefined;
+      const newest = exchanges?.sequenceOf("", false);
       if (newest !== undefined) sequences.unshift([newest.entry, newest]);
       return { counts: exchanges?.counts() ?? {}, sequences: Object.fromEntries(sequences) };
     },

@@ -30,9 +30,11 @@ const SKIPPED_MAX_US = 65_000_000;
 /** Applications start within this time, unless they wait. */
 const START_US = 5_000;
 const SKIP_STEP_US = 1_000;
+/** An entry that does not wait has its answer within this time. */
+const PROMPT_ANSWER_US = 50_000;
 
 /** The times to go to, one after another, until the console has answered all its entries or can get no further. */
-function* timesToAnswer(run: Run, node: Node): Generator<number> {
+function* timesToAnswer(run: Run, node: Node, untilUs = Number.POSITIVE_INFINITY): Generator<number> {
   const { world } = run;
   yield Math.max(world.nowUs + SKIP_STEP_US, START_US);
   for (;;) {
@@ -44,7 +46,7 @@ function* timesToAnswer(run: Run, node: Node): Generator<number> {
     // Steps grow with the wait, so that a busy run needs few of them.
     const stepUs = Math.max(SKIP_STEP_US, Math.floor((world.nowUs - sinceUs) / 50));
     const nextUs = Math.max(world.nextTimeUs(), world.nowUs + stepUs);
-    if (nextUs > sinceUs + SKIPPED_MAX_US) return;
+    if (nextUs > Math.min(untilUs, sinceUs + SKIPPED_MAX_US)) return;
     yield nextUs;
   }
 }
@@ -67,6 +69,11 @@ export function stepToAnswer(driver: Driver, nodeName: string): Reply<boolean> {
     if (!isWaiting(run, node, readTranscript(run.world.nodes, node))) return ok(false);
   }
   return ok(true);
+}
+
+/** Skips only a short wait of a session's console, because further entries may be on their way into its queue. */
+export function stepToPromptAnswer(driver: Driver, node: Node): void {
+  driver.fastForward(timesToAnswer(driver.run, node, driver.run.world.nowUs + PROMPT_ANSWER_US));
 }
 
 /** Fetches Elixir first. The result does the work, which must not wait, on the run that is open by then. */

@@ -11,8 +11,10 @@ export function handleConsoleKey(
   field: HTMLTextAreaElement | null,
 ): void {
   const { key, ctrlKey, metaKey, target } = event;
-  const isCopying = getSelection()?.toString() !== "" || field?.selectionStart !== field?.selectionEnd;
-  if (key === "c" && ctrlKey && !isCopying && assigns?.isWaiting) void interrupt(session, assigns.node);
+  // Reading the selection forces a layout, so other keys must not do it.
+  const isCopying = (): boolean =>
+    getSelection()?.toString() !== "" || field?.selectionStart !== field?.selectionEnd;
+  if (key === "c" && ctrlKey && !isCopying() && assigns?.isWaiting) void interrupt(session, assigns.node);
   // Text that is typed beside the field goes into it, and is no shortcut: K would kill a process.
   if (!/^\S$/u.test(key) || ctrlKey || metaKey || target instanceof HTMLSelectElement) return;
   event.stopPropagation();

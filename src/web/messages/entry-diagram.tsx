@@ -1,5 +1,5 @@
 /** The sequence diagram of what one console entry has caused. It fills its parent, and scrolls inside it. */
-import { type ReactNode, type RefObject, useRef, useState } from "react";
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
 import { FIGURE_FILES } from "../figure-export/entries.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { withCode } from "../loading/retry.ts";
@@ -19,12 +19,17 @@ const Menu = lazyComponent(async () => (await import("../aria/menu.tsx")).Menu, 
   isNeeded: ({ isOpen }) => isOpen,
 });
 
-/** `entry` is the id of the entry's line in the transcript. Without it, the newest entry is drawn. */
+/** `entry` is the id of the entry's line in the transcript. Without it, the newest entry or kill is drawn. */
 export function EntryDiagram({ entry = "" }: { readonly entry?: string | undefined }): ReactNode {
   const session = useSession();
   const [unfolded, setUnfolded] = useState<string | null>(null);
   const sequence = useEntrySequence(entry, unfolded === entry);
   const holder = useRef<HTMLDivElement>(null);
+  // A key would reset the scrolling too, but a new diagram is drawn twice, before and after it knows its width.
+  const drawn = sequence?.entry;
+  useEffect(() => {
+    if (drawn !== undefined) holder.current?.querySelector(".sequence-scroller")?.scrollTo(0, 0);
+  }, [drawn]);
   if (sequence === undefined) return <div className="entry-diagram" />;
   if (sequence === null || sequence.arrows.length === 0)
     return (
@@ -41,7 +46,6 @@ export function EntryDiagram({ entry = "" }: { readonly entry?: string | undefin
   return (
     <div className="entry-diagram" ref={holder}>
       <SequenceDiagram
-        key={sequence.entry}
         {...sequence}
         footnote={sequence.isTruncated ? TRUNCATED : undefined}
         onGo={(event) => void rewind(event)}

@@ -11,15 +11,22 @@ import { tryLoadCode } from "../../host/load-code.ts";
 import type { Action, Reply } from "../../host/protocol.ts";
 import type { Page } from "./line-offer.ts";
 
+type Offers = typeof import("./line-offer.ts");
+
 const isLine = ({ action }: { readonly action: Action }): boolean => action?.kind === "console";
 
 export function guardConsole(page: Page): Client {
   const { client, uiStore } = page;
   let opens = 0;
-  const guarded = <T>(
-    call: (offers: typeof import("./line-offer.ts")) => Promise<Reply<T>>,
-  ): Promise<Reply<T>> =>
-    tryLoadCode(() => import("./line-offer.ts")).then((offers) => (offers.ok ? call(offers.value) : offers));
+  // Even a repeated import() takes a task, so the browser would paint before it sends the entry.
+  let loaded: Offers | undefined;
+  const guarded = async <T>(call: (offers: Offers) => Promise<Reply<T>>): Promise<Reply<T>> => {
+    if (loaded !== undefined) return call(loaded);
+    const offers = await tryLoadCode(() => import("./line-offer.ts"));
+    if (!offers.ok) return offers;
+    loaded = offers.value;
+    return call(loaded);
+  };
   return {
     ...client,
     open(request, views) {
