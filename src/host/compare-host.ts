@@ -11,6 +11,7 @@ import { type Divergence, Lockstep } from "../analysis/compare/divergence.ts";
 import { firstFieldDifference } from "../analysis/compare/field-difference.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { nodeName } from "../engine/base/index.ts";
+import { withMeasurementSeries } from "./board/measurement-board.ts";
 import { changeFeatures } from "./change-features.ts";
 import type {
   CompareApi,
@@ -177,5 +178,8 @@ const AT_REST: Driving = { playing: false, speed: 1, untilUs: null, seekPercent:
 function curvesOf(run: Run): RunCurves {
   const { timeS, series } = createTelemetryView().render(run, AT_REST, {});
   const { accuracy, history, endUs } = createVariablesView().render(run, AT_REST, {});
-  return { telemetry: { timeS, series }, variables: { accuracy, history, endUs } };
+  return {
+    telemetry: { timeS, series: withMeasurementSeries(run, series) },
+    variables: { accuracy, history, endUs },
+  };
 }

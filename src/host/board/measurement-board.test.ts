@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { figureText } from "../../web/pages/telemetry/rows/readings.ts";
 import { createTelemetryView } from "../views/telemetry-view.ts";
+import { withMeasurementSeries } from "./measurement-board.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 const { driver } = await openIexSession(
@@ -56,6 +57,14 @@ it("keeps the released series, but does not draw them", () => {
   const { series, subsystems } = render();
   expect(series.telemetry_measurements.lines["store.stop.duration"].at(-1)).toBe(21e6);
   expect(subsystems.flatMap(({ seriesIds }) => seriesIds)).not.toContain("telemetry_measurements");
+});
+
+it("gives Compare a chart with a unit for each measurement", () => {
+  const { series, timeS } = render();
+  const charts = withMeasurementSeries(run, series);
+  expect(timeS).toEqual([0, 1, 2, 3]);
+  expect(charts["store.stop.duration"]).toMatchObject({ unit: "ms", lines: { mean: [null, 21, 21, 21] } });
+  expect(charts).not.toHaveProperty("telemetry_measurements");
 });
 
 it("is the same after a seek", () => {

@@ -11,14 +11,17 @@ import type {
   MeasurementTotals,
 } from "../../engine/world/telemetry-totals.ts";
 import type { Board } from "../assigns/board.ts";
+import type { MetricSeries } from "../assigns/views.ts";
 import type { ViewParams } from "../live-view.ts";
 import { growthOf, type Moment, type RowReading, type RowSpec } from "../telemetry-rows.ts";
 import { faultActionsOf } from "../views/fault-spans.ts";
+import { shownSamples } from "../views/scenario-series.ts";
 import { idsIn, spanOf } from "./params.ts";
 import { renderRow, sampledMoments } from "./read-rows.ts";
 
 const OPENING_ROWS_MAX = 12;
 const MARKS_MAX = 100;
+const RATE_PREFIX = "events:";
 
 /** By the end of a measurement's full name: its unit, and how many of its values make one. */
 const UNITS: readonly (readonly [name: RegExp, unit: string, divisor: number])[] = [
@@ -67,6 +70,24 @@ export function measurementBoard(
   };
 }
 
+/** Replaces the released chart of all measurements, which has no unit, with one chart for each. */
+export function withMeasurementSeries(
+  { world, samples }: Run,
+  series: Readonly<Record<string, MetricSeries>>,
+): Readonly<Record<string, MetricSeries>> {
+  const eventTotals = world.scenario.eventTotals?.(world);
+  if (eventTotals === undefined) return series;
+  const { telemetry_measurements: _replaced, ...others } = series;
+  const measurements = rowSpecs(eventTotals, undefined).filter(({ id }) => !id.startsWith(RATE_PREFIX));
+  const charts = measurements.slice(0, OPENING_ROWS_MAX).map(({ id, title, unit, read }) => {
+    const mean = shownSamples(samples).map(
+      (sample) => read({ ...sample, previous: undefined })["mean"] ?? null,
+    );
+    return [id, { id, title, unit, lines: { mean } }] as const;
+  });
+  return { ...Object.fromEntries(charts), ...others };
+}
+
 /** Of one node, or of all. */
 function totalsOf(
   { eventTotals = [] }: Pick<Sample, "eventTotals">,
@@ -110,7 +131,7 @@ function rowSpecs(eventTotals: EventTotalsByNode, lastSample: Sample | undefined
       };
     });
     return {
-      id: `events:${idOf(event)}`,
+      id: RATE_PREFIX + idOf(event),
       title: event,
       hint: "events per second",
       unit: "count",

@@ -119,7 +119,7 @@ function measurementsOf(nodes: readonly Node[]): (readonly [string, number])[] {
   return [...totalsOf(latest)].map(([name, values]) => [name, sumOf(values) / values.length]);
 }
 
-/** For exports, comparisons and claims. The Telemetry page has a row for each line instead. */
+/** For exports and claims. The Telemetry page and Compare draw each measurement by itself instead. */
 export const TELEMETRY_CHARTS: readonly ScenarioChart[] = [
   {
     id: "telemetry_events",
