@@ -14,12 +14,21 @@ export interface EntrySequence extends Sequence {
   readonly isTruncated: boolean;
 }
 
+/** In a session, the kill of a process has an exchange, as an entry has. */
+export interface Kill extends Pick<TranscriptLine, "id" | "atUs" | "node"> {
+  readonly name: string;
+  /** It happens after the moment shown. */
+  readonly isLater: boolean;
+}
+
 /** An entry goes by the id of its `TranscriptLine`. */
 export interface Exchanges {
   /** "3 messages", for each entry that has caused anything. */
   counts(): Readonly<Record<string, string>>;
   /** Of the newest entry if `entry` is empty. Undefined for one that has not begun, or is no longer kept. */
   sequenceOf(entry: string, isUnfolded: boolean): EntrySequence | undefined;
+  /** Oldest first. */
+  kills(): readonly Kill[];
   /** The lines of a node's transcript that follow those of the moment shown. */
   laterLines(node: Node, shown: readonly TranscriptLine[]): readonly TranscriptLine[];
   /** To be called before the run jumps to another moment or branch. */

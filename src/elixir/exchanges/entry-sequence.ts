@@ -2,11 +2,11 @@
 
 import { type Participant, type SequenceArrow, withSharedLifeline } from "../../analysis/console/sequence.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
-import type { EntrySequence } from "../../analysis/timeline/exchanges.ts";
+import type { EntrySequence, Kill } from "../../analysis/timeline/exchanges.ts";
 import { nodeName, pluralize } from "../../engine/base/index.ts";
 import { isTagged, type Node, type Pid, type Term } from "../../engine/kernel/index.ts";
 import { isOrderly } from "../../engine/otp/index.ts";
-import type { Exchange, Step } from "./exchange-log.ts";
+import { type Exchange, STEPS_MAX, type Step } from "./exchange-log.ts";
 import { identityOf } from "./identities.ts";
 import { stepText } from "./step-text.ts";
 import { isSpawn, type VisibleStep, visibleSteps } from "./visible-steps.ts";
@@ -33,9 +33,20 @@ function stepsOf(exchange: Exchange): readonly VisibleStep[] {
   return steps;
 }
 
+const isTruncated = (exchange: Exchange): boolean =>
+  exchange.truncatedAt !== undefined || stepsOf(exchange).length > STEPS_MAX;
+
+/** Undefined for the exchange of an entry. */
+export function killOf(exchange: Exchange, nodes: readonly Node[]): Kill | undefined {
+  const { entry: id, killedAtUs: atUs, evaluator, node, seq } = exchange;
+  const [victim] = atUs === undefined ? [] : participantsOf(exchange, [evaluator], []);
+  if (atUs === undefined || victim === undefined) return undefined;
+  return { id, atUs, node: nodeName(node), name: victim.name, isLater: seq > (nodes[node]?.trace.seq ?? 0) };
+}
+
 /** Undefined if the entry has caused nothing. */
 export function countOf(exchange: Exchange): string | undefined {
-  const steps = stepsOf(exchange);
+  const steps = stepsOf(exchange).slice(0, STEPS_MAX);
   const [spawns, exits, states] = [
     isSpawn,
     ({ kind }: Step) => kind === "exit",
@@ -44,7 +55,7 @@ export function countOf(exchange: Exchange): string | undefined {
   const counts = { message: steps.length - spawns - exits - states, spawn: spawns, exit: exits };
   const [noun, count] = Object.entries(counts).find(([, some]) => some > 0) ?? [];
   if (noun === undefined || count === undefined) return undefined;
-  return exchange.truncatedAt === undefined ? pluralize(count, noun) : `${count}+ ${noun}s`;
+  return isTruncated(exchange) ? `${count}+ ${noun}s` : pluralize(count, noun);
 }
 
 export function entrySequence(
@@ -52,7 +63,7 @@ export function entrySequence(
   nodes: readonly Node[],
   isUnfolded: boolean,
 ): EntrySequence {
-  const all = stepsOf(exchange);
+  const all = stepsOf(exchange).slice(0, STEPS_MAX);
   const count = all.length > FOLD.above ? all.length - FOLD.first - FOLD.last : 0;
   const steps = isUnfolded ? all : all.toSpliced(FOLD.first, count);
   const ends = steps.length === 0 ? [] : [exchange.evaluator, ...steps.flatMap(({ from, to }) => [from, to])];
@@ -77,7 +88,7 @@ export function entrySequence(
     ...(pids.size > LIFELINES_MAX ? withSharedLifeline(sequence, LIFELINES_MAX - 1) : sequence),
     ...(count > 0 && { fold: { at: FOLD.first, count, isOpen: isUnfolded } }),
     entry: exchange.entry,
-    isTruncated: exchange.truncatedAt !== undefined,
+    isTruncated: isTruncated(exchange),
   };
 }
 

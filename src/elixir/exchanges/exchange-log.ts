@@ -21,6 +21,12 @@ const ENTRIES_MAX = 200;
  */
 export const STEPS_MAX = 500;
 /**
+ * Steps that are recorded for one entry, including those of the runtime's own processes, which are not drawn.
+ *
+ * @limit Console
+ */
+export const RECORDED_STEPS_MAX = 5_000;
+/**
  * Switches between processes through which the effects of one entry are followed.
  *
  * @limit Console
@@ -55,7 +61,10 @@ export interface Exchange extends EventId {
   readonly entry: string;
   /** Counts the branch's entries. */
   readonly number: number;
+  /** The process that evaluates the entry, or the one that was killed. */
   readonly evaluator: Pid;
+  /** Present if the exchange begins with a kill from outside instead of an entry. */
+  readonly killedAtUs: number | undefined;
   readonly steps: Step[];
   /** By pid, oldest first. A process may get its name after its first message. */
   readonly identities: Map<string, readonly Identity[]>;
@@ -100,10 +109,10 @@ export class ExchangeLog {
     return this.exchanges.get(this.#count);
   }
 
-  begin(entry: string, evaluator: Pid, { node, seq }: EventId): Exchange {
+  begin(entry: string, evaluator: Pid, { node, seq }: EventId, killedAtUs?: number): Exchange {
     const number = ++this.#count;
     const exchange: Exchange = {
-      ...{ entry, number, evaluator, node, seq, spanCount: 0, truncatedAt: undefined },
+      ...{ entry, number, evaluator, killedAtUs, node, seq, spanCount: 0, truncatedAt: undefined },
       ...{ steps: [], identities: new Map(), losses: new Map(), arrivals: new Map() },
     };
     this.exchanges.set(number, exchange);

@@ -1,5 +1,5 @@
 /**
- * Follows what console entries cause on one node. Like the token of `:seq_trace`, an entry passes from an event to those
+ * Follows what console entries, and kills in a session, cause on one node. Like the token of `:seq_trace`, an entry passes from an event to those
  * that it causes: through messages, spawns, exit signals and timers. A process that is woken by anything else leaves the entry.
  *
  * Invariant: it only reads the world, and sees each event of a branch once. A replay is ignored.
@@ -25,10 +25,11 @@ import {
   type TraceRecord,
 } from "../../engine/kernel/index.ts";
 import { callbackStateOf, isSupervisor, sameTerm } from "../../engine/otp/index.ts";
-import { CONSOLE_SERVER, EVALUATOR_LABEL } from "../../engine/world/console.ts";
+import { CONSOLE_SERVER, consoleSessionOf, EVALUATOR_LABEL } from "../../engine/world/console.ts";
 import { programOn } from "../project/print-values.ts";
-import { type Exchange, type ExchangeLog, STEPS_MAX, type Step } from "./exchange-log.ts";
+import { type Exchange, type ExchangeLog, RECORDED_STEPS_MAX, STEPS_MAX, type Step } from "./exchange-log.ts";
 import { identify, identifyAfterTurn } from "./identities.ts";
+import { visibleSteps } from "./visible-steps.ts";
 
 /** The records that directly precede an exit which the process's own code did not bring about. */
 const FATAL: readonly EventKind[] = [EVENT_KIND.exit_signal, EVENT_KIND.input, EVENT_KIND.limit];
@@ -108,7 +109,11 @@ export class NodeObserver implements SignalObserver {
     if ([...arrivals.values()].some((one) => one.node === node && one.seq === seq)) return;
     const ends = `${from} ${this.#receiver(address, exchange)}`;
     const place = steps.findIndex(
-      (step, index) => !arrivals.has(index) && step.kind === content[0] && `${step.from} ${step.to}` === ends,
+      (step, index) =>
+        step.node !== step.to.node &&
+        !arrivals.has(index) &&
+        step.kind === content[0] &&
+        `${step.from} ${step.to}` === ends,
     );
     if (place >= 0) arrivals.set(place, { node, seq, atUs: this.#node.nowUs });
   }
@@ -133,7 +138,7 @@ export class NodeObserver implements SignalObserver {
   }
 
   exited({ pid }: Process, term: Term): void {
-    const exchange = this.#current();
+    const exchange = this.#isKilledFromOutside(pid) ? this.#beginKill(pid) : this.#current();
     if (exchange !== undefined) this.#add(exchange, { kind: "exit", from: pid, to: pid, term });
   }
 
@@ -149,6 +154,22 @@ export class NodeObserver implements SignalObserver {
     if (state !== undefined && !isSameState(stateBefore, state))
       this.#add(exchange, { kind: "state", from: pid, to: pid, term: [stateBefore, state] });
     identifyAfterTurn(exchange, node, process, this.#now());
+  }
+
+  #isKilledFromOutside({ serial }: Pid): boolean {
+    if (this.#turn !== undefined || consoleSessionOf(this.#node) === undefined) return false;
+    const before = this.#node.trace.read(this.#node.trace.seq - 1);
+    return before?.kind === EVENT_KIND.input && before.actor === serial && isTagged(before.payload, "exit");
+  }
+
+  /** Undefined in a replay. */
+  #beginKill(pid: Pid): Exchange | undefined {
+    const [log, now] = [this.#log(), this.#now()];
+    if (now.seq <= log.on(now.node).readSeq) return undefined;
+    this.#readUpTo(now.seq - 1);
+    const exchange = log.begin(`kill ${pid}`, pid, now, this.#node.nowUs);
+    log.attribute(now, exchange, 0);
+    return exchange;
   }
 
   #exchangeOfTurn(process: Process, record: TraceRecord): Exchange | undefined {
@@ -214,11 +235,19 @@ export class NodeObserver implements SignalObserver {
 
   #add(exchange: Exchange, step: Omit<Step, "node" | "seq" | "program">): void {
     const now = this.#now();
-    if (exchange.steps.length >= STEPS_MAX) exchange.truncatedAt ??= now;
+    if (exchange.truncatedAt === undefined && isFull(exchange)) exchange.truncatedAt = now;
     if (exchange.truncatedAt !== undefined) return;
     exchange.steps.push({ ...step, ...now, program: programOn(this.#node) });
     for (const pid of [step.from, step.to]) identify(exchange, this.#nodes[pid.node], pid, now);
   }
+}
+
+/** Counting the visible steps reads them all, so it is done only now and then. The diagram cuts off the excess. */
+function isFull(exchange: Exchange): boolean {
+  const { length } = exchange.steps;
+  return (
+    length >= RECORDED_STEPS_MAX || (length % STEPS_MAX === 0 && visibleSteps(exchange).length >= STEPS_MAX)
+  );
 }
 
 /** Undefined for the signals that set and remove links and monitors. */

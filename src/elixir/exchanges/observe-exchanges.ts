@@ -4,7 +4,7 @@ import { readTranscript, type TranscriptLine } from "../../analysis/console/tran
 import type { Branch } from "../../analysis/timeline/branch.ts";
 import type { Exchanges } from "../../analysis/timeline/exchanges.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
-import { countOf, entrySequence } from "./entry-sequence.ts";
+import { countOf, entrySequence, killOf } from "./entry-sequence.ts";
 import { type Exchange, ExchangeLog } from "./exchange-log.ts";
 import { NodeObserver } from "./node-observer.ts";
 
@@ -39,6 +39,7 @@ export function observeExchanges(timeline: Timeline): Exchanges {
       const exchange = entry === "" ? logOf().newest : all().find((one) => one.entry === entry);
       return exchange && entrySequence(exchange, nodes, isUnfolded);
     },
+    kills: () => all().flatMap((exchange) => killOf(exchange, nodes) ?? []),
     laterLines(node, shown) {
       if (!timeline.isPast) return [];
       const ids = new Set(shown.map(({ id }) => id));

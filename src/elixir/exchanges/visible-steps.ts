@@ -80,11 +80,10 @@ function asInOtp(exchange: Exchange, { kind, from, to, term }: Step, index: numb
     return "timeout";
   if (kind === "call" && isTagged(term, "start_child") && identityOf(exchange, to)?.isSupervisor)
     return ["start_child", isRecord(term[1]) ? childSpecOf(term[1] as RecordMap) : listed(term[1])];
-  if (kind !== "reply") return term;
+  if (kind !== "reply" || !identityOf(exchange, from)?.isSupervisor) return term;
   const request = exchange.steps.findLast(
     (one, at) => at < index && one.tag !== undefined && one.from.serial === to.serial,
   );
-  if (!identityOf(exchange, from)?.isSupervisor) return term;
   if (request?.term === "count_children" && isRecord(term))
     return listOf(
       ["specs", "active", "supervisors", "workers"].map((key) => [key, (term as RecordMap)[key]]),

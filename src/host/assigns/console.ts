@@ -22,6 +22,10 @@ export interface ConsoleAssigns {
 export interface ConsoleLine extends TranscriptLine {
   /** An entry that stands for a session's script. No input has given it. */
   readonly isScript?: boolean;
+  /** A notice that stands for a kill in a session. Its id names a sequence diagram, as that of an entry does. */
+  readonly isKill?: boolean;
+  /** An empty notice that stands for a call of `clear/0`. */
+  readonly isClear?: boolean;
   /** The line of a session's source that an error, a warning or a crash report names first. */
   readonly place?: { readonly file: string; readonly line: number };
 }

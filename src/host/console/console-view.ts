@@ -8,7 +8,7 @@ import type { ConsoleExample, ConsoleLine } from "../assigns/console.ts";
 import { type LiveView, textParam } from "../live-view.ts";
 import { examplesFor } from "./examples.ts";
 import { isWaiting } from "./requests.ts";
-import { createSuggester, withSource } from "./session-lines.ts";
+import { createSuggester, withNotices, withSource } from "./session-lines.ts";
 
 /**
  * Entries, results and writes that the page shows.
@@ -41,15 +41,20 @@ export function createConsoleView(): LiveView<"console"> {
         consoleSessionOf(node) === undefined && (lines.length === 0 || params["examples"] === true);
       const key = `${node.name} ${node.names.size} ${Math.floor(nowUs / EXAMPLES_EVERY_US)}`;
       if (hasExamples && key !== found.key) found = { key, examples: examplesFor(node) };
-      const later = newest(timeline?.exchanges?.laterLines(node, transcript.lines) ?? []);
+      const kills = timeline?.exchanges?.kills() ?? [];
+      const present = (some: readonly ConsoleLine[], isLater: boolean): readonly ConsoleLine[] => {
+        const own = kills.filter((kill) => kill.isLater === isLater);
+        return withSource(joinOutput(withNotices(some, own)), node);
+      };
+      const later = present(newest(timeline?.exchanges?.laterLines(node, transcript.lines) ?? []), true);
       return {
         node: node.name,
         nodes: nodes.map(({ name, up, paused }) => ({
           name,
           status: up ? (paused ? "paused" : "up") : "down",
         })),
-        lines: withSource(joinOutput(lines), node),
-        ...(later.length > 0 && { laterLines: withSource(joinOutput(later), node) }),
+        lines: present(lines, false),
+        ...(later.length > 0 && { laterLines: later }),
         hasEarlierLines: lines.length < transcript.lines.length,
         nextNumber: nextEntryNumber(node),
         isWaiting: isWaiting(run, node, transcript),

@@ -8,6 +8,7 @@ import type { Target } from "../../analysis/timeline/target.ts";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { callbackStateOf } from "../../engine/otp/index.ts";
 import { labelText } from "../../web/parts/sequence-layout.ts";
+import { groupByEntry } from "../../web/playground/entry-groups.ts";
 import { createConsoleView } from "./console-view.ts";
 import { createExchangesView } from "./exchanges-view.ts";
 
@@ -175,6 +176,42 @@ describe("an entry's diagram", () => {
     expect([sequence().arrows.length, sequence().isTruncated]).toEqual([500, true]);
     expect(timeline.exchanges.counts()[ids().at(-1)]).toBe("500+ messages");
     expect(draw(SELL)).toHaveLength(5);
+  });
+
+  it("does not count the runtime's hidden messages towards its limit", async () => {
+    const { enter, sequence, draw } = await open(`${SHOP}\n${START}`);
+    const hidden = "for _ <- 1..300, do: Application.started_applications()";
+    expect(draw(`${hidden}; ${SELL}`)).toHaveLength(5);
+    expect(sequence().isTruncated).toBe(false);
+    enter(`${hidden}; for _ <- 1..260, do: GenServer.call(Ledger, :items)`);
+    expect([sequence().arrows.length, sequence().isTruncated]).toEqual([500, true]);
+  });
+
+  it("is drawn for a kill too, also while an entry waits and after a replay", async () => {
+    const { driver, run, timeline, wait, lines, go } = await open(`${SHOP}\n${START}`);
+    const groups = () => {
+      const shown = createConsoleView().render(run, driver.driving(), {}, timeline);
+      return groupByEntry(shown.lines, shown.laterLines ?? []).slice(1);
+    };
+    driver.act({ kind: "console", target: "n1", text: "Process.sleep(50)" });
+    wait(10_000);
+    const us = run.world.nowUs;
+    driver.act({
+      kind: "kill_process",
+      target: String(run.world.nodes[0].names.get("Elixir.Till")),
+      reason: "kill",
+    });
+    go({ kind: "time", us });
+    expect(groups().map(({ isLater }) => isLater)).toEqual([false, true]);
+    wait(100_000);
+    expect(groups()).toMatchObject([{ lines: [{ text: ":ok" }] }, { entry: { text: "You killed Till." } }]);
+    expect(lines(groups()[1].id)).toEqual([
+      "Till > Till: exit :killed",
+      "Till > Shop: {:EXIT, #PID, :killed}",
+      "Shop > Till: spawn_link",
+      "Till > Shop: ack {:ok, #PID}",
+      "Till > Till: state: 0",
+    ]);
   });
 
   it("is kept for the newest entries", async () => {

@@ -1,5 +1,7 @@
-/** What the console's view adds in a session: which lines belong to the source, and what to enter next. */
+/** What the console's view adds in a session: kills, which lines belong to the source, and what to enter next. */
 
+import { succeededEntries } from "../../analysis/console/succeeded-entries.ts";
+import type { Kill } from "../../analysis/timeline/exchanges.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { consoleSessionOf } from "../../engine/world/console.ts";
 import type { ConsoleLine } from "../assigns/console.ts";
@@ -29,13 +31,29 @@ export function withSource(lines: readonly ConsoleLine[], node: Node): readonly 
   });
 }
 
-/** The entries with a result, since a link last killed the shell and with it what those had started. */
-function succeeded(lines: readonly ConsoleLine[]): string[] {
-  const recent = lines.slice(
-    lines.findLastIndex(({ kind, text }) => kind === "error" && text.startsWith("** (EXIT from")) + 1,
+/** What `clear/0` prints (elixir/library/console/session.ex). The page needs no escape codes to clear its console. */
+const CANNOT_CLEAR = "Cannot clear the screen because ANSI escape codes are not enabled on this shell\n";
+
+/** Adds a notice for each kill, and puts one in place of the output of `clear/0`. */
+export function withNotices(lines: readonly ConsoleLine[], kills: readonly Kill[]): readonly ConsoleLine[] {
+  const all = lines.map(
+    (line): ConsoleLine =>
+      line.text === CANNOT_CLEAR ? { ...line, kind: "notice", text: "", isClear: true } : line,
   );
-  const failed = new Set(recent.flatMap(({ kind, number }) => (kind === "error" ? number : [])));
-  return recent.flatMap(({ status, number, text }) => (status === "done" && !failed.has(number) ? text : []));
+  for (const { id, atUs, node, name } of kills) {
+    const next = all.findIndex((line) => !line.isKill && (line.atUs >= atUs || line.status === "queued"));
+    const notice: ConsoleLine = {
+      id,
+      atUs,
+      node,
+      kind: "notice",
+      number: 0,
+      text: `You killed ${name}.`,
+      isKill: true,
+    };
+    all.splice(next === -1 ? all.length : next, 0, notice);
+  }
+  return all;
 }
 
 /** Suggesting reads all the source, so it is repeated only when the entries or the processes have changed. */
@@ -44,7 +62,7 @@ export function createSuggester(): (node: Node, lines: readonly ConsoleLine[]) =
   return (node, lines) => {
     const session = consoleSessionOf(node);
     if (session === undefined) return [];
-    const entries = succeeded(lines);
+    const entries = succeededEntries(lines);
     const processes = node.processes();
     const key = [node.names.size, processes.length, processes.at(-1)?.pid.serial, ...entries].join();
     if (last?.node !== node || last.key !== key) last = { node, key, texts: session.suggest(node, entries) };

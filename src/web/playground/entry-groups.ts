@@ -4,7 +4,7 @@ import type { ConsoleLine } from "../../host/assigns/console.ts";
 
 export interface EntryGroup {
   readonly id: string;
-  /** Absent for what was printed before the first entry. */
+  /** An entry or a kill. Absent for what was printed before the first entry, or after `clear`. */
   readonly entry?: ConsoleLine;
   readonly lines: ConsoleLine[];
   /** The run has been rewound to before this entry. */
@@ -20,9 +20,20 @@ export function groupByEntry(
   const laterIds = new Set(laterLines.map(({ id }) => id));
   for (const line of [...lines.filter(({ id }) => !laterIds.has(id)), ...laterLines]) {
     const group = { id: line.id, lines: [], isLater: laterIds.has(line.id) };
-    if (line.kind === "entry") groups.push({ ...group, entry: line });
-    else if (groups.length === 0) groups.push({ ...group, lines: [line] });
-    else groups.at(-1)?.lines.push(line);
+    if (line.kind === "entry" || line.isKill) groups.push({ ...group, entry: line });
+    else if (groups.length === 0 || line.isClear) groups.push({ ...group, lines: [line] });
+    // An entry may answer after a kill.
+    else groups.findLast(({ entry }) => line.number === 0 || !entry?.isKill)?.lines.push(line);
   }
   return groups;
+}
+
+/** The groups that the console shows after its last `clear`. */
+export function sinceClear(groups: readonly EntryGroup[]): readonly EntryGroup[] {
+  return groups.slice(
+    Math.max(
+      0,
+      groups.findLastIndex(({ lines, isLater }) => lines[0]?.isClear && !isLater),
+    ),
+  );
 }

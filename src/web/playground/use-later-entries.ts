@@ -18,13 +18,15 @@ export function markOpenRunAsOwn(): void {
 /** The console lists only what has been simulated, so the run goes to its last answer and returns. */
 async function visitLastAnswer({ client, console: worker }: Session): Promise<void> {
   const { run, console: shown } = runStore.getState().assigns;
-  const last = client.inputs().findLast(({ action }) => action.kind === "console");
+  const last = client
+    .inputs()
+    .findLast(({ action }) => action.kind === "console" || action.kind === "kill_process");
   if (!run || !shown || run.playing || shown.laterLines?.length || uiStore.getState().display.loop) return;
   const lastUs = Math.max(run.nowUs, last?.atUs ?? 0);
   if (lastUs === run.nowUs && !shown.isWaiting) return;
   const transport = async (command: Transport): Promise<void> => void (await client.transport(command));
   await arriveAt(runStore, lastUs, transport);
-  await worker.stepToAnswer(last?.action.target ?? shown.node);
+  await worker.stepToAnswer(last?.action.kind === "console" ? last.action.target : shown.node);
   await transport({ kind: "seek", us: run.nowUs });
 }
 
