@@ -16,6 +16,7 @@ import { type Compiled, check, compileSource } from "../compiler/compile-source.
 import { type Binding, KERNEL, keyOf, type Scope } from "../compiler/scope.ts";
 import { statementsOf } from "../compiler/top-level.ts";
 import { isAddedInEdition4 } from "../natives/edition-4.ts";
+import { KEEP_ALIVE } from "../project/files.ts";
 import { ROW } from "../runtime/console-state.ts";
 import { context } from "../runtime/errors.ts";
 import { withConsoleLimit } from "../runtime/execution.ts";
@@ -119,9 +120,6 @@ function addProgress(scope: Scope, index: number): void {
   builder.add({ kind: "code", code: builder.apply(store, `[${kept.map(({ operand }) => operand).join()}]`) });
 }
 
-/** A last line that only keeps `elixir` from ending would keep the console from answering. */
-const KEEP_ALIVE = /^(Process|:timer)\.sleep\(:infinity\)\s*(?![\s\S])/m;
-
 /** Every thread compiles it with the scenario, so its closures need no `origin`. Throws a `CompileError`. */
 export function compileScript(source: SourceFile, index: number, base: Program, parse: Parse): Script {
   let variables: readonly string[] = [];
@@ -145,12 +143,14 @@ export function compileScript(source: SourceFile, index: number, base: Program, 
 }
 
 /** The first line of a notebook's cell. */
-const CELL_HEADING = /^# Cell \d+.*\n/;
+const CELL_HEADING = /^# Cell (\d+).*\n/;
 
 /** As in iex, lines count from the entry's number, and a leading pipe goes on from the last result. A cell counts its own lines. */
-function textToCompile(number: number, text: string, isSession: boolean): string {
-  if (isSession && CELL_HEADING.test(text)) return `${text.replace(CELL_HEADING, "")} # ${number}`;
-  return "\n".repeat(number - 1) + text.replace(/^\s*(?=\|>)/, "v() ");
+function sourceOf(number: number, text: string, isSession: boolean): SourceFile {
+  const cell = isSession ? CELL_HEADING.exec(text)?.[1] : undefined;
+  if (cell !== undefined)
+    return { file: `cell ${cell}`, text: `${text.replace(CELL_HEADING, "")} # ${number}` };
+  return { file: "iex", text: "\n".repeat(number - 1) + text.replace(/^\s*(?=\|>)/, "v() ") };
 }
 
 function compileEntry(
@@ -160,7 +160,7 @@ function compileEntry(
   parse: Parse,
 ): Entry {
   const [number, text, given] = history.at(-1) as EntrySource;
-  const source = { file: "iex", text: textToCompile(number, text, isSession) };
+  const source = sourceOf(number, text, isSession);
   let earlierWarnings: Entry["earlierWarnings"];
   let [variables, directives] = [given, before];
   const result = compileSource(source, parse, base, (scope, ast) => {

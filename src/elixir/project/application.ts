@@ -24,6 +24,7 @@ import { CompileError } from "../syntax/compile-error.ts";
 import { isSmall, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import type { CompiledProject } from "./compile-project.ts";
+import { ENTRIES_FILE } from "./files.ts";
 import { applicationRuns, checkerOf } from "./invariants.ts";
 import { callProject } from "./mix.ts";
 import { APPLICATION } from "./observe.ts";
@@ -65,7 +66,15 @@ function planOf(project: CompiledProject, file: string): Tuple {
     name.startsWith("Elixir.") &&
     !foreignModules.has(name) &&
     (unsupported === undefined || withCallback.length === 0 || file?.endsWith(".exs") === true);
-  const modules = [...program.modules.values()].filter(isCandidate).map(({ name }) => name);
+  // The entries of a console start their own servers, so none is guessed beside them.
+  const isWanted = ({ file, behaviours, functions }: ElixirModule): boolean =>
+    !project.ownFiles.has(ENTRIES_FILE) ||
+    (file === ENTRIES_FILE && functions.has("workload/0")) ||
+    behaviours?.includes("Elixir.Application") === true;
+  const modules = [...program.modules.values()]
+    .filter(isCandidate)
+    .filter(isWanted)
+    .map(({ name }) => name);
   const apps = applications.map((app) => [app, withCallback.includes(app)]);
   const args = [listOf(modules), listOf(apps), isScript(project)];
   const before = activate(program);

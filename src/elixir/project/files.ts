@@ -103,6 +103,9 @@ export const TESTS_MARK: ProjectFile = {
   text: "# With this file, the tests of the project are run instead of its application.\n",
 };
 
+/** The simulation whose workload repeats the entries of a console, for a diagnosis. */
+export const ENTRIES_FILE = "mabeam/console_entries.exs";
+
 export const isTestFile = ({ file, text }: ProjectFile): boolean =>
   file.endsWith("_test.exs") ||
   (isSource({ file, text }) && /^\s*use ExUnit\.Case\b/m.test(text) && /^\s*(doc)?test\b/m.test(text));
@@ -129,3 +132,6 @@ export function withoutRequiredFiles(files: readonly ProjectFile[]): ProjectFile
     text: text.replace(REQUIRED_FILE, (line, path: string) => (names.has(nameOf(path)) ? "" : line)),
   }));
 }
+
+/** A last line that only keeps `elixir` from ending would keep the console from answering. */
+export const KEEP_ALIVE = /^(Process|:timer)\.sleep\(:infinity\)\s*(?![\s\S])/m;

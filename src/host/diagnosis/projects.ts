@@ -20,7 +20,7 @@ const IDLE_NODE: ProjectFile = {
   text: "defmodule IdleNode.Simulation do\n  use MABEAM.Simulation\n  def children, do: []\nend\n",
 };
 
-const marked = ({ fileName, text }: UserCode, mark: ProjectFile): UserCode => ({
+export const marked = ({ fileName, text }: UserCode, mark: ProjectFile): UserCode => ({
   fileName,
   text: `${text}${text.endsWith("\n") ? "" : "\n"}${bundleOf([mark])}`,
 });

@@ -264,13 +264,45 @@ test("an entry's error does not bring back the script's values", async () => {
   expect(enter("n = 2", 'n = 3; raise "no"', "{n, last}")[2]).toBe("{2, 5}");
 });
 
-test("respawn gives a new shell and spares a linked server, and clear answers as iex does", async () => {
+test("respawn gives a new shell and spares a linked server, and clear keeps the variables", async () => {
   const { view, enter } = await openIexSession("{:ok, _} = Agent.start_link(fn -> 1 end, name: A)\nx = 1");
   const [shell] = enter("self()", "respawn");
   const check = `{binding(), Agent.get(A, & &1), Process.alive?(pid("${shell}"))}`;
   expect(enter(check, "y = 2", "clear", "y").at(-1)).toBe("2");
   const texts = view().lines.map(({ text }) => text);
   expect(texts).toContain("{[], 1, false}");
-  expect(texts.join()).toContain("Cannot clear the screen");
+  expect(view().lines.slice(-3)).toMatchObject([{ isClear: true }, { text: "y" }, { text: "2" }]);
   expect(view().lines.filter(({ kind }) => kind === "error")).toEqual([]);
 });
+
+test("the helpers that load a file say what to press", async () => {
+  const { view, enter } = await openIexSession(TALLY);
+  expect(enter('c("book.ex")', 'import_file "main.exs"')[0]).toMatch(
+    /could not find files book.ex.*press Run/,
+  );
+  expect(view().lines.at(-1)).toMatchObject({ kind: "stdio", text: expect.stringContaining("press Run") });
+});
+
+test.each(["{&1, &2}", "[&1, &2]", "%{n: &1, next: &2}"])(
+  "state of 30,000 nested %s is hashed and sent",
+  async (layer) => {
+    const { driver, enter } = await openIexSession(
+      `Agent.start_link(fn -> Enum.reduce(1..30_000, nil, &${layer}) end, name: Deep)`,
+      { parameters: { nodes: 2 } },
+    );
+    expect(
+      enter(
+        "Agent.update(Deep, &{:top, &1})",
+        "deep = Agent.get(Deep, & &1); elem(deep, 0)",
+        ":erpc.call(:n2, fn -> elem(deep, 0) end)",
+      ),
+    ).toEqual([":ok", ":top", ":top"]);
+    const { timeline, run } = driver;
+    const [hash, endUs] = [run.world.hash(), run.world.nowUs];
+    for (const us of [1, endUs]) {
+      timeline.seek({ kind: "time", us });
+      timeline.goTowards({ kind: "time", us }, Number.POSITIVE_INFINITY);
+    }
+    expect(run.world.hash()).toBe(hash);
+  },
+);

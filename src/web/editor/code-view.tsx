@@ -42,7 +42,11 @@ const COLOURS = HighlightStyle.define([
 ]);
 
 const theme = new Compartment();
+const attributes = new Compartment();
 const errors = new Compartment();
+
+const labelled = (label: string): Extension =>
+  EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" });
 
 /** A paste can replace the editor with that of another draft, which then gets the focus. */
 let passesFocus = false;
@@ -77,7 +81,7 @@ export function CodeView(props: CodeViewProps): ReactNode {
         syntaxHighlighting(COLOURS),
         // Nothing may hide beyond the right edge of code that is under review.
         EditorView.lineWrapping,
-        EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
+        attributes.of(labelled(latest.current.label)),
         EditorState.readOnly.of(latest.current.onChange === undefined),
         EditorView.updateListener.of(({ docChanged, state }) => {
           if (docChanged) latest.current.onChange?.(state.doc.toString());
@@ -90,7 +94,8 @@ export function CodeView(props: CodeViewProps): ReactNode {
     if (passesFocus) created.focus();
     passesFocus = false;
     return () => created.destroy();
-  }, [label, language]);
+  }, [language]);
+  useEffect(() => view.current?.dispatch({ effects: attributes.reconfigure(labelled(label)) }), [label]);
   useEffect(() => {
     const doc = view.current?.state.doc;
     if (doc !== undefined && !doc.eq(view.current?.state.toText(text) ?? doc))

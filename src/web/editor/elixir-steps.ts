@@ -25,12 +25,13 @@ export function elixirSteps(
   session: Session,
   draft: UserCode,
   start: (runner: Runner) => unknown,
+  toDiagnose?: (draft: UserCode) => UserCode,
 ): readonly MenuEntry[] {
   return [
     {
       title: "Diagnose",
       description: "Find unsupervised processes, bottlenecks and leaks in a fresh run",
-      run: () => start(diagnoseDraft),
+      run: () => start(toDiagnose ? () => diagnoseDraft(session, toDiagnose(draft)) : diagnoseDraft),
     },
     {
       title: "Run the tests",

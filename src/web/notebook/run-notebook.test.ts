@@ -37,8 +37,10 @@ it("counts an error's line from the start of its cell, and fails only the cell t
   expect(await run(`"${"a".repeat(20_000)}"`, "1", "1\nnothing")).toEqual([
     has("20000 characters"),
     ["1"],
-    has("iex:2: undefined"),
+    has("cell 3:2: undefined"),
   ]);
+  const [, raised] = await run('defmodule Jar do\n  def open, do: raise("no")\nend', "Jar.open()");
+  expect(raised).toEqual(has("cell 1:2: Jar.open/0"));
 });
 
 it("gives a branching section its parent's variables, and keeps its own from the main flow", async () => {

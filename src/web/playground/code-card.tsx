@@ -38,7 +38,7 @@ interface CodeCardProps {
 
 export function CodeCard({ runs, groups, selected, select }: CodeCardProps): ReactNode {
   const session = useSession();
-  const { open: fileName, lastRun } = useStore(playgroundStore);
+  const { open: fileName, lastRun, openings } = useStore(playgroundStore);
   const text = useStore(draftStore, ({ files }) => files[fileName] ?? "");
   const draft = useMemo(() => ({ fileName, text }), [fileName, text]);
   const isEdited = useMemo(() => hashOfText(text), [text]) !== lastRun.textHash;
@@ -50,7 +50,7 @@ export function CodeCard({ runs, groups, selected, select }: CodeCardProps): Rea
     const node = runStore.getState().assigns.console?.node;
     await (runs.isLive && node ? evaluateAtEnd(session, node, entries) : runOpenFile(session, { entries }));
   };
-  const status = runs.isLive ? (isEdited ? "Edited" : "") : fileName;
+  const status = runs.isLive ? (isEdited ? "Edited, not run" : "") : fileName;
   return (
     <section className="playground-card playground-code" aria-label="Code" data-notebook={isNotebook}>
       <Toolbar draft={draft} status={runs.isStarting ? "Compiling…" : status} />
@@ -59,7 +59,7 @@ export function CodeCard({ runs, groups, selected, select }: CodeCardProps): Rea
           <Notebook key={fileName} {...{ fileName, text, groups, selected, select, runEntries }} />
         </div>
       ) : (
-        <Source key={fileName} {...{ draft, error, selected }} isRunning={runs.isLive && !isEdited} />
+        <Source key={openings} {...{ draft, error, selected }} isRunning={runs.isLive && !isEdited} />
       )}
       {(isUnsaved || (isNotebook && error)) && (
         <p className="editor-error" role="alert">

@@ -17,8 +17,9 @@ import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
-import type { EntryGroup } from "./entry-groups.ts";
+import { type EntryGroup, sinceClear } from "./entry-groups.ts";
 import { playgroundStore, remember } from "./playground-store.ts";
+import { asksToRecompile, recompile } from "./use-runs.ts";
 
 const PROMPT = "iex>";
 
@@ -66,7 +67,7 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
         node={assigns.node}
         label={PROMPT}
         isQuiet
-        onRun={(text) => run(entriesOfPaste(text))}
+        onRun={(text) => (asksToRecompile(text) ? recompile(session) : run(entriesOfPaste(text)))}
       >
         {assigns.nodes.length > 1 && <NodePicker assigns={assigns} />}
       </Prompt>
@@ -97,14 +98,14 @@ function Entries({ assigns: { node }, groups, selected, select }: ConsoleCardPro
     select(group);
     setPage(uiStore, "supervision");
   };
-  return groups.map((group) => {
+  return sinceClear(groups).map((group) => {
     const { id, entry, lines, isLater } = group;
     const isSelected = entry !== undefined && group === selected;
     return (
       <div key={id} className="playground-entry" data-selected={isSelected} data-later={isLater}>
         {entry && (
           <button type="button" aria-pressed={isSelected} onClick={() => show(group)}>
-            <Line {...entry} prompt={PROMPT} isRemote={false} />
+            <Line {...entry} prompt={PROMPT} isRemote={entry.node !== node} />
             <span className="playground-count">{counts[id]}</span>
           </button>
         )}

@@ -36,14 +36,17 @@ test("a draft that another tab has written is not replaced either", () => {
   expect(localStorage.getItem("mabeam.code.draft.tab.exs")).toBe("of the other tab");
 });
 
-test("a run that opens again finds its file with the edits made since", () => {
+test("a tab keeps the edits of its own run, and a link shows the code that runs", () => {
   const code = attach("again.iex.exs", "1");
   followRun(code);
   saveDraft("again.exs", "2");
-  openFirstExample();
   followRun(code);
   expect(openDraftOf()).toEqual({ fileName: "again.exs", text: "2" });
   expect(draftStore.getState().files).not.toHaveProperty(["again-2.exs"]);
+  openFirstExample();
+  followRun(code);
+  expect(openDraftOf()).toEqual({ fileName: "again-2.exs", text: "1" });
+  expect(draftStore.getState().files["again.exs"]).toBe("2");
 });
 
 test("only a trusted or already run text starts by itself, and never with foreign entries", () => {

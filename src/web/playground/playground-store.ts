@@ -11,8 +11,9 @@ import { attachmentOf } from "../../host/attachments/reference.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { deleteDraft, draftStore, keepDraft } from "../editor/drafts.ts";
 import { draftOfSession } from "../editor/session-code.ts";
+import { recall, remember as rememberInTab } from "../saved/tab.ts";
 import { uiStore } from "../state/hooks.ts";
-import { showPlayground } from "../state/ui-store.ts";
+import { addNotice, showPlayground } from "../state/ui-store.ts";
 import { fieldsOf, isText, storedRecord, validItems } from "../storage/stored-record.ts";
 import { readText, writeText } from "../storage/stored-text.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
@@ -44,6 +45,8 @@ interface PlaygroundState {
 
 const OPEN_KEY = "mabeam.playground.open";
 const RUN_KEY = "mabeam.playground.run.";
+/** Under this name a tab remembers its file and the code that runs, which tells a reload from a link. */
+const TAB_RUN = "playground";
 const NOT_RUN: LastRun = { code: "", textHash: "", entries: [], earlier: [] };
 
 function salvage(json: unknown): LastRun | undefined {
@@ -71,6 +74,7 @@ export function remember(change: Partial<LastRun>): void {
   const { open, lastRun: before } = playgroundStore.getState();
   const lastRun = { ...before, ...change };
   storedRecord(RUN_KEY + open, salvage).write(lastRun);
+  rememberInTab(TAB_RUN, `${open} ${lastRun.code}`);
   playgroundStore.setState({ lastRun });
 }
 
@@ -116,19 +120,44 @@ export function deleteFile({ fileName, text }: UserCode): () => void {
   };
 }
 
+/** The file gets a number if the name is taken. */
+export function renameOpenFile({ fileName, text }: UserCode, name: string): void {
+  const open = keepDraft(name, text);
+  if (open === fileName) return;
+  writeText(OPEN_KEY, open);
+  playgroundStore.setState({ open });
+  remember({});
+  deleteDraft(fileName);
+  storedRecord(RUN_KEY + fileName, salvage).remove();
+}
+
 /** What there is to run again after a new run that begins with `entries`. */
 export function entriesLeftOut(before: LastRun, entries: readonly string[]): readonly string[] {
   const firstOther = before.entries.findIndex((text, index) => text !== entries[index]);
   return firstOther < 0 ? before.earlier : before.entries.slice(firstOther);
 }
 
-/** Opens the file of a run that a link, a reload or the editor has opened. Edits that were made since that run stay. */
+/**
+ * Opens the file of a run that a link, a reload or the editor has opened. A tab that was already on this run keeps showing
+ * its edits. Any other shows the code that runs, and the edits stay in their own file.
+ */
 export function followRun(code: string): void {
-  if (openDraftOf() !== undefined && playgroundStore.getState().lastRun.code === code) return;
+  const isOfTab = (name: string): boolean => recall(TAB_RUN) === `${name} ${code}`;
+  const { open, lastRun } = playgroundStore.getState();
+  if (openDraftOf() !== undefined && lastRun.code === code && isOfTab(open)) return;
   const { fileName, text } = draftOfSession(code);
-  const known = Object.keys(draftStore.getState().files).find((name) => lastRunOf(name).code === code);
+  const { files } = draftStore.getState();
+  const names = Object.keys(files).filter((name) => lastRunOf(name).code === code);
+  const known =
+    names.find(isOfTab) ?? names.find((name) => lastRunOf(name).textHash === hashOfText(files[name] ?? ""));
   choose(known ?? keepDraft(fileName, text));
-  if (known === undefined) remember({ ...NOT_RUN, code, textHash: hashOfText(text) });
+  remember(known === undefined ? { ...NOT_RUN, code, textHash: hashOfText(text) } : {});
+  const [edited] = names;
+  if (known === undefined && edited !== undefined)
+    addNotice(uiStore, "info", `Your edits of this code are kept in ${edited}.`, {
+      label: "Open it",
+      press: () => openFile(edited),
+    });
 }
 
 /** Whether the open file may run without a press of Run. */

@@ -18,7 +18,7 @@ import { noteDeliberateSave } from "../storage/persistence.ts";
 import { Button } from "../widgets/button.tsx";
 import { EXAMPLES } from "./examples.ts";
 import { deleteFile, openCode, openFile } from "./playground-store.ts";
-import { attempt, runOpenFile } from "./use-runs.ts";
+import { attempt, codeToDiagnose, runOpenFile } from "./use-runs.ts";
 
 const CLUSTER_NODES = 3;
 const FIRST_LINE = /\S.{0,50}/;
@@ -88,7 +88,9 @@ function moreGroups(session: Session, draft: UserCode): readonly MenuGroup[] {
     description: "Run again, with the modules and a console on each node",
     run: () => runOpenFile(session, { nodes: isCluster ? 1 : CLUSTER_NODES }),
   };
-  const steps = isPlainSource(draft) ? elixirSteps(session, draft, (runner) => attempt(session, runner)) : [];
+  const steps = isPlainSource(draft)
+    ? elixirSteps(session, draft, (runner) => attempt(session, runner), codeToDiagnose)
+    : [];
   return [
     { title: "Next steps", entries: [nodes, ...steps] },
     { title: draft.fileName, entries: fileEntries(draft) },

@@ -3,7 +3,9 @@
 import { useEffect, useEffectEvent } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
+import { withEntries } from "../../host/diagnosis/entries.ts";
 import type { InputRecord } from "../../host/protocol.ts";
+import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, type UserCode } from "../../host/user-code.ts";
 import { consoleStore } from "../console/console-store.ts";
 import type { Runner } from "../editor/elixir-steps.ts";
@@ -13,6 +15,8 @@ import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useRunState, useUi } from "../state/hooks.ts";
 import { liveAssigns, type RunState } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { isOtherProgram, newNameOf } from "./pasted-program.ts";
 import {
   entriesLeftOut,
   followRun,
@@ -22,6 +26,7 @@ import {
   playgroundStore,
   remember,
   rememberEntries,
+  renameOpenFile,
   startsByItself,
 } from "./playground-store.ts";
 import { markOpenRunAsOwn } from "./use-later-entries.ts";
@@ -45,13 +50,9 @@ export async function attempt(session: Session, runner: Runner): Promise<void> {
   if (attemptStore.getState().draft === draft) attemptStore.setState({ draft, error }, true);
 }
 
-const modulesIn = (text: string): readonly string[] => text.match(/(?<=\bdefmodule )[\w.]+/g) ?? [];
-
 /** False for another program that was pasted over the file, and for a notebook or a transcript, which has its own entries. */
 function suitsEarlierEntries(draft: UserCode, earlierCode: string): boolean {
-  if (!isPlainSource(draft)) return false;
-  const [before, now] = [modulesIn(draftOfSession(earlierCode).text), modulesIn(draft.text)];
-  return before.length === 0 || before.some((name) => now.includes(name));
+  return isPlainSource(draft) && !isOtherProgram(draftOfSession(earlierCode).text, draft.text);
 }
 
 /** Run. Without options it keeps the number of nodes, and gives the entries that came with a file which has not run yet. */
@@ -68,6 +69,9 @@ export function runOpenFile(session: Session, options: ElixirRun = {}): Promise<
     uiStore.getState().course === null &&
     uiStore.getState().playground === playground &&
     runStore.getState().code === shownCode;
+  const open = openDraftOf();
+  const newName = open && newNameOf(open, lastRun);
+  if (open && newName) renameOpenFile(open, newName);
   return attempt(session, (_, draft) =>
     runElixir(session, draft, {
       entries: hasWaitingEntries ? lastRun.entries : undefined,
@@ -82,6 +86,34 @@ export function runOpenFile(session: Session, options: ElixirRun = {}): Promise<
       },
     }),
   );
+}
+
+const RECOMPILING =
+  /^(recompile(\([^()]*\))?|r[ (] *\[?[A-Z][\w., \]]*\)?|(c|import_file)[ (] *\[?"[^()\n;]*\)?)$/;
+
+/** Whether the entry is one of iex's helpers that load source, and there are edits to load. */
+export function asksToRecompile(entry: string): boolean {
+  return RECOMPILING.test(entry.trim()) && !startsByItself();
+}
+
+/** A run's source is fixed, so a new run repeats the entries to bring back their processes and variables. */
+export async function recompile(session: Session): Promise<true> {
+  const [draft, { code, entries }] = [openDraftOf(), playgroundStore.getState().lastRun];
+  const repeats = draft !== undefined && entries.length > 0 && suitsEarlierEntries(draft, code);
+  await runOpenFile(session, repeats ? { entries } : {});
+  if (playgroundStore.getState().lastRun.code === code) return true;
+  if (repeats) addNotice(uiStore, "info", "Recompiled. Your entries ran again on a new node.");
+  // This gives the focus to the new run's prompt.
+  if (isSessionRun(session.client.settings().parameters)) uiStore.setState({ consoleOpen: true });
+  return true;
+}
+
+/** What Diagnose examines: the file, with the entries of its open run. */
+export function codeToDiagnose(draft: UserCode): UserCode {
+  const shown = runStore.getState().assigns.console;
+  if (shown === undefined || !suitsEarlierEntries(draft, playgroundStore.getState().lastRun.code))
+    return draft;
+  return withEntries(draft, shown.lines);
 }
 
 /** Undefined until the first frame of the run that was opened last. */

@@ -194,21 +194,28 @@ defmodule :elixir_session do
   end
 end
 
-# In the Playground, all source is loaded when the run starts. So `c/1`, `r/1` and `recompile/0` compile nothing.
-# `clear/0` answers as iex does without ANSI escape codes.
+# In the Playground, all source is loaded when the run starts. After an edit on the page, `c/1`, `r/1`, `recompile/0` and
+# `import_file/1` start a new run that repeats the entries. Otherwise they compile nothing. `clear/0` works only on the page.
 # @difference Console
 
 # A session's console imports it beside `IEx.Helpers`.
 defmodule IEx.SessionHelpers do
+  @loaded_note "Your code was loaded when this run started. To load it again, press Run, or restart mabeam iex."
+
   def c(files, _path \\ :in_memory) do
     Enum.flat_map(List.wrap(files), fn file ->
       with [] <- :elixir_console.modules_of_file(Path.basename(file)),
-           do: raise(ArgumentError, "could not find files #{file}")
+           do: raise(ArgumentError, "could not find files #{file}. " <> @loaded_note)
     end)
   end
 
   def r(modules), do: {:reloaded, Enum.map(List.wrap(modules), &Code.ensure_loaded!/1)}
   def recompile(_options \\ []), do: :noop
+
+  def import_file(_path) do
+    IO.puts(@loaded_note)
+    IEx.dont_display_result()
+  end
 
   def respawn do
     if Process.get(:iex_evaluator), do: send(IEx.Server, {:respawn, self()})

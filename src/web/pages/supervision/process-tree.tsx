@@ -94,7 +94,7 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
   };
   return (
     <div className="process-tree" ref={ref}>
-      {layout?.items.length === 0 && (
+      {layout?.items.length === 0 && !isCompact && (
         <p className="process-tree-empty">{`${node} ${assigns.rows[node]?.state === "down" ? "is down" : "has no process yet"}.`}</p>
       )}
       {layout !== null && layout.items.length > 0 && (

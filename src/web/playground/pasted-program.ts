@@ -1,0 +1,31 @@
+/** Recognises another program that was pasted over a file, and finds it a name. */
+
+import type { UserCode } from "../../host/user-code.ts";
+import { templateOf } from "../editor/drafts.ts";
+import { draftOfSession } from "../editor/session-code.ts";
+import { EXAMPLES } from "./examples.ts";
+import { hashOfText, type LastRun } from "./playground-store.ts";
+
+const modulesIn = (text: string): readonly string[] => text.match(/(?<=\bdefmodule )[\w.]+/g) ?? [];
+
+/** Whether none of the earlier modules is left. */
+export function isOtherProgram(earlierText: string, text: string): boolean {
+  const [before, now] = [modulesIn(earlierText), modulesIn(text)];
+  return before.length > 0 && !before.some((name) => now.includes(name));
+}
+
+/** `key_value.exs` for a text whose first module is `KeyValue.Store`. */
+function nameAfterModule(text: string): string {
+  const stem = modulesIn(text)[0]?.split(".")[0] || "scratch";
+  return `${stem.replace(/([a-z\d])([A-Z])/g, "$1_$2").toLowerCase()}.exs`;
+}
+
+/** Undefined unless the file is named after an example or a module that it no longer holds. */
+export function newNameOf({ fileName, text }: UserCode, { code, textHash }: LastRun): string | undefined {
+  const name = fileName.replace(/-\d+(?=\.exs$)/, "");
+  const example = EXAMPLES.find((one) => one.fileName === name);
+  const before = example && hashOfText(example.text) === textHash ? example.text : draftOfSession(code).text;
+  const isNamedAfterIt = example !== undefined || name === nameAfterModule(before);
+  const isReplaced = isNamedAfterIt && templateOf(fileName) === undefined && isOtherProgram(before, text);
+  return isReplaced ? nameAfterModule(text) : undefined;
+}
