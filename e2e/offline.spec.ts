@@ -81,6 +81,30 @@ test("a lab's link installs the offline copy, although its run never starts", as
   await expect(check).toBeVisible();
 });
 
+test("the Playground runs new code without network after its first use", async ({ page, context }) => {
+  await page.clock.install();
+  const used = new Set<string>();
+  page.on("request", (request) => void (request.url().includes("/optional.") && used.add(request.url())));
+  await page.goto(`${address}#/playground`);
+  const answer = page.locator(".console [data-kind=result]").last();
+  await expect(answer).toHaveText("1");
+  await skipOfflineDelay(page);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  const notCached = async (files: string[]) =>
+    (await Promise.all(files.map(async (file) => ((await caches.match(file)) ? [] : file)))).flat();
+  await expect.poll(() => page.evaluate(notCached, [...used])).toEqual([]);
+  host.stop();
+  await context.setOffline(true);
+  await page.goto(`${address}?from=elsewhere#/playground`);
+  await expect(answer).toHaveText("1");
+  await page
+    .getByRole("textbox", { name: /^Code of/ })
+    .fill("{:ok, jar} = Agent.start(fn -> 42 end)\nAgent.get(jar, & &1)");
+  await page.getByRole("button", { name: "Run", exact: true }).click();
+  await expect(answer).toHaveText("42");
+  await expect(page.getByRole("figure", { name: "Sequence diagram" })).toContainText("reply 42");
+});
+
 test("the manual installs the offline copy, and keeps the page that was read", async ({ page, context }) => {
   await page.goto(`${address}manual/labs.html`);
   const isKept = async () =>

@@ -1,9 +1,10 @@
 /** The Playground: its example, a mistake and its repair, a reload, links and embeds with their approval, and a notebook. */
 
 import { writeFileSync } from "node:fs";
+import { strToU8, zipSync } from "fflate";
 import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { dropPath } from "./drop.ts";
+import { diagnose, dropPath } from "./drop.ts";
 import { inPage } from "./page.ts";
 import { test } from "./test.ts";
 import { holdRuns, openPaused, seek } from "./virtual-time.ts";
@@ -52,6 +53,7 @@ test("a pasted server is repaired at its line, and outlasts a reload and an exam
 
   await run(page, tally("sum ++ n"));
   await expect(page.getByRole("main")).toContainText("Tally");
+  await expect(code(page)).toHaveAccessibleName("Code of tally.exs");
   await enter(page, "GenServer.call(tally, {:add, 2})");
   await expect(page.locator(".editor-error-line")).toContainText("handle_call");
   await run(page, tally("sum + n"));
@@ -122,4 +124,128 @@ test("a dropped notebook waits for Run, also after a reload, and Back leaves the
   await page.waitForURL(/file=/);
   await page.goBack();
   await expect(page.locator("main .topic-outcome")).toBeVisible();
+});
+
+test("the start names no node, a kill has a diagram, and Diagnose sees what the entries started", async ({
+  page,
+}) => {
+  await page.addInitScript(() =>
+    new MutationObserver(() => {
+      const text = document.querySelector(".playground")?.textContent ?? "";
+      if (/n1\b/.test(text)) document.documentElement.dataset["named"] = text.slice(-300);
+    }).observe(document, { subtree: true, childList: true, characterData: true }),
+  );
+  await openExample(page);
+  expect(await page.locator("html").getAttribute("data-named")).toBeNull();
+  const diagram = page.locator(".playground-messages");
+  await button(page, "Kill it").press("Enter");
+  await expect(diagram).toContainText("exit :killed");
+  await enter(page, 'Chat.open("attic")');
+  await expect(diagram).toContainText("attic");
+  await page.getByRole("button", { name: /^You killed Chat/ }).press("Enter");
+  await expect(diagram).toContainText(/exit :killed.*spawn_link/);
+  await diagnose(page);
+  await expect(page.getByRole("main", { name: /^Diagnosis/ })).toContainText("Rooms");
+  await expect(page.getByRole("main")).not.toContainText(/\broot\b/);
+});
+
+test("recompile loads the edits, clear empties the console, and a link shows its own code", async ({
+  page,
+  context,
+}) => {
+  await openExample(page);
+  await run(page, tally("sum + n"));
+  await expect(page.getByRole("main")).toContainText("Tally");
+  await enter(page, "GenServer.call(tally, {:add, 2})");
+  await expect(answer(page)).toHaveText("42");
+  await code(page).fill(tally("sum * n"));
+  await enter(page, "recompile");
+  await expect(answer(page)).toHaveText("80");
+  await expect(prompt(page)).toBeFocused();
+  await enter(page, "clear");
+  await expect(page.getByRole("region", { name: "Transcript" })).toHaveText("");
+
+  await code(page).fill(tally("sum - n"));
+  const other = await context.newPage();
+  await other.goto(`./${await inPage<string>(page, "session.linkHash()")}`);
+  await button(other, "Run this code").click();
+  await expect(prompt(other)).toBeVisible();
+  await expect(code(other)).toContainText("sum * n");
+  await button(other, "Open it").click();
+  await expect(code(other)).toContainText("sum - n");
+  await other.close();
+});
+
+test("an entry takes one request, and does not restyle the whole page", async ({ page, browser }) => {
+  await openExample(page);
+  await inPage(page, `session.act({ kind: "console", target: "n1", text: 'Chat.Room.say("lobby", "hi")' })`);
+  await expect(answer(page)).toHaveText("2");
+  await browser.startTracing(page, { categories: ["devtools.timeline"] });
+  await enter(page, 'Chat.Room.say("lobby", "again")');
+  await expect(answer(page)).toHaveText("3");
+  const events: { name: string; args: { elementCount?: number } }[] = JSON.parse(
+    String(await browser.stopTracing()),
+  ).traceEvents;
+  const restyled = Math.max(
+    ...events.map(({ name, args }) => (name === "UpdateLayoutTree" && args.elementCount) || 0),
+  );
+  expect(restyled).toBeGreaterThan(0);
+  expect(restyled).toBeLessThan((await page.locator("body *").count()) / 2);
+});
+
+test("a server with deeply nested state is drawn, inspected and rewound", async ({ page }) => {
+  await openExample(page);
+  await enter(page, "Agent.start(fn -> Enum.reduce(1..30_000, nil, &{&1, &2}) end, name: Deep)");
+  await page.getByRole("treeitem", { name: /^Deep/ }).click();
+  await expect(page.getByRole("main")).toContainText("If Deep crashes, no");
+  await button(page, "Inspect").click();
+  await expect(page.locator(".inspector")).toContainText("29999");
+  await enter(page, "Agent.update(Deep, &{:top, &1})");
+  await expect(answer(page)).toHaveText(":ok");
+  await enter(page, "Agent.get(Deep, & &1)");
+  await expect(answer(page)).toContainText(":top");
+  await seek(page, 0.02);
+  await enter(page, "Agent.get(Deep, &elem(&1, 0))");
+  await expect(answer(page)).toHaveText(":top");
+});
+
+const JAR_PROJECT = {
+  "mix.exs": `defmodule Jar.MixProject do
+  use Mix.Project
+  def project, do: [app: :jar, version: "1.0.0"]
+  def application, do: [mod: {Jar, 3}]
+end`,
+  "lib/jar.ex": `defmodule Jar do
+  use Agent
+  def start(_, size), do: Supervisor.start_link([{Jar, size}], strategy: :one_for_one, name: Shelf)
+  def start_link(size), do: Agent.start_link(fn -> size end, name: Jar)
+  def size, do: Agent.get(Jar, & &1)
+end`,
+  "test/test_helper.exs": "ExUnit.start()",
+  "test/jar_test.exs": `defmodule JarTest do
+  use ExUnit.Case
+  test "holds three", do: assert(Jar.size() == 3)
+  test "holds four", do: assert(Jar.size() == 4)
+end`,
+};
+
+test("a zipped Mix project starts its application, runs its tests, and is there on return", async ({
+  page,
+}, info) => {
+  const files = Object.entries(JAR_PROJECT).map(([path, text]) => [`jar-main/${path}`, strToU8(text)]);
+  writeFileSync(info.outputPath("jar.zip"), zipSync(Object.fromEntries(files), { mtime: "2020-01-01" }));
+  await openExample(page);
+  await dropPath(page, info.outputPath("jar.zip"), { x: 400, y: 200 });
+  await expect(code(page)).toContainText("defmodule Jar do");
+  await button(page, "Run").click();
+  await expect(page.getByRole("main")).toContainText("Shelf");
+  await enter(page, "Jar.size()");
+  await expect(answer(page)).toHaveText("3");
+  await choose(page, "More", /^Run the tests/);
+  await expect(page.locator(".playground")).toHaveCount(0);
+  await inPage(page, `session.transport({ kind: "seek", us: 1_000_000 })`);
+  await expect(page.getByRole("main")).toContainText(/Failed: test holds four.*Passed: test holds three/);
+  await expect(page.getByText(/left: 3; right: 4/).first()).toBeVisible();
+  await button(page, "Playground").click();
+  await expect(answer(page)).toHaveText("3");
 });

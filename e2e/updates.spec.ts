@@ -144,6 +144,26 @@ test("after a deploy, a lab's link opens in a new tab, and the editor in an open
   expect(await inPage(page, "client.inputs().length")).toBe(1);
 });
 
+test("after a deploy, a cached page takes a Playground link to the new version", async ({
+  page,
+  browser,
+}) => {
+  const answer = (tab: Page) => tab.locator(".console [data-kind=result]").last();
+  host.root = DIST;
+  const author = await browser.newPage({ serviceWorkers: "block" });
+  await author.goto(`${address}#/playground`);
+  await expect(answer(author)).toHaveText("1");
+  const link = await inPage<string>(author, "session.linkHash()");
+  await author.close();
+  await firstVisit(page);
+  await page.goto("about:blank");
+  deploy("new");
+  await page.goto(address + link);
+  await expect(page.locator("html")).toHaveAttribute("data-build", "new");
+  await page.getByRole("button", { name: "Run this code" }).click();
+  await expect(answer(page)).toHaveText("1");
+});
+
 /** Links as a later version might write them, each with what this one says about it. */
 const LATER_LINKS = [
   ["#/run/platform?seed=7&t=11&needs=99&set=edition:99;nodes:3", "edition must be"],
