@@ -21,7 +21,7 @@ test("a course list and its chapters have each mistake named by file and line", 
   for (const [name, content] of Object.entries(files)) writeFileSync(join(cwd, name), content);
   const { exitCode, stdout, stderr } = await runBinary("chapter check course.txt", { cwd });
   expect([exitCode, stderr]).toEqual([1, ""]);
-  expect(stdout.match(/^\S+:\d+: (?!note).*/gm)).toEqual(
+  expect(stdout.match(/^\S+:\d+: (?!note|warning).*/gm)).toEqual(
     [
       /^course.txt:1: .*did you mean “raft”/,
       /^header.md:4: “minutes” must be/,

@@ -13,6 +13,7 @@ import { Mistakes } from "./chapter-offer.tsx";
 import { lengthOf } from "./chapter-page.tsx";
 import { FULL_MARKS, useStandings } from "./chapter-progress.ts";
 import { chaptersStore, useChapters } from "./course-chapters.ts";
+import { withMaths } from "./maths-view.tsx";
 import { ProgressActions } from "./progress-actions.tsx";
 import { useTeachOnCourseHome } from "./teach-figure.ts";
 
@@ -82,10 +83,10 @@ export function CourseHome({ unknown }: { readonly unknown: string | undefined }
               {chapter.number}
             </span>
             <h2>
-              <a href={writeCoursePlace({ chapter: chapter.id })}>{chapter.title}</a>
+              <a href={writeCoursePlace({ chapter: chapter.id })}>{withMaths(chapter.title)}</a>
             </h2>
             <span className="lesson-hint">{standingIn(chapter).isDone ? "Done" : lengthOf(chapter)}</span>
-            <p>{chapter.summary}</p>
+            <p>{withMaths(chapter.summary)}</p>
             <Labs chapter={chapter} />
           </li>
         ))}

@@ -91,6 +91,10 @@ interface AskingProps extends BlockProps {
 /** `recalled`: it was answered on an earlier visit, and a lesson's answer would have to be measured again. */
 type Phase = "asking" | "recalled" | "playing" | "answered";
 
+function isMeasured({ figure, question }: PredictionBlock): boolean {
+  return figure !== undefined || question.kind === "lesson";
+}
+
 function useAnswer({ block, lesson, measurement, onMeasure }: AskingProps) {
   const { chapter, figures, hidesAnswers } = useChapter();
   const gate = lesson.gates[0] as Gate;
@@ -117,7 +121,8 @@ function useAnswer({ block, lesson, measurement, onMeasure }: AskingProps) {
     void figures.get(figure)?.then((handle) => handle?.showEnd());
   };
   const context: LessonContextValue = {
-    ...{ lesson, language: "en", messages: MESSAGES.en, renderText: withMaths },
+    ...{ lesson, language: "en", renderText: withMaths },
+    messages: isMeasured(block) ? MESSAGES.en : { ...MESSAGES.en, measured: "Answer" },
     place: {
       id: lesson.id,
       step: null,
@@ -163,7 +168,6 @@ function Asking(props: AskingProps): ReactNode {
   const { chapter, isPrinting, hidesAnswers } = useChapter();
   const answer = useAnswer(props);
   const { gate, phase, setPhase, hasGuess, finish, context } = answer;
-  const hasRun = block.figure !== undefined || block.question.kind === "lesson";
   const isOpen = phase === "asking" || phase === "recalled";
   const figures = measurement.done === measurement.of ? measurement.figures : null;
   const { form, outcome, begin, askAgain } = useButtons(answer, phase === "answered" && figures !== null);
@@ -185,7 +189,7 @@ function Asking(props: AskingProps): ReactNode {
         <div className="course-actions">
           {isOpen && (
             <Button variant="primary" disabled={!hasGuess} onPress={begin}>
-              {hasRun ? "Run it and see" : "Check my answer"}
+              {isMeasured(block) ? "Run it and see" : "Check my answer"}
             </Button>
           )}
           {isOpen && !hasGuess && <Button onPress={begin}>Skip prediction</Button>}
@@ -196,7 +200,7 @@ function Asking(props: AskingProps): ReactNode {
             onReveal={begin}
           />
           <span className="lesson-hint">
-            {hasRun && hintFor(phase, block.figure && figureNumber(chapter, block.figure.id))}
+            {isMeasured(block) && hintFor(phase, block.figure && figureNumber(chapter, block.figure.id))}
           </span>
         </div>
       </form>

@@ -73,7 +73,8 @@ export function FootnoteButton({
       aria-label={isMark ? `Footnote ${number}` : `Back from footnote ${number}`}
       onClick={() => document.querySelector<HTMLElement>(other)?.focus()}
     >
-      {number}
+      {/* A bare number after a formula would read as an exponent. */}
+      {`[${number}]`}
     </button>
   );
 }
