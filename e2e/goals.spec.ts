@@ -20,9 +20,9 @@ test("both ends of a slider miss the goal, and a value between them is recorded"
   };
 
   await attempt("End");
-  await expect(conditions).toContainText(["Met: 0", "Missed: 4"]);
+  await expect(conditions).toContainText(["Met: measured 0", "Missed: measured 4"]);
   await attempt("Home");
-  await expect(conditions).toContainText([/Missed: \d/, "Met: 6"]);
+  await expect(conditions).toContainText([/Missed: measured \d/, "Met: measured 6"]);
   await expect(slider).toBeFocused();
   await figure.getByRole("button", { name: /^Show 3.9/ }).press("Enter");
   await expect(figure.getByLabel("Virtual time")).toContainText("3.900");
@@ -31,7 +31,7 @@ test("both ends of a slider miss the goal, and a value between them is recorded"
   await expect(status).toContainText("This run has no result");
   await expect(explanation).toHaveCount(0);
 
-  await attempt("ArrowRight", "ArrowRight", "ArrowRight", "ArrowRight");
+  await attempt("ArrowRight", "ArrowRight", "ArrowRight");
   await expect(status).toContainText("Goal met");
   await expect(explanation).toBeVisible();
   expect(await page.getByRole("main").evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);

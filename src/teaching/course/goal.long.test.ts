@@ -20,7 +20,7 @@ test("the manual's goal is a trade-off, and each value can be listed with its me
   const lines: string[] = [];
   expect(await mistakesIn(TEXT, { isBuiltIn: true, onAttempt: (line) => lines.push(line) })).toBe("");
   expect(lines).toHaveLength(4);
-  expect(lines[1]).toBe("goal sleep with sleepMs = 50: Missed: 5 | Met: 145");
+  expect(lines[1]).toBe("goal sleep with sleepMs = 50: Missed: measured 5 | Met: measured 145");
 });
 
 test.each([
@@ -63,9 +63,9 @@ test("at least eight chapters have a goal, and a built-in goal may not be met at
 });
 
 test.each([
-  ["took 950 ms", "Met: 950 ms"],
-  ["took 1.2\u00a0s", "Met: 1200 ms"],
-  ["took 2\u00a0000 ms", "Missed: 2000 ms"],
+  ["took 950 ms", "Met: measured 950 ms"],
+  ["took 1.2\u00a0s", "Met: measured 1200 ms"],
+  ["took 2\u00a0000 ms", "Missed: measured 2000 ms"],
   ["still waiting", "Missed: it did not happen"],
 ])("a condition reads “%s”", async (outcome, expected) => {
   const text = TEXT.replace(/No run fails\n.*/, "At most 1500 ms\ncheck: outcome: took # ms");

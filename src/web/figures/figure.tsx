@@ -113,10 +113,12 @@ function Contents(
   const ruler = useRef<HTMLDivElement>(null);
   const width = useContainerSize(ruler, true)?.width;
   const problem = problemOf(state, topic !== null, origin);
+  // Controls give their own verdict, which the colour of the outcome could contradict.
+  const outcome = topic && props.controls ? { ...topic.outcome, tone: "neutral" as const } : topic?.outcome;
   return (
     <>
       <FigureTitle {...{ label, title }} />
-      {topic === null ? <div className="figure-waiting" /> : <FigureOutcome topic={topic} />}
+      {outcome === undefined ? <div className="figure-waiting" /> : <FigureOutcome topic={{ outcome }} />}
       <div
         className="figure-picture"
         aria-busy={topic === null && problem === undefined}

@@ -8,7 +8,7 @@ import { compare, whyUncheckable } from "./judge-claim.ts";
 export interface Verdict {
   readonly condition: Condition;
   readonly isMet: boolean;
-  /** What the reader sees beside the condition, such as "420 ms". Undefined if the check reads no number. */
+  /** What the reader sees beside the condition, such as "measured 420 ms". Undefined if the check reads no number. */
   readonly measured: string | undefined;
   /** For the author: what the check found. */
   readonly found: string;
@@ -46,7 +46,7 @@ function judge(condition: Condition, facts: Facts): Verdict {
   });
   const values = numbers.map((value, i) => `${rounded(value)} ${stated[i]?.unit ?? ""}`.trim());
   const lacking = check.text.includes("#") ? "it did not happen" : undefined;
-  const measured = values.join(", ").replaceAll(" %", "%") || lacking;
+  const measured = values.length > 0 ? `measured ${values.join(", ").replaceAll(" %", "%")}` : lacking;
   const mistake = whyUncheckable(check, facts);
   return { condition, isMet: mistake === undefined && isTrue !== check.isNegated, measured, found, mistake };
 }

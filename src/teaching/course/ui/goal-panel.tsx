@@ -59,9 +59,10 @@ function cardOf({ words, atUs }: Condition, verdict: Verdict | undefined, player
     tone: verdict.isMet ? "good" : "problem",
     title: words,
     detail: verdictText(verdict),
-    actions: verdict.isMet ? undefined : (
-      <button type="button" onClick={() => void player.seek(atUs)}>{`Show ${time}`}</button>
-    ),
+    actions:
+      verdict.isMet || atUs === player.opening.endUs ? undefined : (
+        <button type="button" onClick={() => void player.seek(atUs)}>{`Show ${time}`}</button>
+      ),
   };
 }
 

@@ -127,7 +127,7 @@ function LaneLabels({
   const length = Math.floor((right - lanes.left) / CHARACTER_WIDTH);
   const lateness = (queue?.p95Ms ?? 0) > objectiveMs ? "too slow" : "";
   const failures = queue?.failedShare ? `${percentText(queue.failedShare)} fail` : lateness;
-  const isShort = lanes.isNarrow && failures !== "";
+  const isShort = lanes.isNarrow && queue.failedShare > 0;
   const size = queue === null ? "" : isShort ? `size ${queue.concurrency}` : `${queue.concurrency} at a time`;
   const batch =
     note === undefined ? size : note.text.length <= length ? note.text : shortened(note.short, length);
