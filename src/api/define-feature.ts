@@ -10,10 +10,11 @@ import type {
 } from "../platform/mabeam/variable-definition/index.ts";
 import { variablesOfFeatures } from "../platform/tuning/model/index.ts";
 import { refuseUnknown } from "./arguments.ts";
-import type { PartOptions } from "./feature-options.ts";
+import type { PartOptions, RequestRoles } from "./feature-options.ts";
 import { interestDefinitions } from "./features/interests.ts";
 import { PART_OPTIONS, partsOf } from "./features/parts.ts";
-import { variableDefinitions } from "./features/variables.ts";
+import { withRequestRoles } from "./features/requests.ts";
+import { variableDefinitions, variableLabels } from "./features/variables.ts";
 import type { Term } from "./processes.ts";
 
 /**
@@ -45,9 +46,11 @@ interface FeatureDefinition<AgentState = unknown> extends PartOptions<AgentState
    * the metric and direction of the first. Without any, each objective stands for one, and accepts no loss.
    */
   readonly interests?: Readonly<Record<string, Interest>>;
+  /** With it, the dashboard is about this service: its clients, queues and incidents. One feature of a run can have it. */
+  readonly requests?: RequestRoles;
 }
 
-const OPTIONS = ["id", "title", "summary", ...PART_OPTIONS, "defaults", "variables", "interests"];
+const OPTIONS = ["id", "title", "summary", ...PART_OPTIONS, "defaults", "variables", "interests", "requests"];
 
 /**
  * Defines a feature for `definePlatform`.
@@ -78,10 +81,13 @@ export function defineFeature<AgentState extends Term>(definition: FeatureDefini
     defaults: defaultsIn(definition),
     variables: variableDefinitions({ ...definition, interests }),
     interests: () => interests,
+    variableLabels: variableLabels(definition),
   };
   const variables = variablesOfFeatures([feature]);
   if (!variables.ok) throw new Error(variables.error);
-  return feature;
+  return definition.requests === undefined
+    ? feature
+    : withRequestRoles(feature, definition.requests, definition);
 }
 
 function defaultsIn(definition: FeatureDefinition): Parameters {

@@ -75,6 +75,10 @@ export function definePlatform(definition: PlatformDefinition): Scenario {
   return adaptScenario(preset, (platform) => ({
     ...platform,
     title,
+    ...(own.some((one: PlatformFeature) => one.service) && {
+      summary:
+        "Your service runs on simulated machines, where agents try better settings and vote on each change.",
+    }),
     requiredFeatures,
     checkers: [...checkers, ...platform.checkers],
     code: (parameters, resources) => [...platform.code(parameters, resources), ...policy],

@@ -49,6 +49,28 @@ export interface ServiceObjectiveOption {
   readonly maxSilenceMs?: number | null;
 }
 
+/** The roles of a service's metrics, by which the dashboard shows its requests. They do not change the run. */
+export interface RequestRoles {
+  /** A counter of the requests that clients send, without their retries. */
+  readonly sent: string;
+  /** A histogram of the time that each answer took. Its unit is "ms" (the default), "s", "us" or "ns". */
+  readonly latency: string;
+  /** An answer that takes longer is late. */
+  readonly withinMs: number;
+  /** A counter of the requests that got no answer. Leave it out if none can fail. */
+  readonly failed?: string;
+  /** True if `failed` also counts the late answers. */
+  readonly failedIncludesLate?: boolean;
+  /** True if each failed request also records a latency. */
+  readonly latencyIncludesFailed?: boolean;
+  /** A gauge of the requests in a node's queue. */
+  readonly waiting?: string;
+  /** A gauge of the requests a second that a node could answer. The nodes' values are added up. */
+  readonly capacity?: string;
+  /** A numeric setting that the traffic is proportional to. A surge sets it to its `max`, or at most to ten times its initial value. */
+  readonly traffic?: string;
+}
+
 /** Something that a user or a plan does to a service or an agent. Its functions must not wait. */
 export interface ActionOption<State> {
   readonly title?: string;

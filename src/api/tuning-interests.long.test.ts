@@ -18,11 +18,11 @@ const parameters = {
 async function tune(until: string, faults: readonly string[] = []) {
   const { run, report, violations, currentOf } = await runTuning(scenario, { until, faults, parameters });
   expect([violations, report.refused, report.pending]).toEqual([[], [], []]);
-  return { world: run.world, size: currentOf("buffer_size"), ...summarizePlatform(run.world.nodes) };
+  return { run, world: run.world, size: currentOf("buffer_size"), ...summarizePlatform(run.world.nodes) };
 }
 
 test("the majority shrinks the buffer until the minority's limit vetoes it", async () => {
-  const { world, size, proposals } = await tune("30s");
+  const { run, world, size, proposals } = await tune("30s");
   // A buffer of 5 rows would write 0.2 times for each, and the limit is 0.18.
   expect(size).toSatisfy((rows: number) => rows >= 6 && rows <= 8);
   expect(proposals.find(({ decidedBy }) => decidedBy === "veto")).toMatchObject({
@@ -32,7 +32,7 @@ test("the majority shrinks the buffer until the minority's limit vetoes it", asy
       { interest: "disk", against: ["agent_02", "agent_04"], isVeto: true },
     ],
   });
-  expect(briefLines(world, summarizePlatform(world.nodes)).join("\n")).toMatch(
+  expect(briefLines(run, summarizePlatform(world.nodes)).join("\n")).toMatch(
     /vetoed\n {4}"Few writes": .* rises from .* the limit of 0.18/,
   );
 });

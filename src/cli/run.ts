@@ -25,6 +25,7 @@ import { tableNotesField } from "../host/node/table-text.ts";
 import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import type { PlatformParameters } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
+import { compareUntuned, comparisonLines, whyNotComparable } from "./compare-untuned.ts";
 import { printLog } from "./elixir-log.ts";
 import { failedGuessOf, failedGuessText } from "./failed-guess.ts";
 import {
@@ -57,6 +58,8 @@ ${PLAN_USAGE}
   --summary         add the scenario's main results, where it has any (platform: health, objectives, variables, votes).
                     With --json, add all of them (docs/reference/formats.md#run-summary). It needs one worker
   --details         as --summary, but print the full text: trials, ballots, a model's report and all counters
+  --compare-untuned as --summary, and repeat the run with tuning=off to give each objective's counts in both.
+                    With --json, they are the field comparison: [{ id, title, tuned, untuned }], each run as { good, bad }
   --verbose         list every invariant, and all output of an Elixir application
   --json            print one JSON object (docs/reference/formats.md#run-result)
 
@@ -64,7 +67,7 @@ Exit code 0 when every invariant held (and the hash equals the journal's, if thi
 
 const OPTIONS = planOptions({
   values: ["workers"],
-  flags: ["json", "summary", "details", "verbose", "no-checks"],
+  flags: ["json", "summary", "details", "compare-untuned", "verbose", "no-checks"],
 });
 
 export const runCommand: CommandBody = {
@@ -108,7 +111,7 @@ async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
 }
 
 function asksForSummary(flags: ReadonlySet<string>): boolean {
-  return flags.has("summary") || flags.has("details");
+  return flags.has("summary") || flags.has("details") || flags.has("compare-untuned");
 }
 
 function whyNoSummary({ scenario, workers }: Plan): string | undefined {
@@ -148,6 +151,8 @@ function hasElixirLog({ scenario, parameters }: Plan): boolean {
 async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> {
   const isSampled = plan.scenario.features !== undefined && asksForSummary(flags) && !flags.has("json");
   const run = openPlan(plan, { checks: !flags.has("no-checks"), isLean: true, isSampled });
+  const problem = flags.has("compare-untuned") ? whyNotComparable(run) : undefined;
+  if (problem !== undefined) return fail(`--compare-untuned: ${problem}`);
   const stream = flags.has("json") ? process.stderr : process.stdout;
   const endLog = hasElixirLog(plan)
     ? await printLog(run, (line) => stream.write(line), flags.has("verbose"))
@@ -170,6 +175,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
     !flags.has("json") &&
     world.scenario.trainedModel !== undefined &&
     Boolean(plan.parameters["data" satisfies keyof PlatformParameters]);
+  const comparison = flags.has("compare-untuned") ? compareUntuned(run, plan) : undefined;
   const read = tryReading(world, () => {
     const summary = hasSummary || hasScore ? world.scenario.summarize?.(world.nodes, world) : undefined;
     if (summary === undefined || flags.has("json")) return { summary };
@@ -183,7 +189,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
       name: runName(plan.scenario.id, plan.parameters),
       wallMs,
       editionNote: plan.editionNote,
-      results: read?.lines,
+      results: comparison ? [...comparisonLines(comparison), ...(read?.lines ?? [])] : read?.lines,
       isHashWrong: isHashWrong(plan, hashMatches),
       isVerbose: flags.has("verbose"),
     },
@@ -194,7 +200,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
     notes.push("there is no summary: a console entry has left a state that it cannot read");
   print(
     flags.has("json")
-      ? { ...report, ...tableNotesField(plan.parameters), summary: read?.summary }
+      ? { ...report, ...tableNotesField(plan.parameters), summary: read?.summary, comparison }
       : runText(text),
     notes,
   );
@@ -206,7 +212,7 @@ function summaryText(run: Run, summary: unknown, flags: ReadonlySet<string>): st
   if (run.world.scenario.features === undefined) return summaryLines(summary);
   return flags.has("details")
     ? [...incidentLines(run, Infinity), ...summaryLines(summary)]
-    : [...incidentLines(run), ...briefLines(run.world, summary)];
+    : [...incidentLines(run), ...briefLines(run, summary, !flags.has("compare-untuned"))];
 }
 
 /** Hashes are comparable only within one engine version. */

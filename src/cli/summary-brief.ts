@@ -2,14 +2,19 @@
 
 import { formatNumber, formatSeconds, NBSP } from "../analysis/figures/numbers.ts";
 import { cardText, incidentCards } from "../analysis/incident/cards.ts";
+import { readTimedProposals } from "../analysis/incident/decisions.ts";
 import { readIncidents } from "../analysis/incident/read-incident.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { isTrainingBesideService } from "../analysis/tuning/in-play.ts";
+import { missesText } from "../analysis/tuning/objective-costs.ts";
+import { missedAt } from "../analysis/tuning/returns.ts";
 import { percentText } from "../engine/base/index.ts";
 import type { World } from "../engine/world/world.ts";
 import {
   featureSections,
   type InterestRow,
   type PlatformSummary,
+  readOwnService,
   readSettleHints,
   readSource,
   readStatus,
@@ -27,14 +32,15 @@ type WithServing = { readonly serving?: { readonly headroom?: number | null } };
 type Proposal = Summary["proposals"][number];
 
 /** The short summary. Its paragraphs are the health, the features' results, the score on a user's table, and the tuning. */
-export function briefLines(world: World, given: unknown): string[] {
+export function briefLines(run: Run, given: unknown, hasTotals = true): string[] {
+  const { world } = run;
   const sections = featureSections(world.scenario.features ?? [], world.nodes, world);
   const summary = withoutSections(given as object, sections);
   const paragraphs = [
-    healthLines(world, summary),
+    [...healthLines(world, summary), ...(hasTotals ? totalLines(summary) : [])],
     featureLines(world, sections),
     summary.data === undefined ? [] : tableResultLines(given),
-    variableLines(world, summary),
+    variableLines(run, summary),
     [...tuningLines(world, summary), ...limitLines(summary, given as WithServing), ...hintLines(world)],
     ["--details prints the full summary, and --json gives it as data."],
   ];
@@ -94,10 +100,18 @@ function healthLines(world: World, summary: Summary): string[] {
       "errors reported",
       errors.map(({ type }) => type),
     ),
-    ...(data || accuracy === null
+    ...(data || accuracy === null || readOwnService(world.nodes)
       ? []
       : [`agents' validation accuracy: ${percentText(accuracy, 1)}${control}`]),
   ];
+}
+
+function totalLines({ objectives = [] }: Summary): string[] {
+  const missed = objectives.filter(({ total }) => total.bad > 0);
+  return listLines(
+    "missed in the whole run",
+    missed.map(({ title, total }) => `${title} (${missesText(total).replaceAll(NBSP, " ")})`),
+  );
 }
 
 /** The newest alert of each rule, with its times. An objective's alert has the objective's title. */
@@ -129,21 +143,43 @@ function hasOwnMetric(nodes: World["nodes"], variable: string): boolean {
   return ["live", "measure"].includes(readSource(nodes, variable) ?? "");
 }
 
-/** What the first and the newest change of a variable did to its metric, as measured in the probations that they passed. */
-function effectLines(variable: string, { trials = [], interests = [] }: Summary): string[] {
-  const lines = trials.flatMap((trial) => {
-    const { purpose, verdict, values } = trial;
-    const isKept = purpose === "probation" && verdict === "harmless" && variable in values;
-    const effect = isKept ? effectText(trial, interests) : undefined;
-    return effect === undefined ? [] : `    the change to ${valueText(values[variable])}: ${effect}`;
+/**
+ * What the first and the newest change of a variable did to its metric, as measured in the probations that they passed.
+ * A return has no such figures, because its probation still measures the harm of the values that it left.
+ */
+function effectLines(run: Run, variable: string, { trials = [], interests = [] }: Summary): string[] {
+  const changes = readTimedProposals(run).flatMap((timed) => {
+    const change = timed.proposal.changes.find((one) => one.variable === variable);
+    if (change === undefined || timed.activeUs === undefined) return [];
+    return { ...timed, ...change, missed: timed.isReturn ? missedAt(run.world.nodes, timed.openedUs) : [] };
   });
-  return lines.filter((_, at) => at === 0 || at === lines.length - 1);
+  const lines = changes.flatMap(({ proposal, isReturn, value, baseValue, missed, activeUs = 0 }, at) => {
+    if (isReturn) {
+      const reason = missed.length === 0 ? "" : `, which missed "${missed.join('" and "')}"`;
+      return {
+        text: `returned to ${valueText(value)} at ${formatSeconds(activeUs / 1e6)} from ${valueText(baseValue)}${reason}`,
+        isRepair: missed.length > 0,
+      };
+    }
+    const trial = trials.findLast(
+      (one) => one.proposal === proposal.number && one.purpose === "probation" && one.verdict === "harmless",
+    );
+    const effect = trial && !changes[at + 1]?.missed.length ? effectText(trial, interests) : undefined;
+    return effect === undefined
+      ? []
+      : { text: `the change to ${valueText(value)}: ${effect}`, isRepair: false };
+  });
+  const shown = [lines[0], lines.findLast(({ isRepair }) => isRepair), lines.at(-1)];
+  return lines.filter((line) => shown.includes(line)).map(({ text }) => `    ${text}`);
 }
 
 /** Each changed variable has a line, and the others share one. Those of the agents' training come last. */
-function variableLines({ nodes }: World, summary: Summary): string[] {
+function variableLines(run: Run, summary: Summary): string[] {
+  const { nodes } = run.world;
   const isOwn = ({ name }: { readonly name: string }): boolean => hasOwnMetric(nodes, name);
-  const all = readVariableValues(nodes).toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
+  const all = readVariableValues(nodes)
+    .filter(({ name }) => !isTrainingBesideService(nodes, name))
+    .toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
   const changed = all.filter(({ version }) => version > 1);
   const textOf = ({ name }: { readonly name: string }): string =>
     `${name} = ${valueText(summary.variables[name]?.value)}`;
@@ -151,7 +187,7 @@ function variableLines({ nodes }: World, summary: Summary): string[] {
     ...(changed.length === 0 ? [] : ["changed variables:"]),
     ...changed.flatMap((one) => [
       `  ${textOf(one)} (initially ${valueText(one.spec.initial)}${one.standing ? `; ${one.standing}` : ""})`,
-      ...(isOwn(one) ? effectLines(one.name, summary) : []),
+      ...(isOwn(one) ? effectLines(run, one.name, summary) : []),
     ]),
     ...listLines("unchanged variables", all.filter((one) => !changed.includes(one)).map(textOf)),
   ];
@@ -167,8 +203,11 @@ function notableProposals({ nodes }: World, proposals: readonly Proposal[]): Pro
 
 function tuningLines(
   world: World,
-  { trials = [], proposals, rollbacks = [], interests = [], coordination }: Summary,
+  { trials = [], proposals: all, rollbacks = [], interests = [], coordination }: Summary,
 ): string[] {
+  const proposals = all.filter(
+    ({ by, variable }) => by === "user" || !isTrainingBesideService(world.nodes, variable),
+  );
   const shown = notableProposals(world, proposals);
   return [
     ...listLines(

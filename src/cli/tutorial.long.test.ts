@@ -15,7 +15,7 @@ const blocksOf = (language: string): string[] =>
   [...page.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, "gs"))].map(([, text = ""]) => text);
 const [first = "", simulation = "", fields = ""] = blocksOf("ts");
 const whole = first.replace("const retries", `${simulation}\n$&`).replace(/ +initial: .*\n/, `$&${fields}`);
-const [opening, ...commands] = blocksOf("sh").join("").trim().split("\n");
+const [template = "", opening, ...commands] = blocksOf("sh").join("").trim().split("\n");
 
 async function summaryOf(step: number, file: string): Promise<ReturnType<typeof summarizePlatform>> {
   return JSON.parse(await run(step, file)).summary;
@@ -29,6 +29,14 @@ async function run(step: number, file: string, ...more: string[]): Promise<strin
   expect(exitCode, stderr).toBe(0);
   return stdout;
 }
+
+it("the template's surge is cured, and tuning saves most of the requests that it would cost", async () => {
+  const { exitCode, stdout, stderr } = await runCommand(process.cwd(), template.split(" ").slice(1));
+  expect(exitCode, stderr).toBe(0);
+  expect(stdout).toMatch(/Traffic rose.*Fixed in/s);
+  const [, tuned, untuned] = /400ms:(\d+)of\d+withtuning,(\d+)of/.exec(stdout.replaceAll(" ", "")) ?? [];
+  expect(Number(tuned), stdout).toBeLessThan(Number(untuned) / 2);
+});
 
 it("the opening command tunes the finished example, and prints the gain", async () => {
   expect(opening).toMatch(/^mabeam run examples\/own-variable\.ts /);

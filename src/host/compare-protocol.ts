@@ -8,6 +8,7 @@
 import type { TrafficSecond } from "../analysis/cluster/traffic.ts";
 import type { DifferenceRow } from "../analysis/compare/difference.ts";
 import type { FieldDifference } from "../analysis/compare/field-difference.ts";
+import type { TimedTotals } from "../analysis/tuning/objective-costs.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import type { ParameterSpec } from "../engine/world/scenario.ts";
 import type { ClientSecond, CurvePoint } from "../platform/cluster/index.ts";
@@ -93,6 +94,8 @@ export interface UntunedCurves {
   readonly score: readonly CurvePoint[];
   /** Empty in a run without clients. */
   readonly clients: readonly (ClientSecond & { readonly atS: number })[];
+  /** The events of the service-level objectives, up to each of the newest seconds. */
+  readonly outcomes: readonly TimedTotals[];
   /** By the objective's id. */
   readonly objectives: Readonly<Record<string, readonly CurvePoint[]>>;
 }

@@ -5,8 +5,15 @@
 
 import { readNewestSecond } from "../analysis/cluster/traffic.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { COMPARED_SECONDS, type TimedTotals } from "../analysis/tuning/objective-costs.ts";
 import { needsConsole } from "../engine/world/console.ts";
-import { measureAgreed, readAccuracy, readObjectiveSeries, readTeam } from "../platform/cluster/index.ts";
+import {
+  measureAgreed,
+  readAccuracy,
+  readObjectiveSeries,
+  readOutcomeTotals,
+  readTeam,
+} from "../platform/cluster/index.ts";
 import type { RunSpec, UntunedCurves } from "./compare-protocol.ts";
 import { type LoadResource, openSpec } from "./open-spec.ts";
 import type { Reply } from "./protocol.ts";
@@ -23,6 +30,7 @@ interface Followed {
   readonly run: Run;
   readonly curves: Map<string, Map<number, number>>;
   readonly seconds: UntunedCurves["clients"][number][];
+  readonly totals: TimedTotals[];
 }
 
 export class UntunedRun {
@@ -40,24 +48,30 @@ export class UntunedRun {
       const untuned = { ...spec, parameters: { ...spec.parameters, tuning: "off" } };
       const run = await openSpec(untuned, this.#loadResource, { checks: false, isLean: true });
       if (!run.ok) return run;
-      this.#open = { spec, run: run.value, curves: new Map(), seconds: [] };
+      this.#open = { spec, run: run.value, curves: new Map(), seconds: [], totals: [] };
     }
-    const { run, curves, seconds } = this.#open as Followed;
+    const { run, curves, seconds, totals } = this.#open as Followed;
     const { world } = run;
     while (world.nowUs + STEP_US <= untilUs) {
       run.advance(world.nowUs + STEP_US, Number.POSITIVE_INFINITY);
       record(run, curves);
-      const second = world.nowUs % 1_000_000 === 0 && readNewestSecond(world);
+      const atS = world.nowUs / 1_000_000;
+      if (Number.isInteger(atS)) totals.push({ atS, totals: readOutcomeTotals(world.nodes) });
+      const second = Number.isInteger(atS) && readNewestSecond(world);
       if (second) seconds.push(second);
       if (!hasTime()) break;
     }
     const untilS = untilUs / 1_000_000;
     const isRecent = (atS: number): boolean => atS <= untilS && atS >= untilS - REPLIED_S;
     const clients = seconds.filter(({ atS }) => isRecent(atS));
+    const outcomes = totals.filter(({ atS }) => atS <= untilS).slice(-COMPARED_SECONDS);
     const recent = Array.from(curves, ([id, curve]) => [id, [...curve].filter(([atS]) => isRecent(atS))]);
     const isThere = world.nowUs + STEP_US > untilUs;
     const { [SCORE_CURVE]: score = [], ...objectives } = Object.fromEntries(recent);
-    return { ok: true, value: { atUs: Math.min(world.nowUs, untilUs), isThere, score, clients, objectives } };
+    return {
+      ok: true,
+      value: { atUs: Math.min(world.nowUs, untilUs), isThere, score, clients, outcomes, objectives },
+    };
   }
 
   /** Whether the open run can go on as `spec`, which may add inputs that are still to come. */

@@ -62,7 +62,7 @@ export const workerChunks = [
       /^src\/features\/dashboard\/view\/(overview-view|run-extension)\./,
     ),
   },
-  { name: "landing", test: /^src\/features\/serving\/(feature|view\/(overview|run)-extension)\./ },
+  { name: "landing", test: /^src\/features\/serving\/(feature|view\/overview-extension)\./ },
   { name: "inspector", test: /^src\/host\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.
   {

@@ -1,6 +1,6 @@
 /** What the cluster picture draws: one moment of a platform run, as plain data. Nodes are named by their index. */
 
-import type { ClientLoad } from "../../platform/cluster/index.ts";
+import type { ClientLoad, NodeQueue } from "../../platform/cluster/index.ts";
 import type { AgentStatus } from "../../platform/mabeam/agents/index.ts";
 import type { Metric } from "../../platform/mabeam/learning/index.ts";
 
@@ -90,10 +90,14 @@ export interface PictureRequests {
 /** What the clients outside the cluster send and get. Measurements are of the last whole second. */
 export interface PictureClients {
   readonly sentPerSecond: number;
-  readonly load: ClientLoad;
+  /** Absent for a user's service. */
+  readonly load?: ClientLoad | undefined;
+  /** The parts of a lane that the service does not measure. */
+  readonly omits?: readonly ("queues" | "batches")[];
   /** Of the requests that were answered; null without any. */
   readonly p95Ms: number | null;
   readonly objectiveMs: number;
+  readonly errorBudget?: number | undefined;
   readonly succeeded: number;
   readonly failed: number;
   /** The validation score of the stable version. */
@@ -102,17 +106,7 @@ export interface PictureClients {
   readonly queues: readonly (PictureQueue | null)[];
 }
 
-export interface PictureQueue {
-  readonly waiting: number;
-  /** The requests that the node holds at once, with those that it is working on. */
-  readonly capacity: number;
-  /** How many it can work on at once, and how many it is working on. */
-  readonly concurrency: number;
-  readonly computing: number;
-  /** Of the newest requests, as the node measured them: without the network. */
-  readonly p95Ms: number | null;
-  readonly failedShare: number;
-}
+export type PictureQueue = NodeQueue;
 
 /** The share that failed, of the requests that ended in the last second. */
 export function failedShareOf({ failed, succeeded }: Pick<PictureClients, "failed" | "succeeded">): number {

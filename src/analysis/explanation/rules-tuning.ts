@@ -2,6 +2,7 @@
 
 import { type DomainEvent, eventsNamed } from "../../engine/world/domain-log.ts";
 import { textOf } from "../narration/facts.ts";
+import { observedSpec } from "../run/action-role.ts";
 import { type Cause, lastOf, type Past, type Rule, type Rules, since } from "./past.ts";
 
 /** An objective's alert, and the loop, notice a change within this time. */
@@ -20,7 +21,7 @@ function retuning(
     ({ record }) =>
       record.atUs <= atUs &&
       atUs - record.atUs < withinUs &&
-      run.world.actions.find(record.action.kind)?.retunes === source,
+      observedSpec(run.world, record.action)?.retunes === source,
   )?.number;
 }
 
@@ -60,7 +61,7 @@ export const objectiveMissed: Rule<"alerts.raised"> = (event, past) => {
   );
   const newest = past.run.notes.findLast(
     ({ record }) =>
-      record.atUs <= event.atUs && past.run.world.actions.find(record.action.kind)?.family !== "load",
+      record.atUs <= event.atUs && observedSpec(past.run.world, record.action)?.family !== "load",
   );
   const isForced = newest?.record.action.kind === "force" && activated !== undefined;
   if (isForced && newest.number > (input ?? 0)) return activated;
@@ -70,8 +71,10 @@ export const objectiveMissed: Rule<"alerts.raised"> = (event, past) => {
 
 /** What has made the agents search: a missed objective, or other conditions. */
 function searchBehind({ atUs }: DomainEvent, past: Past): Cause {
-  const alert = eventsNamed(past.events, "alerts.raised").findLast(({ data }) =>
-    /^request_/.test(String(data.rule)),
+  const alert = eventsNamed(past.events, "alerts.raised").findLast(
+    ({ data }) =>
+      /^request_/.test(String(data.rule)) ||
+      past.run.world.scenario.features?.some(({ objectiveIds }) => objectiveIds?.includes(String(data.rule))),
   );
   const isFiring =
     alert && !since(alert.atUs, lastOf(past, "alerts.resolved", { rule: textOf(alert, "rule") }));

@@ -10,6 +10,7 @@ import { eventsNamed } from "../../engine/world/domain-log.ts";
 import { readMetric } from "../../platform/cluster/index.ts";
 import { outcomeOf } from "../narration/outcome.ts";
 import type { ActionEffects } from "../run/action-effects.ts";
+import { observedSpec } from "../run/action-role.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 import { describeCause, findStanding } from "./causes.ts";
@@ -105,9 +106,7 @@ function findEnded(
   earlier: readonly ActionEffects[],
   atUs: number,
 ): Pick<Incident, "ended"> {
-  const steps = earlier.filter(
-    ({ note }) => run.world.actions.find(note.record.action.kind)?.retunes === "live",
-  );
+  const steps = earlier.filter(({ note }) => observedSpec(run.world, note.record.action)?.retunes === "live");
   const lastCure = steps.findLastIndex(
     ({ note, nodesBefore }) => describeCause(run, note, nodesBefore, 0).role !== "fault",
   );

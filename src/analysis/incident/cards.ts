@@ -111,6 +111,8 @@ function problemCard(incident: Incident): IncidentCard {
       return card("problem", `A trial of ${settingsText(cause.changes)} did harm.`, others);
     case "change":
       return card("problem", `The change to ${settingsText(cause.changes)} did harm.`, others);
+    case "missed":
+      return card("problem", `An objective was missed with ${settingsText(cause.changes, "from")}.`, others);
     case "search":
       return card(
         "neutral",
@@ -181,11 +183,13 @@ function remainingFaults({ nodes, cause }: Incident): readonly string[] {
 
 export function resultCard(incident: Incident, remaining = remainingFaults(incident)): IncidentCard {
   const { status, impact, cause, ended } = incident;
-  const failedEarlier = impact?.harmedSeconds === 0 && !impact.isSilent ? (ended?.failed ?? 0) : 0;
+  const failedEarlier =
+    impact?.harmedSeconds === 0 && !impact.isSilent && !impact.usesErrorBudget ? (ended?.failed ?? 0) : 0;
   const cost = (suffix = ""): string | null =>
     failedEarlier > 0 ? "No more requests failed." : impact && costSentence(impact, suffix);
   switch (status) {
     case "routine":
+      if (cause.kind === "missed") return card("neutral", "The earlier setting is in force again.");
       return card("good", ...gainAndCost(incident));
     case "refused":
       return card("warning", "Nothing changed.");
@@ -255,9 +259,16 @@ function endSentence(incident: Incident): string {
     : `The trouble ended after ${time}.`;
 }
 
-function costSentence({ failed, late, harmedSeconds, worstP95Ms, isSilent }: Impact, suffix: string): string {
+function costSentence(
+  { failed, late, harmedSeconds, worstP95Ms, isSilent, usesErrorBudget }: Impact,
+  suffix: string,
+): string {
   const verb = suffix === " so far" ? (failed > 1 ? "have failed" : "has failed") : "failed";
+  // Where some failures are normal, they alone would understate the harm.
+  if (failed > 0 && late && usesErrorBudget)
+    return `${formatCount(failed + late)} requests failed or came late${suffix}.`;
   if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}.`;
+  if (harmedSeconds === 0 && usesErrorBudget && !isSilent) return `The objective was met${suffix}.`;
   if (harmedSeconds === 0)
     return isSilent ? "The clients are sending no requests." : `No request ${verb}${suffix}.`;
   if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}.`;

@@ -8,7 +8,7 @@ import type { TelemetrySample } from "../../platform/cluster/index.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 import { describeInput } from "../narration/action-descriptions.ts";
 import { isScripted } from "../narration/outcome.ts";
-import { isEndOf, roleOf } from "../run/action-role.ts";
+import { isEndOf, observedSpec, roleOf } from "../run/action-role.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 import { variableNames } from "../tuning/variable-wording.ts";
@@ -32,7 +32,7 @@ const RATE_SECONDS = 3;
 export function describeCause(run: Run, note: InputNote, nodes: NodeStates, sent: number): ActionCause {
   const { actions, parameters } = run.world;
   const { action } = note.record;
-  const spec = actions.find(action.kind);
+  const spec = observedSpec(run.world, action);
   const opening = spec?.opening?.(action, parameters, sent);
   return {
     kind: "action",
@@ -127,12 +127,12 @@ export function findStanding(
   const { actions, parameters } = world;
   const clauses = notes.flatMap((note, at) => {
     const { action } = note.record;
-    const spec = actions.find(action.kind);
+    const spec = observedSpec(world, action);
     if (spec === undefined || note === own || takesNodesOut(note) || reports.about(note.number)?.refusal)
       return [];
     const later = notes.slice(at + 1).map(({ record }) => record.action);
     if (spec.retunes !== undefined)
-      return later.some((one) => actions.find(one.kind)?.retunes === spec.retunes)
+      return later.some((one) => observedSpec(world, one)?.retunes === spec.retunes)
         ? []
         : (spec.opening?.(action, parameters, 0).lasting ?? []);
     const end = cureOf(action, actions);

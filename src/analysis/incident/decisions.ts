@@ -14,6 +14,7 @@ import {
 import { isVeto, type Proposal, servesLimit, variableOf } from "../../platform/mabeam/variables/index.ts";
 import type { Source, Trial } from "../../platform/tuning/model/index.ts";
 import type { Run } from "../run/run.ts";
+import { isReturn } from "../tuning/returns.ts";
 import { trialTimesIn } from "../tuning/trial-times.ts";
 import { variableWords } from "../tuning/variable-wording.ts";
 import { decidingRule, isAccepted, isByInterest } from "../tuning/vote-wording.ts";
@@ -24,6 +25,8 @@ export interface TimedProposal {
   readonly proposal: Proposal;
   readonly source: Source | undefined;
   readonly isUsers: boolean;
+  /** Whether the agents went back to earlier values with it. */
+  readonly isReturn: boolean;
   readonly openedUs: number;
   readonly decidedUs: number | undefined;
   readonly activeUs: number | undefined;
@@ -52,6 +55,7 @@ export function readTimedProposals({ world: { nodes, nowUs }, scoreboard }: Run)
       decidedUs;
     return {
       ...{ proposal, source: readSource(nodes, name), isUsers, openedUs, decidedUs },
+      isReturn: own !== undefined && !isUsers && isReturn(nodes, proposal),
       activeUs: own && timeOf(own),
       rolledBackUs: undoing && timeOf(undoing),
     };
@@ -81,6 +85,7 @@ export function readDecision(run: Run, timed: TimedProposal, untilUs: number): R
     openedUs: timed.openedUs,
     changes: changesOf(run, proposal),
     outcome: isOpen ? "open" : ended,
+    isReturn: timed.isReturn,
     decidedBy,
     tally: decidedBy === "protocol" && protocol === "majority" && !isOpen ? countVotes(proposal, vote) : null,
     ...measuredFor(run, proposal),

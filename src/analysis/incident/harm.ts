@@ -2,12 +2,15 @@
 
 import { SECOND_US } from "../../engine/base/index.ts";
 import { sumBy } from "../../engine/numeric/index.ts";
+import { failedShareOf } from "../cluster/picture-data.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 import type { Impact } from "./incident.ts";
 
 export interface Clients {
   readonly seconds: readonly TrafficSecond[];
   readonly objectiveMs: number;
+  /** The share of a second's requests that may fail without harm. */
+  readonly errorBudget?: number | undefined;
 }
 
 export interface Harm {
@@ -29,10 +32,13 @@ export function endUsOf({ atS }: TrafficSecond): number {
 }
 
 /** Oldest first. Harm that returns after an action is a new period. */
-export function findHarms({ seconds, objectiveMs }: Clients, actionsUs: readonly number[]): readonly Harm[] {
+export function findHarms(
+  { seconds, objectiveMs, errorBudget = 0 }: Clients,
+  actionsUs: readonly number[],
+): readonly Harm[] {
   const harms: { fromUs: number; toUs: number; seconds: TrafficSecond[] }[] = [];
   for (const second of seconds) {
-    if (second.failed === 0 && (second.p95Ms ?? 0) <= objectiveMs) continue;
+    if (failedShareOf(second) <= errorBudget && (second.p95Ms ?? 0) <= objectiveMs) continue;
     const [last, toUs] = [harms.at(-1), endUsOf(second)];
     const fromUs = toUs - SECOND_US;
     const hasAction = last !== undefined && actionsUs.some((us) => us >= last.toUs && us < toUs);
@@ -80,7 +86,7 @@ export interface ImpactWindow {
 /** Time for a new value to reach every node, and to be measured there. */
 export const MEASURED_AFTER_US = 300_000;
 
-export function measureImpact({ seconds, objectiveMs }: Clients, window: ImpactWindow): Impact {
+export function measureImpact({ seconds, objectiveMs, errorBudget }: Clients, window: ImpactWindow): Impact {
   const { atUs, untilUs, sinceUs, harm, changedUs = Infinity } = window;
   const after = seconds.filter((one) => endUsOf(one) > atUs && endUsOf(one) <= untilUs);
   const harmed = harm?.seconds ?? [];
@@ -101,6 +107,7 @@ export function measureImpact({ seconds, objectiveMs }: Clients, window: ImpactW
     objectiveMs,
     capacityBefore: seconds.findLast((one) => endUsOf(one) <= atUs)?.capacity ?? null,
     capacityAfter: after.find((one) => endUsOf(one) >= changedUs + MEASURED_AFTER_US)?.capacity ?? null,
+    ...(errorBudget && after.some(({ failed }) => failed > 0) ? { usesErrorBudget: true } : {}),
     isSilent: after.at(-1)?.sent === 0,
     worstUs: worst ? endUsOf(worst) : null,
   };

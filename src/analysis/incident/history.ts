@@ -5,6 +5,7 @@ import { nodeStatesOf, readClientFigures, type TelemetrySample } from "../../pla
 import { readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
 import { readTrafficSeconds } from "../cluster/traffic.ts";
 import type { ActionEffects } from "../run/action-effects.ts";
+import { observedSpec } from "../run/action-role.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 import { explainHarm } from "./causes.ts";
@@ -31,7 +32,11 @@ const ONSET_US = 4 * SECOND_US;
 
 export function readHistory(run: Run): History {
   const figures = readClientFigures(run.world.nodes);
-  const clients = figures && { seconds: readTrafficSeconds(run), objectiveMs: figures.objectiveMs };
+  const clients = figures && {
+    seconds: readTrafficSeconds(run),
+    objectiveMs: figures.objectiveMs,
+    errorBudget: figures.errorBudget,
+  };
   // A long run drops its old samples, and without them an action's cost is not known.
   const sampledUs = (run.samples[1]?.atUs ?? 0) - SECOND_US;
   const actions = run.actionEffects.filter(({ note }) => note.record.atUs >= sampledUs);
@@ -85,7 +90,7 @@ function findAction(history: Omit<History, "harms">, harm: Harm): InputNote | un
   const ownUs = own ? (own.activeUs ?? own.decidedUs ?? Infinity) : 0;
   const delayUs = harm.fromUs - Math.max(atUs, ownUs, firstSent ? endUsOf(firstSent) : 0);
   if (delayUs > ONSET_US) return undefined;
-  if (own !== undefined || run.world.actions.find(action.kind)?.retunes === "live") return note;
+  if (own !== undefined || observedSpec(run.world, action)?.retunes === "live") return note;
   // A measured cause comes before an action that only preceded the harm.
   const { kind } = explainHarm(run, harm, clients.seconds, proposals);
   const isExplained =

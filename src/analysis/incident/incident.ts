@@ -66,6 +66,8 @@ export type Cause =
   | { readonly kind: "load"; readonly fromPerSecond: number; readonly toPerSecond: number }
   /** The agents tried or agreed on values that they then measured as harmful. */
   | { readonly kind: "trial" | "change"; readonly changes: readonly Change[] }
+  /** An objective was missed with the `from` values, and the agents left them for earlier ones. That does not prove them the cause. */
+  | { readonly kind: "missed"; readonly changes: readonly Change[] }
   /** The agents' search found other values without being pressed. */
   | { readonly kind: "search"; readonly interest: string | null; readonly isTraining: boolean }
   | { readonly kind: "unknown" };
@@ -103,6 +105,8 @@ export interface Impact {
   /** Requests a second that the cluster could answer before the incident, and after the change of a value that followed. */
   readonly capacityBefore: number | null;
   readonly capacityAfter: number | null;
+  /** Present if requests failed in a service that allows some failures. */
+  readonly usesErrorBudget?: boolean;
   /** Whether the clients sent nothing in its last second. */
   readonly isSilent: boolean;
   /** The worst whole second before the cure, which a rewind goes to. Null without harm. */
@@ -174,6 +178,8 @@ export interface Decision {
   readonly openedUs: number;
   readonly changes: readonly Change[];
   readonly outcome: "open" | "accepted" | "rejected" | "undecided";
+  /** Whether the agents go back to values that were in force before. */
+  readonly isReturn: boolean;
   /** The rule that decided, or `protocol`. */
   readonly decidedBy: Priority;
   /** Null unless a count of votes decided. */
@@ -202,3 +208,6 @@ export function findResponse<Kind extends Response["kind"]>(
 export function actionTarget(number: number): string {
   return `action.${number}`;
 }
+
+/** With its time, the selection whose inspector explains harm that no action began. */
+export const HARM_TARGET = "harm.";

@@ -5,16 +5,18 @@
  */
 
 import { SECOND_US } from "../../engine/base/index.ts";
-import { readInterests } from "../../platform/cluster/index.ts";
+import { readInterests, readOwnService } from "../../platform/cluster/index.ts";
 import { eventIdText } from "../narration/why.ts";
 import { eventsOfNames } from "../run/event-index.ts";
 import type { Run } from "../run/run.ts";
+import { isBackground } from "../tuning/in-play.ts";
+import { missedAt } from "../tuning/returns.ts";
 import { readActionIncident } from "./action-incident.ts";
 import { explainHarm, findLoadChange, findStanding } from "./causes.ts";
 import { changesOf, readDecision, type TimedProposal } from "./decisions.ts";
 import { type Harm, harmUntil, isOverAt, MEASURED_AFTER_US, measureImpact, notableSinceUs } from "./harm.ts";
 import { type History, readHistory, readNodeStates } from "./history.ts";
-import { findResponse, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
+import { type Cause, findResponse, HARM_TARGET, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
 import { judge } from "./status.ts";
 import { followAgents } from "./tuning-responses.ts";
 
@@ -99,8 +101,13 @@ function readHarm({ run, actions, clients, proposals }: History, harm: Harm, unt
   const atUs = harm.fromUs;
   const harmEndUs = clients && isOverAt(clients, harm, untilUs) ? harm.toUs : Infinity;
   const window = { atUs, sinceUs: atUs, untilUs, harm, harmEndUs, retunes: null };
-  const cause = explainHarm(run, harm, clients?.seconds ?? [], proposals);
+  const measured = explainHarm(run, harm, clients?.seconds ?? [], proposals);
   const tuning = followAgents(run, proposals, window);
+  const decision = findResponse(tuning, "decision");
+  const cause: Cause =
+    measured.kind === "unknown" && decision?.isReturn
+      ? { kind: "missed", changes: decision.changes }
+      : measured;
   // The trial that did the harm is no response to it.
   const responses = tuning.responses.filter(({ kind }) => kind !== "trials" || cause.kind !== "trial");
   const nodes = readNodeStates(run, untilUs);
@@ -111,7 +118,9 @@ function readHarm({ run, actions, clients, proposals }: History, harm: Harm, unt
     alongside: findStanding(run, notes, nodes),
     ...judge({ atUs, responses, impact }, { ...window, nowUs: run.world.nowUs, isWaiting: false }),
     phase: untilUs === Infinity ? tuning.phase : null,
-    why: findEvent(run, "variables.proposal_decided", findResponse(tuning, "decision")?.proposal),
+    why: readOwnService(run.world.nodes)
+      ? HARM_TARGET + atUs
+      : findEvent(run, "variables.proposal_decided", decision?.proposal),
   };
 }
 
@@ -124,7 +133,7 @@ function changes(history: History): readonly Candidate[] {
     return { dueUs, finalUs: dueUs, read: () => read(atUs) };
   };
   return history.proposals
-    .filter(({ isUsers }) => !isUsers)
+    .filter(({ isUsers, proposal }) => !isUsers && !isBackground(history.run.world.nodes, proposal))
     .flatMap((timed) =>
       [
         candidate(timed.activeUs, (atUs) => readChange(history, timed, atUs)),
@@ -142,16 +151,16 @@ function readChange({ run, clients, proposals }: History, timed: TimedProposal, 
   const fromUs = Math.max(atUs - LOAD_LEAD_US, (previous?.activeUs ?? 0) - 3 * SECOND_US);
   const winner = proposal.stakes?.stances.find(({ decision }) => decision === "accept")?.interest;
   const interest = readInterests(run.world.nodes).find(({ id }) => id === winner)?.title ?? null;
+  const motive: Cause =
+    timed.isReturn && missedAt(run.world.nodes, timed.openedUs).length > 0
+      ? { kind: "missed", changes: changesOf(run, proposal) }
+      : { kind: "search", interest, isTraining: source === "training" };
   const window = { atUs, sinceUs: atUs, untilUs: atUs + 2 * SECOND_US, harm: undefined, changedUs: atUs };
   return {
     ...SETTLED,
     id: `change ${proposal.number}`,
     atUs,
-    cause: findLoadChange(served?.seconds ?? [], fromUs, atUs) ?? {
-      kind: "search",
-      interest,
-      isTraining: source === "training",
-    },
+    cause: findLoadChange(served?.seconds ?? [], fromUs, atUs) ?? motive,
     responses: [readDecision(run, timed, Infinity)],
     impact: served ? measureImpact(served, window) : null,
     endUs: atUs,

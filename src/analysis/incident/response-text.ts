@@ -88,8 +88,9 @@ function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: 
 }
 
 function trialsSentence({ words, count }: ResponseOf<"trials">, { phase }: Incident): string {
-  const noun = (words.length === 1 && words[0]?.title) || "setting";
-  const values = count === 1 ? `another ${noun}` : pluralize(count, noun);
+  const only = words.length === 1 ? words[0] : undefined;
+  const [noun, subject] = only?.isLabel ? ["value", ` for ${only.title}`] : [only?.title || "setting", ""];
+  const values = (count === 1 ? `another ${noun}` : pluralize(count, noun)) + subject;
   return phase === "racing"
     ? `The agents are trying ${values}${count > 1 ? " at once" : ""}.`
     : `The agents tried ${values}.`;
@@ -112,12 +113,14 @@ function decisionSentences(decision: Decision, incident: Incident): readonly str
   if (outcome === "undecided") return [`The vote on ${values} ended without a decision.`];
   if (outcome === "rejected") return [`${agents} rejected ${values}.`, ...reasonSentences(decision)];
   const later = laterValue === null || changes.length > 1 ? [] : [`It is now ${shortValue(laterValue)}.`];
+  if (trials && decision.isReturn) return [`They returned to ${values}.`, ...later];
   if (trials) return [`They ${decision.decidedBy === "limit" ? "chose" : "voted for"} ${values}.`, ...later];
   const deed = isOwn ? "accepted it" : changeText(decision);
   return [`${agents} ${deed}.`, ...(later.length > 0 ? later : reasonSentences(decision))];
 }
 
-export function changeText({ changes }: Decision): string {
+export function changeText({ changes, isReturn }: Decision): string {
+  if (isReturn) return `returned to ${settingsText(changes)}`;
   const [first] = changes;
   const step = Number(first?.to) - Number(first?.from);
   if (first === undefined || changes.length > 1 || !step) return `switched to ${settingsText(changes)}`;

@@ -32,6 +32,6 @@ export function shortValue(value: string): string {
 
 /** "a batch size of 12", or for many variables "3 settings". */
 export function settingsText(changes: readonly Change[], field: "from" | "to" = "to"): string {
-  if (changes.length > 2) return `${changes.length} ${field === "to" ? "new" : "earlier"} settings`;
+  if (changes.length > 2) return `${changes.length} ${field === "to" ? "other" : "earlier"} settings`;
   return changes.map((one) => settingText(one.words, shortValue(one[field]))).join(" with ");
 }

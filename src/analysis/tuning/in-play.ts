@@ -1,6 +1,6 @@
 /** Which variable the pages show by themselves, with the trial or the decision that is under way on it. */
 
-import { readSource, readTeam, readTuning } from "../../platform/cluster/index.ts";
+import { readOwnService, readSource, readTeam, readTuning } from "../../platform/cluster/index.ts";
 import {
   isUndecidedOrPending,
   needsVote,
@@ -8,6 +8,7 @@ import {
   variableOf,
 } from "../../platform/mabeam/variables/index.ts";
 import type { Source, Trial } from "../../platform/tuning/model/index.ts";
+import { observedSpec } from "../run/action-role.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 
@@ -107,6 +108,15 @@ export function readSearchedVariables({
   return { searched, own, subject: [...new Set([...own, ...others])] };
 }
 
+/** Whether the pages leave a proposal or a trial out: the agents' work on their own training, in a run about a user's service. */
+export function isBackground(
+  nodes: Run["world"]["nodes"],
+  one: Pick<Trial, "changes"> & { readonly by?: string; readonly proposer?: string },
+): boolean {
+  if (["person", "user"].includes(one.proposer ?? one.by ?? "")) return false;
+  return one.changes.every(({ variable }) => isTrainingBesideService(nodes, variable));
+}
+
 /** Proposals first, each kind oldest first. */
 function episodesOf({ world: { nodes }, scoreboard }: Run): readonly Episode[] {
   const { trials } = readTuning(nodes);
@@ -141,7 +151,7 @@ interface Cue {
 
 /** The user's newest action on a variable or on the conditions, while it holds. */
 function cueOf({ notes, world }: Run, episodes: readonly Episode[]): Cue | undefined {
-  const specOf = ({ record }: InputNote) => world.actions.find(record.action.kind);
+  const specOf = ({ record }: InputNote) => observedSpec(world, record.action);
   const note = notes.findLast((one) => specOf(one)?.target === "variable" || specOf(one)?.retunes);
   if (note === undefined || note.number <= (world.scenario.script?.length ?? 0)) return undefined;
   const { atUs, action } = note.record;
@@ -155,4 +165,12 @@ function cueOf({ notes, world }: Run, episodes: readonly Episode[]): Cue | undef
   return isKnown && world.nowUs - (episode?.endUs ?? atUs) < HOLD_US.own
     ? { atUs, variable: action.target, episode }
     : undefined;
+}
+
+/** Whether a variable belongs to the agents' own model, in a run about a user's service. */
+export function isTrainingBesideService(nodes: Run["world"]["nodes"], variable: string): boolean {
+  return (
+    readOwnService(nodes) !== undefined &&
+    (readSource(nodes, variable) === "training" || variable === "max_learning_rate")
+  );
 }

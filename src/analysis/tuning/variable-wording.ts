@@ -7,13 +7,14 @@ export interface VariableWords {
   readonly name: string;
   readonly title?: string | undefined;
   readonly unit?: string | undefined;
+  readonly isLabel?: boolean | undefined;
 }
 
 type Declared = Pick<Scenario, "variables">;
 
 export function variableWords({ variables = [] }: Declared, name: string): VariableWords {
-  const { title, unit } = variables.find((one) => one.name === name) ?? {};
-  return { name, ...(title && { title }), ...(unit && { unit }) };
+  const { title, unit, isLabel } = variables.find((one) => one.name === name) ?? {};
+  return { name, ...(title && { title }), ...(unit && { unit }), ...(isLabel && { isLabel }) };
 }
 
 export function variableTitle({ name, title = name }: VariableWords): string {
@@ -21,9 +22,12 @@ export function variableTitle({ name, title = name }: VariableWords): string {
 }
 
 /** "a timeout of 250 ms", "timeouts of 100 and 250 ms", "the adam optimiser", or without a title "size = 8". */
-export function settingText({ name, title, unit }: VariableWords, ...values: readonly string[]): string {
+export function settingText(
+  { name, title, unit, isLabel }: VariableWords,
+  ...values: readonly string[]
+): string {
   const list = listed(values);
-  if (title === undefined) return `${name} = ${list}`;
+  if (title === undefined || isLabel) return `${title ?? name} = ${list}`;
   const noun = values.length > 1 ? `${title}s` : title;
   if (values.some((value) => Number.isNaN(Number(value.replaceAll("\u00a0", "")))))
     return `the ${list} ${noun}`;

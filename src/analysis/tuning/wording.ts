@@ -43,3 +43,8 @@ export function changeText({ before, after }: Effect, unit: string): string {
 export function effectText({ before, after }: Pick<Effect, "before" | "after">, unit: string): string {
   return `${figureText(before, unit === "%" || unit === "×" ? unit : "")} → ${figureText(after, unit)}`;
 }
+
+/** A metric's hint, unless it only repeats an identifier. That of a user's metric does, and cannot change, because it is hashed. */
+export function metricDescription(hint = ""): string {
+  return /^(Recorded as|From the event) \S+$/.test(hint) ? "" : hint;
+}

@@ -44,6 +44,25 @@ export function variableDefinitions({
   });
 }
 
+/** The titles of the variables' settings, for use within a sentence. A title that two settings share would name neither. */
+export function variableLabels({
+  id,
+  settings,
+  variables,
+}: Omit<Options, "interests">): ReadonlyMap<string, string> {
+  const titled = settingSpecs(`feature ${id}: settings`, settings).filter(
+    ({ path, title }, _, all) => title !== path && all.filter((one) => one.title === title).length === 1,
+  );
+  return new Map(
+    (Array.isArray(variables) ? variables : []).flatMap((variable) => {
+      const title = titled.find(({ path }) => path === variable?.setting)?.title.trim();
+      return title
+        ? [[variable.name, title.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())] as const]
+        : [];
+    }),
+  );
+}
+
 function withObjective(id: string, variable: VariableDefinition, interest: Interest): VariableDefinition {
   if (variable.objective !== undefined || variable.measure !== undefined) return variable;
   const { metric, statistic, per, direction = "minimize" } = interest;

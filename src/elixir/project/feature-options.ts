@@ -14,7 +14,18 @@ import { observe } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
 
 const FUNCTION = "platform_feature";
-const OPTIONS = ["id", "title", "settings", "metrics", "variables", "interests", "defaults", "edition"];
+const OPTIONS = [
+  "id",
+  "title",
+  "settings",
+  "metrics",
+  "objectives",
+  "requests",
+  "variables",
+  "interests",
+  "defaults",
+  "edition",
+];
 const CALLS_MAX = 5_000_000;
 const DEPTH_MAX = 8;
 
@@ -68,6 +79,19 @@ function interestsIn(term: Term): Fields {
   return Object.fromEntries(pairs.map(([name, option]) => [name, plain(option)]));
 }
 
+/** Metrics or objectives by name, each with the `:telemetry` event that feeds it. */
+function fedByEvents(what: "metric" | "objective", term: Term): Fields {
+  const entries = pairsOf(`${what}s`, term).map(([id, option]) => {
+    const { event, ...rest } = (plain(option) ?? {}) as Fields;
+    if (!Array.isArray(event) || event.length === 0)
+      throw new Error(
+        `the ${what} ${id} needs the name of a :telemetry event, such as event: [:cache, :hit]`,
+      );
+    return [id, { ...rest, event: event.join(".") }];
+  });
+  return Object.fromEntries(entries);
+}
+
 function convert(returned: Term): Omit<FeatureOptions, "refuse"> {
   const given = new Map(pairsOf("its result", returned));
   const unknown = [...given.keys()].find((key) => !OPTIONS.includes(key));
@@ -80,20 +104,15 @@ function convert(returned: Term): Omit<FeatureOptions, "refuse"> {
     const isWhole = isNumber(initial) && !isFloat(initial);
     return [path, isWhole && pairsIn(option) ? { isWhole, ...(plain(option) as Fields) } : plain(option)];
   });
-  const metrics = pairsOf("metrics", given.get("metrics")).map(([id, option]) => {
-    const { event, ...rest } = plain(option) as Fields;
-    if (!Array.isArray(event) || event.length === 0)
-      throw new Error(`the metric ${id} needs the name of a :telemetry event, such as event: [:cache, :hit]`);
-    return [id, { ...rest, event: event.join(".") }];
-  });
-  const others = [...given].filter(([key]) => key !== "settings" && key !== "metrics");
+  const others = [...given].filter(([key]) => !["settings", "metrics", "objectives"].includes(key));
   return {
     options: {
       ...Object.fromEntries(
         others.map(([key, value]) => [key, key === "interests" ? interestsIn(value) : plain(value)]),
       ),
       settings: Object.fromEntries(settings),
-      metrics: Object.fromEntries(metrics),
+      metrics: fedByEvents("metric", given.get("metrics")),
+      objectives: fedByEvents("objective", given.get("objectives")),
     },
     termOf(path, value) {
       const initial = initials.get(path);

@@ -111,6 +111,8 @@ export interface ScenarioVariable {
   /** What sentences call it, such as "batch size", and the unit of its values. By default they use its name. */
   readonly title?: string;
   readonly unit?: string;
+  /** The title is a user's text and may be no singular noun, so sentences give it neither "a" nor a plural. */
+  readonly isLabel?: boolean;
   /** A valid value for forms to suggest. */
   readonly example: ProposalValue;
   /** Valid values for campaigns, which propose such a variable in place of any other. */

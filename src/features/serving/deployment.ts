@@ -31,6 +31,7 @@ import { localRegistry } from "./model/registry-server.ts";
 import { failedValidOf, NO_TRAFFIC } from "./model/traffic.ts";
 import { clientNode, loadOn } from "./read-clients.ts";
 import { readTraffic } from "./readings.ts";
+import { readRequestFigures } from "./request-figures.ts";
 
 const TRADE_OFF = { variable: "inference_batch_size", ends: ["faster answers", "more capacity"] } as const;
 
@@ -88,6 +89,7 @@ export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>
       ...(hasFailurePenalty(parameters) && { penalised: METRICS.failed.id }),
       secondIn: (telemetry) => featureSample(telemetry, "serving"),
       objectiveMs: Number(parameters.latencyObjectiveMs),
+      readNow: readRequestFigures,
       tradeOff: TRADE_OFF,
       setLoad: (requests) => ({ kind: "set_inference_load", target: "network", requests }),
       readLoad(nodes) {

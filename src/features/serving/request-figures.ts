@@ -1,9 +1,8 @@
 /** The one reading of requests, latency and queues that the Overview and the Telemetry page both show. */
 
-import type { PictureQueue } from "../../analysis/cluster/picture-data.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import type { World } from "../../engine/world/world.ts";
-import { type ClientSecond, readServerState } from "../../platform/cluster/index.ts";
+import { type RequestFigures, readServerState } from "../../platform/cluster/index.ts";
 import { readCapacity } from "./capacity.ts";
 import type { Client } from "./model/client.ts";
 import type { Gateway } from "./model/gateway.ts";
@@ -20,17 +19,6 @@ import { takeServingSample } from "./readings.ts";
 
 /** The fewest requests that a queue's figures are read from. */
 const RECENT_MIN = 8;
-
-interface NodeFigures extends PictureQueue {
-  /** The failed share of the node's requests in the clients' last whole second. */
-  readonly refusedShare: number;
-}
-
-/** The clients' last whole second, in which latency is that of the answers, and the queues as they are now. */
-export interface RequestFigures extends ClientSecond {
-  readonly queues: readonly (NodeFigures | null)[];
-  readonly medianMs: number | null;
-}
 
 export function readRequestFigures(world: Pick<World, "nodes" | "network" | "nowUs">): RequestFigures {
   const { nodes, nowUs } = world;
@@ -76,7 +64,7 @@ function readEndingSecond(nodes: readonly Node[], nowUs: number): ClientReading 
     : undefined;
 }
 
-function queueOn(node: Node, nowUs: number): NodeFigures | null {
+function queueOn(node: Node, nowUs: number): RequestFigures["queues"][number] {
   const gateway = readServerState<Gateway>(node, GATEWAY);
   if (gateway === undefined) return null;
   const { queue, sent, settings, window, lastWindow } = gateway;

@@ -120,6 +120,9 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
     isThere: v.boolean(),
     score: curve,
     clients: trafficSeconds,
+    outcomes: v.array(
+      v.object({ atS: number, totals: v.record(text, v.object({ good: number, bad: number })) }),
+    ),
     objectives: v.record(text, curve),
   }),
   measureTraffic: v.object({ isThere: v.boolean(), runs: v.array(trafficSeconds) }),

@@ -96,10 +96,15 @@ export { costsOf, readSessions, type SessionCosts, type SessionReading } from ".
 export { type AgentReading, readAgents } from "./readings/agents.ts";
 export {
   CLIENT_FIGURES,
+  type ClientFigures,
   type ClientLoad,
   type ClientSecond,
   clientFiguresOf,
+  type NodeQueue,
+  type OwnService,
+  type RequestFigures,
   readClientFigures,
+  readOwnService,
 } from "./readings/client-figures.ts";
 export { scoredMetric } from "./readings/edition-2-latency.ts";
 export { isDescribedAgentEvent } from "./readings/event-types.ts";
@@ -223,6 +228,7 @@ export {
   readObjectives,
 } from "./slo/read-objectives.ts";
 export { type Outcomes, reportOutcomes } from "./slo/report.ts";
+export { type OutcomeTotals, readOutcomeTotals } from "./slo/totals.ts";
 export { RESERVED_OBJECTIVE_IDS } from "./slo/wiring.ts";
 export { HOT_CALLS } from "./stages/call-flags.ts";
 export { type Flag, LAST_STAGE } from "./stages/flag.ts";

@@ -12,6 +12,8 @@
  * |---|---|
  * | `settings` | `"cache.ttl_ms": [initial: 50, min: 10, max: 10_000]` is what `Application.get_env(:cache, :ttl_ms)` returns, whatever the configuration or `put_env` says. Values have the type of `initial`: an integer, a float, a boolean, or an atom or string with `choices`. |
  * | `metrics` | `"cache.hits": [kind: :counter, event: [:cache, :read], measurement: :hit]` adds up that measurement. Without one, a counter counts the events. A `:gauge` or `:histogram` needs one. |
+ * | `objectives` | `in_time: [target: 0.95, event: [:shop, :done], measurement: :good]` is a [service-level objective](docs/objectives.md). Each such event is a bad outcome if that measurement is 0, and a good one if it is any other number. |
+ * | `requests` | the [roles of the metrics](docs/your-service.md), such as `[sent: "shop.sent", latency: "shop.latency_ms", within_ms: 400]` |
  * | `variables` | a list of live variables, without functions |
  * | `interests` | a keyword list of [interests](docs/tuning.md#interests), such as `fresh: [metric: "cache.stale", per: "cache.reads", limit: 0.1, agents: 4]` |
  * | `id`, `title`, `defaults` | the name of its section in the summary, its title, and other defaults for the platform's parameters |
@@ -25,7 +27,7 @@
 
 import { defineFeature } from "../../api/define-feature.ts";
 import { definePlatform } from "../../api/define-platform.ts";
-import { recordMetric } from "../../api/events.ts";
+import { recordMetric, recordOutcome } from "../../api/events.ts";
 import type { MetricOption, Scalar, Service } from "../../api/feature-options.ts";
 import { settingSpecs } from "../../api/features/values.ts";
 import { receiveWithin } from "../../api/otp.ts";
@@ -55,7 +57,8 @@ const LEFT_OVER = ["workload", "application_controller", REX];
 const RESTART_US = 100_000;
 
 type Definition = Parameters<typeof defineFeature>[0];
-type TelemetryMetric = Omit<MetricOption, "field"> & { readonly measurement?: string };
+type EventSource = { readonly event?: string; readonly measurement?: string };
+type TelemetryMetric = Omit<MetricOption, "field"> & EventSource;
 
 /** The values stay on the node, so the application keeps them while this server or the config server is down. */
 const environment: Service<null> = {
@@ -104,6 +107,12 @@ function hostOf({ options, termOf }: FeatureOptions): Host {
   for (const [id, { kind, measurement }] of metrics)
     if ((kind === "gauge" || kind === "histogram") && measurement === undefined)
       throw new Error(`the ${kind} ${id} needs the measurement that holds its value`);
+  const objectives = Object.entries(options["objectives"] as Record<string, EventSource>);
+  for (const [id, { measurement }] of objectives)
+    if (typeof measurement !== "string")
+      throw new Error(
+        `the objective ${id} needs a measurement that is 1 for a good outcome and 0 for a bad one`,
+      );
   return {
     runsOn: ({ code, index }) => !isExtraNode({ code, node: index }),
     settings: (ctx) => keptOnNode(ctx, ENVIRONMENT),
@@ -120,23 +129,35 @@ function hostOf({ options, termOf }: FeatureOptions): Host {
         const value = measurement === undefined ? 1 : numbers.get(measurement);
         if (value !== undefined) recordMetric(ctx, id, value);
       }
-      return fed.length > 0;
+      const judged = objectives.filter(([, { event }]) => event === name);
+      for (const [id, { measurement = "" }] of judged) {
+        const value = numbers.get(measurement);
+        if (value !== undefined) recordOutcome(ctx, id, value !== 0);
+      }
+      return fed.length + judged.length > 0;
     },
   };
+}
+
+/** The host feeds metrics and objectives from their events, so the feature is not told of those. */
+function withoutEvents<Option>(options: Readonly<Record<string, Option>> = {}): Record<string, Option> {
+  return Object.fromEntries(
+    Object.entries(options as Record<string, EventSource>).map(
+      ([id, { event: _event, measurement: _measurement, ...option }]) => [id, option as Option],
+    ),
+  );
 }
 
 function build(project: CompiledProject, application: Application, given: FeatureOptions): Scenario {
   const { edition = DEFAULT_EDITION, ...options } = given.options as Partial<Definition> & {
     readonly edition?: EditionChoice;
   };
-  const metrics = Object.entries(options.metrics as Record<string, TelemetryMetric>).map(
-    ([id, { event: _event, measurement: _measurement, ...option }]) => [id, option],
-  );
   const feature = defineFeature({
     id: "application",
     ...options,
     defaults: { nodes: application.nodes, ...options.defaults },
-    metrics: Object.fromEntries(metrics),
+    metrics: withoutEvents(options.metrics),
+    objectives: withoutEvents(options.objectives),
     services: [environment],
     modules: [starterOf(application)],
     children: [STARTER_CHILD],

@@ -48,8 +48,9 @@ const FIRST_PAGES: ReadonlyMap<string, PageId> = new Map([
 
 function firstPageOfCode(scenario: string, code: UserCode): PageId {
   if (scenario === ELIXIR_APPLICATION && isMixProject(code)) return "distribution";
-  // Any other Elixir is a voting policy. Its scenario is the platform, which lacks that page without one.
-  return FIRST_PAGES.get(scenario) ?? (isElixirFile(code.fileName) ? "policy" : firstPageOf(scenario));
+  // Any other Elixir runs on the platform, as a feature or as a voting policy.
+  const isPolicy = isElixirFile(code.fileName) && !/\bdef platform_feature\b/.test(code.text);
+  return FIRST_PAGES.get(scenario) ?? (isPolicy ? "policy" : firstPageOf(scenario));
 }
 
 /** The further parameters that a lab's solution needs: the lab file of the open run, or else the one in the list of labs. */

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { UserCode } from "../../host/user-code.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { MenuButton } from "../aria/menu-button.tsx";
-import { draftStore, templateOf } from "../editor/drafts.ts";
+import { draftStore, requestRun, templateOf } from "../editor/drafts.ts";
 import { elixirSteps } from "../editor/elixir-steps.ts";
 import { languageOf } from "../editor/languages.ts";
 import { chooseFiles, chooseFolder } from "../editor/open-files.ts";
@@ -21,6 +21,7 @@ import { deleteFile, openCode, openFile } from "./playground-store.ts";
 import { attempt, codeToDiagnose, runOpenFile } from "./use-runs.ts";
 
 const CLUSTER_NODES = 3;
+const SERVICE_TEMPLATES = ["request-service.ex", "request-service.ts"];
 const FIRST_LINE = /\S.{0,50}/;
 
 function exampleGroups(): readonly MenuGroup[] {
@@ -28,7 +29,18 @@ function exampleGroups(): readonly MenuGroup[] {
     ...example,
     run: () => openCode({ ...example, isTrusted: true }),
   }));
-  return [{ title: "Examples", entries }];
+  const services = SERVICE_TEMPLATES.map((fileName) => ({
+    title: `Your service in ${languageOf(fileName)}`,
+    description: "Clients, a queue and a surge that the agents cure",
+    run() {
+      requestRun(fileName);
+      uiStore.setState({ editorOpen: true });
+    },
+  }));
+  return [
+    { title: "Examples", entries },
+    { title: "Templates for the dashboard", entries: services },
+  ];
 }
 
 function openGroups(): readonly MenuGroup[] {

@@ -61,6 +61,11 @@ export function ClusterCard(props: ClusterCardProps): ReactNode {
       </div>
       {slowMotion && <SlowMotionBar skip={slowMotion.skip} />}
       <CutHint {...{ picture, act }} />
+      {data.service?.warnings.map((text) => (
+        <p key={text} className="platform-quiet" role="alert">
+          {text}
+        </p>
+      ))}
       {data.debt && (
         <p className="platform-quiet">{`Roadmap stage ${data.debt.stage}, with ${data.debt.flagsOff} of its fixes off.`}</p>
       )}

@@ -39,11 +39,11 @@ export function PageComponent(props: PageProps<"overview">): ReactNode {
 
 function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }): ReactNode {
   const { data, params, act, playing } = props;
-  const { offers, chart, variable, loop, figures, predictions } = data;
+  const { offers, chart, variable, loop, figures, predictions, service } = data;
   const push = usePush(props);
   const slowMotion = useSlowMotion();
   const served = use(PredictionSlot);
-  const introduction = useRun(({ parameters }) => introductionOf(parameters, figures)) ?? "";
+  const introduction = useRun(({ parameters }) => introductionOf(parameters, figures, service)) ?? "";
   const isCompared = params["untuned"] === true && chart.canCompare;
   const untuned = useUntuned(isCompared);
   const toggle = useComparisonToggle(isCompared, push);
@@ -78,8 +78,10 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
                 dip={loop?.dip}
                 toggle={chart.canCompare ? toggle : null}
               />
-              <VariableCard track={variable} rules={data.challenge?.rules} push={push} />
-              {served ?? <PredictionsCard predictions={predictions} />}
+              {service?.isTuned === false ? null : (
+                <VariableCard track={variable} rules={data.challenge?.rules} push={push} />
+              )}
+              {service ? null : (served ?? <PredictionsCard predictions={predictions} />)}
             </div>
           </>
         )}

@@ -12,15 +12,23 @@ const FILE_NAME_MAX = 24;
 /** An objective that is still missed this long after the last harm to clients has another cause. */
 const RECOVERY_S = 15;
 
-export function introductionOf(parameters: PlatformParameters, { agents, health }: Figures): string {
+export function introductionOf(
+  parameters: PlatformParameters,
+  { agents, health }: Figures,
+  service: OverviewData["service"] = null,
+): string {
   const { nodes, agentsPerNode, data, tuning, trialEveryTasks } = parameters;
   // The roster is in the Raft log, so it is unknown at the start and while every node is down.
   const count = health.word === "Starting" || agents === 0 ? Number(nodes) * Number(agentsPerNode) : agents;
+  const isOff = tuning === "off" || trialEveryTasks === 0;
+  if (service) {
+    const team = `${NUMBERS[count] ?? count} ${count === 1 ? "agent tunes" : "agents tune"} its settings.`;
+    return `Your service on a simulated Elixir/OTP cluster.${service.isTuned ? ` ${isOff ? "Tuning is off." : team}` : ""}`;
+  }
   const file = fileNameOf(String(data ?? ""));
   const model = file === "" ? "a digit reader" : `a model on ${shortened(file, FILE_NAME_MAX)}`;
   const [train, vote] = count === 1 ? ["agent trains", "tunes"] : ["agents train", "vote on"];
-  const settings =
-    tuning === "off" || trialEveryTasks === 0 ? "with tuning switched off" : `and ${vote} its settings`;
+  const settings = isOff ? "with tuning switched off" : `and ${vote} its settings`;
   return `A simulated Elixir/OTP cluster. ${NUMBERS[count] ?? count} ${train} ${model}, ${settings}.`;
 }
 
@@ -54,9 +62,10 @@ export function healthLineOf({
 }: Pick<OverviewData, "figures" | "chart" | "picture">): HealthLine {
   const { word, cause, causeKind } = health;
   if (word === "Starting") return { word, tone: "neutral", detail: null };
-  const { seconds = [], objectiveMs = Infinity } = traffic ?? {};
+  const { seconds = [], objectiveMs = Infinity, errorBudget = 0 } = traffic ?? {};
   const harmIn = (second: (typeof seconds)[number] | undefined): string | null => {
-    if (second?.failed) return `${FIGURES.failed.format(failedShareOf(second))} of requests fail`;
+    if (second && failedShareOf(second) > errorBudget)
+      return `${FIGURES.failed.format(failedShareOf(second))} of requests fail`;
     return (second?.p95Ms ?? 0) > objectiveMs ? "answers are late" : null;
   };
   const harm = harmIn(seconds.at(-1));

@@ -44,6 +44,8 @@ export interface OverviewAssigns extends PageAssigns<OverviewData>, OverviewAddi
 }
 
 export interface OverviewData {
+  /** Null unless the run is about a user's service. */
+  readonly service: { readonly isTuned: boolean; readonly warnings: readonly string[] } | null;
   /** Null where the run does not offer "Tune it yourself". */
   readonly challenge: Challenge | null;
   readonly figures: Figures;

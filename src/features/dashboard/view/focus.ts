@@ -5,7 +5,7 @@
  */
 
 import { isScripted } from "../../../analysis/narration/outcome.ts";
-import { roleOf } from "../../../analysis/run/action-role.ts";
+import { observedSpec, roleOf } from "../../../analysis/run/action-role.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
@@ -14,6 +14,7 @@ import {
   type PlatformParameters,
   readClientFigures,
   readLiveStudy,
+  readOwnService,
   readSource,
   readTeam,
 } from "../../../platform/cluster/index.ts";
@@ -34,10 +35,13 @@ export function readFocus(run: Run, chosen: string): Focus {
   const spec = action && actions.find(action.kind);
   const { searched, own } = readSearchedVariables(run);
   const hasClients = readClientFigures(nodes) !== undefined;
+  const hasService = readOwnService(nodes) !== undefined;
   const live = searched.filter((name) => readSource(nodes, name) === "live");
   const isForClients = (name: string): boolean =>
     readSource(nodes, name) === "live" &&
-    clientFiguresOf(nodes, readLiveStudy(nodes, name) ?? readLiveStudy(nodes)) !== undefined;
+    (hasService
+      ? own.includes(name)
+      : clientFiguresOf(nodes, readLiveStudy(nodes, name) ?? readLiveStudy(nodes)) !== undefined);
   const focusOn = (variable: string): Focus => ({ variable, isTraffic: isForClients(variable), actionUs });
 
   const named = [chosen, spec?.target === "variable" ? action?.target : ""].find(
@@ -52,8 +56,12 @@ export function readFocus(run: Run, chosen: string): Focus {
   const ofModel = changed?.variable ?? training[0];
   // A user who brings a table first wants to know how well it is learned.
   const isAboutTable =
-    action === undefined && own.length === 0 && Boolean((parameters as PlatformParameters).data);
+    !hasService &&
+    action === undefined &&
+    own.length === 0 &&
+    Boolean((parameters as PlatformParameters).data);
   if (isAboutTable || spec?.retunes === "training") return { variable: ofModel, isTraffic: false, actionUs };
+  if (hasService) return { variable: live.find(isForClients) ?? own[0], isTraffic: true, actionUs };
   const usual = (action && live.find(isForClients)) ?? own[0] ?? live[0];
   return usual === undefined ? { variable: ofModel, isTraffic: hasClients, actionUs } : focusOn(usual);
 }
@@ -62,7 +70,7 @@ export function readFocus(run: Run, chosen: string): Focus {
 function turnsChart({ world, reports }: Run, note: InputNote): boolean {
   if (isScripted(world, note) || reports.about(note.number)?.refusal !== undefined) return false;
   const { action } = note.record;
-  const spec = world.actions.find(action.kind);
+  const spec = observedSpec(world, action);
   return (
     spec?.target === "variable" || spec?.retunes !== undefined || roleOf(action, world.actions) !== "order"
   );

@@ -7,4 +7,5 @@ export { createEventsExtension, createServicesView } from "./foundation-views.ts
 export { createInspectorExtension } from "./inspect-agent.ts";
 export { createSearchView } from "./search-view.ts";
 export { createTelemetryExtension } from "./telemetry/board.ts";
+export { declareTelemetry } from "./telemetry/service.ts";
 export { createVariablesExtension } from "./variables-extension.ts";

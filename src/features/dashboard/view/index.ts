@@ -19,4 +19,5 @@ export const VIEWS: FeatureViews = {
     variables: async () => (await import("./further-views.ts")).createVariablesExtension,
     inspector: async () => (await import("./further-views.ts")).createInspectorExtension,
   },
+  telemetry: async () => (await import("./further-views.ts")).declareTelemetry,
 };

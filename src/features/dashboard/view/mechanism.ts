@@ -6,9 +6,9 @@
  */
 
 import { formatTime } from "../../../analysis/figures/numbers.ts";
-import { cardText, dipSentence, resultCard } from "../../../analysis/incident/cards.ts";
-import { actionTarget, type Incident } from "../../../analysis/incident/incident.ts";
-import { readIncidentOf } from "../../../analysis/incident/read-incident.ts";
+import { cardText, dipSentence, incidentCards, resultCard } from "../../../analysis/incident/cards.ts";
+import { actionTarget, HARM_TARGET, type Incident } from "../../../analysis/incident/incident.ts";
+import { readIncidentOf, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { responseSentences } from "../../../analysis/incident/response-text.ts";
 import { eventsFrom } from "../../../analysis/run/event-index.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
@@ -20,12 +20,15 @@ import type { InspectorAssigns } from "../../../host/assigns/views.ts";
 import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../host/telemetry-rows.ts";
 import { inputRow } from "../../../host/views/domain-rows.ts";
 import { proposalDecidedBy, proposalOpenedBy, voteSteps } from "../../../host/views/why-vote.ts";
-import type { TelemetrySample } from "../../../platform/cluster/index.ts";
+import { readClientFigures, type TelemetrySample } from "../../../platform/cluster/index.ts";
+import { explainRequests } from "./telemetry/service.ts";
 
 /** A feature explains the seconds up to this long after the incident's end. */
 const FOLLOWED_US = 4 * SECOND_US;
 /** Inputs this close together are one gesture, as the cut links of a drag are. */
 const GESTURE_US = 1_000;
+/** A queue fills for a while before it harms anyone, so the figures from before the harm are this much older. */
+const BUILD_UP_US = 3 * SECOND_US;
 const PHASES = ["cause", "effect", "response"] as const;
 
 const ABSENCES = [
@@ -40,6 +43,7 @@ export function inspectMechanism(
   { target, kind, why }: InspectorAssigns,
   features: readonly DeclareTelemetry[],
 ): Partial<InspectorAssigns> {
+  if (target?.startsWith(HARM_TARGET)) return inspectHarm(run, target);
   const isEvent = kind === "event";
   const note = run.notes.find(({ number }) =>
     isEvent ? number === why?.story.input : actionTarget(number) === target,
@@ -62,6 +66,34 @@ export function inspectMechanism(
     gone: null,
     mechanism: [done, ...steps],
   };
+}
+
+/** Why? for harm that no action began, such as a surge that is written in a service's code. */
+function inspectHarm(run: Run, target: string): Partial<InspectorAssigns> {
+  const incident = readIncidents(run).find(({ why }) => why === target);
+  const clients = readClientFigures(run.world.nodes);
+  if (incident === undefined || clients === undefined) return {};
+  const { atUs, endUs, responses } = incident;
+  const nextUs = run.actionEffects.find(({ note }) => note.record.atUs > atUs)?.note.record.atUs;
+  const untilUs = Math.min(nextUs ?? Infinity, (endUs ?? Infinity) + FOLLOWED_US);
+  const before = run.samples.findLast((one) => one.atUs <= atUs - BUILD_UP_US);
+  const after = run.samples.filter((one) => one.atUs > atUs && one.atUs < untilUs);
+  const parts: readonly Mechanism[] = [
+    { cause: incidentCards(incident)[0]?.title },
+    ...responses.map((one) => ({ response: responseSentences(one, incident).join(" ") })),
+    ...(before ? explainRequests(clients, { incident, before, after }) : []),
+  ];
+  return {
+    kind: "event",
+    title: "Incident",
+    subtitle: formatTime(atUs),
+    gone: null,
+    mechanism: [...inPhases(parts), cardText(resultCard(incident))],
+  };
+}
+
+function inPhases(parts: readonly Mechanism[]): readonly string[] {
+  return PHASES.flatMap((phase) => parts.flatMap((part) => part[phase] ?? []));
 }
 
 /** The figures start from the last sample, so they also show the effects of the actions since then. */
@@ -120,10 +152,7 @@ function stepsAfter(
     ...features.flatMap((declare) => declare(run).explain?.(aftermath) ?? []),
   ];
   const hasResult = incident.status !== "interrupted" || incident.impact?.isMeasured;
-  return [
-    ...PHASES.flatMap((phase) => parts.flatMap((part) => part[phase] ?? [])),
-    ...(hasResult ? [cardText(resultCard(incident))] : []),
-  ];
+  return [...inPhases(parts), ...(hasResult ? [cardText(resultCard(incident))] : [])];
 }
 
 function lostNodes({ before, incident }: Aftermath, { leaderNode }: InputNote): Mechanism {

@@ -8,10 +8,10 @@ import { nodeName, pluralize } from "../../../engine/base/index.ts";
 import type { World } from "../../../engine/world/world.ts";
 import type { Action } from "../../../host/protocol.ts";
 import {
-  type ClientLoad,
   hasLoop,
   readClientFigures,
   readDriftedDigits,
+  readOwnService,
   readStatus,
   readVariableValues,
 } from "../../../platform/cluster/index.ts";
@@ -31,7 +31,7 @@ export interface Toggle extends Offer {
 export interface Offers {
   /** Null without clients, and where the normal rate leaves no room for a surge. */
   readonly traffic: Toggle | null;
-  /** Null on a user's data, and in edition 1. */
+  /** Null on a user's data, beside a user's service, and in edition 1. */
   readonly handwriting: Toggle | null;
   readonly kill: Offer;
   readonly crash: Toggle;
@@ -62,25 +62,45 @@ export function readOffers(
 /** The preset's own traffic stays below this multiple of the normal rate. */
 const SURGE_FACTOR = 2;
 
-/** The requests a second in a surge. Undefined where the normal rate leaves no room for one. */
-export function surgeRate({ normal, max }: ClientLoad): number | undefined {
-  const surge = Math.min(max, Math.round(10 * normal));
-  return surge > SURGE_FACTOR * normal ? surge : undefined;
+interface Surge {
+  readonly factor: number;
+  /** Null for a user's service, whose traffic setting has a unit of its own. */
+  readonly perSecond: { readonly normal: number; readonly surge: number } | null;
+  readonly isOn: boolean;
+  readonly start: Action;
+  readonly end: Action;
+}
+
+/** Undefined where nothing sets the traffic, or the normal rate leaves no room for a surge. */
+export function readSurge(nodes: World["nodes"]): Surge | undefined {
+  const { readLoad, setLoad, service } = readClientFigures(nodes) ?? {};
+  const load = readLoad?.(nodes);
+  if (load === undefined || setLoad === undefined) return undefined;
+  const rounded = (rate: number): number => (service ? rate : Math.round(rate));
+  const [normal, surge] = [rounded(load.normal), Math.min(load.max, rounded(10 * load.normal))];
+  const calmMax = (service ? 1 : SURGE_FACTOR) * load.normal;
+  if (surge <= calmMax) return undefined;
+  return {
+    factor: Number(rounded(surge / load.normal).toPrecision(3)),
+    perSecond: service ? null : { normal, surge },
+    isOn: load.perSecond > calmMax,
+    start: setLoad(surge),
+    end: setLoad(normal),
+  };
 }
 
 function trafficToggle({ nodes }: World): Toggle | null {
-  const clients = readClientFigures(nodes);
-  const load = clients?.readLoad(nodes);
-  const surge = load && surgeRate(load);
-  if (clients === undefined || load === undefined || surge === undefined) return null;
-  const { perSecond, normal } = load;
-  const isReverse = perSecond > SURGE_FACTOR * normal;
-  const requests = isReverse ? Math.round(normal) : surge;
+  const surge = readSurge(nodes);
+  if (surge === undefined) return null;
+  const { factor, perSecond, isOn, start, end } = surge;
+  const rate = perSecond
+    ? `${pluralize(perSecond[isOn ? "normal" : "surge"], "request")} a second`
+    : `${isOn ? "" : `${factor} times `}their normal traffic`;
   return {
-    title: isReverse ? "End the surge" : `${Math.round(surge / normal)}× traffic`,
-    description: `The clients send ${pluralize(requests, "request")} a second`,
-    action: clients.setLoad(requests),
-    isReverse,
+    title: isOn ? "End the surge" : `${factor}× traffic`,
+    description: `The clients send ${rate}`,
+    action: isOn ? end : start,
+    isReverse: isOn,
   };
 }
 
@@ -88,6 +108,7 @@ function handwritingToggle({ nodes, parameters }: World): Toggle | null {
   const drifted = hasLoop(parameters) && readDriftedDigits(nodes, parameters);
   if (!drifted) return null;
   const isReverse = drifted.length > 0;
+  if (!isReverse && readOwnService(nodes)) return null;
   return {
     title: `${isReverse ? "Restore" : "Change"} the handwriting`,
     description: isReverse

@@ -5,13 +5,21 @@ import {
   readTrafficSeconds,
   type TrafficSecond,
 } from "../../../analysis/cluster/traffic.ts";
+import type { Clients } from "../../../analysis/incident/harm.ts";
 import type { Run } from "../../../analysis/run/run.ts";
+import {
+  COMPARED_SECONDS,
+  type NamedObjective,
+  type TimedTotals,
+} from "../../../analysis/tuning/objective-costs.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import {
   type ObjectiveSeries,
   type PlatformParameters,
   readClientFigures,
   readObjectiveSeries,
+  readObjectives,
+  type TelemetrySample,
 } from "../../../platform/cluster/index.ts";
 import type { History } from "./assigns.ts";
 import type { Focus } from "./focus.ts";
@@ -27,7 +35,13 @@ export interface OverviewChart {
   readonly subject: ChartSubject;
   readonly spanS: readonly [from: number, to: number];
   /** Present in every run that serves requests, because failures are drawn under any subject. */
-  readonly traffic: { readonly seconds: readonly TrafficSecond[]; readonly objectiveMs: number } | null;
+  readonly traffic: Clients | null;
+  /** Only during a comparison: the objectives of users' features, the others, and their totals up to the newest seconds. */
+  readonly objectives: {
+    readonly own: readonly NamedObjective[];
+    readonly builtIn: readonly NamedObjective[];
+    readonly outcomes: readonly TimedTotals[];
+  } | null;
   /** False in a run whose tuning is off already. */
   readonly canCompare: boolean;
   /** The user has proposed or forced a value, which the run without tuning gets too. */
@@ -47,10 +61,30 @@ export function readOverviewChart(run: Run, focus: Focus, wantsComparison: boole
     subject: subjectOf(run, focus),
     spanS,
     traffic: clients
-      ? { seconds: secondsOf(run, spanS[0], wantsComparison), objectiveMs: clients.objectiveMs }
+      ? {
+          seconds: secondsOf(run, spanS[0], wantsComparison),
+          objectiveMs: clients.objectiveMs,
+          errorBudget: clients.errorBudget ?? 0,
+        }
       : null,
+    objectives: wantsComparison ? objectivesOf(run) : null,
     canCompare,
     hasOwnChange: run.notes.some(({ record }) => /^(propose|force)$/.test(record.action.kind)),
+  };
+}
+
+function objectivesOf({ world: { nodes, scenario }, samples }: Run): OverviewChart["objectives"] {
+  const all = readObjectives(nodes).map(({ id, title }) => ({ id, title }));
+  const own = all.filter(({ id }) =>
+    scenario.features?.some(({ objectiveIds }) => objectiveIds?.includes(id)),
+  );
+  return {
+    own,
+    builtIn: all.filter((one) => !own.includes(one)),
+    outcomes: samples.slice(-COMPARED_SECONDS).map(({ atUs, telemetry }) => ({
+      atS: atUs / SECOND_US,
+      totals: (telemetry as TelemetrySample).outcomes,
+    })),
   };
 }
 

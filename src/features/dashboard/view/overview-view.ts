@@ -1,5 +1,6 @@
 /** The overview: headline figures, the cluster, variables and predictions. */
 
+import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
@@ -8,7 +9,9 @@ import {
   type ClusterStatus,
   readAccuracy,
   readAgents,
+  readClientFigures,
   readMetric,
+  readOwnService,
   readPlacement,
   readRestarts,
   readStage,
@@ -36,13 +39,18 @@ export function createOverviewView(): LiveView<"overview"> {
     render(run, _driving, params) {
       if (!hasPlatform(run)) return { data: null, tuning: null };
       const data = readOverview(run, params);
-      return { data, tuning: params["picture"] === "search" ? readTuning(run, params) : null };
+      const requests = readServiceRequests(run);
+      return {
+        data,
+        ...(requests && { requests }),
+        tuning: params["picture"] === "search" ? readTuning(run, params) : null,
+      };
     },
   };
 }
 
 function readOverview(run: Run, params: ViewParams): OverviewData {
-  const { nodes } = run.world;
+  const { nodes, scenario, parameters } = run.world;
   const agents = readAgents(nodes);
   const health = readStatus(run.world);
   const picture = readClusterPicture(run, health, agents);
@@ -50,6 +58,12 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   const flagsOff = Object.values(flags).filter((isOn) => !isOn).length;
   const focus = readFocus(run, textParam(params, "variable"));
   return {
+    service: readOwnService(nodes)
+      ? {
+          isTuned: focus.variable !== undefined || health.word === "Starting",
+          warnings: scenario.features?.find(({ service }) => service)?.warnings?.(nodes, parameters) ?? [],
+        }
+      : null,
     debt: flagsOff === 0 ? null : { stage, flagsOff },
     figures: figuresOf(run, health, agents),
     chart: readOverviewChart(run, focus, params["untuned"] === true),
@@ -59,6 +73,29 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     offers: readOffers(run, health, picture),
     loop: readTuningData(run),
     predictions: predictionsOf(nodes, agents, textParam(params, "agent"), PREDICTIONS_SHOWN),
+  };
+}
+
+/** The picture's requests for a user's service. A built-in one adds its own, with its batches. */
+function readServiceRequests({ world }: Run): PictureRequests | undefined {
+  const clients = readClientFigures(world.nodes);
+  if (clients?.service === undefined) return undefined;
+  const { sent, succeeded, failed, p95Ms, queues } = clients.readNow(world);
+  return {
+    answered: world.nodes.map(({ up, paused }, index) =>
+      up && !paused ? (queues[index]?.answered ?? 0) : null,
+    ),
+    retried: 0,
+    failed,
+    countedBy: "clients",
+    clients: {
+      ...{ succeeded, failed, p95Ms, queues },
+      sentPerSecond: sent,
+      objectiveMs: clients.objectiveMs,
+      errorBudget: clients.errorBudget,
+      servedScore: null,
+      omits: clients.service.hasQueue ? ["batches"] : ["queues", "batches"],
+    },
   };
 }
 

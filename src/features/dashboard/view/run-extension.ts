@@ -1,11 +1,16 @@
-/** The cluster's side of an incident, for every page. It is read in each frame, so it leaves out the services' health. */
+/** An incident, with the cluster's and the clients' side of it, for every page. It is read in each frame, so it leaves out the services' health. */
 
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { tryReading } from "../../../engine/world/console-errors.ts";
-import type { ClusterFacts } from "../../../host/assigns/incident.ts";
+import type { ClusterFacts, RequestFacts } from "../../../host/assigns/incident.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
-import { memberNodes, nodeStatesOf, readAlertHistory } from "../../../platform/cluster/index.ts";
+import {
+  memberNodes,
+  nodeStatesOf,
+  readAlertHistory,
+  readClientFigures,
+} from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { readAlertBook } from "../../../platform/foundation/health/index.ts";
 import { hasPlatform } from "./has-platform.ts";
@@ -13,7 +18,26 @@ import { hasPlatform } from "./has-platform.ts";
 export function createRunExtension(): ViewExtension<"run"> {
   return (run) => {
     const cluster = hasPlatform(run) && tryReading(run.world, () => readClusterFacts(run));
-    return cluster ? { cluster, incident: tryReading(run.world, () => readIncident(run)) ?? null } : {};
+    if (!cluster) return {};
+    const requests = tryReading(run.world, () => readRequestFacts(run));
+    return {
+      cluster,
+      incident: tryReading(run.world, () => readIncident(run)) ?? null,
+      ...(requests && { requests }),
+    };
+  };
+}
+
+function readRequestFacts({ world }: Run): RequestFacts | undefined {
+  const clients = readClientFigures(world.nodes);
+  if (clients === undefined) return undefined;
+  const { succeeded, failed, p95Ms, queues } = clients.readNow(world);
+  return {
+    succeeded,
+    failed,
+    p95Ms,
+    queues: clients.service?.hasQueue === false ? [] : queues,
+    objectiveMs: clients.objectiveMs,
   };
 }
 

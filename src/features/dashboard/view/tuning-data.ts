@@ -4,6 +4,7 @@ import { type Dip, findResponse } from "../../../analysis/incident/incident.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { eventsOfNames } from "../../../analysis/run/event-index.ts";
 import type { Run } from "../../../analysis/run/run.ts";
+import { isBackground } from "../../../analysis/tuning/in-play.ts";
 import {
   type VariableWords,
   variableTitle,
@@ -78,7 +79,7 @@ export function readTuningData(run: Run): TuningData | null {
   const requested = incident ? findResponse(incident, "decision")?.proposal : undefined;
   const newestVote = (isOpen: boolean): VoteData | null => {
     const found = readTeam(nodes).proposals.findLast(
-      ({ state, electorate }) => electorate.length > 0 && (state === "open") === isOpen,
+      (one) => one.electorate.length > 0 && (one.state === "open") === isOpen && !isBackground(nodes, one),
     );
     const [proposal] = found ? readProposals(nodes, 1, found.id) : [];
     return proposal ? readVote(run, proposal, proposal.number === requested) : null;

@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
 import { type VariableWords, variableWords } from "../../../analysis/tuning/variable-wording.ts";
-import { readTeam, readTuning } from "../../../platform/cluster/index.ts";
+import { readOwnService, readTeam, readTuning } from "../../../platform/cluster/index.ts";
 import {
   type VariableSpec,
   type VariableValue,
@@ -50,7 +50,10 @@ export function readVariableTrack(run: Run, { variable: name, actionUs }: Focus)
     .filter(
       ({ value }, at, all) => value !== current.value && all.findIndex((one) => one.value === value) === at,
     );
-  const names = new Set([...readSearchedVariables(run).searched, name]);
+  const names = new Set([
+    ...readSearchedVariables(run)[readOwnService(nodes) ? "subject" : "searched"],
+    name,
+  ]);
   return {
     words: variableWords(scenario, name),
     spec,

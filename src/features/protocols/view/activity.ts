@@ -1,5 +1,6 @@
 /** What the agents are doing about the live variables, once that matters more than their last vote. */
 
+import { observedSpec } from "../../../analysis/run/action-role.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import {
   readLiveStudy,
@@ -50,27 +51,21 @@ export function readActivity(
 }
 
 /** The id of the change that has cured a missed objective, while it is in force and the user has given the agents no new task. */
-export function readCure({ world: { nodes, actions }, notes, scoreboard }: Run): string | undefined {
+export function readCure({ world, notes, scoreboard }: Run): string | undefined {
+  const { nodes } = world;
   const team = readTeam(nodes);
   const cure = team.proposals.findLast(({ stakes }) => stakes?.priority === "slo");
   if (cure?.probation !== "passed") return undefined;
   const values = valuesOf(cure.changes);
   const isInForce = includesValues(values, agreedValues(team, Object.keys(values)));
   const decidedUs = scoreboard.proposals.get(cure.id)?.decidedAtUs ?? 0;
-  const hasActed = notes.some(
-    ({
-      record: {
-        atUs,
-        action: { kind },
-      },
-    }) => {
-      const spec = actions.find(kind);
-      return (
-        atUs > decidedUs &&
-        (spec?.retunes !== undefined || spec?.target === "variable" || INTEREST_ORDERS.includes(kind))
-      );
-    },
-  );
+  const hasActed = notes.some(({ record: { atUs, action } }) => {
+    const spec = observedSpec(world, action);
+    return (
+      atUs > decidedUs &&
+      (spec?.retunes !== undefined || spec?.target === "variable" || INTEREST_ORDERS.includes(action.kind))
+    );
+  });
   const isMissed = readObjectives(nodes).some(({ status }) => status === "missed");
   return isInForce && !hasActed && !isMissed ? cure.id : undefined;
 }

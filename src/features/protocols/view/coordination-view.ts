@@ -3,8 +3,9 @@
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { readInPlay } from "../../../analysis/tuning/in-play.ts";
+import { isBackground, readInPlay } from "../../../analysis/tuning/in-play.ts";
 import { readSearch } from "../../../analysis/tuning/read-search.ts";
+import { isReturn } from "../../../analysis/tuning/returns.ts";
 import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
 import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
 import { nodeName } from "../../../engine/base/index.ts";
@@ -82,11 +83,13 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
   const protocol = PROTOCOLS.find((name) => name === parameters.protocol);
   if (protocol === undefined || !scenario.actions?.some(({ kind }) => kind === "cancel_decision"))
     return null;
-  const sessions = readSessions(nodes);
-  const proposals = readProposals(nodes, SESSIONS_TRACED).map(
-    (proposal): SessionReading =>
-      sessions.find(({ id }) => id === proposal.id) ?? { ...proposal, ...NO_SESSION },
-  );
+  const sessions = readSessions(nodes).filter((one) => !isBackground(nodes, one));
+  const proposals = readProposals(nodes, SESSIONS_TRACED)
+    .filter((one) => !isBackground(nodes, one))
+    .map(
+      (proposal): SessionReading =>
+        sessions.find(({ id }) => id === proposal.id) ?? { ...proposal, ...NO_SESSION },
+    );
   const { own, isRecent, unopened } = readOwn(run, proposals);
   const [chosen, cure] = [wanted, readCure(run)].map(
     (id) => proposals.find((one) => one.id === id || one.number === id) ?? readOlder(run, id),
@@ -149,7 +152,7 @@ function followedProposal(
   proposals: readonly SessionReading[],
   newest: SessionReading | undefined,
 ): SessionReading | undefined {
-  if (readInterests(run.world.nodes).length < 2) return newest;
+  if (readInterests(run.world.nodes).length < 2) return newest ?? readOlder(run, olderRows(run)[0]?.id);
   const inPlay = readInPlay(run);
   const cued =
     inPlay?.cueUs != null && inPlay.isRecent
@@ -181,6 +184,7 @@ function readOlder({ world }: Run, id: unknown): SessionReading | undefined {
 function olderRows(run: Run): readonly ProposalRow[] {
   return readTeam(run.world.nodes)
     .proposals.slice(0, -SESSIONS_TRACED)
+    .filter((one) => !isBackground(run.world.nodes, one))
     .map((one) => ({
       ...rowOf(run, { ...one, ...NO_SESSION, votes: one.electorate, isOnProbation: false }),
       messages: null,
@@ -242,6 +246,7 @@ function titleOf({ world }: Run, name: string): string {
 
 function rowOf(run: Run, proposal: Listed): ProposalRow {
   const { id, number, changes, durationUs, messages } = proposal;
+  const outcome = outcomeText(proposal);
   const texts = changes.map(
     ({ variable, baseValue, value }) => `${titleOf(run, variable)} ${baseValue} → ${value}`,
   );
@@ -250,7 +255,7 @@ function rowOf(run: Run, proposal: Listed): ProposalRow {
     number,
     variable: changes[0]?.variable ?? "",
     change: texts.join(", "),
-    outcome: outcomeText(proposal),
+    outcome: outcome === OUTCOMES.accepted && isReturn(run.world.nodes, proposal) ? "Returned" : outcome,
     durationUs,
     messages: messages.length,
   };

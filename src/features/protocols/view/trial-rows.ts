@@ -1,9 +1,10 @@
 /** The trials of the tuning loop, as rows of a table. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import { isBackground } from "../../../analysis/tuning/in-play.ts";
 import { trialResultText } from "../../../analysis/tuning/trial-result.ts";
 import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
-import { verdictLabel } from "../../../analysis/tuning/wording.ts";
+import { metricDescription, verdictLabel } from "../../../analysis/tuning/wording.ts";
 import { nodeName, pluralize } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { quantityOf, readLiveStudy, readTuning } from "../../../platform/cluster/index.ts";
@@ -30,7 +31,7 @@ function remembered(trial: Trial, text: string): string {
 
 function metricNoteOf(nodes: readonly Node[], { changes, metric }: Trial): string | null {
   const study = readLiveStudy(nodes, changes[0]?.variable);
-  if (!study?.objective.metric.hint) return null;
+  if (study === undefined || metricDescription(study.objective.metric.hint) === "") return null;
   return `${quantityOf(nodes, study.objective, metric.name).name}: ${study.objective.metric.hint}`;
 }
 
@@ -38,7 +39,8 @@ function metricNoteOf(nodes: readonly Node[], { changes, metric }: Trial): strin
 export function trialRowsOf(run: Run, titleOf: (variable: string) => string): readonly TrialRow[] {
   const [{ nodes }, timesOf] = [run.world, trialTimesIn(run)];
   return readTuning(nodes)
-    .trials.toReversed()
+    .trials.filter((trial) => !isBackground(nodes, trial))
+    .toReversed()
     .map((trial) => {
       return {
         number: trial.number,

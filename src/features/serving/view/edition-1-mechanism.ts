@@ -2,9 +2,10 @@
 
 import { formatCount } from "../../../analysis/figures/numbers.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
+import { outcomeText, worstFirst } from "../../../host/board/request-mechanism.ts";
 import type { Aftermath, Mechanism } from "../../../host/telemetry-rows.ts";
 import { BATCH_OVERHEAD_US, QUEUE_MAX } from "../model/edition-1/replica.ts";
-import { outcomeText, secondOf, worstFirst } from "./mechanism.ts";
+import { secondOf } from "./mechanism.ts";
 
 export function explainEdition1Load(
   { action, before, after }: Aftermath,

@@ -5,7 +5,6 @@ import type { FeatureViews } from "../../../host/live-view.ts";
 export const VIEWS: FeatureViews = {
   views: { serving: async () => (await import("./serving-view.ts")).createServingView },
   extensions: {
-    run: async () => (await import("./run-extension.ts")).createRunExtension,
     overview: async () => (await import("./overview-extension.ts")).createOverviewExtension,
   },
   telemetry: async () => (await import("./telemetry.ts")).declareTelemetry,

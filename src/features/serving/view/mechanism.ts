@@ -1,17 +1,16 @@
 /** Serving's part of Why?: arrivals against capacity, the queues between them, and what the clients got. */
 
-import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { formatCount } from "../../../analysis/figures/numbers.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
-import { listed, SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { eventsNamed } from "../../../engine/world/domain-log.ts";
 import { fieldOf } from "../../../engine/world/faults/action.ts";
+import { flowText, outcomeText, worstFirst } from "../../../host/board/request-mechanism.ts";
 import type { Aftermath, Mechanism } from "../../../host/telemetry-rows.ts";
-import { featureSample, type TelemetrySample } from "../../../platform/cluster/index.ts";
+import { featureSample, type RequestFigures, type TelemetrySample } from "../../../platform/cluster/index.ts";
 import { batchCostUs } from "../model/batch-cost.ts";
-import type { RequestFigures } from "../request-figures.ts";
 
 export interface Second extends RequestFigures {
   readonly atS: number;
@@ -44,38 +43,21 @@ function capacityText(second: Second): string {
   return `A batch of ${second.batchSize} takes about ${batchMs(second)} ms, so ${second.gateways} ${second.gateways === 1 ? "node" : "nodes"} can serve about ${formatCount(second.capacity ?? nominalRate(second))} requests a second.`;
 }
 
-export function outcomeText(second: Second): string {
-  const failed =
-    second.failed === 0 ? "no request" : `${FIGURES.failed.format(failedShareOf(second))} of requests`;
-  const latency =
-    second.p95Ms === null
-      ? ""
-      : ` and the ${FIGURES.latency.name} was ${FIGURES.latency.format(second.p95Ms)}`;
-  return `At ${second.atS} s, ${failed} failed${latency}.`;
-}
-
 /** A count of one second can exceed the capacity by this factor, because batches straddle its ends. */
 const MARGIN = 1.1;
 
 function overload(worst: Second, capacity: number | null): readonly Mechanism[] {
-  const { atS, sent, succeeded, failed, queues } = worst;
+  const { succeeded, failed, queues } = worst;
   const waiting = FIGURES.queue.format(sumBy(queues, (queue) => queue?.waiting ?? 0));
   const refusal = failed > 0 ? " A request that finds its queue full, or waits too long, fails." : "";
   const isHelped =
     queues.some((queue) => (queue?.concurrency ?? 0) > worst.batchSize) ||
     succeeded > MARGIN * nominalRate(worst);
   const help = isHelped ? " Some nodes were already on larger batches." : "";
-  const rest = sent - succeeded - failed;
-  const arrived = `${formatCount(sent)} requests arrived${rest < 0 ? ` and ${formatCount(-rest)} came from the backlog` : ""}`;
-  const ends = [
-    `${formatCount(succeeded)} were served`,
-    ...(failed > 0 ? [`${formatCount(failed)} failed`] : []),
-    ...(rest > 0 ? [`${formatCount(rest)} joined the backlog`] : []),
-  ];
   return [
     { cause: capacityText({ ...worst, capacity }) },
     {
-      cause: `In the second up to ${atS} s, ${arrived}: ${listed(ends)}.${help}`,
+      cause: `${flowText(worst)}${help}`,
       effect: `By then the queues had filled: ${waiting} requests waited there, and more were in batches or on the network.${refusal}`,
     },
   ];
@@ -120,10 +102,6 @@ function staleModel({ events }: Aftermath): readonly Mechanism[] {
       effect: `The served model does not learn: version ${version} scored ${percent}% on the changed data. Clients get it until a newer version passes its canary.`,
     },
   ];
-}
-
-export function worstFirst(a: Second, b: Second): number {
-  return failedShareOf(b) - failedShareOf(a) || (b.p95Ms ?? 0) - (a.p95Ms ?? 0);
 }
 
 export function explainServing(aftermath: Aftermath): readonly Mechanism[] {

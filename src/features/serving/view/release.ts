@@ -4,14 +4,13 @@ import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { EventName } from "../../../engine/kernel/index.ts";
 import { isNamed } from "../../../engine/world/domain-log.ts";
-import { featureSample, readStatus } from "../../../platform/cluster/index.ts";
+import { featureSample, type RequestFigures, readStatus } from "../../../platform/cluster/index.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, type Tallies } from "../model/canary-analysis.ts";
 import { sourceOfFlawed } from "../model/flaws.ts";
 import { FLAWS, type Flaw, SECONDS_SHOWN, type Track } from "../model/names.ts";
 import type { Registry, VersionRecord } from "../model/registry.ts";
 import type { ServingSample } from "../readings.ts";
-import type { RequestFigures } from "../request-figures.ts";
 
 export interface ReleasedVersion extends Pick<VersionRecord, "version" | "status" | "source"> {
   /** Of a version that the user deployed. */

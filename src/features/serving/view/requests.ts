@@ -5,7 +5,7 @@ import { type Node, readObservations } from "../../../engine/kernel/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import type { World } from "../../../engine/world/world.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
-import { outsideNode, readServerState } from "../../../platform/cluster/index.ts";
+import { outsideNode, readOwnService, readServerState } from "../../../platform/cluster/index.ts";
 import type { ServingParameters } from "../feature.ts";
 import { type Client, RECENT_FAILURES } from "../model/client.ts";
 import { type GatewayCounts, MISHAPS, WINDOW_US } from "../model/gateway-counts.ts";
@@ -15,7 +15,7 @@ import { readRegistry, readTraffic } from "../readings.ts";
 import { readRequestFigures } from "../request-figures.ts";
 
 export function createRequestsExtension(): ViewExtension<"overview"> {
-  return ({ world }) => ({ requests: readRequests(world) });
+  return ({ world }) => (readOwnService(world.nodes) ? {} : { requests: readRequests(world) });
 }
 
 function readRequests(world: World): PictureRequests {

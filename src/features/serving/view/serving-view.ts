@@ -4,7 +4,12 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample, memberNodes, readServerState } from "../../../platform/cluster/index.ts";
+import {
+  featureSample,
+  memberNodes,
+  type RequestFigures,
+  readServerState,
+} from "../../../platform/cluster/index.ts";
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
 import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
@@ -26,7 +31,7 @@ import {
   type ServingSample,
   type SourceReading,
 } from "../readings.ts";
-import { type RequestFigures, readRequestFigures } from "../request-figures.ts";
+import { readRequestFigures } from "../request-figures.ts";
 import { type ExchangeAssigns, showExchange } from "./exchange.ts";
 import { createPredictionReading, type PredictionAssigns } from "./prediction.ts";
 import { createReleaseReading, type Release } from "./release.ts";

@@ -1,10 +1,16 @@
 /** Serving's rows on the Telemetry page: what the clients get, and the queues that explain it. */
 
-import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { fieldOf } from "../../../engine/world/faults/action.ts";
+import {
+  byNode,
+  failureColumn,
+  queueColumn,
+  queueRow,
+  requestRows,
+} from "../../../host/board/request-rows.ts";
 import type {
   ColumnSpec,
   DeclareTelemetry,
@@ -12,93 +18,29 @@ import type {
   RowSpec,
   TelemetryDeclaration,
 } from "../../../host/telemetry-rows.ts";
-import { featureSample, readInterests, type TelemetrySample } from "../../../platform/cluster/index.ts";
+import {
+  type ClientFigures,
+  featureSample,
+  type RequestFigures,
+  readClientFigures,
+  readInterests,
+} from "../../../platform/cluster/index.ts";
 import type { ServingParameters } from "../feature.ts";
 import { HEADROOM } from "../model/metrics.ts";
 import { varyingRate } from "../model/traffic-pattern.ts";
 import { clientNode } from "../read-clients.ts";
-import type { RequestFigures } from "../request-figures.ts";
 import { explainEdition1Load } from "./edition-1-mechanism.ts";
 import { explainServing } from "./mechanism.ts";
 
 const figuresAt = ({ telemetry }: Moment): RequestFigures => featureSample(telemetry, "serving");
 
-function byNode(read: (queue: NonNullable<RequestFigures["queues"][number]>) => number): RowSpec["read"] {
-  return (moment) =>
-    Object.fromEntries(
-      (moment.telemetry as TelemetrySample).nodes.map((_, index) => {
-        const queue = figuresAt(moment).queues[index];
-        return [nodeName(index), queue && read(queue)];
-      }),
-    );
-}
-
-const QUEUES: RowSpec = {
-  id: "queues",
-  title: FIGURES.queue.name,
-  figure: "queue",
-  hint: "requests waiting",
-  unit: "count",
-  read: byNode(({ waiting }) => waiting),
-  readFullness: byNode(({ waiting, computing, capacity }) => waiting / Math.max(1, capacity - computing)),
-};
-
-const COLUMNS: readonly ColumnSpec[] = [
-  {
+function batchColumn(clients: ClientFigures): ColumnSpec {
+  return {
     title: "batch",
     hint: "The batch size that the node runs",
     unit: "count",
-    read: byNode(({ concurrency }) => concurrency),
-  },
-  { title: "queue", hint: FIGURES.queue.hint, unit: "count", read: QUEUES.read },
-  {
-    title: "refused",
-    hint: "The share of its requests in the last whole second that the node refused or could not answer",
-    unit: "share",
-    troubleAbove: 0,
-    read: byNode(({ refusedShare }) => refusedShare),
-  },
-];
-
-function requestRows(objectiveMs: number, hasClients: boolean): readonly RowSpec[] {
-  return [
-    {
-      id: "requests",
-      title: FIGURES.requests.name,
-      figure: "requests",
-      hint: "per second",
-      unit: "count",
-      read: (moment) => ({
-        answered: figuresAt(moment).succeeded,
-        ...(hasClients && { sent: figuresAt(moment).sent }),
-      }),
-    },
-    {
-      id: "latency",
-      title: "Latency",
-      figure: "latency",
-      hint: hasClients ? "at the clients" : "of the answers",
-      unit: "latency",
-      limit: {
-        value: objectiveMs,
-        clause: `${FIGURES.latency.name} was {}`,
-        label: `objective ${objectiveMs} ms`,
-      },
-      read: (moment) => ({
-        p95: figuresAt(moment).p95Ms,
-        ...(hasClients && { median: figuresAt(moment).medianMs }),
-      }),
-    },
-    {
-      id: "failed",
-      title: FIGURES.failed.name,
-      figure: "failed",
-      hint: "",
-      unit: "share",
-      limit: { value: 0, clause: "{} of requests failed" },
-      read: (moment) => ({ failed: failedShareOf(figuresAt(moment)) }),
-    },
-  ];
+    read: byNode(clients, ({ concurrency }) => concurrency),
+  };
 }
 
 /** The gateways' metric pauses while the traffic changes, so the row divides their capacity by what the clients sent. */
@@ -142,16 +84,18 @@ function trafficShifts({ world, samples }: Run): NonNullable<TelemetryDeclaratio
 
 export const declareTelemetry: DeclareTelemetry = (run) => {
   const { world } = run;
+  const clients = readClientFigures(world.nodes);
+  if (clients === undefined || clients.service) return { rows: [] };
   const hasClients = clientNode(world.nodes) !== undefined;
-  const rows = requestRows(Number((world.parameters as ServingParameters).latencyObjectiveMs), hasClients);
+  const rows = requestRows(clients, hasClients);
   return {
     rows,
     explain: (aftermath) =>
       explainEdition1Load(aftermath, Number((world.parameters as ServingParameters).maxBatchSize)),
     // In edition 1 a gateway has no queue, and no settings that agents tune.
     ...(hasClients && {
-      rows: [...rows, QUEUES],
-      columns: COLUMNS,
+      rows: [...rows, queueRow(clients)],
+      columns: [batchColumn(clients), queueColumn(clients), failureColumn(clients, "refused")],
       context: trafficShifts(run),
       explain: explainServing,
       offers: readInterests(world.nodes).flatMap(({ id, limit }) =>

@@ -7,6 +7,7 @@ import {
   type Parameters,
   type Resources,
   type Scenario,
+  type ScenarioVariable,
   variablesIn,
 } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
@@ -99,7 +100,7 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
     ...(preset.edition !== undefined && { namedEdition: preset.edition }),
     parameters,
     variables: [
-      ...variables.value.map(targetOf),
+      ...variables.value.map((one) => labelled(targetOf(one), features)),
       ...(base.variables ?? []),
       ...features.flatMap(({ variableTargets = [] }) => variableTargets),
     ],
@@ -116,6 +117,11 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
     withFeatures: (others) => compose(base, preset, others),
   };
   return ok(withReport(composed));
+}
+
+function labelled(variable: ScenarioVariable, features: readonly PlatformFeature[]): ScenarioVariable {
+  const [title] = features.flatMap(({ variableLabels }) => variableLabels?.get(variable.name) ?? []);
+  return title === undefined ? variable : { ...variable, title, isLabel: true };
 }
 
 function named(base: Scenario, summary: ScenarioSummary | undefined): Scenario {

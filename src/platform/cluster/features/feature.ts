@@ -29,6 +29,7 @@ import type { ReadTrainedModel } from "../../mabeam/learning/index.ts";
 import type { Interest, VariableDefinition } from "../../mabeam/variable-definition/index.ts";
 import type { Operation } from "../calls/hot-call.ts";
 import type { AgentRole } from "../model/role.ts";
+import type { OwnService } from "../readings/client-figures.ts";
 import type { LearningTask } from "../setup/task.ts";
 import type { FeatureSummary } from "./summary.ts";
 
@@ -93,6 +94,10 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
 
   /** Variables on the platform's Raft log. Agents search and vote on those that have a `measure`. */
   readonly variables?: readonly VariableDefinition[];
+  /** What pages call them, by name. These are free text, such as the titles of their settings. */
+  readonly variableLabels?: ReadonlyMap<string, string>;
+  /** Present if it is a user's service. `CLIENT_FIGURES` has the same value. */
+  readonly service?: OwnService;
   /** The same variables in one run, where their initial values or measures depend on its parameters or data. */
   readonly variablesIn?: (setup: PlatformSetup<P>) => readonly VariableDefinition[];
   /** For actions: those of `variablesIn` that are not among `variables`, because only some runs have them. */

@@ -2,6 +2,7 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { Action } from "../../../engine/world/input.ts";
+import type { World } from "../../../engine/world/world.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { Goal, LiveStudy } from "../../tuning/model/index.ts";
 
@@ -19,25 +20,70 @@ export interface ClientSecond {
   readonly meanMs: number | null;
 }
 
-/** In requests a second: the rate that the load generator is set to, the run's normal one, and the highest possible. */
+export interface NodeQueue {
+  readonly waiting: number;
+  /** The requests that the node holds at once, with those that it is working on. */
+  readonly capacity: number;
+  /** How many it can work on at once, and how many it is working on. */
+  readonly concurrency: number;
+  readonly computing: number;
+  /** Of the newest requests, as the node measured them: without the network. */
+  readonly p95Ms: number | null;
+  readonly failedShare: number;
+}
+
+interface NodeFigures extends NodeQueue {
+  /** The failed share of the node's requests in the clients' last whole second. */
+  readonly refusedShare: number;
+  /** In that second. Only a user's service counts them here. */
+  readonly answered?: number;
+}
+
+/** The clients' last whole second, in which latency is that of the answers, and the queues as they are now. */
+export interface RequestFigures extends ClientSecond {
+  readonly queues: readonly (NodeFigures | null)[];
+  readonly medianMs: number | null;
+}
+
+/** What pages need to know of a user's feature that has named the roles of its metrics. */
+export interface OwnService {
+  /** The ids of the metrics that have a role. */
+  readonly metrics: readonly string[];
+  readonly hasQueue: boolean;
+  readonly hasCapacity: boolean;
+  /** The setting that the traffic is proportional to. */
+  readonly traffic:
+    | { readonly path: string; readonly initial: number; readonly min: number; readonly max: number }
+    | undefined;
+}
+
+/**
+ * The rate that the load generator is set to, the run's normal one, and the highest possible. They are requests a second,
+ * except that a user's service has the unit of its traffic setting.
+ */
 export interface ClientLoad {
   readonly perSecond: number;
   readonly normal: number;
   readonly max: number;
 }
 
-interface ClientFigures {
+export interface ClientFigures {
+  /** Absent for a built-in feature. */
+  readonly service?: OwnService;
   /** The id of the nodes' metric of the same requests' response times. */
   readonly metric: string;
   /** The id of the counter of failures, if each of them also enters `metric` as a fixed penalty. */
   readonly penalised?: string;
   /** Reads the result of `Scenario.sampleTelemetry`. */
-  readonly secondIn: (telemetry: unknown) => ClientSecond;
+  readonly secondIn: (telemetry: unknown) => RequestFigures;
+  readonly readNow: (world: Pick<World, "nodes" | "network" | "nowUs">) => RequestFigures;
+  /** The share of requests that may fail without counting as harm; none by default. */
+  readonly errorBudget?: number;
   readonly objectiveMs: number;
-  /** Undefined where each node generates its own load. */
-  readonly readLoad: (nodes: readonly Node[]) => ClientLoad | undefined;
+  /** Undefined where nothing sets the load of the whole cluster. */
+  readonly readLoad?: (nodes: readonly Node[]) => ClientLoad | undefined;
   /** The action that makes the clients send a steady number of requests a second. */
-  readonly setLoad: (perSecond: number) => Action;
+  readonly setLoad?: (perSecond: number) => Action;
   /** The live variable that "Tune it yourself" offers, and what its low and its high values are good for. */
   readonly tradeOff?: { readonly variable: string; readonly ends: readonly [low: string, high: string] };
 }
@@ -45,9 +91,15 @@ interface ClientFigures {
 /** The hook through which a feature reports what its clients see. Only observers read it. */
 export const CLIENT_FIGURES = defineHook<ClientFigures>("client_figures");
 
-/** Undefined in a run that serves no requests. */
+/** Undefined in a run that serves no requests. A user's service comes before a built-in one. */
 export function readClientFigures([node]: readonly Node[]): ClientFigures | undefined {
-  return node && CLIENT_FIGURES.valuesIn(node)[0];
+  const all = node ? CLIENT_FIGURES.valuesIn(node) : [];
+  return all.find(({ service }) => service) ?? all[0];
+}
+
+/** The pages of a run that has one are about that service, and leave out the agents' training. */
+export function readOwnService(nodes: readonly Node[]): OwnService | undefined {
+  return readClientFigures(nodes)?.service;
 }
 
 /** The clients' figures that belong to a study. Undefined unless the study's objective stands for the latency of clients. */

@@ -12,7 +12,10 @@ import {
 } from "../../mabeam/variables/index.ts";
 import { LOOP } from "../../tuning/model/index.ts";
 import { readAlertHistory, readConfig, readEventTotals } from "../foundation/index.ts";
+import { NO_OUTCOMES } from "../slo/burn-rate.ts";
 import { type ObjectiveReading, readObjectives } from "../slo/read-objectives.ts";
+import type { Outcomes } from "../slo/report.ts";
+import { readOutcomeTotals } from "../slo/totals.ts";
 import { type BallotRow, type InterestRow, readInterests } from "./interests.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
 import { takePlatformSample } from "./sample.ts";
@@ -33,8 +36,8 @@ import { type RollbackRow, readRollbacks, readTrials, type TrialRow } from "./tr
 export interface PlatformSummary {
   /** From 0 to 1, and 1 only while nothing is wrong and no alert is firing. */
   readonly health: number;
-  /** Absent in an edition without service-level objectives. */
-  readonly objectives?: readonly ObjectiveReading[];
+  /** Absent in an edition without service-level objectives. `total` has the `good` and `bad` events of the whole run. */
+  readonly objectives?: readonly (ObjectiveReading & { readonly total: Outcomes })[];
   /** Both are absent in an edition without the tuning loop. */
   readonly trials?: readonly TrialRow[];
   readonly rollbacks?: readonly RollbackRow[];
@@ -89,7 +92,8 @@ export interface PlatformSummary {
 export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observed>): PlatformSummary {
   const { emitted, stored } = readEventTotals(nodes);
   const { health, accuracy, baseline } = takePlatformSample(nodes, world);
-  const [objectives, interests] = [readObjectives(nodes), readInterests(nodes)];
+  const [totals, interests] = [readOutcomeTotals(world?.nodes ?? nodes), readInterests(nodes)];
+  const objectives = readObjectives(nodes).map((one) => ({ ...one, total: totals[one.id] ?? NO_OUTCOMES }));
   const { cacheHits, queued, drained } = readConfig(nodes);
   const { events, gaps, differences } = readStoredHistory(nodes);
   const variables = readVariableValues(nodes).map(({ name, spec, value, version }) => [

@@ -14,6 +14,7 @@ import { type Batch, countHere, merged } from "./node-outcomes.ts";
 import { OUTCOME_SAMPLERS, objectivesIn } from "./objective.ts";
 import { EVALUATORS, evaluatorsOf, SLO_MONITOR } from "./report.ts";
 import { CIRCUIT_OPEN, DISK_REFUSES_WRITES, OBJECTIVE_NO_DATA } from "./rules.ts";
+import { observeOutcomes } from "./totals.ts";
 import { sampleTraining } from "./training.ts";
 
 const TICK_US = 500_000;
@@ -43,7 +44,9 @@ function tick(ctx: Context, before: SloState): SloState {
   const nowUs = ctx.now();
   const samplers = [sampleTraining, ...OUTCOME_SAMPLERS.valuesIn(ctx)];
   const samples = samplers.map((sample) => sample(ctx));
-  countHere(ctx, samples.reduce(merged, {}));
+  const sampled = samples.reduce(merged, {});
+  countHere(ctx, sampled);
+  observeOutcomes(ctx, sampled);
   const batch = samples.reduce(merged, before.unsent);
   const evaluators = evaluatorsOf(ctx);
   for (const node of evaluators)

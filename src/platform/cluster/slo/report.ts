@@ -3,6 +3,7 @@
 import type { Context } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";
 import { connectedMembers, EXTRA_NODES, isExtraNode } from "../features/extra-nodes.ts";
+import { observeOutcomes } from "./totals.ts";
 
 /** Module and registered name of the server on each member node. */
 export const SLO_MONITOR = "slo_monitor";
@@ -38,6 +39,7 @@ function recipientsOutside(ctx: Context): ReadonlySet<number> {
 export function reportOutcomes(ctx: Context, objective: string, { good, bad }: Outcomes): void {
   if (!hasObjectives(ctx)) return;
   const batch = { [objective]: { good, bad } };
+  observeOutcomes(ctx, batch);
   if (!isExtraNode(ctx)) cast(ctx, SLO_MONITOR, ["count", batch]);
   else for (const node of recipientsOutside(ctx)) cast(ctx, { name: SLO_MONITOR, node }, ["batch", batch]);
 }

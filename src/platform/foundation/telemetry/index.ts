@@ -10,7 +10,7 @@ export {
   RETENTION_US,
   SERIES_PER_METRIC_MAX,
 } from "./metric.ts";
-export { feedEvent, METRICS_TABLE, seriesHere } from "./metric-table.ts";
+export { feedEvent, METRIC_OBSERVERS, METRICS_TABLE, seriesHere } from "./metric-table.ts";
 export { PLATFORM_METRICS } from "./platform-metrics.ts";
 export type { MetricReading } from "./read-metrics.ts";
 export { definedMetrics, mergeMetrics, quantilesOf, readMetrics, totalsOf } from "./read-metrics.ts";

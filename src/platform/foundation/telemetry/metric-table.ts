@@ -10,6 +10,7 @@
 
 import { memoizeByName, memoizeByObject, prefixed } from "../../../engine/base/index.ts";
 import { type Context, formatTerm, type Term } from "../../../engine/kernel/index.ts";
+import { defineHook } from "../hooks/index.ts";
 import {
   type MetricDefinition,
   OPEN_SPANS_MAX,
@@ -36,6 +37,10 @@ export type EventRules = {
 };
 
 export const NO_RULES: EventRules = { feeds: [], begins: [] };
+
+/** Each is told every value that a metric takes. They may only call `ctx.observe`, so that they change no run. */
+export const METRIC_OBSERVERS =
+  defineHook<(ctx: Context, metric: string, value: number) => void>("metric_observers");
 
 type OpenSpan = readonly [key: Term, startUs: number];
 
@@ -107,6 +112,7 @@ function feedMetric(ctx: Context, definition: MetricDefinition, fields: Fields):
   let name = unlabelled(definition);
   for (const label of definition.labels ?? []) name = name.withLabel(labelText(fields[label]));
   feedSeries(ctx, definition, name, given / divideBy);
+  for (const observe of METRIC_OBSERVERS.valuesIn(ctx)) observe(ctx, id, given / divideBy);
 }
 
 function beginSpan(ctx: Context, { id, since }: MetricDefinition, fields: Fields): void {

@@ -1,11 +1,12 @@
 /** The way of the requests: from the clients outside the cluster through each node's queue into the node. */
 
 import type { ReactNode } from "react";
-import type {
-  ClusterPictureData,
-  PictureClients,
-  PictureQueue,
-  PictureRequests,
+import {
+  type ClusterPictureData,
+  failedShareOf,
+  type PictureClients,
+  type PictureQueue,
+  type PictureRequests,
 } from "../../../analysis/cluster/picture-data.ts";
 import { percentText } from "../../../engine/base/index.ts";
 import { shortened } from "../../widgets/words.ts";
@@ -43,16 +44,20 @@ function boxHeight({ pitch }: LaneLayout): number {
 }
 
 export function Lanes(props: LanesProps): ReactNode {
-  const { data, layout, lanes } = props;
+  const { data, layout, lanes, clients } = props;
   const y = Math.min(...layout.points.map((point) => point.y)) - boxHeight(lanes) / 2 - 11;
   return (
     <>
-      <Label at={{ x: lanes.left + lanes.width / 2, y }} tone="neutral">
-        queues
-      </Label>
-      <Label at={{ x: lanes.batchLeft + lanes.batchWidth / 2, y }} tone="neutral">
-        batches
-      </Label>
+      {Object.entries({
+        queues: lanes.left + lanes.width / 2,
+        batches: lanes.batchLeft + lanes.batchWidth / 2,
+      }).map(([part, x]) =>
+        clients.omits?.some((one) => one === part) ? null : (
+          <Label key={part} at={{ x, y }} tone="neutral">
+            {part}
+          </Label>
+        ),
+      )}
       {data.nodes.map(({ name, isExtra }, index) =>
         isExtra ? null : <Lane key={name} {...props} index={index} />,
       )}
@@ -74,6 +79,8 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
   const source = isNarrow
     ? `M4 ${22 - y}V0`
     : `M${CLIENTS.width} ${clientY}C${left - 12} ${clientY} ${CLIENTS.width + 12} 0 ${left} 0`;
+  const [hasQueue, hasBatch] = [!clients.omits?.includes("queues"), !clients.omits?.includes("batches")];
+  const trouble = hasBatch ? backlogTrouble(queue) : outcomeTrouble(queue, clients);
   const isFirst = trial?.nodes.find((node) => requests.answered[node] !== null) === index;
   return (
     <g data-lane={data.nodes[index]?.name} data-trial={trial && true} transform={`translate(0 ${y})`}>
@@ -81,32 +88,39 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
         className="cluster-lane"
         data-lost={isLost || undefined}
         d={`${source}H${rimX}`}
-        strokeWidth={clients.sentPerSecond > 2 * clients.load.normal ? 4 : 2}
+        strokeWidth={clients.sentPerSecond > 2 * (clients.load?.normal ?? Infinity) ? 4 : 2}
       />
       {isLost ? (
         <Badge at={{ x: left + 8, y: 0 }} sign="cross" radius={8} />
       ) : (
         <>
           <Flow
-            from={{ x: right, y: 0 }}
+            from={{ x: hasBatch ? right : left + (hasQueue ? lanes.width : 0), y: 0 }}
             to={{ x: rimX - 4, y: 0 }}
             count={requests.answered[index] === 0 ? 0 : 1}
             speed={speed}
           >
             <rect className="picture-dot" x={-4} y={-4} width={8} height={8} rx={2} />
           </Flow>
-          <Queue {...{ queue, height, lanes }} />
-          <Batch
-            queue={clients.sentPerSecond > 0 || queue?.computing ? queue : null}
-            tone={trial?.note.tone ?? "accent"}
-            {...{ height, lanes }}
-          />
+          {hasQueue && <Queue {...{ queue, height, lanes, trouble }} />}
+          {!hasQueue && trouble && (
+            <Label at={{ x: left, y: -10 }} anchor="start" tone={trouble}>
+              {trouble === "bad" ? `${percentText(queue?.failedShare ?? 0)} fail` : "too slow"}
+            </Label>
+          )}
+          {hasBatch && (
+            <Batch
+              queue={clients.sentPerSecond > 0 || queue?.computing ? queue : null}
+              tone={trial?.note.tone ?? "accent"}
+              {...{ height, lanes }}
+            />
+          )}
         </>
       )}
       {hasLaneLabels(lanes) && !isLost && (
         <LaneLabels
           objectiveMs={clients.objectiveMs}
-          queue={props.hasFigures && clients.sentPerSecond > 0 ? queue : null}
+          queue={props.hasFigures && hasQueue && clients.sentPerSecond > 0 ? queue : null}
           note={isFirst ? trial?.note : undefined}
           {...{ height, lanes }}
         />
@@ -127,8 +141,12 @@ function LaneLabels({
   const length = Math.floor((right - lanes.left) / CHARACTER_WIDTH);
   const lateness = (queue?.p95Ms ?? 0) > objectiveMs ? "too slow" : "";
   const failures = queue?.failedShare ? `${percentText(queue.failedShare)} fail` : lateness;
-  const isShort = lanes.isNarrow && queue.failedShare > 0;
-  const size = queue === null ? "" : isShort ? `size ${queue.concurrency}` : `${queue.concurrency} at a time`;
+  const isShort = lanes.isNarrow && (queue?.failedShare ?? 0) > 0;
+  const size = !queue?.concurrency
+    ? ""
+    : isShort
+      ? `size ${queue.concurrency}`
+      : `${queue.concurrency} at a time`;
   const batch =
     note === undefined ? size : note.text.length <= length ? note.text : shortened(note.short, length);
   return (
@@ -162,14 +180,34 @@ interface BoxProps {
   readonly lanes: LaneLayout;
 }
 
+function backlogTrouble(queue: PictureQueue | null): Tone | undefined {
+  const { waiting = 0, concurrency = 1, failedShare = 0 } = queue ?? {};
+  if (failedShare > 0 && waiting > 2 * concurrency) return "bad";
+  return waiting > 3 * concurrency + 2 ? "warning" : undefined;
+}
+
+/** Without batches, only the clients' results tell whether a queue is too long. A shared backend has those of all clients. */
+function outcomeTrouble(queue: PictureQueue | null, clients: PictureClients): Tone | undefined {
+  const [isShared, { objectiveMs, errorBudget = 0 }] = [queue?.p95Ms === null && queue.waiting > 0, clients];
+  if (failedShareOf(clients) > errorBudget && (isShared || queue?.failedShare)) return "bad";
+  return ((isShared ? clients : queue)?.p95Ms ?? 0) > objectiveMs ? "warning" : undefined;
+}
+
+/** In a longer queue, a cell stands for several requests. */
+const CELLS_MAX = 512;
+
 /** The box is full when the node refuses further requests. */
-function Queue({ queue, height, lanes: { left, width } }: BoxProps): ReactNode {
-  const { waiting = 0, capacity = 1, concurrency = 1, failedShare = 0 } = queue ?? {};
-  const room = Math.max(1, waiting, capacity - concurrency);
+function Queue({
+  queue,
+  height,
+  lanes: { left, width },
+  trouble,
+}: BoxProps & { readonly trouble: Tone | undefined }): ReactNode {
+  const perCell = Math.ceil((queue?.capacity ?? 1) / CELLS_MAX);
+  const [waiting, capacity] = [Math.ceil((queue?.waiting ?? 0) / perCell), (queue?.capacity ?? 1) / perCell];
+  const room = Math.max(1, waiting, capacity - (queue?.concurrency ?? 1));
   const rows = Math.max(1, Math.round(Math.sqrt((capacity * (height - 4)) / (width - 6))));
   const step = { x: (width - 6) / Math.ceil(room / rows), y: (height - 4) / rows };
-  const isLong = waiting > 3 * concurrency + 2;
-  const trouble = failedShare > 0 && waiting > 2 * concurrency ? "bad" : isLong ? "warning" : undefined;
   return (
     <>
       <Box at={{ x: left, y: -height / 2 }} {...{ width, height }} radius={3} tone={trouble} />

@@ -127,10 +127,11 @@ export function describeCluster(
 ): string {
   const nodes = data.nodes.map(({ name }, index) => {
     const agents = data.agents.filter(({ node, status }) => node === index && status === "running").length;
-    const queue = clients?.queues[index];
+    const queue = clients?.omits?.includes("queues") ? null : clients?.queues[index];
     const notes = [
       ...[...notesOn(data, index), ...(moreNotes[index] ?? [])].map(({ text }) => text),
-      ...(queue ? [`requests waiting: ${queue.waiting}, served ${queue.concurrency} at a time`] : []),
+      ...(queue ? [`requests waiting: ${queue.waiting}`] : []),
+      ...(queue?.concurrency ? [`served ${queue.concurrency} at a time`] : []),
     ];
     return `${[`${name} ${stateOf(data, index)}`.trim(), `agents running: ${agents}`, ...notes].join(", ")}.`;
   });

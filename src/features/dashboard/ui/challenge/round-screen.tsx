@@ -83,13 +83,13 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
         />
         <ClusterCard {...page} />
         <div className="overview-side">
-          <Card title="Requests a second" hint="capacity against traffic">
+          <Card title="Requests a second" hint={rules.hasCapacity ? "capacity against traffic" : ""}>
             <TrafficChart
               {...{ seconds, others }}
               spanS={SPAN_S}
               capacityLabel="you"
               showsLate
-              topMin={rules.surgePerSecond}
+              topMin={rules.surgePerSecond ?? Math.max(1, ...agents.map(({ sent }) => sent))}
             />
           </Card>
           <Card

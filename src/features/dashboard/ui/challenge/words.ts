@@ -24,11 +24,20 @@ export function scoreCard(name: string, score: Score | undefined): Omit<StoryCar
 }
 
 /** `atS` is the last whole second of the round that has passed. */
-export function statusAt(atS: number, isPlaying: boolean, { objectiveMs }: Rules, scores: Scores): Status {
+export function statusAt(
+  atS: number,
+  isPlaying: boolean,
+  { objectiveMs, hasCapacity }: Rules,
+  scores: Scores,
+): Status {
   if (atS >= ROUND.endS) return verdictOf(scores);
   if (atS >= ROUND.surgeEndS) return { title: "The surge is over.", detail: "Traffic is quiet again." };
   if (atS >= ROUND.surgeS)
-    return { title: "The surge is here.", detail: "Keep your capacity above the traffic.", tone: "problem" };
+    return {
+      title: "The surge is here.",
+      detail: hasCapacity ? "Keep your capacity above the traffic." : "Answer as many as you can in time.",
+      tone: "problem",
+    };
   const detail = `An answer that takes over ${formatLatency(objectiveMs)} is late.`;
   return atS <= ROUND.startS && !isPlaying
     ? { title: "Move the slider now, or as you play.", detail }
@@ -43,7 +52,7 @@ export function verdictOf({ you, agents, untuned }: Scores): Status {
       detail: "Both ends of the slider can make answers late.",
     };
   if (you.lost > agents.lost)
-    return { title: "The agents win.", detail: "Try having just enough capacity before the surge comes." };
+    return { title: "The agents win.", detail: "Try moving the slider just before the surge comes." };
   const title = you.lost < agents.lost ? "You beat the agents." : "You drew with the agents.";
   const priceMs = you.quietMs === null || untuned.quietMs === null ? 0 : you.quietMs - untuned.quietMs;
   const detail =

@@ -2,10 +2,19 @@
 
 import { memo, type ReactNode, useEffect } from "react";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
+import { missesText, type ObjectiveCost } from "../../../../analysis/tuning/objective-costs.ts";
 import { differenceStore, type Untuned } from "../../../../web/compare/untuned-store.ts";
+import { type PlainColumn, PlainTable } from "../../../../web/parts/plain-table.tsx";
 import type { OverviewChart } from "../../view/overview-chart.ts";
 import { CurveChart, curvesOf } from "./curve-chart.tsx";
-import { type Difference, differencesText, subjectDifferences, trafficDifferences } from "./differences.ts";
+import {
+  type Difference,
+  differencesText,
+  sharedCosts,
+  subjectDifferences,
+  trafficDifferences,
+  withObjectives,
+} from "./differences.ts";
 import { TrafficChart } from "./traffic-chart.tsx";
 import "./comparison.css";
 
@@ -33,7 +42,11 @@ export const Comparison = memo(function Comparison({
     other === null || spanS[1] - reachedS > (playing ? LAG_MAX_S : 1) || (!playing && !other.isThere);
   const curves = curvesOf(subject, { untuned: other });
   const [own, others] = [traffic?.seconds ?? [], other?.clients ?? []];
-  const differences = subjectDifferences(curves, trafficDifferences(own, others, traffic?.objectiveMs ?? 0));
+  const costs = sharedCosts(chart.objectives, other?.outcomes ?? []);
+  const differences = withObjectives(
+    costs.own,
+    subjectDifferences(curves, trafficDifferences(own, others, traffic?.objectiveMs ?? 0)),
+  );
   const sentence = isBehind ? null : differencesText(differences);
   useEffect(() => {
     differenceStore.setState(sentence, true);
@@ -63,6 +76,7 @@ export const Comparison = memo(function Comparison({
           <TrafficPair runs={{ "With tuning": own, "Without tuning": others }} spanS={spanS} />
         )}
       </div>
+      <ObjectiveTable costs={isBehind ? [] : [...costs.own, ...costs.builtIn]} />
     </section>
   );
 });
@@ -81,6 +95,21 @@ function Differences({ differences }: { readonly differences: readonly Differenc
         </li>
       ))}
     </ul>
+  );
+}
+
+const COLUMNS: readonly PlainColumn<ObjectiveCost>[] = [
+  { title: "Missed in the whole run", cell: ({ title }) => title },
+  { title: "Tuned", cell: ({ tuned }) => missesText(tuned) },
+  { title: "Untuned", cell: ({ untuned }) => missesText(untuned) },
+];
+
+function ObjectiveTable({ costs }: { readonly costs: readonly ObjectiveCost[] }): ReactNode {
+  return (
+    <details className="comparison-objectives">
+      <summary>All objectives</summary>
+      <PlainTable label="Objectives" columns={COLUMNS} rows={costs} rowId={({ id }) => id} />
+    </details>
   );
 }
 

@@ -2,9 +2,16 @@
 
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
+import {
+  type NamedObjective,
+  type ObjectiveCost,
+  objectiveCosts,
+  type TimedTotals,
+} from "../../../../analysis/tuning/objective-costs.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
 import { sum, sumBy } from "../../../../engine/numeric/index.ts";
 import type { CurvePoint } from "../../../../platform/cluster/index.ts";
+import type { OverviewChart } from "../../view/overview-chart.ts";
 import type { Curves } from "./curve-chart.tsx";
 
 export interface Difference {
@@ -23,6 +30,8 @@ interface Measure {
 }
 
 const FAILURES: Measure = { name: "Requests that failed", format: formatCount };
+
+const LATE: Measure = { name: "Late answers", format: formatCount };
 
 /** Two runs with equal settings differ by about this much in their timings. */
 const TIMING_NOISE = 0.02;
@@ -70,7 +79,7 @@ export function trafficDifferences(
   const tolerance = TIMING_NOISE;
   return [
     ...compare(FAILURES, totals("failed")),
-    ...compare({ name: "Late answers", format: formatCount }, totals("late")),
+    ...compare(LATE, totals("late")),
     ...compare(
       { name: "Mean capacity in busy times", format: formatCount, isMaximized: true, tolerance },
       means(busy, "capacity"),
@@ -94,6 +103,37 @@ export function subjectDifferences(
 ): readonly Difference[] {
   if (curves === null) return traffic;
   return [...curveDifferences(curves), ...traffic.filter(({ name }) => name === FAILURES.name)];
+}
+
+/** The objectives' counts at the newest second that both runs have reached. */
+export function sharedCosts(
+  objectives: OverviewChart["objectives"],
+  untuned: readonly TimedTotals[],
+): Record<"own" | "builtIn", readonly ObjectiveCost[]> {
+  const tuned = objectives?.outcomes.findLast(({ atS }) => untuned.some((one) => one.atS === atS));
+  const other = untuned.find(({ atS }) => atS === tuned?.atS);
+  const costsOf = (some: readonly NamedObjective[] = []): readonly ObjectiveCost[] =>
+    tuned && other ? objectiveCosts(some, tuned.totals, other.totals) : [];
+  return { own: costsOf(objectives?.own), builtIn: costsOf(objectives?.builtIn) };
+}
+
+/** A user's objectives come first. They replace the failed and late requests, which would count the same events again. */
+export function withObjectives(
+  costs: readonly ObjectiveCost[],
+  others: readonly Difference[],
+): readonly Difference[] {
+  if (costs.length === 0) return others;
+  return [
+    ...costs.map(
+      ({ title, tuned, untuned }): Difference => ({
+        name: `Misses of “${title}”`,
+        verdict: tuned.bad === untuned.bad ? "same" : tuned.bad < untuned.bad ? "gain" : "cost",
+        tuned: formatCount(tuned.bad),
+        untuned: formatCount(untuned.bad),
+      }),
+    ),
+    ...others.filter(({ name }) => name !== FAILURES.name && name !== LATE.name),
+  ];
 }
 
 /** Between two points it is interpolated, as the chart draws it. */

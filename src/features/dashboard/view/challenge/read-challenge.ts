@@ -12,7 +12,7 @@ import {
   readLiveStudy,
 } from "../../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
-import { surgeRate } from "../offers.ts";
+import { readSurge } from "../offers.ts";
 import { type Challenge, hasInput, movedValue, ROUND, type Round, type Rules } from "./rules.ts";
 
 /** A move has reached a config server by then. */
@@ -26,25 +26,24 @@ export function readChallenge(run: Run): Challenge | null {
 
 function readRules({ nodes, scenario }: World): Rules | null {
   const clients = readClientFigures(nodes);
-  const load = clients?.readLoad(nodes);
-  if (clients?.tradeOff === undefined || load === undefined) return null;
+  const surge = readSurge(nodes);
+  if (clients?.tradeOff === undefined || surge === undefined) return null;
   const { variable: name, ends } = clients.tradeOff;
   const variable = readLiveStudy(nodes, name)?.variables.find(({ spec }) => spec.name === name);
-  const surgePerSecond = surgeRate(load);
-  if (variable?.definition.setting === undefined || surgePerSecond === undefined) return null;
-  const steady = clients.setLoad(Math.round(load.normal));
+  if (variable?.definition.setting === undefined) return null;
   return {
     variable: variableWords(scenario, name),
     spec: variable.spec,
     setting: variable.definition.setting,
     ends,
-    surgePerSecond,
+    surgePerSecond: surge.perSecond?.surge ?? null,
+    hasCapacity: clients.service?.hasCapacity ?? true,
     objectiveMs: clients.objectiveMs,
     script: [
       // The odd time tells a round from a user's own plan with the same action.
-      { atUs: ROUND.startS * SECOND_US - 1, action: steady },
-      { atUs: ROUND.surgeS * SECOND_US, action: clients.setLoad(surgePerSecond) },
-      { atUs: ROUND.surgeEndS * SECOND_US, action: steady },
+      { atUs: ROUND.startS * SECOND_US - 1, action: surge.end },
+      { atUs: ROUND.surgeS * SECOND_US, action: surge.start },
+      { atUs: ROUND.surgeEndS * SECOND_US, action: surge.end },
     ],
   };
 }

@@ -17,7 +17,9 @@ export interface Rules {
   /** The path of the setting that takes the variable's value. */
   readonly setting: string;
   readonly ends: readonly [low: string, high: string];
-  readonly surgePerSecond: number;
+  /** Null where only the run will tell. */
+  readonly surgePerSecond: number | null;
+  readonly hasCapacity: boolean;
   readonly objectiveMs: number;
   readonly script: readonly [steady: InputRecord, surge: InputRecord, surgeEnd: InputRecord];
 }

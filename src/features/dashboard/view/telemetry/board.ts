@@ -11,7 +11,13 @@ import { idsIn, spanOf } from "../../../../host/board/params.ts";
 import { linesOf, renderRow, sampledMoments } from "../../../../host/board/read-rows.ts";
 import type { ViewExtension, ViewParams } from "../../../../host/live-view.ts";
 import type { Moment, TelemetryDeclaration } from "../../../../host/telemetry-rows.ts";
-import { readAccuracy, readPlacement, readStatus, readTeam } from "../../../../platform/cluster/index.ts";
+import {
+  readAccuracy,
+  readOwnService,
+  readPlacement,
+  readStatus,
+  readTeam,
+} from "../../../../platform/cluster/index.ts";
 import { variableOf } from "../../../../platform/mabeam/variables/index.ts";
 import { hasPlatform } from "../has-platform.ts";
 import { type Offers, readOffers } from "../offers.ts";
@@ -26,7 +32,7 @@ declare module "../../../../host/assigns/platform.ts" {
 }
 
 /** How many of a user's metrics and variables the page opens on. */
-const OWN_ROWS_MAX = { metrics: 4, variables: 2 } as const;
+const OWN_ROWS_MAX = { metrics: 4, besideRequests: 2, variables: 2 } as const;
 
 export function createTelemetryExtension(): ViewExtension<"telemetry"> {
   return (run, params, { timeline, telemetry }) => {
@@ -124,7 +130,13 @@ function presentOf({ world }: Run, last: Moment): Moment {
 /** The rows of the features, and those that the user's actions have made interesting. Training fills a page that has few. */
 function openingIds({ world, notes }: Run, declared: readonly TelemetryDeclaration[]): readonly string[] {
   const { charts = [], features = [] } = world.scenario;
-  const own = [...charts.slice(0, OWN_ROWS_MAX.metrics), ...declared.flatMap(({ rows }) => rows)]
+  const [service, rows] = [readOwnService(world.nodes), declared.flatMap((one) => one.rows)];
+  const metrics = charts.filter(({ id }) => !service?.metrics.includes(id));
+  const own = (
+    service
+      ? [...rows, ...metrics.slice(0, OWN_ROWS_MAX.besideRequests)]
+      : [...metrics.slice(0, OWN_ROWS_MAX.metrics), ...rows]
+  )
     .map(({ id }) => id)
     .concat(declared.flatMap(({ opensOn = [] }) => opensOn));
   const actions = notes.map(({ record: { action } }) => ({ action, spec: world.actions.find(action.kind) }));
@@ -143,6 +155,6 @@ function openingIds({ world, notes }: Run, declared: readonly TelemetryDeclarati
     ...own,
     ...["accuracy", "agents", "commits"].slice(0, Math.max(0, 3 - own.length)),
     ...(actions.some(({ spec }) => spec?.retunes === "training") ? ["accuracy"] : []),
-    ...(variables.length > 0 ? variables : ["learning_rate"]).map(variableRowId),
+    ...(variables.length > 0 || service ? variables : ["learning_rate"]).map(variableRowId),
   ];
 }

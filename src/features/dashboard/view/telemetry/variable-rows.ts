@@ -1,11 +1,18 @@
 /** A variable as a row with its trials, and the decisions on it. */
 
 import { formatVariableValue } from "../../../../analysis/figures/numbers.ts";
+import { readTimedProposals } from "../../../../analysis/incident/decisions.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
+import { variableTitle, variableWords } from "../../../../analysis/tuning/variable-wording.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Happening, Row } from "../../../../host/assigns/board.ts";
 import type { Moment, RowHeading } from "../../../../host/telemetry-rows.ts";
-import { readSource, readTeam, type TelemetrySample } from "../../../../platform/cluster/index.ts";
+import {
+  readOwnService,
+  readSource,
+  readTeam,
+  type TelemetrySample,
+} from "../../../../platform/cluster/index.ts";
 import {
   needsVote,
   type Variable,
@@ -30,9 +37,10 @@ export function variableRows(
 ): readonly VariableRowSpec[] {
   return variablesOf(readTeam(world.nodes)).map((variable) => {
     const { name } = variable.spec;
+    const words = variableWords(world.scenario, name);
     const title = Object.hasOwn(titles, name)
       ? String(titles[name])
-      : capitalised(name.replace(/[_.]/g, " "));
+      : capitalised(words.isLabel ? variableTitle(words) : name.replace(/[_.]/g, " "));
     return { id: variableRowId(name), title, hint: "and trials", unit: "", variable };
   });
 }
@@ -93,20 +101,26 @@ export function decisionsOf(
   const voted = new Set(
     readTeam(run.world.nodes).proposals.flatMap(({ id, electorate }) => (electorate.length === 0 ? [] : id)),
   );
+  const returns = readTimedProposals(run).flatMap(({ isReturn, proposal }) => (isReturn ? proposal.id : []));
   const sources = all.filter(({ id }) => shownIds.includes(id)).map(sourceOf);
   const isRelated = (one: VariableRowSpec): boolean =>
-    needsVote(one.variable.spec) && (sources.length === 0 || sources.includes(sourceOf(one)));
+    needsVote(one.variable.spec) &&
+    ((sources.length === 0 && !readOwnService(run.world.nodes)) || sources.includes(sourceOf(one)));
   return all
     .filter((one) => shownIds.includes(one.id) || isRelated(one))
     .flatMap(({ variable, title }) => {
       const name = title.toLowerCase();
       return changesOf(run, variable).map(
         ({ atS, value, rollback, proposal }): Happening => ({
-          ...{ atS, kind: "decision", label: `${rollback ? "rolled back to" : name} ${valueText(value)}` },
+          ...{
+            atS,
+            kind: "decision",
+            label: `${rollback ? "rolled back to" : returns.includes(proposal ?? "") ? `${name} back to` : name} ${valueText(value)}`,
+          },
           isUnvoted: !rollback && !voted.has(proposal ?? ""),
           text:
             !rollback && voted.has(proposal ?? "")
-              ? `The agents' choice of ${name} ${valueText(value)} took effect.`
+              ? `The agents' ${returns.includes(proposal ?? "") ? "return to" : "choice of"} ${name} ${valueText(value)} took effect.`
               : `The ${name} ${rollback ? "was rolled back" : "changed"} to ${valueText(value)}.`,
         }),
       );

@@ -1,6 +1,7 @@
 /** The interests that the agents speak for, with the forms that move an agent and change a limit. */
 
 import { type FormEvent, type ReactNode, useState } from "react";
+import { metricDescription } from "../../../../analysis/tuning/wording.ts";
 import type { InterestRow } from "../../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Card } from "../../../../web/parts/page.tsx";
@@ -83,7 +84,7 @@ function InterestForm({
         <small role="status">
           {isWaiting
             ? "Your change is on its way to the Raft log, and takes effect as the run goes on."
-            : description}
+            : metricDescription(description)}
         </small>
       </span>
       <input

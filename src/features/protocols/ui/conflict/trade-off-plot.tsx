@@ -1,6 +1,6 @@
 /** The tried values between two interests' metrics, with both limits. */
 import type { ReactNode } from "react";
-import { figureText } from "../../../../analysis/tuning/wording.ts";
+import { figureText, metricDescription } from "../../../../analysis/tuning/wording.ts";
 import { listed } from "../../../../engine/base/index.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import type { Point } from "../../../../web/picture/geometry.ts";
@@ -53,7 +53,7 @@ function axisTitle(
   { quantity: { name, unit, isMaximized }, description }: ConflictInterest,
   width: number,
 ): string {
-  const [clause = ""] = description.split(/[,.](?: |$)/);
+  const [clause = ""] = metricDescription(description).split(/[,.](?: |$)/);
   const defined = `${name}: ${clause.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase())}`;
   if (clause !== "" && unit === "×" && fitted(defined, width, 13) === defined) return defined;
   return `${fitted(name, width - 125, 13)} (${isMaximized ? "higher" : "lower"} is better)`;

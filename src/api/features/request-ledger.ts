@@ -1,0 +1,178 @@
+/**
+ * Counts the requests of a user's service by whole seconds, from the values of its metrics.
+ *
+ * Invariant: the counts are observations. They change no hash, outlast their node, and are rewound with the run.
+ */
+
+import { SECOND_US } from "../../engine/base/index.ts";
+import { type Context, type Node, type ObservationLog, readObservations } from "../../engine/kernel/index.ts";
+import {
+  EMPTY_HISTOGRAM,
+  type Histogram,
+  mergeHistograms,
+  quantileOfHistogram,
+  recordValue,
+  sum,
+  sumBy,
+} from "../../engine/numeric/index.ts";
+import type { World } from "../../engine/world/world.ts";
+import { type ClientSecond, memberNodes, type RequestFigures } from "../../platform/cluster/index.ts";
+import type { RequestRoles } from "../feature-options.ts";
+
+export const METRIC_ROLES = ["sent", "latency", "failed", "waiting", "capacity"] as const;
+
+type Fact = readonly [role: (typeof METRIC_ROLES)[number], value: number, isLate: boolean];
+
+/** As the metrics have recorded them, so one request may be in several. */
+type Counts = {
+  readonly sent: number;
+  readonly failed: number;
+  readonly late: number;
+  readonly latencyMs: Histogram;
+};
+
+type Ledger = {
+  /** The second that `current` counts. `previous` is the one just before it, and `closed` has all before it. */
+  readonly second: number;
+  readonly current: Counts;
+  readonly previous: Counts;
+  readonly closed: Counts;
+  readonly waiting: number;
+  readonly longestQueue: number;
+  readonly capacity: number | null;
+};
+
+const NONE: Counts = { sent: 0, failed: 0, late: 0, latencyMs: EMPTY_HISTOGRAM };
+const EMPTY: Ledger = {
+  second: 0,
+  current: NONE,
+  previous: NONE,
+  closed: NONE,
+  waiting: 0,
+  longestQueue: 0,
+  capacity: null,
+};
+
+/** A queue's limit is not known, so it is drawn with room for the longest so far, and at least for this many. */
+const QUEUE_ROOM_MIN = 24;
+
+const LEDGER: ObservationLog = {
+  name: "request_ledger",
+  keysKept: 1,
+  reduce: (ledger, fact, nowUs) => withFact(advanced((ledger ?? EMPTY) as Ledger, nowUs), fact as Fact),
+};
+
+function added(a: Counts, b: Counts): Counts {
+  return {
+    sent: a.sent + b.sent,
+    failed: a.failed + b.failed,
+    late: a.late + b.late,
+    latencyMs: mergeHistograms(a.latencyMs, b.latencyMs),
+  };
+}
+
+function advanced(ledger: Ledger, nowUs: number): Ledger {
+  const second = Math.floor(nowUs / SECOND_US);
+  if (second <= ledger.second) return ledger;
+  const previous = second === ledger.second + 1 ? ledger.current : NONE;
+  return { ...ledger, second, previous, current: NONE, closed: added(ledger.closed, ledger.current) };
+}
+
+function withFact(ledger: Ledger, [role, value, isLate]: Fact): Ledger {
+  const { current, longestQueue } = ledger;
+  if (role === "capacity") return { ...ledger, capacity: Math.max(0, value) };
+  if (role === "waiting") {
+    const waiting = Math.max(0, Math.round(value));
+    return { ...ledger, waiting, longestQueue: Math.max(longestQueue, waiting) };
+  }
+  const change =
+    role === "latency"
+      ? { latencyMs: recordValue(current.latencyMs, value), late: current.late + Number(isLate) }
+      : { [role]: current[role] + value };
+  return { ...ledger, current: { ...current, ...change } };
+}
+
+export function observeRequests(
+  roles: RequestRoles,
+  msPerUnit: number,
+): (ctx: Context, metric: string, value: number) => void {
+  const byMetric = new Map(METRIC_ROLES.map((role) => [roles[role], role]));
+  return (ctx, metric, given) => {
+    const role = byMetric.get(metric);
+    if (role === undefined) return;
+    const value = role === "latency" ? Math.min(Number.MAX_VALUE, given * msPerUnit) : given;
+    ctx.observe(LEDGER, 0, [role, value, value > roles.withinMs] satisfies Fact);
+  };
+}
+
+/** Counts each request once, however the metrics overlap. */
+function outcomesOf(
+  { failedIncludesLate, latencyIncludesFailed }: RequestRoles,
+  counts: Counts,
+): Pick<ClientSecond, "succeeded" | "failed" | "late"> {
+  const failed = Math.max(0, counts.failed - (failedIncludesLate ? counts.late : 0));
+  const timedFailures = latencyIncludesFailed ? failed : 0;
+  return {
+    failed,
+    succeeded: Math.max(0, counts.latencyMs.count - timedFailures),
+    // The histogram does not say which of its values were failures, so they are taken to be the slowest.
+    late: failedIncludesLate ? counts.late : Math.max(0, counts.late - timedFailures),
+  };
+}
+
+function quantileMs({ latencyMs }: Counts, p: number): number | null {
+  return latencyMs.count === 0 ? null : quantileOfHistogram(latencyMs, p);
+}
+
+export function readRequests(
+  roles: RequestRoles,
+  { nodes, nowUs }: Pick<World, "nodes" | "nowUs">,
+): RequestFigures {
+  const ledgers = memberNodes(nodes).map((node) => ({
+    ...advanced(readObservations<Ledger>([node], LEDGER, 0)[0] ?? EMPTY, nowUs),
+    node,
+  }));
+  const all = ledgers.map(({ previous }) => previous).reduce(added, NONE);
+  const capacities = ledgers.flatMap(({ node, capacity }) =>
+    capacity === null ? [] : node.up && !node.paused ? capacity : 0,
+  );
+  const room = Math.max(QUEUE_ROOM_MIN, ...ledgers.map(({ longestQueue }) => longestQueue));
+  return {
+    sent: all.sent,
+    ...outcomesOf(roles, all),
+    p95Ms: quantileMs(all, 0.95),
+    medianMs: quantileMs(all, 0.5),
+    meanMs: all.latencyMs.count === 0 ? null : all.latencyMs.sum / all.latencyMs.count,
+    capacity: capacities.length === 0 ? null : Math.round(sum(capacities)),
+    queues: ledgers.map(({ node, waiting, previous }) => {
+      if (!node.up) return null;
+      const { failed, succeeded } = outcomesOf(roles, previous);
+      const failedShare = failed / (failed + succeeded || 1);
+      return {
+        waiting,
+        capacity: room,
+        concurrency: 0,
+        computing: 0,
+        answered: succeeded,
+        p95Ms: quantileMs(previous, 0.95),
+        failedShare,
+        refusedShare: failedShare,
+      };
+    }),
+  };
+}
+
+/** No more requests can end than were sent. Only a run can show that the roles break this. */
+export function doubleCountWarnings(roles: RequestRoles, nodes: readonly Node[]): readonly string[] {
+  const counts = readObservations<Ledger>(nodes, LEDGER, 0).flatMap(({ closed, current }) => [
+    closed,
+    current,
+  ]);
+  const { succeeded, failed } = outcomesOf(roles, counts.reduce(added, NONE));
+  if (succeeded + failed <= sumBy(counts, ({ sent }) => sent)) return [];
+  const advice =
+    failed === 0
+      ? `Record ${roles.latency} once for each request.`
+      : `In requests, set failedIncludesLate if ${roles.failed} counts late answers too, or latencyIncludesFailed if failures record a latency.`;
+  return [`More requests ended than ${roles.sent} has counted, so some are counted twice. ${advice}`];
+}

@@ -1,0 +1,140 @@
+/** The option `requests`: checks the roles of a feature's metrics, and gives the dashboard its clients' figures. */
+
+import { nearestName } from "../../engine/base/index.ts";
+import {
+  CLIENT_FIGURES,
+  type ClientFigures,
+  featureSample,
+  type OwnService,
+  type PlatformFeature,
+  readConfig,
+} from "../../platform/cluster/index.ts";
+import { METRIC_OBSERVERS } from "../../platform/foundation/telemetry/index.ts";
+import { refuseUnknown } from "../arguments.ts";
+import type { PartOptions, RequestRoles } from "../feature-options.ts";
+import { requireTypes } from "./options.ts";
+import { doubleCountWarnings, METRIC_ROLES, observeRequests, readRequests } from "./request-ledger.ts";
+import { settingSpecs } from "./values.ts";
+
+type Declared = Pick<PartOptions<unknown>, "metrics" | "settings" | "objectives">;
+
+const KINDS = {
+  sent: "counter",
+  latency: "histogram",
+  failed: "counter",
+  waiting: "gauge",
+  capacity: "gauge",
+} as const;
+const OVERLAPS = ["failedIncludesLate", "latencyIncludesFailed"] as const;
+const MS_PER_UNIT = new Map(Object.entries({ ms: 1, s: 1_000, us: 1e-3, µs: 1e-3, ns: 1e-6 }));
+
+/** The feature with observers of its requests. Its other options must have been checked. */
+export function withRequestRoles(
+  feature: PlatformFeature,
+  roles: RequestRoles,
+  declared: Declared,
+): PlatformFeature {
+  const where = `feature ${feature.id}: requests`;
+  checkRoles(where, roles, declared);
+  const unit = declared.metrics?.[roles.latency]?.unit || "ms";
+  const msPerUnit = MS_PER_UNIT.get(unit);
+  if (msPerUnit === undefined)
+    throw new Error(`${where}: the unit of ${roles.latency} must be ms, s, us or ns; got "${unit}"`);
+  const service: OwnService = {
+    metrics: METRIC_ROLES.flatMap((role) => roles[role] ?? []),
+    hasQueue: roles.waiting !== undefined,
+    hasCapacity: roles.capacity !== undefined,
+    traffic:
+      roles.traffic === undefined ? undefined : trafficSetting(where, roles.traffic, feature, declared),
+  };
+  const targets = Object.values(declared.objectives ?? {}).map(({ target }) => target);
+  const tuned = feature.variables?.find(({ setting, objective }) => setting && objective);
+  const isOrdered = tuned?.type === "integer" || tuned?.type === "float";
+  const figures: ClientFigures = {
+    service,
+    metric: roles.latency,
+    objectiveMs: roles.withinMs,
+    errorBudget: targets.length === 0 ? 0 : 1 - Math.max(...targets),
+    secondIn: (telemetry) => featureSample(telemetry, feature.id),
+    readNow: (world) => readRequests(roles, world),
+    ...(service.traffic && loadControls(service.traffic)),
+    ...(tuned && { tradeOff: { variable: tuned.name, ends: isOrdered ? ["lower", "higher"] : ["", ""] } }),
+  };
+  return {
+    ...feature,
+    service,
+    exclusive: ["whose requests the dashboard shows"],
+    sampleTelemetry: figures.readNow,
+    warnings: (nodes) => doubleCountWarnings(roles, nodes),
+    hooks: (setup) => [
+      ...(feature.hooks?.(setup) ?? []),
+      CLIENT_FIGURES.add(figures),
+      METRIC_OBSERVERS.add(observeRequests(roles, msPerUnit)),
+    ],
+  };
+}
+
+function noSuch(what: string, name: string, known: readonly string[]): string {
+  const nearest = nearestName(name, known);
+  return `the feature has no ${what} "${name}"${nearest === undefined ? "" : `; did you mean ${nearest}?`}`;
+}
+
+function checkRoles(where: string, roles: RequestRoles, { metrics = {} }: Declared): void {
+  if (Array.isArray(roles)) throw new Error(`${where} must give sent, latency and withinMs by name`);
+  if (Object.hasOwn(roles ?? {}, "queue"))
+    throw new Error(`${where} has no option "queue"; did you mean waiting?`);
+  refuseUnknown(where, roles, [...METRIC_ROLES, "withinMs", "traffic", ...OVERLAPS]);
+  requireTypes(where, roles, "string", [...METRIC_ROLES, "traffic"]);
+  requireTypes(where, roles, "boolean", OVERLAPS);
+  for (const role of METRIC_ROLES) {
+    const [id, kind] = [roles[role], KINDS[role]];
+    if (id === undefined && (role === "sent" || role === "latency"))
+      throw new Error(`${where} needs ${role}, the name of a ${kind}`);
+    if (id === undefined) continue;
+    if (!Object.hasOwn(metrics, id))
+      throw new Error(`${where}: ${role}: ${noSuch("metric", id, Object.keys(metrics))}`);
+    if (metrics[id]?.kind !== kind)
+      throw new Error(`${where}: ${role} must be a ${kind}, but ${id} is a ${metrics[id]?.kind}`);
+    const first = METRIC_ROLES.find((other) => roles[other] === id);
+    if (first !== role) throw new Error(`${where}: ${id} cannot be both ${first} and ${role}`);
+  }
+  if (!Number.isFinite(roles.withinMs) || roles.withinMs <= 0)
+    throw new Error(`${where} needs withinMs, a number above 0: the time after which an answer is late`);
+  const overlap = OVERLAPS.find((name) => roles[name]);
+  if (overlap !== undefined && roles.failed === undefined)
+    throw new Error(`${where}: ${overlap} needs failed, the name of a counter`);
+}
+
+function trafficSetting(
+  where: string,
+  path: string,
+  { variables }: PlatformFeature,
+  { settings }: Declared,
+): OwnService["traffic"] {
+  const setting = settingSpecs(where, settings).find((one) => one.path === path);
+  if (setting === undefined)
+    throw new Error(`${where}: traffic: ${noSuch("setting", path, Object.keys(settings ?? {}))}`);
+  const tuned = variables?.find((one) => one.setting === path);
+  if (tuned !== undefined)
+    throw new Error(
+      `${where}: traffic: ${path} belongs to the variable ${tuned.name}; the traffic needs a setting of its own`,
+    );
+  if ("max" in setting && setting.initial > 0 && setting.max > setting.initial) return setting;
+  throw new Error(
+    `${where}: traffic: ${path} must be a number with an initial value above 0 and a higher max, which a surge sets`,
+  );
+}
+
+function loadControls({
+  path,
+  initial,
+  max,
+}: NonNullable<OwnService["traffic"]>): Pick<ClientFigures, "readLoad" | "setLoad"> {
+  return {
+    setLoad: (value) => ({ kind: "set_config", target: "network", path, value }),
+    readLoad(nodes) {
+      const value = readConfig(nodes).settings.find((one) => one.path === path)?.value ?? initial;
+      return { perSecond: Number(value), normal: initial, max };
+    },
+  };
+}

@@ -1,0 +1,106 @@
+// The roles of a feature's metrics: what is refused, and how requests are counted.
+
+import { expect, test } from "vitest";
+import { readNewestSecond } from "../analysis/cluster/traffic.ts";
+import { Run } from "../analysis/run/run.ts";
+import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
+import { readOutcomeTotals } from "../platform/cluster/index.ts";
+import { settingsOf } from "./options.ts";
+import { definePlatform, recordMetric, recordOutcome } from "./platform.ts";
+
+// In the middle of each second, three requests are answered in time, two late, and one fails.
+const server = defineServer("shop", {
+  init(ctx) {
+    ctx.sendAfter(500_000, ctx.self, "tick");
+    return started(null);
+  },
+  handleInfo(ctx) {
+    ctx.sendAfter(1_000_000, ctx.self, "tick");
+    for (const ms of [10, 10, 100, 200, 200, null]) {
+      const isGood = ms !== null && ms <= 100;
+      recordMetric(ctx, "shop.sent");
+      recordMetric(ctx, ms === null ? "shop.failed" : "shop.ms", ms ?? 1);
+      recordMetric(ctx, "shop.all_s", (ms ?? 900) / 1_000);
+      recordMetric(ctx, "shop.bad", Number(!isGood));
+      recordOutcome(ctx, "in_time", isGood);
+    }
+    return noreply(null);
+  },
+});
+
+const ROLES = { sent: "shop.sent", latency: "shop.ms", failed: "shop.failed", withinMs: 100 };
+
+const featureWith = (roles) =>
+  defineFeature({
+    id: "shop",
+    defaults: { nodes: 1, agentsPerNode: 1, examplesPerTask: 16, trialEveryTasks: 0 },
+    services: [server],
+    settings: { "shop.open": true, "shop.size": { initial: 1, min: 1, max: 9 } },
+    variables: [{ name: "size", setting: "shop.size", objective: { metric: "shop.ms" } }],
+    metrics: {
+      "shop.sent": { kind: "counter" },
+      "shop.failed": { kind: "counter" },
+      "shop.bad": { kind: "counter" },
+      "shop.ms": { kind: "histogram" },
+      "shop.all_s": { kind: "histogram", unit: "s" },
+      "shop.bytes": { kind: "histogram", unit: "B" },
+    },
+    objectives: { in_time: { target: 0.9 } },
+    ...(roles && { requests: { ...ROLES, ...roles } }),
+  });
+
+const platformWith = (roles, edition = "latest") =>
+  definePlatform({ edition, features: [featureWith(roles)] });
+
+function worldAfter(scenario, faults = []) {
+  const run = new Run(settingsOf(scenario, { faults }));
+  run.advance(3_000_000, Number.POSITIVE_INFINITY);
+  return run.world;
+}
+
+test.each([
+  [{ sent: undefined }, "requests needs sent, the name of a counter"],
+  [{ sent: "shop.snt" }, 'no metric "shop.snt"; did you mean shop.sent?'],
+  [{ latency: "shop.bad" }, "latency must be a histogram, but shop.bad is a counter"],
+  [{ latency: "shop.bytes" }, 'must be ms, s, us or ns; got "B"'],
+  [{ failed: "shop.sent" }, "cannot be both sent and failed"],
+  [{ failed: undefined, failedIncludesLate: true }, "failedIncludesLate needs failed"],
+  [{ withinMs: "5" }, "needs withinMs, a number above 0"],
+  [{ queue: "shop.queue" }, "did you mean waiting?"],
+  [{ traffic: "shop.rate" }, 'no setting "shop.rate"'],
+  [{ traffic: "shop.open" }, "shop.open must be a number"],
+  [{ traffic: "shop.size" }, "belongs to the variable size"],
+])("%j is refused", (roles, message) => {
+  expect(() => featureWith(roles)).toThrow(message);
+});
+
+test.each([
+  {},
+  { failed: "shop.bad", failedIncludesLate: true },
+  { latency: "shop.all_s", latencyIncludesFailed: true },
+])("with %j, each request counts once", (roles) => {
+  const world = worldAfter(platformWith(roles));
+  expect(readNewestSecond(world)).toMatchObject({
+    sent: 6,
+    succeeded: 5,
+    late: 2,
+    failed: 1,
+    capacity: null,
+  });
+  expect(world.scenario.warnings(world.nodes)).toEqual([]);
+});
+
+test("metrics that overlap without saying so get a warning", () => {
+  const { scenario, nodes } = worldAfter(platformWith({ failed: "shop.bad" }));
+  expect(scenario.warnings(nodes)).toEqual([expect.stringContaining("failedIncludesLate if shop.bad")]);
+});
+
+test("roles do not change the hash", async () => {
+  const hashWith = async (roles) => (await runScenario(platformWith(roles), { until: "2s" })).hash;
+  expect(await hashWith({})).toBe(await hashWith(undefined));
+});
+
+test.each([2, 3, 4])("in edition %i, an objective's totals need no roles and outlast a crash", (edition) => {
+  const { nodes } = worldAfter(platformWith(undefined, edition), ["at 2 s: crash n1"]);
+  expect(readOutcomeTotals(nodes).in_time).toEqual({ good: 6, bad: 6 });
+});

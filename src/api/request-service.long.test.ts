@@ -1,0 +1,84 @@
+// The service templates through the dashboard's views and the command line.
+
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { incidentText } from "../analysis/incident/cards.ts";
+import { readIncidents } from "../analysis/incident/read-incident.ts";
+import { Run } from "../analysis/run/run.ts";
+import { briefLines } from "../cli/summary-brief.ts";
+import { runCommand } from "../dev/testkit/released.ts";
+import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
+import { summarizePlatform } from "../platform/cluster/index.ts";
+import { scenarioOfElixir } from "../user-code/elixir/load-elixir.ts";
+import { loadCode } from "../user-code/load.ts";
+import { settingsOf } from "./options.ts";
+
+const example = (fileName) => ({ fileName, text: readFileSync(`examples/${fileName}`, "utf8") });
+
+async function open(scenario, faults = []) {
+  await loadViewExtensions({ scenario: scenario.id, features: scenario.features });
+  await Promise.all(["overview", "telemetry", "inspector"].map(loadView));
+  const run = new Run({ ...settingsOf(scenario, { faults }), isLean: false, checks: false });
+  return {
+    run,
+    goTo: (atS) => run.advance(atS * 1e6, Number.POSITIVE_INFINITY),
+    show: (view, params = {}) => createView(view).render(run, { playing: false }, params),
+  };
+}
+
+test("in Elixir, the agents cure the surge in the code, and Why? explains it", async () => {
+  const { run, goTo, show } = await open(await scenarioOfElixir(example("request-service.ex")));
+  goTo(26);
+  const incident = readIncidents(run).at(-1);
+  expect(incidentText(incident)).toMatch(/^Traffic rose .* could answer \d+\. .* for workers\..* Fixed in/);
+  expect(show("inspector", { target: incident.why }).mechanism.join(" ")).toMatch(
+    /requests arrived.*waited in the queues/,
+  );
+  expect(show("telemetry").board.rows.map(({ title }) => title)).toEqual([
+    "Requests",
+    "Latency",
+    "Failed requests",
+    "Queues",
+    "Workers",
+  ]);
+});
+
+test("the traffic button begins an incident, whose cost is the objective's total", async () => {
+  const { run, goTo, show } = await open(loadCode(example("request-service.ts")));
+  goTo(5);
+  const { offers, challenge } = show("overview").data;
+  expect(offers).toMatchObject({ traffic: { title: "5× traffic" }, handwriting: null });
+  expect(challenge.rules.setting).toBe("app.workers");
+  run.world.schedule({ atUs: 5_000_001, action: offers.traffic.action });
+  goTo(16);
+  expect(incidentText(readIncidents(run)[0])).toMatch(/^Traffic went to 5 times.* Fixed in/);
+  const { data } = show("overview", { untuned: true });
+  expect(data.offers.traffic.title).toBe("End the surge");
+  const lost = data.chart.traffic.seconds.reduce((sum, { late, failed }) => sum + late + failed, 0);
+  expect(lost).toBeGreaterThan(50);
+  expect(data.chart.objectives.outcomes.at(-1).totals.in_time.bad).toBe(lost);
+});
+
+test("a return to the value of an earlier surge is called a return", async () => {
+  const traffic = [
+    [3, 5],
+    [14, 1],
+    [40, 5],
+  ].map(([atS, factor]) => `at ${atS} s: configure app.traffic = ${factor}`);
+  const { run, goTo } = await open(loadCode(example("request-service.ts")), [
+    ...traffic,
+    "at 22 s: force workers = 3",
+  ]);
+  goTo(47);
+  expect(incidentText(readIncidents(run).at(-1))).toMatch(/returned to (workers = )?\d+/);
+  expect(briefLines(run, summarizePlatform(run.world.nodes)).join("\n")).toMatch(/returned to \d+ at 4/);
+});
+
+test.each([
+  ["supervision-basics", "has no summary"],
+  ["platform", "edition 1 has no objectives"],
+  ["platform --set edition=latest,tuning=off", "tuning is already off"],
+])("--compare-untuned refuses %s", async (words, reason) => {
+  const result = await runCommand(process.cwd(), ["run", ...words.split(" "), "--compare-untuned"]);
+  expect(result).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(reason) });
+});

@@ -1,0 +1,55 @@
+/** `run --compare-untuned`: the same run once more with `tuning=off`, and each objective's counts in both. */
+
+import { formatCount, NBSP } from "../analysis/figures/numbers.ts";
+import type { Run } from "../analysis/run/run.ts";
+import { missesText, type ObjectiveCost, objectiveCosts } from "../analysis/tuning/objective-costs.ts";
+import type { RunPlan } from "../host/node/run-options.ts";
+import {
+  hasLoop,
+  type PlatformParameters,
+  readObjectives,
+  readOutcomeTotals,
+} from "../platform/cluster/index.ts";
+import { openPlan, runPlan } from "./run-plan.ts";
+import { printable } from "./summary-text.ts";
+
+export function whyNotComparable({ world: { scenario, parameters } }: Run): string | undefined {
+  if (scenario.features === undefined)
+    return `the scenario ${scenario.id} does not run on the platform, so nothing tunes it`;
+  if (!hasLoop(parameters)) return "edition 1 has no objectives; add --set edition=latest";
+  const owner = scenario.features.find((one) => one.parameters?.some(({ name }) => name === "tuning"));
+  if (owner !== undefined) return `the feature ${owner.id} has a parameter "tuning" of its own; rename it`;
+  return (parameters as PlatformParameters).tuning === "off"
+    ? "tuning is already off in this run"
+    : undefined;
+}
+
+/** The second run ends where the first did, which is early if an invariant broke. */
+export function compareUntuned({ world: { nodes, nowUs } }: Run, plan: RunPlan): readonly ObjectiveCost[] {
+  const untuned = openPlan(
+    { ...plan, parameters: { ...plan.parameters, tuning: "off" } },
+    { checks: false, isLean: true },
+  );
+  runPlan(untuned, { ...plan, untilUs: nowUs, events: undefined });
+  return objectiveCosts(
+    readObjectives(nodes),
+    readOutcomeTotals(nodes),
+    readOutcomeTotals(untuned.world.nodes),
+  );
+}
+
+/** The largest difference comes first. An empty line follows. */
+export function comparisonLines(costs: readonly ObjectiveCost[]): string[] {
+  const gapOf = ({ tuned, untuned }: ObjectiveCost): number => Math.abs(tuned.bad - untuned.bad);
+  const lines = costs
+    .toSorted((a, b) => gapOf(b) - gapOf(a))
+    .map((cost) => {
+      const { title, tuned, untuned } = cost;
+      const verdict =
+        gapOf(cost) === 0
+          ? ""
+          : `; tuning ${tuned.bad < untuned.bad ? "saved" : "cost"} ${formatCount(gapOf(cost))}`;
+      return `  ${title}: ${missesText(tuned)} with tuning, ${missesText(untuned)} without${verdict}`;
+    });
+  return ["missed in the whole run:", ...lines.map((line) => printable(line.replaceAll(NBSP, " "))), ""];
+}

@@ -1,0 +1,95 @@
+/** The Telemetry page's rows and columns for any service with clients: what they get, and the queues that explain it. */
+
+import { failedShareOf } from "../../analysis/cluster/picture-data.ts";
+import { FIGURES } from "../../analysis/figures/named-figures.ts";
+import { nodeName } from "../../engine/base/index.ts";
+import type { ClientFigures, RequestFigures, TelemetrySample } from "../../platform/cluster/index.ts";
+import type { ColumnSpec, Moment, RowSpec } from "../telemetry-rows.ts";
+
+export function byNode(
+  { secondIn }: ClientFigures,
+  read: (queue: NonNullable<RequestFigures["queues"][number]>) => number | null,
+): RowSpec["read"] {
+  return ({ telemetry }) =>
+    Object.fromEntries(
+      (telemetry as TelemetrySample).nodes.map((_, index) => {
+        const queue = secondIn(telemetry).queues[index];
+        return [nodeName(index), queue && read(queue)];
+      }),
+    );
+}
+
+export function queueRow(clients: ClientFigures): RowSpec {
+  return {
+    id: "queues",
+    title: FIGURES.queue.name,
+    figure: "queue",
+    hint: "requests waiting",
+    unit: "count",
+    read: byNode(clients, ({ waiting }) => waiting),
+    readFullness: byNode(
+      clients,
+      ({ waiting, computing, capacity }) => waiting / Math.max(1, capacity - computing),
+    ),
+  };
+}
+
+export function queueColumn(clients: ClientFigures): ColumnSpec {
+  return { title: "queue", hint: FIGURES.queue.hint, unit: "count", read: queueRow(clients).read };
+}
+
+export function failureColumn(clients: ClientFigures, title: string): ColumnSpec {
+  return {
+    title,
+    hint: "The share of its requests in the last whole second that the node refused or could not answer",
+    unit: "share",
+    troubleAbove: clients.errorBudget ?? 0,
+    read: byNode(clients, ({ refusedShare }) => refusedShare),
+  };
+}
+
+/** `hasClients` is false where only the requests that end are counted. */
+export function requestRows(
+  { secondIn, objectiveMs, errorBudget = 0 }: ClientFigures,
+  hasClients = true,
+): readonly RowSpec[] {
+  const figuresAt = ({ telemetry }: Moment): RequestFigures => secondIn(telemetry);
+  return [
+    {
+      id: "requests",
+      title: FIGURES.requests.name,
+      figure: "requests",
+      hint: "per second",
+      unit: "count",
+      read: (moment) => ({
+        answered: figuresAt(moment).succeeded,
+        ...(hasClients && { sent: figuresAt(moment).sent }),
+      }),
+    },
+    {
+      id: "latency",
+      title: "Latency",
+      figure: "latency",
+      hint: hasClients ? "at the clients" : "of the answers",
+      unit: "latency",
+      limit: {
+        value: objectiveMs,
+        clause: `${FIGURES.latency.name} was {}`,
+        label: `objective ${objectiveMs} ms`,
+      },
+      read: (moment) => ({
+        p95: figuresAt(moment).p95Ms,
+        ...(hasClients && { median: figuresAt(moment).medianMs }),
+      }),
+    },
+    {
+      id: "failed",
+      title: FIGURES.failed.name,
+      figure: "failed",
+      hint: "",
+      unit: "share",
+      limit: { value: errorBudget, clause: "{} of requests failed" },
+      read: (moment) => ({ failed: failedShareOf(figuresAt(moment)) }),
+    },
+  ];
+}
