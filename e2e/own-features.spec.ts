@@ -87,7 +87,7 @@ test("agents tune an Elixir GenServer, and the Decisions page lists its trials",
   await seek(page, 7);
   await goTo(page, "Decisions", "Trials");
   await expect(page.getByRole("main")).toContainText(
-    /hit rate against cache_ttl_ms\..*Measured: \d+: [\d.]+;/,
+    /hit rate against time to live\..*Measured: \d+: [\d.]+;/,
   );
   await show(page, "Overview", /Hit rate.*agents [\d.]+/);
   await page.getByRole("button", { name: "Compare without tuning" }).click();
@@ -96,7 +96,7 @@ test("agents tune an Elixir GenServer, and the Decisions page lists its trials",
   );
   await goTo(page, "Decisions", "Proposals");
   await expect(page.getByRole("region", { name: "Trials" }).first()).toContainText(
-    /cache_ttl_ms \d+ → \d+Betterhit rate [\d.]+ → [\d.]+ \([\d.]+% ± [\d.]+% better\)Searchn\d, n\d/,
+    /time to live \d+ → \d+Betterhit rate [\d.]+ → [\d.]+ \([\d.]+% ± [\d.]+% better\)Searchn\d, n\d/,
   );
 });
 
@@ -111,4 +111,25 @@ test("a proposal for a measured variable of one's own is told and drawn on the O
   await advanceUntil(cards, { text: /The agents (accepted|rejected) it|without a decision/ });
   await expect(cards).toContainText(/You proposed cache_ttl_ms.*123/);
   await expect(page.locator(".overview-side")).toContainText("cache_ttl_ms");
+});
+
+test("the Playground's service template gets the dashboard, the comparison and a round", async ({ page }) => {
+  await withoutTypeChecker(page);
+  await page.goto("./#/playground");
+  await page.getByRole("button", { name: "Examples" }).first().click();
+  await page.getByRole("menuitem", { name: /Your service in TypeScript/ }).click();
+  await waitForRun(page, (run) => run.scenarioTitle === "Your service" && run.events > 0);
+  await page.getByRole("button", { name: "Close the editor" }).click();
+  await seek(page, 26);
+  await expect(page.getByRole("list", { name: "What happened" })).toContainText(
+    /Traffic rose.*workers.*Fixed in/,
+  );
+  await expect(page.getByRole("main")).not.toContainText(/digit|handwriting|batches/i);
+  await page.getByRole("button", { name: "Compare without tuning" }).click();
+  await expect(page.getByRole("list", { name: "Gain and cost of tuning" })).toContainText(
+    "Gain Misses of “Answers within 400 ms”",
+  );
+  await page.getByRole("button", { name: "Back to the cluster" }).click();
+  await page.getByRole("button", { name: "Tune it yourself" }).click();
+  await expect(page.getByRole("slider", { name: "Workers" })).toBeVisible();
 });
