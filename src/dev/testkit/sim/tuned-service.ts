@@ -28,6 +28,8 @@ interface ServiceOptions {
   readonly seconds: number;
   readonly tuning?: "on" | "off";
   readonly checks?: boolean;
+  /** Replaces the parameters that keep the training small. */
+  readonly parameters?: Readonly<Record<string, number>>;
   /** Changes the file's text, for a variant of the service. */
   readonly edit?: (text: string) => string;
 }
@@ -57,7 +59,7 @@ function latenciesOf(run: Run): Histogram {
 export async function scoreService(options: ServiceOptions): Promise<ServiceScore> {
   const { service, seed, edition, seconds, tuning = "on", checks = true, edit = String } = options;
   const text = edit(readFileSync(`fixtures/tuning/services/${service}.ts`, "utf8"));
-  const parameters = { ...LITTLE_TRAINING, edition, tuning };
+  const parameters = { ...(options.parameters ?? LITTLE_TRAINING), edition, tuning };
   const scenario = await openScenario(loadCode({ fileName: `${service}.ts`, text }), parameters);
   const run = new Run({ ...settingsOf(scenario, { seed, parameters }), checks, isLean: true });
   run.advance((seconds - LAST_S) * SECOND_US, Infinity);

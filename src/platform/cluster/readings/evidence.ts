@@ -10,14 +10,15 @@ import {
   isLogarithmic,
   lossOf,
   lossOfLevel,
-  mergeAll,
   sampleIn,
   sampleOf,
   samplesBySide,
+  samplesOverTime,
   valueOfLoss,
   Z_95,
 } from "../../tuning/measure/index.ts";
 import {
+  comparesWithPast,
   criteriaOf,
   decisiveGoal,
   type Goal,
@@ -95,10 +96,7 @@ export function figureIn(goal: Goal, windows: readonly Window[]): number | undef
 
 /** A live trial's samples of one goal with the old and the new values. A probation compares the nodes with their own past. */
 export function samplesOf(loop: Loop, goal: Goal, trial: Trial): readonly [old: Sample, next: Sample] {
-  if (trial.purpose !== "probation") return samplesBySide(loop, goal, trial);
-  const all = (field: "before" | "during"): Sample =>
-    mergeAll(trial.nodes.map((one) => sampleOf(goal, one[field])));
-  return [all("before"), all("during")];
+  return comparesWithPast(trial) ? samplesOverTime(goal, trial.nodes) : samplesBySide(loop, goal, trial);
 }
 
 function effectBetween(goal: Goal, old: Sample, next: Sample): Effect | null {
@@ -141,10 +139,9 @@ function byNodes(nodes: readonly Node[], trial: Trial): Omit<Evidence, "purpose"
   const sampleAt = loop.live.levelled(goal, trial.nodes);
   const rows = trial.nodes.flatMap((one) => {
     const hasNew = trial.leased.includes(one.node) !== isProbation(trial);
-    const effect =
-      trial.purpose === "probation"
-        ? effectBetween(goal, sampleOf(goal, one.before), sampleOf(goal, one.during))
-        : effectBetween(goal, old, sampleAt(one));
+    const effect = comparesWithPast(trial)
+      ? effectBetween(goal, sampleOf(goal, one.before), sampleOf(goal, one.during))
+      : effectBetween(goal, old, sampleAt(one));
     return hasNew && effect !== null ? { name: nodeName(one.node), ...effect } : [];
   });
   return {

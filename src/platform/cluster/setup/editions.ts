@@ -40,6 +40,8 @@ interface Edition {
   readonly loadChanges: "mean_of_nodes" | "same_nodes";
   /** Whether a holdback needs a significant loss to fail a change, or also fails one that stays twice as bad in noisy windows. */
   readonly holdbacks: "significant_loss" | "severe_loss";
+  /** Whether trials always leave some nodes on the agreed values, or run on all nodes once such trials have not ended an outage. */
+  readonly outageTrials: "some_nodes" | "all_nodes";
   /** Whether an agent's fencing tokens are a part of its checkpoint, or have a record that is synced before a save counts. */
   readonly fencing: "in_checkpoint" | "durable";
   /** Whether every ballot on a live change follows its trial's one verdict, or each agent votes for an interest. */
@@ -83,6 +85,7 @@ const EDITION_2: Edition = {
   quantiles: "per_window",
   loadChanges: "mean_of_nodes",
   holdbacks: "significant_loss",
+  outageTrials: "some_nodes",
   fencing: "in_checkpoint",
   votes: "by_verdict",
   failedRequests: "penalty",
@@ -115,6 +118,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     quantiles: "per_window",
     loadChanges: "mean_of_nodes",
     holdbacks: "significant_loss",
+    outageTrials: "some_nodes",
     fencing: "in_checkpoint",
     votes: "by_verdict",
     failedRequests: "penalty",
@@ -132,6 +136,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     quantiles: "merged",
     loadChanges: "same_nodes",
     holdbacks: "severe_loss",
+    outageTrials: "all_nodes",
     fencing: "durable",
   },
 };

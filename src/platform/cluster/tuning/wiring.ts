@@ -85,6 +85,7 @@ export function withLoop(
     mergesQuantiles: edition.quantiles === "merged",
     comparesSameNodes: edition.loadChanges === "same_nodes",
     failsSevereLoss: edition.holdbacks === "severe_loss",
+    hasClusterTrials: edition.outageTrials === "all_nodes",
     slos: isGuarded ? slos : [],
     declared: hasInterests ? interests : undefined,
     weighsGains: parameters.protocol === "auction",

@@ -14,6 +14,7 @@ import {
   Z_95,
 } from "../measure/index.ts";
 import type {
+  ClusterEffect,
   Finding,
   Goal,
   HasDefect,
@@ -69,6 +70,7 @@ export interface Judgement {
   readonly total?: Estimate;
   /** How long a change was seen to take to show. */
   readonly settleUs?: number;
+  readonly clusterEffect?: ClusterEffect;
   /** For the verdict "suspect", the worst first. */
   readonly suspects?: readonly number[];
 }

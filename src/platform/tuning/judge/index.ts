@@ -8,6 +8,7 @@ export {
   ownEstimate,
   withReport,
 } from "./agent-reports.ts";
+export { compareEffects, isOutage, judgeClusterTrial, NO_EFFECT } from "./cluster-trial.ts";
 export {
   attributableRounds,
   type Case,

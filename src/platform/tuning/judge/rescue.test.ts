@@ -39,3 +39,18 @@ test("a miss that fades on the other nodes too is no repair", () => {
   const judgeAt = (rounds) => judgeTrial(caseOf({ ms: 100, bad: 3 }, rounds, course), true);
   expect(firstVerdict(judgeAt).verdict).toBe("harmful");
 });
+
+test.each([
+  [true, "harmless", "last_good"],
+  [false, "no_gain", undefined],
+])("an old change is undone in an outage that a few nodes cannot end: %s", (needsNoProof, verdict, kind) => {
+  const down = { ms: 400, bad: 40 };
+  const found = firstVerdict((rounds) =>
+    judgeReturn(
+      caseOf(down, rounds, () => [down, down]),
+      STUDY,
+      { patienceUs: 0, needsNoProof },
+    ),
+  );
+  expect([found.verdict, found.finding?.kind]).toEqual([verdict, kind]);
+});

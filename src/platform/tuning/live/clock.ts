@@ -21,6 +21,7 @@ function earlierBy(memory: Memory, byUs: number): Memory {
     previous: memory.previous && withLeft(memory.previous),
     failures: memory.failures.map(withTime),
     ...(memory.rise && { rise: withTime(memory.rise) }),
+    ...(memory.clusterWin && { clusterWin: withTime(memory.clusterWin) }),
     visits: memory.visits.map(withTime),
   };
 }

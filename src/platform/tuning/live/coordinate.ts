@@ -53,6 +53,8 @@ import { hasRequests, namesIn } from "./trial-rounds.ts";
 /** A trial that cannot start is given up after so long. */
 const PATIENCE_US = 5_000_000;
 const BEFORE_WINDOWS = 8;
+/** An outage grows, so only its newest windows are the standard for a trial on all nodes. */
+const OUTAGE_WINDOWS = 2;
 /** The windows that show an interest's present level. */
 const LEVEL_US = 2_100_000;
 /** How long a load counts as new. */
@@ -200,6 +202,10 @@ function readingsBefore(
   };
   const watched = study ?? loop.studies[0];
   const readings = readingsOf(loop, { view, heard }, names);
+  if (trial.isClusterWide)
+    return heard.flatMap(({ node, windows }) =>
+      windows.slice(-OUTAGE_WINDOWS).map((one) => readingOf(node, one, names)),
+    );
   const onAgreed = (ageUs: number): readonly Reading[] =>
     watched === undefined
       ? readings.filter((one) => one.ageUs >= ageUs && includesValues(one.point, agreed))
@@ -275,7 +281,10 @@ function launch(ctx: Context, loop: Loop, situation: TrialSituation): TuningComm
   )
     return undefined;
   const nodes = heard.map(({ node, windows }) => ({ node, lastUs: windows.at(-1)?.endUs ?? 0 }));
-  if (isProbation) return { kind: "launch", trials: [{ trial: trial.number, leased: [] }], before, nodes };
+  if (isProbation || trial.isClusterWide) {
+    const leased = isProbation ? [] : heard.map(({ node }) => node);
+    return { kind: "launch", trials: [{ trial: trial.number, leased }], before, nodes };
+  }
   const order = nodesInOrder(ctx, loop, situation, before);
   const arms = trial.isWide
     ? liveTrialsIn(view)

@@ -28,6 +28,7 @@ import {
   winnersOf,
 } from "../model/index.ts";
 import { furtherPoint, nextPoint } from "../search/index.ts";
+import { clusterPlan } from "./cluster-plan.ts";
 import { interruptedGain, tradeOff } from "./interest-steps.ts";
 import {
   deepensExcess,
@@ -257,7 +258,17 @@ function planForInterest(scene: Scene, winners: readonly Trial[]): Plan | undefi
 export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly Trial[]): Plan | undefined {
   const scene = sceneOf(sampler, study);
   if (scene === undefined) return undefined;
-  if (sampler.loop.interests.length === 0) return planIn(scene, winners);
+  const { loop, view, sampling } = sampler;
+  const onAllNodes =
+    loop.hasClusterTrials && clusterPlan({ view, study, memory: scene.memory, nowUs: sampling.nowUs });
+  if (onAllNodes) {
+    const best = bestOf(scene, winners);
+    if (best !== undefined) return { propose: best };
+    return onAllNodes === "rest"
+      ? undefined
+      : { tryValues: onAllNodes, epoch: studyOf(view[TUNING], study.id).epoch };
+  }
+  if (loop.interests.length === 0) return planIn(scene, winners);
   const repairs = winners.filter((one) => one.interest === undefined || outcomeOf(one) !== "neutral");
   const repair = repairs.length > 0 || needsRepair(scene) ? planIn(scene, repairs) : undefined;
   const { misses, missedUs } = scene.memory;

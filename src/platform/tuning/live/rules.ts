@@ -14,6 +14,8 @@ import { applyLaunch, applyRound } from "./trial-rounds.ts";
 
 /** Settled rounds. Most trials end after three or four; these leave time for a warm-up and for slow requests. */
 const ROUNDS_MAX = 28;
+/** A trial on all nodes goes on only while a backlog drains, which can take much longer. */
+const CLUSTER_ROUNDS_MAX = 60;
 
 export const LIVE_RULES: LiveRules = {
   followsRequests: true,
@@ -22,7 +24,8 @@ export const LIVE_RULES: LiveRules = {
   plan: planLive,
   stepTrial,
   watchConditions,
-  roundsFor: (_draft, { patienceUs = 0 }) => ROUNDS_MAX + Math.ceil(patienceUs / ROUND_US),
+  roundsFor: (_draft, { patienceUs = 0, isClusterWide }) =>
+    isClusterWide ? CLUSTER_ROUNDS_MAX : ROUNDS_MAX + Math.ceil(patienceUs / ROUND_US),
   openSearch,
   onProposal: recallEvidence,
   onClockSetBack: setClockBack,

@@ -47,6 +47,7 @@ import {
   valuesOf,
   winnersOf,
 } from "../model/index.ts";
+import { clusterPlan } from "./cluster-plan.ts";
 
 type Command = TuningCommand & { readonly kind: "assessment" };
 
@@ -226,6 +227,22 @@ export function openSearch(draft: Draft, { by, changes, further = [], epoch, int
   const hasWinner = winnersOf(draft.state, draft.state[TUNING].nowUs).some((one) => one.study === study.id);
   if (interest === undefined && draft.loop.interests.length > 0 && isWell && !hasWinner) return;
   const pointOf = (own: Trial["changes"]): Memory["values"] => ({ ...memory.values, ...valuesOf(own) });
+  const { state, loop } = draft;
+  const onAllNodes =
+    loop.hasClusterTrials && clusterPlan({ view: state, study, memory, nowUs: state[TUNING].nowUs });
+  if (onAllNodes) {
+    if (onAllNodes !== "rest" && areSameValues(onAllNodes, pointOf(changes)))
+      addTrial(draft, {
+        source: "live",
+        purpose: "search",
+        changes,
+        by,
+        proposal: null,
+        isWide: true,
+        isClusterWide: true,
+      });
+    return;
+  }
   const allowed = [changes, ...further].filter((one) => !isRuledOut(memory, pointOf(one)));
   const target = draft.hasDefect(TUNING_BUGS.forgetsGoodValues)
     ? undefined

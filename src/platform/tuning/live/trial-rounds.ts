@@ -15,6 +15,7 @@ import {
 } from "../measure/index.ts";
 import {
   agreedValues,
+  comparesWithPast,
   criteriaOf,
   type Draft,
   holdsLease,
@@ -80,7 +81,7 @@ export function applyLaunch(draft: Draft, { trials, before, nodes }: Command<"la
     ? trials
     : trials.slice(0, 1)) {
     const trial = runningTrial(draft, number);
-    if (trial === undefined || trial.startedUs !== null) continue;
+    if (trial === undefined || trial.startedUs !== null || (trial.isClusterWide && !isMissed)) continue;
     putTrial(draft, {
       ...trial,
       ...{ startedUs: nowUs, leased, leaseUntilUs: nowUs + LEASE_US },
@@ -129,11 +130,11 @@ function withRound(draft: Draft, trial: Started, all: readonly Reading[]): Start
   const renewed = { ...trial, nodes, leaseUntilUs: nowUs + LEASE_US };
   const hasSides =
     round.trial.length > 0 &&
-    (round.control.length > 0 || trial.purpose === "probation" || nowUs - readings.measuredUs < IDLE_US / 2);
+    (round.control.length > 0 || comparesWithPast(trial) || nowUs - readings.measuredUs < IDLE_US / 2);
   if (!hasSides || !hasRequests(draft.loop, trial, readingsIn([round]))) return renewed;
   const { isIdle: _woken, ...awake } = renewed;
   const isSettled = round.trial.some(({ ageUs }) => ageUs >= caseOf(draft, trial).settleUs);
-  const measuredUs = round.control.length > 0 || trial.purpose === "probation" ? nowUs : readings.measuredUs;
+  const measuredUs = round.control.length > 0 || comparesWithPast(trial) ? nowUs : readings.measuredUs;
   const during = [...readings.during, round].slice(-ROUNDS_KEPT);
   return withFigures(draft, {
     ...awake,
@@ -145,7 +146,9 @@ function withRound(draft: Draft, trial: Started, all: readonly Reading[]): Start
 /** The figures that pages and voters see. */
 function withFigures(draft: Draft, trial: Started): Started {
   const given = caseOf(draft, trial);
-  const [goal, rounds] = [mainGoalOf(given), shownRounds(given)];
+  const goal = mainGoalOf(given);
+  // A trial on all nodes is judged by where the cluster has got to.
+  const rounds = trial.isClusterWide ? given.during.slice(-3) : shownRounds(given);
   const evidence = evidenceIn(draft.loop.goals, given.before, readingsIn(rounds));
   const nodes = trial.nodes.map((one) => ({
     ...one,
@@ -154,12 +157,11 @@ function withFigures(draft: Draft, trial: Started): Started {
     ...evidence.find(({ node }) => node === one.node),
   }));
   const effect = directEffect(goal, given.before, rounds);
-  const [old, next] =
-    trial.purpose === "probation"
-      ? [sampleIn(goal, given.before), effect.trial]
-      : trial.purpose === "holdback"
-        ? [effect.trial, effect.control]
-        : [effect.control, effect.trial];
+  const [old, next] = comparesWithPast(trial)
+    ? [sampleIn(goal, given.before), effect.trial]
+    : trial.purpose === "holdback"
+      ? [effect.trial, effect.control]
+      : [effect.control, effect.trial];
   return { ...trial, nodes, pooled: pooledOf(goal, old, next, logGain(goal, old, next)) };
 }
 

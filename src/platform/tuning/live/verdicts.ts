@@ -61,6 +61,13 @@ import {
   type Verdict,
   valuesOf,
 } from "../model/index.ts";
+import {
+  concludeOnAllNodes,
+  judgeOnAllNodes,
+  staysInOutage,
+  withoutFailedRepair,
+  withoutLocalGain,
+} from "./cluster-trials.ts";
 import { leadInterest, verdictOfEffect, withInterests } from "./judge-interests.ts";
 import { hasWonTrial, memoryOf } from "./study-memory.ts";
 
@@ -184,6 +191,18 @@ function isReturnDue({ state, loop }: Draft, { study }: Trial, memory: Memory): 
 
 /** `hasCure`: one of several candidates that run at once has ended every miss. */
 export function judge(draft: Draft, trial: Started, hasCure: boolean): Judgement {
+  if (trial.isClusterWide) return judgeOnAllNodes(draft, trial, caseOf(draft, trial));
+  const judgement = judgeByPurpose(draft, trial, hasCure);
+  const { memory } = studyOf(draft.state[TUNING], trial.study);
+  if (!draft.loop.hasClusterTrials || memory === undefined) return judgement;
+  if (trial.purpose === "holdback")
+    return withoutFailedRepair(caseOf(draft, trial), trial, memory, judgement);
+  if (trial.purpose !== "search") return judgement;
+  const isAtSurge = memory.misses.followsLoad && (trial.startedUs ?? 0) - memory.missedUs < ONSET_US;
+  return withoutLocalGain(caseOf(draft, trial), trial, memory, judgement, isAtSurge);
+}
+
+function judgeByPurpose(draft: Draft, trial: Started, hasCure: boolean): Judgement {
   const [lead, plain] = [leadInterest(draft, trial), caseOf(draft, trial)];
   const given = {
     ...plain,
@@ -208,7 +227,12 @@ export function judge(draft: Draft, trial: Started, hasCure: boolean): Judgement
     const isAgents = draft.state[TUNING].trials.some(
       (one) => one.proposal === trial.proposal && one.patienceUs !== undefined,
     );
-    const provenance = isReturn && isAgents ? "return" : hasWonTrial(draft, trial) ? "tried" : "untried";
+    // A winner on all nodes has been watched there already, and its backlog may still be draining, as after a return.
+    const wasWatched = draft.state[TUNING].trials.some(
+      (one) => one.proposal === trial.proposal && one.isClusterWide,
+    );
+    const provenance =
+      (isReturn && isAgents) || wasWatched ? "return" : hasWonTrial(draft, trial) ? "tried" : "untried";
     return judgeProbation(given, provenance, promisedGainOf(draft, trial, lead));
   }
   if (study === undefined || trial.purpose === "vote")
@@ -347,8 +371,14 @@ function learnDelay(draft: Draft, { changes }: Trial, settleUs: number): void {
   reviseStudy(draft, study.id, { memory: withSettling(memory, delayUs) });
 }
 
-export function conclude(draft: Draft, running: Started, given: Decided): void {
+export function conclude(draft: Draft, started: Started, given: Decided): void {
   const { loop, state, hasDefect } = draft;
+  const isInOutage = loop.hasClusterTrials && staysInOutage(caseOf(draft, started));
+  const running: Started = isInOutage ? { ...started, endedInOutage: true } : started;
+  if (running.isClusterWide) {
+    concludeOnAllNodes(draft, { ...running, ...given }, given.verdict);
+    return;
+  }
   if (given.verdict === "suspect" && loop.nodes > 1 && !hasDefect(TUNING_BUGS.blamesWithoutControl)) {
     if (given.settleUs !== undefined) learnDelay(draft, running, given.settleUs);
     holdBack(draft, running, given.suspects ?? []);

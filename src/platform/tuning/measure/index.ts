@@ -59,6 +59,7 @@ export {
   sampleOf,
   samplesBySide,
   samplesIn,
+  samplesOverTime,
   valueOfLoss,
   withWindow,
 } from "./samples.ts";

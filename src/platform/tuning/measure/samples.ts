@@ -117,12 +117,20 @@ export function samplesIn(goals: readonly Goal[], windows: readonly Pick<Window,
   return windows.reduce<Samples>((samples, window) => withWindow(goals, samples, window), {});
 }
 
+/** What all nodes have measured before and during a trial. */
+export function samplesOverTime(goal: Goal, nodes: Trial["nodes"]): readonly [old: Sample, next: Sample] {
+  const all = (field: "before" | "during"): Sample =>
+    mergeAll(nodes.map((one) => sampleOf(goal, one[field])));
+  return [all("before"), all("during")];
+}
+
 /** What the nodes of a trial with a lease have measured on the old and on the new values. */
 export function samplesBySide(
   { live }: Pick<Loop, "live">,
   goal: Goal,
-  { nodes, leased, purpose }: Trial,
+  { nodes, leased, purpose, isClusterWide }: Trial,
 ): readonly [old: Sample, next: Sample] {
+  if (isClusterWide) return samplesOverTime(goal, nodes);
   const sampleAt = live.levelled(goal, nodes);
   const on = (isLeased: boolean): Sample =>
     mergeAll(

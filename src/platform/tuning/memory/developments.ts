@@ -1,6 +1,6 @@
 /** Compares the nodes' newest windows with what a study remembers, and names the first thing that has changed. */
 
-import { ln } from "../../../engine/numeric/index.ts";
+import { ln, sumBy } from "../../../engine/numeric/index.ts";
 import {
   byNode,
   eventsIn,
@@ -25,6 +25,7 @@ import {
   includesValues,
   type LiveStudy,
   type Memory,
+  type NodeLoads,
   type Reading,
   type Sample,
   type Slo,
@@ -52,6 +53,8 @@ const LOAD_CHANGES = [
 const LOAD_WINDOWS_MAX = 10;
 /** A smaller change of load is still the likeliest cause of a new level. */
 const SLIGHT_LOAD_CHANGE = { windows: 6, factor: 1.07, z: 2.5 } as const;
+/** How far one node's load must be from the mean for the nodes to count as unlike. */
+const UNEVEN = { factor: 1.1, z: 3 } as const;
 /** The change of the objective, and its standard errors, that count as a new level, and as worse than good values were. */
 const LEVEL = { gain: 0.22, z: 4, windows: 4 } as const;
 const REGRESSION = { gain: 0.08, z: 3, windows: 12 } as const;
@@ -150,10 +153,24 @@ function loadReadings(watch: Watch): readonly Reading[] {
   return fresh.filter((one) => settled.has(one));
 }
 
+function isEven(nodeLoads: NodeLoads, seconds: number): boolean {
+  const rates = Object.values(nodeLoads);
+  const mean = { rate: sumBy(rates, Number) / rates.length, seconds };
+  return !rates.some((rate) =>
+    loadDiffers({ rate, seconds: seconds / rates.length }, mean, UNEVEN.factor, UNEVEN.z),
+  );
+}
+
 function loadOf(watch: Watch, goal: Goal, readings: readonly Reading[]): Load | undefined {
-  if (!watch.comparesSameNodes) return loadIn(goal, readings);
+  const { nodeLoads: known, loadSeconds } = watch.memory;
+  const pooled = loadIn(goal, readings);
+  if (!watch.comparesSameNodes || pooled === undefined) return pooled;
   const nodes = [...new Set(watch.readings.map(({ node }) => node))];
-  return loadOnSameNodes(goal, readings, nodes, watch.memory.nodeLoads);
+  const paired = loadOnSameNodes(goal, readings, nodes, known);
+  // Where all nodes have had the same load, their mean is the more precise past of each.
+  return isEven(known ?? paired?.nodeLoads ?? {}, loadSeconds || pooled.seconds)
+    ? { ...paired, ...pooled }
+    : paired;
 }
 
 function assess(

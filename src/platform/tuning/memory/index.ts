@@ -6,6 +6,7 @@ export {
   areSameValues,
   awaitsRecovery,
   changedValues,
+  EVIDENCE_US,
   earlierVisit,
   failuresNow,
   hasNeededCure,

@@ -53,6 +53,7 @@ interface AddedRules {
   readonly mergesQuantiles: boolean;
   readonly comparesSameNodes: boolean;
   readonly failsSevereLoss: boolean;
+  readonly hasClusterTrials: boolean;
 }
 
 export interface Loop extends AddedRules {

@@ -63,6 +63,7 @@ export type {
   Visit,
 } from "./memory.ts";
 export type {
+  ClusterEffect,
   Finding,
   LogHistogram,
   Outcomes,
@@ -89,6 +90,7 @@ export {
   areCurrent,
   type Cause,
   changesTo,
+  comparesWithPast,
   holdsLease,
   includesValues,
   isCurrent,

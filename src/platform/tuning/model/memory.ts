@@ -149,6 +149,8 @@ export type Memory = {
   readonly failures: readonly Failure[];
   readonly cures: readonly Cure[];
   readonly visits: readonly Visit[];
+  /** The last winner of a trial on all nodes. Trials on some nodes had misled the search under that load. */
+  readonly clusterWin?: { readonly values: Values; readonly load: number | null; readonly atUs: number };
   /** How long a change was seen to take to show; 0 if that is no longer than `settleMs`. */
   readonly settleUs: number;
   /** The search pauses until then: after a fall of the load, which may return, and after a miss that tuning has caused. */

@@ -67,8 +67,18 @@ export type Finding =
   | { readonly kind: "warm_up" }
   /** These values have ended a missed SLO under such a load before. */
   | { readonly kind: "recalled" }
+  /** Its nodes did better than the others, but stayed in the outage. They may only have taken more of a shared resource. */
+  | { readonly kind: "local_gain" }
+  /** The outage eased while all nodes ran these values, which may have been a coincidence. */
+  | { readonly kind: "unconfirmed" }
   /** These are the last values that did well. */
   | { readonly kind: "last_good" };
+
+/**
+ * What values have done for the whole cluster in an outage. `relief` is the share of the excess over the error budgets that
+ * they have removed, and `gain` the logarithm of the ratio in the objective.
+ */
+export type ClusterEffect = { readonly relief: number; readonly gain: number };
 
 /** Why a lease has ended before the trial's verdict. */
 export type Stop = {

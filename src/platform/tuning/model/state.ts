@@ -15,7 +15,7 @@ import {
 } from "../../mabeam/variables/index.ts";
 import type { Effects, InterestState } from "./interests.ts";
 import type { Memory } from "./memory.ts";
-import type { Finding, LogHistogram, TrialReadings } from "./readings.ts";
+import type { ClusterEffect, Finding, LogHistogram, TrialReadings } from "./readings.ts";
 
 /** The tag of its commands and notices, and its field of the replicated state. */
 export const TUNING = "tuning_loop";
@@ -139,6 +139,11 @@ export type Trial = {
   readonly nodes: readonly NodeEvidence[];
   /** It is one of several candidates that run at once, because an SLO is missed. */
   readonly isWide?: true;
+  /** A wide trial that runs alone on all nodes, which are compared with their own past. From edition 4 on, as are the next two. */
+  readonly isClusterWide?: true;
+  readonly clusterEffect?: ClusterEffect;
+  /** Most requests were still bad at its end, on its own nodes and on the others. */
+  readonly endedInOutage?: true;
   /** It tries the last good values, and gives their effect so long to show. */
   readonly patienceUs?: number;
   /** It has had no requests to measure for some seconds. */
@@ -273,6 +278,11 @@ export function holdsLease(trial: Trial): boolean {
 
 export function isProbation({ purpose }: Trial): boolean {
   return purpose === "probation" || purpose === "holdback";
+}
+
+/** Whether it has no control nodes, so that all nodes are compared with the time before it. */
+export function comparesWithPast({ purpose, isClusterWide }: Trial): boolean {
+  return purpose === "probation" || isClusterWide === true;
 }
 
 export function valuesOf(changes: readonly TrialChange[], field: "value" | "baseValue" = "value"): Values {

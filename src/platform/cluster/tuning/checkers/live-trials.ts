@@ -151,8 +151,13 @@ export const stopsHarmEarly = stepChecker<Trial>(
   {
     subjects: (step) =>
       changedTrials(step).filter(
-        ({ leased, rounds, purpose, patienceUs }) =>
-          leased.length > 0 && rounds > 0 && purpose !== "holdback" && patienceUs === undefined,
+        ({ leased, rounds, purpose, patienceUs, isClusterWide }) =>
+          // A trial on all nodes leaves no others to compare with.
+          !isClusterWide &&
+          leased.length > 0 &&
+          rounds > 0 &&
+          purpose !== "holdback" &&
+          patienceUs === undefined,
       ),
     problemWith: (trial, { loop }) =>
       holdsLease(trial) && isPlainHarm(trial, loop)

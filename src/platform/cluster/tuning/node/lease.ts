@@ -5,6 +5,7 @@ import { type Lease, pinsHere, setPins } from "../../../foundation/config/index.
 import { variableOf } from "../../../mabeam/variables/index.ts";
 import { LEASE_US } from "../../../tuning/log/index.ts";
 import {
+  areCurrent,
   holdsLease,
   isOverridden,
   type Loop,
@@ -17,8 +18,20 @@ import {
   TUNING_BUGS,
 } from "../../../tuning/model/index.ts";
 
+/** A winner on all nodes keeps the rest of its lease for the vote, because a moment on the old values could restart the outage. */
+function awaitsVote(view: LoopView, { isClusterWide, verdict, basis, leaseUntilUs }: Trial): boolean {
+  return (
+    isClusterWide === true &&
+    verdict === "better" &&
+    areCurrent(view, basis) &&
+    view[TUNING].nowUs < leaseUntilUs
+  );
+}
+
 function leasedTrial(ctx: Context, view: LoopView): Trial | undefined {
-  return view[TUNING].trials.findLast((one) => holdsLease(one) && one.leased.includes(ctx.node));
+  return view[TUNING].trials.findLast(
+    (one) => (holdsLease(one) || awaitsVote(view, one)) && one.leased.includes(ctx.node),
+  );
 }
 
 /**

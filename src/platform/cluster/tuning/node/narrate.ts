@@ -47,6 +47,12 @@ const OF_PROBATION: Partial<typeof OF_TRIAL> = {
   cancelled: "is no longer on probation",
 };
 
+const OF_CLUSTER_TRIAL: Partial<typeof OF_TRIAL> = {
+  better: "is better on all nodes",
+  worse: "is worse on all nodes",
+  no_gain: "ran on all nodes, and did not end the outage",
+};
+
 function constraintText(loop: Loop, goal: Goal, trial: Trial): string {
   const { name, unit, scale } = goalText(goal);
   const [old, next] = samplesBySide(loop, goal, trial);
@@ -93,6 +99,10 @@ function findingText(
       return "was measured during a warm-up, and gets a longer trial";
     case "recalled":
       return "has ended a missed service-level objective under such a load before, and needs no trial";
+    case "local_gain":
+      return "did better on its own nodes without ending the outage, so it may only have taken from the others";
+    case "unconfirmed":
+      return "ran on all nodes while the outage eased, and is tried again if the outage returns with the old value";
     case "last_good":
       return "did well before the harm began, so the agents return to it";
   }
@@ -102,7 +112,8 @@ function findingText(
 export function resultText(loop: Loop, trial: Trial): string {
   const { verdict, pooled, metric } = trial;
   if (verdict === null) return isProbation(trial) ? "is on probation" : "is being tried";
-  const said = (isProbation(trial) ? OF_PROBATION[verdict] : undefined) ?? OF_TRIAL[verdict];
+  const own = isProbation(trial) ? OF_PROBATION : trial.isClusterWide ? OF_CLUSTER_TRIAL : OF_TRIAL;
+  const said = own[verdict] ?? OF_TRIAL[verdict];
   const found = findingText(loop, trial, said);
   if (found !== undefined) return found;
   const decisive = decisiveGoal(loop, trial);
@@ -142,7 +153,7 @@ export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
       record(ctx, "tuning.trial_started", {
         ...what,
         by,
-        nodes: leased.map(nodeName).join(" and "),
+        nodes: trial.isClusterWide ? "all nodes" : leased.map(nodeName).join(" and "),
       });
     if (trial.isIdle && verdict === null && known?.isIdle === undefined)
       record(ctx, "tuning.probation_waits", { trial: number, change: what.change });

@@ -1,0 +1,81 @@
+// Edition 4's rules on services with real queues, each loaded as a user's file and run with all invariants.
+
+import { expect, test } from "vitest";
+import { scoreService } from "../../../dev/testkit/sim/tuned-service.ts";
+
+async function scored(service, seed, seconds, options = {}) {
+  const score = await scoreService({ service, seed, seconds, edition: 4, ...options });
+  expect(score.violation).toBeUndefined();
+  return score;
+}
+
+test("a retry storm brings the last good value back, however old the change is", async () => {
+  const { isMet, lateOrFailed, values, trials } = await scored("retries", 2, 85);
+  const returns = trials.filter(({ finding }) => finding?.kind === "last_good");
+  const change = trials.find(({ purpose }) => purpose === "probation");
+  expect([isMet, values, returns.length]).toEqual([true, { attempts: 2 }, 1]);
+  expect(returns[0].startedUs - change.startedUs).toBeGreaterThan(30e6);
+  expect(lateOrFailed).toBeLessThanOrEqual(3_000);
+});
+
+test("a limit on p99 is kept, and the ballots quote the p99 of the telemetry", async () => {
+  const { p99Ms, trials } = await scored("tail-limit", 1, 27);
+  const vetoed = trials.find(({ stakes }) => stakes?.priority === "veto");
+  const untuned = await scored("tail-limit", 1, 12, { tuning: "off" });
+  expect(p99Ms).toBeLessThanOrEqual(300);
+  expect(Math.abs(vetoed.effects.tail.current / untuned.p99Ms - 1)).toBeLessThan(0.15);
+  expect(vetoed.effects.tail.candidate).toBeGreaterThan(vetoed.changes[0].value);
+});
+
+test.each([
+  [3, []],
+  [4, ["tail"]],
+])("edition %i reports a p99 of over 400 ms as past the limits of %j", async (edition, expected) => {
+  const edit = (text) => text.replace("initial: 100", "initial: 1_000");
+  const { p99Ms, pastLimit } = await scored("tail-limit", 1, 12, { edition, edit, tuning: "off" });
+  expect([p99Ms > 400, pastLimit]).toEqual([true, expected]);
+});
+
+test("a load that one node counts does not change when that node is in a trial", async () => {
+  const { trials } = await scored("prefetch", 2, 40);
+  expect(trials.filter(({ leased }) => leased.includes(0)).length).toBeGreaterThan(0);
+  expect(trials.filter(({ epoch }) => epoch > 0)).toEqual([]);
+});
+
+test("a holdback does not clear a timeout that is several times worse", async () => {
+  const { trials, values } = await scored("lost-replies", 11, 70, { parameters: {} });
+  expect(trials.find(({ purpose }) => purpose === "holdback")).toMatchObject({
+    changes: [{ value: 8_000 }],
+    verdict: "harmful",
+  });
+  expect(values.wait_ms).toBeLessThanOrEqual(400);
+});
+
+const earlySurge = (text) => text.replace("30e6", "6e6");
+const inverted = (text) =>
+  earlySurge(text)
+    .replace("initial: 30", "initial: 3")
+    .replace('Number(settings["app.pool_size"])', "Math.round(100 / $&)");
+
+test.each([
+  ["down", earlySurge, [4, 6]],
+  ["up", inverted, [16, 28]],
+])(
+  "trials on all nodes relieve a shared database whose setting must go %s",
+  async (_, edit, [least, most]) => {
+    const { isMet, lateOrFailed, values, trials } = await scored("pool", 3, 65, { edit });
+    expect(trials.filter(({ verdict }) => verdict === "better")).toMatchObject([
+      { isClusterWide: true, leased: [0, 1, 2, 3, 4] },
+    ]);
+    expect([isMet, values.pool_size >= least && values.pool_size <= most]).toEqual([true, true]);
+    expect(lateOrFailed).toBeLessThanOrEqual(15_000);
+  },
+);
+
+test("an outside outage that ends during a trial on all nodes leaves the old value", async () => {
+  const edit = (text) =>
+    text.replace("30e6", "999e6").replace("ms <= 400", "$& && (ctx.now() < 6e6 || ctx.now() > 25e6)");
+  const { values, trials } = await scored("pool", 1, 35, { edit });
+  expect(trials.findLast(({ isClusterWide }) => isClusterWide).finding).toEqual({ kind: "unconfirmed" });
+  expect(values).toEqual({ pool_size: 30 });
+});
