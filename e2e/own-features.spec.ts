@@ -84,6 +84,7 @@ test("an agent's action is read from a plan, and its event is told", async ({ pa
 
 test("agents tune an Elixir GenServer, and the Decisions page lists its trials", async ({ page }) => {
   await runTemplate(page, "tuned-cache.ex");
+  await expect(page.locator(".overview")).toBeVisible();
   await seek(page, 7);
   await goTo(page, "Decisions", "Trials");
   await expect(page.getByRole("main")).toContainText(

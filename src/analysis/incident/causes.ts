@@ -4,7 +4,7 @@ import { SECOND_US } from "../../engine/base/index.ts";
 import { sumBy } from "../../engine/numeric/index.ts";
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
 import type { Action } from "../../engine/world/input.ts";
-import type { TelemetrySample } from "../../platform/cluster/index.ts";
+import { readOwnService, type TelemetrySample } from "../../platform/cluster/index.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 import { describeInput } from "../narration/action-descriptions.ts";
 import { isScripted } from "../narration/outcome.ts";
@@ -27,6 +27,8 @@ const LOAD_FACTOR = 1.5;
 const SATURATION = 0.8;
 /** The seconds over which a rate is averaged. */
 const RATE_SECONDS = 3;
+/** A user's service may have long queues, which hide an overload for a while. */
+const BACKLOG_SECONDS = 12;
 
 /** `sent` is the clients' rate before the action. */
 export function describeCause(run: Run, note: InputNote, nodes: NodeStates, sent: number): ActionCause {
@@ -168,7 +170,10 @@ export function explainHarm(
   seconds: readonly TrafficSecond[],
   proposals: readonly TimedProposal[],
 ): Cause {
-  const load = findLoadChange(seconds, fromUs - 2 * RATE_SECONDS * SECOND_US, fromUs + SECOND_US, 1);
+  const changeWithin = (spanS: number) =>
+    findLoadChange(seconds, fromUs - spanS * SECOND_US, fromUs + SECOND_US, 1);
+  const load =
+    changeWithin(2 * RATE_SECONDS) ?? (readOwnService(run.world.nodes) && changeWithin(BACKLOG_SECONDS));
   const capacity = seconds.findLast((one) => endUsOf(one) <= fromUs)?.capacity ?? 0;
   if (load && load.toPerSecond > load.fromPerSecond && (first?.sent ?? 0) >= SATURATION * capacity)
     return load;

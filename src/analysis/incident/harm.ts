@@ -51,11 +51,17 @@ export function findHarms(
   return harms;
 }
 
+/** Such a second is as bad as one with failures, in a service that never refuses a request. */
+export function isMostlyLate({ late, succeeded }: TrafficSecond): boolean {
+  return (late ?? 0) > Math.max(NOTABLE.failed, succeeded / 2);
+}
+
 /** When the harm had grown into an incident of its own. Undefined if it has not. */
 export function notableSinceUs({ seconds }: Harm): number | undefined {
   let failed = 0;
   for (const [at, second] of seconds.entries()) {
     failed += second.failed;
+    if (isMostlyLate(second)) return endUsOf(second);
     if (failed >= Math.max(NOTABLE.failed, STRAY.share * second.sent) || at + 1 >= NOTABLE.seconds)
       return endUsOf(second);
   }

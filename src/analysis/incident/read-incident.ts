@@ -14,7 +14,15 @@ import { missedAt } from "../tuning/returns.ts";
 import { readActionIncident } from "./action-incident.ts";
 import { explainHarm, findLoadChange, findStanding } from "./causes.ts";
 import { changesOf, readDecision, type TimedProposal } from "./decisions.ts";
-import { type Harm, harmUntil, isOverAt, MEASURED_AFTER_US, measureImpact, notableSinceUs } from "./harm.ts";
+import {
+  type Harm,
+  harmUntil,
+  isMostlyLate,
+  isOverAt,
+  MEASURED_AFTER_US,
+  measureImpact,
+  notableSinceUs,
+} from "./harm.ts";
 import { type History, readHistory, readNodeStates } from "./history.ts";
 import { type Cause, findResponse, HARM_TARGET, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
 import { judge } from "./status.ts";
@@ -92,7 +100,7 @@ function unpromptedHarms(history: History): readonly Candidate[] {
     const harm = whole.note === undefined ? harmUntil(whole, untilUs) : undefined;
     const dueUs = harm && notableSinceUs(harm);
     if (harm === undefined || dueUs === undefined) return [];
-    const isUrgent = harm.seconds.some(({ failed }) => failed > 0);
+    const isUrgent = harm.seconds.some((second) => second.failed > 0 || isMostlyLate(second));
     return { dueUs, finalUs: harm.toUs + SECOND_US, isUrgent, read: () => readHarm(history, harm, untilUs) };
   });
 }

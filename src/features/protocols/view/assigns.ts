@@ -212,6 +212,7 @@ export interface CoordinationData {
     readonly spec: VariableSpec;
     readonly value: VariableValue;
     readonly title: string;
+    readonly isLabel?: boolean | undefined;
     readonly isLive: boolean;
   }[];
   readonly costs: SessionCosts;

@@ -122,6 +122,7 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
       spec,
       value,
       title: variableWords(scenario, spec.name).title ?? readVariableTitle(nodes, spec.name),
+      isLabel: variableWords(scenario, spec.name).isLabel,
       isLive: readLiveStudy(nodes, spec.name) !== undefined,
     })),
     costs: costsOf(sessions),
@@ -255,7 +256,8 @@ function rowOf(run: Run, proposal: Listed): ProposalRow {
     number,
     variable: changes[0]?.variable ?? "",
     change: texts.join(", "),
-    outcome: outcome === OUTCOMES.accepted && isReturn(run.world.nodes, proposal) ? "Returned" : outcome,
+    outcome:
+      outcome === OUTCOMES.accepted && isReturn(run.world.nodes, proposal) ? "Return accepted" : outcome,
     durationUs,
     messages: messages.length,
   };

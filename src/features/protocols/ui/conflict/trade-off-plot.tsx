@@ -39,7 +39,8 @@ function allowedOn(
 
 /** The value in force is named here while the plot has no point for it. */
 function headingOf({ data, conflict: { variables } }: PlotProps, marks: readonly Mark[]): string {
-  const heading = `What each ${listed(variables.map((name) => titleOf(data, name)))} gives`;
+  const isLabel = data.variables.some((one) => one.isLabel && variables.includes(one.spec.name));
+  const heading = `What each ${isLabel ? "value of " : ""}${listed(variables.map((name) => titleOf(data, name)))} gives`;
   const place = variables.flatMap(
     (name) => data.variables.find(({ spec }) => spec.name === name)?.value ?? [],
   );
