@@ -141,7 +141,7 @@ function LaneLabels({
   const length = Math.floor((right - lanes.left) / CHARACTER_WIDTH);
   const lateness = (queue?.p95Ms ?? 0) > objectiveMs ? "too slow" : "";
   const failures = queue?.failedShare ? `${percentText(queue.failedShare)} fail` : lateness;
-  const isShort = lanes.isNarrow && (queue?.failedShare ?? 0) > 0;
+  const isShort = lanes.isNarrow && failures !== "";
   const size = !queue?.concurrency
     ? ""
     : isShort
