@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { verifyChapter } from "./checker/verify-chapter.tsx";
 import { entryOf, figuresOf } from "./model/contents.ts";
-import { judgeGoal, verdictText } from "./model/judge-goal.ts";
+import { judgeCondition, verdictText } from "./model/judge-goal.ts";
 import { NOT_BEGUN, standingIn } from "./model/progress.ts";
 import { readChapter } from "./model/read-chapter.ts";
 import { BUILT_IN, chapterOf } from "./testkit/chapters.ts";
@@ -67,15 +67,10 @@ test.each([
   ["took 1.2\u00a0s", "Met: measured 1200 ms"],
   ["took 2\u00a0000 ms", "Missed: measured 2000 ms"],
   ["still waiting", "Missed: it did not happen"],
-])("a condition reads “%s”", async (outcome, expected) => {
+])("a condition reads “%s”", (outcome, expected) => {
   const text = TEXT.replace(/No run fails\n.*/, "At most 1500 ms\ncheck: outcome: took # ms");
   const [{ goal }] = figuresOf(chapterOf(text));
-  const [verdict] = await judgeGoal(goal.conditions, () => ({
-    outcome,
-    shows: [],
-    story: [],
-    invariants: [],
-  }));
+  const verdict = judgeCondition(goal.conditions[0], { outcome, shows: [], story: [], invariants: [] });
   expect(verdictText(verdict)).toBe(expected);
 });
 

@@ -13,7 +13,7 @@ import type { Chapter, Claim, FigureBlock, Program, Report } from "../model/chap
 import { blocksOf, claimsOf, figuresOf } from "../model/contents.ts";
 import { type Facts, factsOf } from "../model/facts.ts";
 import { whyFalse } from "../model/judge-claim.ts";
-import { judgeGoal, type Verdict } from "../model/judge-goal.ts";
+import { judgeCondition, type Verdict } from "../model/judge-goal.ts";
 import { isSameOutput } from "../model/output.ts";
 import { createReport } from "../model/read-chapter.ts";
 import { COLUMN_PX } from "../model/still.ts";
@@ -88,7 +88,7 @@ async function verifyRun(
     if (violation !== undefined && block.defects.length === 0)
       report(block.line, `the run violates the invariant ${violation[0]} without a seeded bug`);
   }
-  const verdicts = await judgeGoal(conditions, (us) => factsByTime.get(us) as Facts);
+  const verdicts = conditions.map((one) => judgeCondition(one, factsByTime.get(one.atUs) as Facts));
   for (const { condition, mistake } of verdicts) if (mistake !== undefined) report(condition.line, mistake);
   return { scenario: figure.simulation().world.scenario, verdicts };
 }

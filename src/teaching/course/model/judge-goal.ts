@@ -34,7 +34,8 @@ function normaliserFor(pattern: string): (text: string) => string {
       );
 }
 
-function judge(condition: Condition, facts: Facts): Verdict {
+/** `facts` are those of the condition's time. */
+export function judgeCondition(condition: Condition, facts: Facts): Verdict {
   const { check, words } = condition;
   const stated = numbersIn(words);
   const normalise = normaliserFor(check.text);
@@ -49,17 +50,6 @@ function judge(condition: Condition, facts: Facts): Verdict {
   const measured = values.length > 0 ? `measured ${values.join(", ").replaceAll(" %", "%")}` : lacking;
   const mistake = whyUncheckable(check, facts);
   return { condition, isMet: mistake === undefined && isTrue !== check.isNegated, measured, found, mistake };
-}
-
-/** It asks for the facts of each time once, and in the order of time. */
-export async function judgeGoal(
-  conditions: readonly Condition[],
-  factsAt: (us: number) => Facts | Promise<Facts>,
-): Promise<readonly Verdict[]> {
-  const facts = new Map<number, Facts>();
-  for (const us of new Set(conditions.map(({ atUs }) => atUs).sort((a, b) => a - b)))
-    facts.set(us, await factsAt(us));
-  return conditions.map((condition) => judge(condition, facts.get(condition.atUs) as Facts));
 }
 
 export function verdictText({ isMet, measured }: Verdict): string {

@@ -9,8 +9,8 @@ import { loadRenderer } from "../../../web/figure-export/renderer-loader.ts";
 import type { Player } from "../../../web/figures/player.ts";
 import type { FigureSpec } from "../../../web/figures/spec.ts";
 import type { Condition } from "../model/chapter.ts";
-import { factsOf } from "../model/facts.ts";
-import { judgeGoal, type Verdict } from "../model/judge-goal.ts";
+import { type Facts, factsOf } from "../model/facts.ts";
+import { judgeCondition, type Verdict } from "../model/judge-goal.ts";
 import { COLUMN_PX } from "../model/still.ts";
 
 export interface Attempt {
@@ -37,12 +37,14 @@ async function judgeRun(
   // React cannot unmount the renderer's root while it cleans up an effect.
   signal.addEventListener("abort", () => queueMicrotask(renderer.close));
   try {
-    return await judgeGoal(conditions, async (us) => {
+    const factsByTime = new Map<number, Facts>();
+    for (const us of new Set(conditions.map(({ atUs }) => atUs).sort((a, b) => a - b))) {
       const { outcome, picture } = await renderer.frameAt(us);
       const markup = picture.outerHTML;
       const { facts, run } = await renderer.facts();
-      return factsOf(facts, run, outcome.text, markup);
-    });
+      factsByTime.set(us, factsOf(facts, run, outcome.text, markup));
+    }
+    return conditions.map((one) => judgeCondition(one, factsByTime.get(one.atUs) as Facts));
   } finally {
     renderer.close();
   }
