@@ -38,7 +38,7 @@ it("the template's surge is cured, and tuning saves most of the requests that it
   expect(Number(tuned), stdout).toBeLessThan(Number(untuned) / 2);
 });
 
-it("the opening command tunes the finished example, and prints the gain", async () => {
+it("the second command tunes the finished example, and prints the gain", async () => {
   expect(opening).toMatch(/^mabeam run examples\/own-variable\.ts /);
   const words = (opening ?? "").split(" ");
   const { exitCode, stdout, stderr } = await runCommand(process.cwd(), words.slice(1));

@@ -46,9 +46,14 @@ export const RECIPES = {
   },
   "search-spaces.png": { scenario: "objective" },
   "tutorial.svg": {
-    command: "mabeam run examples/own-variable.ts --until 30s --summary",
-    from: /^changed variables:/,
+    command: "mabeam run examples/request-service.ts --until 35s --summary --compare-untuned",
+    from: /^missed in the whole run:/,
     lines: 9,
+  },
+  "your-service.svg": {
+    command: "mabeam run examples/request-service.ex --until 22s --summary",
+    from: /^incident at/,
+    lines: 4,
   },
   "tutorial-protocol.svg": {
     command: "mabeam campaign examples/protocol-bug.ts --seeds 12",
