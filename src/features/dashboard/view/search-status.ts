@@ -86,7 +86,8 @@ function valuesText({ changes }: Pick<Trial, "changes">, field: "value" | "baseV
     .join(" with ");
 }
 
-function whereText({ source, leased, startedUs }: Trial): string {
+function whereText({ source, leased, startedUs, isClusterWide }: Trial): string {
+  if (isClusterWide) return "on all nodes";
   if (source !== "live") return source === "training" ? "on copies of the models" : "by all agents";
   return leased.length === 0 || startedUs === null
     ? "on a few nodes"

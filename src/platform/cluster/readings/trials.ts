@@ -53,7 +53,9 @@ export function readFinding(nodes: readonly Node[], trial: Trial): string | unde
   const [next, old] = [finding.next, finding.old].map(missedShareText);
   const [where, other] = finding.isElsewhere
     ? ["on the other nodes", "before"]
-    : ["on the nodes that ran it", "with the old value"];
+    : trial.isClusterWide
+      ? ["at the end of its trial", "before"]
+      : ["on the nodes that ran it", "with the old value"];
   return `${resultText(loop, { ...bare, pooled: null })}: ${where}, ${next} of requests missed the objective “${title}”, against ${old} ${other}`;
 }
 

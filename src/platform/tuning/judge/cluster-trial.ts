@@ -56,8 +56,10 @@ function effectIn({ slos, before }: Case, { objective }: LiveStudy, rounds: read
     (slo) =>
       !slo.judgesModel && isOverBudget(slo, outcomesIn(slo, before)) && eventsIn(outcomesIn(slo, now)) === 0,
   );
+  const relief = isSilent || excess === 0 ? 0 : 1 - excessOverBudgets(slos, now) / excess;
   return {
-    relief: isSilent || excess === 0 ? 0 : 1 - excessOverBudgets(slos, now) / excess,
+    // An outage takes its last good events by itself, so then only the objective can show that values are worse.
+    relief: isOutage(slos, before) ? Math.max(0, relief) : relief,
     gain: logGain(objective, sampleIn(objective, before), sampleIn(objective, now)).gain,
   };
 }

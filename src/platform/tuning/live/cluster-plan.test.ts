@@ -32,7 +32,14 @@ test.each([
   ["trials on some nodes come first", RISE, [], undefined],
   ["a lesser miss is left to them", RISE, [{ ...FAILED, endedInOutage: undefined }], undefined],
   ["an overload that they have not ended is tried on all nodes", RISE, [FAILED], { size: 40 }],
+  ["but not while its queues still fill", { ...RISE, missedUs: 97 * S }, [FAILED], "rest"],
   ["a rollback gets its chance first", RISE, [{ ...FAILED, purpose: "holdback" }], undefined],
+  [
+    "unless no candidate follows it",
+    { ...RISE, baseline: {} },
+    [{ ...FAILED, purpose: "holdback", endedUs: 96 * S }],
+    { size: 40 },
+  ],
   ["an unexplained outage gets time to pass", {}, [FAILED], "rest"],
   ["an old rise explains nothing", { rise: { from: 40, atUs: 10 * S } }, [FAILED], "rest"],
   ["one that lasts is tried on all nodes", { missedUs: 80 * S }, [FAILED], { size: 40 }],
@@ -55,12 +62,20 @@ test.each([
 ])("%s", (_, remembered, trials, plan) => {
   const view = {
     variables: { size: { spec, value: 60, isFrozen: false } },
-    [TUNING]: { ...NO_TUNING, trials },
+    [TUNING]: {
+      ...NO_TUNING,
+      trials,
+      studies: { size: { observations: [{ values: { size: 60 }, excess: 0.9 }] } },
+    },
   };
   expect(clusterPlan({ view, study, memory: { ...OUTAGE, ...remembered }, nowUs: 100 * S })).toEqual(plan);
 });
 
-const caseWith = (bad) => caseOf({ bad: 40 }, 6, () => [{ bad }, { bad: 40 }]);
+const caseWith = (bad) =>
+  caseOf({ bad: 40 }, 6, () => [
+    { ms: 300, bad },
+    { ms: 1_000, bad: 40 },
+  ]);
 
 test.each([
   ["stay in the outage does not win", 32, "better", false, "not_sure"],
@@ -68,7 +83,19 @@ test.each([
   ["have inherited a surge's backlog wins", 32, "better", true, "better"],
   ["show nothing makes way", 40, null, false, "not_sure"],
 ])("a candidate whose nodes %s", (_, bad, verdict, isAtSurge, expected) => {
-  expect(withoutLocalGain(caseWith(bad), {}, OUTAGE, { verdict }, isAtSurge).verdict).toBe(expected);
+  const memory = { ...OUTAGE, misses: { ...OUTAGE.misses, followsLoad: isAtSurge } };
+  expect(withoutLocalGain(caseWith(bad), { startedUs: 95 * S }, memory, { verdict }).verdict).toBe(expected);
+});
+
+test.each([
+  ["grows with the others' is only ahead of them", (at) => 600 + 100 * at, "not_sure"],
+  ["falls is a repair", (at) => 2_500 - 300 * at, "better"],
+])("a partial repair whose latency %s", (_, msAt, verdict) => {
+  const given = caseOf({ bad: 40 }, 6, (at) => [
+    { ms: msAt(at), bad: 16 },
+    { ms: 1_500, bad: 40 },
+  ]);
+  expect(withoutLocalGain(given, {}, OUTAGE, { verdict: "better" }).verdict).toBe(verdict);
 });
 
 test.each([

@@ -20,6 +20,7 @@ import {
   type LiveStudy,
   type LoopView,
   type Memory,
+  studyOf,
   type Trial,
   TUNING,
   type Values,
@@ -29,10 +30,15 @@ import { type ClusterProbe, nextClusterPoint } from "../search/index.ts";
 
 /** An outage that no load explains gets so long to pass by itself, and so do the good values to end it. */
 export const DRAIN_US = 12_000_000;
+/** An overload's queues fill for about so long. Every value would look worse than an earlier moment of it. */
+const FILL_US = 5_000_000;
 /** The most trials from the same agreed values in one outage, for each variable. */
 const TRIALS_PER_VARIABLE = 8;
 /** The gain in the objective on some nodes that suggests a direction. */
 const HINT_GAIN = 0.25;
+
+/** After so long without a trial, at this excess over the error budgets, the search on some nodes has run out of candidates. */
+const IDLE = { us: 3_000_000, excess: 0.6 } as const;
 
 export interface Outage {
   readonly view: LoopView;
@@ -88,10 +94,10 @@ export function isCorroborated(outage: Outage, values: Values): boolean {
 /** The values that have eased an outage, or have met all SLOs unless the load has risen since. The newest come first. */
 export function goodValues(outage: Outage): readonly Values[] {
   const { memory } = outage;
-  const met = followsRise(memory)
-    ? []
-    : memory.goods.flatMap(({ values, missed }) => (missed.length === 0 ? values : []));
-  return [met, unconfirmedCure(outage) ?? []].flat().toReversed();
+  const met = followsRise(memory) ? [] : memory.goods.filter(({ missed }) => missed.length === 0);
+  return [unconfirmedCure(outage), ...met.map(({ values }) => values).toReversed()].filter(
+    (one) => one !== undefined,
+  );
 }
 
 /** Undefined when the search on all nodes is over for this outage. */
@@ -116,7 +122,7 @@ export function nextClusterValues(outage: Outage): Values | undefined {
       ({ purpose, isClusterWide, basis }) =>
         purpose === "search" && !isClusterWide && areCurrent(view, basis),
     )
-    .filter(({ pooled }) => (pooled?.gain ?? 0) > HINT_GAIN)
+    .filter(({ pooled, finding }) => finding === undefined && (pooled?.gain ?? 0) > HINT_GAIN)
     .toSorted((a, b) => (b.pooled?.gain ?? 0) - (a.pooled?.gain ?? 0));
   return (
     [unconfirmedCure(outage) ?? [], untried].flat().find(mayTry) ??
@@ -135,12 +141,17 @@ function haveTrialsFailed(outage: Outage): boolean {
   const { view, study, memory, nowUs } = outage;
   const trials = endedTrials(outage, memory.missedUs);
   const wasTried = (name: string): boolean => trials.some(({ changes }) => name in valuesOf(changes));
-  const last = trials.at(-1);
+  const last = trials.toSorted((a, b) => (a.endedUs ?? 0) - (b.endedUs ?? 0)).at(-1);
+  if (last === undefined) return false;
   // Values that have just been agreed or restored may yet end the outage.
-  const isOfAgreed = last?.purpose === "search" ? areCurrent(view, last.basis) : awaitsRecovery(memory);
+  const isOfAgreed = awaitsRecovery(memory) || (last.purpose === "search" && areCurrent(view, last.basis));
+  const { excess = 0 } =
+    studyOf(view[TUNING], study.id).observations.find(({ values }) => areSameValues(values, memory.values)) ??
+    {};
+  const hasRunOut =
+    nowUs - (last.endedUs ?? 0) >= IDLE.us && memory.baseline !== null && excess >= IDLE.excess;
   return (
-    isOfAgreed &&
-    last?.endedInOutage === true &&
+    ((isOfAgreed && last.endedInOutage === true) || hasRunOut) &&
     (nowUs - memory.missedUs >= DRAIN_US ||
       study.variables.every((one) => !isFree(view, one) || wasTried(one.spec.name)))
   );
@@ -160,5 +171,7 @@ export function clusterPlan(outage: Outage): Values | "rest" | undefined {
     return nextClusterValues(outage);
   if (!haveTrialsFailed(outage)) return undefined;
   const values = nextClusterValues(outage);
-  return values !== undefined && !followsRise(memory) && nowUs - missedUs < DRAIN_US ? "rest" : values;
+  return values !== undefined && nowUs - missedUs < (followsRise(memory) ? FILL_US : DRAIN_US)
+    ? "rest"
+    : values;
 }

@@ -2,7 +2,7 @@
 
 import { type Case, isOutage, type Judgement, judgeClusterTrial } from "../judge/index.ts";
 import { addTrial, endTrial, reviseStudy } from "../log/index.ts";
-import { settledRounds } from "../measure/index.ts";
+import { excessOverBudgets, logGain, sampleIn, settledRounds } from "../measure/index.ts";
 import { areSameValues, followsRise, isOlderOutage } from "../memory/index.ts";
 import {
   changesTo,
@@ -10,6 +10,7 @@ import {
   type Draft,
   type LiveStudy,
   type Memory,
+  type Reading,
   type Trial,
   type TrialReadings,
   TUNING,
@@ -29,6 +30,9 @@ import { memoryOf } from "./study-memory.ts";
 
 /** A trial on some nodes that has not taken even those out of an outage ends after so many settled rounds. */
 const FUTILE_ROUNDS = 4;
+/** Either of these gains shows that a partial repair is real: during its trial, or over the other nodes. */
+const REPAIR_GAIN = { overTime: 0.3, overControl: 0.69 } as const;
+const SURGE_START_US = 1_500_000;
 
 function outageOf({ state, loop }: Draft, { changes }: Trial): Outage {
   const study = criteriaOf(loop, changes).study as LiveStudy;
@@ -41,19 +45,32 @@ export function staysInOutage({ slos, during }: Case): boolean {
   return isOutage(slos, trial) && (control.length === 0 || isOutage(slos, control));
 }
 
-/**
- * Revises the verdict of a search on some nodes that stay in an outage. They cannot win, and they soon make way for trials
- * on all nodes. `isAtSurge`: it began with a surge, when a candidate's first windows hold the backlog that it has inherited.
- */
+/** Whether the trial's nodes are only ahead of an outage: they miss an SLO too, and their requests take no less time than at first. */
+function isOnlyAhead({ study, slos, during }: Case): boolean {
+  const rounds = settledRounds(during, 0);
+  const [first, last] = [rounds[0], rounds.at(-1)];
+  if (study?.unitUs == null || first === undefined || last === undefined || first === last) return false;
+  const gainOver = (readings: readonly Reading[]): number =>
+    logGain(study.objective, sampleIn(study.objective, readings), sampleIn(study.objective, last.trial)).gain;
+  return (
+    isOutage(slos, last.control) &&
+    excessOverBudgets(slos, last.trial) > 0 &&
+    gainOver(first.trial) < REPAIR_GAIN.overTime &&
+    gainOver(last.control) < REPAIR_GAIN.overControl
+  );
+}
+
+/** Revises the verdict of a search whose nodes do not get out of an outage. It cannot win, and soon makes way for trials on all nodes. */
 export function withoutLocalGain(
   given: Case,
-  { patienceUs }: Trial,
+  { patienceUs, startedUs }: Trial,
   memory: Memory,
   judgement: Judgement,
-  isAtSurge: boolean,
 ): Judgement {
-  if (!staysInOutage(given) || (patienceUs !== undefined && !followsRise(memory))) return judgement;
-  if (judgement.verdict === "better" && !isAtSurge)
+  if (patienceUs !== undefined && !followsRise(memory)) return judgement;
+  // At the start of a surge, a candidate's bad events may come from the backlog that it has inherited.
+  const isAtSurge = memory.misses.followsLoad && (startedUs ?? 0) - memory.missedUs < SURGE_START_US;
+  if (judgement.verdict === "better" && (isOnlyAhead(given) || (staysInOutage(given) && !isAtSurge)))
     return { verdict: "not_sure", finding: { kind: "local_gain" } };
   return isFutile(given, memory, judgement) ? { verdict: "not_sure" } : judgement;
 }

@@ -198,8 +198,7 @@ export function judge(draft: Draft, trial: Started, hasCure: boolean): Judgement
   if (trial.purpose === "holdback")
     return withoutFailedRepair(caseOf(draft, trial), trial, memory, judgement);
   if (trial.purpose !== "search") return judgement;
-  const isAtSurge = memory.misses.followsLoad && (trial.startedUs ?? 0) - memory.missedUs < ONSET_US;
-  return withoutLocalGain(caseOf(draft, trial), trial, memory, judgement, isAtSurge);
+  return withoutLocalGain(caseOf(draft, trial), trial, memory, judgement);
 }
 
 function judgeByPurpose(draft: Draft, trial: Started, hasCure: boolean): Judgement {
@@ -373,7 +372,8 @@ function learnDelay(draft: Draft, { changes }: Trial, settleUs: number): void {
 
 export function conclude(draft: Draft, started: Started, given: Decided): void {
   const { loop, state, hasDefect } = draft;
-  const isInOutage = loop.hasClusterTrials && staysInOutage(caseOf(draft, started));
+  const isInOutage =
+    loop.hasClusterTrials && (given.finding?.kind === "local_gain" || staysInOutage(caseOf(draft, started)));
   const running: Started = isInOutage ? { ...started, endedInOutage: true } : started;
   if (running.isClusterWide) {
     concludeOnAllNodes(draft, { ...running, ...given }, given.verdict);

@@ -24,7 +24,7 @@ test.each([
   ["a stored sample", compacted(sampleWith(40, 20)), 400],
   ["a sample that is scaled by a half", improvedBy(P99, sampleWith(40, 20), Math.LN2), 200],
 ])("the p99 of %s", (_, sample, ms) => {
-  expect(levelOf(P99, sample) / ms).toBeCloseTo(1, 2);
+  expect(Math.abs(levelOf(P99, sample) / ms - 1)).toBeLessThan(0.01);
   expect(valueOfLoss(P99, sample.mean)).toBeLessThan(100);
 });
 

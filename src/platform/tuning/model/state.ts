@@ -142,7 +142,7 @@ export type Trial = {
   /** A wide trial that runs alone on all nodes, which are compared with their own past. From edition 4 on, as are the next two. */
   readonly isClusterWide?: true;
   readonly clusterEffect?: ClusterEffect;
-  /** Most requests were still bad at its end, on its own nodes and on the others. */
+  /** Most requests were still bad at its end, and it had not taken its own nodes out of that outage. */
   readonly endedInOutage?: true;
   /** It tries the last good values, and gives their effect so long to show. */
   readonly patienceUs?: number;

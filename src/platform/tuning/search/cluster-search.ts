@@ -87,7 +87,7 @@ function stepsAlong(
     sides.some((other) => last && other.last && compareEffects(last, other.last) > 0),
   );
   return {
-    outward: sides.flatMap(({ isOpen, further }) => (isOpen ? further : [])),
+    outward: sides.flatMap(({ isOpen, further }) => (isOpen ? [further] : [])),
     inward: sides.flatMap(({ inward }) => inward).toReversed(),
     fallback: moved === 0 ? lessBad.map(({ further }) => further) : [],
   };
