@@ -39,7 +39,9 @@ export const SearchCard = memo(function SearchCard(props: SearchCardProps): Reac
     handle.current?.focus();
   };
   const [axis] = axesOf(search);
-  const title = variableTitle(tuning.variables.find(({ name }) => name === spec.name) ?? spec);
+  const own = tuning.variables.find(({ name }) => name === spec.name);
+  const title = variableTitle(own ?? spec);
+  const hint = `${quantityText(search)} at each ${own?.isLabel ? "value" : title}`;
   const header = (
     <>
       <VariableChoice {...props} drafting={drafting} />
@@ -58,7 +60,7 @@ export const SearchCard = memo(function SearchCard(props: SearchCardProps): Reac
     </>
   );
   return (
-    <Card title="The search" hint={`${quantityText(search)} at each ${title}`} action={header}>
+    <Card title="The search" hint={hint} action={header}>
       <SearchPlot search={search} draft={isMoved ? place : undefined} onPick={move} />
       {isText(spec) || axis === undefined ? (
         <Button onPress={() => onOverlay({ kind: "form", name: spec.name })}>Type a value of your own</Button>
