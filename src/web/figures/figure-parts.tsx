@@ -16,7 +16,7 @@ const POSITIONS = 100;
 /** `label` is the figure's number. */
 export function FigureTitle(props: {
   readonly label?: string | undefined;
-  readonly title: string;
+  readonly title: ReactNode;
 }): ReactNode {
   return (
     <p className="figure-title">

@@ -34,6 +34,8 @@ interface FigureProps {
   readonly spec: FigureSpec;
   /** Its heading, its accessible name, and the name of exported files. */
   readonly title: string;
+  /** The title as it is shown, if that is more than plain text. */
+  readonly heading?: ReactNode;
   /** Its number, such as "Figure 2.1". */
   readonly label?: string | undefined;
   /** Where it is defined, such as "raft.md:12". It is named if the figure cannot be shown. */
@@ -117,7 +119,7 @@ function Contents(
   const outcome = topic && props.controls ? { ...topic.outcome, tone: "neutral" as const } : topic?.outcome;
   return (
     <>
-      <FigureTitle {...{ label, title }} />
+      <FigureTitle label={label} title={props.heading ?? title} />
       {outcome === undefined ? <div className="figure-waiting" /> : <FigureOutcome topic={{ outcome }} />}
       <div
         className="figure-picture"

@@ -21,7 +21,7 @@ export function PageIntro({ text, children }: PageIntroProps): ReactNode {
 /** The title and the detail have at most 20 words together. */
 export interface StoryCard {
   readonly tone: "neutral" | "prompt" | "problem" | "response" | "good" | "warning";
-  readonly title: string;
+  readonly title: ReactNode;
   readonly detail?: string | undefined;
   /** Links or buttons, such as "Why?". */
   readonly actions?: ReactNode;

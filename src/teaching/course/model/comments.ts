@@ -59,6 +59,7 @@ function openingsInCode(text: string): ReadonlySet<number> {
 
 /** It stands for the part of a line that a comment took. */
 const GAP = "\uFDD2";
+const LINE_START = /(?<=^[^\S\n]*)/my;
 
 function withGaps(text: string, report: Report): string {
   const inCode = openingsInCode(text);
@@ -75,7 +76,8 @@ function withGaps(text: string, report: Report): string {
     const { index, 0: opening } = match;
     const close = SYNTAXES.find((_, i) => match[i + 1] !== undefined)?.[1];
     if (index < end || inCode.has(index) || close === undefined) continue;
-    const beginsLine = text.slice(text.lastIndexOf("\n", index) + 1, index).trim() === "";
+    LINE_START.lastIndex = index;
+    const beginsLine = LINE_START.test(text);
     const closed = endOf(close, index + opening.length);
     // A lone "%%" is an operator, or a command of Jupyter.
     const isLone = closed === undefined || inCode.has(closed - opening.length);

@@ -9,7 +9,7 @@ import { type Fields, readFields } from "./fields.ts";
 
 /** Pandoc may close a header with three dots, and Hugo writes TOML between plus signs. */
 const HEADER = /^(\s*(?:---|\+\+\+)\n)((?:.*\n)*?)((?:---+|\.\.\.|\+\+\+)(?:\n|$))/;
-const ENTRY = /^["']?([\p{L}_][^:="'\n]*?)["']?\s*[:=]\s*(.*)$/u;
+const ENTRY = /^["']?([\p{L}_][^:="'\n]*?)(?<!\s)["']?\s*[:=]\s*(.*)$/u;
 const KEYS = {
   required: [],
   optional: ["title", "summary", "description", "subtitle", "minutes", "everyday"],
@@ -39,7 +39,7 @@ export function splitHeader(text: string): Divided {
     const [, name = "", rest = ""] = ENTRY.exec(row) ?? [];
     const key = name.toLowerCase();
     // "Lecture #3" is a title, although YAML would see a comment in it.
-    const value = QUOTED.exec(rest)?.[0] ?? rest.replace(/(^|\s)#\s.*|(?<=^\d+)\s+#.*/, "").trim();
+    const value = QUOTED.exec(rest)?.[0] ?? rest.replace(/(^|\s)#\s.*|(?=\s)(?<=^\d+)\s+#.*/, "").trim();
     const hasValue = value !== "" || /^(\s|- )/.test(rows[i + 1]?.replace(indent, "") ?? "");
     isKnown = hasValue && [...KEYS.optional, ...KEYS.repeated].includes(key);
     return isKnown ? `${key}: ${value}`.trim() : "";

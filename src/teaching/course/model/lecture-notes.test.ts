@@ -166,3 +166,11 @@ test("headings may repeat, and be of the first level", () => {
 test("most words decide the direction", () => {
   expect(["Raft يرسل رسالة", "The word שלום is Hebrew"].map(directionOf)).toEqual(["rtl", undefined]);
 });
+
+test("a chapter that cites a commented-out figure opens, and so does its shared copy", () => {
+  const text =
+    '## A\nIt took [2 s](claim:f "outcome: (# s)") [](figure:f).\n\n<!--\n```figure f\ntitle: SECRET\n```\n-->';
+  for (const copy of [text, publicText(text)]) expect(shown(copy)).toBe("It took 2 s (figure omitted).");
+  expect(chapterOf(text).warnings[0]).toEqual({ line: 2, cause: expect.stringContaining("is in a comment") });
+  expect(readChapter("1-a.md", text.replace("figure:f", "figure:g")).ok).toBe(false);
+});

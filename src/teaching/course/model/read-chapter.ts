@@ -9,7 +9,6 @@ import { type Fence, readFence } from "./directives.ts";
 import type { Field } from "./fields.ts";
 import { readHeader, splitHeader } from "./header.ts";
 import { blockTokensOf, type Located } from "./markdown.ts";
-import { splitMaths } from "./maths.ts";
 import { headingOf, proseOf, wordsOf } from "./prose.ts";
 import { headingSlug, idsWithComments, sectionAt, withDistinctIds } from "./section-ids.ts";
 
@@ -52,10 +51,28 @@ export function whyUnreadable(text: string): string | undefined {
   return TOO_DEEP.test(text) ? "its lists or quotes are nested too deeply" : undefined;
 }
 
+const FIGURE_FENCE = /^ {0,3}(?:`{3,}|~{3,}) *figure +(\S+)/gm;
+const FIGURE_LINK =
+  /\[((?:[^[\]]|\[[^[\]]*\]){0,500})\]\((?:claim|figure):([\w-]+)(?:\s+(?:"(?:\\.|[^"\\])*"|'[^']*'))?\s*\)/g;
+
+/** A stored chapter may cite a figure inside a comment. Such links become text, so that a shared copy opens too. */
+function unlinkHiddenFigures(text: string, withComments: string, report: Report): string {
+  const hidden = new Set(Array.from(withComments.matchAll(FIGURE_FENCE), ([, id]) => id));
+  for (const [, id] of text.matchAll(FIGURE_FENCE)) hidden.delete(id);
+  if (hidden.size === 0) return text;
+  let [line, counted] = [1, 0];
+  return text.replace(FIGURE_LINK, (link: string, words: string, id: string, index: number) => {
+    if (!hidden.has(id)) return link;
+    for (; counted < index; counted++) if (text[counted] === "\n") line++;
+    report(line, `the figure “${id}” is in a comment, so this link is shown as text`, "warning");
+    return words || "(figure omitted)";
+  });
+}
+
 function publicParts(text: string, report: Report): ReturnType<typeof splitHeader> {
   // Foreign keys go first, since their values may look like comments. A comment may also stand above the header.
   const { header, body } = splitHeader(text);
-  return splitHeader(withoutComments(header + body, report));
+  return splitHeader(unlinkHiddenFigures(withoutComments(header + body, report), body, report));
 }
 
 /** A chapter's file as students may see it: without comments, and without the header keys of other tools. */
@@ -153,12 +170,6 @@ function warnOfPlainParts(chapter: Chapter, report: Report): void {
   for (const part of partsOf(chapter))
     if (part.kind === "anchor" && sectionAt(chapter, part.href) === undefined)
       report(part.line, `there is no heading “${part.href}”, so this link is shown as text`, "warning");
-  for (const { title, line } of [
-    ...figuresOf(chapter),
-    ...blocksOf(chapter).filter((block) => block.kind === "exercise"),
-  ])
-    if (splitMaths(title).length > 1)
-      report(line, "a formula in this block's title is shown as TeX", "warning");
 }
 
 function readMoved(given: readonly Field[], sections: readonly Section[], report: Report): Chapter["moved"] {

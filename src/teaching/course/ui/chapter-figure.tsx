@@ -14,6 +14,7 @@ import { figureNumber } from "../model/contents.ts";
 import { useChapter } from "./chapter-context.ts";
 import { figureOptions } from "./figure-options.ts";
 import { GoalExplanation, GoalPanel, PrintedGoal } from "./goal-panel.tsx";
+import { withMaths } from "./maths-view.tsx";
 import { MistakeNote } from "./prose-view.tsx";
 
 interface ChapterFigureProps {
@@ -49,7 +50,7 @@ export function StillFigure({ block }: Pick<ChapterFigureProps, "block">): React
   const outcome = { text: still.outcome, tone: still.tone as TopicOutcome["tone"] };
   return (
     <section className="figure chapter-still" aria-label={block.title}>
-      <FigureTitle label={`Figure ${figureNumber(chapter, block.id)}`} title={block.title} />
+      <FigureTitle label={`Figure ${figureNumber(chapter, block.id)}`} title={withMaths(block.title)} />
       <FigureOutcome topic={{ outcome }} />
       {/* biome-ignore lint/security/noDangerouslySetInnerHtml: React wrote this markup, and escaped its text */}
       <div className="figure-picture" dangerouslySetInnerHTML={{ __html: still.picture }} />
@@ -83,6 +84,7 @@ function LiveFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
     <Figure
       spec={figureSpec(options.value)}
       title={block.title}
+      heading={withMaths(block.title)}
       {...{ label, origin, ref, onEnd, controls }}
     />
   );

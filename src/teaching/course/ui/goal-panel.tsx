@@ -16,6 +16,7 @@ import { goalKey } from "../model/progress.ts";
 import { useChapter } from "./chapter-context.ts";
 import { courseStore, mark, progressIn } from "./chapter-progress.ts";
 import { figureOptions } from "./figure-options.ts";
+import { withMaths } from "./maths-view.tsx";
 import { Words } from "./prose-view.tsx";
 import { type Attempt, useAttempt } from "./use-attempt.ts";
 import "./goal-panel.css";
@@ -54,10 +55,11 @@ function statusOf({ hasBegun, verdicts, problem }: Attempt, { conditions }: Goal
 
 function cardOf({ words, atUs }: Condition, verdict: Verdict | undefined, player: Player): StoryCard {
   const time = `${atUs / 1e6}\u00a0s`;
-  if (verdict === undefined) return { tone: "prompt", title: words, detail: `Measured at ${time}` };
+  if (verdict === undefined)
+    return { tone: "prompt", title: withMaths(words), detail: `Measured at ${time}` };
   return {
     tone: verdict.isMet ? "good" : "problem",
-    title: words,
+    title: withMaths(words),
     detail: verdictText(verdict),
     actions:
       verdict.isMet || atUs === player.opening.endUs ? undefined : (
@@ -130,7 +132,7 @@ export function PrintedGoal({ goal }: Pick<GoalProps, "goal">): ReactNode {
       <p className="chapter-card-kind">Goal</p>
       <ul>
         {conditions.map(({ line, words }) => (
-          <li key={line}>{words}</li>
+          <li key={line}>{withMaths(words)}</li>
         ))}
       </ul>
       {controls.map(({ name, label, values }) => (

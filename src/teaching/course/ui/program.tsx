@@ -16,6 +16,7 @@ import { useChapter } from "./chapter-context.ts";
 import { changeChapter, courseStore, mark, progressIn } from "./chapter-progress.ts";
 import { ElixirCode } from "./elixir-code.tsx";
 import { WithLesson } from "./lesson-parts.tsx";
+import { withMaths } from "./maths-view.tsx";
 import { Listing, Words } from "./prose-view.tsx";
 
 const ProgramPicture = lazyComponent(async () => (await import("./program-picture.tsx")).ProgramPicture, {
@@ -183,7 +184,7 @@ export function Exercise({
           </span>
         )}
       </p>
-      <h3>{title}</h3>
+      <h3>{withMaths(title)}</h3>
       <p>
         <Words parts={task} />
       </p>
