@@ -78,8 +78,8 @@ export function processName(process: Process, childId?: Term): string {
   if (name !== undefined) return written(name);
   if (isAlias(childId)) return written(childId);
   const own = label === "fn" ? undefined : written(label.replace(/^fn in /, ""));
-  // The console has printed the pid of what it started.
-  const anonymous = isConsoleProcess(pid) ? `#PID<0.${pid.serial}.0>` : pid.toString();
+  // The console of n1 and its sequence diagrams write a pid in this way.
+  const anonymous = `#PID<${pid.node === 0 ? 0 : pid.node + 1}.${pid.serial}.0>`;
   const id = written(childId ?? "undefined");
   if (id === "undefined" || id.toLowerCase() === own?.toLowerCase()) return own ?? anonymous;
   return own === undefined || id.includes(own) ? id : `${own} ${id}`;

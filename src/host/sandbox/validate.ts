@@ -99,7 +99,11 @@ const experimentOutcome = v.variant("kind", [
   }),
 ]);
 
-const programResult = v.object({ output: text, isOk: v.boolean(), drawing: v.optional(v.looseObject({})) });
+const programResult = v.object({
+  output: text,
+  isOk: v.boolean(),
+  drawing: v.optional(v.looseObject({ output: v.optional(text) })),
+});
 
 /** By method. All others answer with null. */
 const RESULTS: Readonly<Record<string, v.GenericSchema>> = {

@@ -202,7 +202,7 @@ function orphansOf(node: Node, tree: Tree, { orphans }: Known): Orphans {
 /** A process that runs an anonymous Elixir function has no other name than its pid. */
 function nameEntry(process: Process): [pid: string, name: string][] {
   const [pid, name] = [process.pid.toString(), processName(process)];
-  return name === pid || name.startsWith("#PID") ? [] : [[pid, name]];
+  return name.startsWith("#PID") ? [] : [[pid, name]];
 }
 
 /** Row ids from the root down, in the order of the tree; rows that are not listed have none. */

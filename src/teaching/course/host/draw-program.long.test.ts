@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { openIexSession } from "../../../dev/testkit/iex-session.ts";
+import { createSupervisionView } from "../../../host/views/supervision-view.ts";
 import { labelText } from "../../../web/parts/sequence-layout.ts";
 import { blocksOf } from "../model/contents.ts";
 import { BUILT_IN } from "../testkit/chapters.ts";
@@ -44,6 +45,22 @@ test("each message of the supervised counter has the processes of its moment", a
 test("a process without a name has the same label in both pictures", async () => {
   const { sequence, end } = (await run("spawn(fn -> Process.sleep(:infinity) end)")).drawing;
   expect(Object.values(end.rows).map(({ label }) => label)).toContain(sequence.participants[1].name);
+});
+
+test.each(["IO.inspect(spawn(fn -> :ok end))", 'spawn(fn -> raise "no" end); Process.sleep(10)'])(
+  "the output of %s has the pid of the picture",
+  async (code) => {
+    const { sequence, output } = (await run(code)).drawing;
+    expect(output).toContain(sequence.participants[1].name);
+  },
+);
+
+test("the Playground's tree has the pids that its console prints, for a script and for an entry", async () => {
+  const sleeper = "spawn(fn -> Process.sleep(:infinity) end)";
+  const { driver, enter } = await openIexSession(`first = ${sleeper}`);
+  const printed = enter("first", sleeper);
+  const { rows } = createSupervisionView().render(driver.run, driver.driving(), {}, driver.timeline);
+  expect(Object.values(rows).map(({ label }) => label)).toEqual(expect.arrayContaining(printed));
 });
 
 test("a program that does not compile keeps its error, and one without messages has no picture", async () => {

@@ -14,6 +14,7 @@ import { editionSpec } from "../../../engine/world/edition.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import type { Sequence } from "../../../host/assigns/sequence.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/supervision.ts";
+import { createConsoleView } from "../../../host/console/console-view.ts";
 import { stepToAnswer } from "../../../host/console/requests.ts";
 import { Driver } from "../../../host/driver.ts";
 import { loadConsole } from "../../../host/load-console.ts";
@@ -28,6 +29,8 @@ export interface ProgramDrawing {
   /** By the event of an arrow, the processes just after it. */
   readonly moments: Readonly<Record<string, SupervisionAssigns>>;
   readonly end: SupervisionAssigns;
+  /** The output with the pids of the picture, if it has any. A script alone numbers its processes differently. */
+  readonly output: string | undefined;
 }
 
 const FILE = "example.exs";
@@ -56,19 +59,6 @@ async function scenarioOf(text: string): Promise<Scenario> {
   };
 }
 
-/** Labels a process without a name as the diagram and the program's output do. */
-function withElixirPids({ rows, crash, ...others }: SupervisionAssigns): SupervisionAssigns {
-  const relabel = <T extends { readonly label: string }>(row: T): T => ({
-    ...row,
-    label: row.label.replace(/^<n1\.(\d+)>$/, "#PID<0.$1.0>"),
-  });
-  return {
-    ...others,
-    rows: Object.fromEntries(Object.entries(rows).map(([id, row]) => [id, relabel(row)])),
-    ...(crash && { crash: { ...crash, exited: crash.exited.map(relabel) } }),
-  };
-}
-
 async function openSession(text: string): Promise<Driver | undefined> {
   if (!(await loadConsole()).ok) return undefined;
   const scenario = await scenarioOf(text);
@@ -81,16 +71,27 @@ async function openSession(text: string): Promise<Driver | undefined> {
   return new Driver({ run, clock: () => 0, speed: 1, playing: false, seekUs: 0, untilUs: undefined });
 }
 
+/** What the session has printed, if only its numbers differ from those of the script's output. */
+function outputLike(scriptOutput: string, driver: Driver): string | undefined {
+  const output = createConsoleView()
+    .render(driver.run, driver.driving(), {})
+    .lines.flatMap(({ kind, text }) => (kind === "entry" || kind === "result" ? [] : text))
+    .join("");
+  const shapeOf = (text: string): string => text.replace(/\d+/g, "0").trim();
+  return shapeOf(output) === shapeOf(scriptOutput) ? output : undefined;
+}
+
 /** Undefined for a program that neither starts a process nor sends a message. Rejects with a `CompileError`. */
-export async function drawProgram(code: string): Promise<ProgramDrawing | undefined> {
+export async function drawProgram(code: string, scriptOutput: string): Promise<ProgramDrawing | undefined> {
   const driver = await openSession(code);
   if (driver === undefined) return undefined;
   stepToAnswer(driver, "n1");
   const whole = driver.timeline.exchanges?.sequenceOf("", true);
   if (whole === undefined || whole.arrows.length === 0) return undefined;
   const readProcesses = (): SupervisionAssigns =>
-    withElixirPids(createSupervisionView().render(driver.run, driver.driving(), {}, driver.timeline));
+    createSupervisionView().render(driver.run, driver.driving(), {}, driver.timeline);
   const end = readProcesses();
+  const output = scriptOutput.includes("#PID<") ? outputLike(scriptOutput, driver) : undefined;
   const arrows = whole.arrows.slice(0, ARROWS_MAX);
   const moments: Record<string, SupervisionAssigns> = {};
   for (const event of new Set(arrows.map((arrow) => arrow.event))) {
@@ -99,5 +100,5 @@ export async function drawProgram(code: string): Promise<ProgramDrawing | undefi
     moments[event] = readProcesses();
   }
   const isTruncated = whole.isTruncated || arrows.length < whole.arrows.length;
-  return { sequence: { participants: whole.participants, arrows }, isTruncated, moments, end };
+  return { sequence: { participants: whole.participants, arrows }, isTruncated, moments, end, output };
 }

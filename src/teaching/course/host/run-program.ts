@@ -61,7 +61,7 @@ export async function runAndDraw(
   const result = await runProgram(code, onOverflow);
   if (!USES_PROCESSES.test(code)) return result;
   const drawing = await loadCode(() => import("./draw-program.ts"))
-    .then(({ drawProgram }) => drawProgram(code))
+    .then(({ drawProgram }) => drawProgram(code, result.output))
     .catch(() => undefined);
   return { ...result, drawing };
 }

@@ -123,7 +123,9 @@ function Editor(props: EditorProps): ReactNode {
       </div>
       <div className="program-output" role="status" data-ok={result?.isOk}>
         {isAsking && <Approval onApproved={runApproved} />}
-        {result && <Listing text={result.output.trimEnd() || "It printed nothing."} />}
+        {result && (
+          <Listing text={(result.drawing?.output ?? result.output).trimEnd() || "It printed nothing."} />
+        )}
         {result?.verdict && <p>{result.verdict}</p>}
       </div>
       {result?.drawing && (
