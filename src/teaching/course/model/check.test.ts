@@ -7,7 +7,13 @@ import { whyFalse } from "./judge-claim.ts";
 const FACTS: Facts = {
   scenario: "example",
   outcome: "n2 leads after 523\u00a0ms, with 13 of 15 votes.",
-  shows: ["1,200 waiting", "error 2.46 %", "Three restarts"],
+  shows: [
+    "1,200 waiting",
+    "error 2.46 %",
+    "Three restarts",
+    "1\u00a0379 failed of 2\u00a0000\u00a0000",
+    "vector 1 200",
+  ],
   story: ["Restarted b.", "Restarted b.", "Gave up after 3.5 s."],
   charts: { "queue/length": 40 },
   invariants: ["one_leader", "durable"],
@@ -28,6 +34,9 @@ test.each([
   ],
   ["outcome: leads * # of # votes", ["13 of 15", "thirteen of fifteen"], ["3 of 15", "15 of 13", "13 of 1"]],
   ["shows: # waiting", ["1,200", "1200"], ["200", "1"]],
+  ["shows: # failed", ["1,379", "1379", "1\u00a0379", "1 379", "more than 1000"], ["379", "at most 500"]],
+  ["shows: failed of #", ["2,000,000", "2 000 000"], ["2"]],
+  ["shows: vector # #", ["1 200"], ["1 201"]],
   ["shows: error #%", ["2.5%", "2.46 %", "2%"], ["2.4%", "46%"]],
   ["shows: # restarts", ["3", "three"], ["two"]],
   ["count: restarted b", ["twice", "2 restarts"], ["three restarts", "no restart"]],
@@ -39,6 +48,9 @@ test.each([
 
 test.each([
   ["story: gave up", true],
+  ["shows: 1 379 failed", true],
+  ["shows: 1,379 failed", true],
+  ["shows: 379 failed", false],
   ["story: n2 leads", false],
   ["not story: restarted a", true],
   ["not story: restarted b", false],

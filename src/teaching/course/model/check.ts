@@ -20,7 +20,7 @@ const NUMBER_WORDS: readonly string[] = (
 const OTHER_WORDS: Readonly<Record<string, number>> = { no: 0, none: 0, once: 1, twice: 2 };
 
 /** Not the digits in a name, as in n1 or p99, and never a part of a longer number. */
-const DIGITS = String.raw`(?<![\w.]|\d,)-?(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?(?![.,]?\d)`;
+const DIGITS = String.raw`(?<![\w.]|\d,)-?\d+(?:\.\d+)?(?![.,]?\d)`;
 export const NUMBER = String.raw`${DIGITS}|\b(?:${[...NUMBER_WORDS, ...Object.keys(OTHER_WORDS)].join("|")})\b`;
 const UNIT = String.raw` ?(%|(?:µs|ms|s|min|h)\b)`;
 const STATED = new RegExp(`(about |at least |at most |more than |less than )?(${NUMBER})(?:${UNIT})?`, "g");
@@ -31,9 +31,13 @@ export interface Stated {
   readonly unit: string | undefined;
 }
 
+/** Figures group digits with a space that does not break. An ordinary space separates two numbers. */
+const GROUP_SEPARATOR = /(?<=(?<![\w.])\d{1,3})[,\u00a0\u2009\u202f](?=\d{3}(?!\d))/g;
+
 export function plain(text: string): string {
   return text
     .toLowerCase()
+    .replace(GROUP_SEPARATOR, "")
     .replace(/\s+/g, " ")
     .replaceAll("−", "-")
     .replaceAll("’", "'")
@@ -42,11 +46,13 @@ export function plain(text: string): string {
 
 export function toNumber(text: string): number {
   const word = NUMBER_WORDS.indexOf(text);
-  return word >= 0 ? word : (OTHER_WORDS[text] ?? Number(text.replaceAll(",", "")));
+  return word >= 0 ? word : (OTHER_WORDS[text] ?? Number(text));
 }
 
-export function numbersIn(words: string): readonly Stated[] {
-  return [...plain(words).matchAll(STATED)].map(([, relation = "", text = "", unit]) => ({
+/** A typed "1 379" is one number, unless the text of the check reads a row of numbers, as in `vector # #`. */
+export function numbersIn(words: string, checkText: string): readonly Stated[] {
+  const grouped = checkText.includes("# #") ? words : words.replaceAll(" ", "\u00a0");
+  return [...plain(grouped).matchAll(STATED)].map(([, relation = "", text = "", unit]) => ({
     text,
     relation: relation.trim(),
     unit,
@@ -86,14 +92,15 @@ export function readCheck(given: string, words: string): Result<Check> {
 }
 
 function whyUnbound({ kind, text }: Check, words: string): string | undefined {
-  const stated = numbersIn(words);
+  const stated = numbersIn(words, text);
   const gaps = [...plain(text).matchAll(new RegExp(`#(?:${UNIT})?`, "g"))].map(([, unit]) => unit);
   const units = kind === "count" || kind === "chart" ? [undefined] : gaps;
   if (stated.length < units.length) return `the check reads more numbers than “${words}” has`;
   for (const [i, { text: number, unit }] of stated.entries()) {
     if (unit !== undefined && units[i] !== undefined && unit !== units[i])
       return `“${words}” gives ${number} in ${unit}, and the check reads it in ${units[i]}`;
-    const isRead = i < units.length || numbersIn(text).some((own) => toNumber(own.text) === toNumber(number));
+    const isRead =
+      i < units.length || numbersIn(text, text).some((own) => toNumber(own.text) === toNumber(number));
     if (!isRead && /\d/.test(number))
       return `the check does not read ${number} in “${words}”: put # in its place`;
   }

@@ -30,6 +30,8 @@ function patternOf(text: string, scenario: string): RegExp {
   const source = plain(text)
     .replace(/[.+?^${}()|[\]\\]/g, "\\$&")
     .replace(/[a-z]+/g, (word) => (renamed?.has(word) ? `(?:${word}|${renamed.get(word)})` : word))
+    // An author types an ordinary space where the figure groups digits.
+    .replace(/(?<=\d) (?=\d{3}(?!\d))/g, " ?")
     .replaceAll("*", ".*?")
     .replace(/^\d/, "(?<![\\d.])$&")
     .replace(/\d$/, "$&(?!\\.?\\d)")
@@ -91,7 +93,7 @@ export function whyFalse(check: Check, words: string, facts: Facts): string | un
   const { kind, text, isNegated } = check;
   const mistake = whyUncheckable(check, facts);
   if (mistake !== undefined) return mistake;
-  const { isTrue, found } = compare(check, numbersIn(words), facts);
+  const { isTrue, found } = compare(check, numbersIn(words, text), facts);
   if (isTrue !== isNegated) return undefined;
   return `“${words}” is not what the run gives for “${isNegated ? "not " : ""}${kind}: ${text}”: ${found}`;
 }

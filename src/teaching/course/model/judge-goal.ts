@@ -1,7 +1,7 @@
 /** Whether a run meets the conditions of a goal, and what it measured for each. */
 
 import type { Condition } from "./chapter.ts";
-import { numbersIn } from "./check.ts";
+import { numbersIn, plain } from "./check.ts";
 import type { Facts } from "./facts.ts";
 import { compare, whyUncheckable } from "./judge-claim.ts";
 
@@ -18,26 +18,23 @@ export interface Verdict {
 
 const US_PER_UNIT: Readonly<Record<string, number>> = { µs: 1, ms: 1_000, s: 1_000_000 };
 const TIME = /(\d+(?:\.\d+)?)\s(µs|ms|s)\b/g;
-const GROUP_SEPARATOR = /(?<=\d)[,\u00a0\u2009\u202f](?=\d{3}\b)/g;
 
 const rounded = (value: number): number => Number(value.toPrecision(6));
 
-/** As a slider moves, "950 ms" becomes "1.2 s" and "950" becomes "1 200". One check must read both forms. */
+/** As a slider moves, "950 ms" becomes "1.2 s". One check must read both forms. */
 function normaliserFor(pattern: string): (text: string) => string {
   const [unit = "", ...others] = new Set([...pattern.matchAll(/# (µs|ms|s)\b/g)].map(([, one]) => one));
   const usPerUnit = others.length === 0 ? US_PER_UNIT[unit] : undefined;
   return (text) =>
-    text
-      .replace(GROUP_SEPARATOR, "")
-      .replace(TIME, (whole, number: string, from: string) =>
-        usPerUnit ? `${rounded((Number(number) * (US_PER_UNIT[from] ?? 1)) / usPerUnit)} ${unit}` : whole,
-      );
+    plain(text).replace(TIME, (whole, number: string, from: string) =>
+      usPerUnit ? `${rounded((Number(number) * (US_PER_UNIT[from] ?? 1)) / usPerUnit)} ${unit}` : whole,
+    );
 }
 
 /** `facts` are those of the condition's time. */
 export function judgeCondition(condition: Condition, facts: Facts): Verdict {
   const { check, words } = condition;
-  const stated = numbersIn(words);
+  const stated = numbersIn(words, check.text);
   const normalise = normaliserFor(check.text);
   const { isTrue, found, numbers } = compare({ ...check, text: normalise(check.text) }, stated, {
     ...facts,
