@@ -28,7 +28,7 @@ interface GoalProps {
 
 const ALTERED: Status = {
   title: "This run has no result.",
-  detail: "You changed it in the picture. Press Reset, or move the slider.",
+  detail: "You changed it in the picture. Press Reset, or try another value.",
 };
 
 function useWasMet({ id }: FigureBlock): boolean {
@@ -40,13 +40,18 @@ function axisOf({ values }: Control): VariableAxis {
   return { stops: values, shareOf: (value) => values.indexOf(value) / (values.length - 1), isNumeric: false };
 }
 
-function statusOf({ hasBegun, verdicts, problem }: Attempt, { conditions }: Goal, wasMet: boolean): Status {
+function statusOf(
+  { hasBegun, verdicts, problem }: Attempt,
+  { conditions, controls }: Goal,
+  wasMet: boolean,
+): Status {
   if (problem !== undefined)
     return { title: "The goal could not be checked.", detail: problem, tone: "problem" };
   if (!hasBegun)
     return {
       title: wasMet ? "You have met this goal." : "Can you meet the goal?",
-      detail: "Move the slider to try a value.",
+      detail:
+        controls.length > 1 ? "Move the sliders to try other values." : "Move the slider to try a value.",
     };
   if (verdicts.length < conditions.length) return { title: "No result yet." };
   if (verdicts.every(({ isMet }) => isMet)) return { title: "Goal met.", tone: "good" };

@@ -143,11 +143,11 @@ function PlotAndVote({ isFigure, ...props }: ConflictProps & { readonly isFigure
       legend={legendOf(conflict, vote, [pair.y, pair.x])}
       wide={conflictSize(interests.length, "compact")}
       isFluid={!isFigure}
-      narrow={conflictSize(interests.length, "narrow")}
+      narrow={conflictSize(interests.length, "narrow", isFigure)}
       {...{ playing, drawTimeUs }}
     >
       {(canvas) => {
-        const layout = layoutConflict(canvas);
+        const layout = layoutConflict(canvas, isFigure);
         return (
           <>
             <TradeOffPlot

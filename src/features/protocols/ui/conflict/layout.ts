@@ -14,22 +14,29 @@ export const VOTE_ROWS = { heading: 28, sideMin: 124, sideMax: 260 } as const;
 /** The compact width keeps the plot and the vote side by side in a chapter's column of text. */
 const WIDTHS = { full: 1_000, compact: 720, narrow: 350 } as const;
 const STACKED_BELOW = 660;
-const STACKED_PLOT_HEIGHT = 250;
+/** A figure must fit a phone's screen together with its title and its buttons. */
+const stackedPlotHeight = (isFigure: boolean): number => (isFigure ? 180 : 250);
 const GAP = 16;
 
 type Size = Pick<Area, "width" | "height">;
 
 /** The least room in which the picture is drawn at full size. */
-export function conflictSize(interests: number, kind: keyof typeof WIDTHS): Size {
+export function conflictSize(interests: number, kind: keyof typeof WIDTHS, isFigure = false): Size {
   const height = VOTE_ROWS.heading + interests * (VOTE_ROWS.sideMin + (kind === "full" ? 0 : GAP));
-  return { width: WIDTHS[kind], height: height + (kind === "narrow" ? STACKED_PLOT_HEIGHT + GAP : 0) };
+  return {
+    width: WIDTHS[kind],
+    height: height + (kind === "narrow" ? stackedPlotHeight(isFigure) + GAP : 0),
+  };
 }
 
-export function layoutConflict({ width, height }: Size): Readonly<Record<"plot" | "vote", Area>> {
+export function layoutConflict(
+  { width, height }: Size,
+  isFigure: boolean,
+): Readonly<Record<"plot" | "vote", Area>> {
   if (width < STACKED_BELOW) {
-    const y = STACKED_PLOT_HEIGHT + GAP;
+    const y = stackedPlotHeight(isFigure) + GAP;
     return {
-      plot: { x: 0, y: 0, width, height: STACKED_PLOT_HEIGHT },
+      plot: { x: 0, y: 0, width, height: y - GAP },
       vote: { x: 1, y, width: width - 2, height: height - y },
     };
   }
