@@ -2,9 +2,11 @@
 
 import { expect, test } from "vitest";
 import { readNewestSecond } from "../analysis/cluster/traffic.ts";
+import { findHarms, notableSinceUs } from "../analysis/incident/harm.ts";
 import { Run } from "../analysis/run/run.ts";
+import { withTitles } from "../analysis/tuning/variable-wording.ts";
 import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
-import { readOutcomeTotals } from "../platform/cluster/index.ts";
+import { readClientFigures, readOutcomeTotals } from "../platform/cluster/index.ts";
 import { settingsOf } from "./options.ts";
 import { definePlatform, recordMetric, recordOutcome } from "./platform.ts";
 
@@ -30,7 +32,7 @@ const server = defineServer("shop", {
 
 const ROLES = { sent: "shop.sent", latency: "shop.ms", failed: "shop.failed", withinMs: 100 };
 
-const featureWith = (roles) =>
+const featureWith = (roles, options = {}) =>
   defineFeature({
     id: "shop",
     defaults: { nodes: 1, agentsPerNode: 1, examplesPerTask: 16, trialEveryTasks: 0 },
@@ -41,12 +43,13 @@ const featureWith = (roles) =>
       "shop.sent": { kind: "counter" },
       "shop.failed": { kind: "counter" },
       "shop.bad": { kind: "counter" },
-      "shop.ms": { kind: "histogram" },
+      "shop.ms": { kind: "histogram", title: "Wait" },
       "shop.all_s": { kind: "histogram", unit: "s" },
       "shop.bytes": { kind: "histogram", unit: "B" },
     },
     objectives: { in_time: { target: 0.9 } },
     ...(roles && { requests: { ...ROLES, ...roles } }),
+    ...options,
   });
 
 const platformWith = (roles, edition = "latest") =>
@@ -103,4 +106,35 @@ test("roles do not change the hash", async () => {
 test.each([2, 3, 4])("in edition %i, an objective's totals need no roles and outlast a crash", (edition) => {
   const { nodes } = worldAfter(platformWith(undefined, edition), ["at 2 s: crash n1"]);
   expect(readOutcomeTotals(nodes).in_time).toEqual({ good: 6, bad: 6 });
+});
+
+test.each([
+  [{}, {}, "size"],
+  [{ load: "shop.sent", objective: { metric: "shop.bad" } }, {}, "open"],
+  [{}, { objective: { metric: "shop.bytes" } }, "open"],
+])("of a switch %j and a number %j, Tune it yourself offers %s", (open, size, offered) => {
+  const variables = Object.entries({ open, size }).map(([name, more]) => ({
+    name,
+    setting: `shop.${name}`,
+    objective: { metric: "shop.ms" },
+    ...more,
+  }));
+  const scenario = definePlatform({ edition: "latest", features: [featureWith({}, { variables })] });
+  const { nodes } = new Run(settingsOf(scenario, {})).world;
+  expect(readClientFigures(nodes).tradeOff.variable).toBe(offered);
+});
+
+test.each([
+  [[4, 4, 4], 0],
+  [[5], 0],
+  [[8], 1],
+  [[5, 5, 5], 1],
+])("with a budget of 4 failures a second, %j make %i incidents", (failures, count) => {
+  const seconds = failures.map((failed, at) => ({ atS: at + 1, sent: 200, succeeded: 200 - failed, failed }));
+  const harms = findHarms({ seconds, objectiveMs: 100, errorBudget: 0.02 }, []);
+  expect(harms.filter((harm) => notableSinceUs(harm, 0.02))).toHaveLength(count);
+});
+
+test("recorded text gets the titles that exist", () => {
+  expect(withTitles(platformWith({}), "shop.ms per shop.sent is 0.5")).toBe("“Wait” per shop.sent is 0.5");
 });

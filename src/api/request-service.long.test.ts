@@ -4,10 +4,13 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { incidentText } from "../analysis/incident/cards.ts";
 import { readIncidents } from "../analysis/incident/read-incident.ts";
+import { tellEvent } from "../analysis/narration/narrate.ts";
 import { Run } from "../analysis/run/run.ts";
 import { briefLines } from "../cli/summary-brief.ts";
 import { runCommand } from "../dev/testkit/released.ts";
+import { inputRow } from "../host/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
+import { notableEvents } from "../host/views/why-subject.ts";
 import { summarizePlatform } from "../platform/cluster/index.ts";
 import { scenarioOfElixir } from "../user-code/elixir/load-elixir.ts";
 import { loadCode } from "../user-code/load.ts";
@@ -71,7 +74,17 @@ test("a return to the value of an earlier surge is called a return", async () =>
   ]);
   goTo(47);
   expect(incidentText(readIncidents(run).at(-1))).toMatch(/returned to (workers = )?\d+/);
-  expect(briefLines(run, summarizePlatform(run.world.nodes)).join("\n")).toMatch(/returned to \d+ at 4/);
+  const summary = briefLines(run, summarizePlatform(run.world.nodes)).join("\n");
+  expect(summary).toMatch(/returned to \d+ at 4.*return to workers = \d+, by agent/s);
+  expect(summary).toContain("  workers = 3, by user");
+  const events = notableEvents(run).map((event) => tellEvent(event, String, "operator", run.world));
+  const accepted = events.filter((text) => /is accepted: workers/.test(text));
+  expect(accepted[0]).not.toContain("return");
+  expect(accepted.join("\n")).toContain("This is a return to an earlier setting.");
+  expect(events.join("\n")).toContain("the setting “Traffic factor” from 1 to 5");
+  expect(events.filter((text) => /app\.\w|in_time/.test(text))).toEqual([]);
+  expect(events.join("\n")).toContain("The setting “workers” is 3 from version");
+  expect(inputRow(run, 1, "en").text).toContain("set “Traffic factor” to 5");
 });
 
 test.each([
@@ -81,4 +94,15 @@ test.each([
 ])("--compare-untuned refuses %s", async (words, reason) => {
   const result = await runCommand(process.cwd(), ["run", ...words.split(" "), "--compare-untuned"]);
   expect(result).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(reason) });
+});
+
+test("--compare-untuned counts what a run with tuning=off does, under the same parameters", async () => {
+  const run = async (more) => {
+    const words = `run examples/request-service.ts --until 20s --set nodes=3 --no-checks --summary --json ${more}`;
+    return JSON.parse((await runCommand(process.cwd(), words.split(" "))).stdout);
+  };
+  const own = (rows) => rows.find(({ id }) => id === "in_time");
+  const { tuned, untuned } = own((await run("--compare-untuned")).comparison);
+  expect(untuned).toEqual(own((await run("--set tuning=off")).summary.objectives).total);
+  expect(tuned).not.toEqual(untuned);
 });

@@ -39,7 +39,7 @@ export function compareUntuned({ world: { nodes, nowUs } }: Run, plan: RunPlan):
 }
 
 /** The largest difference comes first. An empty line follows. */
-export function comparisonLines(costs: readonly ObjectiveCost[]): string[] {
+export function comparisonLines({ world }: Run, costs: readonly ObjectiveCost[]): string[] {
   const gapOf = ({ tuned, untuned }: ObjectiveCost): number => Math.abs(tuned.bad - untuned.bad);
   const lines = costs
     .toSorted((a, b) => gapOf(b) - gapOf(a))
@@ -51,5 +51,8 @@ export function comparisonLines(costs: readonly ObjectiveCost[]): string[] {
           : `; tuning ${tuned.bad < untuned.bad ? "saved" : "cost"} ${formatCount(gapOf(cost))}`;
       return `  ${title}: ${missesText(tuned)} with tuning, ${missesText(untuned)} without${verdict}`;
     });
+  const service = world.scenario.features?.find((one) => one.service);
+  if (service && !service.objectiveIds?.length)
+    lines.unshift(`  The requests of ${service.id} are not counted. Declare an objective to compare them.`);
   return ["missed in the whole run:", ...lines.map((line) => printable(line.replaceAll(NBSP, " "))), ""];
 }

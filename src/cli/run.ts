@@ -189,7 +189,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
       name: runName(plan.scenario.id, plan.parameters),
       wallMs,
       editionNote: plan.editionNote,
-      results: comparison ? [...comparisonLines(comparison), ...(read?.lines ?? [])] : read?.lines,
+      results: comparison ? [...comparisonLines(run, comparison), ...(read?.lines ?? [])] : read?.lines,
       isHashWrong: isHashWrong(plan, hashMatches),
       isVerbose: flags.has("verbose"),
     },

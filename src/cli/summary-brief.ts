@@ -242,7 +242,7 @@ function proposalLine(proposal: Proposal): string {
       ? ""
       : ` (${proposal.for} for, ${against} against)`;
   const why = RULE_TEXTS[`${outcome} ${decidedBy}`] ?? "";
-  return `  ${variable} = ${valueText(value)}, by ${by}: ${result}${votes}${why}`;
+  return `  ${proposal.isReturn ? "return to " : ""}${variable} = ${valueText(value)}, by ${by}: ${result}${votes}${why}`;
 }
 
 /** Which interests have vetoed a proposal, and why. */

@@ -3,6 +3,7 @@
 import { sumBy } from "../../engine/numeric/index.ts";
 import {
   type InterestVote,
+  isReturn,
   readEvidence,
   readInterestMetric,
   readInterestVote,
@@ -14,7 +15,6 @@ import {
 import { isVeto, type Proposal, servesLimit, variableOf } from "../../platform/mabeam/variables/index.ts";
 import type { Source, Trial } from "../../platform/tuning/model/index.ts";
 import type { Run } from "../run/run.ts";
-import { isReturn } from "../tuning/returns.ts";
 import { trialTimesIn } from "../tuning/trial-times.ts";
 import { variableWords } from "../tuning/variable-wording.ts";
 import { decidingRule, isAccepted, isByInterest } from "../tuning/vote-wording.ts";
@@ -55,7 +55,7 @@ export function readTimedProposals({ world: { nodes, nowUs }, scoreboard }: Run)
       decidedUs;
     return {
       ...{ proposal, source: readSource(nodes, name), isUsers, openedUs, decidedUs },
-      isReturn: own !== undefined && !isUsers && isReturn(nodes, proposal),
+      isReturn: isReturn(nodes, id),
       activeUs: own && timeOf(own),
       rolledBackUs: undoing && timeOf(undoing),
     };

@@ -57,10 +57,11 @@ export function isMostlyLate({ late, succeeded }: TrafficSecond): boolean {
 }
 
 /** When the harm had grown into an incident of its own. Undefined if it has not. */
-export function notableSinceUs({ seconds }: Harm): number | undefined {
+export function notableSinceUs({ seconds }: Harm, errorBudget: number = 0): number | undefined {
   let failed = 0;
   for (const [at, second] of seconds.entries()) {
-    failed += second.failed;
+    // Chance alone takes a second just past its budget, so only the excess counts.
+    failed += Math.max(0, second.failed - errorBudget * second.sent);
     if (isMostlyLate(second)) return endUsOf(second);
     if (failed >= Math.max(NOTABLE.failed, STRAY.share * second.sent) || at + 1 >= NOTABLE.seconds)
       return endUsOf(second);

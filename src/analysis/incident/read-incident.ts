@@ -98,7 +98,7 @@ function unpromptedHarms(history: History): readonly Candidate[] {
     const untilUs =
       history.actions.find(({ note }) => note.record.atUs >= whole.fromUs)?.note.record.atUs ?? Infinity;
     const harm = whole.note === undefined ? harmUntil(whole, untilUs) : undefined;
-    const dueUs = harm && notableSinceUs(harm);
+    const dueUs = harm && notableSinceUs(harm, history.clients?.errorBudget);
     if (harm === undefined || dueUs === undefined) return [];
     const isUrgent = harm.seconds.some((second) => second.failed > 0 || isMostlyLate(second));
     return { dueUs, finalUs: harm.toUs + SECOND_US, isUrgent, read: () => readHarm(history, harm, untilUs) };
@@ -134,7 +134,9 @@ function readHarm({ run, actions, clients, proposals }: History, harm: Harm, unt
 
 /** The agents' changes and rollbacks, except those that an incident tells as its response. */
 function changes(history: History): readonly Candidate[] {
-  const told = history.harms.filter((harm) => notableSinceUs(harm) !== undefined);
+  const told = history.harms.filter(
+    (harm) => notableSinceUs(harm, history.clients?.errorBudget) !== undefined,
+  );
   const candidate = (atUs: number | undefined, read: (atUs: number) => Incident): Candidate | [] => {
     if (atUs === undefined || told.some(({ fromUs, toUs }) => atUs >= fromUs && atUs <= toUs)) return [];
     const dueUs = Math.ceil((atUs + MEASURED_AFTER_US) / SECOND_US) * SECOND_US + 1;

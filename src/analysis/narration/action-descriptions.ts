@@ -39,6 +39,12 @@ export function describeInput(
     if (spec.target === "variable" && !("value" in action))
       return narration.en(action, subject("en"), names.subject(action.target));
   }
+  if (names !== undefined && language === "en" && action.kind === "set_config")
+    return narration.en(
+      { ...action, path: names.setting(String(action.path)) },
+      subject("en"),
+      action.target,
+    );
   const target = family === "process" ? processName(action.target) : action.target;
   return (
     narration[language]?.(action, subject(language), target) ?? narration.en(action, subject("en"), target)

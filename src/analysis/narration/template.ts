@@ -1,6 +1,7 @@
 /**
  * Fills a message template with the fields of an event. The syntax is documented at `Template`.
  * For a field that names a variable, `{field:title}` is "batch size" and `{field:subject}` is "the batch size".
+ * For the path of a setting, `{field:setting}` is its title.
  */
 
 import { nodeName } from "../../engine/base/index.ts";
@@ -45,7 +46,7 @@ function variableText(
   if (name === "settings") return settingsText(event, names);
   const value = field(event, name);
   if (typeof value !== "string") return undefined;
-  return how === "title" || how === "subject" ? names[how](value) : undefined;
+  return how === "title" || how === "subject" || how === "setting" ? names[how](value) : undefined;
 }
 
 function chosen({ by, cases, otherwise }: Exclude<Template, string>, event: AnyEvent): string {

@@ -1,23 +1,10 @@
-/** Tells a return to earlier values from a step to new ones. It reads the variables' histories, so it holds in every edition. */
+/** What pages and the summary say about a return to earlier values. */
 
 import type { Node } from "../../engine/kernel/index.ts";
-import { readAlertHistory, readObjectives, readSource, readTeam } from "../../platform/cluster/index.ts";
-import { type Proposal, variableOf } from "../../platform/mabeam/variables/index.ts";
+import { readAlertHistory, readObjectives } from "../../platform/cluster/index.ts";
 
-/** Whether a proposal has put live variables back to values that they had before. False until it is in force. */
-export function isReturn(
-  nodes: readonly Node[],
-  { id, changes }: Pick<Proposal, "id"> & { readonly changes: readonly { readonly variable: string }[] },
-): boolean {
-  return changes.every(({ variable }) => {
-    if (readSource(nodes, variable) !== "live") return false;
-    const history = variableOf(readTeam(nodes), variable)?.history ?? [];
-    const own = history.find(({ proposal, rollback }) => proposal === id && !rollback);
-    return (
-      own !== undefined && history.some(({ version, value }) => version < own.version && value === own.value)
-    );
-  });
-}
+/** It follows the sentence about the decision. */
+export const RETURN_NOTE = "This is a return to an earlier setting.";
 
 /** An alert needs its windows to fill, so the agents can react this long before it fires. */
 const ALERT_DELAY_US = 3_000_000;

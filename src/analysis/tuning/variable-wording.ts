@@ -40,22 +40,37 @@ export function withCapitalArticle(text: string): string {
   return text.replace(/^(an?|the) (?!=)/, (article) => article.charAt(0).toUpperCase() + article.slice(1));
 }
 
+/** Replaces the dotted names of users' metrics and settings by their titles. Recorded text is hashed, so it keeps the names. */
+export function withTitles({ features = [] }: Pick<Scenario, "features">, text: string): string {
+  return text.replace(/\w+(?:\.\w+)+/g, (name) => {
+    const [title] = features.flatMap(({ titles }) => titles?.get(name) ?? []);
+    return title && title !== name ? `“${title}”` : name;
+  });
+}
+
 /** How a sentence mentions variables. */
 export interface VariableNames {
   /** "batch size". */
   readonly title: (name: string) => string;
   /** "the batch size". */
   readonly subject: (name: string) => string;
+  /** The title of a user's setting in quotation marks, or else its path. */
+  readonly setting: (path: string) => string;
   /** "a batch size of 8 and a timeout of 250 ms". */
   readonly settings: (settings: readonly { readonly variable: string; readonly value: unknown }[]) => string;
 }
 
 /** The wording of a scenario's variables. Without a scenario, variables are written as in a plan. */
-export function variableNames(scenario: Declared = {}): VariableNames {
+export function variableNames(scenario: Pick<Scenario, "variables" | "features"> = {}): VariableNames {
   const wordsOf = (name: string): VariableWords => variableWords(scenario, name);
   return {
     title: (name) => variableTitle(wordsOf(name)),
-    subject: (name) => (wordsOf(name).title === undefined ? name : `the ${wordsOf(name).title}`),
+    subject(name) {
+      const { title, isLabel } = wordsOf(name);
+      if (title === undefined) return name;
+      return isLabel ? `the setting “${title}”` : `the ${title}`;
+    },
+    setting: (path) => withTitles(scenario, path),
     settings(settings) {
       const texts = settings.map(({ variable, value }) => settingText(wordsOf(variable), String(value)));
       return settings.some(({ variable }) => wordsOf(variable).title) ? listed(texts) : texts.join(", ");

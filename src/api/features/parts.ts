@@ -72,6 +72,10 @@ export function partsOf(
     ],
     messages: eventMessages(at("events"), options.events),
     charts: metrics.map(chartOf),
+    titles: new Map([
+      ...metrics.map((metric) => [metric.id, metric.title] as const),
+      ...settings.map(({ path, title }) => [path, title] as const),
+    ]),
     objectiveIds: objectives.map((objective) => objective.id),
     hooks: () => [
       ...objectives.map(SERVICE_LEVEL_OBJECTIVES.add),

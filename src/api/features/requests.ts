@@ -10,6 +10,7 @@ import {
   readConfig,
 } from "../../platform/cluster/index.ts";
 import { METRIC_OBSERVERS } from "../../platform/foundation/telemetry/index.ts";
+import type { VariableDefinition } from "../../platform/mabeam/variable-definition/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { PartOptions, RequestRoles } from "../feature-options.ts";
 import { requireTypes } from "./options.ts";
@@ -48,8 +49,7 @@ export function withRequestRoles(
       roles.traffic === undefined ? undefined : trafficSetting(where, roles.traffic, feature, declared),
   };
   const targets = Object.values(declared.objectives ?? {}).map(({ target }) => target);
-  const tuned = feature.variables?.find(({ setting, objective }) => setting && objective);
-  const isOrdered = tuned?.type === "integer" || tuned?.type === "float";
+  const tuned = challengeVariable(feature, service);
   const figures: ClientFigures = {
     service,
     metric: roles.latency,
@@ -58,7 +58,9 @@ export function withRequestRoles(
     secondIn: (telemetry) => featureSample(telemetry, feature.id),
     readNow: (world) => readRequests(roles, world),
     ...(service.traffic && loadControls(service.traffic)),
-    ...(tuned && { tradeOff: { variable: tuned.name, ends: isOrdered ? ["lower", "higher"] : ["", ""] } }),
+    ...(tuned && {
+      tradeOff: { variable: tuned.name, ends: isNumeric(tuned) ? ["lower", "higher"] : ["", ""] },
+    }),
   };
   return {
     ...feature,
@@ -72,6 +74,23 @@ export function withRequestRoles(
       METRIC_OBSERVERS.add(observeRequests(roles, msPerUnit)),
     ],
   };
+}
+
+function isNumeric({ type }: VariableDefinition): boolean {
+  return type === "integer" || type === "float";
+}
+
+/** The live variable most likely to matter in a surge: one with a `load`, then one judged by the requests, then a number. */
+function challengeVariable(
+  { variables = [] }: PlatformFeature,
+  { metrics }: OwnService,
+): VariableDefinition | undefined {
+  const rankOf = (one: VariableDefinition): number =>
+    4 * Number(one.load !== undefined) +
+    2 * Number(metrics.some((id) => id === one.objective?.metric)) +
+    Number(isNumeric(one));
+  const live = variables.filter(({ setting, objective }) => setting && objective);
+  return live.toSorted((a, b) => rankOf(b) - rankOf(a))[0];
 }
 
 function noSuch(what: string, name: string, known: readonly string[]): string {

@@ -146,6 +146,7 @@ export {
   type VoteReading,
 } from "./readings/proposals.ts";
 export { replayEqualsLive } from "./readings/replay-checker.ts";
+export { isReturn } from "./readings/returns.ts";
 export {
   type PlatformSample,
   readAccuracy,

@@ -2,24 +2,25 @@
 
 import type { DeclaredMessages } from "../../../engine/world/messages.ts";
 
-/** The platform supplies the state `by_rule`, which no event records. */
+/** The platform supplies the state `by_rule` and the field `note`, which no event records. */
 export const PROPOSAL_DECIDED = {
   importance: 3,
   novice: {
     by: "state",
     cases: {
-      accepted: "{settings} is accepted[ with {accepts:vote|votes} for][ and {rejects} against].",
+      accepted: "{settings} is accepted[ with {accepts:vote|votes} for][ and {rejects} against].[ {note}]",
       rejected: "The agents reject {settings} ({accepts} for, {rejects} against): nothing changes.",
-      by_rule: "{settings} is {verdict}: {rule}.",
+      by_rule: "{settings} is {verdict}: {rule}.[ {note}]",
     },
     otherwise: "The vote on {settings} ended without a decision: nothing changes.",
   },
   operator: {
     by: "state",
     cases: {
-      accepted: "Proposal {number} is accepted: {settings}[, with {accepts} for][ and {rejects} against].",
+      accepted:
+        "Proposal {number} is accepted: {settings}[, with {accepts} for][ and {rejects} against].[ {note}]",
       rejected: "Proposal {number} is rejected: {settings} ({accepts} for, {rejects} against).",
-      by_rule: "Proposal {number} is {verdict}: {settings}, because {rule}.",
+      by_rule: "Proposal {number} is {verdict}: {settings}, because {rule}.[ {note}]",
     },
     otherwise: "Proposal {number} has ended as {state}: {settings} ({accepts} for, {rejects} against).",
   },

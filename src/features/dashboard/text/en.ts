@@ -10,7 +10,7 @@ export const en = {
   "agent.reconfigured": {
     // The agents adjust the validation interval themselves, which is no news.
     importance: ({ data }) => (data.path === "validation.interval_ms" ? undefined : 1),
-    operator: "{agent} took {path} = {value}, pushed by its config server.",
+    operator: "{agent} took {path:setting} = {value}, pushed by its config server.",
   },
   "roster.changed": {
     importance: 3,

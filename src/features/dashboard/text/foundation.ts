@@ -18,7 +18,7 @@ const SERVICE_MESSAGES = {
       field(event, "path") === "validation.interval_ms" || field(event, "previous") === field(event, "value")
         ? undefined
         : 3,
-    operator: "{node} changed the setting {path} from {previous} to {value}.",
+    operator: "{node} changed the setting {path:setting} from {previous} to {value}.",
   },
   "config.reset": {
     importance: 3,
@@ -38,8 +38,8 @@ const SERVICE_MESSAGES = {
       otherwise: "An agent on {node} reads its settings from the config server again.",
     },
   },
-  "config.write_queued": "{node} queued {path} = {value} until its config server can take it.",
-  "config.write_drained": "{node} applied the queued change {path} = {value}.",
+  "config.write_queued": "{node} queued {path:setting} = {value} until its config server can take it.",
+  "config.write_drained": "{node} applied the queued change {path:setting} = {value}.",
   "health.changed": {
     // Dependents turn degraded and healthy along with the service that failed; narrating that one is enough.
     importance: ({ data }) => (data.status === "unhealthy" ? 2 : undefined),

@@ -2,12 +2,14 @@
 
 import { PROPOSAL_DECIDED } from "../../../analysis/narration/english/agents.ts";
 import type { WorldMessage } from "../../../analysis/narration/narrate.ts";
-import { variableNames, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
+import { RETURN_NOTE } from "../../../analysis/tuning/returns.ts";
+import { variableNames, withCapitalArticle, withTitles } from "../../../analysis/tuning/variable-wording.ts";
 import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { World } from "../../../engine/world/world.ts";
 import {
+  isReturn,
   limitNameOf,
   readEvidence,
   readInterestQuantities,
@@ -46,7 +48,7 @@ function verdictIn(
     : "";
   return {
     change: judge ? `For “${judge.title}”, ${changeIn(world, event)}` : leadingChange(world, event).change,
-    result: readTrialResult(nodes, event.data) + rank,
+    result: withTitles(world.scenario, readTrialResult(nodes, event.data)) + rank,
   };
 }
 
@@ -115,7 +117,8 @@ const DECIDED_BY_RULE: WorldMessage<DomainEvent<"variables.proposal_decided">> =
     const rule =
       (state === "accepted" || state === "rejected") &&
       decidingRule(readInterestVote(nodes, proposal), state);
-    return rule ? { state: "by_rule", verdict: state, rule } : {};
+    const note = isReturn(nodes, String(proposal)) ? RETURN_NOTE : "";
+    return rule ? { state: "by_rule", verdict: state, rule, note } : { note };
   },
 };
 

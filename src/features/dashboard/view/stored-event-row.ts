@@ -1,13 +1,14 @@
 /** An event of the event store as a row with a sentence. */
 
 import { tellEvent } from "../../../analysis/narration/narrate.ts";
+import { RETURN_NOTE } from "../../../analysis/tuning/returns.ts";
 import { variableNames, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
 import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
 import { formatTerm, type Term } from "../../../engine/kernel/index.ts";
 import type { AnyEvent, DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { World } from "../../../engine/world/world.ts";
 import type { NodeEvent } from "../../../platform/cluster/index.ts";
-import { describeAgentEvent, readInterestVote } from "../../../platform/cluster/index.ts";
+import { describeAgentEvent, isReturn, readInterestVote } from "../../../platform/cluster/index.ts";
 import type { StoredEventRow } from "./assigns.ts";
 
 export function storedEventRow(
@@ -29,6 +30,7 @@ export function storedEventRow(
       isScripted || rule ? { ...event, data: { ...data, ...added } } : event,
       variableNames(world.scenario).settings,
     ) ?? describeServiceEvent(event, world);
+  const note = state && isReturn(world.nodes, String(correlation)) ? `. ${RETURN_NOTE}` : "";
   return {
     id: `${node}/${sequence}`,
     atUs,
@@ -36,7 +38,7 @@ export function storedEventRow(
     type,
     correlation,
     belongsTo: ownerOf(event),
-    text: withCapitalArticle(text),
+    text: withCapitalArticle(text) + note,
   };
 }
 
@@ -57,7 +59,7 @@ function describeServiceEvent({ type, source, node, atUs, data }: NodeEvent, wor
     data: { source, ...fields },
   } as AnyEvent as DomainEvent;
   if (event.name === "config.updated")
-    return `Setting changed on ${node}: ${event.data.path} = ${event.data.value}`;
+    return `Setting changed on ${node}: ${variableNames(world.scenario).setting(String(event.data.path))} = ${event.data.value}`;
   if (!Object.hasOwn(messages?.en ?? {}, type)) return `${source}: ${formatTerm(data)}`;
   return tellEvent(event, String, "operator", world);
 }

@@ -5,7 +5,6 @@ import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { isBackground, readInPlay } from "../../../analysis/tuning/in-play.ts";
 import { readSearch } from "../../../analysis/tuning/read-search.ts";
-import { isReturn } from "../../../analysis/tuning/returns.ts";
 import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
 import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
 import { nodeName } from "../../../engine/base/index.ts";
@@ -15,6 +14,7 @@ import type { LiveView } from "../../../host/live-view.ts";
 import {
   costsOf,
   hasLoop,
+  isReturn,
   type PlatformParameters,
   readInterests,
   readLiveStudy,
@@ -256,8 +256,7 @@ function rowOf(run: Run, proposal: Listed): ProposalRow {
     number,
     variable: changes[0]?.variable ?? "",
     change: texts.join(", "),
-    outcome:
-      outcome === OUTCOMES.accepted && isReturn(run.world.nodes, proposal) ? "Return accepted" : outcome,
+    outcome: outcome === OUTCOMES.accepted && isReturn(run.world.nodes, id) ? "Return accepted" : outcome,
     durationUs,
     messages: messages.length,
   };

@@ -96,6 +96,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   readonly variables?: readonly VariableDefinition[];
   /** What pages call them, by name. These are free text, such as the titles of their settings. */
   readonly variableLabels?: ReadonlyMap<string, string>;
+  /** The titles of a user's metrics and settings, by their dotted names. */
+  readonly titles?: ReadonlyMap<string, string>;
   /** Present if it is a user's service. `CLIENT_FIGURES` has the same value. */
   readonly service?: OwnService;
   /** The same variables in one run, where their initial values or measures depend on its parameters or data. */

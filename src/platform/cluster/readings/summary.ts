@@ -18,6 +18,7 @@ import type { Outcomes } from "../slo/report.ts";
 import { readOutcomeTotals } from "../slo/totals.ts";
 import { type BallotRow, type InterestRow, readInterests } from "./interests.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
+import { isReturn } from "./returns.ts";
 import { takePlatformSample } from "./sample.ts";
 import type { Observed } from "./status.ts";
 import { type Difference, readStoredHistory } from "./stored-history.ts";
@@ -63,6 +64,8 @@ export interface PlatformSummary {
     readonly against: number;
     /** Such as `open`, `accepted`, `rejected`, `expired`, `stale`, `withdrawn` or `rolled_back`. */
     readonly outcome: Exclude<ProposalState, "active" | "settled"> | "refused";
+    /** Present if the agents went back to a live value that was in force before. */
+    readonly isReturn?: boolean;
     /** Where a protocol has amended the proposal: the value that was proposed. */
     readonly proposed?: VariableValue;
     readonly result?: ProtocolResult;
@@ -134,7 +137,7 @@ export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observ
 function proposalRows(nodes: readonly Node[]): PlatformSummary["proposals"] {
   type Placed = { readonly position: number; readonly row: PlatformSummary["proposals"][number] };
   const opened = readProposals(nodes).flatMap(
-    ({ number, changes, by, state, against, for: inFavour, result, byInterest }): Placed[] => {
+    ({ id, number, changes, by, state, against, for: inFavour, result, byInterest }): Placed[] => {
       const outcome = state === "active" || state === "settled" ? "accepted" : state;
       return changes.map(({ variable, value, proposedValue: proposed }) => ({
         position: number,
@@ -145,6 +148,7 @@ function proposalRows(nodes: readonly Node[]): PlatformSummary["proposals"] {
           for: inFavour,
           against,
           outcome,
+          ...(isReturn(nodes, id) && { isReturn: true }),
           ...(proposed !== undefined && { proposed }),
           ...(result && { result }),
           ...(byInterest && {

@@ -34,7 +34,7 @@ export function AgentStages({ proposal }: AgentStagesProps) {
         className="agent-hexagons"
         role="listbox"
         tabIndex={0}
-        aria-label={`Agents of this proposal for ${proposal.changes.map((change) => change.variable).join(" and ")}`}
+        aria-label="Agents of this proposal"
         aria-orientation="horizontal"
         aria-activedescendant={at === null ? undefined : `${id}-${at}`}
         onKeyDown={onKeyDown}
