@@ -88,7 +88,7 @@ test("agents tune an Elixir GenServer, and the Decisions page lists its trials",
   await seek(page, 7);
   await goTo(page, "Decisions", "Trials");
   await expect(page.getByRole("main")).toContainText(
-    /hit rate against cache_ttl_ms\..*Measured: \d+: [\d.]+;/,
+    /hit rate against time to live\..*Measured: \d+: [\d.]+;/,
   );
   await show(page, "Overview", /Hit rate.*agents [\d.]+/);
   await page.getByRole("button", { name: "Compare without tuning" }).click();

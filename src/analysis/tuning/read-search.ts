@@ -28,6 +28,7 @@ import {
 } from "./comparisons.ts";
 import type { InPlay } from "./in-play.ts";
 import type { Place, SearchData, SearchPoint, Standing } from "./search-data.ts";
+import { variableNames } from "./variable-wording.ts";
 
 type Focus = Pick<InPlay, "variable" | "trial" | "proposal">;
 
@@ -120,6 +121,7 @@ export function readSearch(run: Run, focus: Focus): SearchData | null {
   ];
   return {
     specs,
+    titles: specs.map((spec) => variableNames(run.world.scenario).title(spec.name)),
     quantity: tried.quantity,
     isRelative: variable.spec.metric === undefined && tried.quantity.name === "validation loss",
     target: tried.target,

@@ -24,6 +24,8 @@ export type Standing =
 export interface SearchData {
   /** One variable, or the two of a map. */
   readonly specs: readonly [VariableSpec] | readonly [VariableSpec, VariableSpec];
+  /** What sentences call them. */
+  readonly titles: readonly string[];
   readonly quantity: Quantity;
   /** The figures are changes in percent against `base`, because losses of different models cannot be compared. */
   readonly isRelative: boolean;

@@ -36,11 +36,11 @@ interface SearchPlotProps {
 /** In percent. A diverged model would flatten all other points. */
 const CHANGE_MAX = 100;
 function describe(search: SearchData): string {
-  const { specs, points, base, candidate, target } = search;
+  const { titles, points, base, candidate, target } = search;
   const present = points.filter(({ isEarlier }) => !isEarlier);
   const tried = present.slice(-FEW).map((one) => `${placeText(one.place)}: ${meanText(search, one)}`);
   return [
-    `${quantityText(search)} against ${specs.map(({ name }) => name).join(" and ")}.`,
+    `${quantityText(search)} against ${titles.join(" and ")}.`,
     `${base.isCurrent ? "Current" : "Before"}: ${placeText(base.place)}.`,
     candidate === null ? "" : `${placeText(candidate.place)} is ${candidate.standing}.`,
     target === null ? "" : `Objective: ${figureText(target, unitOf(search))}.`,
@@ -300,7 +300,7 @@ function SecondAxis({
         </Label>
       ))}
       <Label at={{ x: MARGIN.left + 4, y: TOP + 8 }} anchor="start" tone="quiet">
-        {`↑ ${search.specs[1]?.name}`}
+        {`↑ ${search.titles[1]}`}
       </Label>
     </>
   );
