@@ -33,6 +33,7 @@ test.each([
   ["a lesser miss is left to them", RISE, [{ ...FAILED, endedInOutage: undefined }], undefined],
   ["an overload that they have not ended is tried on all nodes", RISE, [FAILED], { size: 40 }],
   ["but not while its queues still fill", { ...RISE, missedUs: 97 * S }, [FAILED], "rest"],
+  ["nor while they fill again after a change", { ...RISE, changedUs: 96 * S }, [FAILED], "rest"],
   ["a rollback gets its chance first", RISE, [{ ...FAILED, purpose: "holdback" }], undefined],
   [
     "unless no candidate follows it",

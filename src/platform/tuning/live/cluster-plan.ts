@@ -171,7 +171,7 @@ export function clusterPlan(outage: Outage): Values | "rest" | undefined {
     return nextClusterValues(outage);
   if (!haveTrialsFailed(outage)) return undefined;
   const values = nextClusterValues(outage);
-  return values !== undefined && nowUs - missedUs < (followsRise(memory) ? FILL_US : DRAIN_US)
-    ? "rest"
-    : values;
+  const isFilling = nowUs - Math.max(missedUs, changedUs) < FILL_US;
+  const mayPass = !followsRise(memory) && nowUs - missedUs < DRAIN_US;
+  return values !== undefined && (isFilling || mayPass) ? "rest" : values;
 }
