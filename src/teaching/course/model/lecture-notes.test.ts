@@ -174,3 +174,14 @@ test("a chapter that cites a commented-out figure opens, and so does its shared 
   expect(chapterOf(text).warnings[0]).toEqual({ line: 2, cause: expect.stringContaining("is in a comment") });
   expect(readChapter("1-a.md", text.replace("figure:f", "figure:g")).ok).toBe(false);
 });
+
+test.each([
+  ["a moved section", "---\ntitle: T\nmoved: old to draft\n---\n## A\nText.\n"],
+  ["a lab", "## A\nText.\n\n```lab at-most-once-rpc\nsection: draft\n```\n"],
+])("%s may name a commented-out heading, also in the shared copy", (_, start) => {
+  const text = `${start}\n<!--\n## Draft\n-->\n`;
+  for (const copy of [text, publicText(text)])
+    expect(chapterOf(copy).sections.map(({ id }) => id)).toEqual(["a"]);
+  expect(chapterOf(text).warnings).toMatchObject([{ cause: expect.stringContaining("is in a comment") }]);
+  expect(readChapter("1-a.md", text.replace("## Draft", "## Other")).ok).toBe(false);
+});

@@ -69,10 +69,29 @@ function unlinkHiddenFigures(text: string, withComments: string, report: Report)
   });
 }
 
+const SECTION_FIELD = /^(?:moved: \S+ to|section:) *(\S+)$/;
+
+/** A stored chapter's `moved:` or `section:` may name a heading inside a comment. Such lines become empty. */
+function unlinkHiddenSections(text: string, withComments: string, report: Report): string {
+  const rows = text.split("\n");
+  if (!rows.some((row) => SECTION_FIELD.test(row))) return text;
+  const hidden = new Set(idsWithComments(withComments, 1).values());
+  for (const id of idsWithComments(splitHeader(text).body, 1).values()) hidden.delete(id);
+  const kept = rows.map((row, index) => {
+    const id = SECTION_FIELD.exec(row)?.[1];
+    if (id === undefined || !hidden.has(id)) return row;
+    report(index + 1, `the section “${id}” is in a comment, so this line is ignored`, "warning");
+    return "";
+  });
+  return kept.join("\n");
+}
+
 function publicParts(text: string, report: Report): ReturnType<typeof splitHeader> {
   // Foreign keys go first, since their values may look like comments. A comment may also stand above the header.
   const { header, body } = splitHeader(text);
-  return splitHeader(unlinkHiddenFigures(withoutComments(header + body, report), body, report));
+  const visible = withoutComments(header + body, report);
+  if (visible === header + body) return splitHeader(visible);
+  return splitHeader(unlinkHiddenSections(unlinkHiddenFigures(visible, body, report), body, report));
 }
 
 /** A chapter's file as students may see it: without comments, and without the header keys of other tools. */
