@@ -235,6 +235,7 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
     const code = (await dialog.locator(".live-code").innerText()).replace(" ", "");
     await page.keyboard.press("Escape");
     await button(page.getByRole("banner"), "Course").click();
+    const { nowUs } = await waitForRun(page, (run) => !run.playing);
     const phone = await joinClass(browser, relay.url, code);
     await page
       .getByRole("main")
@@ -248,7 +249,7 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
     await expect(phone.getByText(/with only two copies/)).toBeVisible();
     await expect(page.getByRole("region", { name: /^The bug is still in/ })).toBeVisible();
     // The tally belongs to the class, not to the run behind the course.
-    expect(await readRun(page)).toMatchObject({ playing: false });
+    expect(await readRun(page)).toMatchObject({ nowUs, playing: false });
     expect(await page.evaluate(() => window.mabeam?.client.inputs())).toEqual([]);
     await page.reload();
     await button(page, "Next question").click();
