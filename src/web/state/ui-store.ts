@@ -115,7 +115,6 @@ export interface UiState {
   readonly carried: Carried;
   /** Counts the times that a screen could not show what a link names. */
   readonly linkRefusals: number;
-  readonly dismissedOutcome: string | null;
   readonly notices: readonly Notice[];
 }
 
@@ -158,7 +157,6 @@ export const INITIAL_UI: UiState = {
   lineOffer: null,
   carried: NOTHING_CARRIED,
   linkRefusals: 0,
-  dismissedOutcome: null,
   notices: [],
 };
 
