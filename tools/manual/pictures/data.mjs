@@ -77,7 +77,7 @@ export const RECIPES = {
     act: (page) => openMenu(page, "Share"),
     show: "role=menu",
     width: 1280,
-    heightMax: 704,
+    heightMax: 660,
   },
   "limits.svg": { command: 'mabeam elixir -e ":gen_tcp.listen(4000, [])"', exitCode: 1 },
   "upgrading.svg": {

@@ -72,6 +72,7 @@ export const RECIPES = {
     act: (page) => page.getByText("3 messages").waitFor(),
     show: ".playground",
     width: 1_366,
+    height: 700,
   },
   "elixir.svg": { command: "mabeam elixir examples/counter.exs" },
   "elixir-projects.svg": { command: "mabeam test examples/shop-repaired --seeds 5" },
@@ -114,5 +115,5 @@ export const RECIPES = {
     exitCode: 1,
   },
   "writing-labs.svg": { command: "mabeam lab show examples/own-lab.ts", from: /^# /, lines: 17 },
-  "writing-chapters.png": { link: "#/course/supervision", width: 660, heightMax: 800 },
+  "writing-chapters.png": { link: "#/course/supervision", width: 660, heightMax: 778 },
 };

@@ -20,9 +20,8 @@ export const RECIPES = {
   "overview.png": {
     link: SMALL_RUN,
     act: surgeTraffic,
-    show: 'role=region[name="Cluster"s]',
-    width: 1320,
-    height: 800,
+    width: 1_366,
+    height: 700,
   },
   "deploy.svg": { command: "ls -Cp dist | expand", needsBuild: true },
   "plans.svg": {
