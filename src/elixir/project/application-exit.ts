@@ -1,12 +1,13 @@
 /** Judges an application that has stopped its node: which supervisor gave up, and whether an injected fault forced it to. */
 
 /**
- * An application's exit breaks `application_runs`, also after a fault of the network or of a node. Enough crashes stop any
- * supervisor, so a kill within the top supervisor's `max_seconds` excuses the exit. If that supervisor gave up, a kill on another
- * node counts only if a supervised process on this node ended within {@value KILL_REACH_US} of it. And if a connection was made or lost
- * in that time, a kill on this node counts only if it has cost the top supervisor a child. A kill during a
- * pause counts again when the node resumes. Any other earlier fault of a
- * process or a disk excuses the exit too, as does a console entry. `campaign --kinds network,node` draws no such fault.
+ * The invariant `application_runs` fails when an application exits, even after a fault of the network or of a node. It does not fail
+ * if the exit follows a kill within the top supervisor's `max_seconds`, because enough kills make any supervisor give up.
+ * If the top supervisor did give up, the kill must also be a plausible cause. A kill on another node is one if a supervised process on
+ * this node ended within {@value KILL_REACH_US} of it. A kill on this node always is one, unless a connection was made or lost during
+ * `max_seconds`; then the kill must have ended a child of the top supervisor. A kill during a pause counts again when the node resumes.
+ * The invariant also does not fail after any other fault of a process or a disk, or after a console entry, because those can act at any
+ * later time. `campaign --kinds network,node` injects none of these, so every exit fails there.
  *
  * @format Elixir cluster
  */
