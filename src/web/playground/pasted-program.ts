@@ -6,7 +6,11 @@ import { draftOfSession } from "../editor/session-code.ts";
 import { EXAMPLES } from "./examples.ts";
 import { hashOfText, type LastRun } from "./playground-store.ts";
 
-const modulesIn = (text: string): readonly string[] => text.match(/(?<=\bdefmodule )[\w.]+/g) ?? [];
+/** A heredoc, a string, a character or a comment, none of which defines a module; or a definition. */
+const DEFINITION = /"""[\s\S]*?"""|"(?:[^"\\\n]|\\.)*"|(?<!\w)\?\S|#.*|\bdefmodule[ (]+([A-Z][\w.]*)/g;
+
+const modulesIn = (text: string): readonly string[] =>
+  [...text.matchAll(DEFINITION)].flatMap(([, name]) => name ?? []);
 
 /** Whether none of the earlier modules is left. */
 export function isOtherProgram(earlierText: string, text: string): boolean {
@@ -17,7 +21,7 @@ export function isOtherProgram(earlierText: string, text: string): boolean {
 /** `key_value.exs` for a text whose first module is `KeyValue.Store`. */
 function nameAfterModule(text: string): string {
   const stem = modulesIn(text)[0]?.split(".")[0] || "scratch";
-  return `${stem.replace(/([a-z\d])([A-Z])/g, "$1_$2").toLowerCase()}.exs`;
+  return `${stem.replace(/(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, "_").toLowerCase()}.exs`;
 }
 
 /** Undefined unless the file is named after an example or a module that it no longer holds. */
