@@ -59,3 +59,14 @@ it.each([
   },
   60_000,
 );
+
+it("keeps the newest definition of a module after a crash of the shell, and reads the variables in a string", async () => {
+  const { enter, view } = await openIexSession(JAR);
+  enter("defmodule Own, do: def(go, do: :old)", "defmodule Own, do: def(go, do: Jar.watch())");
+  enter("Process.exit(self(), :kill)");
+  enter(start("3"), "last = v()", 'IO.puts("#{inspect last}")', "Own.go()");
+  const code = withEntries({ fileName: "main.exs", text: JAR }, view().lines);
+  expect(await createDiagnosisHost(code, () => undefined).diagnose(1)).toMatchObject({
+    value: { failures: [], tree: [{ name: "Top" }], unsupervised: [{ line: 4 }] },
+  });
+}, 60_000);

@@ -1,6 +1,6 @@
 /** Adds the entries of a console to its code, so that a diagnosis sees what they have started and called. */
 
-import { succeededEntries } from "../../analysis/console/succeeded-entries.ts";
+import { isShellExit, succeededEntries } from "../../analysis/console/succeeded-entries.ts";
 import { ENTRIES_FILE, KEEP_ALIVE } from "../../elixir/project/files.ts";
 import type { ConsoleLine } from "../assigns/console.ts";
 import type { UserCode } from "../user-code.ts";
@@ -11,13 +11,19 @@ const HELPERS = "(c|r|h|i|v|pid|clear|flush|exports|recompile|respawn|import_fil
 const NEEDS_CONSOLE = new RegExp(`(?<![\\w.])${HELPERS}\\(|(^|;)\\s*${HELPERS}( +[\\w":]| *$)|^\\s*\\|>`);
 const DEFINITION = /^\s*def(module|protocol|impl)\b/;
 const STRING = /"(?:[^"\\]|\\.)*"/g;
+const INTERPOLATION = /(?<=#\{)[^}]*/g;
+
+/** Unlike variables and linked processes, a module outlasts the shell. */
+function definitionsIn(lines: readonly ConsoleLine[]): readonly string[] {
+  return succeededEntries(lines.filter((line) => !isShellExit(line))).filter((text) => DEFINITION.test(text));
+}
 
 /** Leaves out the entries that only a console can evaluate, and those that read their variables. */
 function portable(entries: readonly string[]): readonly string[] {
   const missing = new Set<string>();
   const namesIn = (code: string): readonly string[] => code.match(/(?<![\w.:])[a-z]\w*\b(?![:(])/g) ?? [];
   return entries.filter((entry) => {
-    const code = entry.replace(STRING, '""');
+    const code = entry.replace(STRING, (text) => `"${text.match(INTERPOLATION) ?? ""}"`);
     const pattern = /^[^=\n]*=(?![=>~])/.exec(code)?.[0] ?? "";
     const isPortable =
       !NEEDS_CONSOLE.test(code) && !namesIn(code.slice(pattern.length)).some((name) => missing.has(name));
@@ -47,6 +53,6 @@ ${hasScript ? "" : statements}Process.sleep(:infinity)
 end`;
   return marked(hasScript ? { ...code, text: `${script}\n${statements}` } : code, {
     file: ENTRIES_FILE,
-    text: [...entries.filter((text) => DEFINITION.test(text)), simulation].join("\n\n"),
+    text: [...definitionsIn(lines), simulation].join("\n\n"),
   });
 }
