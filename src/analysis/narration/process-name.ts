@@ -1,6 +1,12 @@
 /** The name by which pictures, tables and sentences call a process. */
 
-import { formatTerm, isConsoleProcess, type Process, type Term } from "../../engine/kernel/index.ts";
+import {
+  formatTerm,
+  isConsoleProcess,
+  type Pid,
+  type Process,
+  type Term,
+} from "../../engine/kernel/index.ts";
 import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 import { CONSOLE_SERVER, EVALUATOR_LABEL } from "../../engine/world/console.ts";
 
@@ -52,6 +58,11 @@ function written(term: Term): string {
   return BEHAVIOURS.get(text) ?? text;
 }
 
+/** As the console of n1 and its sequence diagrams write it. */
+export function consolePid({ node, serial }: Pick<Pid, "node" | "serial">): string {
+  return `#PID<${node === 0 ? 0 : node + 1}.${serial}.0>`;
+}
+
 /** Whether it is a server that has a key in a registry. */
 export function hasRegistryKey({ label, loop }: Process): boolean {
   return loop !== undefined && KEY.test(label);
@@ -78,9 +89,7 @@ export function processName(process: Process, childId?: Term): string {
   if (name !== undefined) return written(name);
   if (isAlias(childId)) return written(childId);
   const own = label === "fn" ? undefined : written(label.replace(/^fn in /, ""));
-  // The console of n1 and its sequence diagrams write a pid in this way.
-  const anonymous = `#PID<${pid.node === 0 ? 0 : pid.node + 1}.${pid.serial}.0>`;
   const id = written(childId ?? "undefined");
-  if (id === "undefined" || id.toLowerCase() === own?.toLowerCase()) return own ?? anonymous;
+  if (id === "undefined" || id.toLowerCase() === own?.toLowerCase()) return own ?? consolePid(pid);
   return own === undefined || id.includes(own) ? id : `${own} ${id}`;
 }

@@ -13,6 +13,7 @@ import type { EventRow, EventsAssigns } from "../assigns/views.ts";
 import { type LiveView, numberParam, textParam } from "../live-view.ts";
 import { createDomainRows } from "./domain-log-rows.ts";
 import { levelOf, namesOf } from "./names.ts";
+import { withSessionPids } from "./session-pids.ts";
 import { toldRow } from "./told-rows.ts";
 import { type WhyContext, whyOf } from "./why-rows.ts";
 
@@ -82,12 +83,12 @@ function listed<Item>(
   const matching = items.filter((item) => {
     if (kinds.length > 0 && !kinds.includes(kindOf(item))) return false;
     if (filter === "" && node === "") return true;
-    const row = rowOf(item);
+    const row = withSessionPids(run, rowOf(item));
     const text = `${row.id} ${row.kind} ${row.actor ?? ""} ${row.peer ?? ""} ${row.text}`;
     return (node === "" || node === row.node) && text.toLowerCase().includes(filter);
   });
   const selected = parseEventId(textParam(params, "select"));
-  return {
+  return withSessionPids(run, {
     matching: matching.length,
     rows: matching.slice(0, limit).map(rowOf),
     kinds: countKinds(items.map(kindOf)),
@@ -95,7 +96,7 @@ function listed<Item>(
     outsideNode: run.world.nodes[run.world.scenario.outsideNode ?? -1]?.name ?? null,
     kept: items.length,
     why: selected === undefined || selected.node === INPUT_NODE ? null : whyOf(context, selected),
-  };
+  });
 }
 
 /** Kinds in the order of their names, so that the filters do not move about. */

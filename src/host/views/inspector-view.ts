@@ -12,6 +12,7 @@ import { inspectLink } from "./inspect-link.ts";
 import { inspectNode } from "./inspect-node.ts";
 import { inspectProcess } from "./inspect-process.ts";
 import { inspectProposal, inspectVariable } from "./inspect-variable.ts";
+import { withSessionPids } from "./session-pids.ts";
 import type { WhyContext } from "./why-rows.ts";
 
 const NOTHING: InspectorAssigns = {
@@ -30,7 +31,7 @@ export function createInspectorView(): LiveView<"inspector"> {
   return {
     name: "inspector",
     render: (run, driving, params, timeline) =>
-      inspect({ run, driving, params, timeline }, textParam(params, "target")),
+      withSessionPids(run, inspect({ run, driving, params, timeline }, textParam(params, "target"))),
   };
 }
 

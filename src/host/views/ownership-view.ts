@@ -20,6 +20,7 @@ import { type LiveView, numberParam, textParam } from "../live-view.ts";
 import { createNodeReading } from "./moment.ts";
 import { holdersOf, laneOf, periodsOf, type RecordedName, recordedNames } from "./name-lanes.ts";
 import { outageWindowOf } from "./outages.ts";
+import { withSessionPids } from "./session-pids.ts";
 
 const LANES = { initial: 10, max: 500 } as const;
 const NOTES_MAX = 20;
@@ -165,14 +166,14 @@ function chosenOf(name: RecordedName, run: Run): ChosenName {
 }
 
 /** Names that match by their registry, holder or metadata alone come last. */
-function search(names: readonly RecordedName[], filter: string, world: World): readonly RecordedName[] {
+function search(names: readonly RecordedName[], filter: string, run: Run): readonly RecordedName[] {
   if (filter === "") return names;
   const words = filter.toLowerCase().split(/\s+/);
   const isNamed = ({ label }: RecordedName): boolean =>
     words.some((word) => label.toLowerCase().includes(word));
   const found = names.filter((name) => {
-    const pids = name.holdings.map(({ pid }) => pid);
-    const text = `${name.label} ${name.group} ${pids} ${metadataOf(name, world)}`.toLowerCase();
+    const pids = withSessionPids(run, name.holdings.map(({ pid }) => pid).join());
+    const text = `${name.label} ${name.group} ${pids} ${metadataOf(name, run.world)}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
   return found.sort((a, b) => Number(isNamed(b)) - Number(isNamed(a)));
@@ -192,7 +193,7 @@ export function createOwnershipView(): LiveView<"ownership"> {
       const { world } = run;
       const names = recordedNames(run);
       const [wanted, filter] = [textParam(params, "name"), textParam(params, "filter").trim()];
-      const matching = search(names, filter, world).filter(
+      const matching = search(names, filter, run).filter(
         (name) => filter !== "" || name.id === wanted || name.label === wanted || !isOfRuntime(name),
       );
       const asked = matching.filter(({ id, label }) => id === wanted || label === wanted);
@@ -203,7 +204,7 @@ export function createOwnershipView(): LiveView<"ownership"> {
       );
       const nodes = clusterNodes(world);
       const home = nodes[(chosen && holdersOf(chosen)[0]?.node) ?? -1] ?? nodes.find(({ up }) => up);
-      return {
+      return withSessionPids(run, {
         lanes: (chosen === undefined || shown.includes(chosen) ? shown : [chosen, ...shown.slice(0, -1)]).map(
           laneOf,
         ),
@@ -213,7 +214,7 @@ export function createOwnershipView(): LiveView<"ownership"> {
         chosen: chosen === undefined ? null : chosenOf(chosen, run),
         backend: home === undefined ? null : backendOn(home, world),
         hasCut: nodes.some(({ index }) => unreachableFrom(index, world) > 0),
-      };
+      });
     },
   };
 }

@@ -8,6 +8,7 @@ import type { Run } from "../../analysis/run/run.ts";
 import { nodeName, SECOND_US } from "../../engine/base/index.ts";
 import { describeElixirCrash, formatTerm, type Pid } from "../../engine/kernel/index.ts";
 import { decideRestart } from "../../engine/otp/index.ts";
+import { consoleSessionOf } from "../../engine/world/console.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import type { World } from "../../engine/world/world.ts";
 import type {
@@ -97,9 +98,10 @@ export function readCrash(
   const living = rowsByPid(rows);
   const exited = placeExits(exits, rows, living);
   const note = notes.findLast((one) => one.pid === pid.toString() && one.record.atUs === atUs);
+  // In a session, the console also runs scripts and the program's own functions, so its signals are told as those of iex.
   const isByUser =
     note === undefined
-      ? crashes.shown.isDeliberate && cause === "signal"
+      ? crashes.shown.isDeliberate && cause === "signal" && consoleSessionOf(world) === undefined
       : note.number > (world.scenario.script?.length ?? 0);
   const isDue = ({ successor, spec, reason }: Exit): boolean =>
     successor === undefined &&
