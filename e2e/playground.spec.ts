@@ -1,13 +1,13 @@
 /** The Playground: its example, a mistake and its repair, a reload, links and embeds with their approval, and a notebook. */
 
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { strToU8, zipSync } from "fflate";
 import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { diagnose, dropPath } from "./drop.ts";
 import { inPage } from "./page.ts";
 import { test } from "./test.ts";
-import { holdRuns, openPaused, seek } from "./virtual-time.ts";
+import { advance, holdRuns, openPaused, seek } from "./virtual-time.ts";
 
 const tally = (sum: string): string => `defmodule Tally do
   use GenServer
@@ -174,6 +174,67 @@ test("recompile loads the edits, clear empties the console, and a link shows its
   await button(other, "Open it").click();
   await expect(code(other)).toContainText("sum - n");
   await other.close();
+});
+
+test("the guide's kill is repeated by the button, by recompile and on reopening, and a miss is told", async ({
+  page,
+}) => {
+  const guide = readFileSync("docs/playground.md", "utf8");
+  const [server = "", supervisor, stashed = ""] = [...guide.matchAll(/```elixir\n([^`]*)/g)].map(
+    ([, text]) => text,
+  );
+  const again = button(page, /\*\*(Run the .* again)\*\*/.exec(guide)?.[1] ?? "");
+  const transcript = page.getByRole("region", { name: "Transcript" });
+  const killedThen = (sum: number) =>
+    new RegExp(`add\\(42\\).*You killed Tally\\..*add\\(0\\).*messages${sum}$`);
+  await openExample(page);
+  await run(page, server + supervisor);
+  await expect(transcript).toContainText("Loaded Tally");
+  await enter(page, "iex> Tally.System.start_link()\niex> Tally.add(42)");
+  await expect(answer(page)).toHaveText("42");
+  await page.getByRole("treeitem", { name: /^Tally(?!\.)/ }).click();
+  await button(page, "Kill it").click();
+  await advance(page, 1);
+  await enter(page, "Tally.add(0)");
+  await expect(transcript).toHaveText(killedThen(0));
+
+  await run(page, stashed);
+  await again.click();
+  await expect(transcript).toHaveText(killedThen(42));
+
+  await code(page).fill(
+    server.replace("name: Tally", "name: Sum").replace("call(Tally", "call(Sum") + supervisor,
+  );
+  await enter(page, "recompile");
+  const missed = /add\(42\).*The kill of Tally was skipped.*add\(0\).*messages42$/;
+  await expect(transcript).toHaveText(missed);
+  await page.reload();
+  await expect(transcript).toHaveText(missed);
+
+  await code(page).fill(server + supervisor);
+  await enter(page, "recompile");
+  await expect(transcript).toHaveText(killedThen(0));
+  await choose(page, "Examples", /^Registry/);
+  await expect(answer(page)).toHaveText("1");
+  await choose(page, "Open", /defmodule Tally/);
+  await expect(transcript).toHaveText(killedThen(0));
+  await expect(again).toHaveCount(0);
+});
+
+test("repeated kills keep their distance, so the supervisor does not give up", async ({ page }) => {
+  await openExample(page);
+  for (let kills = 1; kills <= 4; kills++) {
+    await page.getByRole("treeitem", { name: /^Chat.Room "lobby"/ }).click();
+    await button(page, "Kill it").click();
+    await expect(page.getByRole("button", { name: /^You killed/ })).toHaveCount(kills);
+    await advance(page, 3);
+  }
+  await enter(page, 'Chat.Room.say("lobby", "again")');
+  await button(page, "Run").click();
+  await button(page, "Run the 4 entries and the 4 kills again").click();
+  await expect(page.getByRole("region", { name: "Transcript" })).toHaveText(
+    /(You killed Chat.Room "lobby".*){4}"again".*messages1$/,
+  );
 });
 
 test("an entry takes one request, and does not restyle the whole page", async ({ page, browser }) => {

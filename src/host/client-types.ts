@@ -18,6 +18,7 @@ import type {
   Reply,
   RunSettings,
   Transport,
+  WorkerApi,
 } from "./protocol.ts";
 import type { WorkerLike } from "./worker-link.ts";
 
@@ -57,6 +58,7 @@ export interface Client {
   changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>>;
   completeEntry(node: string, text: string): Promise<Reply<Completions>>;
   stepToAnswer(node: string): Promise<Reply<boolean>>;
+  skipUntil: WorkerApi["skipUntil"];
   /** Inputs of the open branch, oldest first, those still to come included. */
   inputs(): readonly InputRecord[];
   /** What the open run was given beside scenario, seed and inputs: parameters and seeded bugs, where there are any. */

@@ -10,6 +10,7 @@
  * - A programmer error inside the run stops that run and is reported with seed, time and last events; the host lives.
  */
 
+import type { ProcessPlace } from "../analysis/console/process-place.ts";
 import { roleOf } from "../analysis/run/action-role.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { consoleSessionOf, needsConsole } from "../engine/world/console.ts";
@@ -41,6 +42,7 @@ import type {
   MountRequest,
   OpenRequest,
   Reply,
+  Skipped,
   Transport,
   WorkerApi,
 } from "./protocol.ts";
@@ -212,6 +214,11 @@ export class RunHost implements WorkerApi {
   async stepToAnswer(node: string): Promise<Reply<boolean>> {
     const { stepToAnswer } = await loadCode(() => import("./console/requests.ts"));
     return this.#withDriver((driver) => stepToAnswer(driver, node));
+  }
+
+  async skipUntil(node: string, us: number, place?: ProcessPlace): Promise<Reply<Skipped>> {
+    const { skipUntil } = await loadCode(() => import("./console/requests.ts"));
+    return this.#withDriver((driver) => skipUntil(driver, node, us, place));
   }
 
   async ping(): Promise<Reply<number>> {

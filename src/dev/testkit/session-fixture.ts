@@ -93,6 +93,8 @@ export function recordingClient(
     completeEntry: (...args) =>
       answer("completeEntry", args, { ok: true, value: { prefix: "", choices: [] } }),
     stepToAnswer: (node) => answer("stepToAnswer", [node], { ok: true, value: false }),
+    skipUntil: (...args) =>
+      answer("skipUntil", args, { ok: true, value: { isThere: true, nowUs: 0, pid: null } }),
     inputs: () => inputs,
     settings: () => ({}),
     reopen: (untilUs) => answer("reopen", [untilUs], DONE),

@@ -38,10 +38,16 @@ const isTruncated = (exchange: Exchange): boolean =>
 
 /** Undefined for the exchange of an entry. */
 export function killOf(exchange: Exchange, nodes: readonly Node[]): Kill | undefined {
-  const { entry: id, killedAtUs: atUs, evaluator, node, seq } = exchange;
-  const [victim] = atUs === undefined ? [] : participantsOf(exchange, [evaluator], []);
-  if (atUs === undefined || victim === undefined) return undefined;
-  return { id, atUs, node: nodeName(node), name: victim.name, isLater: seq > (nodes[node]?.trace.seq ?? 0) };
+  const { entry: id, kill, evaluator, node, seq } = exchange;
+  const [victim] = kill === undefined ? [] : participantsOf(exchange, [evaluator], []);
+  if (kill === undefined || victim === undefined) return undefined;
+  return {
+    id,
+    ...kill,
+    node: nodeName(node),
+    name: victim.name,
+    isLater: seq > (nodes[node]?.trace.seq ?? 0),
+  };
 }
 
 /** Undefined if the entry has caused nothing. */

@@ -5,6 +5,7 @@
  */
 
 import type { SequenceArrow } from "../../analysis/console/sequence.ts";
+import type { Kill } from "../../analysis/timeline/exchanges.ts";
 import type { EventId, Pid, Term } from "../../engine/kernel/index.ts";
 import type { Program } from "../runtime/modules.ts";
 
@@ -64,7 +65,7 @@ export interface Exchange extends EventId {
   /** The process that evaluates the entry, or the one that was killed. */
   readonly evaluator: Pid;
   /** Present if the exchange begins with a kill from outside instead of an entry. */
-  readonly killedAtUs: number | undefined;
+  readonly kill: Pick<Kill, "atUs" | "place"> | undefined;
   readonly steps: Step[];
   /** By pid, oldest first. A process may get its name after its first message. */
   readonly identities: Map<string, readonly Identity[]>;
@@ -109,10 +110,10 @@ export class ExchangeLog {
     return this.exchanges.get(this.#count);
   }
 
-  begin(entry: string, evaluator: Pid, { node, seq }: EventId, killedAtUs?: number): Exchange {
+  begin(entry: string, evaluator: Pid, { node, seq }: EventId, kill?: Exchange["kill"]): Exchange {
     const number = ++this.#count;
     const exchange: Exchange = {
-      ...{ entry, number, evaluator, killedAtUs, node, seq, spanCount: 0, truncatedAt: undefined },
+      ...{ entry, number, evaluator, kill, node, seq, spanCount: 0, truncatedAt: undefined },
       ...{ steps: [], identities: new Map(), losses: new Map(), arrivals: new Map() },
     };
     this.exchanges.set(number, exchange);

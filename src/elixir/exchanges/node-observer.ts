@@ -5,6 +5,7 @@
  * Invariant: it only reads the world, and sees each event of a branch once. A replay is ignored.
  */
 
+import { placeOf } from "../../analysis/console/process-place.ts";
 import { unwrap } from "../../analysis/console/sequence.ts";
 import { readTranscript } from "../../analysis/console/transcript.ts";
 import {
@@ -137,8 +138,9 @@ export class NodeObserver implements SignalObserver {
     this.#add(exchange, { kind: process.isLinkedTo(from) ? "spawn_link" : "spawn", from, to, term: null });
   }
 
-  exited({ pid }: Process, term: Term): void {
-    const exchange = this.#isKilledFromOutside(pid) ? this.#beginKill(pid) : this.#current();
+  exited(process: Process, term: Term): void {
+    const { pid } = process;
+    const exchange = this.#isKilledFromOutside(pid) ? this.#beginKill(process) : this.#current();
     if (exchange !== undefined) this.#add(exchange, { kind: "exit", from: pid, to: pid, term });
   }
 
@@ -163,11 +165,12 @@ export class NodeObserver implements SignalObserver {
   }
 
   /** Undefined in a replay. */
-  #beginKill(pid: Pid): Exchange | undefined {
+  #beginKill(process: Process): Exchange | undefined {
     const [log, now] = [this.#log(), this.#now()];
     if (now.seq <= log.on(now.node).readSeq) return undefined;
     this.#readUpTo(now.seq - 1);
-    const exchange = log.begin(`kill ${pid}`, pid, now, this.#node.nowUs);
+    const kill = { atUs: this.#node.nowUs, place: placeOf(this.#node, process) };
+    const exchange = log.begin(`kill ${process.pid}`, process.pid, now, kill);
     log.attribute(now, exchange, 0);
     return exchange;
   }

@@ -55,6 +55,7 @@ export function createConsoleView(): LiveView<"console"> {
         })),
         lines: present(lines, false),
         ...(later.length > 0 && { laterLines: later }),
+        ...(kills.length > 0 && { kills: kills.map(({ atUs, place }) => ({ atUs, place })) }),
         hasEarlierLines: lines.length < transcript.lines.length,
         nextNumber: nextEntryNumber(node),
         isWaiting: isWaiting(run, node, transcript),

@@ -27,7 +27,7 @@ import { isVotingPolicy } from "./languages.ts";
 import { LOCKED, type RunResult, refusal, runDraft } from "./run-draft.ts";
 import { sessionCodeOf } from "./session-code.ts";
 
-export interface ElixirRun {
+interface ElixirRun {
   /** In place of those that the draft has itself. They count as approved. */
   readonly entries?: readonly string[] | undefined;
   readonly nodes?: number | undefined;
@@ -35,7 +35,7 @@ export interface ElixirRun {
   readonly beforeOpening?: (code: string, entries: readonly string[]) => boolean;
 }
 
-const FIRST_NODE = "n1";
+export const FIRST_NODE = "n1";
 
 /** A notebook's cells, or a transcript's entries. */
 async function entriesIn({ fileName, text }: UserCode): Promise<Result<readonly string[]>> {

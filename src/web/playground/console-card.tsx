@@ -14,11 +14,13 @@ import { Status, useSpokenAnswer } from "../console/status.tsx";
 import { Line, Transcript } from "../console/transcript.tsx";
 import { useMessageCounts } from "../messages/use-exchanges.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { uiStore, useUi } from "../state/hooks.ts";
+import { uiStore, useRunState, useUi } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { type EntryGroup, sinceClear } from "./entry-groups.ts";
-import { playgroundStore, remember } from "./playground-store.ts";
+import { playgroundStore } from "./playground-store.ts";
+import { repeatEarlier, repeatStore } from "./repeat-steps.ts";
+import { isKill, killedName, repeatLabel } from "./steps.ts";
 import { asksToRecompile, recompile } from "./use-runs.ts";
 
 const PROMPT = "iex>";
@@ -61,7 +63,7 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
       ) : (
         <Status assigns={assigns} elixirNote="" field={field} />
       )}
-      <Suggestions {...{ assigns, field, run }} />
+      <Suggestions {...{ assigns, field, listen }} />
       <Prompt
         field={field}
         node={assigns.node}
@@ -120,28 +122,35 @@ function Entries({ assigns: { node }, groups, selected, select }: ConsoleCardPro
 interface SuggestionsProps {
   readonly assigns: ConsoleAssigns;
   readonly field: RefObject<HTMLTextAreaElement | null>;
-  readonly run: (texts: readonly string[]) => Promise<boolean>;
+  /** Has the next answer read aloud. */
+  readonly listen: () => void;
 }
 
 /** A suggestion may have placeholders for arguments, so it goes into the prompt. */
-function Suggestions({ assigns: { suggestions = [] }, field, run }: SuggestionsProps): ReactNode {
+function Suggestions({ assigns: { node, suggestions = [] }, field, listen }: SuggestionsProps): ReactNode {
+  const session = useSession();
+  const repeating = useStore(repeatStore, (state) => state.opened);
+  const isRepeating = useRunState(({ opened }) => opened === repeating);
   const earlier = useStore(playgroundStore, (state) => state.lastRun.earlier);
   const isTyping = useStore(consoleStore, (state) => state.draft !== "");
-  const runAgain = async (): Promise<void> => {
+  const runAgain = (): void => {
     field.current?.closest("aside")?.focus();
-    remember({ earlier: [] });
-    if (!(await run(earlier))) remember({ earlier });
+    listen();
+    void repeatEarlier(session, node);
   };
   const suggest = (draft: string): void => {
     consoleStore.setState({ draft });
     field.current?.focus();
   };
-  if (isTyping || earlier.length + suggestions.length === 0) return null;
+  if (isTyping || isRepeating || earlier.length + suggestions.length === 0) return null;
   return (
     <section className="playground-suggestions" aria-label="Suggestions">
       {earlier.length > 0 && (
-        <Button hint={earlier.join("\n")} onPress={() => void runAgain()}>
-          {earlier.length === 1 ? "Run the entry again" : `Run the ${earlier.length} entries again`}
+        <Button
+          hint={earlier.map((step) => (isKill(step) ? `Kill ${killedName(step)}` : step)).join("\n")}
+          onPress={runAgain}
+        >
+          {repeatLabel(earlier)}
         </Button>
       )}
       {suggestions.map((text) => (

@@ -1,6 +1,7 @@
 /** Groups a console's lines under the entries that they follow. */
 
 import type { ConsoleLine } from "../../host/assigns/console.ts";
+import { isKill, killedName, type Step } from "./steps.ts";
 
 export interface EntryGroup {
   readonly id: string;
@@ -26,6 +27,25 @@ export function groupByEntry(
     else groups.findLast(({ entry }) => line.number === 0 || !entry?.isKill)?.lines.push(line);
   }
   return groups;
+}
+
+/** Adds a notice for each kill that could not be repeated, after the lines of the group before it. */
+export function withMissedKills(
+  groups: readonly EntryGroup[],
+  steps: readonly Step[],
+): readonly EntryGroup[] {
+  const all = [...groups];
+  for (const kill of steps.filter(isKill).filter(({ isMissed }) => isMissed)) {
+    const { atUs } = kill;
+    const index = all.findLastIndex(({ entry, lines }) => ((entry ?? lines[0])?.atUs ?? 0) <= atUs);
+    const group = all[index];
+    if (group === undefined) continue;
+    const text = `The kill of ${killedName(kill)} was skipped: this run has no such process.`;
+    const node = (group.entry ?? group.lines[0])?.node ?? "";
+    const notice: ConsoleLine = { id: `missed ${atUs}`, atUs, node, kind: "notice", number: 0, text };
+    all[index] = { ...group, lines: [...group.lines, notice] };
+  }
+  return all;
 }
 
 /** The groups that the console shows after its last `clear`. */

@@ -17,6 +17,7 @@ import { addNotice, showPlayground } from "../state/ui-store.ts";
 import { fieldsOf, isText, storedRecord, validItems } from "../storage/stored-record.ts";
 import { readText, writeText } from "../storage/stored-text.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
+import { isSameStep, isStoredStep, type Step } from "./steps.ts";
 
 export interface PlaygroundCode extends UserCode {
   /** Console entries, which run in order once the code has loaded. */
@@ -30,9 +31,9 @@ export interface LastRun {
   readonly code: string;
   /** The hash of the draft's text at that time. Empty while the file waits for its first Run. */
   readonly textHash: string;
-  readonly entries: readonly string[];
-  /** Entries of the run before, which the console offers to run again. */
-  readonly earlier: readonly string[];
+  readonly entries: readonly Step[];
+  /** Entries and kills of the run before, which the console offers to run again. */
+  readonly earlier: readonly Step[];
 }
 
 interface PlaygroundState {
@@ -52,7 +53,12 @@ const NOT_RUN: LastRun = { code: "", textHash: "", entries: [], earlier: [] };
 function salvage(json: unknown): LastRun | undefined {
   const { code, textHash, entries, earlier } = fieldsOf(json);
   if (!isText(code) || !isText(textHash)) return undefined;
-  return { code, textHash, entries: validItems(entries, isText), earlier: validItems(earlier, isText) };
+  return {
+    code,
+    textHash,
+    entries: validItems(entries, isStoredStep),
+    earlier: validItems(earlier, isStoredStep),
+  };
 }
 
 const lastRunOf = (name: string): LastRun => storedRecord(RUN_KEY + name, salvage).read() ?? NOT_RUN;
@@ -79,7 +85,7 @@ export function remember(change: Partial<LastRun>): void {
 }
 
 /** A link with the same code may bring other entries. The user's own are then offered to run again. */
-export function rememberEntries(entries: readonly string[]): void {
+export function rememberEntries(entries: readonly Step[]): void {
   remember({ entries, earlier: entriesLeftOut(playgroundStore.getState().lastRun, entries) });
 }
 
@@ -132,8 +138,8 @@ export function renameOpenFile({ fileName, text }: UserCode, name: string): void
 }
 
 /** What there is to run again after a new run that begins with `entries`. */
-export function entriesLeftOut(before: LastRun, entries: readonly string[]): readonly string[] {
-  const firstOther = before.entries.findIndex((text, index) => text !== entries[index]);
+export function entriesLeftOut(before: LastRun, entries: readonly Step[]): readonly Step[] {
+  const firstOther = before.entries.findIndex((step, index) => !isSameStep(step, entries[index]));
   return firstOther < 0 ? before.earlier : before.entries.slice(firstOther);
 }
 

@@ -4,16 +4,14 @@ import { useEffect, useEffectEvent } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import { withEntries } from "../../host/diagnosis/entries.ts";
-import type { InputRecord } from "../../host/protocol.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, type UserCode } from "../../host/user-code.ts";
 import { consoleStore } from "../console/console-store.ts";
 import type { Runner } from "../editor/elixir-steps.ts";
-import { type ElixirRun, runElixir } from "../editor/run-elixir.ts";
+import { FIRST_NODE, runElixir } from "../editor/run-elixir.ts";
 import { draftOfSession, isPlainSource } from "../editor/session-code.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useRunState, useUi } from "../state/hooks.ts";
-import { liveAssigns, type RunState } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { isOtherProgram, newNameOf } from "./pasted-program.ts";
@@ -25,10 +23,11 @@ import {
   openFirstExample,
   playgroundStore,
   remember,
-  rememberEntries,
   renameOpenFile,
   startsByItself,
 } from "./playground-store.ts";
+import { inputsOf, rememberSteps, repeatEarlier } from "./repeat-steps.ts";
+import { type Step, splitAtKill } from "./steps.ts";
 import { markOpenRunAsOwn } from "./use-later-entries.ts";
 
 interface Attempt {
@@ -55,8 +54,13 @@ function suitsEarlierEntries(draft: UserCode, earlierCode: string): boolean {
   return isPlainSource(draft) && !isOtherProgram(draftOfSession(earlierCode).text, draft.text);
 }
 
+interface RunOptions {
+  readonly entries?: readonly Step[];
+  readonly nodes?: number;
+}
+
 /** Run. Without options it keeps the number of nodes, and gives the entries that came with a file which has not run yet. */
-export function runOpenFile(session: Session, options: ElixirRun = {}): Promise<void> {
+export async function runOpenFile(session: Session, options: RunOptions = {}): Promise<void> {
   const { lastRun, openings } = playgroundStore.getState();
   const { playground } = uiStore.getState();
   const { code: shownCode } = runStore.getState();
@@ -72,20 +76,30 @@ export function runOpenFile(session: Session, options: ElixirRun = {}): Promise<
   const open = openDraftOf();
   const newName = open && newNameOf(open, lastRun);
   if (open && newName) renameOpenFile(open, newName);
-  return attempt(session, (_, draft) =>
+  const steps = options.entries ?? (hasWaitingEntries ? lastRun.entries : undefined);
+  const [first, rest] = splitAtKill(steps ?? []);
+  let opening: string | undefined;
+  await attempt(session, (_, draft) =>
     runElixir(session, draft, {
-      entries: hasWaitingEntries ? lastRun.entries : undefined,
-      nodes: nodes === undefined ? undefined : Number(nodes),
-      ...options,
+      entries: steps && first,
+      nodes: options.nodes ?? (nodes === undefined ? undefined : Number(nodes)),
       beforeOpening(code, entries) {
         if (!isStillWanted()) return false;
-        const earlier = suitsEarlierEntries(draft, lastRun.code) ? entriesLeftOut(lastRun, entries) : [];
-        remember({ code, textHash: hashOfText(draft.text), entries, earlier });
+        const leftOut = suitsEarlierEntries(draft, lastRun.code) ? entriesLeftOut(lastRun, entries) : [];
+        remember({
+          code,
+          textHash: hashOfText(draft.text),
+          entries,
+          earlier: rest.length > 0 ? rest : leftOut,
+        });
         consoleStore.setState({ node: "" });
+        opening = code;
         return true;
       },
     }),
   );
+  const isOpen = runStore.getState().code === opening && playgroundStore.getState().lastRun.earlier === rest;
+  if (isOpen) await repeatEarlier(session, FIRST_NODE);
 }
 
 const RECOMPILING =
@@ -96,7 +110,7 @@ export function asksToRecompile(entry: string): boolean {
   return RECOMPILING.test(entry.trim()) && !startsByItself();
 }
 
-/** A run's source is fixed, so a new run repeats the entries to bring back their processes and variables. */
+/** A run's source is fixed, so a new run repeats the entries and kills to bring back their processes and variables. */
 export async function recompile(session: Session): Promise<true> {
   const [draft, { code, entries }] = [openDraftOf(), playgroundStore.getState().lastRun];
   const repeats = draft !== undefined && entries.length > 0 && suitsEarlierEntries(draft, code);
@@ -116,12 +130,6 @@ export function codeToDiagnose(draft: UserCode): UserCode {
   return withEntries(draft, shown.lines);
 }
 
-/** Undefined until the first frame of the run that was opened last. */
-function inputsOf(state: RunState): readonly InputRecord[] | undefined {
-  const { timeline } = liveAssigns(state);
-  return timeline?.runId === state.opened?.id ? timeline?.inputs : undefined;
-}
-
 export interface Runs extends Attempt {
   /** Whether the views show a run of the open file. */
   readonly isLive: boolean;
@@ -132,6 +140,7 @@ export function useRuns(): Runs {
   const place = useUi((state) => state.playground);
   const code = useRunState((state) => state.code);
   const inputs = useRunState(inputsOf);
+  const kills = useRunState(({ assigns }) => assigns.console?.kills);
   const hasFrame = useRunState(({ assigns }) => codeIn(assigns.run?.parameters) === code);
   const openings = useStore(playgroundStore, (state) => state.openings);
   const begin = useEffectEvent((_opening: number): void => {
@@ -142,11 +151,11 @@ export function useRuns(): Runs {
   useEffect(() => {
     if (place === "draft") begin(openings);
   }, [place, openings]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the steps are made of the inputs and the kills.
   useEffect(() => {
     if (place !== null || code === undefined) return;
     followRun(code);
-    const entries = inputs?.flatMap(({ action }) => (action.kind === "console" ? action.text : []));
-    if (entries !== undefined) rememberEntries(entries);
-  }, [place, code, inputs]);
+    rememberSteps();
+  }, [place, code, inputs, kills]);
   return { ...useStore(attemptStore), isLive: place === null && hasFrame };
 }
