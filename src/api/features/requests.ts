@@ -57,6 +57,7 @@ export function withRequestRoles(
     errorBudget: targets.length === 0 ? 0 : 1 - Math.max(...targets),
     secondIn: (telemetry) => featureSample(telemetry, feature.id),
     readNow: (world) => readRequests(roles, world),
+    readSecond: (world) => readRequests(roles, world),
     ...(service.traffic && loadControls(service.traffic)),
     ...(tuned && {
       tradeOff: { variable: tuned.name, ends: isNumeric(tuned) ? ["lower", "higher"] : ["", ""] },

@@ -3,11 +3,12 @@
  * current while the health monitors still wait for a report to expire.
  *
  * Invariants
- * - The word is "Healthy" only while every count is complete, every objective is met and no alert is firing.
+ * - The word is "Healthy" only while every count is complete, every objective is met, no alert is firing, and a user's
+ *   service answers its clients.
  * - The score lies in the range of the word.
  */
 
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName, percentText } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type Reach, readQuorumStatus } from "../../foundation/consensus/index.ts";
 import { readAlertBook } from "../../foundation/health/index.ts";
@@ -16,12 +17,13 @@ import { readHealth, readServices, SEARCH_STALLED, type ServiceRow } from "../fo
 import { objectivesIn } from "../slo/objective.ts";
 import { readObjectives, readTroubles, type Trouble } from "../slo/read-objectives.ts";
 import { ROLLED_BACK } from "../tuning/node/server.ts";
+import { readClientFigures } from "./client-figures.ts";
 import { readPlacement } from "./placement.ts";
 
 /** `cut_off`: up, but without a working link to the leader, or while there is none to the voter that reaches most others. */
 export type NodeState = "up" | "down" | "paused" | "cut_off";
 
-/** `objective` is a missed service-level objective on requests, and `model` one on a model's score. */
+/** `objective` is a missed service-level objective on requests, and `model` one on a model's score. `clients` needs no objective. */
 type CauseKind =
   | "quorum"
   | "nodes"
@@ -32,7 +34,8 @@ type CauseKind =
   | "objective"
   | "model"
   | "rollback"
-  | "alert";
+  | "alert"
+  | "clients";
 
 export interface ClusterStatus {
   /** `Critical`: there is no quorum, or at most half of the service instances are healthy. */
@@ -63,6 +66,12 @@ const SCORE_RANGES = {
 
 const COST_OF_MISSED_OBJECTIVE = 0.2;
 
+/**
+ * How many of a second's requests may be late or fail. Without an objective it is twice what a limit on p95 allows, as for an
+ * alert. With one, the alert judges all but an outage, which that objective may not cover.
+ */
+const BAD_REQUESTS = { min: 3, share: 0.1, shareBesideObjective: 0.5 } as const;
+
 /** One moment of a world. */
 export type Observed = Reach & { readonly nowUs: number };
 
@@ -82,7 +91,9 @@ export function readStatus(world: Observed): ClusterStatus {
   const status = statusOf(world, troubles, unresponsive);
   const shareUp = status.nodes.filter((state) => state === "up").length / status.nodes.length;
   const missed = readObjectives(world.nodes, troubles).filter((one) => one.status !== "met").length;
-  const score = Math.min(health.health, shareUp) - COST_OF_MISSED_OBJECTIVE * missed;
+  const score =
+    Math.min(health.health, shareUp) -
+    COST_OF_MISSED_OBJECTIVE * (missed || Number(status.causeKind === "clients"));
   const [lowest, highest] = SCORE_RANGES[status.word];
   return { ...status, score: Math.min(highest, Math.max(lowest, score)) };
 }
@@ -130,6 +141,7 @@ function statusOf(
     ["agents", agentsText(unresponsiveAgents, "not answering")],
     ["nodes", extraNodesText(world.nodes)],
     [troubleKind(world.nodes, troubles[0]), troublesText(troubles)],
+    ["clients", badRequestsText(world)],
   ];
   const [causeKind = null, cause = null] = causes.find(([, text]) => text !== null) ?? [];
   if (cause === null) return { word: "Healthy", cause, causeKind, ...counts };
@@ -138,6 +150,19 @@ function statusOf(
   if (isStarting) return { word: "Starting", cause: null, causeKind: null, ...counts };
   const isCritical = !hasQuorum || 2 * counts.healthyServices <= services.length;
   return { word: isCritical ? "Critical" : "Degraded", cause, causeKind, ...counts };
+}
+
+function badRequestsText(world: Observed): string | null {
+  const { readSecond, errorBudget = 0 } = readClientFigures(world.nodes) ?? {};
+  if (readSecond === undefined) return null;
+  const { succeeded, failed, late } = readSecond(world);
+  const bad = failed + (late ?? 0);
+  const allowed =
+    errorBudget === 0 ? BAD_REQUESTS.share : Math.max(errorBudget, BAD_REQUESTS.shareBesideObjective);
+  const share = bad / (succeeded + failed);
+  return bad >= BAD_REQUESTS.min && share > allowed
+    ? `${percentText(share, 0)} of requests fail or come late`
+    : null;
 }
 
 function troubleKind([node]: readonly Node[], trouble: Trouble | undefined): CauseKind {
