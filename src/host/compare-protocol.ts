@@ -98,6 +98,8 @@ export interface UntunedCurves {
   readonly outcomes: readonly TimedTotals[];
   /** By the objective's id. */
   readonly objectives: Readonly<Record<string, readonly CurvePoint[]>>;
+  /** For those that are quantiles: the figure of the whole run up to `atUs`. */
+  readonly quantiles: Readonly<Record<string, number>>;
 }
 
 export interface MeasuredTraffic {

@@ -5,7 +5,12 @@ import { expect, test } from "vitest";
 import { readTrafficSeconds } from "../analysis/cluster/traffic.ts";
 import { SMALL_SERVICE } from "../dev/testkit/sim/play-features.ts";
 import { NEWEST_EDITION } from "../engine/world/edition.ts";
-import { readAccuracy, readObjectiveSeries, readTuning } from "../platform/cluster/index.ts";
+import {
+  readAccuracy,
+  readObjectiveSeries,
+  readTuning,
+  readWholeRunQuantile,
+} from "../platform/cluster/index.ts";
 import { CompareHost } from "./compare-host.ts";
 import type { RunSpec } from "./compare-protocol.ts";
 import { openSpec } from "./open-spec.ts";
@@ -29,7 +34,8 @@ async function direct(spec: RunSpec, tuning: string) {
   const { nodes } = run.world;
   const [latency, score] = [readObjectiveSeries(nodes, ID).current, readAccuracy(nodes).accuracy.mean];
   const clients = readTrafficSeconds(run, 1);
-  return { curves: { latency, score, clients }, trials: readTuning(nodes).trials.length };
+  const quantile = readWholeRunQuantile(nodes, ID);
+  return { curves: { latency, score, clients, quantile }, trials: readTuning(nodes).trials.length };
 }
 
 test("it follows added inputs without starting again, a seek back without work, and another branch from the start", async () => {
@@ -45,13 +51,19 @@ test("it follows added inputs without starting again, a seek back without work, 
     for (;;) {
       const { value } = await host.followUntuned(spec, seconds * 1_000_000);
       if (value.isThere)
-        return { latency: value.objectives[ID], score: value.score.at(-1)[1], clients: value.clients };
+        return {
+          latency: value.objectives[ID],
+          score: value.score.at(-1)[1],
+          clients: value.clients,
+          quantile: value.quantiles[ID],
+        };
     }
   };
   const [surge, lull] = [specWith([3.2, 200]), specWith([2.7, 10])];
   await follow(specWith(), 3);
   const [off, on] = [await direct(surge, "off"), await direct(surge, "on")];
   expect([off.trials, on.trials > 0]).toEqual([0, true]);
+  expect(off.curves.quantile).toBeGreaterThan(0);
   expect(on.curves).not.toEqual(off.curves);
   expect(await follow(surge, 6)).toEqual(off.curves);
   expect((await follow(surge, 4)).latency).toEqual(off.curves.latency.filter(([atS]) => atS <= 4));

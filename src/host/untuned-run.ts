@@ -13,6 +13,7 @@ import {
   readObjectiveSeries,
   readOutcomeTotals,
   readTeam,
+  readWholeRunQuantile,
 } from "../platform/cluster/index.ts";
 import type { RunSpec, UntunedCurves } from "./compare-protocol.ts";
 import { type LoadResource, openSpec } from "./open-spec.ts";
@@ -31,6 +32,7 @@ interface Followed {
   readonly curves: Map<string, Map<number, number>>;
   readonly seconds: UntunedCurves["clients"][number][];
   readonly totals: TimedTotals[];
+  readonly quantiles: Map<number, UntunedCurves["quantiles"]>;
 }
 
 export class UntunedRun {
@@ -48,13 +50,13 @@ export class UntunedRun {
       const untuned = { ...spec, parameters: { ...spec.parameters, tuning: "off" } };
       const run = await openSpec(untuned, this.#loadResource, { checks: false, isLean: true });
       if (!run.ok) return run;
-      this.#open = { spec, run: run.value, curves: new Map(), seconds: [], totals: [] };
+      this.#open = { spec, run: run.value, curves: new Map(), seconds: [], totals: [], quantiles: new Map() };
     }
-    const { run, curves, seconds, totals } = this.#open as Followed;
+    const { run, curves, seconds, totals, quantiles: byTime } = this.#open as Followed;
     const { world } = run;
     while (world.nowUs + STEP_US <= untilUs) {
       run.advance(world.nowUs + STEP_US, Number.POSITIVE_INFINITY);
-      record(run, curves);
+      byTime.set(world.nowUs, record(run, curves));
       const atS = world.nowUs / 1_000_000;
       if (Number.isInteger(atS)) totals.push({ atS, totals: readOutcomeTotals(world.nodes) });
       const second = Number.isInteger(atS) && readNewestSecond(world);
@@ -68,10 +70,9 @@ export class UntunedRun {
     const recent = Array.from(curves, ([id, curve]) => [id, [...curve].filter(([atS]) => isRecent(atS))]);
     const isThere = world.nowUs + STEP_US > untilUs;
     const { [SCORE_CURVE]: score = [], ...objectives } = Object.fromEntries(recent);
-    return {
-      ok: true,
-      value: { atUs: Math.min(world.nowUs, untilUs), isThere, score, clients, outcomes, objectives },
-    };
+    const atUs = Math.min(world.nowUs, untilUs);
+    const quantiles = byTime.get(atUs - (atUs % STEP_US)) ?? {};
+    return { ok: true, value: { atUs, isThere, score, clients, outcomes, objectives, quantiles } };
   }
 
   /** Whether the open run can go on as `spec`, which may add inputs that are still to come. */
@@ -93,7 +94,12 @@ export class UntunedRun {
   }
 }
 
-function record({ world: { nodes, nowUs } }: Run, curves: Map<string, Map<number, number>>): void {
+/** Adds the present to the curves, and returns the quantiles so far. */
+function record(
+  { world: { nodes, nowUs } }: Run,
+  curves: Map<string, Map<number, number>>,
+): UntunedCurves["quantiles"] {
+  const quantiles: Record<string, number> = {};
   const put = (id: string, atS: number, value: number | undefined): void => {
     if (value !== undefined) curves.set(id, (curves.get(id) ?? new Map()).set(atS, value));
   };
@@ -105,5 +111,8 @@ function record({ world: { nodes, nowUs } }: Run, curves: Map<string, Map<number
     // Nobody calls a measure while tuning is off.
     if (objective.source === "measure") put(name, nowS, measureAgreed(nodes, name, nowUs));
     else for (const [atS, value] of objective.current) put(name, atS, value);
+    const quantile = readWholeRunQuantile(nodes, name);
+    if (quantile !== undefined) quantiles[name] = quantile;
   }
+  return quantiles;
 }

@@ -129,6 +129,7 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
       v.object({ atS: number, totals: v.record(text, v.object({ good: number, bad: number })) }),
     ),
     objectives: v.record(text, curve),
+    quantiles: v.record(text, number),
   }),
   measureTraffic: v.object({ isThere: v.boolean(), runs: v.array(trafficSeconds) }),
   look: v.object({

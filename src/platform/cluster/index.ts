@@ -127,11 +127,13 @@ export {
   readInterests,
   readInterestVote,
 } from "./readings/interests.ts";
+export { METRIC_TITLES } from "./readings/metric-titles.ts";
 export {
   type CurvePoint,
   measureAgreed,
   type ObjectiveSeries,
   readObjectiveSeries,
+  readWholeRunQuantile,
 } from "./readings/objective.ts";
 export { readPlacement } from "./readings/placement.ts";
 export { type PredictionsReading, readPredictions } from "./readings/predictions.ts";

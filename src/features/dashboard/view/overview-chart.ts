@@ -19,6 +19,7 @@ import {
   readClientFigures,
   readObjectiveSeries,
   readObjectives,
+  readWholeRunQuantile,
   type TelemetrySample,
 } from "../../../platform/cluster/index.ts";
 import type { History } from "./assigns.ts";
@@ -27,7 +28,8 @@ import { readHistory } from "./history.ts";
 
 export type ChartSubject =
   | { readonly kind: "traffic" }
-  | { readonly kind: "objective"; readonly objective: ObjectiveSeries }
+  /** `quantile` is the whole run's figure of an objective that is one, during a comparison. */
+  | { readonly kind: "objective"; readonly objective: ObjectiveSeries; readonly quantile: number | null }
   /** The single learner beside the run knows nothing of a change of the data. */
   | { readonly kind: "score"; readonly history: History; readonly hasDrifted: boolean };
 
@@ -58,7 +60,7 @@ export function readOverviewChart(run: Run, focus: Focus, wantsComparison: boole
   const spanS = spanOf(run, focus, wantsComparison && canCompare);
   const clients = readClientFigures(nodes);
   return {
-    subject: subjectOf(run, focus),
+    subject: subjectOf(run, focus, wantsComparison),
     spanS,
     traffic: clients
       ? {
@@ -106,11 +108,14 @@ function spanOf({ world, samples }: Run, { actionUs }: Focus, isWhole: boolean):
   return [Math.max(0, nowS - SPAN_S.max, wantedS), Math.max(SPAN_S.min, nowS)];
 }
 
-function subjectOf(run: Run, { variable, isTraffic }: Focus): ChartSubject {
+function subjectOf(run: Run, { variable, isTraffic }: Focus, isCompared: boolean): ChartSubject {
   if (isTraffic) return { kind: "traffic" };
   const { nodes, actions } = run.world;
   const objective = variable === undefined ? undefined : readObjectiveSeries(nodes, variable);
-  if (objective !== undefined) return { kind: "objective", objective };
+  if (objective !== undefined) {
+    const quantile = isCompared ? readWholeRunQuantile(nodes, objective.id) : undefined;
+    return { kind: "objective", objective, quantile: quantile ?? null };
+  }
   const hasDrifted = run.notes.some(({ record }) => actions.find(record.action.kind)?.retunes === "training");
   return { kind: "score", history: readHistory(run, NETWORK_VARIABLES), hasDrifted };
 }

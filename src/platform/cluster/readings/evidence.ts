@@ -35,7 +35,9 @@ import {
 } from "../../tuning/model/index.ts";
 import { penalisedShare } from "./client-figures.ts";
 import { includesPenalty } from "./edition-2-latency.ts";
+import { withRatioTitle } from "./metric-titles.ts";
 import { loopOn } from "./proposals.ts";
+import { quotedQuantile } from "./quoted-quantile.ts";
 import { readMetric } from "./sample.ts";
 
 /** What an axis shows. */
@@ -80,7 +82,8 @@ export interface Evidence {
 export function quantityOf(nodes: readonly Node[], goal: Goal, named = goal.key): Quantity {
   const { name, unit } = goalText(goal);
   const isUnnamed = [goal.key, goal.metric.id].includes(named) || includesPenalty(nodes, goal);
-  const own = isUnnamed ? name : named.replace(` (${unit})`, "");
+  const usual = goal.statistic === "ratio" && unit !== "%" ? withRatioTitle(nodes, goal, goal.key) : name;
+  const own = isUnnamed ? usual : named.replace(` (${unit})`, "");
   return { name: own, unit, isMaximized: goal.isMaximized, isLog: isLogarithmic(goal) };
 }
 
@@ -134,7 +137,7 @@ function byNodes(nodes: readonly Node[], trial: Trial): Omit<Evidence, "purpose"
   const isOfObjective = decisive === undefined && (study === undefined || goal === study.objective);
   const isVotedOn = interest !== undefined || (trial.purpose === "vote" && !isGuarded);
   const own = isVotedOn ? loop.interests.find((one) => isSameGoal(one.goal, goal)) : undefined;
-  const voted = own && trial.effects?.[own.id];
+  const voted = own ? trial.effects?.[own.id] : quotedQuantile(loop, trial, goal);
   const [old, next] = samplesOf(loop, goal, trial);
   const sampleAt = loop.live.levelled(goal, trial.nodes);
   const rows = trial.nodes.flatMap((one) => {

@@ -2,10 +2,16 @@
 
 import { memoizeByObject } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
+import {
+  EMPTY_HISTOGRAM,
+  mergeHistograms,
+  quantileOfHistogram,
+  sumBy,
+} from "../../../engine/numeric/index.ts";
+import { readMetrics } from "../../foundation/telemetry/index.ts";
 import { variableOf } from "../../mabeam/variables/index.ts";
 import { ROUND_US } from "../../tuning/log/index.ts";
-import { sampleLosses } from "../../tuning/measure/index.ts";
+import { isLogarithmic, sampleLosses } from "../../tuning/measure/index.ts";
 import type { Window } from "../../tuning/model/index.ts";
 import {
   agreedValues,
@@ -60,6 +66,21 @@ export function readObjectiveSeries(nodes: readonly Node[], name: string): Objec
   const series = ofStudy(nodes, loop, study);
   newestSeries.set(study, { logs, series });
   return series;
+}
+
+/**
+ * For a live objective that is a quantile: that of all events on the nodes that are up, as in the summary. The mean of the
+ * curve would be lower, because a half second has too few events to show the tail.
+ */
+export function readWholeRunQuantile(nodes: readonly Node[], name: string): number | undefined {
+  const loop = loopOn(nodes);
+  const goal = loop && criteriaOf(loop, [{ variable: name }]).study?.objective;
+  if (goal === undefined || !isLogarithmic(goal)) return undefined;
+  const all = nodes
+    .flatMap(readMetrics)
+    .flatMap(({ id, histogram }) => (id === goal.metric.id && histogram) || [])
+    .reduce(mergeHistograms, EMPTY_HISTOGRAM);
+  return all.count === 0 ? undefined : quantileOfHistogram(all, Number(goal.statistic.slice(1)) / 100);
 }
 
 function measuredVariable([node]: readonly Node[], name: string): FeatureVariable | undefined {

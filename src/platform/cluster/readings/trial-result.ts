@@ -5,6 +5,7 @@ import { resultText } from "../tuning/node/narrate.ts";
 import { isPenalised } from "./edition-2-latency.ts";
 import { readEvidence } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";
+import { withQuotedFigures } from "./quoted-quantile.ts";
 import { readFinding, readTuning } from "./trials.ts";
 
 /** The rest of a sentence that begins with the trial's values. `ended` is the data of its `tuning.trial_ended`. */
@@ -22,6 +23,8 @@ export function readTrialResult(
   // The past that a live probation compares with may include other values, which were on trial then.
   const hasPassed = trial.source === "live" && trial.purpose === "probation" && trial.verdict === "harmless";
   if (hasPassed || isPenalised(nodes, trial.changes)) return verdict;
+  const quoted = withQuotedFigures(loop, trial);
+  if (quoted !== trial) return resultText(loop, quoted);
   if (trial.source !== "training" || trial.purpose !== "probation") return String(ended.result);
   const { quantity, pooled } = readEvidence(nodes, trial);
   if (pooled === null || (trial.verdict !== "harmful" && trial.verdict !== "harmless")) return verdict;

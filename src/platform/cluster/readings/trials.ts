@@ -4,6 +4,7 @@ import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
 import {
+  criteriaOf,
   type Loop,
   type LoopView,
   NO_TUNING,
@@ -18,7 +19,9 @@ import {
   valuesOf,
 } from "../../tuning/model/index.ts";
 import { changeText, missedShareText, resultText, suggestedSettleMs } from "../tuning/node/narrate.ts";
+import { quantityOf } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";
+import { withQuotedFigures } from "./quoted-quantile.ts";
 import { readTeam } from "./team.ts";
 
 /** The tuning loop's replicated state. Empty in an edition without the loop. */
@@ -41,6 +44,15 @@ export function readSource(nodes: readonly Node[], name: string): Source | undef
   return loop && sourceOf(loop, name);
 }
 
+/** A variable that gives its metric no label calls it by the metric's id. */
+function withMetricTitle(nodes: readonly Node[], loop: Loop, trial: Trial): Trial {
+  const goal = criteriaOf(loop, trial.changes).study?.objective;
+  if (goal?.key !== trial.metric.name) return trial;
+  const { name } = quantityOf(nodes, goal);
+  const unit = ["rate", "ratio"].includes(goal.statistic) ? "" : goal.metric.unit;
+  return { ...trial, metric: { ...trial.metric, name: unit ? `${name} (${unit})` : name } };
+}
+
 /** What has decided an ended trial in the place of its metric, as the rest of a sentence that begins with its values. */
 export function readFinding(nodes: readonly Node[], trial: Trial): string | undefined {
   const isFound =
@@ -48,7 +60,7 @@ export function readFinding(nodes: readonly Node[], trial: Trial): string | unde
   if (!isFound) return undefined;
   const loop = loopOn(nodes) as Loop;
   const { finding, decidedBy: _, ...bare } = trial;
-  if (finding?.kind !== "slo") return resultText(loop, trial);
+  if (finding?.kind !== "slo") return resultText(loop, withMetricTitle(nodes, loop, trial));
   const title = loop.slos.find(({ id }) => id === finding.slo)?.title ?? finding.slo;
   const [next, old] = [finding.next, finding.old].map(missedShareText);
   const [where, other] = finding.isElsewhere
@@ -111,7 +123,8 @@ export interface RollbackRow {
 /** The newest hundred, oldest first. */
 export function readTrials(nodes: readonly Node[]): readonly TrialRow[] {
   const team = readTeam(nodes);
-  return readTuning(nodes).trials.map((trial) => ({
+  const trials = readTuning(nodes).trials.map((trial) => withQuotedFigures(loopOn(nodes) as Loop, trial));
+  return trials.map((trial) => ({
     number: trial.number,
     purpose: trial.purpose,
     source: trial.source,

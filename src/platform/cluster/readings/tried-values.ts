@@ -17,10 +17,13 @@ import {
   definitionOf,
   type Goal,
   goalText,
+  includesValues,
+  isProbation,
   isSameGoal,
   type Loop,
   type Observation,
   type Sample,
+  type Study,
   sourceOf,
   studyOf,
   type Trial,
@@ -37,6 +40,7 @@ import {
 import { penalisedShare } from "./client-figures.ts";
 import { figureOf, type Quantity, quantityOf, samplesOf } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";
+import { hasMergedQuantile, quotedQuantile } from "./quoted-quantile.ts";
 import { readTeam } from "./team.ts";
 import { readTuning } from "./trials.ts";
 
@@ -64,6 +68,7 @@ export interface TriedValues {
 
 /** A surge is noticed as several changes of conditions, with little evidence between them. */
 const EARLIER_STUDIES = 3;
+const UNMEASURED: readonly Trial["verdict"][] = [null, "conditions_changed", "cancelled"];
 
 /** The trials of a proposal, oldest first, also after the loop has dropped them. */
 export function readTrialsOf(nodes: readonly Node[], proposal: string): readonly Trial[] {
@@ -102,6 +107,12 @@ export function readTriedValues(
   const dropped = readFacts<DroppedFact>(nodes, DROPPED_LOG)
     .filter(([, fact]) => fact.id === id && fact.study.epoch < study.epoch)
     .slice(-EARLIER_STUDIES);
+  const untilUs = then?.trial.endedUs ?? Infinity;
+  const known = tuning.trials.filter((one) => one.study === id && (one.endedUs ?? Infinity) <= untilUs);
+  const measuredIn = ({ observations, epoch }: Study): readonly Observation[] => {
+    const own = known.filter((one) => one.epoch === epoch);
+    return goal ? observations.map((one) => asMeasured(loop, goal, one, own)) : observations;
+  };
   const ofTrials = trials.map((trial) => ({ trial, isEarlier: trial.epoch < study.epoch }));
   return {
     quantity: goal
@@ -109,8 +120,8 @@ export function readTriedValues(
       : { name: "cost", isMaximized: false, ...metric, unit: "", isLog: false },
     target: (goal && criteria.study?.target && criteria.study.target * goalText(goal).scale) ?? null,
     points: [
-      ...dropped.flatMap(([, fact]) => pointsOf(fact.study.observations, true)),
-      ...pointsOf(study.observations, false),
+      ...dropped.flatMap(([, fact]) => pointsOf(measuredIn(fact.study), true)),
+      ...pointsOf(measuredIn(study), false),
       // The two values in question get the figures of their trial, which the sentences beside the plot quote.
       ...ofTrials.flatMap(({ trial, isEarlier }) =>
         goal === undefined ? [] : pointsOf(observationsIn(loop, goal, trial, agreed), isEarlier),
@@ -120,6 +131,20 @@ export function readTriedValues(
     agreed,
     coupled: study.reads.find((other) => studyOf(tuning, other).reads.includes(name)),
   };
+}
+
+/** The study rescales a value's quantile to compare it with the others. Pages give the figure of its newest trial. */
+function asMeasured(loop: Loop, goal: Goal, observation: Observation, trials: readonly Trial[]): Observation {
+  const sideIn = ({ from, changes }: Trial): number =>
+    (["baseValue", "value"] as const).findIndex((field) =>
+      includesValues({ ...from, ...valuesOf(changes, field) }, observation.values),
+    );
+  const trial = trials.findLast(
+    (one) => !isProbation(one) && !UNMEASURED.includes(one.verdict) && sideIn(one) >= 0,
+  );
+  if (trial === undefined || !hasMergedQuantile(loop, trial, goal)) return observation;
+  const { loss } = observationsIn(loop, goal, trial, {})[sideIn(trial)] as Observation;
+  return loss.count === 0 ? observation : { ...observation, loss };
 }
 
 /** Agents each add observations of their own. */
@@ -156,7 +181,7 @@ function observationsIn(loop: Loop, goal: Goal, trial: Trial, agreed: Values): r
   // The ballots quote the effect that the log has kept, which can differ from the plain means.
   const isVotedOn = trial.finding === undefined && (trial.interest !== undefined || trial.purpose === "vote");
   const interest = loop.interests.find((one) => isSameGoal(one.goal, goal));
-  const voted = isVotedOn && interest ? trial.effects?.[interest.id] : undefined;
+  const voted = isVotedOn && interest ? trial.effects?.[interest.id] : quotedQuantile(loop, trial, goal);
   return [agreed, { ...agreed, ...valuesOf(trial.changes) }].map((values, side) => {
     const sample = (of: Goal): Sample => samplesOf(loop, of, trial)[side] as Sample;
     const isBroken = study?.constraints.some((one) => excessOf(one, sample(one)) > 0);

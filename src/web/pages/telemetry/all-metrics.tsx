@@ -9,7 +9,9 @@ import { metricStat } from "./metric-stat.ts";
 export function AllMetrics({ subsystems, cards }: Pick<TelemetryAssigns, "subsystems" | "cards">): ReactNode {
   return cards.length === 0 ? null : (
     <Details title="All metrics">
-      <p className="part-hint">Sparklines show the last minute, for counters as a rate.</p>
+      <p className="part-hint">
+        Counts and quantiles cover the whole run. Sparklines show the last minute, for counters as a rate.
+      </p>
       {subsystems
         .filter(({ cardIds }) => cardIds.length > 0)
         .map(({ title, cardIds }) => (

@@ -35,7 +35,7 @@ export const ChartCards = memo(function ChartCards({
   return (
     <>
       {curves && (
-        <Card title={curves.title} action={toggle}>
+        <Card title={curves.title} hint={curves.window ?? ""} action={toggle}>
           {subject.kind === "score" && digits.length > 0 && <Handwriting digits={digits} />}
           <CurveChart {...{ curves, spanS }} />
         </Card>

@@ -59,7 +59,9 @@ export const Comparison = memo(function Comparison({
     <section className="part-card comparison" aria-label="Comparison">
       <header>
         <h3>{curves?.title ?? "What tuning changed"}</h3>
-        <span className="part-hint">{hasOwnChange ? "Your own changes are in both runs." : ""}</span>
+        <span className="part-hint">
+          {hasOwnChange ? "Your own changes are in both runs." : curves?.window}
+        </span>
         {toggle}
       </header>
       {isBehind || differences.length === 0 ? (

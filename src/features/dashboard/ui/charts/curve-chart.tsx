@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
 import type { UntunedCurves } from "../../../../host/compare-protocol.ts";
-import type { CurvePoint, ObjectiveSeries, Quantity } from "../../../../platform/cluster/index.ts";
+import type { CurvePoint, Quantity } from "../../../../platform/cluster/index.ts";
 import type { TableBaselines } from "../../../../platform/mabeam/scoring/index.ts";
 import { capitalised, METRICS } from "../../view/messages.ts";
 import type { ChartSubject } from "../../view/overview-chart.ts";
@@ -14,6 +14,10 @@ type Points = readonly CurvePoint[];
 
 export interface Curves extends Pick<Quantity, "unit" | "isMaximized"> {
   readonly title: string;
+  /** What one point covers, where the figure depends on that. */
+  readonly window?: string;
+  /** Of a quantile, which cannot be averaged over time: the whole run's figure with tuning and without. */
+  readonly wholeRun?: readonly [own: number, untuned: number];
   readonly own: Points;
   readonly untuned: Points;
   /** What the run's own curve is read against, by label. A number is a level. */
@@ -31,18 +35,23 @@ interface Extras {
 /** Null where the subject is traffic. */
 export function curvesOf(subject: ChartSubject, extras: Extras): Curves | null {
   if (subject.kind === "traffic") return null;
-  return subject.kind === "score" ? scoreCurves(subject, extras) : objectiveCurves(subject.objective, extras);
+  return subject.kind === "score" ? scoreCurves(subject, extras) : objectiveCurves(subject, extras);
 }
 
 function objectiveCurves(
-  { id, source, quantity, target, current }: ObjectiveSeries,
+  { objective, quantile }: ChartSubject & { readonly kind: "objective" },
   { untuned }: Extras,
 ): Curves {
-  const { name, unit, isMaximized } = quantity;
+  const { id, source, quantity, target, current } = objective;
+  const { name, unit, isMaximized, isLog } = quantity;
   return {
     title: /^p\d/.test(name) ? name : capitalised(name),
     unit,
     isMaximized,
+    ...(isLog && {
+      window: "each half second",
+      wholeRun: [quantile ?? Number.NaN, untuned?.quantiles[id] ?? Number.NaN],
+    }),
     own: current,
     untuned: untuned?.objectives[id] ?? [],
     references: target === null ? {} : { objective: target },

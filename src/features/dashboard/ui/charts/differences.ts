@@ -89,10 +89,18 @@ export function trafficDifferences(
 }
 
 /** The runs measure at different times, so the tuned one is read at the times of the other, which are evenly spaced. */
-function curveDifferences({ own, untuned, unit, isMaximized }: Curves): readonly Difference[] {
+function curveDifferences({
+  title,
+  wholeRun,
+  own,
+  untuned,
+  unit,
+  isMaximized,
+}: Curves): readonly Difference[] {
+  const measure = { format: (value: number) => figureText(value, unit), isMaximized };
+  if (wholeRun) return compare({ ...measure, name: `${title} in the whole run` }, wholeRun);
   const shared = untuned.filter(([atS]) => atS >= (own[0]?.[0] ?? Infinity));
   const both = [shared.map(([atS]) => valueAt(own, atS)), shared.map(([, value]) => value)];
-  const measure = { format: (value: number) => figureText(value, unit), isMaximized };
   return compare({ ...measure, name: `Mean since ${Math.floor(shared[0]?.[0] ?? 0)} s` }, both.map(meanOf));
 }
 
