@@ -86,8 +86,11 @@ function problemCard(incident: Incident): IncidentCard {
   const { cause, impact, alongside, dip, atUs, status } = incident;
   const isHarmed = (impact?.harmedSeconds ?? 0) > 0;
   const others = alongside.length > 0 && `Meanwhile ${alongside.slice(0, 2).join(", and ")}.`;
+  // A service's traffic setting is told as a factor, so no sentence before this one has the unit.
+  const unit = cause.kind === "action" && cause.action.kind === "set_config" ? " a second" : "";
   const capacity =
-    impact?.capacityBefore != null && `The cluster could answer ${formatCount(impact.capacityBefore)}.`;
+    impact?.capacityBefore != null &&
+    `The cluster could answer ${formatCount(impact.capacityBefore)}${unit}.`;
   switch (cause.kind) {
     case "action": {
       const { text, role, retunes, agentsLost } = cause;

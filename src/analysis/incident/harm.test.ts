@@ -40,6 +40,14 @@ test("a blip is no incident of its own", () => {
   ]);
 });
 
+test("one second whose answers are mostly late is an incident, although nothing failed", () => {
+  const sinceUs = (late) => {
+    const seconds = [{ atS: 1, sent: 100, succeeded: 100, failed: 0, late, p95Ms: 900 }];
+    return notableSinceUs(findHarms({ seconds, objectiveMs: 150 }, [])[0]);
+  };
+  expect([50, 51].map(sinceUs)).toEqual([undefined, 1e6]);
+});
+
 test("the cost covers the whole period, and a rewind lands between the action and the cure", () => {
   const clients = clientsWith(900, 200, 400, 700, 0, 1);
   const window = { atUs: 1.2e6, sinceUs: 0, untilUs: Infinity, changedUs: 3.8e6 };
