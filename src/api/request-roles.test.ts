@@ -2,33 +2,39 @@
 
 import { expect, test } from "vitest";
 import { readNewestSecond } from "../analysis/cluster/traffic.ts";
+import { explainHarm } from "../analysis/incident/causes.ts";
 import { findHarms, notableSinceUs } from "../analysis/incident/harm.ts";
+import { actionText } from "../analysis/narration/action-descriptions.ts";
+import { outcomeOf } from "../analysis/narration/outcome.ts";
 import { Run } from "../analysis/run/run.ts";
-import { withTitles } from "../analysis/tuning/variable-wording.ts";
+import { variableWords, withTitles } from "../analysis/tuning/variable-wording.ts";
 import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
-import { readClientFigures, readOutcomeTotals } from "../platform/cluster/index.ts";
+import { readClientFigures, readOutcomeTotals, readStatus } from "../platform/cluster/index.ts";
 import { settingsOf } from "./options.ts";
 import { definePlatform, recordMetric, recordOutcome } from "./platform.ts";
 
 // In the middle of each second, three requests are answered in time, two late, and one fails.
-const server = defineServer("shop", {
-  init(ctx) {
-    ctx.sendAfter(500_000, ctx.self, "tick");
-    return started(null);
-  },
-  handleInfo(ctx) {
-    ctx.sendAfter(1_000_000, ctx.self, "tick");
-    for (const ms of [10, 10, 100, 200, 200, null]) {
-      const isGood = ms !== null && ms <= 100;
-      recordMetric(ctx, "shop.sent");
-      recordMetric(ctx, ms === null ? "shop.failed" : "shop.ms", ms ?? 1);
-      recordMetric(ctx, "shop.all_s", (ms ?? 900) / 1_000);
-      recordMetric(ctx, "shop.bad", Number(!isGood));
-      recordOutcome(ctx, "in_time", isGood);
-    }
-    return noreply(null);
-  },
-});
+const shopServer = (hasObjective) =>
+  defineServer("shop", {
+    init(ctx) {
+      ctx.sendAfter(500_000, ctx.self, "tick");
+      return started(null);
+    },
+    handleInfo(ctx) {
+      ctx.sendAfter(1_000_000, ctx.self, "tick");
+      for (const ms of [10, 10, 100, 200, 200, null]) {
+        const isGood = ms !== null && ms <= 100;
+        recordMetric(ctx, "shop.sent");
+        recordMetric(ctx, ms === null ? "shop.failed" : "shop.ms", ms ?? 1);
+        recordMetric(ctx, "shop.all_s", (ms ?? 900) / 1_000);
+        recordMetric(ctx, "shop.bad", Number(!isGood));
+        if (hasObjective) recordOutcome(ctx, "in_time", isGood);
+      }
+      return noreply(null);
+    },
+  });
+
+const server = shopServer(true);
 
 const ROLES = { sent: "shop.sent", latency: "shop.ms", failed: "shop.failed", withinMs: 100 };
 
@@ -135,6 +141,52 @@ test.each([
   expect(harms.filter((harm) => notableSinceUs(harm, 0.02))).toHaveLength(count);
 });
 
-test("recorded text gets the titles that exist", () => {
-  expect(withTitles(platformWith({}), "shop.ms per shop.sent is 0.5")).toBe("“Wait” per shop.sent is 0.5");
+test("a rise of traffic that a service's queue has hidden for eight seconds is the cause of its harm", () => {
+  const seconds = Array.from({ length: 20 }, (_, at) => ({ atS: at + 1, sent: at < 11 ? 100 : 200 }));
+  const harm = { fromUs: 19_000_000, seconds: seconds.slice(-1) };
+  const causeIn = (scenario) => explainHarm(new Run(settingsOf(scenario, {})), harm, seconds, []);
+  expect(causeIn(platformWith({}))).toEqual({ kind: "load", fromPerSecond: 100, toPerSecond: 200 });
+  expect(causeIn(platformWith(undefined))).toEqual({ kind: "unknown" });
+});
+
+test.each([
+  ["no objective", { withinMs: 100 }, {}, "50% of requests fail or come late"],
+  ["no objective", { withinMs: 500 }, {}, null],
+  ["an objective that allows it", { withinMs: 50 }, { in_time: { target: 0.3 } }, null],
+  ["an objective that is met", { withinMs: 100 }, { in_time: { target: 0.51 } }, null],
+  [
+    "an objective that is met",
+    { withinMs: 50 },
+    { in_time: { target: 0.51 } },
+    "67% of requests fail or come late",
+  ],
+])("with %s and %j, health follows what the clients get", (_name, roles, objectives, cause) => {
+  const services = "in_time" in objectives ? [server] : [shopServer(false)];
+  const features = [featureWith(roles, { objectives, services })];
+  const status = readStatus(worldAfter(definePlatform({ edition: "latest", features })));
+  expect(status).toMatchObject({ word: cause ? "Degraded" : "Healthy", cause, score: cause ? 0.8 : 1 });
+});
+
+test("recorded text and actions get the titles that exist", () => {
+  const settings = {
+    "shop.open": { title: "Doors open", initial: true },
+    "shop.size": { title: "Cart limit", initial: 1, min: 1, max: 9 },
+  };
+  const scenario = definePlatform({ edition: "latest", features: [featureWith({}, { settings })] });
+  expect(withTitles(scenario, "size = 2: shop.ms per shop.sent is 0.5")).toBe(
+    "cart limit = 2: “Wait” per shop.sent is 0.5",
+  );
+  const plan = ["configure shop.open = false", "propose size = 3", "freeze size", "propose momentum = 0.6"];
+  const run = new Run(settingsOf(scenario, { faults: plan.map((line) => `at 1 s: ${line}`) }));
+  run.advance(2_000_000, Number.POSITIVE_INFINITY);
+  const [note] = run.notes;
+  expect(outcomeOf(run.world, note, [], { outcome: { status: "done" } }).text).toBe(
+    "Done: configure “Doors open” = false.",
+  );
+  expect(run.notes.slice(1).map(({ record }) => actionText(run.world, record.action))).toEqual([
+    "propose cart limit = 3",
+    "freeze cart limit",
+    "propose momentum = 0.6",
+  ]);
+  expect(variableWords(scenario, "shop.open").title).toBe("doors open");
 });

@@ -20,7 +20,7 @@ const example = (fileName) => ({ fileName, text: readFileSync(`examples/${fileNa
 
 async function open(scenario, faults = []) {
   await loadViewExtensions({ scenario: scenario.id, features: scenario.features });
-  await Promise.all(["overview", "telemetry", "inspector"].map(loadView));
+  await Promise.all(["overview", "telemetry", "inspector", "variables"].map(loadView));
   const run = new Run({ ...settingsOf(scenario, { faults }), isLean: false, checks: false });
   return {
     run,
@@ -52,9 +52,13 @@ test("the traffic button begins an incident, whose cost is the objective's total
   const { offers, challenge } = show("overview").data;
   expect(offers).toMatchObject({ traffic: { title: "5× traffic" }, handwriting: null });
   expect(challenge.rules.setting).toBe("app.workers");
+  const { order, background } = show("variables");
+  expect(order.filter((name) => !background.includes(name))).toEqual(["workers"]);
   run.world.schedule({ atUs: 5_000_001, action: offers.traffic.action });
   goTo(16);
-  expect(incidentText(readIncidents(run)[0])).toMatch(/^Traffic went to 5 times.* Fixed in/);
+  expect(incidentText(readIncidents(run)[0])).toMatch(
+    /^Traffic went to 5 times.* answer \d+ a second.* Fixed in/,
+  );
   const { data } = show("overview", { untuned: true });
   expect(data.offers.traffic.title).toBe("End the surge");
   const lost = data.chart.traffic.seconds.reduce((sum, { late, failed }) => sum + late + failed, 0);
@@ -77,6 +81,8 @@ test("a return to the value of an earlier surge is called a return", async () =>
   const summary = briefLines(run, summarizePlatform(run.world.nodes)).join("\n");
   expect(summary).toMatch(/returned to \d+ at 4.*return to workers = \d+, by agent/s);
   expect(summary).toContain("  workers = 3, by user");
+  expect(summary).toMatch(/Response time \(ms, whole run\): p50/);
+  expect(summary).not.toMatch(/app\.\w/);
   const events = notableEvents(run).map((event) => tellEvent(event, String, "operator", run.world));
   const accepted = events.filter((text) => /is accepted: workers/.test(text));
   expect(accepted[0]).not.toContain("return");

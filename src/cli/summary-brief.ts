@@ -8,6 +8,7 @@ import type { Run } from "../analysis/run/run.ts";
 import { isTrainingBesideService } from "../analysis/tuning/in-play.ts";
 import { missesText } from "../analysis/tuning/objective-costs.ts";
 import { missedAt } from "../analysis/tuning/returns.ts";
+import { variableLabel, withTitles } from "../analysis/tuning/variable-wording.ts";
 import { percentText } from "../engine/base/index.ts";
 import type { World } from "../engine/world/world.ts";
 import {
@@ -167,7 +168,10 @@ function effectLines(run: Run, variable: string, { trials = [], interests = [] }
     const effect = trial && !changes[at + 1]?.missed.length ? effectText(trial, interests) : undefined;
     return effect === undefined
       ? []
-      : { text: `the change to ${valueText(value)}: ${effect}`, isRepair: false };
+      : {
+          text: `the change to ${valueText(value)}: ${withTitles(run.world.scenario, effect)}`,
+          isRepair: false,
+        };
   });
   const shown = [lines[0], lines.findLast(({ isRepair }) => isRepair), lines.at(-1)];
   return lines.filter((line) => shown.includes(line)).map(({ text }) => `    ${text}`);
@@ -175,14 +179,14 @@ function effectLines(run: Run, variable: string, { trials = [], interests = [] }
 
 /** Each changed variable has a line, and the others share one. Those of the agents' training come last. */
 function variableLines(run: Run, summary: Summary): string[] {
-  const { nodes } = run.world;
+  const { nodes, scenario } = run.world;
   const isOwn = ({ name }: { readonly name: string }): boolean => hasOwnMetric(nodes, name);
   const all = readVariableValues(nodes)
     .filter(({ name }) => !isTrainingBesideService(nodes, name))
     .toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
   const changed = all.filter(({ version }) => version > 1);
   const textOf = ({ name }: { readonly name: string }): string =>
-    `${name} = ${valueText(summary.variables[name]?.value)}`;
+    `${variableLabel(scenario, name)} = ${valueText(summary.variables[name]?.value)}`;
   return [
     ...(changed.length === 0 ? [] : ["changed variables:"]),
     ...changed.flatMap((one) => [
@@ -209,6 +213,7 @@ function tuningLines(
     ({ by, variable }) => by === "user" || !isTrainingBesideService(world.nodes, variable),
   );
   const shown = notableProposals(world, proposals);
+  const titled = (line: string): string => withTitles(world.scenario, line);
   return [
     ...listLines(
       trials[0]?.number === 1 ? "trials" : "newest trials",
@@ -216,13 +221,14 @@ function tuningLines(
     ),
     ...listLines("proposed changes", tally(proposals.map(({ outcome }) => outcome))),
     ...(shown.length < proposals.length ? ["  …"] : []),
-    ...shown.flatMap((one) => [proposalLine(one), ...vetoLines(one, interests)]),
+    ...shown.flatMap((one) => [proposalLine(one), ...vetoLines(one, interests)]).map(titled),
     ...rollbacks
       .slice(-1)
       .flatMap(({ atUs, restored, reason }) => [
         `last rollback, at ${formatSeconds(atUs / 1e6)}, to ${valuesText(restored)}:`,
         `  ${reason}`,
-      ]),
+      ])
+      .map(titled),
     ...(coordination ? compactLines("voting sessions", coordination) : []),
   ];
 }
@@ -263,9 +269,9 @@ function limitLines({ interests = [] }: Summary, { serving }: WithServing): stri
   });
 }
 
-function hintLines({ nodes }: World): string[] {
+function hintLines({ nodes, scenario }: World): string[] {
   return readSettleHints(nodes).map(
     ({ study, settleMs }) =>
-      `hint: a change of ${study} takes effect slowly. Give it settleMs: ${settleMs}, so that all trials wait.`,
+      `hint: a change of ${variableLabel(scenario, study)} takes effect slowly. Give it settleMs: ${settleMs}, so that all trials wait.`,
   );
 }

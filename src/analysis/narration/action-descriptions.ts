@@ -1,8 +1,9 @@
-/** Narrates an input in the past tense: the sentence that ends a chain of causes. The wording is the action's own. */
+/** Words an input for pages: briefly, or in the past tense as the sentence that ends a chain of causes. The wording is the action's own. */
 
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
 import { type Action, describeAction } from "../../engine/world/input.ts";
-import type { VariableNames } from "../tuning/variable-wording.ts";
+import type { World } from "../../engine/world/world.ts";
+import { type VariableNames, variableLabel, withTitles } from "../tuning/variable-wording.ts";
 import { settingsIn } from "./facts.ts";
 import type { Language } from "./language.ts";
 
@@ -10,6 +11,17 @@ const WORDS = {
   en: { you: "You", script: "The script", student: "Student #", did: "did this" },
   de: { you: "Du hast", script: "Das Skript hat", student: "Teilnehmer # hat", did: "dies getan" },
 } as const;
+
+/** An action as a plan has it, but with the titles of a user's settings. It is for reading, and cannot be parsed. */
+export function actionText(
+  { scenario, actions }: Pick<World, "scenario" | "actions">,
+  action: Action,
+): string {
+  const label = actions.find(action.kind)?.target === "variable" && variableLabel(scenario, action.target);
+  const text = withTitles(scenario, describeAction(action, actions));
+  // "freeze size" has no value, by which `withTitles` would know a variable.
+  return label && !text.includes(" = ") ? text.replace(` ${action.target}`, () => ` ${label}`) : text;
+}
 
 export interface InputAuthor {
   readonly who: "you" | "script";

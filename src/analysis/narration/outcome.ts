@@ -7,14 +7,13 @@
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { isSameAction } from "../../engine/world/faults/action.ts";
-import { describeAction } from "../../engine/world/input.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readConfiguration } from "../../platform/foundation/consensus/index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Outcome } from "../run/input-outcomes.ts";
-import { variableNames } from "../tuning/variable-wording.ts";
-import { describeInput } from "./action-descriptions.ts";
+import { variableNames, withTitles } from "../tuning/variable-wording.ts";
+import { actionText, describeInput } from "./action-descriptions.ts";
 import type { Language } from "./language.ts";
 import { leaderLost, leadershipText, stoodForElection, stopped } from "./outcome-cluster.ts";
 import { cut } from "./outcome-cut.ts";
@@ -47,7 +46,7 @@ export function outcomeOf(
 ): OutcomeText {
   const { outcome, language = "en" } = options;
   const effect = effectOf(world, note, events, options);
-  const action = describeAction(note.record.action, world.actions);
+  const action = actionText(world, note.record.action);
   const say = sayIn(language);
   if (outcome?.status === "refused") {
     // The action's own sentence stays if it gives the reason.
@@ -112,7 +111,7 @@ function effectOf(
     case "burst":
     case "herd":
       if (hasVariablesServer(world)) return proposedMany(world, note, events, { say, names });
-      return final(`${say("done", { action: describeAction(action, world.actions) })}${led}`);
+      return final(`${say("done", { action: actionText(world, action) })}${led}`);
     case "rollback":
     case "freeze":
     case "release":
@@ -145,7 +144,7 @@ function acknowledged(
   const say = sayIn(language);
   const { action } = note.record;
   const spec = world.actions.find(action.kind);
-  const done = say("done", { action: describeAction(action, world.actions) });
+  const done = say("done", { action: actionText(world, action) });
   const led = leadershipText(world, note, events, say);
   const tone = toneAfter(world, note);
   if (tone === "bad" && (spec?.family === "node" || spec?.family === "network"))
@@ -158,7 +157,7 @@ function acknowledged(
   const text =
     spec.narration?.[language] === undefined
       ? done
-      : `${describeInput(action, world.actions, { who, processName, language })}.`;
+      : `${withTitles(world.scenario, describeInput(action, world.actions, { who, processName, language }))}.`;
   const hasCostLeader =
     (spec.family === "node" || spec.family === "network") &&
     events.some(({ name }) => name === "raft.leader_elected");

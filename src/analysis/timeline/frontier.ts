@@ -25,8 +25,7 @@ function freshMarks(frontier: Frontier, run: Run): readonly Mark[] {
     const mark = markOfEvent(event, nameOf, world);
     if (mark !== undefined) fresh.push(mark);
   }
-  for (const note of run.notes.slice(frontier.notes))
-    fresh.push(markOfInput(note, scripted, run.world.actions));
+  for (const note of run.notes.slice(frontier.notes)) fresh.push(markOfInput(note, scripted, world));
   const violation = run.checks.firstViolation;
   if (violation !== undefined && !frontier.violated) {
     const { atUs, text, checker } = violation;

@@ -8,9 +8,8 @@
 import { nodeName } from "../../engine/base/index.ts";
 import type { Pid } from "../../engine/kernel/index.ts";
 import type { ByEvent, DomainEvent } from "../../engine/world/domain-log.ts";
-import type { ActionSet } from "../../engine/world/faults/action-set.ts";
-import { describeAction } from "../../engine/world/input.ts";
 import type { World } from "../../engine/world/world.ts";
+import { actionText } from "../narration/action-descriptions.ts";
 import { narrate } from "../narration/narrate.ts";
 import type { InputNote } from "../run/input-note.ts";
 
@@ -57,12 +56,12 @@ export function markOfEvent(
 }
 
 /** `scripted`: how many of the first inputs belong to the scenario itself. */
-export function markOfInput({ number, record }: InputNote, scripted: number, actions: ActionSet): Mark {
+export function markOfInput({ number, record }: InputNote, scripted: number, world: World): Mark {
   return {
     id: `input ${number}`,
     atUs: record.atUs,
     kind: number <= scripted ? "fault" : "input",
-    text: describeAction(record.action, actions),
+    text: actionText(world, record.action),
     importance: 3,
   };
 }

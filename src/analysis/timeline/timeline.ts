@@ -12,7 +12,8 @@
 
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { checkAction } from "../../engine/world/check-action.ts";
-import { type Action, describeAction, type InputRecord } from "../../engine/world/input.ts";
+import type { Action, InputRecord } from "../../engine/world/input.ts";
+import { actionText } from "../narration/action-descriptions.ts";
 import type { Run } from "../run/run.ts";
 import { aimedAtLiving } from "../run/successor.ts";
 import { type Branch, commonSeqs, makeBranch } from "./branch.ts";
@@ -173,7 +174,7 @@ export class Timeline {
     const problem = checkAction(world, action);
     if (problem !== undefined) return err(problem);
     const given = world.givenInputs();
-    if (this.isPast) this.fork(`${describeAction(action, world.actions)} at ${secondsText(world.nowUs)}`);
+    if (this.isPast) this.fork(`${actionText(world, action)} at ${secondsText(world.nowUs)}`);
     if (world.actions.get(action.kind).isAnnotation) world.replaceGiven(given);
     const record = world.take(action);
     this.#branch.given = world.givenInputs();
@@ -252,7 +253,7 @@ export class Timeline {
     }
     this.seek(target);
     const onArrival = (): void => {
-      this.fork(`without ${describeAction(last.action, this.run.world.actions)}`);
+      this.fork(`without ${actionText(this.run.world, last.action)}`);
       left.branch.left = left.moment;
       this.#undone.push(left);
     };

@@ -10,10 +10,13 @@ export interface VariableWords {
   readonly isLabel?: boolean | undefined;
 }
 
-type Declared = Pick<Scenario, "variables">;
+type Declared = Pick<Scenario, "variables" | "features">;
 
-export function variableWords({ variables = [] }: Declared, name: string): VariableWords {
-  const { title, unit, isLabel } = variables.find((one) => one.name === name) ?? {};
+export function variableWords({ variables = [], features = [] }: Declared, name: string): VariableWords {
+  const own = variables.find((one) => one.name === name);
+  const [label] = own ? [] : features.flatMap(({ variableLabels }) => variableLabels?.get(name) ?? []);
+  if (label !== undefined) return { name, title: label, isLabel: true };
+  const { title, unit, isLabel } = own ?? {};
   return { name, ...(title && { title }), ...(unit && { unit }), ...(isLabel && { isLabel }) };
 }
 
@@ -40,12 +43,24 @@ export function withCapitalArticle(text: string): string {
   return text.replace(/^(an?|the) (?!=)/, (article) => article.charAt(0).toUpperCase() + article.slice(1));
 }
 
-/** Replaces the dotted names of users' metrics and settings by their titles. Recorded text is hashed, so it keeps the names. */
-export function withTitles({ features = [] }: Pick<Scenario, "features">, text: string): string {
-  return text.replace(/\w+(?:\.\w+)+/g, (name) => {
-    const [title] = features.flatMap(({ titles }) => titles?.get(name) ?? []);
-    return title && title !== name ? `“${title}”` : name;
-  });
+/** A user's variable by the title of its setting. Any other keeps its name. */
+export function variableLabel(scenario: Declared, name: string): string {
+  const { title = name, isLabel } = variableWords(scenario, name);
+  return isLabel ? title : name;
+}
+
+/**
+ * Replaces the dotted names of users' metrics and settings by their titles, and so the variable in "size = 8".
+ * Recorded text is hashed, so it keeps the names.
+ */
+export function withTitles(scenario: Declared, text: string): string {
+  const { features = [] } = scenario;
+  return text
+    .replace(/("?)(\w+(?:\.\w+)+)\1/g, (written, _quote, name: string) => {
+      const [title] = features.flatMap(({ titles }) => titles?.get(name) ?? []);
+      return title && title !== name ? `“${title}”` : written;
+    })
+    .replace(/(?<![\w.])\w+(?= = )/g, (name) => variableLabel(scenario, name));
 }
 
 /** How a sentence mentions variables. */
@@ -61,7 +76,7 @@ export interface VariableNames {
 }
 
 /** The wording of a scenario's variables. Without a scenario, variables are written as in a plan. */
-export function variableNames(scenario: Pick<Scenario, "variables" | "features"> = {}): VariableNames {
+export function variableNames(scenario: Declared = {}): VariableNames {
   const wordsOf = (name: string): VariableWords => variableWords(scenario, name);
   return {
     title: (name) => variableTitle(wordsOf(name)),

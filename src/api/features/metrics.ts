@@ -72,3 +72,14 @@ export function summarizeMetrics(metrics: readonly MetricDefinition[], nodes: re
     }),
   );
 }
+
+/** What the short summary calls each metric. A title that two metrics share would name neither. */
+export function summaryLabels(
+  metrics: readonly MetricDefinition[],
+): readonly (readonly [id: string, label: string])[] {
+  return metrics.map(({ id, title, kind, unit }) => {
+    const name = metrics.some((other) => other.id !== id && other.title === title) ? id : title;
+    const notes = [unit, kind === "histogram" ? "whole run" : ""].filter(Boolean);
+    return [id, notes.length === 0 ? name : `${name} (${notes.join(", ")})`];
+  });
+}

@@ -2,6 +2,7 @@
 
 import type { Module, Node, Term } from "../../engine/kernel/index.ts";
 import {
+  METRIC_TITLES,
   type PlatformFeature,
   SERVICE_LEVEL_OBJECTIVES,
   summarizePlatform,
@@ -10,7 +11,14 @@ import type { PartOptions, Service } from "../feature-options.ts";
 import { actionSpecs } from "./actions.ts";
 import { ownRole } from "./agent.ts";
 import { DECLARED_EVENTS, eventMessages } from "./events.ts";
-import { chartOf, METRIC_EVENT, METRIC_NAMES, metricDefinitions, summarizeMetrics } from "./metrics.ts";
+import {
+  chartOf,
+  METRIC_EVENT,
+  METRIC_NAMES,
+  metricDefinitions,
+  summarizeMetrics,
+  summaryLabels,
+} from "./metrics.ts";
 import { NEEDS } from "./needs.ts";
 import { objectiveDefinitions } from "./objectives.ts";
 import { listOf } from "./options.ts";
@@ -79,6 +87,7 @@ export function partsOf(
     objectiveIds: objectives.map((objective) => objective.id),
     hooks: () => [
       ...objectives.map(SERVICE_LEVEL_OBJECTIVES.add),
+      ...metrics.map(({ id: metric, title }) => METRIC_TITLES.add({ id: metric, title })),
       ...services.map(({ spec }) => SERVICE_NAMES.add(spec.name)),
       ...metrics.map(({ id: metric, event }) =>
         event.startsWith(METRIC_EVENT) ? METRIC_NAMES.add(metric) : DECLARED_EVENTS.add(event),
@@ -94,6 +103,7 @@ export function partsOf(
     }),
     ...(metrics.length > 0 && {
       summarize: (nodes) => ({ [sectionName(id, nodes)]: summarizeMetrics(metrics, nodes) }),
+      keyResults: summaryLabels(metrics),
     }),
   };
 }

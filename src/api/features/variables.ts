@@ -44,7 +44,10 @@ export function variableDefinitions({
   });
 }
 
-/** The titles of the variables' settings, for use within a sentence. A title that two settings share would name neither. */
+/**
+ * The titles of the variables' settings, for use within a sentence. A title that two settings share would name neither.
+ * A setting can be proposed under its path, so that has a label too.
+ */
 export function variableLabels({
   id,
   settings,
@@ -53,8 +56,9 @@ export function variableLabels({
   const titled = settingSpecs(`feature ${id}: settings`, settings).filter(
     ({ path, title }, _, all) => title !== path && all.filter((one) => one.title === title).length === 1,
   );
+  const plain = titled.map(({ path }) => ({ name: path, setting: path }));
   return new Map(
-    (Array.isArray(variables) ? variables : []).flatMap((variable) => {
+    [...(Array.isArray(variables) ? variables : []), ...plain].flatMap((variable) => {
       const title = titled.find(({ path }) => path === variable?.setting)?.title.trim();
       return title
         ? [[variable.name, title.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())] as const]

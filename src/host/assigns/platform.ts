@@ -25,6 +25,8 @@ export interface VariablesAssigns {
   readonly history: readonly VersionRow[];
   /** By variable. Only the platform has it. */
   readonly tuning?: Readonly<Record<string, VariableTuning>>;
+  /** The variables that the page leaves out, because the run is about a user's service. */
+  readonly background?: readonly string[];
 }
 
 export interface VariableTuning {

@@ -7,6 +7,7 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
+import { metricDescription } from "../../analysis/tuning/wording.ts";
 import { labelOf } from "../../engine/world/messages.ts";
 import {
   definedMetrics,
@@ -113,7 +114,7 @@ function metricCards(
     return {
       ...{ id, kind, unit },
       title: labelOf(title, run.world.scenario.messages),
-      hint: labelOf(hint, run.world.scenario.messages),
+      hint: labelOf(metricDescription(hint), run.world.scenario.messages),
       value: reading?.value ?? unmeasured,
       quantiles: (reading && quantilesOf(reading)) ?? null,
       trend: trendOf(run, kind, ({ metrics }) =>

@@ -1,9 +1,9 @@
 /** The timeline view: branches, the events of the open branch, and the checkpoints kept for rewinding. */
 
+import { actionText } from "../../analysis/narration/action-descriptions.ts";
 import type { Branch } from "../../analysis/timeline/branch.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
 import { ensure } from "../../engine/base/index.ts";
-import { describeAction } from "../../engine/world/input.ts";
 import type { BranchRecipe } from "../assigns/timeline.ts";
 import type { BranchAssigns, EventDensity, TimelineAssigns } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";
@@ -39,8 +39,8 @@ function render(timeline: Timeline, density: EventDensity): TimelineAssigns {
     branches: Object.fromEntries(branches.map((one) => [one.id, assignsOf(one)])),
     recipes: Object.fromEntries(branches.map((one) => [one.id, recipeOf(one)])),
     inputs: branch.given,
-    undo: undoable === undefined ? null : describeAction(undoable.action, run.world.actions),
-    redo: redoable === undefined ? null : describeAction(redoable.action, run.world.actions),
+    undo: undoable === undefined ? null : actionText(run.world, undoable.action),
+    redo: redoable === undefined ? null : actionText(run.world, redoable.action),
     density,
     marks: branch.marks,
     recording: timeline.recording(),

@@ -14,6 +14,7 @@ import { eventIdText, whyChain } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { CauseFinder, type FoundChain } from "../../analysis/timeline/cause-finder.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
+import { withTitles } from "../../analysis/tuning/variable-wording.ts";
 import type { EventId, TraceRecord } from "../../engine/kernel/index.ts";
 import type { WhyStory } from "../assigns/events.ts";
 import type { EventRow, WhyAssigns } from "../assigns/views.ts";
@@ -133,5 +134,6 @@ function originRow(run: Run, { origin }: FoundChain, language: Language): EventR
     processName: namesOf(run).withName,
     language,
   });
-  return { ...row, id: `input ${origin.number}`, atUs: input.atUs, kind: "input", text };
+  const id = `input ${origin.number}`;
+  return { ...row, id, atUs: input.atUs, kind: "input", text: withTitles(world.scenario, text) };
 }

@@ -2,7 +2,7 @@
 
 import { formatVariableValue } from "../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { variableTitle, variableWords, withTitles } from "../../../analysis/tuning/variable-wording.ts";
 import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
@@ -59,7 +59,10 @@ function readAgentsPage({ world }: Run, params: ViewParams): AgentsData {
         : {
             agent: chosen,
             verbs: verbsFor(chosen.status),
-            votes: recentVotes(nodes, chosen.agent, titleOf),
+            votes: recentVotes(nodes, chosen.agent, titleOf).map(({ vote, ...one }) => ({
+              ...one,
+              vote: { ...vote, reason: vote.reason && withTitles(world.scenario, vote.reason) },
+            })),
             predictions: predictionsOf(
               nodes,
               agents,

@@ -4,7 +4,7 @@ import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { withAuthor } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { InPlay } from "../../../analysis/tuning/in-play.ts";
-import { variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { variableNames } from "../../../analysis/tuning/variable-wording.ts";
 import {
   decidingRule,
   groundsText,
@@ -58,8 +58,7 @@ export function readSearchStatus(
 function obstacleOf(run: Run, name: string): string | undefined {
   const { nodes, nowUs } = run.world;
   const team = readTeam(nodes);
-  const { title } = variableWords(run.world.scenario, name);
-  const plainName = title === undefined ? name : `the ${title}`;
+  const plainName = variableNames(run.world.scenario).subject(name);
   const request = outcomesOf(run).findLast(({ action }) => action.target === name);
   // The reason comes from the replicated log, which knows a variable only by its name.
   if (request !== undefined && "reason" in request && nowUs - request.atUs < REFUSAL_SHOWN_US)

@@ -2,10 +2,11 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { comparedQuantity, readSoloTrials } from "../../../analysis/tuning/comparisons.ts";
+import { isTrainingBesideService } from "../../../analysis/tuning/in-play.ts";
 import { trialResultText } from "../../../analysis/tuning/trial-result.ts";
 import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
 import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
-import { effectText, verdictLabel } from "../../../analysis/tuning/wording.ts";
+import { effectText, metricDescription, verdictLabel } from "../../../analysis/tuning/wording.ts";
 import type { VariableTuning } from "../../../host/assigns/platform.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import {
@@ -29,8 +30,18 @@ export function createVariablesExtension(): ViewExtension<"variables"> {
       variable.spec.name,
       { objectives: objectivesOf(run, variable), trial: lastTrialOf(run, variable) },
     ]);
-    return { tuning: Object.fromEntries(rows) };
+    return { tuning: Object.fromEntries(rows), background: backgroundOf(run) };
   };
+}
+
+/** The variables of the agents' own model beside a service that has variables, except those that the user has changed. */
+function backgroundOf({ world: { nodes }, notes }: Run): readonly string[] {
+  const all = Object.keys(readTeam(nodes).variables);
+  const names = all.filter(
+    (name) =>
+      isTrainingBesideService(nodes, name) && !notes.some(({ record }) => record.action.target === name),
+  );
+  return names.length < all.length ? names : [];
 }
 
 function objectivesOf(
@@ -47,10 +58,10 @@ function objectivesOf(
   if (interests.length > 0)
     return readInterestQuantities(nodes).map((one, at) => ({
       ...one,
-      description: interests[at]?.description ?? "",
+      description: metricDescription(interests[at]?.description),
     }));
   const quantity = quantityOf(nodes, study.objective, spec.metric?.name);
-  return [{ ...quantity, description: study.objective.metric.hint ?? "" }];
+  return [{ ...quantity, description: metricDescription(study.objective.metric.hint) }];
 }
 
 /** The team's newest trial, or a newer one that an agent has run alone. */

@@ -12,7 +12,7 @@ interface SearchCardProps {
 }
 
 export const SearchCard = memo(function SearchCard({ number, search }: SearchCardProps): ReactNode {
-  const names = search.specs.map(({ name }) => name).join(" and ");
+  const names = search.titles.join(" and ");
   return (
     <Card title={`The search behind proposal ${number}`} hint={`${quantityText(search)} against ${names}`}>
       <div className="decisions-search">

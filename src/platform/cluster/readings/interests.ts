@@ -29,6 +29,7 @@ import {
   TUNING,
 } from "../../tuning/model/index.ts";
 import { readClientFigures } from "./client-figures.ts";
+import { withRatioTitle } from "./metric-titles.ts";
 import { readTeam } from "./team.ts";
 
 /**
@@ -122,10 +123,8 @@ export function readInterestMetric(nodes: readonly Node[], id: string): Variable
   const interest = loop && findInterest(loop, id);
   if (interest === undefined) return undefined;
   const { metric, isMaximized } = interest.goal;
-  return {
-    name: metric.id === readClientFigures(nodes)?.metric ? "response time" : metricText(interest),
-    isMaximized,
-  };
+  const name = withRatioTitle(nodes, interest.goal, metricText(interest));
+  return { name: metric.id === readClientFigures(nodes)?.metric ? "response time" : name, isMaximized };
 }
 
 /** One interest's side of a vote, as the pages show it. */
@@ -155,7 +154,8 @@ export interface InterestVote {
  * A proposal's ballots, grouped by interest. Undefined for a proposal that is not voted on by interest, and
  * until its trial has ended.
  */
-export function interestVoteOn(loop: Loop | undefined, proposal: Proposal): InterestVote | undefined {
+export function interestVoteOn(nodes: readonly Node[], proposal: Proposal): InterestVote | undefined {
+  const loop = nodes[0] && LOOP.valuesIn(nodes[0])[0];
   const { stakes, votes, result, transitions } = proposal;
   if (loop === undefined || stakes === undefined) return undefined;
   const isCounted = result !== undefined || ["accepted", "rejected"].includes(transitions[1]?.state ?? "");
@@ -185,7 +185,7 @@ export function interestVoteOn(loop: Loop | undefined, proposal: Proposal): Inte
     );
     return {
       ...{ ballot, title: own?.title ?? interest, agents, limitName },
-      reason: own === undefined ? cause : stanceText(own, stance, limitName),
+      reason: own === undefined ? cause : withRatioTitle(nodes, own.goal, stanceText(own, stance, limitName)),
       counts: { accept: countOf("accept"), reject: countOf("reject"), abstain: countOf("abstain") },
       levels: { current: textOf(current), candidate: textOf(candidate), limit: textOf(limit) },
     };
@@ -203,5 +203,5 @@ export function interestVoteOn(loop: Loop | undefined, proposal: Proposal): Inte
 /** The same for a proposal's id. Undefined also once the log has dropped the proposal. */
 export function readInterestVote(nodes: readonly Node[], id: unknown): InterestVote | undefined {
   const proposal = readTeam(nodes).proposals.find((one) => one.id === id);
-  return proposal && interestVoteOn(nodes[0] && LOOP.valuesIn(nodes[0])[0], proposal);
+  return proposal && interestVoteOn(nodes, proposal);
 }

@@ -210,7 +210,7 @@ export function readProposals(
     // A plain setting, or several live variables together, are judged by a metric that no specification names.
     const trial = source === "live" ? trials.find((one) => one.proposal === id) : undefined;
     const metric = scoredMetric(nodes, changes, trial?.metric ?? metricOf(team, proposal));
-    const [times, byInterest] = [readTimes(nodes, number), interestVoteOn(loopOn(nodes), proposal)];
+    const [times, byInterest] = [readTimes(nodes, number), interestVoteOn(nodes, proposal)];
     const count = (decision: Decision): number => votes.filter((vote) => vote.decision === decision).length;
     return {
       id,

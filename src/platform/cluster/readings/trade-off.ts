@@ -21,6 +21,7 @@ import {
 import { DROPPED_LOG, type DroppedFact, readFacts, WINDOW_LOG } from "../tuning/evidence-log.ts";
 import { figureIn, figureOf, type Quantity, quantityOf } from "./evidence.ts";
 import { objectiveOf } from "./interests.ts";
+import { withRatioTitle } from "./metric-titles.ts";
 import { loopOn } from "./proposals.ts";
 import { readTeam } from "./team.ts";
 import { readTuning } from "./trials.ts";
@@ -52,7 +53,7 @@ export function readInterestQuantities(
     const [{ scale }, objective] = [goalText(interest.goal), objectiveOf(loop, interest)];
     return {
       ...quantityOf(nodes, interest.goal),
-      name: metricText(interest),
+      name: withRatioTitle(nodes, interest.goal, metricText(interest)),
       scale,
       objective: objective && objective * scale,
     };

@@ -30,14 +30,25 @@ import "./proposals.css";
 const UNFOLDED_MAX = 8;
 
 export function PageComponent(props: PageProps<"variables">) {
-  const { assigns } = props;
+  const assigns = withoutBackground(props.assigns);
   const { order, hasConsensus } = assigns;
   if (order.length === 0) return <NoVariables mayCome={hasConsensus} />;
   return (
     <section className="variables-page" aria-label="Variables">
-      <Agreement {...props} />
+      <Agreement {...props} assigns={assigns} />
     </section>
   );
+}
+
+function withoutBackground(assigns: VariablesAssigns): VariablesAssigns {
+  const { background = [], order, proposals } = assigns;
+  if (background.length === 0) return assigns;
+  const isShown = (name: string): boolean => !background.includes(name);
+  return {
+    ...assigns,
+    order: order.filter(isShown),
+    proposals: proposals.filter(({ changes }) => changes.some(({ variable }) => isShown(variable))),
+  };
 }
 
 /** Shows the agreed values and the proposals that led to them. */
