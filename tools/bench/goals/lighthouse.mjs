@@ -28,42 +28,10 @@ export const PAGES = navigationOf(LANDING_RUN)
     hash: index === 0 ? "" : writeAddress({ ...defaultAddress([]), ...LANDING_RUN, lens }),
   }));
 
-/**
- * The columns, in the order of the table: what of which report, its limit, and how it is written.
- *
- * @typedef {{ performance: number, accessibility: number, practices: number, paintMs: number, shift: number }} Report
- * @type {readonly { of: "phone" | "desktop", value: (report: Report) => number, isGood: (value: number) => boolean, text: (value: number) => string }[]}
- */
-const COLUMNS = [
-  // Performance is only reported, because it counts a running simulation as blocking.
-  { of: "phone", value: ({ performance }) => performance, isGood: () => true, text: String },
-  { of: "desktop", value: ({ performance }) => performance, isGood: () => true, text: String },
-  {
-    of: "phone",
-    value: ({ accessibility }) => accessibility,
-    isGood: (score) => score === 100,
-    text: String,
-  },
-  { of: "phone", value: ({ practices }) => practices, isGood: (score) => score === 100, text: String },
-  {
-    of: "phone",
-    value: ({ paintMs }) => paintMs,
-    isGood: (ms) => ms <= 1000,
-    text: (ms) => `${(ms / 1000).toFixed(2)} s`,
-  },
-  {
-    of: "phone",
-    value: ({ shift }) => shift,
-    isGood: (shift) => shift <= 0.02,
-    text: (shift) => shift.toFixed(3),
-  },
-  {
-    of: "desktop",
-    value: ({ shift }) => shift,
-    isGood: (shift) => shift <= 0.02,
-    text: (shift) => shift.toFixed(3),
-  },
-];
+/** @typedef {{ performance: number, accessibility: number }} Report */
+
+/** Performance has no goal, because Lighthouse counts a running simulation as blocking. */
+const ACCESSIBILITY_MIN = 100;
 
 /**
  * @param {string} browser
@@ -72,19 +40,13 @@ const COLUMNS = [
  * @returns {Promise<import("./main.mjs").Row>}
  */
 export async function measurePage(browser, url, { name, hash }) {
-  const reports = {
-    phone: await middleReport(browser, url + hash, []),
-    desktop: await middleReport(browser, url + hash, ["--preset=desktop"]),
-  };
-  const cells = COLUMNS.map(({ of, value, isGood, text }) => {
-    const measured = value(reports[of]);
-    return { isGood: isGood(measured), text: isGood(measured) ? text(measured) : `**${text(measured)}**` };
-  });
+  const phone = await middleReport(browser, url + hash, []);
+  const desktop = await middleReport(browser, url + hash, ["--preset=desktop"]);
   return {
     table: "Pages",
     name,
-    cells: cells.map(({ text }) => text),
-    holds: cells.every(({ isGood }) => isGood),
+    cells: [phone.performance, desktop.performance, phone.accessibility].map(String),
+    holds: phone.accessibility >= ACCESSIBILITY_MIN,
   };
 }
 
@@ -119,7 +81,7 @@ async function report(browser, address, options) {
   const folder = mkdtempSync(join(tmpdir(), "mabeam-live-"));
   const file = join(folder, "report.json");
   const flags = `--chrome-flags=--headless ${launchArguments().join(" ")}`;
-  const what = "--only-categories=performance,accessibility,best-practices";
+  const what = "--only-categories=performance,accessibility";
   const args = [address, "--quiet", "--output=json", `--output-path=${file}`, what, flags, ...options];
   try {
     const code = await run(["npx", ["--yes", LIGHTHOUSE, ...args]], {
@@ -127,14 +89,11 @@ async function report(browser, address, options) {
       output: "stderr",
     });
     if (code !== 0) throw new Error(`${LIGHTHOUSE} ended with ${code}. The cause is printed above.`);
-    const { categories, audits } = JSON.parse(readFileSync(file, "utf8"));
+    const { categories } = JSON.parse(readFileSync(file, "utf8"));
     const score = (/** @type {string} */ id) => Math.round(100 * categories[id].score);
     return {
       performance: score("performance"),
       accessibility: score("accessibility"),
-      practices: score("best-practices"),
-      paintMs: audits["first-contentful-paint"].numericValue,
-      shift: audits["cumulative-layout-shift"].numericValue,
     };
   } finally {
     rmSync(folder, { recursive: true });

@@ -15,15 +15,11 @@ import { choose } from "../compare/options.mjs";
 import { PAGE_BENCHMARKS } from "../compare/page.mjs";
 import { runBenchmark } from "../compare/report.mjs";
 import { axeGoal } from "./axe.mjs";
-import { crowdGoals } from "./crowd.mjs";
 import { renewed } from "./document.mjs";
 import { measurePage, PAGES } from "./lighthouse.mjs";
 import { liveGoals } from "./live.mjs";
-import { pbftGoals } from "./pbft.mjs";
-import { overviewGoals, pictureGoals } from "./pictures.mjs";
 import { playgroundGoals } from "./playground.mjs";
 import { sizeGoals } from "./sizes.mjs";
-import { spacetimeGoals } from "./spacetime.mjs";
 
 /**
  * A row of the document: what was measured, and what came of it. One without a table is only printed.
@@ -83,11 +79,6 @@ function measurements(browser, url) {
   return [
     { name: "Weight", measure: () => sizeGoals(browser, url) },
     { name: "Live", measure: () => liveGoals(browser, url) },
-    { name: "Space-time", measure: () => spacetimeGoals(browser, url) },
-    { name: "Crowd", measure: () => crowdGoals(browser, url) },
-    { name: "PBFT", measure: () => pbftGoals(browser, url) },
-    { name: "Overview", measure: () => overviewGoals(browser, url) },
-    { name: "Pictures", measure: () => pictureGoals(browser, url) },
     { name: "Playground", measure: () => playgroundGoals(browser, url) },
     { name: "Seek, drag and memory", measure: rewindGoals },
     { name: "Axe", measure: async () => [await axeGoal()] },

@@ -5,7 +5,7 @@ import { launchArguments, withoutCostlyFeatures } from "../../browser.mjs";
 import { dist } from "../../build/build.mjs";
 import { measureFiles } from "../../build/bundle-budget.mjs";
 import { requestedFiles } from "../../build/first-visit.mjs";
-import { timeRow } from "./frames.mjs";
+import { timeRow } from "./time-row.mjs";
 
 const VISITS = Number(process.env["PLAYGROUND_GOAL_VISITS"] ?? 5);
 const ENTRY_MAX_MS = 200;
