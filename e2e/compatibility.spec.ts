@@ -134,6 +134,14 @@ for (const { name, link, firstPress, texts } of readReleased<
       await expect(page.getByRole("heading", { name: worded(text) }).first()).toBeVisible();
   });
 
+for (const { name, link, firstPress, cause } of readReleased<
+  { name: string; link: string; firstPress: string; cause: string }[]
+>("290687c3/lab-links.json"))
+  test(`a lab link of 290687c3 asks only about the solution: ${name}`, async ({ page }) => {
+    await openAfterPress(page, link, firstPress);
+    await expect(page.getByRole("region", { name: "Lab run" })).toContainText(cause);
+  });
+
 test("a link of engine 5 and a journal of engine 4 open with a quiet note", async ({ page }) => {
   await page.goto("./#/run/platform?v=5&t=0.1");
   await expect(page.locator(".notice-info")).toContainText("made with engine version 5");
