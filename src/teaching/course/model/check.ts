@@ -49,10 +49,16 @@ export function toNumber(text: string): number {
   return word >= 0 ? word : (OTHER_WORDS[text] ?? Number(text));
 }
 
-/** A typed "1 379" is one number, unless the text of the check reads a row of numbers, as in `vector # #`. */
-export function numbersIn(words: string, checkText: string): readonly Stated[] {
-  const grouped = checkText.includes("# #") ? words : words.replaceAll(" ", "\u00a0");
-  return [...plain(grouped).matchAll(STATED)].map(([, relation = "", text = "", unit]) => ({
+/** A typed "1 379" is one number, unless the check reads its parts, as `vector # #` and `# waits of # ms` do. */
+export function numbersIn(words: string, check: Check): readonly Stated[] {
+  const grouped = statedIn(check.text.includes("# #") ? words : words.replaceAll(" ", "\u00a0"));
+  if (whyUnbound(check, words, grouped) === undefined) return grouped;
+  const separate = statedIn(words.replace(/\s/g, " "));
+  return whyUnbound(check, words, separate) === undefined ? separate : grouped;
+}
+
+function statedIn(words: string): readonly Stated[] {
+  return [...plain(words).matchAll(STATED)].map(([, relation = "", text = "", unit]) => ({
     text,
     relation: relation.trim(),
     unit,
@@ -87,20 +93,19 @@ export function readCheck(given: string, words: string): Result<Check> {
   const at = time === undefined ? undefined : parseTime(time);
   if (at?.ok === false) return at;
   const check = { kind, text, isNegated: not !== undefined, atUs: at?.value };
-  const problem = whyUnbound(check, words);
+  const problem = whyUnbound(check, words, numbersIn(words, check));
   return problem === undefined ? ok(check) : err(problem);
 }
 
-function whyUnbound({ kind, text }: Check, words: string): string | undefined {
-  const stated = numbersIn(words, text);
+function whyUnbound({ kind, text }: Check, words: string, stated: readonly Stated[]): string | undefined {
+  const quoted = [text, text.replaceAll(" ", "\u00a0")].flatMap(statedIn);
   const gaps = [...plain(text).matchAll(new RegExp(`#(?:${UNIT})?`, "g"))].map(([, unit]) => unit);
   const units = kind === "count" || kind === "chart" ? [undefined] : gaps;
   if (stated.length < units.length) return `the check reads more numbers than “${words}” has`;
   for (const [i, { text: number, unit }] of stated.entries()) {
     if (unit !== undefined && units[i] !== undefined && unit !== units[i])
       return `“${words}” gives ${number} in ${unit}, and the check reads it in ${units[i]}`;
-    const isRead =
-      i < units.length || numbersIn(text, text).some((own) => toNumber(own.text) === toNumber(number));
+    const isRead = i < units.length || quoted.some((own) => toNumber(own.text) === toNumber(number));
     if (!isRead && /\d/.test(number))
       return `the check does not read ${number} in “${words}”: put # in its place`;
   }

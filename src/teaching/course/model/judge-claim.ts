@@ -93,7 +93,7 @@ export function whyFalse(check: Check, words: string, facts: Facts): string | un
   const { kind, text, isNegated } = check;
   const mistake = whyUncheckable(check, facts);
   if (mistake !== undefined) return mistake;
-  const { isTrue, found } = compare(check, numbersIn(words, text), facts);
+  const { isTrue, found } = compare(check, numbersIn(words, check), facts);
   if (isTrue !== isNegated) return undefined;
   return `“${words}” is not what the run gives for “${isNegated ? "not " : ""}${kind}: ${text}”: ${found}`;
 }

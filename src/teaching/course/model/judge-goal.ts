@@ -34,7 +34,7 @@ function normaliserFor(pattern: string): (text: string) => string {
 /** `facts` are those of the condition's time. */
 export function judgeCondition(condition: Condition, facts: Facts): Verdict {
   const { check, words } = condition;
-  const stated = numbersIn(words, check.text);
+  const stated = numbersIn(words, check);
   const normalise = normaliserFor(check.text);
   const { isTrue, found, numbers } = compare({ ...check, text: normalise(check.text) }, stated, {
     ...facts,
