@@ -1,7 +1,7 @@
 /** Warns of everything in a chapter that the page will not show as its author meant it. */
 
 import type { Chapter } from "../model/chapter.ts";
-import { formulasOf, partsOf } from "../model/contents.ts";
+import { formulasIn, formulasOf, partsOf } from "../model/contents.ts";
 import { isRelative } from "../model/hosted-files.ts";
 import { createReport } from "../model/read-chapter.ts";
 import { createTypesetter } from "../model/typeset.ts";
@@ -15,10 +15,19 @@ export function renderingWarnings(chapter: Chapter, problemOf: FileProblem): rea
   for (const { line, cause } of chapter.warnings) warn(line, cause);
   const formulas = formulasOf(chapter);
   const typeset = createTypesetter(formulas);
-  for (const { tex, isDisplay, line } of formulas) {
+  const inTitles = [
+    ...formulasIn(chapter.title, chapter.lines.title),
+    ...formulasIn(chapter.summary, chapter.lines.summary),
+    ...chapter.sections.flatMap(({ heading }) => heading.parts.filter((part) => part.kind === "maths")),
+  ];
+  for (const { tex, isDisplay, line } of [...formulas, ...inTitles]) {
     const html = typeset(tex, isDisplay);
     if (!html.ok) warn(line, `this formula is shown as TeX: ${html.error}`);
   }
+  const withoutMacros = createTypesetter([]);
+  for (const { tex, line } of inTitles)
+    if (typeset(tex, false).ok && !withoutMacros(tex, false).ok)
+      warn(line, "the course's outline and first page know no macros, and show this formula as TeX");
   for (const part of partsOf(chapter)) {
     if ((part.kind !== "image" && part.kind !== "file") || !isRelative(part.href)) continue;
     const problem = problemOf(chapter.file, part.href);

@@ -229,6 +229,7 @@ export interface Chapter {
   readonly number: number;
   readonly title: string;
   readonly summary: string;
+  readonly lines: { readonly title: number; readonly summary: number };
   readonly minutes: number;
   /** Words of the glossary that this chapter uses only in their everyday sense. */
   readonly everyday: readonly string[];

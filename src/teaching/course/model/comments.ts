@@ -4,10 +4,13 @@
  * Invariant: every block stays on its line, so that messages name the lines of the author's file.
  */
 
-import { Lexer, type Token, type TokenizerExtension, walkTokens } from "marked";
+import { type Token, type TokenizerExtension, walkTokens } from "marked";
 import type { Report } from "./chapter.ts";
 import { hasProseFields } from "./directives.ts";
-import { inlineTokensOf, markdownOptions } from "./markdown.ts";
+import { inlineTokensOf, markdownOptions, tokensOf } from "./markdown.ts";
+
+/** A fence of colons. With a name or attributes, it opens a block inside the present one. */
+const DIV_FENCE = /^:{3,} *([^:\s].*)?$/gm;
 
 /** The comments of HTML, Obsidian, Liquid and kramdown, unused link definitions, and Pandoc's speaker notes. */
 const SYNTAXES: readonly (readonly [open: RegExp, close: RegExp])[] = [
@@ -17,7 +20,8 @@ const SYNTAXES: readonly (readonly [open: RegExp, close: RegExp])[] = [
   [/\{::comment\}/, /\{:\/(comment)?\}/g],
   [/\[(?!\^)[^[\]\n]{1,40}\]: *(?:#|<>) *\(/, /\)$/gm],
   [/\[(?!\^)[^[\]\n]{1,40}\]: *(?:#|<>) *["']/, /["']$/gm],
-  [/^:{3,} *(?:notes|\{ *\.(?:notes|content-hidden) *\})$/, /^:{3,}$/gm],
+  [/^:{3,} *(?:notes|\{(?:[^{}\n]* )?\.notes(?: [^{}\n]*)?\})(?: *:+)?$/, DIV_FENCE],
+  [/^:{3,} *\{ *\.content-hidden(?: +when-format="?html"?)? *\}$/, DIV_FENCE],
 ];
 const OPENING = new RegExp(
   String.raw`(?<!\\)(?:${SYNTAXES.map(([open]) => `(${open.source})`).join("|")})`,
@@ -41,34 +45,45 @@ const OPTIONS = markdownOptions(
   ),
 );
 
-function openingsInCode(text: string): ReadonlySet<number> {
-  const positions = new Set<number>();
+/** The positions of the openings that lie in code, and of those in the fields of a directive. */
+function fencedOpenings(text: string): Readonly<Record<"inCode" | "inDirective", ReadonlySet<number>>> {
+  const [inCode, inDirective] = [new Set<number>(), new Set<number>()];
+  const collect = ({ raw }: Token, positions: Set<number>): void => {
+    for (const [, position] of raw.matchAll(TAG)) positions.add(Number(position));
+  };
   const visit = (token: Token): void => {
-    if (token.type === "code" && hasProseFields(token.lang ?? ""))
+    if (token.type === "code" && hasProseFields(token.lang ?? "")) {
+      collect(token, inDirective);
       void walkTokens([...inlineTokensOf(token.text, OPTIONS)], visit);
-    else if (token.type === "code" || token.type === "codespan")
-      for (const [, position] of token.raw.matchAll(TAG)) positions.add(Number(position));
+    } else if (token.type === "code" || token.type === "codespan") collect(token, inCode);
   };
   const tagged = text.replace(
     OPENING,
     (opening, ...rest: unknown[]) => `${opening}\uFDD0${rest.at(-2)}\uFDD1`,
   );
-  void walkTokens(Lexer.lex(tagged, { ...OPTIONS }), visit);
-  return positions;
+  void walkTokens(tokensOf(tagged, OPTIONS), visit);
+  return { inCode, inDirective };
 }
 
 /** It stands for the part of a line that a comment took. */
 const GAP = "\uFDD2";
+const CLOSING_FENCE = /\n {0,3}(```|~~~)/;
+const UNCLOSED_ENDS = { value: /(?=\n(\w+:| {0,3}(```|~~~)))/g, paragraph: /(?=\n\n|\n```)/g, file: /$/g };
 const LINE_START = /(?<=^[^\S\n]*)/my;
 
 function withGaps(text: string, report: Report): string {
-  const inCode = openingsInCode(text);
+  const { inCode, inDirective } = fencedOpenings(text);
   let [kept, end, line, counted] = ["", 0, 1, 0];
   // A pattern that has no further match is not searched for again.
   const exhausted = new Set<RegExp>();
   const endOf = (pattern: RegExp, from: number): number | undefined => {
     pattern.lastIndex = from;
-    if (!exhausted.has(pattern) && pattern.test(text)) return pattern.lastIndex;
+    for (let depth = 1; !exhausted.has(pattern); ) {
+      const match = pattern.exec(text);
+      if (match === null) break;
+      depth += pattern === DIV_FENCE && match[1] !== undefined ? 1 : -1;
+      if (depth === 0) return pattern.lastIndex;
+    }
     exhausted.add(pattern);
     return undefined;
   };
@@ -78,18 +93,24 @@ function withGaps(text: string, report: Report): string {
     if (index < end || inCode.has(index) || close === undefined) continue;
     LINE_START.lastIndex = index;
     const beginsLine = LINE_START.test(text);
-    const closed = endOf(close, index + opening.length);
+    const isInField = inDirective.has(index);
+    const found = endOf(close, index + opening.length);
+    // A comment cannot take the closing fence of its directive.
+    const closed = isInField && CLOSING_FENCE.test(text.slice(index, found)) ? undefined : found;
     // A lone "%%" is an operator, or a command of Jupyter.
     const isLone = closed === undefined || inCode.has(closed - opening.length);
     if (opening === "%%" && isLone && !(beginsLine && /\s/.test(text[index + 2] ?? ""))) continue;
     for (; counted < index; counted++) if (text[counted] === "\n") line++;
     kept += text.slice(end, index);
-    end = closed ?? (beginsLine ? undefined : endOf(/(?=\n\n|\n```)/g, index)) ?? text.length;
+    const rest = isInField ? "value" : beginsLine ? "file" : "paragraph";
+    end = closed ?? endOf(UNCLOSED_ENDS[rest], index) ?? text.length;
     if (closed === undefined) {
-      const cause = `this comment is not closed, so it hides the rest of the ${beginsLine ? "file" : "paragraph"}`;
+      const cause = `this comment is not closed, so it hides the rest of the ${rest}`;
       report(line, cause, "warning");
     } else if (opening === "%%" && !beginsLine && text.slice(index, end).includes("\n\n"))
       report(line, "this %% begins a comment of several paragraphs", "warning");
+    else if (opening === "<!" && text.slice(index + 1, end).includes("<!--"))
+      report(line, "comments cannot be nested, so this one ends at the first -->", "warning");
     kept += text.slice(index, end).split("\n").fill(GAP).join("\n");
   }
   return kept + text.slice(end);
@@ -112,9 +133,13 @@ function closeGaps(text: string): string {
   return rows.join("\n");
 }
 
+export function mayHaveComments(text: string): boolean {
+  return text.search(OPENING) >= 0;
+}
+
 export function withoutComments(text: string, report: Report): string {
   const strip = (given: string): string =>
-    given.search(OPENING) < 0 ? given : closeGaps(withGaps(given, report));
+    mayHaveComments(given) ? closeGaps(withGaps(given, report)) : given;
   const stripped = strip(text);
   // A stray fence in a comment that begins inside a paragraph makes the later comments look like code at first.
   return stripped === text ? text : strip(stripped);

@@ -83,17 +83,33 @@ function withInner(part: Inline): readonly Inline[] {
   return [part, ...("parts" in part ? part.parts.flatMap(withInner) : [])];
 }
 
-/** Those of questions too, which are plain text. */
-export function formulasOf(
-  chapter: Chapter,
-): readonly { readonly tex: string; readonly isDisplay: boolean; readonly line: number }[] {
-  return partsOf(chapter).flatMap((part) => {
-    if (part.kind !== "text")
-      return part.kind === "maths" ? [{ tex: part.tex, isDisplay: part.isDisplay, line: part.line }] : [];
-    return splitMaths(part.text).flatMap((one) =>
-      typeof one === "string" ? [] : { ...one, line: part.line },
-    );
+interface PlacedFormula {
+  readonly tex: string;
+  readonly isDisplay: boolean;
+  readonly line: number;
+}
+
+export function formulasIn(text: string, line: number): readonly PlacedFormula[] {
+  return splitMaths(text).flatMap((one) => (typeof one === "string" ? [] : { ...one, line }));
+}
+
+/** Those of questions, of the titles of blocks and of goals too, which are plain text. */
+export function formulasOf(chapter: Chapter): readonly PlacedFormula[] {
+  const inProse = partsOf(chapter).flatMap((part) => {
+    if (part.kind === "text") return formulasIn(part.text, part.line);
+    return part.kind === "maths" ? [{ tex: part.tex, isDisplay: part.isDisplay, line: part.line }] : [];
   });
+  const figures = figuresOf(chapter);
+  const titled = [...figures, ...blocksOf(chapter).filter((block) => block.kind === "exercise")];
+  const goals = figures.flatMap(({ goal }) => goal ?? []);
+  return [
+    ...inProse,
+    ...titled.flatMap(({ title, line }) => formulasIn(title, line)),
+    ...goals.flatMap(({ conditions }) => conditions).flatMap(({ words, line }) => formulasIn(words, line)),
+    ...goals
+      .flatMap(({ controls }) => controls)
+      .flatMap(({ label, ends, line }) => [label, ...ends].flatMap((text) => formulasIn(text, line))),
+  ];
 }
 
 export interface Step {

@@ -9,6 +9,8 @@ import { type Fields, readFields } from "./fields.ts";
 
 /** Pandoc may close a header with three dots, and Hugo writes TOML between plus signs. */
 const HEADER = /^(\s*(?:---|\+\+\+)\n)((?:.*\n)*?)((?:---+|\.\.\.|\+\+\+)(?:\n|$))/;
+/** Pandoc's older header gives the title, the authors and the date in up to three lines. */
+const TITLE_BLOCK = /^% +(\S.*\n(?: .*\n)*)((?:%(?: .*)?\n(?: .*\n)*){0,2})/;
 const ENTRY = /^["']?([\p{L}_][^:="'\n]*?)(?<!\s)["']?\s*[:=]\s*(.*)$/u;
 const KEYS = {
   required: [],
@@ -17,13 +19,16 @@ const KEYS = {
 };
 const QUOTED = /^(?:"((?:\\.|[^"\\])*)"|'((?:''|[^'])*)')(?=\s+#|$)/;
 
-interface Divided {
+export interface Divided {
   /** With its delimiters. The lines of foreign keys and of comments are empty. */
   readonly header: string;
   readonly body: string;
 }
 
 export function splitHeader(text: string): Divided {
+  const [block, title, others = ""] = TITLE_BLOCK.exec(text) ?? [];
+  if (block !== undefined)
+    return { header: `% ${title}${others.replace(/.+/g, "")}`, body: text.slice(block.length) };
   const [whole, open, inside = "", close] = HEADER.exec(text) ?? [];
   const rows = inside.split("\n");
   const first = rows.find((row) => !/^\s*(#|$)/.test(row));
@@ -59,7 +64,10 @@ function scalarOf(text: string): string {
 
 /** `header` comes from `splitHeader`. */
 export function readHeader(header: string, report: Report): Fields {
-  const rows = header.replace(/^(---+|\.\.\.|\+\+\+)$/gm, "").replace(/^(minutes: )["'](\d+)["']$/m, "$1$2");
+  const rows = header
+    .replace(/^% /, "title: ")
+    .replace(/^(---+|\.\.\.|\+\+\+)$/gm, "")
+    .replace(/^(minutes: )["'](\d+)["']$/m, "$1$2");
   const fields = readFields(rows, 0, KEYS, report);
   return { ...fields, text: (key) => scalarOf(fields.one(key)?.text ?? "") || undefined };
 }

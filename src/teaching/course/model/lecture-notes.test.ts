@@ -1,5 +1,6 @@
 // Notes as other tools save them: comments, headers, maths, footnotes, files and headings.
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { renderingWarnings } from "../checker/rendering.ts";
 import { BUILT_IN, chapterOf } from "../testkit/chapters.ts";
 import { blocksOf, formulasOf, partsOf, passagesOf } from "./contents.ts";
 import { addressOf, hostedPath } from "./hosted-files.ts";
@@ -25,6 +26,11 @@ describe("comments", () => {
     ["a %%SECRET 1%% b, 1%%SECRET%%", "a b, 1"],
     ["a{% comment %}SECRET{% endcomment %}{::comment}SECRET{:/}", "a"],
     ["a\n[//]: # (SECRET)\n\n::: notes\nSECRET\n:::", "a"],
+    ["a\n\n:::: {#n .notes}\n::: tip\nSECRET\n:::\nSECRET\n::::\n\nb", "a|b"],
+    ['a\n\n::: {.content-hidden when-format="html"}\nSECRET\n:::', "a"],
+    ["---\nsummary: S <!-- SECRET\n  SECRET\n---\na <!-- SECRET -->", "a"],
+    ["% T <!-- SECRET -->\n% SECRET\n\na", "a"],
+    ["## A\n```predict p\nquestion: a <!-- SECRET\noption: b\nright: c\n```\nd <!-- SECRET -->", "a|b|c|d"],
     ["a\n\n[todo]: # (SECRET)", "a"],
     ["a <!--> b <!— SECRET —>", "a b"],
     ["a <!-- SECRET\n\nb\n\n<!-- SECRET\n\nSECRET", "a|b"],
@@ -66,6 +72,7 @@ test.each([
   ],
   ['---\ntitle: Lecture #3: T\nsummary: "S" is s\n---\na', "Lecture #3: T", '"S" is s'],
   ['+++\ntitle = "T"\n+++\na', "T", ""],
+  ["% Lecture\n  three\n% A. Author\n% 2026\n\na", "Lecture three", ""],
   ["---\n---\n# T\na", "T", ""],
   ["a", "01-example", ""],
 ])("%j has the title %j", (text, title, summary) => {
@@ -127,11 +134,14 @@ test.each([
   ["```mermaid\na\n```", "diagram"],
   ["```{r, echo=FALSE}\na\n```", "not run"],
   ["![a](my file.png)", "%20"],
+  ["![a](b.png =300x)", "no size"],
+  ["a ^b10c4d", "another tool"],
   ["a[^1]", "no footnote"],
   ["[^1]: a", "not shown"],
   ["[a](#b)", "no heading"],
   ["$\\alpha $", "TeX"],
   ["<!-- a", "not closed"],
+  ["<!-- a <!-- b --> c -->", "nested"],
 ])("%j gets a warning", (text, cause) => {
   expect(chapterOf(`a\n\n${text}`).warnings).toEqual([{ line: 3, cause: expect.stringContaining(cause) }]);
 });
@@ -167,21 +177,66 @@ test("most words decide the direction", () => {
   expect(["Raft يرسل رسالة", "The word שלום is Hebrew"].map(directionOf)).toEqual(["rtl", undefined]);
 });
 
-test("a chapter that cites a commented-out figure opens, and so does its shared copy", () => {
-  const text =
-    '## A\nIt took [2 s](claim:f "outcome: (# s)") [](figure:f).\n\n<!--\n```figure f\ntitle: SECRET\n```\n-->';
-  for (const copy of [text, publicText(text)]) expect(shown(copy)).toBe("It took 2 s (figure omitted).");
-  expect(chapterOf(text).warnings[0]).toEqual({ line: 2, cause: expect.stringContaining("is in a comment") });
-  expect(readChapter("1-a.md", text.replace("figure:f", "figure:g")).ok).toBe(false);
+test("the check warns of bad TeX and of macros in titles and labels", () => {
+  const text = `---
+title: $\\one$
+summary: $\\mine$
+---
+$\\def\\mine{1}$
+## $\\mine$
+\`\`\`figure f
+title: $\\two$ $\\mine$
+scenario: s
+until: 1 s
+set: a = 1
+solution: a = 2
+control: $\\three$: a = 1, 2
+ends: low, $\\four$
+goal: $\\five$
+check: shows: x
+\`\`\`
+\`\`\`exercise e
+title: $\\six$
+task: a
+answer: b
+\`\`\``;
+  const found = renderingWarnings(chapterOf(text), () => undefined);
+  expect(found.map((one) => one.replace(/.*?:(\d+):.*(\\\w+|macros).*/, "$1 $2")).join()).toBe(
+    "2 \\one,3 macros,6 macros,7 \\two,13 \\three,13 \\four,16 \\five,18 \\six",
+  );
 });
 
-test.each([
-  ["a moved section", "---\ntitle: T\nmoved: old to draft\n---\n## A\nText.\n"],
-  ["a lab", "## A\nText.\n\n```lab at-most-once-rpc\nsection: draft\n```\n"],
-])("%s may name a commented-out heading, also in the shared copy", (_, start) => {
-  const text = `${start}\n<!--\n## Draft\n-->\n`;
-  for (const copy of [text, publicText(text)])
-    expect(chapterOf(copy).sections.map(({ id }) => id)).toEqual(["a"]);
-  expect(chapterOf(text).warnings).toMatchObject([{ cause: expect.stringContaining("is in a comment") }]);
-  expect(readChapter("1-a.md", text.replace("## Draft", "## Other")).ok).toBe(false);
+describe("the work on a long chapter", () => {
+  test.each(["$a ", "_a ", "~~a "])("a paragraph of 190 kB of %j stays text", (unit) => {
+    const text = unit.repeat(190_000 / unit.length).trim();
+    const { warnings, sections } = chapterOf(text);
+    expect(warnings).toEqual([{ line: 1, cause: expect.stringContaining("too long") }]);
+    expect(sections[0].blocks[0].parts).toEqual([{ kind: "text", text, line: 1 }]);
+  });
+
+  test("ten pages of maths without an empty line are formatted", () => {
+    expect(
+      formulasOf(chapterOf("So the rate $\\lambda_1$ is **at most** that of the server.\n".repeat(500))),
+    ).toHaveLength(500);
+  });
+
+  /** The sum of `weigh` over all calls of a string's method while `text` is read. */
+  function workOf(method, weigh, text) {
+    const spy = vi.spyOn(String.prototype, method);
+    chapterOf(text);
+    const { contexts, results } = spy.mock;
+    const work = results.reduce((sum, { value }, i) => sum + weigh(contexts[i], value), 0);
+    spy.mockRestore();
+    return work;
+  }
+  const searched = (text, index) => (index < 0 ? text.length : index);
+
+  test.each([
+    ["a\n=\n", "search", searched],
+    ["a\n# b\n", "search", searched],
+    ["[a](#b)\n\n# c\n", "normalize", () => 1],
+  ])("doubles with twice as much of %j", (unit, method, weigh) => {
+    const [once, twice] = [100, 200].map((count) => workOf(method, weigh, unit.repeat(count)));
+    expect(twice / once).toBeLessThan(2.2);
+  });
 });

@@ -5,6 +5,7 @@ import { DISPLAY_START, displayMathsAt, mathsAt, splitMaths } from "./maths.ts";
 
 type AddedToken = { readonly raw: string } & (
   | { readonly type: "maths"; readonly tex: string; readonly isDisplay: boolean }
+  | { readonly type: "unparsed" }
   | { readonly type: "footnoteMark"; readonly label: string }
   | { readonly type: "footnote"; readonly label: string; readonly tokens: Token[] }
 );
@@ -17,7 +18,11 @@ export interface Located {
 /** A definition runs on over the rest of its paragraph, and over indented paragraphs. */
 const FOOTNOTE =
   /^ {0,3}\[\^([^\]\s]{1,100})\]:[ \t]*(.*(?:\n(?! {0,3}(?:\[\^|#+ |```|~~~|---|[-*>] )).+|\n+(?: {2}|\t).+)*)/;
-const INTERRUPTION = new RegExp(String.raw`\n(?:\n| {0,3}(?:\[\^[^\]\s]+\]:|${DISPLAY_START}))`);
+/** The search stops where the paragraph ends anyway, so that no text is searched twice. */
+const PARAGRAPH_END = String.raw`#{1,6}\s|\x60{3}|~~~|>|(?:=+|-+|(?:[-*_] *){3,})(?:\n|$)`;
+const INTERRUPTION = new RegExp(
+  String.raw`\n(?:\n| {0,3}(?:${PARAGRAPH_END}|\[\^[^\]\s]+\]:|${DISPLAY_START}))`,
+);
 
 /** Where a formula or a footnote begins in the first paragraph of `source`. */
 function interruptionIn(source: string): number | undefined {
@@ -76,10 +81,7 @@ export function markdownOptions(...extensions: readonly TokenizerExtension[]): M
       // A single tilde is more often "about" than a strikethrough.
       del: (source) => (source.startsWith("~~") ? false : undefined),
       // A line with only "=" in a formula underlines no heading.
-      lheading(source) {
-        const heading = this.rules.block.lheading.exec(source)?.[0];
-        return heading && heading.length <= (interruptionIn(source) ?? source.length) ? false : undefined;
-      },
+      lheading: (source) => (interruptionIn(source) === undefined ? false : undefined),
     },
     hooks: {
       emStrongMask: (source) =>
@@ -91,6 +93,24 @@ export function markdownOptions(...extensions: readonly TokenizerExtension[]): M
 }
 
 const OPTIONS = markdownOptions();
+
+const MARKS = /[$*_~`[\\]/g;
+/** The marks of a paragraph times its length. Notes reach it only with some twenty pages and no empty line. */
+const SCANNED_MAX = 200_000_000;
+
+/** For each mark, the lexer may scan the whole paragraph. One with too many is left as it is. */
+class BoundedLexer extends Lexer {
+  override inlineTokens(source: string, tokens: Token[] = []): Token[] {
+    const marks = source.match(MARKS)?.length ?? 0;
+    if (marks * source.length <= SCANNED_MAX) return super.inlineTokens(source, tokens);
+    tokens.push({ type: "unparsed", raw: source });
+    return tokens;
+  }
+}
+
+export function tokensOf(text: string, options: Marked["defaults"]): Token[] {
+  return new BoundedLexer({ ...options }).lex(text);
+}
 
 /** Gives each token its line in the file. `source` begins at `line`. */
 export function locate(tokens: readonly Token[], source: string, line: number): readonly Located[] {
@@ -108,9 +128,9 @@ export function locate(tokens: readonly Token[], source: string, line: number): 
 }
 
 export function blockTokensOf(text: string, line: number, options = OPTIONS): readonly Located[] {
-  return locate(Lexer.lex(text, { ...options }), text, line);
+  return locate(tokensOf(text, options), text, line);
 }
 
 export function inlineTokensOf(text: string, options = OPTIONS): readonly Token[] {
-  return Lexer.lexInline(text, { ...options });
+  return new BoundedLexer({ ...options }).inlineTokens(text);
 }

@@ -12,7 +12,7 @@ export const DISPLAY_START = String.raw`\$\$|\\\[|${ENVIRONMENT}`;
 /** A formula that is never closed must not swallow a heading or a block of code. */
 const BODY = String.raw`(?:(?!\$\$|\n#+ |\n *\x60{3})[\s\S]){1,5000}?`;
 const DISPLAY = new RegExp(
-  String.raw`^ {0,3}(?:\$\$(?<dollars>${BODY})\$\$|\\\[(?<brackets>(?:(?!\\\]|\n\n)[\s\S]){1,5000})\\\]|${ENVIRONMENT}${BODY}\\end\{\k<name>\})(?: *\{#[\w:-]+\})? *(?:\n|$)`,
+  String.raw`^ {0,3}(?:\$\$(?<dollars>${BODY})\$\$|\\\[(?<brackets>(?:(?!\\\]|\n\n|\n#+ |\n *\x60{3})[\s\S]){1,5000})\\\]|${ENVIRONMENT}${BODY}\\end\{\k<name>\})(?: *\{#[\w:-]+\})? *(?:\n|$)`,
 );
 const INLINE_FORMS = [
   /\$\$(?!\$)((?:\\.|[^\\`]){1,5000}?)\$\$/,

@@ -28,12 +28,15 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
   [/\^\[/, "an inline footnote is shown as text; write [^1] and define it below"],
   [/==[^\s=][^=\n]*(?<! )==/, "the marks of a highlight are shown as text"],
   [/(?<=\w)([~^])[\w+-]+\1/, "the marks of a subscript or superscript are shown as text; write it as maths"],
-  [/\[toc\]|\{: ?[.#]|\{:toc|\]\{[.#]/i, "this instruction for another tool is shown as text"],
+  [
+    /\[toc\]|\{: ?[.#]|\{:toc|\]\{[.#]| \^[a-z\d-]{3,}$/im,
+    "this instruction for another tool is shown as text",
+  ],
   [/\n: +\S/, "a definition list is shown as a paragraph"],
   [/(?<!\S):[a-z_]{3,}:(?!\S)/, "an emoji's name is shown as text"],
   [
     /!\[[^[\]]*\][([]|\]\([^()]*\)/,
-    "this link or image is shown as text; write a space in its address as %20",
+    "this link or image is shown as text; give no size, and write a space in its address as %20",
   ],
   [/\$\$|(?<![\w:])\\[a-zA-Z]{2,}/, "this TeX is shown as text; write $x$, with no space inside the signs"],
 ];
@@ -75,6 +78,9 @@ function inlineOf({ raw, tokens = [] }: Parent, firstLine: number, report: Repor
         return { kind: "footnoteMark", label: token.label, text: "", line };
       case "image":
         return imageOf(token, line, report);
+      case "unparsed":
+        report(line, "this paragraph is too long to be formatted; divide it with empty lines", "warning");
+        return { kind: "text", text: token.raw, line };
       case "checkbox":
         return { kind: "text", text: "", line };
       case "codespan":

@@ -3,11 +3,12 @@
 import { err, nearestName, normaliseText, ok, type Result } from "../../../engine/base/index.ts";
 import type { Block, Chapter, Footnote, Heading, Report, Section, Warning } from "./chapter.ts";
 import { CHAPTER_ENDING } from "./chapter-file.ts";
-import { withoutComments } from "./comments.ts";
+import { withoutCommentDependents } from "./comment-dependents.ts";
+import { mayHaveComments, withoutComments } from "./comments.ts";
 import { blocksOf, claimsOf, figuresOf, partsOf, withNested } from "./contents.ts";
 import { type Fence, readFence } from "./directives.ts";
 import type { Field } from "./fields.ts";
-import { readHeader, splitHeader } from "./header.ts";
+import { type Divided, readHeader, splitHeader } from "./header.ts";
 import { blockTokensOf, type Located } from "./markdown.ts";
 import { headingOf, proseOf, wordsOf } from "./prose.ts";
 import { headingSlug, idsWithComments, sectionAt, withDistinctIds } from "./section-ids.ts";
@@ -51,52 +52,43 @@ export function whyUnreadable(text: string): string | undefined {
   return TOO_DEEP.test(text) ? "its lists or quotes are nested too deeply" : undefined;
 }
 
-const FIGURE_FENCE = /^ {0,3}(?:`{3,}|~{3,}) *figure +(\S+)/gm;
-const FIGURE_LINK =
-  /\[((?:[^[\]]|\[[^[\]]*\]){0,500})\]\((?:claim|figure):([\w-]+)(?:\s+(?:"(?:\\.|[^"\\])*"|'[^']*'))?\s*\)/g;
+/** By line, the ids that headings had while comments were text. */
+type FormerIds = ReadonlyMap<number, string>;
 
-/** A stored chapter may cite a figure inside a comment. Such links become text, so that a shared copy opens too. */
-function unlinkHiddenFigures(text: string, withComments: string, report: Report): string {
-  const hidden = new Set(Array.from(withComments.matchAll(FIGURE_FENCE), ([, id]) => id));
-  for (const [, id] of text.matchAll(FIGURE_FENCE)) hidden.delete(id);
-  if (hidden.size === 0) return text;
-  let [line, counted] = [1, 0];
-  return text.replace(FIGURE_LINK, (link: string, words: string, id: string, index: number) => {
-    if (!hidden.has(id)) return link;
-    for (; counted < index; counted++) if (text[counted] === "\n") line++;
-    report(line, `the figure “${id}” is in a comment, so this link is shown as text`, "warning");
-    return words || "(figure omitted)";
+/** A comment in a value of the header ends with that value. */
+function withoutHeaderComments(header: string, report: Report): string {
+  return header.replace(/^(?:\w+:|%).*(?:\n+ .*)*/gm, (entry: string, index: number) => {
+    const linesAbove = (): number => header.slice(0, index).split("\n").length - 1;
+    const kept = withoutComments(entry, (line, ...rest) => report(linesAbove() + line, ...rest));
+    return kept + "\n".repeat(entry.split("\n").length - kept.split("\n").length);
   });
 }
 
-const SECTION_FIELD = /^(?:moved: \S+ to|section:) *(\S+)$/;
-
-/** A stored chapter's `moved:` or `section:` may name a heading inside a comment. Such lines become empty. */
-function unlinkHiddenSections(text: string, withComments: string, report: Report): string {
-  const rows = text.split("\n");
-  if (!rows.some((row) => SECTION_FIELD.test(row))) return text;
-  const hidden = new Set(idsWithComments(withComments, 1).values());
-  for (const id of idsWithComments(splitHeader(text).body, 1).values()) hidden.delete(id);
-  const kept = rows.map((row, index) => {
-    const id = SECTION_FIELD.exec(row)?.[1];
-    if (id === undefined || !hidden.has(id)) return row;
-    report(index + 1, `the section “${id}” is in a comment, so this line is ignored`, "warning");
-    return "";
-  });
-  return kept.join("\n");
-}
-
-function publicParts(text: string, report: Report): ReturnType<typeof splitHeader> {
-  // Foreign keys go first, since their values may look like comments. A comment may also stand above the header.
-  const { header, body } = splitHeader(text);
-  const visible = withoutComments(header + body, report);
-  if (visible === header + body) return splitHeader(visible);
-  return splitHeader(unlinkHiddenSections(unlinkHiddenFigures(visible, body, report), body, report));
+function publicParts({ header, body }: Divided, formerIds: FormerIds, report: Report): Divided {
+  const linesAbove = header.split("\n").length - 1;
+  const visible =
+    withoutHeaderComments(header, report) +
+    withoutComments(body, (line, ...rest) => report(linesAbove + line, ...rest));
+  const withComments = header + body;
+  if (visible === withComments) return splitHeader(visible);
+  const mistakenLinesOf = (text: string): readonly number[] => {
+    const lines: number[] = [];
+    const note: Report = (line, _cause, severity) => void (severity ?? lines.push(line));
+    parse(
+      { file: "", id: "", number: 0 },
+      splitHeader(text),
+      text === withComments ? new Map() : formerIds,
+      note,
+    );
+    return lines;
+  };
+  // A comment may also stand above the header.
+  return splitHeader(withoutCommentDependents({ visible, withComments }, mistakenLinesOf, report));
 }
 
 /** A chapter's file as students may see it: without comments, and without the header keys of other tools. */
 export function publicText(given: string): string {
-  const { header, body } = publicParts(normalised(given), () => undefined);
+  const { header, body } = publicParts(splitHeader(normalised(given)), new Map(), () => undefined);
   return header + body;
 }
 
@@ -127,37 +119,56 @@ export function readDraft(file: string, given: string, name: ChapterName | undef
   const warnings: Warning[] = [];
   const report: Report = (line, cause, severity) =>
     severity === undefined ? mistakes.report(line, cause) : void warnings.push({ line, cause });
-  const text = normalised(given);
-  const { header, body } = publicParts(text, report);
-  if (body.trim() === "") return refuse("the chapter has no text outside its header and comments");
+  // Foreign keys go first, since their values may look like comments.
+  const whole = splitHeader(normalised(given));
+  const formerIds = idsWithComments(
+    mayHaveComments(whole.body) ? whole.body : "",
+    whole.header.split("\n").length,
+  );
+  const { header, body } = publicParts(whole, formerIds, report);
+  // Version 0.4.0 opened a chapter that has a header and is all commented out.
+  if ((whole.header === "" ? body : whole.body).trim() === "")
+    return refuse("the chapter has no text outside its header and comments");
   if (header === "" && /^\s*---\n\w+:/.test(body)) return refuse("the header has no closing line of ---");
+  if (body.trim() === "") report(1, "all of the chapter's text is in comments", "warning");
+  const chapter = parse({ file, ...name }, { header, body }, formerIds, report);
+  warnOfPlainParts(chapter, report);
+  const footnotes = citedFootnotes(chapter, report);
+  return { chapter: { ...chapter, footnotes, warnings }, mistakes: mistakes.list() };
+}
+
+function parse(
+  { file, id, number }: Pick<Chapter, "file" | "id" | "number">,
+  { header, body }: Divided,
+  formerIds: FormerIds,
+  report: Report,
+): Chapter {
   const fields = readHeader(header, report);
-  const firstLine = header.split("\n").length;
-  const tokens = blockTokensOf(body, firstLine).filter(({ token }) => token.type !== "space");
+  const tokens = blockTokensOf(body, header.split("\n").length).filter(({ token }) => token.type !== "space");
+  const titleLine = fields.one("title")?.line ?? tokens[0]?.line ?? 1;
   const opening = takeTitle(tokens, fields.text("title"), report);
   const title = opening || file.replace(/.*[\\/]/, "").replace(CHAPTER_ENDING, "");
-  const withComments = splitHeader(text).body;
-  const formerIds = idsWithComments(withComments === body ? "" : withComments, firstLine);
+  const summaryKey = ["summary", "description"].find(fields.text) ?? "subtitle";
   const { lead, sections, moved } = readSections(tokens, { title, formerIds }, report);
   const chapter: Chapter = {
     file,
-    id: name.id,
-    number: name.number,
+    id,
+    number,
     title,
-    summary: fields.text("summary") ?? fields.text("description") ?? fields.text("subtitle") ?? "",
+    summary: fields.text(summaryKey) ?? "",
+    lines: { title: titleLine, summary: fields.one(summaryKey)?.line ?? 1 },
     minutes: fields.number("minutes", 1, 1_000, true) ?? Math.ceil(body.length / CHARACTERS_PER_MINUTE),
     everyday: (fields.text("everyday") ?? "")
       .split(/[,[\]"]|(?:^| )- /)
       .flatMap((word) => word.trim().toLowerCase() || []),
-    moved: new Map([...moved, ...readMoved(fields.all("moved"), sections, report)]),
+    moved: new Map([...moved, ...readMoved(fields.all("moved"), { sections, moved }, report)]),
     lead,
     sections,
     footnotes: [],
-    warnings,
+    warnings: [],
   };
   checkIds(chapter, report);
-  warnOfPlainParts(chapter, report);
-  return { chapter: { ...chapter, footnotes: citedFootnotes(chapter, report) }, mistakes: mistakes.list() };
+  return chapter;
 }
 
 /** Removes a `#` heading at the top, unless the file uses such headings for its sections. The header's title comes first. */
@@ -191,11 +202,17 @@ function warnOfPlainParts(chapter: Chapter, report: Report): void {
       report(part.line, `there is no heading “${part.href}”, so this link is shown as text`, "warning");
 }
 
-function readMoved(given: readonly Field[], sections: readonly Section[], report: Report): Chapter["moved"] {
+/** The target may be the id that a heading had with its comment. */
+function readMoved(
+  given: readonly Field[],
+  { sections, moved: renamed }: Pick<Chapter, "sections" | "moved">,
+  report: Report,
+): Chapter["moved"] {
   const ids = sections.map(({ id }) => id);
   const moved = new Map<string, string>();
   for (const { text, line } of given) {
-    const [, from, to = ""] = /^(\S+) to (\S+)$/.exec(text) ?? [];
+    const [, from, target = ""] = /^(\S+) to (\S+)$/.exec(text) ?? [];
+    const to = renamed.get(target) ?? target;
     if (from === undefined) report(line, "write “moved: OLD to NEW”, with the ids of two sections");
     else if (ids.includes(from)) report(line, `the section “${from}” is still there`);
     else if (!ids.includes(to)) report(line, `there is no section “${to}”; there are ${ids.join(", ")}`);
@@ -212,7 +229,7 @@ function fenceOf(located: Located | undefined): Fence | undefined {
 
 function readSections(
   tokens: readonly Located[],
-  { title, formerIds }: { readonly title: string; readonly formerIds: ReadonlyMap<number, string> },
+  { title, formerIds }: { readonly title: string; readonly formerIds: FormerIds },
   report: Report,
 ): Pick<Chapter, "lead" | "sections" | "moved"> {
   const coming = tokens.toReversed();
@@ -273,7 +290,11 @@ function checkIds(chapter: Chapter, report: Report): void {
   }
   const sections = chapter.sections.map(({ id }) => id);
   for (const block of blocksOf(chapter))
-    if (block.kind === "lab" && block.section !== undefined && !sections.includes(block.section))
+    if (
+      block.kind === "lab" &&
+      block.section !== undefined &&
+      !sections.includes(chapter.moved.get(block.section) ?? block.section)
+    )
       report(block.line, `there is no section “${block.section}”; there are ${sections.join(", ")}`);
   const ids = figures.map(({ id }) => id);
   const references = partsOf(chapter).filter((part) => part.kind === "reference");

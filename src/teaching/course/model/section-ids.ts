@@ -49,21 +49,32 @@ export function withDistinctIds(sections: readonly Section[]): readonly Section[
   });
 }
 
-/** The id of the section with the heading that a link such as `#littles-law` names. Each tool has its own punctuation. */
+/** Each tool has its own punctuation. */
+function keyOf(anchor: string): string {
+  return anchor
+    .normalize()
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, "");
+}
+
+const anchorIndexes = new WeakMap<readonly Section[], ReadonlyMap<string, string>>();
+
+/** The ids of sections by the keys of their anchors. The first section wins, and any section wins over a subheading. */
+function indexAnchors(sections: readonly Section[]): ReadonlyMap<string, string> {
+  const index = new Map<string, string>();
+  const add = (id: string, names: readonly (string | undefined)[]): void => {
+    // Pandoc drops the number in front of a heading.
+    for (const key of names.flatMap((name) => (name ? [name, name.replace(/^[\d. ]+/, "")] : [])).map(keyOf))
+      if (!index.has(key)) index.set(key, id);
+  };
+  for (const { id, title, heading } of sections) add(id, [id, title, heading.anchor]);
+  for (const { id, blocks } of sections)
+    for (const block of blocks) if (block.kind === "heading") add(id, [wordsOf(block.parts), block.anchor]);
+  anchorIndexes.set(sections, index);
+  return index;
+}
+
+/** The id of the section with the heading that a link such as `#littles-law` names. */
 export function sectionAt({ sections }: Chapter, anchor: string): string | undefined {
-  const keyOf = (text: string): string =>
-    text
-      .normalize()
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N}]/gu, "");
-  const wanted = keyOf(decodeAddress(anchor));
-  // Pandoc drops the number in front of a heading.
-  const isWanted = (name: string | undefined): boolean =>
-    name !== undefined && [name, name.replace(/^[\d. ]+/, "")].map(keyOf).includes(wanted);
-  const found =
-    sections.find(({ id, title, heading }) => [id, title, heading.anchor].some(isWanted)) ??
-    sections.find(({ blocks }) =>
-      blocks.some((block) => block.kind === "heading" && [wordsOf(block.parts), block.anchor].some(isWanted)),
-    );
-  return found?.id;
+  return (anchorIndexes.get(sections) ?? indexAnchors(sections)).get(keyOf(decodeAddress(anchor)));
 }
