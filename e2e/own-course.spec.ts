@@ -143,3 +143,26 @@ test("hosted lecture notes have maths, images and footnotes, but no comment and 
     host.stop();
   }
 });
+
+test("maths is typeset in the links between chapters and in a slider's labels", async ({ page }, info) => {
+  const figure = [
+    ...["title: Sleep", "scenario: true-tests", "from: 0.5 s", "until: 1 s", "set: sleepMs = 50"],
+    ...["control: Sleep $t$: sleepMs = 50, 200", "ends: small $\\mu$, small $p$", "solution: sleepMs = 200"],
+    ...["goal: No run fails", "check: shows: of which # failed"],
+  ];
+  const files = {
+    "load.md": "% Load $\\rho$\n\nText.",
+    "sleep.md": `# Sleep $\\tau$\n\n\`\`\`figure sleep\n${figure.join("\n")}\n\`\`\``,
+  };
+  await page.goto("./#/course");
+  await expect(title(page)).toHaveText("Course");
+  for (const [name, text] of Object.entries(files)) {
+    writeFileSync(info.outputPath(name), text);
+    await dropPath(page, info.outputPath(name), { x: 600, y: 300 });
+    await expect(page).toHaveURL(new RegExp(name.replace(".md", "$")));
+  }
+  await expect(page.locator(".goal annotation")).toHaveText(["t", "\\mu", "p"]);
+  await expect(page.locator("a[rel=prev] annotation")).toHaveText("\\rho");
+  await page.locator("a[rel=prev]").press("Enter");
+  await expect(page.locator("a[rel=next] annotation")).toHaveText("\\tau");
+});

@@ -10,7 +10,7 @@ interface TradeOffSliderProps {
   readonly ref?: Ref<HTMLDivElement>;
   readonly label: string;
   readonly axis: VariableAxis;
-  readonly ends: readonly [low: string, high: string];
+  readonly ends: readonly [low: ReactNode, high: ReactNode];
   readonly value: VariableValue;
   readonly isDisabled: boolean;
   /** The thumb stays where the user has put it until this resolves, and then shows `value` again. */

@@ -11,6 +11,7 @@ import { OpenChapterButton } from "./chapter-files.tsx";
 import { placeInCourse, setAddedChapter } from "./chapter-library.ts";
 import { unpackChapter } from "./chapter-link.ts";
 import { findChapter, useChapters } from "./course-chapters.ts";
+import { withMaths } from "./maths-view.tsx";
 
 const DAMAGED = "The chapter in this link is damaged. Ask for the whole link, or for the file.";
 
@@ -65,8 +66,8 @@ export function ChapterOffer({ place: { file = "", section } }: { readonly place
       ) : (
         <>
           <section className="chapter-card">
-            <h2>{chapter.title}</h2>
-            <p>{chapter.summary}</p>
+            <h2>{withMaths(chapter.title)}</h2>
+            <p>{withMaths(chapter.summary)}</p>
           </section>
           <p>
             {`This link brings ${chapter.file}, which is not part of this site. It would stay in this browser`}

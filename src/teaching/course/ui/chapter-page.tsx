@@ -203,13 +203,15 @@ function Neighbours({ entry }: Pick<ChapterPageProps, "entry">): ReactNode {
   return (
     <nav className="chapter-neighbours" aria-label="Previous and next chapter">
       {previous && (
-        <a
-          rel="prev"
-          href={writeCoursePlace({ chapter: previous.id })}
-        >{`← ${previous.number} ${previous.title}`}</a>
+        <a rel="prev" href={writeCoursePlace({ chapter: previous.id })}>
+          {`← ${previous.number} `}
+          <bdi>{withMaths(previous.title)}</bdi>
+        </a>
       )}
       <a rel="next" href={writeCoursePlace({ chapter: next?.id })}>
-        {next ? `${next.number} ${next.title} →` : "Course overview →"}
+        {next && `${next.number} `}
+        <bdi>{withMaths(next?.title ?? "Course overview")}</bdi>
+        {" →"}
       </a>
     </nav>
   );

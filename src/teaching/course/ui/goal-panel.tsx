@@ -101,11 +101,11 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
       <div>
         {goal.controls.map((control) => (
           <div key={control.name}>
-            <b dir="auto">{control.label}</b>
+            <b dir="auto">{withMaths(control.label)}</b>
             <TradeOffSlider
               label={control.label}
               axis={axisOf(control)}
-              ends={control.ends}
+              ends={[withMaths(control.ends[0]), withMaths(control.ends[1])]}
               value={values[control.name] ?? ""}
               isDisabled={false}
               onChange={(value) => choose({ [control.name]: value })}
@@ -141,7 +141,9 @@ export function PrintedGoal({ goal }: Pick<GoalProps, "goal">): ReactNode {
         ))}
       </ul>
       {controls.map(({ name, label, values }) => (
-        <p key={name}>{`${label}: choose from ${values.join(", ")}. The figure starts at ${start[name]}.`}</p>
+        <p key={name}>
+          {withMaths(`${label}: choose from ${values.join(", ")}. The figure starts at ${start[name]}.`)}
+        </p>
       ))}
       {hidesAnswers ? null : (
         <p>
