@@ -85,9 +85,9 @@ async function check(files: readonly string[], showsFacts: boolean): Promise<num
   );
   for (const warning of warnings) print(warning);
   for (const { file, text } of sources)
-    if (sites.has(file) && hasComments(text))
+    if (hasComments(text))
       print(
-        `${file}:1: note: anyone can read the comments in a hosted file; Download on its page gives a copy without them`,
+        `${file}:1: note: anyone who gets this file, or visits a site that hosts it, can read its comments; Download on its page gives a copy without them`,
       );
   const chapters = drafts.flatMap((draft) => (draft.mistakes.length === 0 ? (draft.chapter ?? []) : []));
   const order = [...new Set([...listedIds, ...chapters.map(({ id }) => id)])];

@@ -40,6 +40,7 @@ test("lecture notes pass, with a warning for each part that will not be rendered
     cwd: "src/teaching/course/testkit",
   });
   expect(exitCode).toBe(0);
+  expect(stdout).toMatch(/:1: note: anyone .* can read its comments/);
   expect(stdout.match(/\d+: warning: .*/g)).toEqual(
     [/^24: .*not loaded/, /^24: .*queue.svg” is not beside/, /^27: .*slides.pdf/, /^33: .*nosuchmacro/].map(
       (pattern) => expect.stringMatching(pattern),
