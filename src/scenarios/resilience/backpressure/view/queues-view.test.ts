@@ -24,3 +24,20 @@ test("a lane in overload grows as expected, in calls and in waiting time", () =>
     expect(Math.abs((measured ?? 0) / (expected ?? 1) - 1), id).toBeLessThan(0.01);
   }
 });
+
+test("a dropped message counts at once, and a message on its way never does", () => {
+  const run = openRun("overload", 1, { parameters: { callsPerSecond: 20, serviceMs: 100, waitingMax: 12 } });
+  const view = createQueuesView();
+  const counts = { drop: [0], drop_oldest: [0] };
+  for (let us = 5_000; us <= 3_000_000; us += 5_000) {
+    run.advance(us, Number.POSITIVE_INFINITY);
+    for (const { policy, lost, sent, waiting } of Object.values(view.render(run, DRIVING, {}).lanes)) {
+      if (!(policy in counts)) continue;
+      // The consumer takes ten a second.
+      expect(Math.abs(sent - waiting - lost - us / 100_000), `${policy} at ${us}`).toBeLessThanOrEqual(1);
+      expect(lost).toBeGreaterThanOrEqual(counts[policy].at(-1));
+      counts[policy].push(lost);
+    }
+  }
+  expect(Math.min(counts.drop.at(-1), counts.drop_oldest.at(-1))).toBeGreaterThan(10);
+});

@@ -40,8 +40,14 @@ export function createQueuesView(): LiveView<"queues"> {
   };
 }
 
+/** The lane itself notices a dropped message only when it serves a later one, a whole wait afterwards. */
+function lostIn({ plan, sent, served, waiting, lost }: LaneReading): number {
+  const isShedding = plan.policy === "drop" || plan.policy === "drop_oldest";
+  return isShedding ? Math.max(lost, sent - served - waiting) : lost;
+}
+
 function laneOf(lane: LaneReading, run: Run): QueueLane {
-  const { plan, node, waiting, oldestUs, abandoned, sent, lost, timedOut } = lane;
+  const { plan, node, waiting, oldestUs, abandoned, sent, timedOut } = lane;
   const prices = readPriceFigures(run.world.nodes).get(plan.name);
   const host = run.world.nodes.find(({ name }) => name === node);
   const server = host && processAt(host, plan.name);
@@ -63,10 +69,10 @@ function laneOf(lane: LaneReading, run: Run): QueueLane {
     sentPerSecond: inLastSecond((one) => one.sent),
     servedPerSecond: inLastSecond((one) => one.served),
     hasServedSince: lane.served > (last?.served ?? 0),
-    lostPerSecond: inLastSecond((one) => one.lost),
+    lostPerSecond: inLastSecond(lostIn),
     ceilingPerSecond: SECOND_US / plan.serviceUs,
     sent,
-    lost,
+    lost: lostIn(lane),
     timedOut,
     reads: prices ? { count: prices.took.count, waited: prices.waited } : null,
     ownWrites: prices ? { count: prices.changers, missed: prices.misled } : null,
@@ -138,8 +144,8 @@ const CURVES: readonly Curve[] = [
     id: "lost",
     title: "Dropped messages",
     unit: "per s",
-    measure: perSecond((lane) => lane.lost),
-    isKnown: ({ lost }) => lost > 0,
+    measure: perSecond(lostIn),
+    isKnown: (lane) => lostIn(lane) > 0,
   },
   {
     id: "timed_out",
