@@ -132,6 +132,33 @@ test("the course pauses the run, Back returns to it, a lesson leads back to its 
   await expect(page.getByRole("alert")).toContainText("There is no chapter “nothing”");
 });
 
+test("a chapter stays open when the run of the lesson that led to it arrives late", async ({ page }) => {
+  await openPage(page, "#/run/two-halves?lens=stage&t=1");
+  const release = await page.evaluateHandle(() => {
+    const post = Worker.prototype.postMessage;
+    const held: (() => void)[] = [];
+    Worker.prototype.postMessage = function (this: Worker, ...request: unknown[]) {
+      held.push(() => Reflect.apply(post, this, request));
+    };
+    return () => {
+      Worker.prototype.postMessage = post;
+      for (const send of held) send();
+    };
+  });
+  await page.evaluate(() =>
+    window.mabeam?.uiStore.setState({ lesson: { id: "true-tests", step: null, guesses: {} } }),
+  );
+  await expect(
+    page.getByRole("complementary", { name: "Lessons" }).getByRole("slider").first(),
+  ).toBeVisible();
+  await button(page, "Chapter 10").click();
+  await expect(page.getByRole("heading", { name: "A test that fails for no reason" })).toBeFocused();
+  await release.evaluate((sendAll) => sendAll());
+  await waitForRun(page, (run) => run.scenario === "true-tests");
+  await expect(figure(page, 1).locator(".picture-container > svg")).toBeVisible();
+  await expect(page).toHaveURL(/#\/course\/finding-bugs/);
+});
+
 test("a figure's title names its files, and Teach opens its run unless a quiz needs the open one", async ({
   page,
 }) => {

@@ -102,7 +102,10 @@ async function openRun(
   // A stand-in of the same scenario would fail to download too, and Try again would then open it instead of the link.
   const needsDownload = !reply.ok && isLoadFailure(reply.error) && code === undefined;
   if (!isAccepted(reply)) return isCustomised(address) && !needsDownload && showAnother();
+  const { course } = uiStore.getState();
   uiStore.setState((now) => ({ lens, selection, params: withoutQuestion(now.params, selection) }));
+  // A change of the page closes the course, but a reader who has opened it during the wait stays there.
+  if (course !== null) uiStore.setState({ course });
   return true;
 }
 
