@@ -20,14 +20,14 @@ test("the manual's goal is a trade-off, and each value can be listed with its me
   const lines: string[] = [];
   expect(await mistakesIn(TEXT, { isBuiltIn: true, onAttempt: (line) => lines.push(line) })).toBe("");
   expect(lines).toHaveLength(4);
-  expect(lines[1]).toBe("goal sleep with sleepMs = 50: Missed: measured 5 | Met: measured 145");
+  expect(lines[1]).toBe("goal sleep with sleepMs = 50: Missed. Failed runs: 5 | Met. Finished runs: 145");
 });
 
 test.each([
   ["set: sleepMs = 50", "set: sleepMs = 200", /:7: the goal is already met at the start/],
   ["solution: sleepMs = 200", "solution: sleepMs = 50", /:16: .* misses “No run fails”: .*5 failed/],
-  ["solution: sleepMs = 200", "solution: sleepMs = 140", /:19: 140 is not among the control's values/],
-  ["solution: sleepMs", "solution: sleep", /:19: there is no control “sleep”/],
+  ["solution: sleepMs = 200", "solution: sleepMs = 140", /:21: 140 is not among the control's values/],
+  ["solution: sleepMs", "solution: sleep", /:21: there is no control “sleep”/],
   ["set: sleepMs = 50", "", /:13: add “set: sleepMs = …”/],
   ["400", "4000", /:13: the figure cannot run with sleepMs = 4000: .*at most 2000/],
   ["400", "1,000", /:13: .*without a comma/],
@@ -39,6 +39,11 @@ test.each([
   ["tests, fewer", "tests or fewer", /:14: “ends” needs two labels/],
   ["check: shows: of which # failed", "", /:15: this “goal:” needs a “check:”/],
   ["goal: No run fails", "", /:16: each “check:” comes after its own “goal:”/],
+  [
+    "goal: No run fails",
+    "measure: Runs\ngoal: No run fails",
+    /:15: each “measure:” comes after its own “check:”/,
+  ],
   ["check: shows", "check: at 9 s, shows", /:16: the time of this check/],
   ["shows: of which # failed", "not invariants: typo", /:16: the run has no “typo”/],
   ["of which #", "of wich #", /:16: .*found nothing/],
@@ -63,15 +68,29 @@ test("at least eight chapters have a goal, and a built-in goal may not be met at
 });
 
 test.each([
-  ["took 950 ms", "Met: measured 950 ms"],
-  ["took 1.2\u00a0s", "Met: measured 1200 ms"],
-  ["took 2\u00a0000 ms", "Missed: measured 2000 ms"],
-  ["still waiting", "Missed: it did not happen"],
+  ["took 950 ms", "Met. Wait: 950 ms"],
+  ["took 1.2\u00a0s", "Met. Wait: 1200 ms"],
+  ["took 2\u00a0000 ms", "Missed. Wait: 2000 ms"],
+  ["still waiting", "Missed. It did not happen."],
 ])("a condition reads “%s”", (outcome, expected) => {
-  const text = TEXT.replace(/No run fails\n.*/, "At most 1500 ms\ncheck: outcome: took # ms");
+  const text = TEXT.replace(
+    /No run fails\n.*\n.*/,
+    "At most 1500 ms\ncheck: outcome: took # ms\nmeasure: Wait",
+  );
   const [{ goal }] = figuresOf(chapterOf(text));
   const verdict = judgeCondition(goal.conditions[0], { outcome, shows: [], story: [], invariants: [] });
   expect(verdictText(verdict)).toBe(expected);
+});
+
+test("a condition with “not” is met while its text is absent, and a check that cannot be made is never met", () => {
+  const isMet = (check, facts) => {
+    const [{ goal }] = figuresOf(chapterOf(TEXT.replace(/No run fails\n.*\n.*/, `Calm\ncheck: ${check}`)));
+    return judgeCondition(goal.conditions[0], { outcome: "", shows: [], story: [], invariants: [], ...facts })
+      .isMet;
+  };
+  expect(isMet("not story: gave up", { story: ["Restarted b."] })).toBe(true);
+  expect(isMet("not story: gave up", { story: ["Root gave up."] })).toBe(false);
+  expect(isMet("not story: gave up", { story: [], isStoryCut: true })).toBe(false);
 });
 
 test("a chapter that was done before it had a goal stays done", () => {

@@ -22,7 +22,7 @@ export function PageIntro({ text, children }: PageIntroProps): ReactNode {
 export interface StoryCard {
   readonly tone: "neutral" | "prompt" | "problem" | "response" | "good" | "warning";
   readonly title: ReactNode;
-  readonly detail?: string | undefined;
+  readonly detail?: ReactNode;
   /** Links or buttons, such as "Why?". */
   readonly actions?: ReactNode;
 }

@@ -11,6 +11,8 @@ interface TradeOffSliderProps {
   readonly label: string;
   readonly axis: VariableAxis;
   readonly ends: readonly [low: ReactNode, high: ReactNode];
+  /** The values to write below the track. */
+  readonly marks?: readonly VariableValue[];
   readonly value: VariableValue;
   readonly isDisabled: boolean;
   /** The thumb stays where the user has put it until this resolves, and then shows `value` again. */
@@ -24,6 +26,7 @@ export function TradeOffSlider({
   label,
   axis,
   ends,
+  marks = [],
   value,
   isDisabled,
   onChange,
@@ -51,6 +54,11 @@ export function TradeOffSlider({
         aria-disabled={isDisabled}
         {...sliderProps(label, axis, shown, move)}
       >
+        {marks.map((mark) => (
+          <small key={String(mark)} style={{ left: `${100 * axis.shareOf(mark)}%` }}>
+            {placeText([mark])}
+          </small>
+        ))}
         <span style={{ left: `${100 * axis.shareOf(shown)}%` }}>{placeText([shown])}</span>
       </div>
       <span>{ends[0]}</span>

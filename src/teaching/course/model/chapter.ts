@@ -140,6 +140,8 @@ export interface Control {
 /** A claim that the reader has to make true. */
 export interface Condition extends Omit<Claim, "figure"> {
   readonly atUs: number;
+  /** The name of the number that its check reads, such as "Failed runs". */
+  readonly measure: string | undefined;
 }
 
 export interface Goal {

@@ -8,7 +8,7 @@ import { readInline, wordsOf } from "./prose.ts";
 
 export const GOAL_KEYS = {
   optional: ["because"],
-  repeated: ["control", "ends", "goal", "check", "solution"],
+  repeated: ["control", "ends", "goal", "check", "measure", "solution"],
 } as const;
 
 const CONTROLS_MAX = 2;
@@ -71,7 +71,12 @@ function readControl([{ text, line }, givenEnds]: Pair, report: Report): Control
   return { line, name, label, values, ends: [String(ends[0]), String(ends[1])] };
 }
 
-function readCondition([goal, given]: Pair, block: FigureBlock, report: Report): Condition | undefined {
+function readCondition(
+  [goal, given]: Pair,
+  measures: readonly Pair[],
+  block: FigureBlock,
+  report: Report,
+): Condition | undefined {
   if (given === undefined) return void report(goal.line, "this “goal:” needs a “check:” on the next line");
   const words = wordsOf(readInline(goal.text, goal.line, report));
   const check = readCheck(given.text, words);
@@ -79,7 +84,8 @@ function readCondition([goal, given]: Pair, block: FigureBlock, report: Report):
   const { atUs = block.untilUs } = check.value;
   if (atUs < block.fromUs || atUs > block.untilUs)
     report(given.line, "the time of this check is not between “from” and “until”");
-  return { line: given.line, words, check: check.value, atUs };
+  const measure = measures.find(([{ line }]) => line === given.line)?.[1]?.text;
+  return { line: given.line, words, check: check.value, atUs, measure };
 }
 
 /** The value that the lines with this key give to each control. */
@@ -108,6 +114,7 @@ function valuesOf(fields: Fields, key: string, controls: readonly Control[], rep
  * | `ends` | optional, after its `control`: the labels of the slider's two ends, with a comma between them |
  * | `set`, `solution` | for each control, as `NAME = VALUE`: where it starts, and a value that meets the goal |
  * | `goal`, `check` | one to three pairs: a condition in words, and its check, as in a claim |
+ * | `measure` | optional, after its `check`: the name of the number that the check reads, such as `Failed runs` |
  * | `because` | optional: a text that is shown once the goal is met, and printed with the answers |
  *
  * The reader sees the number that each check reads. A condition's `# ms` or `# s` also reads a time that the figure gives in
@@ -124,7 +131,8 @@ export function withGoal(block: FigureBlock, fields: Fields, report: Report): Fi
   if (goals.length === 0 || goals.length > CONDITIONS_MAX)
     report(block.line, `a figure with a control needs 1 to ${CONDITIONS_MAX} lines of “goal:”`);
   const controls = sliders.flatMap((pair) => readControl(pair, report) ?? []);
-  const conditions = goals.flatMap((pair) => readCondition(pair, block, report) ?? []);
+  const measures = pairsOf(fields, "check", "measure", report);
+  const conditions = goals.flatMap((pair) => readCondition(pair, measures, block, report) ?? []);
   if (controls.length === 0 || controls.length < sliders.length) return block;
   const names = controls.map(({ name }) => name);
   for (const [i, { name, line }] of controls.entries())

@@ -8,7 +8,7 @@ import { compare, whyUncheckable } from "./judge-claim.ts";
 export interface Verdict {
   readonly condition: Condition;
   readonly isMet: boolean;
-  /** What the reader sees beside the condition, such as "measured 420 ms". Undefined if the check reads no number. */
+  /** What the reader sees beside the condition, such as "Latency: 420 ms". Undefined if the check reads no number. */
   readonly measured: string | undefined;
   /** For the author: what the check found. */
   readonly found: string;
@@ -33,7 +33,7 @@ function normaliserFor(pattern: string): (text: string) => string {
 
 /** `facts` are those of the condition's time. */
 export function judgeCondition(condition: Condition, facts: Facts): Verdict {
-  const { check, words } = condition;
+  const { check, words, measure = "Measured" } = condition;
   const stated = numbersIn(words, check);
   const normalise = normaliserFor(check.text);
   const { isTrue, found, numbers } = compare({ ...check, text: normalise(check.text) }, stated, {
@@ -43,12 +43,12 @@ export function judgeCondition(condition: Condition, facts: Facts): Verdict {
     story: facts.story.map(normalise),
   });
   const values = numbers.map((value, i) => `${rounded(value)} ${stated[i]?.unit ?? ""}`.trim());
-  const lacking = check.text.includes("#") ? "it did not happen" : undefined;
-  const measured = values.length > 0 ? `measured ${values.join(", ").replaceAll(" %", "%")}` : lacking;
+  const lacking = check.text.includes("#") ? "It did not happen." : undefined;
+  const measured = values.length > 0 ? `${measure}: ${values.join(", ").replaceAll(" %", "%")}` : lacking;
   const mistake = whyUncheckable(check, facts);
   return { condition, isMet: mistake === undefined && isTrue !== check.isNegated, measured, found, mistake };
 }
 
 export function verdictText({ isMet, measured }: Verdict): string {
-  return `${isMet ? "Met" : "Missed"}${measured === undefined ? "" : `: ${measured}`}`;
+  return `${isMet ? "Met" : "Missed"}. ${measured ?? ""}`.trim();
 }

@@ -1,4 +1,4 @@
-/** The goal below a figure's picture: its conditions with what was measured, its sliders, and the verdict. */
+/** A figure's goal: its conditions with what was measured, its sliders, and the verdict. */
 
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
@@ -26,6 +26,8 @@ interface GoalProps {
   readonly goal: Goal;
 }
 
+const SCALE_CHARACTERS = 42;
+
 const ALTERED: Status = {
   title: "This run has no result.",
   detail: "You changed it in the picture. Press Reset, or try another value.",
@@ -40,21 +42,30 @@ function axisOf({ values }: Control): VariableAxis {
   return { stops: values, shareOf: (value) => values.indexOf(value) / (values.length - 1), isNumeric: false };
 }
 
+/** The slider's scale has every value, or only the two ends where they would overlap. */
+function marksOf({ values }: Control): Control["values"] {
+  const longest = Math.max(...values.map((value) => String(value).length));
+  const hasRoom = (longest + 1) * values.length <= SCALE_CHARACTERS;
+  return values.filter((_, i) => hasRoom || i === 0 || i === values.length - 1);
+}
+
 function statusOf(
   { hasBegun, verdicts, problem }: Attempt,
   { conditions, controls }: Goal,
-  wasMet: boolean,
+  { wasMet, hasChosen }: Readonly<Record<"wasMet" | "hasChosen", boolean>>,
 ): Status {
   if (problem !== undefined)
     return { title: "The goal could not be checked.", detail: problem, tone: "problem" };
-  if (!hasBegun)
+  if (verdicts.filter(({ isMet }) => isMet).length === conditions.length)
+    return { title: "Goal met.", tone: "good" };
+  // The starting values miss the goal by design, which is no failure of the reader.
+  if (!hasBegun || !hasChosen)
     return {
       title: wasMet ? "You have met this goal." : "Can you meet the goal?",
       detail:
         controls.length > 1 ? "Move the sliders to try other values." : "Move the slider to try a value.",
     };
   if (verdicts.length < conditions.length) return { title: "No result yet." };
-  if (verdicts.every(({ isMet }) => isMet)) return { title: "Goal met.", tone: "good" };
   return { title: "Goal missed.", detail: "Try another value.", tone: "problem" };
 }
 
@@ -65,7 +76,7 @@ function cardOf({ words, atUs }: Condition, verdict: Verdict | undefined, player
   return {
     tone: verdict.isMet ? "good" : "problem",
     title: withMaths(words),
-    detail: verdictText(verdict),
+    detail: withMaths(verdictText(verdict)),
     actions:
       verdict.isMet || atUs === player.opening.endUs ? undefined : (
         <button type="button" onClick={() => void player.seek(atUs)}>{`Show ${time}`}</button>
@@ -94,6 +105,7 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
     setRefusal(options.ok ? undefined : `${chapter.file}:${options.error.line}: ${options.error.cause}`);
     if (options.ok) await player.playInstead(figureSpec(options.value));
   };
+  const hasChosen = values !== goal.start;
   const verdictOn = (wanted: Condition) => verdicts.find(({ condition }) => condition === wanted);
   return (
     <div className="goal">
@@ -106,6 +118,7 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
               label={control.label}
               axis={axisOf(control)}
               ends={[withMaths(control.ends[0]), withMaths(control.ends[1])]}
+              marks={marksOf(control)}
               value={values[control.name] ?? ""}
               isDisabled={false}
               onChange={(value) => choose({ [control.name]: value })}
@@ -113,7 +126,9 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
           </div>
         ))}
       </div>
-      <ChallengeStatus {...(isAltered ? ALTERED : statusOf({ ...attempt, problem }, goal, wasMet))} />
+      <ChallengeStatus
+        {...(isAltered ? ALTERED : statusOf({ ...attempt, problem }, goal, { wasMet, hasChosen }))}
+      />
     </div>
   );
 }
