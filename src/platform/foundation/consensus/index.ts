@@ -51,6 +51,7 @@ export {
   readNamedLeader,
   readServer,
 } from "./readings/cluster.ts";
+export { readCommittedEntries } from "./readings/committed-entries.ts";
 export type { OpenEntry } from "./readings/open-entries.ts";
 export { committedOn, OPEN_MAX, readEntryTerm, readOpenEntries } from "./readings/open-entries.ts";
 export {

@@ -13,6 +13,7 @@ import type { ClusterAssigns } from "../view/cluster-assigns.ts";
 import type { FailoverHistory } from "../view/failover-view.ts";
 import { clusterAction } from "./cluster-action.ts";
 import { causeOf, FailoverPicture, leadersOf } from "./failover-picture.tsx";
+import { leaseNews } from "./lease-lane.tsx";
 import { NodeViews } from "./node-views.tsx";
 
 export function topicOf({
@@ -34,6 +35,11 @@ export function topicOf({
 function outcomeOf(cluster: ClusterAssigns, history: FailoverHistory): TopicOutcome {
   const { observer, silences } = history;
   const jobs = history.showsJobs ? (cluster.standing.jobs ?? "") : "";
+  if (history.leases !== null) {
+    const crashed = cluster.order.filter((id) => cluster.nodes[id]?.status === "down");
+    const news = leaseNews(history, crashed);
+    return { tone: news === "" ? "neutral" : "warning", text: `${news} ${jobs}`.trim() };
+  }
   const leaders = leadersOf(cluster);
   if (leaders.length > 1)
     return {

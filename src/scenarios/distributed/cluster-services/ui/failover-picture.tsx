@@ -1,4 +1,4 @@
-/** A lane for each node: its heartbeats as one observer gets them, its time as leader, and its jobs. */
+/** A lane for each node: its heartbeats as one observer gets them or its leases, its time as leader, and its jobs. */
 
 import type { ReactNode } from "react";
 import type { Action } from "../../../../host/protocol.ts";
@@ -11,12 +11,18 @@ import { Badge, type Box, Label, NodeShape } from "../../../../web/picture/shape
 import { counted } from "../../../../web/widgets/words.ts";
 import type { ClusterAssigns, ClusterNode } from "../view/cluster-assigns.ts";
 import type { FailoverHistory, JobChange, Silence } from "../view/failover-view.ts";
+import { describeLeases, LEASE_LEGEND, LeaseLane } from "./lease-lane.tsx";
 
 const [TOP, PITCH, LEFT] = [46, 58, 42];
 
 const LEADER: LegendEntry = {
   mark: <Span left={-9} right={9} y={0} height={12} tone="accent" fill="solid" />,
   text: "acts as leader",
+};
+
+const OUTAGE: LegendEntry = {
+  mark: <Span left={-9} right={9} y={0} tone="bad" fill="dashed" />,
+  text: "what really happened",
 };
 
 const LEGEND: readonly LegendEntry[] = [
@@ -26,7 +32,7 @@ const LEGEND: readonly LegendEntry[] = [
     text: "suspected to be dead",
   },
   LEADER,
-  { mark: <Span left={-9} right={9} y={0} tone="bad" fill="dashed" />, text: "what really happened" },
+  OUTAGE,
 ];
 
 const LEASE: LegendEntry = { mark: null, text: "A lease is a majority's permission to run jobs." };
@@ -70,20 +76,30 @@ function describe(cluster: ClusterAssigns, history: FailoverHistory): string {
   const states = nodes.map(
     (node) => `${node.id}: ${stateOf(cluster, node, history).filter(Boolean).join(", ")}.`,
   );
-  return [...suspicions, ...states].join(" ");
+  return [...(history.leases === null ? suspicions : describeLeases(history, cluster.order)), ...states].join(
+    " ",
+  );
+}
+
+function labelOf({ leases, showsLeaders }: FailoverHistory): string {
+  if (leases !== null) return "Leases and jobs";
+  return showsLeaders ? "Heartbeats, suspicions, leaders and jobs" : "Heartbeats and suspicions";
+}
+
+function legendOf(nodes: readonly ClusterNode[], history: FailoverHistory): readonly LegendEntry[] {
+  if (history.leases !== null) return [...LEASE_LEGEND, OUTAGE];
+  const legend = LEGEND.filter((entry) => history.showsLeaders || entry !== LEADER);
+  return history.showsJobs && nodes.some(({ hasLease }) => hasLease === false) ? [...legend, LEASE] : legend;
 }
 
 export function FailoverPicture({ cluster, history, act, ...clock }: Props): ReactNode {
   const nodes = cluster.order.flatMap((id) => cluster.nodes[id] ?? []);
   const height = TOP + PITCH * nodes.length + 20;
-  const legend = LEGEND.filter((entry) => history.showsLeaders || entry !== LEADER);
   return (
     <Picture
-      label={history.showsLeaders ? "Heartbeats, suspicions, leaders and jobs" : "Heartbeats and suspicions"}
+      label={labelOf(history)}
       description={describe(cluster, history)}
-      legend={
-        history.showsJobs && nodes.some(({ hasLease }) => hasLease === false) ? [...legend, LEASE] : legend
-      }
+      legend={legendOf(nodes, history)}
       wide={{ width: 720, height }}
       narrow={{ width: 360, height }}
       {...clock}
@@ -136,11 +152,9 @@ function Heading(props: Pick<Props, "cluster" | "history"> & Pick<LaneProps, "xO
   const tone = leaders > 1 ? "bad" : undefined;
   return (
     <>
-      <Label
-        at={{ x: 4, y: 10 }}
-        anchor="start"
-        isBold
-      >{`Heartbeats that ${history.observer} receives`}</Label>
+      <Label at={{ x: 4, y: 10 }} anchor="start" isBold>
+        {history.leases === null ? `Heartbeats that ${history.observer} receives` : "Each node’s lease"}
+      </Label>
       <Label at={{ x: right + 10, y: 10 }} anchor="start" size={12} tone={tone} isBold>
         {now}
       </Label>
@@ -241,27 +255,12 @@ interface LaneProps {
   readonly right: number;
 }
 
-function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
+function HeartbeatLane({ history, node, xOf, y }: Omit<LaneProps, "right">): ReactNode {
   const { nowUs, observer } = history;
-  const own = <T extends { readonly node: string }>(all: readonly T[]): T[] =>
-    all.filter((one) => one.node === node);
-  const silences = own(history.silences);
+  const silences = history.silences.filter((one) => one.node === node);
   const heardFromUs = [history.fromUs, ...silences.map(({ untilUs }) => untilUs ?? nowUs)];
   return (
     <>
-      {history.outages
-        .filter(({ nodes }) => nodes.includes(node))
-        .map(({ kind, fromUs, toUs }) => (
-          <Span
-            key={`${fromUs} ${kind}`}
-            left={xOf(fromUs)}
-            right={xOf(toUs ?? nowUs)}
-            y={y}
-            height={PITCH - 6}
-            tone="bad"
-            fill="dashed"
-          />
-        ))}
       {node === observer ? (
         <Span
           left={LEFT}
@@ -280,6 +279,33 @@ function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
       {silences.map((silence) => (
         <Suspicion key={silence.suspectedUs} {...{ history, silence, xOf, y }} />
       ))}
+    </>
+  );
+}
+
+function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
+  const { nowUs, leases } = history;
+  const own = <T extends { readonly node: string }>(all: readonly T[]): T[] =>
+    all.filter((one) => one.node === node);
+  const Lane = leases === null ? HeartbeatLane : LeaseLane;
+  // The bar of a lease has its own mark for its end.
+  const changes = own(history.jobChanges).filter(({ kind }) => leases === null || kind === "started");
+  return (
+    <>
+      {history.outages
+        .filter(({ nodes }) => nodes.includes(node))
+        .map(({ kind, fromUs, toUs }) => (
+          <Span
+            key={`${fromUs} ${kind}`}
+            left={xOf(fromUs)}
+            right={xOf(toUs ?? nowUs)}
+            y={y}
+            height={leases === null ? PITCH - 6 : 22}
+            tone="bad"
+            fill="dashed"
+          />
+        ))}
+      <Lane {...{ history, node, xOf, y }} />
       {own(history.showsLeaders ? history.leads : []).map(({ fromUs, toUs }) => (
         <Span
           key={fromUs}
@@ -292,10 +318,11 @@ function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
           texts={history.isBully ? ["leader: the highest number in reach", "leader"] : ["leader"]}
         />
       ))}
-      {own(history.showsJobs ? history.jobChanges : []).map((change, i, all) => (
+      {(history.showsJobs ? changes : []).map((change, i, all) => (
         <JobMark
           key={change.atUs}
           change={change}
+          verb={leases === null ? "takes over" : "starts"}
           at={{ x: xOf(change.atUs), y: y + 17 }}
           end={all[i + 1] ? xOf(all[i + 1]?.atUs ?? 0) - 8 : right}
         />
@@ -325,15 +352,17 @@ function Suspicion(
 
 interface JobMarkProps {
   readonly change: JobChange;
+  /** For jobs that start. */
+  readonly verb: string;
   readonly at: { readonly x: number; readonly y: number };
   /** Where the room for its words ends. */
   readonly end: number;
 }
 
-function JobMark({ change: { kind, count }, at, end }: JobMarkProps): ReactNode {
+function JobMark({ change: { kind, count }, verb, at, end }: JobMarkProps): ReactNode {
   const isStart = kind === "started";
   const jobs = counted(count, "job");
-  const texts = isStart ? [`takes over ${jobs}`, `+${jobs}`] : [`lease ends: stops ${jobs}`, "lease ends"];
+  const texts = isStart ? [`${verb} ${jobs}`, `+${jobs}`] : [`lease ends: stops ${jobs}`, "lease ends"];
   return (
     <>
       <Badge at={at} radius={6} sign={isStart ? "tick" : "cross"} />

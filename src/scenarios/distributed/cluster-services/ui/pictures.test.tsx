@@ -4,6 +4,7 @@
 import { expect, test } from "vitest";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
 import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
+import { loadFaults } from "../../../../host/load-faults.ts";
 
 const startUs = 1_500_000;
 
@@ -49,4 +50,30 @@ test("the paused holder's late write is refused, and accepted when the run is re
   expect(textsOf(unfenced)).toEqual(
     expect.arrayContaining([`stale token ${token} accepted`, `it overwrites the work of token ${newest}`]),
   );
+});
+
+test.each([
+  [1_000, /^The lease of n5 expired at 2\.8\ss\. The lease of n4 expired at 4\.8\ss\. 6 of 6/],
+  [2_000, /^The lease of n4 expired at 5\.6\ss\. 6 of 6/],
+  [5_000, /^n4 has crashed, but its lease lasts until 8\ss\. 4 of 6/],
+])("a lease of %i ms is drawn from its renewals, and jobs move only after it", async (leaseMs, outcome) => {
+  const figure = await openFigure({
+    scenario: "cluster-services",
+    seed: 1,
+    parameters: { leaseMs },
+    params: { picture: "leases" },
+    inputs: (await loadFaults()).read("at 2 s: cut off n5 for 800 ms\nat 4 s: crash n4").value,
+    startUs,
+    button: "Run it",
+  });
+  const end = figure.seek(7_500_000);
+  const { leases, jobChanges } = end.assigns.history;
+  expect(end.outcome.text).toMatch(outcome);
+  const [healthy, crashed] = ["n1", "n4"].map((id) => leases.find(({ node }) => node === id));
+  // A cut that hit the leader of the log would also delay the renewals of the healthy nodes.
+  const gapsUs = healthy.renewalsUs.slice(1).map((us, i) => us - healthy.renewalsUs[i]);
+  expect(Math.max(...gapsUs) / 1_000 / leaseMs).toBeCloseTo(1 / 5, 1);
+  for (const { atUs } of jobChanges.filter((one) => one.atUs > 4_000_000))
+    expect(atUs).toBeGreaterThan(crashed.untilUs);
+  expect(textsOf(end).filter((text) => text.endsWith("without a renewal"))).toHaveLength(2);
 });

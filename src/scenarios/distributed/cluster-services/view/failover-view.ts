@@ -12,6 +12,7 @@ import { readServices } from "../../../../platform/foundation/checkers/index.ts"
 import type { ClusterServicesParameters } from "../scenarios/cluster-services.ts";
 import type { ClusterAssigns } from "./cluster-assigns.ts";
 import { createClusterView } from "./cluster-view.ts";
+import { type Lease, leasesOf } from "./leases.ts";
 
 /** From the last heartbeat that the observer got of a node, over its suspicion, to the next. */
 export interface Silence {
@@ -41,9 +42,11 @@ export interface FailoverHistory extends OutageWindow {
   readonly observer: string;
   /** The running node with the highest number takes the lead, without asking a majority. */
   readonly isBully: boolean;
-  /** The page's setting `picture = heartbeats` leaves out the leaders and the jobs, and `picture = jobs` only the leaders. */
+  /** The page's setting `picture = heartbeats` leaves out the leaders and the jobs, and `picture = leases` only the leaders. */
   readonly showsLeaders: boolean;
   readonly showsJobs: boolean;
+  /** With `picture = leases`, they take the place of the heartbeats. Otherwise null. */
+  readonly leases: readonly Lease[] | null;
   readonly silences: readonly Silence[];
   readonly leads: readonly Lead[];
   readonly jobChanges: readonly JobChange[];
@@ -88,14 +91,16 @@ function historyOf(run: Run, picture: unknown): FailoverHistory {
   const spared = running.find(({ name }) => !window.outages.some((outage) => outage.nodes.includes(name)));
   const observer = (spared ?? running[0] ?? nodes[0]) as Node;
   const events = eventsWhere(run.domain, isOfFailover, isOfFailover);
-  const isBully = (run.world.parameters as ClusterServicesParameters).election === "bully";
+  const { election, leaseMs } = run.world.parameters as ClusterServicesParameters;
+  const isBully = election === "bully";
   return {
     ...window,
     observer: observer.name,
     isBully,
-    showsLeaders: picture !== "heartbeats" && picture !== "jobs",
+    showsLeaders: picture !== "heartbeats" && picture !== "leases",
     // A bully election is about the leaders alone.
     showsJobs: picture !== "heartbeats" && !isBully,
+    leases: picture === "leases" ? leasesOf(nodes, events, 1_000 * Number(leaseMs), window) : null,
     silences: silencesOf(events, observer, window),
     leads: nodes.flatMap((node) => leadsOf(events, node, window)),
     jobChanges: jobChangesOf(events, window),
