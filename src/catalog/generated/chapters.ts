@@ -207,7 +207,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     labs: [],
     labSections: {},
     sections: [
-      {"id":"a-test-that-fails-for-no-reason","title":"A test that fails for no reason","goals":["longer"],"predictions":["longer"],"exercises":[],"lessons":[],"labs":[]},
+      {"id":"a-test-that-fails-for-no-reason","title":"A test that fails for no reason","goals":["compromise"],"predictions":["longer"],"exercises":[],"lessons":[],"labs":[]},
       {"id":"a-test-that-passes-for-no-reason","title":"A test that passes for no reason","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"inject-faults","title":"Inject faults","predictions":["cut"],"exercises":[],"lessons":[],"labs":[]},
       {"id":"search-replay-and-shrink","title":"Search, replay and shrink","predictions":["tried"],"exercises":[],"lessons":[],"labs":[]},

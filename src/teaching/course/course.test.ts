@@ -53,6 +53,24 @@ describe.skipIf(process.env["CHAPTER"])("the course", () => {
     expect(termsOf({ lead: withheld, sections: [] })).toEqual([]);
   });
 
+  test.each(BUILT_IN)(
+    "shows the goals of $id without a prediction, and names what they measure",
+    (chapter) => {
+      const inView = chapter.sections
+        .flatMap(({ blocks }) => withholdAnswers(blocks))
+        .map(({ block }) => block);
+      for (const figure of figuresOf(chapter).filter(({ goal }) => goal)) {
+        expect(inView.includes(figure), figure.id).toBe(true);
+        for (const { check, words, measure } of figure.goal.conditions)
+          expect(measure !== undefined, words).toBe(check.kind === "count" || check.text.includes("#"));
+      }
+    },
+  );
+
+  test.each(BUILT_IN)("has no code in $id that cannot be run and opened in the Playground", (chapter) => {
+    expect(blocksOf(chapter).filter(({ kind }) => kind === "listing")).toEqual([]);
+  });
+
   test.each(BUILT_IN)("ends $id with its lessons, and with sources that can be looked up", ({ sections }) => {
     expect(sections.at(-1).id).toBe("sources");
     for (const section of sections.filter(({ blocks }) => blocks.some(({ kind }) => kind === "lesson")))

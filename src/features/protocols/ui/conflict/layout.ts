@@ -13,6 +13,7 @@ export const VOTE_ROWS = { heading: 28, sideMin: 124, sideMax: 260 } as const;
 
 /** The compact width keeps the plot and the vote side by side in a chapter's column of text. */
 const WIDTHS = { full: 1_000, compact: 720, narrow: 350 } as const;
+const NARROW_FIGURE_WIDTH = 370;
 const STACKED_BELOW = 660;
 /** A figure must fit a phone's screen together with its title and its buttons. */
 const stackedPlotHeight = (isFigure: boolean): number => (isFigure ? 180 : 250);
@@ -20,11 +21,15 @@ const GAP = 16;
 
 type Size = Pick<Area, "width" | "height">;
 
+/** A figure on a phone has less room for each side. */
+const sideSpacing = (kind: keyof typeof WIDTHS, isFigure: boolean): number =>
+  kind === "full" ? 0 : kind === "narrow" && isFigure ? GAP / 2 : GAP;
+
 /** The least room in which the picture is drawn at full size. */
 export function conflictSize(interests: number, kind: keyof typeof WIDTHS, isFigure = false): Size {
-  const height = VOTE_ROWS.heading + interests * (VOTE_ROWS.sideMin + (kind === "full" ? 0 : GAP));
+  const height = VOTE_ROWS.heading + interests * (VOTE_ROWS.sideMin + sideSpacing(kind, isFigure));
   return {
-    width: WIDTHS[kind],
+    width: kind === "narrow" && isFigure ? NARROW_FIGURE_WIDTH : WIDTHS[kind],
     height: height + (kind === "narrow" ? stackedPlotHeight(isFigure) + GAP : 0),
   };
 }
