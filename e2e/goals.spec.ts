@@ -1,9 +1,42 @@
 // A chapter's goal as a reader plays it: by keys on a phone, in the progress file, and on paper.
 
 import { readFileSync } from "node:fs";
-import { expect } from "playwright/test";
+import { expect, type Page } from "playwright/test";
+import { CHAPTERS } from "../src/catalog/chapters.ts";
 import { axeFindings } from "./axe.ts";
 import { test } from "./test.ts";
+
+const GOALS = CHAPTERS.flatMap(({ id: chapter, sections }) =>
+  sections.flatMap(({ goals = [] }) => goals.map((id) => ({ chapter, id }))),
+);
+
+/** The pixels by which the figure is higher and wider than the part of the window that shows the chapter. */
+async function overflowOf(page: Page, id: string): Promise<readonly number[]> {
+  const figure = page.locator(`.chapter-figure[data-figure=${id}] > .figure`);
+  await figure.scrollIntoViewIfNeeded();
+  await expect(figure.locator(".picture-container > svg").first()).toBeVisible({ timeout: 60_000 });
+  return figure.evaluate((element) => {
+    const { clientHeight, clientWidth, scrollWidth } = element.closest("main") as HTMLElement;
+    return [Math.max(0, element.getBoundingClientRect().height - clientHeight), scrollWidth - clientWidth];
+  });
+}
+
+test("each goal fits a laptop's window, and a vote with its plot fits a phone's", async ({ page }) => {
+  test.slow();
+  await page.setViewportSize({ width: 1366, height: 650 });
+  for (const { chapter, id } of GOALS) {
+    await page.goto(`./#/course/${chapter}`);
+    expect(await overflowOf(page, id), id).toEqual([0, 0]);
+  }
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("./#/course/agents");
+  await page.locator("form[data-figure=limit]").getByRole("button", { name: "Skip prediction" }).click();
+  await page.getByRole("button", { name: "Show the result now" }).click();
+  await expect(page.locator(".chapter-figure[data-figure=limit]")).toContainText("a veto", {
+    timeout: 60_000,
+  });
+  expect(await overflowOf(page, "limit")).toEqual([0, 0]);
+});
 
 test("both ends of a slider miss the goal, and a value between them is recorded", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -19,10 +52,15 @@ test("both ends of a slider miss the goal, and a value between them is recorded"
     await expect(status).toContainText(/^Goal /, { timeout: 60_000 });
   };
 
+  await expect(slider.locator("small")).toHaveText(["800", "1000", "1500", "2000", "3000", "5000", "8000"]);
+  await figure.getByRole("slider", { name: "Time" }).press("End");
+  await expect(conditions).toContainText(["Met.", "Missed."]);
+  await expect(status).toContainText("Can you meet the goal?");
+
   await attempt("End");
-  await expect(conditions).toContainText(["Met: measured 0", "Missed: measured 4"]);
+  await expect(conditions).toContainText(["Met. Leases lost: 0", "Missed. Running jobs: 4"]);
   await attempt("Home");
-  await expect(conditions).toContainText([/Missed: measured \d/, "Met: measured 6"]);
+  await expect(conditions).toContainText(["Missed. Leases lost: 1", "Met. Running jobs: 6"]);
   await expect(slider).toBeFocused();
   await figure.getByRole("button", { name: /^Show 3.9/ }).press("Enter");
   await expect(figure.getByLabel("Virtual time")).toContainText("3.900");
@@ -50,6 +88,9 @@ test("both ends of a slider miss the goal, and a value between them is recorded"
   await page.emulateMedia({ media: "screen" });
 
   await page.goto("./#/course");
+  const goals = page.locator(".course-practice > li");
+  await expect(goals.filter({ hasText: "Goal met" })).toHaveText(["Goal met: Locks that expire"]);
+  await expect(goals.filter({ hasText: "Goal to meet" })).toHaveCount(GOALS.length - 1);
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save progress" }).click();
   const saved = JSON.parse(readFileSync(await (await download).path(), "utf8"));

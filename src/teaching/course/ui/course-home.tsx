@@ -1,4 +1,4 @@
-/** The course's first page: where to go on, each chapter with its labs, and the progress record. */
+/** The course's first page: where to go on, each chapter with its goals and labs, and the progress record. */
 
 import { type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
@@ -17,11 +17,23 @@ import { withMaths } from "./maths-view.tsx";
 import { ProgressActions } from "./progress-actions.tsx";
 import { useTeachOnCourseHome } from "./teach-figure.ts";
 
-function Labs({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
+function Practice({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
   const kept = useStore(keptStore);
-  if (chapter.labs.length === 0) return null;
+  const { sectionsWithGoalsMet } = useStandings()(chapter);
+  const withGoals = chapter.sections.filter(({ goals }) => goals !== undefined);
+  if (chapter.labs.length + withGoals.length === 0) return null;
   return (
     <ul className="course-practice">
+      {withGoals.map(({ id, title }) => (
+        <li key={id}>
+          {sectionsWithGoalsMet.includes(id) ? (
+            <b className="course-done">Goal met:</b>
+          ) : (
+            <span>Goal to meet:</span>
+          )}{" "}
+          <a href={writeCoursePlace({ chapter: chapter.id, section: id })}>{withMaths(title)}</a>
+        </li>
+      ))}
       {LABS.filter(({ id }) => chapter.labs.includes(id)).map(({ id, title }) => {
         const { best } = progressOf(kept, id);
         return (
@@ -87,7 +99,7 @@ export function CourseHome({ unknown }: { readonly unknown: string | undefined }
             </h2>
             <span className="lesson-hint">{standingIn(chapter).isDone ? "Done" : lengthOf(chapter)}</span>
             <p>{withMaths(chapter.summary)}</p>
-            <Labs chapter={chapter} />
+            <Practice chapter={chapter} />
           </li>
         ))}
       </ol>
