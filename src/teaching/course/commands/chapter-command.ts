@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { decodeText, err, ok, pluralize, type Result } from "../../../engine/base/index.ts";
-import { readBytes } from "../../../host/node/files.ts";
+import { readBytes, userPath } from "../../../host/node/files.ts";
 import { type CommandBody, fail, parseOptions } from "../../../host/node/subcommand.ts";
 import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile } from "../model/chapter-file.ts";
 import { hostedPath } from "../model/hosted-files.ts";
@@ -50,7 +50,7 @@ function printChapters(chapters: readonly { readonly id: string; readonly title:
 function fileProblem(file: string, href: string, site = dirname(file)): string | undefined {
   const path = hostedPath(relative(site, file), href);
   if (path === undefined) return "is outside the course's folder, so the page will not open it";
-  return existsSync(join(site, path)) ? undefined : "is not beside the chapter";
+  return existsSync(userPath(join(site, path))) ? undefined : "is not beside the chapter";
 }
 
 async function check(files: readonly string[], showsFacts: boolean): Promise<number> {

@@ -1,5 +1,5 @@
 // `mabeam chapter check` in the real bundle, which has no window.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -46,4 +46,15 @@ test("lecture notes pass, with a warning for each part that will not be rendered
       (pattern) => expect.stringMatching(pattern),
     ),
   );
+});
+
+test.each(["course.txt", "week/notes.md"])("checking %s finds the files beside the chapter", async (file) => {
+  const cwd = mkdtempSync(join(tmpdir(), "mabeam-chapter-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  mkdirSync(join(cwd, "week"));
+  writeFileSync(join(cwd, "course.txt"), "week/notes.md");
+  writeFileSync(join(cwd, "week/notes.md"), "![](a%20queue.png) [Slides](slides.pdf)");
+  writeFileSync(join(cwd, "week/a queue.png"), "");
+  const { stdout } = await runBinary(`chapter check ${file}`, { cwd });
+  expect(stdout.match(/warning: .*/g)).toEqual(["warning: “slides.pdf” is not beside the chapter"]);
 });
