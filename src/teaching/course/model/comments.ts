@@ -12,10 +12,17 @@ import { inlineTokensOf, markdownOptions, tokensOf } from "./markdown.ts";
 /** A fence of colons. With a name or attributes, it opens a block inside the present one. */
 const DIV_FENCE = /^:{3,} *([^:\s].*)?$/gm;
 
-/** The comments of HTML, Obsidian, Liquid and kramdown, unused link definitions, and Pandoc's speaker notes. */
+/** Pandoc writes a comment of Word as `[Text]{.comment-start}`, and nests the ends of its replies. */
+const WORD_COMMENT = /\[(?=(?:\\.|[^[\]\\]|\[(?:\\.|[^[\]\\])*\]){0,5000}\]\{\.comment-(?:start|end)\b)/;
+
+/** The comments of HTML, Obsidian, Liquid, kramdown, CriticMarkup and Word, unused link definitions, and Pandoc's speaker notes. */
 const SYNTAXES: readonly (readonly [open: RegExp, close: RegExp])[] = [
   [/<!(?=--|[–—])/, /(--!?|[–—])>/g],
   [/%%/, /%%/g],
+  [/\{>>/, /<<\}/g],
+  [WORD_COMMENT, /(\]\{\.comment-(start|end)\b[^{}]*\})+/g],
+  // Pandoc wraps HTML in a code span. The opening is empty, so that its tag lies outside that span.
+  [/(?=`<!--[^`]*-->`\{=html\})/, /`\{=html\}/g],
   [/\{%-? *comment *-?%\}/, /\{%-? *endcomment *-?%\}/g],
   [/\{::comment\}/, /\{:\/(comment)?\}/g],
   [/\[(?!\^)[^[\]\n]{1,40}\]: *(?:#|<>) *\(/, /\)$/gm],
@@ -45,14 +52,14 @@ const OPTIONS = markdownOptions(
   ),
 );
 
-/** The positions of the openings that lie in code, and of those in the fields of a directive. */
+/** The positions of the openings that lie in code, and of those in the fields of a directive or in Pandoc's raw HTML. */
 function fencedOpenings(text: string): Readonly<Record<"inCode" | "inDirective", ReadonlySet<number>>> {
   const [inCode, inDirective] = [new Set<number>(), new Set<number>()];
   const collect = ({ raw }: Token, positions: Set<number>): void => {
     for (const [, position] of raw.matchAll(TAG)) positions.add(Number(position));
   };
   const visit = (token: Token): void => {
-    if (token.type === "code" && hasProseFields(token.lang ?? "")) {
+    if (token.type === "code" && (hasProseFields(token.lang ?? "") || token.lang === "{=html}")) {
       collect(token, inDirective);
       void walkTokens([...inlineTokensOf(token.text, OPTIONS)], visit);
     } else if (token.type === "code" || token.type === "codespan") collect(token, inCode);

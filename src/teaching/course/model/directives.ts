@@ -276,7 +276,7 @@ export function hasProseFields(info: string): boolean {
 }
 
 /** A fence with the name of a language, or with none, is a listing. */
-export function readFence(fence: Fence, reader: Reader): Block {
+export function readFence(fence: Fence, reader: Reader): Block | undefined {
   const { words, body, line } = fence;
   const [name = ""] = words;
   // Other tools put options after the language, such as title="a.ex" or {1,3}.

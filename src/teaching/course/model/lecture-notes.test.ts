@@ -31,6 +31,12 @@ describe("comments", () => {
     ["---\nsummary: S <!-- SECRET\n  SECRET\n---\na <!-- SECRET -->", "a"],
     ["% T <!-- SECRET -->\n% SECRET\n\na", "a"],
     ["## A\n```predict p\nquestion: a <!-- SECRET\noption: b\nright: c\n```\nd <!-- SECRET -->", "a|b|c|d"],
+    ["a {>> SECRET <<} b", "a b"],
+    [
+      'a [SECRET \\[1\\] [SECRET](b)\nSECRET]{.comment-start id="0"\nauthor="SECRET"}[SECRET]{.comment-start id="1"}b[[]{.comment-end id="1"}]{.comment-end id="0"}.',
+      "a\nb.",
+    ],
+    ["a `<!-- SECRET -->`{=html}b\n\n```{=html}\n<!-- SECRET\n\nSECRET -->\n```\nc", "a b|c"],
     ["a\n\n[todo]: # (SECRET)", "a"],
     ["a <!--> b <!— SECRET —>", "a b"],
     ["a <!-- SECRET\n\nb\n\n<!-- SECRET\n\nSECRET", "a|b"],
@@ -50,9 +56,15 @@ describe("comments", () => {
     "```html\n<!-- a -->\n```",
     "- a\n\n  ~~~erlang\n  %% b\n  %% c\n  ~~~",
     "a\n\n    <!-- b -->",
+    "```md\n`<!-- a -->`{=html} [b]{.comment-start}\n```",
     '```elixir run\n"<!-- a -->"\n```',
     "\\<!-- a --> and 7 %% 2",
   ])("%j has none", (text) => expect(publicText(text)).toBe(text));
+
+  test("leave no empty block where Pandoc separates two lists", () => {
+    const blocks = blocksOf(chapterOf("- a\n\n```{=html}\n<!-- -->\n```\n- b"));
+    expect(blocks.map(({ kind }) => kind)).toEqual(["list", "list"]);
+  });
 
   test("leave the lines of mistakes as they are", () => {
     expect(readChapter("1-a.md", "a <!--\n\n-->\n\n<!--\n-->\n[](figure:b)").error).toMatch(/^1-a.md:7: /);
@@ -88,6 +100,7 @@ describe("maths", () => {
     ["a\n$$\nb\n=\n- c\\,d\n$$\ne $$f$$", ["b\n=\n- c\\,d", "f"]],
     ["\\(a\\) $ b_1 $ $`c`$\n\n\\[\nd\n\\]\n\n```math\ne\n```", ["a", "b_1", "c", "d", "e"]],
     ["\\begin{align}a\\\\b\\end{align}", ["\\begin{align}a\\\\b\\end{align}"]],
+    ["$$\n5\\% \\\\% SECRET\nb % SECRET\n$$", ["5\\% \\\\\nb"]],
     ...[
       "$5 and $10",
       "$5-$10",
@@ -124,6 +137,7 @@ test.each([
   ["> [!WARNING]\n> a\n\n> [!tip] A *b*\n> c", "Warning|a|A b|c"],
   ["- [ ] a\n\n- [x] ~~b~~", "☐ a|☑ b"],
   ["![a](b.png){width=50%}", "a"],
+  ["**法定人数（quorum）**是**「多数」**的，2 ** 3 是 8**", "法定人数（quorum）是「多数」的，2 ** 3 是 8**"],
 ])("%j reads %j", (text, words) => expect(shown(text)).toBe(words));
 
 test.each([
@@ -135,6 +149,10 @@ test.each([
   ["```{r, echo=FALSE}\na\n```", "not run"],
   ["![a](my file.png)", "%20"],
   ["![a](b.png =300x)", "no size"],
+  ["```{=latex}\n\\newpage\n```", "raw block"],
+  ["------ -----\nA      1", "table"],
+  ["+---+---+\n| a | b |", "table"],
+  ["$p = 99%$", "hides the rest"],
   ["a ^b10c4d", "another tool"],
   ["a[^1]", "no footnote"],
   ["[^1]: a", "not shown"],

@@ -49,6 +49,10 @@ const BLOCKS: TokenizerExtension = {
   },
 };
 
+/** CommonMark wants a space between bold punctuation and the next word, but Chinese, Japanese and Korean have none there. */
+const BOLD_WITHOUT_SPACES =
+  /^\*\*(?=[^*`\n]{0,200}[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}\p{sc=Hang}])(?!\s)([^*`\n]{1,200})(?<![\s\\])\*\*(?!\*)/u;
+
 const INLINES: TokenizerExtension = {
   name: "inlines",
   level: "inline",
@@ -59,6 +63,8 @@ const INLINES: TokenizerExtension = {
     if (maths !== undefined) return { type: "maths", ...maths };
     const [mark, label] = /^\[\^([^\]\s]{1,100})\](?!\()/.exec(source) ?? [];
     if (mark !== undefined) return { type: "footnoteMark", raw: mark, label };
+    const [bold, text = ""] = BOLD_WITHOUT_SPACES.exec(source) ?? [];
+    if (bold !== undefined) return { type: "strong", raw: bold, text, tokens: this.lexer.inlineTokens(text) };
     // Obsidian embeds an image as ![[file|width]].
     const [raw, href] = /^!\[\[([^[\]|\n]+\.\w{3,4})(?:\|[^[\]\n]*)?\]\]/.exec(source) ?? [];
     return raw === undefined ? undefined : { type: "image", raw, href, text: "", tokens: [] };

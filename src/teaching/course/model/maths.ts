@@ -61,6 +61,11 @@ export function mathsAt(source: string, characterBefore: () => string | undefine
   return { raw, tex: tex.trim(), isDisplay };
 }
 
+/** Two backslashes end a row, and escape nothing. */
+export function withoutTexComments(tex: string): string {
+  return tex.replace(/(\\.)|%.*/g, "$1");
+}
+
 /** Splits plain text at the formulas between dollar signs. */
 export function splitMaths(text: string): readonly (string | Formula)[] {
   const parts: (string | Formula)[] = [];

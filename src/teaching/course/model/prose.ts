@@ -10,12 +10,15 @@ import type { Heading, Inline, Prose, Report } from "./chapter.ts";
 import { readCheck } from "./check.ts";
 import { isRelative } from "./hosted-files.ts";
 import { inlineTokensOf, type Located, locate } from "./markdown.ts";
+import { withoutTexComments } from "./maths.ts";
 
 const ALLOWED_LINK = /^(https?:\/\/|mailto:|#\/|manual\/)/i;
 const COLOURS: readonly string[] = ["blue", "green", "amber", "red"];
 /** Pandoc puts them after a heading or an image. */
 const ATTRIBUTES = String.raw`\{:? *(?:-|(?:[#.][a-z]|[\w-]{3,}=)[^{}]*)\}`;
 const DIAGRAM = /^\{?(mermaid|plantuml|graphviz|dot|tikz|sequence|flow|dataview)\b/;
+
+const TABLE_WARNING = "this table is shown as text; write its rows as | a | b |";
 
 /** The syntax of other tools, which stays text. */
 const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
@@ -32,6 +35,7 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
     /\[toc\]|\{: ?[.#]|\{:toc|\]\{[.#]| \^[a-z\d-]{3,}$/im,
     "this instruction for another tool is shown as text",
   ],
+  [/^ *\+[-=:]{3,}\+/m, TABLE_WARNING],
   [/\n: +\S/, "a definition list is shown as a paragraph"],
   [/(?<!\S):[a-z_]{3,}:(?!\S)/, "an emoji's name is shown as text"],
   [
@@ -73,7 +77,7 @@ function inlineOf({ raw, tokens = [] }: Parent, firstLine: number, report: Repor
       case "del":
         return { kind: "deleted", parts: inlineOf(token, line, report) };
       case "maths":
-        return mathsOf(token.tex, token.isDisplay, line);
+        return mathsOf(token.tex, token.isDisplay, line, report);
       case "footnoteMark":
         return { kind: "footnoteMark", label: token.label, text: "", line };
       case "image":
@@ -117,7 +121,10 @@ function textOf(raw: string, line: number, report: Report): Inline {
   return { kind: "text", text: decodeHTMLStrict(raw), line };
 }
 
-function mathsOf(tex: string, isDisplay: boolean, line: number): Inline {
+/** TeX's comments go, because a formula is shown as TeX until it is typeset, and if that fails. */
+function mathsOf(given: string, isDisplay: boolean, line: number, report: Report): Inline {
+  if (/\d%/.test(given)) report(line, "in a formula, % hides the rest of its line; write \\%", "warning");
+  const tex = withoutTexComments(given).trim();
   return { kind: "maths", tex, isDisplay, text: `$${tex}$`, line };
 }
 
@@ -175,10 +182,13 @@ export function headingOf(token: Tokens.Heading, line: number, report: Report): 
   };
 }
 
-/** A fenced block that is no directive. */
-export function listingOf(language: string, text: string, line: number, report: Report): Prose {
-  if (language === "math") return { kind: "paragraph", parts: [mathsOf(text, true, line)] };
-  if (DIAGRAM.test(language)) report(line, "this diagram is shown as code; export it as an image", "warning");
+/** A fenced block that is no directive. Undefined for raw HTML that had only comments. */
+export function listingOf(language: string, text: string, line: number, report: Report): Prose | undefined {
+  if (language === "math") return { kind: "paragraph", parts: [mathsOf(text, true, line, report)] };
+  if (language === "{=html}" && text.trim() === "") return undefined;
+  if (language.startsWith("{=")) report(line, "this raw block is shown as code", "warning");
+  else if (DIAGRAM.test(language))
+    report(line, "this diagram is shown as code; export it as an image", "warning");
   else if (/^\{\w/.test(language)) report(line, "this cell is shown as code, and is not run", "warning");
   return { kind: "listing", text };
 }
@@ -245,7 +255,7 @@ export function proseOf({ token, line }: Located, report: Report): Prose | undef
     case "heading":
       return headingOf(token, line, report);
     case "maths":
-      return { kind: "paragraph", parts: [mathsOf(token.tex, true, line)] };
+      return { kind: "paragraph", parts: [mathsOf(token.tex, true, line, report)] };
     case "footnote":
       return { kind: "footnote", label: token.label, line, blocks: inside(token, line) };
     case "code":
@@ -253,6 +263,8 @@ export function proseOf({ token, line }: Located, report: Report): Prose | undef
         report(line, "a directive cannot be inside a list or quote");
       return listingOf(token.lang ?? "", token.text, line, report);
     case "hr":
+      // Pandoc's simple tables have a run of hyphens under each column.
+      if (/-{3} +-{3}/.test(token.raw)) report(line, TABLE_WARNING, "warning");
       return { kind: "rule" };
     case "blockquote":
       return quoteOf(inside(token, line));

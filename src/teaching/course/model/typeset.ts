@@ -2,6 +2,7 @@
 
 import katex, { type KatexOptions } from "katex";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { withoutTexComments } from "./maths.ts";
 
 /** Without trust, KaTeX makes no link, image or attribute of the author's. */
 const OPTIONS: KatexOptions = { trust: false, strict: "ignore", maxSize: 20, globalGroup: true };
@@ -10,8 +11,8 @@ const DEFINITION = /\\((re)?newcommand|providecommand|g?def|DeclareMathOperator)
 
 /** Most editors preview with MathJax, which accepts these forms and lets a macro be defined twice. */
 function forKatex(tex: string): string {
-  return tex
-    .replace(/(?<!\\)%.*|\\label\{[^{}]*\}/g, "")
+  return withoutTexComments(tex)
+    .replace(/\\label\{[^{}]*\}/g, "")
     .replace(/\\mbox\b/g, "\\text")
     .replace(/(?<!\\)#(?![\da-f#])/gi, "\\#")
     .replace(/newcommand\{(?=\w)/g, "$&\\")
