@@ -100,6 +100,19 @@ test("a dropped chapter replaces only its own earlier version", async () => {
   expect(unpackChapter(placeToShare({ chapter: "02-lecture" }).file).id).toBe("02-lecture");
 });
 
+test("untitled notes of one name are versions of each other only if they share a line of text", async () => {
+  await visit({});
+  const texts = ["Queues", "Clocks", "Clocks\n\nThey drift."].map(
+    (body) => `---\ntags: a\n---\n## Aims\n${body}`,
+  );
+  for (const content of texts) await takeChapterFiles([new File([content], "notes.md")]);
+  const added = chaptersStore.getState().chapters.filter(({ isAdded }) => isAdded);
+  expect(added.map(({ id, source }) => [id, source.text])).toEqual([
+    ["notes", texts[0]],
+    ["notes-2", texts[2]],
+  ]);
+});
+
 test("listed files may share a name", async () => {
   await visit({ "./course.txt": "a/index.md\nb/index.md", "./a/index.md": text, "./b/index.md": text });
   expect(course()).toEqual(["1 index", "2 b-index"]);

@@ -6,6 +6,7 @@ import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { storedRecord, validItems } from "../../../web/storage/stored-record.ts";
 import { type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
 import { entryOf } from "../model/contents.ts";
+import { splitHeader } from "../model/header.ts";
 import {
   baseNameOf,
   chapterIdOf,
@@ -14,6 +15,7 @@ import {
   readOwnChapter,
   withFreeId,
 } from "../model/own-course.ts";
+import { publicText } from "../model/read-chapter.ts";
 import { isChapterFile } from "./chapter-link.ts";
 import { type CourseChapter, chaptersStore, STORAGE_KEYS } from "./course-chapters.ts";
 import { refreshSiteFiles, siteFile } from "./site-course.ts";
@@ -63,18 +65,30 @@ export async function loadCourse(): Promise<true> {
   return true;
 }
 
+/** Headers, headings and fences do not count, since a template gives all of a teacher's notes the same ones. */
+function shareLine(first: string, second: string): boolean {
+  const linesOf = (text: string): readonly string[] =>
+    splitHeader(publicText(text)).body.match(/^(?!#|```|~~~).*\p{L}.*/gmu) ?? [];
+  const known = new Set(linesOf(first));
+  return first === second || linesOf(second).some((line) => known.has(line));
+}
+
 /**
  * The file with the id under which it joins the course. It replaces a teacher's chapter only as a new version of that,
- * which has the same name and title.
+ * which has the same name and title. A title that only repeats the name proves nothing, so the texts must then share a line.
  */
 export function placeInCourse(
   source: ChapterFile,
   title: string,
   course: readonly CourseChapter[],
 ): ChapterFile {
+  const name = baseNameOf(source.file);
   const earlier = course.find(
     (one) =>
-      one.source !== undefined && one.title === title && baseNameOf(one.file) === baseNameOf(source.file),
+      one.source !== undefined &&
+      one.title === title &&
+      baseNameOf(one.file) === name &&
+      (title.normalize() !== name || shareLine(one.source.text, source.text)),
   );
   if (earlier === undefined) return withFreeId(source, course);
   return earlier.id === chapterIdOf(source) ? source : { ...source, id: earlier.id };
