@@ -125,6 +125,12 @@ describe("maths", () => {
     for (const tex of ["\\includegraphics{a.png}", "\\def\\a{\\a}\\a"])
       expect(typeset(tex, false).ok).toBe(false);
   });
+
+  // A label is removed after the search for forbidden commands, so only KaTeX's own refusal stops these.
+  test.each(["\\include\\label{}graphics{https://a.test/a.png}", "\\hr\\label{}ef{https://a.test}{a}"])(
+    "%j makes no image or link",
+    (tex) => expect(createTypesetter([])(tex, false).value).not.toMatch(/<(img|a) |src=|href=/),
+  );
 });
 
 test("footnotes are numbered by their first marks", () => {
