@@ -6,8 +6,10 @@ import { explainHarm } from "../analysis/incident/causes.ts";
 import { findHarms, notableSinceUs } from "../analysis/incident/harm.ts";
 import { actionText } from "../analysis/narration/action-descriptions.ts";
 import { outcomeOf } from "../analysis/narration/outcome.ts";
+import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { Run } from "../analysis/run/run.ts";
 import { variableWords, withTitles } from "../analysis/tuning/variable-wording.ts";
+import { inputFacts } from "../host/input-facts.ts";
 import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
 import { readClientFigures, readOutcomeTotals, readStatus } from "../platform/cluster/index.ts";
 import { settingsOf } from "./options.ts";
@@ -102,6 +104,17 @@ test.each([
 test("metrics that overlap without saying so get a warning", () => {
   const { scenario, nodes } = worldAfter(platformWith({ failed: "shop.bad" }));
   expect(scenario.warnings(nodes)).toEqual([expect.stringContaining("failedIncludesLate if shop.bad")]);
+});
+
+test("values that a drag has replaced are not listed as refused, but an invalid one is", () => {
+  const run = new Run(settingsOf(platformWith({}), {}));
+  for (const [at, value] of [2, 3, 4, 5, 6, 7, 99].entries()) {
+    const action = { kind: "set_config", target: "network", path: "shop.size", value };
+    run.world.schedule({ atUs: value === 99 ? 2_500_000 : 2_000_001 + at, action });
+  }
+  run.advance(3_000_000, Number.POSITIVE_INFINITY);
+  expect(outcomesOf(run).filter(({ status }) => status === "refused").length).toBeGreaterThan(1);
+  expect(inputFacts(run).refused.map(({ index }) => index)).toEqual([6]);
 });
 
 test("roles do not change the hash", async () => {

@@ -386,3 +386,11 @@ describe("reopen", () => {
     expect(frames.length).toBe(before);
   });
 });
+
+test("an input takes its place before planned ones, and is kept once if it is known already", async () => {
+  const { client } = setUp(fakeWorker());
+  await client.open({ ...OPEN, inputs: [{ atUs: 9_000, action: CRASH }] });
+  await client.act(CRASH);
+  await client.act(CRASH);
+  expect(client.inputs().map(({ atUs }) => atUs)).toEqual([1_000, 9_000]);
+});

@@ -208,10 +208,18 @@ async function openHere(
   return { ok: true, value: null };
 }
 
+/** Links need the inputs in order of time. Planned ones may follow the new one, and a frame may have brought it already. */
+function withInput(inputs: readonly InputRecord[], input: InputRecord): readonly InputRecord[] {
+  const text = JSON.stringify(input.action);
+  if (inputs.some(({ atUs, action }) => atUs === input.atUs && JSON.stringify(action) === text))
+    return inputs;
+  return [...inputs, input].sort((a, b) => a.atUs - b.atUs);
+}
+
 /** An input accepted after its deadline still happened: it is mirrored too. */
 async function act(memory: Memory, action: Action, forUs?: number): Promise<Reply<InputRecord>> {
   const keep = (reply: Reply<InputRecord>): void => {
-    if (reply.ok) memory.inputs = [...memory.inputs, reply.value];
+    if (reply.ok) memory.inputs = withInput(memory.inputs, reply.value);
   };
   const reply = await askLink(
     memory,
