@@ -29,6 +29,8 @@ export interface InspectorAssigns {
   readonly actions: readonly InspectorAction[];
   /** How the action behind it took effect, in sentences with the run's figures. */
   readonly mechanism?: readonly string[];
+  /** The id of the proposal that `mechanism` tells of. */
+  readonly proposal?: string | undefined;
   /** Why its last event happened; null when there is no event to ask about. */
   readonly why: WhyAssigns | null;
 }

@@ -21,8 +21,10 @@ import {
   readEvidence,
   readFinding,
   readProposals,
+  readTeam,
   readTuning,
 } from "../../platform/cluster/index.ts";
+import type { Trial } from "../../platform/tuning/model/index.ts";
 
 /** The sentences that explain a vote's outcome. Empty until a vote has decided the proposal. */
 export function voteSteps(world: World, id: string): readonly string[] {
@@ -44,6 +46,23 @@ export function voteSteps(world: World, id: string): readonly string[] {
   ];
 }
 
+/** What the trial of a proposal measured, and the proposal's id. Undefined without a trial. */
+export function evidenceOf(
+  world: World,
+  number: number,
+): { readonly id: string; readonly text: string } | undefined {
+  const { id } = readTeam(world.nodes).proposals.find((one) => one.number === number) ?? {};
+  const [proposal] = id === undefined ? [] : readProposals(world.nodes, 1, id);
+  if (proposal === undefined || decidingTrial(world.nodes, proposal.id) === undefined) return undefined;
+  return { id: proposal.id, text: trialText(world, proposal) };
+}
+
+function decidingTrial(nodes: World["nodes"], id: string): Trial | undefined {
+  return readTuning(nodes).trials.findLast(
+    ({ proposal, purpose }) => proposal === id && (purpose === "vote" || purpose === "search"),
+  );
+}
+
 function neededText({ protocol, needed }: ProposalReading): string {
   return protocol === "majority" && needed > 0 ? `It needed ${pluralize(needed, "vote")}. ` : "";
 }
@@ -53,9 +72,7 @@ function trialText(
   { id, changes, votes, byInterest, state }: ProposalReading,
 ): string {
   const change = variableNames(scenario).settings(changes);
-  const trial = readTuning(nodes).trials.findLast(
-    ({ proposal, purpose }) => proposal === id && (purpose === "vote" || purpose === "search"),
-  );
+  const trial = decidingTrial(nodes, id);
   if (trial === undefined) {
     const example = votes.find(({ decision }) => decision === (state === "rejected" ? "reject" : "accept"));
     return `The agents compared ${change} with the value in force.${example?.reason ? ` The reason of ${example.agent} was: ${example.reason}.` : ""}`;

@@ -52,7 +52,11 @@ function Body({ inspector }: { readonly inspector: InspectorAssigns }) {
     <>
       <Actions inspector={inspector} />
       {!isRaw && <Facts facts={inspector.facts} />}
-      <WhyChain rows={isToldBesides ? null : inspector.why} mechanism={inspector.mechanism}>
+      <WhyChain
+        rows={isToldBesides ? null : inspector.why}
+        mechanism={inspector.mechanism}
+        proposal={inspector.proposal}
+      >
         {raw}
       </WhyChain>
       {isToldBesides && raw && (

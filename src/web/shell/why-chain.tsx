@@ -4,7 +4,8 @@ import type { ReactNode } from "react";
 import { languageOf } from "../../analysis/narration/language.ts";
 import type { WhyAssigns } from "../../host/assigns/views.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
-import { select, setParams } from "../state/ui-store.ts";
+import { select, setPage, setParams } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
 import { unbroken } from "../widgets/format.ts";
 import { sayWhy } from "../widgets/why-messages.ts";
 import { WhyStory } from "../widgets/why-story.tsx";
@@ -13,11 +14,18 @@ import { useSession } from "./session-context.tsx";
 interface WhyChainProps {
   readonly rows: WhyAssigns | null;
   readonly mechanism: readonly string[] | undefined;
+  readonly proposal?: string | undefined;
   /** What goes behind Raw trace. */
   readonly children?: ReactNode;
 }
 
-export function WhyChain({ rows: why, mechanism, children }: WhyChainProps) {
+function showVote(proposal: string): void {
+  select(uiStore, null);
+  setParams(uiStore, "coordination", { proposal });
+  setPage(uiStore, "coordination");
+}
+
+export function WhyChain({ rows: why, mechanism, proposal, children }: WhyChainProps) {
   const session = useSession();
   const selection = useUi((state) => state.selection);
   const params = useUi((state) => state.params.inspector);
@@ -34,6 +42,11 @@ export function WhyChain({ rows: why, mechanism, children }: WhyChainProps) {
             <li key={text}>{unbroken(text)}</li>
           ))}
         </ol>
+      )}
+      {proposal !== undefined && (
+        <p lang="en">
+          <Button onPress={() => showVote(proposal)}>Show the vote and its evidence</Button>
+        </p>
       )}
       {mechanism && why && <h3 lang="en">Chain of events</h3>}
       {why && (

@@ -7,7 +7,12 @@
 
 import { formatTime } from "../../../analysis/figures/numbers.ts";
 import { cardText, dipSentence, incidentCards, resultCard } from "../../../analysis/incident/cards.ts";
-import { actionTarget, HARM_TARGET, type Incident } from "../../../analysis/incident/incident.ts";
+import {
+  actionTarget,
+  findResponse,
+  HARM_TARGET,
+  type Incident,
+} from "../../../analysis/incident/incident.ts";
 import { readIncidentOf, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { responseSentences } from "../../../analysis/incident/response-text.ts";
 import { eventsFrom } from "../../../analysis/run/event-index.ts";
@@ -19,7 +24,7 @@ import { eventsNamed } from "../../../engine/world/domain-log.ts";
 import type { InspectorAssigns } from "../../../host/assigns/views.ts";
 import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../host/telemetry-rows.ts";
 import { inputRow } from "../../../host/views/domain-rows.ts";
-import { proposalDecidedBy, proposalOpenedBy, voteSteps } from "../../../host/views/why-vote.ts";
+import { evidenceOf, proposalDecidedBy, proposalOpenedBy, voteSteps } from "../../../host/views/why-vote.ts";
 import { readClientFigures, type TelemetrySample } from "../../../platform/cluster/index.ts";
 import { explainRequests } from "./telemetry/service.ts";
 
@@ -50,21 +55,25 @@ export function inspectMechanism(
   );
   const id = (isEvent ? proposalDecidedBy(run, target) : undefined) ?? (note && proposalOpenedBy(run, note));
   const vote = id === undefined ? [] : voteSteps(run.world, id);
-  if (note === undefined) return vote.length === 0 ? {} : { mechanism: vote };
+  if (note === undefined) return vote.length === 0 ? {} : { mechanism: vote, proposal: id };
   // The story of an incident runs on to its end, so a vote within it is told on its own.
-  if (isEvent && note.record.action.kind !== "propose" && vote.length > 0) return { mechanism: vote };
+  if (isEvent && note.record.action.kind !== "propose" && vote.length > 0)
+    return { mechanism: vote, proposal: id };
   const later = laterBeforeElection(run, note);
   const steps = [...vote, ...stepsAfter(run, [note, later.at(-1) ?? note], features)];
   const done = [...earlierInSameSecond(run, note), note, ...later]
     .map(({ number }) => inputRow(run, number, "en")?.text ?? "")
     .join(" ");
-  if (isEvent) return steps.length === 0 ? {} : { mechanism: [done, ...steps] };
+  const incident = readIncidentOf(run, (later.at(-1) ?? note).number);
+  const proposal = id ?? (incident && evidenceIn(run, incident)?.id);
+  if (isEvent) return steps.length === 0 ? {} : { mechanism: [done, ...steps], proposal };
   return {
     kind: "event",
     title: "Action",
     subtitle: formatTime(note.record.atUs),
     gone: null,
     mechanism: [done, ...steps],
+    proposal,
   };
 }
 
@@ -80,7 +89,7 @@ function inspectHarm(run: Run, target: string): Partial<InspectorAssigns> {
   const after = run.samples.filter((one) => one.atUs > atUs && one.atUs < untilUs);
   const parts: readonly Mechanism[] = [
     { cause: incidentCards(incident)[0]?.title },
-    ...responses.map((one) => ({ response: responseSentences(one, incident).join(" ") })),
+    ...responseParts(run, incident, responses),
     ...(before ? explainRequests(clients, { incident, before, after }) : []),
   ];
   return {
@@ -89,7 +98,22 @@ function inspectHarm(run: Run, target: string): Partial<InspectorAssigns> {
     subtitle: formatTime(atUs),
     gone: null,
     mechanism: [...inPhases(parts), cardText(resultCard(incident))],
+    proposal: evidenceIn(run, incident)?.id,
   };
+}
+
+function evidenceIn({ world }: Run, incident: Incident): ReturnType<typeof evidenceOf> {
+  const decision = findResponse(incident, "decision");
+  return decision?.outcome === "accepted" ? evidenceOf(world, decision.proposal) : undefined;
+}
+
+/** The agents' decision follows the evidence for it. */
+function responseParts(run: Run, incident: Incident, responses: Incident["responses"]): readonly Mechanism[] {
+  const decision = findResponse(incident, "decision");
+  return responses.flatMap((one) => [
+    { response: one === decision ? evidenceIn(run, incident)?.text : undefined },
+    { response: responseSentences(one, incident).join(" ") },
+  ]);
 }
 
 function inPhases(parts: readonly Mechanism[]): readonly string[] {
@@ -148,7 +172,7 @@ function stepsAfter(
     lostNodes(aftermath, first),
     forcedValue(run, aftermath),
     changedData(incident),
-    ...responses.map((one) => ({ response: responseSentences(one, incident).join(" ") })),
+    ...responseParts(run, incident, responses),
     ...features.flatMap((declare) => declare(run).explain?.(aftermath) ?? []),
   ];
   const hasResult = incident.status !== "interrupted" || incident.impact?.isMeasured;
