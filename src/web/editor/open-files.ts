@@ -13,12 +13,17 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { type Item, itemsOfFiles, readProject } from "../state/project-files.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { noteDeliberateSave } from "../storage/persistence.ts";
-import { draftStore, importDraft, openDraft } from "./drafts.ts";
+import { draftStore, importDraft, openDraft, requestRun } from "./drafts.ts";
 import { languageOf } from "./languages.ts";
 
 function showEditor(): void {
   uiStore.getState().codeOffer?.decide(false);
   uiStore.setState({ editorOpen: true });
+}
+
+export function runTemplate(fileName: string): void {
+  requestRun(fileName);
+  showEditor();
 }
 
 async function readElixir(items: readonly Item[]): Promise<Result<UserCode>> {

@@ -20,6 +20,7 @@ import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { counted } from "../widgets/words.ts";
 import { SEARCHABLE_EXAMPLES } from "./example-projects.ts";
+import { isServiceTemplate, openServiceTemplate, SERVICE_TEMPLATES } from "./service-templates.ts";
 import "./scenario-gallery.css";
 
 const MOMENTS = "Moments worth seeing";
@@ -32,12 +33,21 @@ function firstTab(current: string): string {
 
 type Choice = Pick<ScenarioEntry, "id" | "title" | "summary">;
 
+function choiceOf({
+  id,
+  text,
+  description,
+}: Readonly<Record<"id" | "text" | "description", string>>): Choice {
+  return { id, title: text, summary: description };
+}
+
 function findChoices(filter: string): readonly Choice[] {
-  const examples = matching(SEARCHABLE_EXAMPLES, filter);
-  return [
-    ...findScenarios(filter),
-    ...examples.map(({ id, text, description }) => ({ id, title: text, summary: description })),
-  ];
+  const examples = [...matching(SEARCHABLE_EXAMPLES, filter), ...matching(SERVICE_TEMPLATES, filter)];
+  return [...findScenarios(filter), ...examples.map(choiceOf)];
+}
+
+function entriesIn({ id, entries }: GallerySection): EntriesProps["entries"] {
+  return id === "own" ? [...entriesOf(SERVICE_TEMPLATES.map(choiceOf)), ...entries] : entries;
 }
 
 /** Only the chapters list variants. */
@@ -55,7 +65,7 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
   const section = GALLERY.find(({ title }) => title === shown);
   const open = (scenario: string): void => {
     close();
-    void session.openRun({ scenario });
+    void (isServiceTemplate(scenario) ? openServiceTemplate(scenario) : session.openRun({ scenario }));
   };
   const choose = (title: string): void => {
     setTab(title);
@@ -104,7 +114,7 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
         {shown === MOMENTS ? (
           <Moments close={close} />
         ) : (
-          <Entries entries={section?.entries ?? entriesOf(found ?? [])} {...{ current, open }} />
+          <Entries entries={section ? entriesIn(section) : entriesOf(found ?? [])} {...{ current, open }} />
         )}
       </section>
       <OwnElixir close={close} />
@@ -191,7 +201,7 @@ function Entries({ entries, current, open }: EntriesProps): ReactNode {
             aria-current={id === current}
             onClick={() => open(id)}
           >
-            {isExampleProject(id) ? null : (
+            {isExampleProject(id) || isServiceTemplate(id) ? null : (
               <img className="scenario-thumbnail" src={`./thumbnails/${id}.webp`} alt="" loading="lazy" />
             )}
             <span className="scenario-name">{title}</span>

@@ -13,6 +13,7 @@ import { SUMMARIES } from "../../catalog/summaries.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { SEARCHABLE_EXAMPLES } from "../menus/example-projects.ts";
+import { openServiceTemplate, SERVICE_TEMPLATES } from "../menus/service-templates.ts";
 import { shareGroups } from "../menus/share-entries.ts";
 import { COURSE, galleryEntries, toolGroups } from "../menus/tool-entries.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
@@ -307,6 +308,7 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       ],
       run: () => openPlayground(),
     },
+    ...SERVICE_TEMPLATES.map((one): Command => ({ ...one, run: () => openServiceTemplate(one.id) })),
     ...SEARCHABLE_EXAMPLES.map(
       (example): Command => ({ ...example, run: ({ session }) => session.openRun({ scenario: example.id }) }),
     ),

@@ -4,11 +4,12 @@ import type { ReactNode } from "react";
 import type { UserCode } from "../../host/user-code.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { MenuButton } from "../aria/menu-button.tsx";
-import { draftStore, requestRun, templateOf } from "../editor/drafts.ts";
+import { draftStore, templateOf } from "../editor/drafts.ts";
 import { elixirSteps } from "../editor/elixir-steps.ts";
 import { languageOf } from "../editor/languages.ts";
-import { chooseFiles, chooseFolder } from "../editor/open-files.ts";
+import { chooseFiles, chooseFolder, runTemplate } from "../editor/open-files.ts";
 import { isPlainSource } from "../editor/session-code.ts";
+import { SERVICE_TEMPLATES } from "../menus/service-templates.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useUi } from "../state/hooks.ts";
@@ -21,7 +22,6 @@ import { deleteFile, openCode, openFile } from "./playground-store.ts";
 import { attempt, codeToDiagnose, runOpenFile } from "./use-runs.ts";
 
 const CLUSTER_NODES = 3;
-const SERVICE_TEMPLATES = ["request-service.ex", "request-service.ts"];
 const FIRST_LINE = /\S.{0,50}/;
 
 function exampleGroups(): readonly MenuGroup[] {
@@ -29,13 +29,10 @@ function exampleGroups(): readonly MenuGroup[] {
     ...example,
     run: () => openCode({ ...example, isTrusted: true }),
   }));
-  const services = SERVICE_TEMPLATES.map((fileName) => ({
-    title: `Your service in ${languageOf(fileName)}`,
-    description: "Clients, a queue and a surge that the agents cure",
-    run() {
-      requestRun(fileName);
-      uiStore.setState({ editorOpen: true });
-    },
+  const services = SERVICE_TEMPLATES.map(({ id, text, description }) => ({
+    title: text,
+    description,
+    run: () => runTemplate(id),
   }));
   return [
     { title: "Examples", entries },
