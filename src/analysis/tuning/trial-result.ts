@@ -4,16 +4,18 @@ import { percentText } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { readEvidence, readFinding } from "../../platform/cluster/index.ts";
 import type { Trial } from "../../platform/tuning/model/index.ts";
-import { changeText, effectText, figureText } from "./wording.ts";
+import { changeText, effectText, figureText, hasMixedPast } from "./wording.ts";
 
 /** A constraint that has decided stands in the place of the objective. */
 export function trialResultText(nodes: readonly Node[], trial: Trial): string {
   const finding = readFinding(nodes, trial);
   if (finding !== undefined) return `It ${finding}`;
-  const { quantity, limit, isAdjusted, pooled: effect } = readEvidence(nodes, trial);
+  const evidence = readEvidence(nodes, trial);
+  const { quantity, limit, isAdjusted, pooled: effect } = evidence;
   if (effect === null) return "–";
   const { name, unit } = quantity;
   if (isAdjusted) return `${name} ${changeText(effect, unit)}, adjusted by the control`;
+  if (hasMixedPast(evidence)) return `${name} ${figureText(effect.after, unit)}`;
   const figures = `${name} ${effectText(effect, unit)}`;
   if (limit !== undefined) return limit === null ? figures : `${figures} (limit ${figureText(limit, unit)})`;
   if (figureText(effect.before) === figureText(effect.after))

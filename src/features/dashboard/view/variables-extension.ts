@@ -6,7 +6,7 @@ import { isTrainingBesideService } from "../../../analysis/tuning/in-play.ts";
 import { trialResultText } from "../../../analysis/tuning/trial-result.ts";
 import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
 import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
-import { effectText, metricDescription, verdictLabel } from "../../../analysis/tuning/wording.ts";
+import { effectText, metricDescription, trialVerdictLabel } from "../../../analysis/tuning/wording.ts";
 import type { VariableTuning } from "../../../host/assigns/platform.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import {
@@ -107,7 +107,7 @@ function resultOf({ world: { nodes } }: Run, trial: Trial): { status: string; ef
       ? `${name} ${effectText({ before: scale * effect.current, after: scale * effect.candidate }, unit)}`
       : [];
   });
-  const verdict = verdictLabel(trial.verdict ?? "running", trial.purpose);
+  const verdict = trialVerdictLabel(trial);
   const isRelative = ["better", "worse", "no_gain"].includes(trial.verdict ?? "");
   const judge = isRelative ? interests.find(({ id }) => id === trial.interest) : undefined;
   return {

@@ -75,10 +75,11 @@ export function TrialsCard({ trials }: Pick<CoordinationData, "trials">): ReactN
       ))}
       <p className="decisions-note">
         These are the team's trials; the Variables tab also has those that an agent ran alone. “No gain”: any
-        gain is too small to matter. “Needs more data”: the trial ended before it could tell. “Stale”: a value
-        that it depends on has changed. “Conditions changed”: the load or the cluster has. “Suspect”: a metric
-        worsened during a probation, so a holdback gives a few nodes the old value again, to see whether the
-        change is the cause. The margin is that of 95% confidence.
+        gain is too small to matter. “Not enough”: the gain repaired nothing, or may be noise. “Needs more
+        data”: the trial ended before it could tell. “Stale”: a value that it depends on has changed.
+        “Conditions changed”: the load or the cluster has. “Suspect”: a metric worsened during a probation, so
+        a holdback gives a few nodes the old value again, to see whether the change is the cause. The margin
+        is that of 95% confidence.
       </p>
     </Card>
   );

@@ -4,7 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { isBackground } from "../../../analysis/tuning/in-play.ts";
 import { trialResultText } from "../../../analysis/tuning/trial-result.ts";
 import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
-import { metricDescription, verdictLabel } from "../../../analysis/tuning/wording.ts";
+import { metricDescription, trialVerdictLabel } from "../../../analysis/tuning/wording.ts";
 import { nodeName, pluralize } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { quantityOf, readLiveStudy, readTuning } from "../../../platform/cluster/index.ts";
@@ -54,7 +54,7 @@ export function trialRowsOf(run: Run, titleOf: (variable: string) => string): re
         where: whereText(trial),
         startedUs: timesOf(trial).startedUs,
         result: results.get(trial) ?? remembered(trial, trialResultText(nodes, trial)),
-        verdict: verdictLabel(trial.verdict ?? "running", trial.purpose),
+        verdict: trialVerdictLabel(trial),
         metricNote: metricNoteOf(nodes, trial),
       };
     });

@@ -5,6 +5,7 @@ import { varianceOf } from "../../../engine/numeric/index.ts";
 import {
   CORRELATION,
   excessOf,
+  isLogarithmic,
   lossOf,
   lossOfLevel,
   mergeAll,
@@ -133,7 +134,7 @@ export function readTriedValues(
   };
 }
 
-/** The study rescales a value's quantile to compare it with the others. Pages give the figure of its newest trial. */
+/** The study rescales a value's figure, and pools it over changing loads. Pages give the figure of its newest trial. */
 function asMeasured(loop: Loop, goal: Goal, observation: Observation, trials: readonly Trial[]): Observation {
   const sideIn = ({ from, changes }: Trial): number =>
     (["baseValue", "value"] as const).findIndex((field) =>
@@ -142,7 +143,8 @@ function asMeasured(loop: Loop, goal: Goal, observation: Observation, trials: re
   const trial = trials.findLast(
     (one) => !isProbation(one) && !UNMEASURED.includes(one.verdict) && sideIn(one) >= 0,
   );
-  if (trial === undefined || !hasMergedQuantile(loop, trial, goal)) return observation;
+  if (trial === undefined || (isLogarithmic(goal) && !hasMergedQuantile(loop, trial, goal)))
+    return observation;
   const { loss } = observationsIn(loop, goal, trial, {})[sideIn(trial)] as Observation;
   return loss.count === 0 ? observation : { ...observation, loss };
 }

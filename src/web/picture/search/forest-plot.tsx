@@ -1,7 +1,13 @@
 /** A trial's evidence as a forest plot: the change that each node or agent has measured, above the pooled result. */
 import type { ReactNode } from "react";
 import type { SearchData } from "../../../analysis/tuning/search-data.ts";
-import { changeText, effectText, figureText, verdictLabel } from "../../../analysis/tuning/wording.ts";
+import {
+  changeText,
+  effectText,
+  figureText,
+  hasMixedPast,
+  verdictLabel,
+} from "../../../analysis/tuning/wording.ts";
 import { lowerMedian } from "../../../engine/numeric/index.ts";
 import type { Effect } from "../../../platform/cluster/index.ts";
 import { type Canvas, Picture } from "../picture.tsx";
@@ -39,7 +45,9 @@ function quantityText({ quantity: { name, unit }, limit, isAdjusted }: Shown): s
   return typeof limit === "number" ? `${name}, limit ${figureText(limit, unit)}` : `change in ${name}`;
 }
 
-function pooledText({ quantity, isAdjusted }: Shown, pooled: Effect): string {
+function pooledText(evidence: Shown, pooled: Effect): string {
+  const { quantity, isAdjusted } = evidence;
+  if (hasMixedPast(evidence)) return figureText(pooled.after, quantity.unit);
   return (isAdjusted ? changeText : effectText)(pooled, quantity.unit);
 }
 
