@@ -2,6 +2,7 @@
 
 import { formatCount, NBSP } from "../analysis/figures/numbers.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { isTrainingObjectiveBesideService } from "../analysis/tuning/in-play.ts";
 import { missesText, type ObjectiveCost, objectiveCosts } from "../analysis/tuning/objective-costs.ts";
 import type { RunPlan } from "../host/node/run-options.ts";
 import {
@@ -42,6 +43,7 @@ export function compareUntuned({ world: { nodes, nowUs } }: Run, plan: RunPlan):
 export function comparisonLines({ world }: Run, costs: readonly ObjectiveCost[]): string[] {
   const gapOf = ({ tuned, untuned }: ObjectiveCost): number => Math.abs(tuned.bad - untuned.bad);
   const lines = costs
+    .filter((cost) => gapOf(cost) > 0 || !isTrainingObjectiveBesideService(world.nodes, cost.id))
     .toSorted((a, b) => gapOf(b) - gapOf(a))
     .map((cost) => {
       const { title, tuned, untuned } = cost;

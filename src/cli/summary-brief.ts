@@ -5,7 +5,7 @@ import { cardText, incidentCards } from "../analysis/incident/cards.ts";
 import { readTimedProposals } from "../analysis/incident/decisions.ts";
 import { readIncidents } from "../analysis/incident/read-incident.ts";
 import type { Run } from "../analysis/run/run.ts";
-import { isTrainingBesideService } from "../analysis/tuning/in-play.ts";
+import { isTrainingBesideService, listedObjectives } from "../analysis/tuning/in-play.ts";
 import { missesText } from "../analysis/tuning/objective-costs.ts";
 import { missedAt } from "../analysis/tuning/returns.ts";
 import { variableLabel, withTitles } from "../analysis/tuning/variable-wording.ts";
@@ -89,7 +89,9 @@ function healthLines(world: World, summary: Summary): string[] {
   const { objectives = [], errors = [], accuracy, baselineAccuracy, data } = summary;
   const { word, cause } = readStatus(world);
   const titles = (status: string): string[] =>
-    objectives.filter((one) => one.status === status).map(({ title }) => title);
+    listedObjectives(world.nodes, objectives)
+      .filter((one) => one.status === status)
+      .map(({ title }) => title);
   const control = baselineAccuracy === null ? "" : ` (untuned control ${percentText(baselineAccuracy, 1)})`;
   return [
     `health at the end: ${word}${cause === null ? "" : ` (${cause})`}`,

@@ -269,7 +269,7 @@ function costSentence(
   const verb = suffix === " so far" ? (failed > 1 ? "have failed" : "has failed") : "failed";
   // Where some failures are normal, they alone would understate the harm.
   if (failed > 0 && late && usesErrorBudget)
-    return `${formatCount(failed + late)} requests failed or came late${suffix}.`;
+    return `${formatCount(failed + late)} requests were late or failed${suffix}.`;
   if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}.`;
   if (harmedSeconds === 0 && usesErrorBudget && !isSilent) return `The objective was met${suffix}.`;
   if (harmedSeconds === 0)
@@ -285,7 +285,9 @@ function gainAndCost(incident: Incident): Sentences {
   const change = before && after ? after / before - 1 : 0;
   const [gain, loss] = [true, false].map((wanted) => effects.find(({ isGain }) => isGain === wanted));
   const price =
-    change < -CAPACITY_CHANGE_MIN ? `capacity fell to ${formatCount(after)}` : loss && effectClause(loss);
+    change < -CAPACITY_CHANGE_MIN
+      ? `capacity fell to ${formatCount(after)} a second`
+      : loss && effectClause(loss);
   const gained =
     change > CAPACITY_CHANGE_MIN
       ? `Capacity rose to ${formatCount(after)} requests a second.`

@@ -1,6 +1,12 @@
 /** Which variable the pages show by themselves, with the trial or the decision that is under way on it. */
 
-import { readOwnService, readSource, readTeam, readTuning } from "../../platform/cluster/index.ts";
+import {
+  readOwnService,
+  readSource,
+  readTeam,
+  readTuning,
+  TRAINING_OBJECTIVES,
+} from "../../platform/cluster/index.ts";
 import {
   isUndecidedOrPending,
   needsVote,
@@ -173,4 +179,17 @@ export function isTrainingBesideService(nodes: Run["world"]["nodes"], variable: 
     readOwnService(nodes) !== undefined &&
     (readSource(nodes, variable) === "training" || variable === "max_learning_rate")
   );
+}
+
+/** Whether an objective judges the agents' own model, in a run about a user's service. */
+export function isTrainingObjectiveBesideService(nodes: Run["world"]["nodes"], id: string): boolean {
+  return readOwnService(nodes) !== undefined && TRAINING_OBJECTIVES.some((one) => one.id === id);
+}
+
+/** Beside a user's service, the objectives of the agents' training are listed only while they are not met. */
+export function listedObjectives<Row extends { readonly id: string; readonly status: string }>(
+  nodes: Run["world"]["nodes"],
+  rows: readonly Row[],
+): readonly Row[] {
+  return rows.filter(({ id, status }) => status !== "met" || !isTrainingObjectiveBesideService(nodes, id));
 }

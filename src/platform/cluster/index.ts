@@ -232,6 +232,7 @@ export {
 } from "./slo/read-objectives.ts";
 export { type Outcomes, reportOutcomes } from "./slo/report.ts";
 export { type OutcomeTotals, readOutcomeTotals } from "./slo/totals.ts";
+export { TRAINING_OBJECTIVES } from "./slo/training.ts";
 export { RESERVED_OBJECTIVE_IDS } from "./slo/wiring.ts";
 export { HOT_CALLS } from "./stages/call-flags.ts";
 export { type Flag, LAST_STAGE } from "./stages/flag.ts";

@@ -8,10 +8,11 @@ import "./agent-team.css";
 
 const BALLOTS = { accept: "voted for", reject: "voted against", abstain: "abstained" } as const;
 
-function activityOf({ status, node, vote }: AgentReading, { nodesOnTrial }: AgentsData): string {
+function activityOf({ status, node, vote }: AgentReading, { nodesOnTrial, showsModel }: AgentsData): string {
   if (status !== "running") return status;
   if (nodesOnTrial.includes(node)) return "measuring";
-  return vote?.stage === "evaluating" ? "voting" : "training";
+  if (vote?.stage === "evaluating") return "voting";
+  return showsModel ? "training" : status;
 }
 
 /** A late ballot is in no tally, so it must not read like a counted one. */
@@ -26,10 +27,10 @@ interface AgentTeamProps {
 }
 
 export function AgentTeam({ data, onChoose }: AgentTeamProps): ReactNode {
-  const { agents, interests, metric, detail } = data;
+  const { agents, interests, metric, detail, showsModel } = data;
   const groups =
     interests.length === 0
-      ? [{ id: "", title: "A better model", members: agents }]
+      ? [{ id: "", title: showsModel ? "A better model" : "Better settings", members: agents }]
       : interests.map((one) => ({
           ...one,
           members: agents.filter(({ agent }) => one.agents.includes(agent)),
@@ -49,9 +50,13 @@ export function AgentTeam({ data, onChoose }: AgentTeamProps): ReactNode {
                   onClick={() => onChoose(one.agent)}
                 >
                   <b>{one.agent}</b>{" "}
-                  <span title={`Validation ${METRICS[metric].name}`}>
-                    {METRICS[metric].text(one.accuracy)}
-                  </span>{" "}
+                  {showsModel ? (
+                    <span title={`Validation ${METRICS[metric].name}`}>
+                      {METRICS[metric].text(one.accuracy)}
+                    </span>
+                  ) : (
+                    <span />
+                  )}{" "}
                   <span className="agent-activity">{`${activityOf(one, data)} on ${nodeName(one.node)}`}</span>{" "}
                   <span data-ballot={one.vote?.decision}>{ballotText(one)}</span>{" "}
                   <span>{one.restarts > 0 ? pluralize(one.restarts, "restart") : ""}</span>

@@ -56,20 +56,22 @@ export function PageComponent({
   );
   const baselines = useBaselines();
   if (data === null) return <NoPlatform />;
-  const { nodesUp, detail, interests, votedOn } = data;
+  const { nodesUp, detail, interests, votedOn, showsModel } = data;
   return (
     <Page label="Agents">
-      <PageIntro text="Agents train models, and vote on settings.">
+      <PageIntro text={`Agents ${showsModel ? "train models" : "try values"}, and vote on settings.`}>
         <Button onPress={() => act({ kind: "add_agent", target: "network" })}>Add an agent</Button>
-        <Button variant="primary" onPress={() => openPage("data")}>
-          {file === "" ? "Use your own data" : "Change the data"}
-        </Button>
+        {showsModel && (
+          <Button variant="primary" onPress={() => openPage("data")}>
+            {file === "" ? "Use your own data" : "Change the data"}
+          </Button>
+        )}
       </PageIntro>
       <IncidentLine />
       <Card title="Team" hint={votedOn === null ? "" : `Last vote: ${votedOn}`}>
         <AgentTeam data={data} onChoose={(agent) => setParams({ ...params, agent })} />
       </Card>
-      <section className="part-card agent-predictions" aria-label="Predictions">
+      <section className="part-card agent-predictions" aria-label={showsModel ? "Predictions" : "Agent"}>
         <header>
           <OutcomeText outcome={agentsOutcome(data, baselines)} />
           {detail === null ? null : <Lifecycle {...{ detail, nodesUp, act, select }} />}
@@ -85,7 +87,11 @@ export function PageComponent({
         <Details title="Recent votes">
           <Card
             title={`Votes of ${detail.agent.agent}`}
-            hint={`it trains with both values and compares its validation loss${interests.length ? "; on a live change it votes for its interest" : ""}`}
+            hint={
+              !showsModel
+                ? ""
+                : `it trains with both values and compares its validation loss${interests.length ? "; on a live change it votes for its interest" : ""}`
+            }
           >
             <Table
               label="Recent votes"

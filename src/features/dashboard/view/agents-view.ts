@@ -11,6 +11,7 @@ import {
   readAgents,
   readInterests,
   readMetric,
+  readOwnService,
   readStatus,
   readTeam,
   readTuning,
@@ -41,7 +42,9 @@ function readAgentsPage({ world }: Run, params: ViewParams): AgentsData {
   const metric = readMetric(nodes);
   const titleOf = (variable: string): string => variableTitle(variableWords(world.scenario, variable));
   const voted = readTeam(nodes).proposals.findLast(({ electorate }) => electorate.length > 0);
+  const showsModel = readOwnService(nodes) === undefined;
   return {
+    showsModel,
     metric,
     agents,
     interests: readInterests(nodes),
@@ -63,12 +66,14 @@ function readAgentsPage({ world }: Run, params: ViewParams): AgentsData {
               ...one,
               vote: { ...vote, reason: vote.reason && withTitles(world.scenario, vote.reason) },
             })),
-            predictions: predictionsOf(
-              nodes,
-              agents,
-              chosen.agent,
-              metric === "r2" ? POINTS_PLOTTED : PREDICTIONS_SHOWN,
-            ),
+            predictions: showsModel
+              ? predictionsOf(
+                  nodes,
+                  agents,
+                  chosen.agent,
+                  metric === "r2" ? POINTS_PLOTTED : PREDICTIONS_SHOWN,
+                )
+              : null,
           },
   };
 }

@@ -10,6 +10,7 @@ import {
 } from "../../../analysis/promql/version.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
+import { listedObjectives } from "../../../analysis/tuning/in-play.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import { alertRulesIn, readAlertHistory, readObjectiveRows } from "../../../platform/cluster/index.ts";
@@ -33,7 +34,7 @@ export function createAlertsView(): LiveView<"alerts"> {
       imported = { text, version, read: createRulesReader(text, version) };
     const objectives = readObjectiveRows(world.nodes);
     return {
-      objectives,
+      objectives: listedObjectives(world.nodes, objectives),
       rules: world.nodes
         .slice(0, 1)
         .flatMap(alertRulesIn)

@@ -118,6 +118,8 @@ export interface Predictions extends Pick<PredictionsReading, "agent" | "target"
 }
 
 export interface AgentsData {
+  /** False beside a user's service, where the agents' own model is of no interest. */
+  readonly showsModel: boolean;
   readonly metric: Metric;
   readonly agents: readonly AgentReading[];
   /** Empty in a run without any. */

@@ -7,6 +7,7 @@ import {
 } from "../../../analysis/cluster/traffic.ts";
 import type { Clients } from "../../../analysis/incident/harm.ts";
 import type { Run } from "../../../analysis/run/run.ts";
+import { isTrainingObjectiveBesideService } from "../../../analysis/tuning/in-play.ts";
 import {
   COMPARED_SECONDS,
   type NamedObjective,
@@ -37,7 +38,7 @@ export interface OverviewChart {
   readonly subject: ChartSubject;
   readonly spanS: readonly [from: number, to: number];
   /** Present in every run that serves requests, because failures are drawn under any subject. */
-  readonly traffic: Clients | null;
+  readonly traffic: (Clients & { readonly isOwnService: boolean }) | null;
   /** Only during a comparison: the objectives of users' features, the others, and their totals up to the newest seconds. */
   readonly objectives: {
     readonly own: readonly NamedObjective[];
@@ -67,6 +68,7 @@ export function readOverviewChart(run: Run, focus: Focus, wantsComparison: boole
           seconds: secondsOf(run, spanS[0], wantsComparison),
           objectiveMs: clients.objectiveMs,
           errorBudget: clients.errorBudget ?? 0,
+          isOwnService: clients.service !== undefined,
         }
       : null,
     objectives: wantsComparison ? objectivesOf(run) : null,
@@ -76,7 +78,9 @@ export function readOverviewChart(run: Run, focus: Focus, wantsComparison: boole
 }
 
 function objectivesOf({ world: { nodes, scenario }, samples }: Run): OverviewChart["objectives"] {
-  const all = readObjectives(nodes).map(({ id, title }) => ({ id, title }));
+  const all = readObjectives(nodes)
+    .filter(({ id }) => !isTrainingObjectiveBesideService(nodes, id))
+    .map(({ id, title }) => ({ id, title }));
   const own = all.filter(({ id }) =>
     scenario.features?.some(({ objectiveIds }) => objectiveIds?.includes(id)),
   );

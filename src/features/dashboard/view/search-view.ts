@@ -1,7 +1,7 @@
 /** The Trials tab of Decisions: the search on the variable in play, or on the one that the user has chosen. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { type InPlay, readInPlay } from "../../../analysis/tuning/in-play.ts";
+import { type InPlay, isTrainingBesideService, readInPlay } from "../../../analysis/tuning/in-play.ts";
 import { readSearch } from "../../../analysis/tuning/read-search.ts";
 import type { SearchData } from "../../../analysis/tuning/search-data.ts";
 import { type VariableWords, variableWords } from "../../../analysis/tuning/variable-wording.ts";
@@ -11,6 +11,7 @@ import {
   type Forecast,
   forecastProposal,
   hasLoop,
+  readOwnService,
   readProposableSettings,
   readTeam,
   readVariableValues,
@@ -69,8 +70,13 @@ export function createSearchReading(): (run: Run, params: ViewParams) => SearchR
     if (request === "") suggestion = null;
     else if (suggestion?.request !== request)
       suggestion = { request, forecast: forecastOrNull(nodes, request.split(" ").slice(1)) };
+    // Beside a user's service, the platform's own variables and settings are left to plans.
+    const isOffered = ({ name }: { readonly name: string }): boolean =>
+      readOwnService(nodes) === undefined ||
+      [focus.variable, inPlay.variable].includes(name) ||
+      !(name.includes(".") || isTrainingBesideService(nodes, name));
     return {
-      variables: variables.map(({ name, spec, value, isLive }) => ({
+      variables: variables.filter(isOffered).map(({ name, spec, value, isLive }) => ({
         ...variableWords(run.world.scenario, name),
         spec,
         value,

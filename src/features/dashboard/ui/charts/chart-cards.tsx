@@ -42,7 +42,7 @@ export const ChartCards = memo(function ChartCards({
       )}
       {traffic && (curves === null || hasFailures) && (
         <Card title="Requests a second" action={curves === null && toggle}>
-          <TrafficChart seconds={traffic.seconds} spanS={spanS} />
+          <TrafficChart seconds={traffic.seconds} spanS={spanS} showsLate={traffic.isOwnService} />
         </Card>
       )}
       {traffic && curves === null && isTall && <LatencyCard {...traffic} spanS={spanS} />}

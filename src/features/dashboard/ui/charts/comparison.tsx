@@ -10,6 +10,7 @@ import { CurveChart, curvesOf } from "./curve-chart.tsx";
 import {
   type Difference,
   differencesText,
+  lostUntil,
   sharedCosts,
   subjectDifferences,
   trafficDifferences,
@@ -46,6 +47,7 @@ export const Comparison = memo(function Comparison({
   const differences = withObjectives(
     costs.own,
     subjectDifferences(curves, trafficDifferences(own, others, traffic?.objectiveMs ?? 0)),
+    traffic ? lostUntil(own, costs.atS) : undefined,
   );
   const sentence = isBehind ? null : differencesText(differences);
   useEffect(() => {
@@ -75,10 +77,16 @@ export const Comparison = memo(function Comparison({
         {curves ? (
           <CurveChart {...{ curves, spanS }} />
         ) : (
-          <TrafficPair runs={{ "With tuning": own, "Without tuning": others }} spanS={spanS} />
+          <TrafficPair
+            runs={{ "With tuning": own, "Without tuning": others }}
+            spanS={spanS}
+            showsLate={traffic?.isOwnService === true}
+          />
         )}
       </div>
-      <ObjectiveTable costs={isBehind ? [] : [...costs.own, ...costs.builtIn]} />
+      {chart.objectives?.builtIn.length !== 0 && (
+        <ObjectiveTable costs={isBehind ? [] : [...costs.own, ...costs.builtIn]} />
+      )}
     </section>
   );
 });
@@ -118,7 +126,9 @@ function ObjectiveTable({ costs }: { readonly costs: readonly ObjectiveCost[] })
 function TrafficPair({
   runs,
   spanS,
+  showsLate,
 }: Pick<OverviewChart, "spanS"> & {
+  readonly showsLate: boolean;
   readonly runs: Readonly<Record<string, readonly TrafficSecond[]>>;
 }): ReactNode {
   const topMin = Math.max(
@@ -132,7 +142,7 @@ function TrafficPair({
       <h3>
         {label} <small>requests a second</small>
       </h3>
-      <TrafficChart {...{ label, seconds, spanS, topMin }} />
+      <TrafficChart {...{ label, seconds, spanS, topMin, showsLate }} />
     </div>
   ));
 }

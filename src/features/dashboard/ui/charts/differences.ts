@@ -68,7 +68,7 @@ export function trafficDifferences(
   });
   const meanSent = meanOf(pairs.map(([{ sent }]) => sent));
   const busy = pairs.filter(([{ sent }]) => sent >= meanSent);
-  const calm = pairs.filter((pair) =>
+  const quiet = pairs.filter((pair) =>
     pair.every(({ failed, p95Ms }) => failed === 0 && (p95Ms ?? Infinity) <= objectiveMs),
   );
   const sides = [0, 1] as const;
@@ -81,10 +81,18 @@ export function trafficDifferences(
     ...compare(FAILURES, totals("failed")),
     ...compare(LATE, totals("late")),
     ...compare(
-      { name: "Mean capacity in busy times", format: formatCount, isMaximized: true, tolerance },
+      {
+        name: "Mean capacity in busy times",
+        format: (rate) => `${formatCount(rate)}/s`,
+        isMaximized: true,
+        tolerance,
+      },
       means(busy, "capacity"),
     ),
-    ...compare({ name: "p95 latency in calm times", format: formatLatency, tolerance }, means(calm, "p95Ms")),
+    ...compare(
+      { name: "p95 latency in quiet times", format: formatLatency, tolerance },
+      means(quiet, "p95Ms"),
+    ),
   ];
 }
 
@@ -117,24 +125,33 @@ export function subjectDifferences(
 export function sharedCosts(
   objectives: OverviewChart["objectives"],
   untuned: readonly TimedTotals[],
-): Record<"own" | "builtIn", readonly ObjectiveCost[]> {
+): Record<"own" | "builtIn", readonly ObjectiveCost[]> & { readonly atS: number } {
   const tuned = objectives?.outcomes.findLast(({ atS }) => untuned.some((one) => one.atS === atS));
   const other = untuned.find(({ atS }) => atS === tuned?.atS);
   const costsOf = (some: readonly NamedObjective[] = []): readonly ObjectiveCost[] =>
     tuned && other ? objectiveCosts(some, tuned.totals, other.totals) : [];
-  return { own: costsOf(objectives?.own), builtIn: costsOf(objectives?.builtIn) };
+  return { own: costsOf(objectives?.own), builtIn: costsOf(objectives?.builtIn), atS: tuned?.atS ?? 0 };
 }
 
-/** A user's objectives come first. They replace the failed and late requests, which would count the same events again. */
+/** The late or failed requests of a run up to a second. */
+export function lostUntil(seconds: readonly TrafficSecond[], untilS: number): number {
+  return sumBy(seconds, ({ atS, late, failed }) => (atS <= untilS ? (late ?? 0) + failed : 0));
+}
+
+/**
+ * A user's objectives come first. They replace the failed and late requests, which would count the same events again.
+ * One that has counted exactly the tuned run's `lost` requests gets the name that those have on the cards.
+ */
 export function withObjectives(
   costs: readonly ObjectiveCost[],
   others: readonly Difference[],
+  lost?: number,
 ): readonly Difference[] {
   if (costs.length === 0) return others;
   return [
     ...costs.map(
       ({ title, tuned, untuned }): Difference => ({
-        name: `Misses of “${title}”`,
+        name: `${costs.length === 1 && tuned.bad === lost ? "Late or failed" : `Misses of “${title}”`} in the whole run`,
         verdict: tuned.bad === untuned.bad ? "same" : tuned.bad < untuned.bad ? "gain" : "cost",
         tuned: formatCount(tuned.bad),
         untuned: formatCount(untuned.bad),

@@ -113,7 +113,7 @@ export const TrafficChart = memo(function TrafficChart(props: TrafficChartProps)
   const description =
     steps.length === 0
       ? "Nothing has been measured yet."
-      : `Now: ${now.join(", ")}. Since ${spanS[0]} s: ${formatCount(failed)} failed${late === 0 ? "" : `, ${formatCount(late)} late`}${overloadedS === 0 ? "" : `, overload for ${overloadedS} s`}.`;
+      : `Now: ${now.join(", ")}. Since ${spanS[0]} s: ${formatCount(failed + late)} ${late === 0 ? "" : "late or "}failed${overloadedS === 0 ? "" : `, overload for ${overloadedS} s`}.`;
   return (
     <LinePlot range={[0, top]} gapS={1} {...{ label, description, spanS, lines, ticks }}>
       {(scales) => (
