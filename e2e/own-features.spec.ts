@@ -121,16 +121,36 @@ test("the Playground's service template gets the dashboard, the comparison and a
   await page.getByRole("menuitem", { name: /Your service in TypeScript/ }).click();
   await waitForRun(page, (run) => run.scenarioTitle === "Your service" && run.events > 0);
   await page.getByRole("button", { name: "Close the editor" }).click();
-  await seek(page, 26);
+  await seek(page, 6);
+  await page.getByRole("button", { name: "5× traffic" }).click();
+  await expect(page).toHaveURL(/[?&]do=/);
+  await seek(page, 16);
   await expect(page.getByRole("list", { name: "What happened" })).toContainText(
-    /Traffic rose.*workers.*Fixed in/,
+    /Traffic went to 5 times.*workers.*Fixed in/,
   );
   await expect(page.getByRole("main")).not.toContainText(/digit|handwriting|batches/i);
   await page.getByRole("button", { name: "Compare without tuning" }).click();
   await expect(page.getByRole("list", { name: "Gain and cost of tuning" })).toContainText(
-    "Gain Misses of “Answers within 400 ms”",
+    "Gain Late or failed in the whole run",
   );
   await page.getByRole("button", { name: "Back to the cluster" }).click();
+  await page.getByRole("button", { name: "Why?" }).click();
+  await page.getByRole("button", { name: "Show the vote and its evidence" }).click();
+  await expect(page.getByRole("main")).toContainText("The search behind proposal 1");
+  await goTo(page, "Overview");
   await page.getByRole("button", { name: "Tune it yourself" }).click();
   await expect(page.getByRole("slider", { name: "Workers" })).toBeVisible();
+});
+
+test("the scenario menu's filter leads to the service template", async ({ page }) => {
+  await withoutTypeChecker(page);
+  await openPaused(page, "#/run/supervision-basics?t=0.1");
+  await page
+    .getByRole("banner")
+    .getByRole("button", { name: /Supervis/ })
+    .click();
+  await page.getByRole("searchbox", { name: "Filter scenarios" }).fill("my own service");
+  await page.getByRole("button", { name: /^Your service in TypeScript/ }).click();
+  await waitForRun(page, (run) => run.scenarioTitle === "Your service");
+  await expect(page.getByRole("button", { name: "5× traffic" })).toBeVisible();
 });

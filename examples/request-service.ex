@@ -2,7 +2,7 @@
 defmodule App do
   # Change these lines to describe your service.
   def requests_per_second, do: 15
-  def surge, do: %{factor: 5, from_s: 15, to_s: 35}
+  def surge_factor, do: 5
   def workers, do: [initial: 3, min: 2, max: 64]
   def queue_limit, do: 30
   def retry, do: %{attempts: 2, after_ms: 100}
@@ -75,18 +75,12 @@ defmodule App.Simulation do
 
   def children, do: [App.Backend]
 
-  def workload, do: send_requests(System.monotonic_time(:millisecond), false)
-
-  # The traffic follows App.surge/0 until you set it yourself, as the traffic button does.
-  defp send_requests(started, manual?) do
-    traffic = Application.get_env(:app, :traffic)
-    manual? = manual? or traffic != 1
-    %{factor: factor, from_s: from, to_s: to} = App.surge()
-    now = (System.monotonic_time(:millisecond) - started) / 1000
-    factor = if not manual? and now >= from and now < to, do: factor, else: traffic
-    Process.sleep(round(2000 * :rand.uniform() / (App.requests_per_second() * factor)))
+  # The traffic button sets the factor :traffic.
+  def workload do
+    per_second = App.requests_per_second() * Application.get_env(:app, :traffic)
+    Process.sleep(round(2000 * :rand.uniform() / per_second))
     spawn(&App.Client.request/0)
-    send_requests(started, manual?)
+    workload()
   end
 
   def platform_feature do
@@ -100,7 +94,7 @@ defmodule App.Simulation do
       defaults: [examples_per_task: 16, trial_every_tasks: 1000, task_every_ms: 1000],
       settings: [
         "app.workers": [title: "Workers"] ++ App.workers(),
-        "app.traffic": [title: "Traffic factor", initial: 1.0, min: 0.1, max: max(2, App.surge().factor)]
+        "app.traffic": [title: "Traffic factor", initial: 1.0, min: 0.1, max: max(2, App.surge_factor())]
       ],
       metrics: [
         "app.sent": [kind: :counter, title: "Requests sent", event: [:app, :sent]],

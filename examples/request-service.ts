@@ -12,7 +12,7 @@ import { definePlatform, recordMetric, recordOutcome } from "mabeam-live/platfor
 
 // Change these lines to describe your service.
 const REQUESTS_PER_SECOND = 15; // on each node
-const SURGE = { factor: 5, fromS: 15, toS: 35 };
+const SURGE_FACTOR = 5; // of the traffic button
 const WORKERS = { initial: 3, min: 2, max: 64 };
 const QUEUE_LIMIT = 30;
 const RETRY = { attempts: 2, afterMs: 100 };
@@ -49,11 +49,10 @@ const backend: Service<Backend> = {
   onConfig: (_ctx, settings, state) => ({ ...state, workers: Number(settings["app.workers"]) }),
 };
 
-// The traffic follows SURGE until you set it yourself, as the traffic button does.
-type Clients = { traffic: number | null };
+// The traffic button sets the factor `traffic`.
+type Clients = { traffic: number };
 function sendRequest(ctx: Context, { traffic }: Clients): void {
-  const isSurge = ctx.now() >= SURGE.fromS * 1e6 && ctx.now() < SURGE.toS * 1e6;
-  const perSecond = REQUESTS_PER_SECOND * (traffic ?? (isSurge ? SURGE.factor : 1));
+  const perSecond = REQUESTS_PER_SECOND * traffic;
   ctx.sendAfter(microseconds((1_000 / perSecond) * 2 * random(ctx, "arrival")), ctx.self, ["arrival"]);
   recordMetric(ctx, "app.sent");
   ctx.send(ctx.self, ["attempt", { from: ctx.self, sentUs: ctx.now(), attempt: 1 }]);
@@ -70,7 +69,7 @@ const clients: Service<Clients> = {
   server: defineServer<Clients>("clients", {
     init(ctx) {
       ctx.sendAfter(1_000_000, ctx.self, ["arrival"]);
-      return started({ traffic: null });
+      return started({ traffic: 1 });
     },
     handleInfo(ctx, message, state) {
       const [tag, request] = message as Message;
@@ -85,10 +84,7 @@ const clients: Service<Clients> = {
       return noreply(state);
     },
   }),
-  onConfig(_ctx, settings, state) {
-    const traffic = Number(settings["app.traffic"]);
-    return traffic === 1 && state.traffic === null ? state : { traffic };
-  },
+  onConfig: (_ctx, settings) => ({ traffic: Number(settings["app.traffic"]) }),
 };
 
 const app = defineFeature({
@@ -98,7 +94,7 @@ const app = defineFeature({
   services: [backend, clients],
   settings: {
     "app.workers": { title: "Workers", ...WORKERS, isWhole: true },
-    "app.traffic": { title: "Traffic factor", initial: 1, min: 0.1, max: Math.max(2, SURGE.factor) },
+    "app.traffic": { title: "Traffic factor", initial: 1, min: 0.1, max: Math.max(2, SURGE_FACTOR) },
   },
   metrics: {
     "app.sent": { kind: "counter", title: "Requests sent" },

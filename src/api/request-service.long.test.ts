@@ -20,7 +20,19 @@ const example = (fileName) => ({ fileName, text: readFileSync(`examples/${fileNa
 
 async function open(scenario, faults = []) {
   await loadViewExtensions({ scenario: scenario.id, features: scenario.features });
-  await Promise.all(["overview", "telemetry", "inspector", "variables"].map(loadView));
+  await Promise.all(
+    [
+      "overview",
+      "telemetry",
+      "inspector",
+      "variables",
+      "agents",
+      "search",
+      "services",
+      "alerts",
+      "coordination",
+    ].map(loadView),
+  );
   const run = new Run({ ...settingsOf(scenario, { faults }), isLean: false, checks: false });
   return {
     run,
@@ -29,13 +41,21 @@ async function open(scenario, faults = []) {
   };
 }
 
-test("in Elixir, the agents cure the surge in the code, and Why? explains it", async () => {
-  const { run, goTo, show } = await open(await scenarioOfElixir(example("request-service.ex")));
+test("in Elixir, the agents cure a surge in the code, and Why? explains it", async () => {
+  const { fileName, text } = example("request-service.ex");
+  const surging = text
+    .replace("def workload do", "def workload(start \\\\ System.monotonic_time(:second)) do")
+    .replace("    workload()", "    workload(start)")
+    .replace(
+      "Application.get_env(:app, :traffic)",
+      "if(System.monotonic_time(:second) - start >= 15, do: 5, else: 1)",
+    );
+  const { run, goTo, show } = await open(await scenarioOfElixir({ fileName, text: surging }));
   goTo(26);
   const incident = readIncidents(run).at(-1);
   expect(incidentText(incident)).toMatch(/^Traffic rose .* could answer \d+\. .* for workers\..* Fixed in/);
   expect(show("inspector", { target: incident.why }).mechanism.join(" ")).toMatch(
-    /requests arrived.*waited in the queues/,
+    /requests arrived.*waited in the queues.*with the old value\. They voted/,
   );
   expect(show("telemetry").board.rows.map(({ title }) => title)).toEqual([
     "Requests",
@@ -64,6 +84,28 @@ test("the traffic button begins an incident, whose cost is the objective's total
   const lost = data.chart.traffic.seconds.reduce((sum, { late, failed }) => sum + late + failed, 0);
   expect(lost).toBeGreaterThan(50);
   expect(data.chart.objectives.outcomes.at(-1).totals.in_time.bad).toBe(lost);
+});
+
+test("the template is quiet until its traffic is raised, and its pages then agree", async () => {
+  const { run, goTo, show } = await open(loadCode(example("request-service.ts")), [
+    "at 20 s: configure app.traffic = 5",
+  ]);
+  goTo(20);
+  expect(Math.max(...show("overview").data.chart.traffic.seconds.map(({ sent }) => sent))).toBeLessThan(150);
+  goTo(32);
+  const { mechanism, proposal } = show("inspector", { target: "action.1" });
+  expect(mechanism.join(" ")).toMatch(/The agents found that .*\d+% of requests missed/);
+  const { shown, trials } = show("coordination", { proposal }).data;
+  expect(shown.id).toBe(proposal);
+  const results = (wanted) => trials.filter(({ verdict }) => verdict === wanted).map(({ result }) => result);
+  expect(results("Passed")[0]).toMatch(/^mean response time [\d.]+ ms$/);
+  expect(results("No gain").join()).not.toMatch(/\(\d\d[^)]*better/);
+
+  expect(show("search").data.variables.map(({ name }) => name)).toEqual(["workers"]);
+  for (const view of ["services", "alerts"])
+    expect(show(view).data.objectives.map(({ id }) => id)).toEqual(["in_time"]);
+  expect(show("agents").data).toMatchObject({ showsModel: false, detail: { predictions: null } });
+  expect(briefLines(run, summarizePlatform(run.world.nodes)).join()).not.toMatch(/Training|Accuracy/);
 });
 
 test("a return to the value of an earlier surge is called a return", async () => {
@@ -104,7 +146,7 @@ test.each([
 
 test("--compare-untuned counts what a run with tuning=off does, under the same parameters", async () => {
   const run = async (more) => {
-    const words = `run examples/request-service.ts --until 20s --set nodes=3 --no-checks --summary --json ${more}`;
+    const words = `run examples/request-service.ts --faults examples/surge.txt --until 20s --set nodes=3 --no-checks --summary --json ${more}`;
     return JSON.parse((await runCommand(process.cwd(), words.split(" "))).stdout);
   };
   const own = (rows) => rows.find(({ id }) => id === "in_time");

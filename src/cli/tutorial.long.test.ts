@@ -33,7 +33,7 @@ async function run(step: number, file: string, ...more: string[]): Promise<strin
 it("the template's surge is cured, and tuning saves most of the requests that it would cost", async () => {
   const { exitCode, stdout, stderr } = await runCommand(process.cwd(), template.split(" ").slice(1));
   expect(exitCode, stderr).toBe(0);
-  expect(stdout).toMatch(/Traffic rose.*Fixed in/s);
+  expect(stdout).toMatch(/Traffic went to 5 times.*Fixed in/s);
   const [, tuned, untuned] = /400ms:(\d+)of\d+withtuning,(\d+)of/.exec(stdout.replaceAll(" ", "")) ?? [];
   expect(Number(tuned), stdout).toBeLessThan(Number(untuned) / 2);
 });

@@ -46,12 +46,13 @@ export const RECIPES = {
   },
   "search-spaces.png": { scenario: "objective" },
   "tutorial.svg": {
-    command: "mabeam run examples/request-service.ts --until 35s --summary --compare-untuned",
+    command:
+      "mabeam run examples/request-service.ts --faults examples/surge.txt --until 35s --summary --compare-untuned",
     from: /^missed in the whole run:/,
     lines: 9,
   },
   "your-service.svg": {
-    command: "mabeam run examples/request-service.ex --until 22s --summary",
+    command: "mabeam run examples/request-service.ex --faults examples/surge.txt --until 22s --summary",
     from: /^incident at/,
     lines: 4,
   },
