@@ -388,7 +388,7 @@ describe("reopen", () => {
 });
 
 test("an input takes its place before planned ones, and is kept once if it is known already", async () => {
-  const { client } = setUp(fakeWorker());
+  const { client } = await started(fakeWorker());
   await client.open({ ...OPEN, inputs: [{ atUs: 9_000, action: CRASH }] });
   await client.act(CRASH);
   await client.act(CRASH);

@@ -269,7 +269,7 @@ function costSentence(
   const verb = suffix === " so far" ? (failed > 1 ? "have failed" : "has failed") : "failed";
   // Where some failures are normal, they alone would understate the harm.
   if (failed > 0 && late && usesErrorBudget)
-    return `${formatCount(failed + late)} requests were late or failed${suffix}.`;
+    return `${formatCount(failed + late)} requests were late or failed${suffix || " in this incident"}.`;
   if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}.`;
   if (harmedSeconds === 0 && usesErrorBudget && !isSilent) return `The objective was met${suffix}.`;
   if (harmedSeconds === 0)

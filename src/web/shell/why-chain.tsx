@@ -36,17 +36,17 @@ export function WhyChain({ rows: why, mechanism, proposal, children }: WhyChainP
   return (
     <section className="inspector-section" aria-label={title} lang={language}>
       <h3 className={why?.event === selection ? "visually-hidden" : undefined}>{title}</h3>
+      {proposal !== undefined && (
+        <p lang="en">
+          <Button onPress={() => showVote(proposal)}>Show the vote and its evidence</Button>
+        </p>
+      )}
       {mechanism && (
         <ol className="why-mechanism" lang="en" aria-label="Mechanism">
           {mechanism.map((text) => (
             <li key={text}>{unbroken(text)}</li>
           ))}
         </ol>
-      )}
-      {proposal !== undefined && (
-        <p lang="en">
-          <Button onPress={() => showVote(proposal)}>Show the vote and its evidence</Button>
-        </p>
       )}
       {mechanism && why && <h3 lang="en">Chain of events</h3>}
       {why && (
