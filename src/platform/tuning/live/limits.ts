@@ -2,7 +2,6 @@
 
 import { listed } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
-
 import { agentOf, closeAsStale } from "../../mabeam/variables/index.ts";
 import { excessOverLimit, findInterest, interestStateOf, LIMIT_MARGIN, limitOf } from "../interests/index.ts";
 import { adopt, revise, reviseStudy } from "../log/index.ts";

@@ -7,14 +7,19 @@ import { compacted, excessOf, levelOf, mergeAll, quantileGain, valueOfLoss } fro
 
 const P99 = { ...LATENCY, statistic: "p99", limit: 300 };
 
+function sampleOfWindows(windows) {
+  const readings = windows.map((times) => ({
+    values: { ms: Math.max(...times) },
+    histograms: { ms: toLogHistogram(times.reduce(recordValue, EMPTY_HISTOGRAM)) },
+  }));
+  return sampleIn(P99, readings);
+}
+
 /** Windows of 25 requests of 20 ms. Each of the first `slow` windows has one of 400 ms among them. */
 function sampleWith(windows, slow) {
-  const readings = Array.from({ length: windows }, (_, at) => {
-    const longest = at < slow ? 400 : 20;
-    const histogram = [...Array(24).fill(20), longest].reduce(recordValue, EMPTY_HISTOGRAM);
-    return { values: { ms: longest }, histograms: { ms: toLogHistogram(histogram) } };
-  });
-  return sampleIn(P99, readings);
+  return sampleOfWindows(
+    Array.from({ length: windows }, (_, at) => [...Array(24).fill(20), at < slow ? 400 : 20]),
+  );
 }
 
 test.each([
@@ -48,3 +53,15 @@ test("a tail of a few requests is an uncertain loss, and one of many a certain l
   expect([few.gain, many.gain]).toEqual([expect.closeTo(-3, 1), expect.closeTo(-3, 1)]);
   expect([few.error > 1, many.error]).toEqual([true, 0]);
 });
+
+test.each([
+  ["spread over the windows", sampleWith(40, 25), true],
+  ["in one backlog", mergeAll([sampleWith(39, 0), sampleOfWindows([Array(25).fill(400)])]), false],
+])(
+  "25 slow requests of 1,000, %s, prove a loss and a passed limit only if they are independent",
+  (_, sample, isProof) => {
+    const { gain, error } = quantileGain(P99, sampleWith(40, 0), sample);
+    expect(levelOf(P99, sample)).toBeGreaterThan(P99.limit);
+    expect([-gain > 2.5 * error, excessOf(P99, sample, -3) > 0]).toEqual([isProof, isProof]);
+  },
+);

@@ -38,14 +38,38 @@ export function scaledHistogram(histogram: LogHistogram, logFactor: number): Log
   return shift === 0 ? histogram : { ...histogram, buckets: histogram.buckets.map((one) => one + shift) };
 }
 
+function eventsFrom({ buckets, counts }: LogHistogram, first: number): number {
+  return counts.reduce((sum, count, at) => ((buckets[at] as number) >= first ? sum + count : sum), 0);
+}
+
+function bucketAt({ buckets, counts }: LogHistogram, rank: number): number {
+  let [at, left] = [0, rank];
+  for (; at < counts.length - 1 && left > (counts[at] as number); at++) left -= counts[at] as number;
+  return buckets[at] as number;
+}
+
 /**
- * The p-quantile by nearest rank, with the rank moved up by `z` binomial standard deviations. Comparing the result with a
- * limit is therefore the same as testing the share of events beyond that limit.
+ * How many times the binomial variance the windows show in their share of events from this bucket on, and at least 1. The
+ * slow requests of one backlog are not independent, so they prove no more than a few would.
  */
-export function quantileOf({ buckets, counts }: LogHistogram, p: number, z: number): number {
-  const events = sumBy(counts, (count) => count);
-  let rank = Math.min(events, Math.ceil(p * events + z * Math.sqrt(events * p * (1 - p))));
-  let at = 0;
-  for (; rank > (counts[at] as number); at++) rank -= counts[at] as number;
-  return exp((buckets[at] as number) * BUCKET_WIDTH);
+function overdispersion(windows: readonly LogHistogram[], first: number): number {
+  const parts = windows.map((one) => ({ all: eventsFrom(one, -Infinity), slow: eventsFrom(one, first) }));
+  const events = sumBy(parts, ({ all }) => all);
+  const share = sumBy(parts, ({ slow }) => slow) / events;
+  const binomial = events * share * (1 - share) * (1 - 1 / parts.length);
+  const observed = sumBy(parts, ({ all, slow }) => (slow - all * share) * (slow - all * share));
+  return binomial > 0 ? Math.max(1, observed / binomial) : 1;
+}
+
+/**
+ * The p-quantile of these windows' events by nearest rank, with the rank moved up by `z` standard deviations. Comparing the
+ * result with a limit is therefore the same as testing the share of events beyond that limit.
+ */
+export function quantileOf(windows: readonly LogHistogram[], p: number, z: number): number {
+  const merged = mergeLogHistograms(windows);
+  const events = sumBy(merged.counts, (count) => count);
+  const own = bucketAt(merged, Math.ceil(p * events));
+  if (z === 0) return exp(own * BUCKET_WIDTH);
+  const variance = events * p * (1 - p) * overdispersion(windows, z > 0 ? own + 1 : own);
+  return exp(bucketAt(merged, Math.ceil(p * events + z * Math.sqrt(variance))) * BUCKET_WIDTH);
 }

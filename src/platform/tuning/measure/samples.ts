@@ -62,7 +62,7 @@ export function mergeAll(samples: readonly Sample[]): Sample {
     : merged;
 }
 
-/** The same sample with its histograms merged into one, which takes less room in the replicated state. */
+/** The same sample with its histograms merged into one, which takes less room in the replicated state. It no longer shows bursts. */
 export function compacted(sample: Sample): Sample {
   return sample.histograms === undefined
     ? sample
@@ -78,7 +78,7 @@ export function levelOf(goal: Goal, sample: Sample, z = 0): number {
   if (histograms === undefined)
     return valueOfLoss(goal, z === 0 ? mean : mean + z * Math.sqrt(varianceOf(sample) / Math.max(1, count)));
   const p = Number(goal.statistic.slice(1)) / 100;
-  return quantileOf(mergeLogHistograms(histograms), p, goal.isMaximized ? -z : z);
+  return quantileOf(histograms, p, goal.isMaximized ? -z : z);
 }
 
 /** A sample's figure as a loss. */
@@ -89,9 +89,8 @@ export function lossOfLevel(goal: Goal, sample: Sample): number {
 /** How much better the second sample's merged quantile is than the first's. Undefined unless both have histograms. */
 export function quantileGain(goal: Goal, first: Sample, second: Sample): Estimate | undefined {
   if (first.histograms === undefined || second.histograms === undefined) return undefined;
-  const [old, next] = [compacted(first), compacted(second)];
   const gainAt = (z: number): number =>
-    lossOf(goal, levelOf(goal, old, z)) - lossOf(goal, levelOf(goal, next, -z));
+    lossOf(goal, levelOf(goal, first, z)) - lossOf(goal, levelOf(goal, second, -z));
   const gain = gainAt(0);
   // A quantile's interval is lopsided, and only the side towards no effect puts the gain in doubt.
   return { gain, error: Math.abs(gain - gainAt(-Math.sign(gain) * Z_95)) / Z_95 };
