@@ -16,8 +16,8 @@ import type { Session } from "../state/session.ts";
 import { playgroundStore, remember, rememberEntries } from "./playground-store.ts";
 import { isKill, type KillStep, splitAtKill, stepsOf } from "./steps.ts";
 
-/** An entry follows a kill after this time, in which the restarts can happen. */
-const AFTER_KILL_US = SECOND_US;
+/** The restarts after a kill get the time that they had before, within these limits. */
+const AFTER_KILL_US = { min: 10_000, max: SECOND_US } as const;
 /** Kills keep their distance up to this time, because a supervisor gives up after too many restarts in its period. */
 const BETWEEN_KILLS_MAX_US = 61 * SECOND_US;
 
@@ -95,9 +95,10 @@ export async function repeatEarlier(session: Session, node: string): Promise<voi
       const nowUs = await repeatKill(how, step, notBeforeUs);
       if (nowUs === undefined) break;
       [steps, last] = [steps.slice(1), { thenUs: step.atUs, nowUs }];
+      const { min, max } = AFTER_KILL_US;
+      await skipUntil(how, nowUs + Math.max(min, Math.min(max, step.untilNextUs ?? min)));
     } else {
       const [entries, rest] = splitAtKill(steps);
-      if (last && !(await skipUntil(how, last.nowUs + AFTER_KILL_US))) break;
       if (!(await evaluateAtEnd(session, node, entries))) break;
       steps = rest;
     }

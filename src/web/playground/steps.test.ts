@@ -12,7 +12,7 @@ const place = { node: "n1", name: "Tally" };
 test("a kill stays between its entries, and keeps its process while a reloaded run has not got to it", () => {
   const inputs = [entry(1, "a"), kill, entry(3, "b")];
   const steps = stepsOf(inputs, [{ atUs: 2, place }], []);
-  expect(steps).toEqual(["a", { ...kill, place }, "b"]);
+  expect(steps).toEqual(["a", { ...kill, place, untilNextUs: 1 }, "b"]);
   expect(stepsOf(inputs, [], steps)).toEqual(steps);
   expect(splitAtKill(steps)).toEqual([["a"], steps.slice(1)]);
   expect(repeatLabel(steps)).toBe("Run the 2 entries and the kill again");

@@ -11,6 +11,8 @@ export interface KillStep {
   readonly action: Action;
   /** Absent until the run has got to the kill. */
   readonly place?: ProcessPlace | undefined;
+  /** The time until the next input, if there is one. */
+  readonly untilNextUs?: number | undefined;
   /** It was to be repeated, but the run had no such process. It is kept for the next repetition. */
   readonly isMissed?: boolean;
 }
@@ -45,11 +47,13 @@ export function stepsOf(
   kills: readonly Pick<Kill, "atUs" | "place">[],
   before: readonly Step[],
 ): readonly Step[] {
-  const steps = inputs.flatMap(({ atUs, action }): readonly Step[] => {
+  const steps = inputs.flatMap(({ atUs, action }, index): readonly Step[] => {
     if (action.kind === "console") return [action.text];
     if (!endsProcess(action.kind)) return [];
     const known = before.filter(isKill).find((one) => isSameStep(one, { atUs, action }));
-    return [{ atUs, action, place: (kills.find((kill) => kill.atUs === atUs) ?? known)?.place }];
+    const { place } = kills.find((kill) => kill.atUs === atUs) ?? known ?? {};
+    const next = inputs[index + 1];
+    return [{ atUs, action, place, untilNextUs: next && next.atUs - atUs }];
   });
   for (const [index, step] of before.entries()) {
     if (isKill(step) && step.isMissed) steps.splice(index, 0, step);
