@@ -73,6 +73,26 @@ test("a pasted server is repaired at its line, and outlasts a reload and an exam
   await expect(code(page)).toContainText("# not run");
 });
 
+test("an entry that is given while Run compiles goes to the new run, or stays at the prompt", async ({
+  page,
+}) => {
+  const runAndEnter = async (text: string): Promise<void> => {
+    await code(page).fill(text);
+    const enterButton = await button(page, "Enter").elementHandle();
+    await button(page, "Run").evaluate((runButton: HTMLElement, other) => {
+      runButton.click();
+      (other as HTMLElement).click();
+    }, enterButton);
+  };
+  await openExample(page);
+  await prompt(page).fill("GenServer.call(tally, {:add, 2})");
+  await runAndEnter(tally("sum +"));
+  await expect(page.locator(".editor-error-line")).toBeVisible();
+  await expect(prompt(page)).toHaveValue("GenServer.call(tally, {:add, 2})");
+  await runAndEnter(tally("sum + n"));
+  await expect(answer(page)).toHaveText("42");
+});
+
 test("a link and an embed show code and entries, and run them after one approval", async ({
   page,
   browser,

@@ -21,7 +21,7 @@ import { type EntryGroup, sinceClear } from "./entry-groups.ts";
 import { playgroundStore } from "./playground-store.ts";
 import { repeatEarlier, repeatStore } from "./repeat-steps.ts";
 import { isKill, killedName, repeatLabel } from "./steps.ts";
-import { asksToRecompile, recompile } from "./use-runs.ts";
+import { asksToRecompile, recompile, untilConsoleIsReady } from "./use-runs.ts";
 
 const PROMPT = "iex>";
 
@@ -45,7 +45,8 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
     uiStore.setState({ consoleOpen: false });
     field.current?.focus();
   }, [isAskedFor]);
-  const run = (texts: readonly string[]): Promise<boolean> => {
+  const run = async (texts: readonly string[]): Promise<boolean> => {
+    if (!(await untilConsoleIsReady(session))) return false;
     listen();
     return evaluateAtEnd(session, assigns.node, texts);
   };

@@ -49,6 +49,21 @@ export async function attempt(session: Session, runner: Runner): Promise<void> {
   if (attemptStore.getState().draft === draft) attemptStore.setState({ draft, error }, true);
 }
 
+/**
+ * Waits for a Run that is still compiling, because the open run would take an entry with it.
+ * False if that Run has failed, or has opened something other than a session.
+ */
+export function untilConsoleIsReady(session: Session): Promise<boolean> {
+  if (!attemptStore.getState().isStarting) return Promise.resolve(true);
+  return new Promise((resolve) => {
+    const stop = attemptStore.subscribe(({ isStarting, error }) => {
+      if (isStarting) return;
+      stop();
+      resolve(error === undefined && isSessionRun(session.client.settings().parameters));
+    });
+  });
+}
+
 /** False for another program that was pasted over the file, and for a notebook or a transcript, which has its own entries. */
 function suitsEarlierEntries(draft: UserCode, earlierCode: string): boolean {
   return isPlainSource(draft) && !isOtherProgram(draftOfSession(earlierCode).text, draft.text);
