@@ -89,7 +89,7 @@ async function expireHttpCache(page: Page): Promise<void> {
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
 }
 
-const useIt = (page: Page) => page.getByRole("button", { name: "Update" }).click();
+const useIt = (page: Page) => page.getByRole("button", { name: "Update", exact: true }).click();
 
 test("a new version comes when asked for and outlasts the HTTP cache; another tab keeps the old one", {
   tag: "@gate",
@@ -162,6 +162,39 @@ test("after a deploy, a cached page takes a Playground link to the new version",
   await expect(page.locator("html")).toHaveAttribute("data-build", "new");
   await page.getByRole("button", { name: "Run this code" }).click();
   await expect(answer(page)).toHaveText("1");
+});
+
+test("the Playground keeps its code and entries through an update, and then works offline", async ({
+  page,
+  context,
+}) => {
+  const answer = page.locator(".console [data-kind=result]").last();
+  const prompt = page.getByRole("textbox", { name: /^Elixir entry/ });
+  const count = async (expected: string): Promise<void> => {
+    await prompt.fill("Agent.get_and_update(jar, &{&1, &1 + 1})");
+    await prompt.press("Enter");
+    await expect(answer).toHaveText(expected);
+  };
+  host.root = DIST;
+  await firstVisit(page);
+  await page.getByRole("button", { name: "Playground", exact: true }).click();
+  await expect(answer).toHaveText("1");
+  await page.getByRole("textbox", { name: /^Code of/ }).fill("{:ok, jar} = Agent.start(fn -> 41 end)");
+  await page.getByRole("button", { name: "Run", exact: true }).click();
+  await count("41");
+  await skipOfflineDelay(page);
+  deploy("new");
+  expect(await update(page)).toBe("installed");
+  await useIt(page);
+  await expect(page.locator("html")).toHaveAttribute("data-build", "new");
+  await expect(answer).toHaveText("41");
+
+  await expireHttpCache(page);
+  host.stop();
+  await context.setOffline(true);
+  await page.reload();
+  await expect(answer).toHaveText("41");
+  await count("42");
 });
 
 /** Links as a later version might write them, each with what this one says about it. */
