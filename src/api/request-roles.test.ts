@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { readNewestSecond } from "../analysis/cluster/traffic.ts";
+import { formatLatency } from "../analysis/figures/numbers.ts";
 import { explainHarm } from "../analysis/incident/causes.ts";
 import { findHarms, notableSinceUs } from "../analysis/incident/harm.ts";
 import { actionText } from "../analysis/narration/action-descriptions.ts";
@@ -10,6 +11,7 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { Run } from "../analysis/run/run.ts";
 import { variableWords, withTitles } from "../analysis/tuning/variable-wording.ts";
 import { inputFacts } from "../host/input-facts.ts";
+import { createView, loadView } from "../host/views/index.ts";
 import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
 import { readClientFigures, readOutcomeTotals, readStatus } from "../platform/cluster/index.ts";
 import { settingsOf } from "./options.ts";
@@ -78,6 +80,8 @@ test.each([
   [{ failed: undefined, failedIncludesLate: true }, "failedIncludesLate needs failed"],
   [{ withinMs: "5" }, "needs withinMs, a number above 0"],
   [{ queue: "shop.queue" }, "did you mean waiting?"],
+  [{ errors: "shop.failed" }, "did you mean failed?"],
+  [{ duration: "shop.ms" }, "did you mean latency?"],
   [{ traffic: "shop.rate" }, 'no setting "shop.rate"'],
   [{ traffic: "shop.open" }, "shop.open must be a number"],
   [{ traffic: "shop.size" }, "belongs to the variable size"],
@@ -115,6 +119,22 @@ test("values that a drag has replaced are not listed as refused, but an invalid 
   run.advance(3_000_000, Number.POSITIVE_INFINITY);
   expect(outcomesOf(run).filter(({ status }) => status === "refused").length).toBeGreaterThan(1);
   expect(inputFacts(run).refused.map(({ index }) => index)).toEqual([6]);
+});
+
+test("a latency below a millisecond is not rounded to one", () => {
+  expect(new Set([0.2, 0.5, 0.7, 1].map(formatLatency)).size).toBe(4);
+});
+
+test("a service without variables shows no search of the agents' own model", async () => {
+  await loadView("search");
+  const searchWith = (roles) => {
+    const scenario = definePlatform({ edition: "latest", features: [featureWith(roles, { variables: [] })] });
+    const run = new Run(settingsOf(scenario, {}));
+    run.advance(3_000_000, Number.POSITIVE_INFINITY);
+    return createView("search").render(run, { playing: false }, {}).data;
+  };
+  expect(searchWith(undefined).inPlay.variable).toBe("learning_rate");
+  expect(searchWith({})).toBeNull();
 });
 
 test("roles do not change the hash", async () => {

@@ -31,9 +31,9 @@ export function formatCount(value: number | null): string {
   return value < 0 ? `−${grouped}` : grouped;
 }
 
-/** How long clients wait, in whole milliseconds: `65 ms`, `1.23 s`. */
+/** How long clients wait, in whole milliseconds unless it is less than one: `65 ms`, `1.23 s`. */
 export function formatLatency(ms: number | null): string {
-  return formatNumber(ms === null ? null : Math.round(ms), "ms");
+  return formatNumber(ms === null ? null : ms < 1 ? Number(ms.toPrecision(2)) : Math.round(ms), "ms");
 }
 
 /** The virtual time of an event or of now, in whole milliseconds so that its width stays the same: `t 12.345 s`. */

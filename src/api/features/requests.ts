@@ -26,6 +26,14 @@ const KINDS = {
   waiting: "gauge",
   capacity: "gauge",
 } as const;
+/** Common words for the roles, whose spelling is nearer to that of another role. */
+const SYNONYMS = [
+  ["sent", /^(requests?|calls?|count|total|arrivals?)$/],
+  ["latency", /^(duration|time|response_?time)/i],
+  ["failed", /^(errors?|timeouts?|dropped)$/],
+  ["waiting", /^(queue|backlog|pending)/],
+  ["traffic", /^(load|rate|surge)$/],
+] as const;
 const OVERLAPS = ["failedIncludesLate", "latencyIncludesFailed"] as const;
 const MS_PER_UNIT = new Map(Object.entries({ ms: 1, s: 1_000, us: 1e-3, µs: 1e-3, ns: 1e-6 }));
 
@@ -101,8 +109,10 @@ function noSuch(what: string, name: string, known: readonly string[]): string {
 
 function checkRoles(where: string, roles: RequestRoles, { metrics = {} }: Declared): void {
   if (Array.isArray(roles)) throw new Error(`${where} must give sent, latency and withinMs by name`);
-  if (Object.hasOwn(roles ?? {}, "queue"))
-    throw new Error(`${where} has no option "queue"; did you mean waiting?`);
+  for (const name of Object.keys(roles ?? {})) {
+    const [role] = SYNONYMS.find(([, words]) => words.test(name)) ?? [];
+    if (role !== undefined) throw new Error(`${where} has no option "${name}"; did you mean ${role}?`);
+  }
   refuseUnknown(where, roles, [...METRIC_ROLES, "withinMs", "traffic", ...OVERLAPS]);
   requireTypes(where, roles, "string", [...METRIC_ROLES, "traffic"]);
   requireTypes(where, roles, "boolean", OVERLAPS);

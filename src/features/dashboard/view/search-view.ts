@@ -64,6 +64,9 @@ export function createSearchReading(): (run: Run, params: ViewParams) => SearchR
     const chosen = variables.find(
       ({ name }) => name === (textParam(params, "held") || textParam(params, "variable")),
     )?.name;
+    // A service without variables has no search to show.
+    if (chosen === undefined && inPlay.cueUs === null && isTrainingBesideService(nodes, inPlay.variable))
+      return null;
     const { focus, search } = searchOn(run, (chosen !== undefined && readInPlay(run, chosen)) || inPlay);
     if (search === null) return null;
     const request = textParam(params, "suggest");
