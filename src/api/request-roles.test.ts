@@ -5,6 +5,7 @@ import { readNewestSecond } from "../analysis/cluster/traffic.ts";
 import { formatLatency } from "../analysis/figures/numbers.ts";
 import { explainHarm } from "../analysis/incident/causes.ts";
 import { findHarms, notableSinceUs } from "../analysis/incident/harm.ts";
+import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
 import { actionText } from "../analysis/narration/action-descriptions.ts";
 import { outcomeOf } from "../analysis/narration/outcome.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
@@ -128,13 +129,36 @@ test("a latency below a millisecond is not rounded to one", () => {
 test("a service without variables shows no search of the agents' own model", async () => {
   await loadView("search");
   const searchWith = (roles) => {
-    const scenario = definePlatform({ edition: "latest", features: [featureWith(roles, { variables: [] })] });
-    const run = new Run(settingsOf(scenario, {}));
-    run.advance(3_000_000, Number.POSITIVE_INFINITY);
+    const run = runUntil(3, roles, { variables: [] });
     return createView("search").render(run, { playing: false }, {}).data;
   };
   expect(searchWith(undefined).inPlay.variable).toBe("learning_rate");
   expect(searchWith({})).toBeNull();
+});
+
+function runUntil(untilS, roles, options = {}) {
+  const scenario = definePlatform({ edition: "latest", features: [featureWith(roles, options)] });
+  const run = new Run({ ...settingsOf(scenario, {}), isLean: false });
+  run.advance(untilS * 1_000_000, Number.POSITIVE_INFINITY);
+  return run;
+}
+
+test("answers that are mostly late are told at once, although nothing fails", () => {
+  expect(readIncident(runUntil(3, { failed: undefined, withinMs: 5 })).impact).toMatchObject({
+    failed: 0,
+    late: 15,
+  });
+});
+
+test.each([
+  [0.9, 0],
+  [0.999999, 1],
+])("with a target of %d, a second with 4 failures in 24 requests makes %i incidents", (target, count) => {
+  const options = {
+    defaults: { nodes: 4, agentsPerNode: 1, examplesPerTask: 16 },
+    objectives: { in_time: { target } },
+  };
+  expect(readIncidents(runUntil(1.2, { withinMs: 500 }, options))).toHaveLength(count);
 });
 
 test("roles do not change the hash", async () => {
