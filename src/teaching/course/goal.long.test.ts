@@ -82,6 +82,26 @@ test.each([
   expect(verdictText(verdict)).toBe(expected);
 });
 
+test.each([
+  [[2], "Fewer than 3 fail", "Failures stay below three", "Under 3 fail", "Failures < 3"],
+  [[2, 3], "No more than 3 fail", "Not more than 3", "Up to 3", "Within 3", "Failures≤3", "3 or fewer fail"],
+  [[3, 4], "No fewer than 3 fail", "Not less than 3", "Failures >= 3", "3 runs or more"],
+  [[4], "Over 3 fail", "Failures rise above 3", "Failures > 3"],
+  [[3], "Exactly 3 fail", "After the failover 3 fail"],
+])("of 2, 3 and 4 failures, %j meet “%s”", (expected, ...wordings) => {
+  for (const words of wordings) {
+    const [{ goal }] = figuresOf(chapterOf(TEXT.replace("No run fails", words)));
+    const facts = (count) => ({
+      outcome: "",
+      shows: [`of which ${count} failed`],
+      story: [],
+      invariants: [],
+    });
+    const met = [2, 3, 4].filter((count) => judgeCondition(goal.conditions[0], facts(count)).isMet);
+    expect(met, words).toEqual(expected);
+  }
+});
+
 test("a condition with “not” is met while its text is absent, and a check that cannot be made is never met", () => {
   const isMet = (check, facts) => {
     const [{ goal }] = figuresOf(chapterOf(TEXT.replace(/No run fails\n.*\n.*/, `Calm\ncheck: ${check}`)));

@@ -2,7 +2,7 @@
 
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { Condition, Control, FigureBlock, Report } from "./chapter.ts";
-import { readCheck } from "./check.ts";
+import { NUMBER, readCheck } from "./check.ts";
 import { type Field, type Fields, parametersOf, parameterValue } from "./fields.ts";
 import { readInline, wordsOf } from "./prose.ts";
 
@@ -15,6 +15,28 @@ const CONTROLS_MAX = 2;
 const CONDITIONS_MAX = 3;
 const VALUES_MAX = 20;
 const PLACEHOLDER = /\$([a-z]\w*)/gi;
+
+/** Other ways to write the four comparisons of a claim. The negated forms come first, because they contain the others. */
+const COMPARISONS: readonly (readonly [pattern: RegExp, replacement: string])[] = Object.entries({
+  "at most": "not? more than|up to|within|≤|<=",
+  "at least": "not? (?:fewer|less) than|≥|>=",
+  "less than": "fewer than|below|under|<",
+  "more than": "greater than|above|over|>",
+}).map(([standard, others]) => [
+  new RegExp(String.raw`(?:\b|(?=[≤≥<>]))(?:${others})\s*(?=${NUMBER})`, "gi"),
+  ` ${standard} `,
+]);
+const OR_BEYOND = new RegExp(String.raw`(${NUMBER})(\s?[^\s\d]*) or (?:(more)|fewer|less)\b`, "gi");
+
+/** A condition's words as its check reads them. Without this, "fewer than 3" would ask for exactly 3. */
+export function wordsToCheck(words: string): string {
+  return COMPARISONS.reduce(
+    (text, [pattern, replacement]) => text.replace(pattern, replacement),
+    words.replace(OR_BEYOND, (_, number, unit, more) => `at ${more ? "least" : "most"} ${number}${unit}`),
+  )
+    .replace(/ +/g, " ")
+    .trim();
+}
 
 function placeholdersIn(text: string): readonly string[] {
   return [...text.matchAll(PLACEHOLDER)].map(([, name = ""]) => name);
@@ -79,7 +101,7 @@ function readCondition(
 ): Condition | undefined {
   if (given === undefined) return void report(goal.line, "this “goal:” needs a “check:” on the next line");
   const words = wordsOf(readInline(goal.text, goal.line, report));
-  const check = readCheck(given.text, words);
+  const check = readCheck(given.text, wordsToCheck(words));
   if (!check.ok) return void report(given.line, check.error);
   const { atUs = block.untilUs } = check.value;
   if (atUs < block.fromUs || atUs > block.untilUs)
@@ -116,6 +138,9 @@ function valuesOf(fields: Fields, key: string, controls: readonly Control[], rep
  * | `goal`, `check` | one to three pairs: a condition in words, and its check, as in a claim |
  * | `measure` | optional, after its `check`: the name of the number that the check reads, such as `Failed runs` |
  * | `because` | optional: a text that is shown once the goal is met, and printed with the answers |
+ *
+ * A condition can also compare with `fewer than`, `below`, `under`, `above`, `over`, `up to`, `within`, `no more than`,
+ * `no fewer than`, `3 or more`, `3 or fewer`, `<`, `≤`, `>` and `≥`. A number without a comparison must be met exactly.
  *
  * The reader sees the number that each check reads. A condition's `# ms` or `# s` also reads a time that the figure gives in
  * the other unit. Claims and the printed picture use the starting values.

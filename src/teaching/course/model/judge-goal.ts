@@ -3,6 +3,7 @@
 import type { Condition } from "./chapter.ts";
 import { numbersIn, plain } from "./check.ts";
 import type { Facts } from "./facts.ts";
+import { wordsToCheck } from "./goal.ts";
 import { compare, whyUncheckable } from "./judge-claim.ts";
 
 export interface Verdict {
@@ -34,7 +35,7 @@ function normaliserFor(pattern: string): (text: string) => string {
 /** `facts` are those of the condition's time. */
 export function judgeCondition(condition: Condition, facts: Facts): Verdict {
   const { check, words, measure = "Measured" } = condition;
-  const stated = numbersIn(words, check);
+  const stated = numbersIn(wordsToCheck(words), check);
   const normalise = normaliserFor(check.text);
   const { isTrue, found, numbers } = compare({ ...check, text: normalise(check.text) }, stated, {
     ...facts,
