@@ -2,7 +2,7 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { expose } from "comlink";
-import { createRef } from "react";
+import { createRef, type ReactNode } from "react";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { openFigure } from "../../dev/testkit/figure-run.ts";
 import { readResource } from "../../host/node/resources.ts";
@@ -92,7 +92,7 @@ function topicOf({
   };
   const text = `${run.nowUs} µs, limit ${run.parameters["limit"]}, ${run.events} events: ${run.inputs.map((one) => one.text)}`;
   return {
-    outcome: { tone: "neutral", text },
+    outcome: { tone: params["tone"] ?? "neutral", text },
     action: { label: "Go", onPress: presses[params["press"] ?? "act"] },
     picture: (
       <Picture label="State" description="" {...{ playing, drawTimeUs }}>
@@ -136,9 +136,9 @@ afterEach(() => {
   expect(workers.alive, "no worker outlives the last figure").toBe(0);
 });
 
-function mount(title: string, options: Partial<FigureOptions> = {}) {
+function mount(title: string, options: Partial<FigureOptions> = {}, controls?: () => ReactNode) {
   const [ref, onEnd] = [createRef<FigureHandle>(), vi.fn()];
-  render(<Figure spec={figureSpec({ ...BASE, ...options })} {...{ title, ref, onEnd }} />);
+  render(<Figure spec={figureSpec({ ...BASE, ...options })} {...{ title, ref, onEnd, controls }} />);
   const element = screen.getByRole("region", { name: title });
   const sentence = () => element.querySelector(".topic-outcome")?.textContent;
   return {
@@ -177,6 +177,16 @@ test.each([
     expect(figure.handle.moment().spec).toEqual(figureSpec({ ...BASE, ...options }));
   },
 );
+
+test.each([
+  ["without controls keeps", undefined, "good"],
+  ["with controls leaves them", () => <p>Goal missed.</p>, "neutral"],
+])("a figure %s the colour of the verdict", async (_, controls, tone) => {
+  const figure = mount("A", { params: { tone: "good" } }, controls);
+  figure.scroll(true);
+  await figure.shows(/µs/);
+  expect(document.querySelector(".figure-outcome").getAttribute("data-tone")).toBe(tone);
+});
 
 test("a press after going back replaces the reader's later actions, and keeps the figure's own", async () => {
   const figure = mount("A", { inputs: SCRIPTED });
