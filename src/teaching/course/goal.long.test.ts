@@ -1,6 +1,7 @@
 // A teacher's goal, starting from the example in the manual. course.long.test.ts runs the built-in goals at both ends.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { renderingWarnings } from "./checker/rendering.ts";
 import { verifyChapter } from "./checker/verify-chapter.tsx";
 import { entryOf, figuresOf } from "./model/contents.ts";
 import { judgeCondition, verdictText } from "./model/judge-goal.ts";
@@ -50,6 +51,11 @@ test.each([
   ["from: 0.5 s", "plan: at 1 s: pause n1 for $gap ms", /:10: there is no control “gap”/],
 ])("writing %s as “%s” is reported at its line", async (from, to, expected) => {
   expect(await mistakesIn(TEXT.replace(from, () => to))).toMatch(expected);
+});
+
+test("the check warns of bad TeX in the name of a measurement", () => {
+  const chapter = chapterOf(TEXT.replace("Failed runs", "Runs $\\oops$"));
+  expect(renderingWarnings(chapter, () => undefined)).toEqual([expect.stringContaining("oops")]);
 });
 
 test("a second control can be a value in the plan", async () => {

@@ -134,6 +134,7 @@ export interface Control {
   readonly name: string;
   readonly label: string;
   readonly values: readonly Parameters[string][];
+  /** Empty if the chapter gives none. */
   readonly ends: readonly [low: string, high: string];
 }
 

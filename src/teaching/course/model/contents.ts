@@ -105,7 +105,9 @@ export function formulasOf(chapter: Chapter): readonly PlacedFormula[] {
   return [
     ...inProse,
     ...titled.flatMap(({ title, line }) => formulasIn(title, line)),
-    ...goals.flatMap(({ conditions }) => conditions).flatMap(({ words, line }) => formulasIn(words, line)),
+    ...goals
+      .flatMap(({ conditions }) => conditions)
+      .flatMap(({ words, measure = "", line }) => [words, measure].flatMap((text) => formulasIn(text, line))),
     ...goals
       .flatMap(({ controls }) => controls)
       .flatMap(({ label, ends, line }) => [label, ...ends].flatMap((text) => formulasIn(text, line))),

@@ -87,10 +87,10 @@ function readControl([{ text, line }, givenEnds]: Pair, report: Report): Control
   const values = items(list).map(parameterValue);
   const problem = whyUnusable(values);
   if (problem !== undefined) return void report(line, problem);
-  const ends = givenEnds === undefined ? [values[0], values.at(-1)] : items(givenEnds.text);
+  const ends = givenEnds === undefined ? ["", ""] : items(givenEnds.text);
   if (ends.length !== 2)
     report(givenEnds?.line ?? line, "“ends” needs two labels, with a comma between them");
-  return { line, name, label, values, ends: [String(ends[0]), String(ends[1])] };
+  return { line, name, label, values, ends: [ends[0] ?? "", ends[1] ?? ""] };
 }
 
 function readCondition(

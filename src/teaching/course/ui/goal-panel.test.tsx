@@ -96,4 +96,5 @@ test.each([
   openPanel(values);
   const marks = [...screen.getByRole("slider").querySelectorAll("small")];
   expect(marks.map(({ textContent }) => textContent).join(" ")).toBe(scale);
+  expect(screen.getAllByText(values.split(" ").at(-1))).toHaveLength(1);
 });
