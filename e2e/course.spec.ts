@@ -215,9 +215,9 @@ test("on a phone nothing is wider than the screen, and the browser prints every 
     const pictures = document.querySelectorAll(".chapter-still .picture-container > svg").length;
     return { pictures, theme: document.documentElement.dataset["theme"] };
   });
-  expect(printed).toEqual({ pictures: 5, theme: "light" });
+  expect(printed).toEqual({ pictures: 6, theme: "light" });
   await page.emulateMedia({ media: "print" });
-  await expect(page.locator(".figure:visible")).toHaveCount(5);
+  await expect(page.locator(".figure:visible")).toHaveCount(6);
   await expect(page.locator(".figure:visible").first()).toContainText("fails in");
   await expect(page.getByText("Answer: At the next write")).toBeVisible();
   await expect(page.getByText(/^Answer: Between \d.*Faults find the bug/)).toBeVisible();
@@ -229,7 +229,7 @@ test("on a phone nothing is wider than the screen, and the browser prints every 
 
   await page.getByRole("checkbox", { name: "Print with answers" }).uncheck();
   await page.emulateMedia({ media: "print" });
-  await expect(page.locator(".chapter-still:visible")).toHaveCount(2);
+  await expect(page.locator(".chapter-still:visible")).toHaveCount(3);
   await expect(page.getByText("Answer: At the next write")).toBeHidden();
 });
 
