@@ -216,7 +216,7 @@ export function crashCards(full: Telling, { isByUser, isSettled }: Circumstances
 
 function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "tone"> | undefined {
   const { exits, nameOf } = telling;
-  const { pid, spec, successor, reason } = firstOf(telling);
+  const { pid, name, spec, successor, reason } = firstOf(telling);
   const top = exits.findLast(({ cause }) => cause === "gave_up" || cause === "auto_shutdown");
   if (top !== undefined) {
     const why = top.budget ? `${excessOf(top.budget)}.` : "A significant child had ended.";
@@ -232,7 +232,7 @@ function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "to
       detail: RULES[spec?.strategy ?? ""] ?? alone,
     };
   if (successor !== undefined) return { title: `${nameOf(successor.by)} started it again.` };
-  if (spec === undefined) return { title: "It had no supervisor." };
+  if (spec === undefined) return { title: `${name} had no supervisor.` };
   const supervisor = nameOf(spec.supervisor);
   if (decideRestart(spec.restart, reason) === "restart")
     return { title: `${supervisor} ${isSettled ? "could not restart" : "is restarting"} it.` };

@@ -142,6 +142,15 @@ test("unsupervised processes are drawn, and each exit has its cause", async () =
   ]);
 });
 
+test("the process without a supervisor is named, because a linked one is told before", async () => {
+  const { kill } = await open(`{:ok, bank} = Agent.start(fn -> 0 end, name: Bank)
+Process.register(spawn(fn -> Process.link(bank); Process.sleep(:infinity) end), :teller)`);
+  expect(kill("Bank").crash.cards.slice(0, 2)).toMatchObject([
+    { detail: "teller stopped too: linked to it." },
+    { title: "Bank had no supervisor." },
+  ]);
+});
+
 test("a copy without the kill decides about exits that no signal explains", async () => {
   const { select } = await open(`{:ok, store} = Agent.start(fn -> 0 end, name: Store)
 Process.register(spawn(fn -> Process.sleep(1200); true = Process.alive?(store); Process.sleep(:infinity) end), :checker)
