@@ -149,6 +149,19 @@ describe("before the run", () => {
     expect(refusal(source)).toEqual([kind, problem]);
   });
 
+  // The lines of the hints are those of Elixir 1.14.
+  it.each([
+    ["defmodule A do\n  def a do\n    1\n\n  def b do\n    2\n  end\nend\n", [2]],
+    ["defmodule A do\n  def a do\n    if x do\n      1\n  end\n\n  def b do\n    2\n  end\nend\n", [2]],
+    ["defmodule A do\n  def a do\n    1\n  end\n", []],
+  ])("tells from the indentation which do lacks its end in %j", (source, lines) => {
+    expect(refusal(source).slice(2)).toEqual(
+      lines.map(
+        (line) => `${line}: hint: it looks like the "do" on line ${line} does not have a matching "end"`,
+      ),
+    );
+  });
+
   it.each([
     `${"[".repeat(5000)}${"]".repeat(5000)}`,
     `1${" |> abs()".repeat(3000)}`,

@@ -14,7 +14,12 @@ const CLOSERS = new Map(
 );
 const QUOTES = ['"', "'", '"""', "'''"];
 
-type Cause = readonly [kind: string, line: number, message: string];
+type Cause = readonly [kind: string, line: number, message: string, unclosed?: Opener | undefined];
+
+interface Opener {
+  readonly word: string;
+  readonly line: number;
+}
 
 /** The tokens that are in the source. A complete string or sigil counts as one. */
 export function tokensOf(node: SyntaxNode): SyntaxNode[] {
@@ -26,13 +31,20 @@ export function tokensOf(node: SyntaxNode): SyntaxNode[] {
 }
 
 function unbalanced(root: SyntaxNode, text: string): Cause | undefined {
-  const open: { readonly word: string; readonly line: number }[] = [];
+  const open: Opener[] = [];
+  // As in Elixir, a block seems unclosed if one inside it is not indented further.
+  const unclosed: Opener[] = [];
+  const lines = text.split("\n");
+  const indentOf = (line: number): number => lines[line - 1]?.search(/\S/) ?? 0;
   const closers = [...CLOSERS.values()];
   const tokens = tokensOf(root);
   for (const [index, { type, start, end, line }] of tokens.entries()) {
     const word = text.slice(start, end);
     // `range.end` is a field.
     if (type === "quoted_content" || (tokens[index - 1]?.type === "." && type === "identifier")) continue;
+    const outer = open.at(-1);
+    if (CLOSERS.get(word) === "end" && outer?.word === word && indentOf(line) <= indentOf(outer.line))
+      unclosed.push(outer);
     if (QUOTES.includes(word) && open.at(-1)?.word !== word) open.push({ word, line });
     else if (CLOSERS.has(word)) open.push({ word, line });
     else if (closers.includes(word) || QUOTES.includes(word)) {
@@ -53,7 +65,7 @@ function unbalanced(root: SyntaxNode, text: string): Cause | undefined {
   if (last === undefined) return undefined;
   const what = CLOSERS.has(last.word) ? `"${last.word}"` : "string";
   const message = `missing terminator: ${CLOSERS.get(last.word) ?? last.word} (for ${what} starting at line ${last.line})`;
-  return ["TokenMissingError", last.line, message];
+  return ["TokenMissingError", last.line, message, unclosed.findLast(({ word }) => word === last.word)];
 }
 
 /** The innermost of the first error. */
@@ -71,6 +83,12 @@ export function syntaxError(root: SyntaxNode, file: string, text: string): Compi
   const { start, line: errorLine } = firstError(root) ?? root;
   const near = /\S.{0,59}/.exec(text.slice(start))?.[0];
   const fallback = near === undefined ? "syntax error: expression is incomplete" : `syntax error at: ${near}`;
-  const [kind, line, message] = unbalanced(root, text) ?? ["SyntaxError", errorLine, fallback];
-  return new CompileError(kind, [{ file, line, message }]);
+  const [kind, line, message, unclosed] = unbalanced(root, text) ?? ["SyntaxError", errorLine, fallback];
+  if (unclosed === undefined) return new CompileError(kind, [{ file, line, message }]);
+  // The hint has its own line to mark. Running code sees only the first problem.
+  const hint = `hint: it looks like the "${unclosed.word}" on line ${unclosed.line} does not have a matching "end"`;
+  return new CompileError(kind, [
+    { file, line, message },
+    { file, line: unclosed.line, message: hint },
+  ]);
 }
