@@ -42,6 +42,11 @@ test("a dropped notebook shows text as text, and runs one cell or all with their
   await expect(answer(4)).toContainText("reply 3");
   await expect(answer(5).getByRole("cell")).toHaveText(["<b>jar</b>", "3"]);
   expect(await axeFindings(page, ".playground")).toEqual([]);
+  const failed = page.getByRole("region", { name: "Failed cells" }).getByRole("button");
+  await expect(failed).toHaveText([/^Cell 3 failed: \*\* \(/]);
+  await expect(failed).toBeInViewport({ ratio: 1 });
+  await failed.press("Enter");
+  await expect(answer(3).locator("[data-kind=error]")).toBeInViewport();
 
   await notebook.getByRole("article", { name: "Cell 4" }).getByRole("button", { name: "2 messages" }).click();
   await expect(page.locator(".playground-messages")).toContainText("reply 3");

@@ -1,7 +1,7 @@
 /** A Livebook notebook: its text, and its cells with the console's answers to them. */
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the blocks of one text have no other identity
-import { memo, type ReactNode, useMemo } from "react";
+import { memo, type ReactNode, useMemo, useRef } from "react";
 import { ElixirCode } from "../../teaching/course/ui/elixir-code.tsx";
 import { ProseView, Words } from "../../teaching/course/ui/prose-view.tsx";
 import { useMessageCounts } from "../messages/use-exchanges.ts";
@@ -9,6 +9,7 @@ import type { EntryGroup } from "../playground/entry-groups.ts";
 import { Button } from "../widgets/button.tsx";
 import { entriesThrough, entryOf, evaluationsIn } from "./cell-entries.ts";
 import { CellFigure } from "./cell-figure.tsx";
+import { FailedCells } from "./failed-cells.tsx";
 import { notebookProse, notebookTitle } from "./notebook-prose.ts";
 import { type Cell, type NotebookBlock, readNotebook } from "./read-notebook.ts";
 import "./notebook.css";
@@ -28,6 +29,7 @@ export function Notebook({ fileName, text, groups, selected, select, runEntries 
   const blocks = useMemo(() => readNotebook(fileName, text), [fileName, text]);
   const evaluations = useMemo(() => evaluationsIn(groups), [groups]);
   const counts = useMessageCounts();
+  const box = useRef<HTMLElement>(null);
   if (!blocks.ok)
     return (
       <p className="notebook" role="alert">
@@ -35,23 +37,30 @@ export function Notebook({ fileName, text, groups, selected, select, runEntries 
       </p>
     );
   const cells = blocks.value.filter((block) => block.kind === "cell");
+  const showError = ({ number }: Cell): void =>
+    box.current
+      ?.querySelector(`[aria-label="Cell ${number}"] [data-kind=error]`)
+      ?.scrollIntoView({ block: "nearest" });
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
-    <section key={fileName} className="notebook" aria-label="Notebook" tabIndex={0}>
-      {blocks.value.map((block, index) =>
-        block.kind === "cell" ? (
-          <CellView
-            key={index}
-            cell={block}
-            {...{ counts, selected, select }}
-            evaluation={evaluations.get(entryOf(block))}
-            onRun={() => void runEntries(entriesThrough(block, cells, evaluations))}
-          />
-        ) : (
-          <Text key={index} block={block} />
-        ),
-      )}
-    </section>
+    <>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it */}
+      <section key={fileName} ref={box} className="notebook" aria-label="Notebook" tabIndex={0}>
+        {blocks.value.map((block, index) =>
+          block.kind === "cell" ? (
+            <CellView
+              key={index}
+              cell={block}
+              {...{ counts, selected, select }}
+              evaluation={evaluations.get(entryOf(block))}
+              onRun={() => void runEntries(entriesThrough(block, cells, evaluations))}
+            />
+          ) : (
+            <Text key={index} block={block} />
+          ),
+        )}
+      </section>
+      <FailedCells {...{ cells, evaluations, showError }} />
+    </>
   );
 }
 
