@@ -117,6 +117,56 @@ test("a link and an embed show code and entries, and run them after one approval
   }
 });
 
+test("a link lists its kill between its entries, and both of its buttons pass the focus on", async ({
+  page,
+  browser,
+}) => {
+  await openExample(page);
+  await button(page, "Kill it").click();
+  await advance(page, 1);
+  await enter(page, ":last");
+  await expect(answer(page)).toHaveText(":last");
+  const link = new URL(await inPage<string>(page, "session.linkHash()"), page.url()).href;
+  for (const [name, focused] of [
+    ["Run this code", prompt],
+    ["Edit without running", code],
+  ] as const) {
+    const other = await browser.newPage();
+    await holdRuns(other);
+    await other.goto(link);
+    await expect(other.getByRole("region", { name: "Entries that will run" })).toHaveText(
+      /Chat.start_link.*# kill process <n1\.\d+>\siex> :last$/s,
+    );
+    await button(other, name).press("Enter");
+    await expect(focused(other)).toBeFocused();
+    await other.close();
+  }
+});
+
+test("a repetition speaks its last answer, and is offered only until a new entry", async ({ page }) => {
+  const again = page.getByRole("button", { name: /^Run the .* again$/ });
+  await openExample(page);
+  await button(page, "Kill it").click();
+  await advance(page, 1);
+  await enter(page, 'raise "last"');
+  await expect(page.locator(".console [data-kind=error]")).toContainText("last");
+  await button(page, "Run").click();
+  await again.click();
+  await expect(page.locator(".console > .visually-hidden[role=status]")).toContainText("(RuntimeError) last");
+
+  await button(page, "Run").click();
+  await expect(again).toBeVisible();
+  await enter(page, ":new");
+  await expect(answer(page)).toHaveText(":new");
+  await expect(again).toHaveCount(0);
+  await prompt(page).press("ArrowUp");
+  await prompt(page).press("ArrowUp");
+  await expect(prompt(page)).toHaveValue('raise "last"');
+  await prompt(page).fill("");
+  await button(page, "Run").click();
+  await expect(again).toHaveText("Run the entry again");
+});
+
 test("a reload after a rewind keeps the later entries, and a new entry follows them", async ({ page }) => {
   await openExample(page);
   await enter(page, 'Chat.Room.say("lobby", "again")');

@@ -89,12 +89,15 @@ function useDelayed(isOn: boolean): boolean {
   return isOn && hasLasted;
 }
 
-/** The answer to the user's own entry. What a replay or a rewind shows is not spoken. `listen` is called before the entry is given. */
-export function useSpokenAnswer({ lines, isWaiting }: ConsoleAssigns) {
+/**
+ * The answer to the user's own entry, or to the last of several. What playback or a rewind shows is not spoken.
+ * `listen` is called before the entries are given.
+ */
+export function useSpokenAnswer({ lines, isWaiting }: ConsoleAssigns, isMoreToCome = false) {
   const at = lines.findLastIndex(({ kind }) => kind === "entry");
   const entry = lines[at]?.id ?? "";
   const [state, setState] = useState<{ readonly after?: string; readonly spoken: string }>({ spoken: "" });
-  if (state.after !== undefined && state.after !== entry && !isWaiting) {
+  if (state.after !== undefined && state.after !== entry && !isWaiting && !isMoreToCome) {
     const answer = lines.slice(at + 1).map(({ text }) => text);
     setState({ spoken: answer.join("\n").slice(0, SPOKEN_LENGTH_MAX) || "Done" });
   }

@@ -4,6 +4,7 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef }
 import { useStore } from "zustand";
 import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
 import type { ConsoleAssigns } from "../../host/assigns/console.ts";
+import type { Action } from "../../host/protocol.ts";
 import { handleConsoleKey } from "../console/console-keys.ts";
 import { consoleStore } from "../console/console-store.ts";
 import { evaluateAtEnd, returnToEnd } from "../console/give-input.ts";
@@ -18,8 +19,8 @@ import { uiStore, useRunState, useUi } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { type EntryGroup, sinceClear } from "./entry-groups.ts";
-import { playgroundStore } from "./playground-store.ts";
-import { repeatEarlier, repeatStore } from "./repeat-steps.ts";
+import { playgroundStore, withdrawEarlier } from "./playground-store.ts";
+import { inputsOf, repeatEarlier, repeatStore } from "./repeat-steps.ts";
 import { isKill, killedName, repeatLabel } from "./steps.ts";
 import { asksToRecompile, recompile, untilConsoleIsReady } from "./use-runs.ts";
 
@@ -38,20 +39,27 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
   const field = useRef<HTMLTextAreaElement>(null);
   const offer = useUi((state) => state.lineOffer);
   const isAskedFor = useUi((state) => state.consoleOpen && state.lineOffer === null);
-  const { spoken, listen } = useSpokenAnswer(assigns);
-  // The console's key and menu entry lead here.
+  const repeating = useStore(repeatStore, (state) => state.opened);
+  const isRepeating = useRunState(({ opened }) => opened === repeating);
+  const isBehind = useRunState((state) => (inputsOf(state)?.length ?? 0) < session.client.inputs().length);
+  const { spoken, listen } = useSpokenAnswer(assigns, isRepeating || isBehind);
+  // The console's key, its menu entry and the approval of a link lead here.
   useEffect(() => {
     if (!isAskedFor) return;
     uiStore.setState({ consoleOpen: false });
-    field.current?.focus();
+    // On a touch screen, the prompt's keyboard would cover the picture.
+    (matchMedia("(pointer: fine)").matches ? field.current : field.current?.closest("aside"))?.focus();
   }, [isAskedFor]);
   const run = async (texts: readonly string[]): Promise<boolean> => {
     if (!(await untilConsoleIsReady(session))) return false;
     listen();
-    return evaluateAtEnd(session, assigns.node, texts);
+    const { earlier } = playgroundStore.getState().lastRun;
+    const isGiven = await evaluateAtEnd(session, assigns.node, texts);
+    if (isGiven) withdrawEarlier(earlier);
+    return isGiven;
   };
   const onKeyDown = (event: KeyboardEvent): void => handleConsoleKey(event, session, assigns, field.current);
-  if (offer !== null) return <WaitingEntries entries={[]} />;
+  if (offer !== null) return <WaitingEntries steps={[]} />;
   return (
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: it only sees the keys of the controls inside
     <aside className="console playground-card" tabIndex={-1} aria-label="Console" onKeyDown={onKeyDown}>
@@ -64,7 +72,7 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
       ) : (
         <Status assigns={assigns} elixirNote="" field={field} />
       )}
-      <Suggestions {...{ assigns, field, listen }} />
+      {!isRepeating && <Suggestions {...{ assigns, field, listen }} />}
       <Prompt
         field={field}
         node={assigns.node}
@@ -130,8 +138,6 @@ interface SuggestionsProps {
 /** A suggestion may have placeholders for arguments, so it goes into the prompt. */
 function Suggestions({ assigns: { node, suggestions = [] }, field, listen }: SuggestionsProps): ReactNode {
   const session = useSession();
-  const repeating = useStore(repeatStore, (state) => state.opened);
-  const isRepeating = useRunState(({ opened }) => opened === repeating);
   const earlier = useStore(playgroundStore, (state) => state.lastRun.earlier);
   const isTyping = useStore(consoleStore, (state) => state.draft !== "");
   const runAgain = (): void => {
@@ -143,7 +149,7 @@ function Suggestions({ assigns: { node, suggestions = [] }, field, listen }: Sug
     consoleStore.setState({ draft });
     field.current?.focus();
   };
-  if (isTyping || isRepeating || earlier.length + suggestions.length === 0) return null;
+  if (isTyping || earlier.length + suggestions.length === 0) return null;
   return (
     <section className="playground-suggestions" aria-label="Suggestions">
       {earlier.length > 0 && (
@@ -163,21 +169,29 @@ function Suggestions({ assigns: { node, suggestions = [] }, field, listen }: Sug
   );
 }
 
-/** The console before its run: the entries that will follow the code, or lines that need an approval of their own. */
-export function WaitingEntries({ entries }: { readonly entries: readonly string[] }): ReactNode {
+/** A link names a process only by its pid. */
+function previewOf(step: string | Action): string {
+  if (typeof step === "string") return `${PROMPT} ${step}`;
+  return step.kind === "console"
+    ? previewOf(step.text)
+    : `# ${step.kind.replaceAll("_", " ")} ${step.target}`;
+}
+
+/** The console before its run: the entries and faults that will follow the code, or lines that need an approval of their own. */
+export function WaitingEntries({ steps }: { readonly steps: readonly (string | Action)[] }): ReactNode {
   const offer = useUi((state) => state.lineOffer);
   return (
     <aside className="console playground-card" aria-label="Console" data-review={offer !== null}>
       {offer !== null && <LineReview offer={offer} />}
-      {offer === null && entries.length > 0 && (
+      {offer === null && steps.length > 0 && (
         <section
           className="console-scroll playground-waiting"
           // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
           tabIndex={0}
           aria-label="Entries that will run"
         >
-          <p className="console-hint">These entries run after the code:</p>
-          <pre>{entries.map((text) => `${PROMPT} ${visible(text)}`).join("\n")}</pre>
+          <p className="console-hint">These steps run after the code:</p>
+          <pre>{visible(steps.map(previewOf).join("\n"))}</pre>
         </section>
       )}
     </aside>

@@ -15,6 +15,7 @@ import {
   remember,
   rememberEntries,
   startsByItself,
+  withdrawEarlier,
 } from "./playground-store.ts";
 
 test("neither an example nor a link replaces the user's code, or its entries", () => {
@@ -82,6 +83,20 @@ test("the user's entries outlast a link with the same code, and dropping the fil
   openCode({ fileName: "same.exs", text: "1" });
   openCode({ fileName: "same.exs", text: "1" });
   expect(playgroundStore.getState().lastRun.earlier).toEqual(["start", "mine"]);
+});
+
+test("a new entry ends the offer that it was given under, but not a later link's", () => {
+  const offered = () => playgroundStore.getState().lastRun.earlier;
+  followRun(attach("offer.iex.exs", "1"));
+  rememberEntries(["first"]);
+  rememberEntries(["of a link"]);
+  const before = offered();
+  rememberEntries(["of another link"]);
+  withdrawEarlier(before);
+  expect(offered()).toEqual(["of a link"]);
+  withdrawEarlier(offered());
+  rememberEntries(["of another link", "new"]);
+  expect(offered()).toEqual([]);
 });
 
 test("Delete leaves nothing of a file in the storage, and Undo restores its entries", () => {

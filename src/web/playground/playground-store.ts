@@ -32,7 +32,7 @@ export interface LastRun {
   /** The hash of the draft's text at that time. Empty while the file waits for its first Run. */
   readonly textHash: string;
   readonly entries: readonly Step[];
-  /** Entries and kills of the run before, which the console offers to run again. */
+  /** Entries and kills of the run before, which the console offers to run again until the user gives a new entry. */
   readonly earlier: readonly Step[];
 }
 
@@ -87,6 +87,11 @@ export function remember(change: Partial<LastRun>): void {
 /** A link with the same code may bring other entries. The user's own are then offered to run again. */
 export function rememberEntries(entries: readonly Step[]): void {
   remember({ entries, earlier: entriesLeftOut(playgroundStore.getState().lastRun, entries) });
+}
+
+/** Ends the offer to run `earlier` again. The offer of a newer run stays. */
+export function withdrawEarlier(earlier: readonly Step[]): void {
+  if (earlier.length > 0 && playgroundStore.getState().lastRun.earlier === earlier) remember({ earlier: [] });
 }
 
 function choose(open: string): void {

@@ -65,8 +65,8 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
         {!isLinkOpening && <CodeCard {...{ runs, groups, selected, select }} />}
         {assigns === undefined ? (
           <WaitingEntries
-            entries={
-              offer?.entries ?? (isLinkOpening || lastRun.code !== "" ? [] : lastRun.entries.filter(isText))
+            steps={
+              offer?.actions ?? (isLinkOpening || lastRun.code !== "" ? [] : lastRun.entries.filter(isText))
             }
           />
         ) : (

@@ -1,19 +1,28 @@
 /** Shows the code of a link or journal until the user decides. One approval covers the entries listed below it too. */
 
 import { type ReactNode, useMemo } from "react";
+import { flushSync } from "react-dom";
 import { CodeView } from "../editor/code-view.tsx";
 import { ELIXIR_LANGUAGE } from "../editor/elixir-language.ts";
 import { draftOfSession } from "../editor/session-code.ts";
 import { approveLines } from "../state/approved-lines.ts";
+import { uiStore } from "../state/hooks.ts";
 import type { CodeOffer } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { openCode } from "./playground-store.ts";
 
-export function Review({ offer: { reference, entries, decide } }: { readonly offer: CodeOffer }): ReactNode {
+export function Review({ offer: { reference, actions, decide } }: { readonly offer: CodeOffer }): ReactNode {
   const draft = useMemo(() => draftOfSession(reference), [reference]);
+  const entries = actions.flatMap((action) => (action.kind === "console" ? String(action.text) : []));
+  // Both buttons go when they are pressed, so each passes the focus on.
   const approve = (): void => {
     approveLines(entries);
     decide(true);
+    uiStore.setState({ consoleOpen: true });
+  };
+  const edit = (): void => {
+    flushSync(() => openCode({ ...draft, entries }));
+    document.querySelector<HTMLElement>(".playground-code [role=textbox]")?.focus();
   };
   return (
     <section className="playground-card playground-code" aria-label="Code to approve">
@@ -21,7 +30,7 @@ export function Review({ offer: { reference, entries, decide } }: { readonly off
         <Button variant="primary" onPress={approve}>
           Run this code
         </Button>
-        <Button onPress={() => openCode({ ...draft, entries })}>Edit without running</Button>
+        <Button onPress={edit}>Edit without running</Button>
       </div>
       <p className="editor-note">
         <span className="data">{draft.fileName}</span> would run in a sandbox without network or storage. Its

@@ -196,7 +196,7 @@ async function approveIfKnown(lab: string): Promise<boolean> {
 
 /** Shows the code in the editor or the Playground, and waits for the user's decision. */
 function askToRun(uiStore: UiStore, reference: string, { inputs }: Address): Promise<boolean> {
-  const entries = inputs.flatMap(({ action }) => (action.kind === "console" ? String(action.text) : []));
+  const actions = inputs.map(({ action }) => action);
   return new Promise((resolve) => {
     const decide = (isWanted: boolean): void => {
       if (isWanted) approveCode(reference);
@@ -205,7 +205,7 @@ function askToRun(uiStore: UiStore, reference: string, { inputs }: Address): Pro
     };
     uiStore.setState({
       editorOpen: !isSessionRun({ code: reference }),
-      codeOffer: { reference, entries, decide },
+      codeOffer: { reference, actions, decide },
     });
   });
 }

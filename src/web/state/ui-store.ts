@@ -9,6 +9,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Language } from "../../analysis/narration/language.ts";
 import type { Level, ViewName } from "../../host/assigns/views.ts";
+import type { Action } from "../../host/protocol.ts";
 import { type Carried, NOTHING_CARRIED } from "./carried.ts";
 import type { CoursePlace } from "./course-place.ts";
 import { type Display, type Lock, lockSentence, WHOLE_PAGE } from "./display.ts";
@@ -49,8 +50,8 @@ export interface Explained {
 /** Code from a link or journal, which the editor shows until the user decides whether to run it. */
 export interface CodeOffer {
   readonly reference: string;
-  /** The run's console entries, which the Playground offers together with the code. */
-  readonly entries: readonly string[];
+  /** The run's console entries and faults, which the Playground offers together with the code. */
+  readonly actions: readonly Action[];
   readonly decide: (isApproved: boolean) => void;
 }
 
