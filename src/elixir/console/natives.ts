@@ -112,7 +112,10 @@ function compile(ctx: Context, source: EntrySource, parse: Parse): Term {
     entry = compileHistory(history, scenarioProgram(ctx.code), parse).at(-1) as Entry;
   } catch (thrown) {
     if (!(thrown instanceof CompileError)) throw thrown;
-    return ["error", stringOf(thrown.message.replace("this program uses", "this entry uses"))];
+    // The text is part of the run, and stored runs have no hint after a missing terminator.
+    const [firstLine = ""] = thrown.message.split("\n");
+    const message = thrown.kind === "TokenMissingError" ? firstLine : thrown.message;
+    return ["error", stringOf(message.replace("this program uses", "this entry uses"))];
   }
   const { program, isKept } = entry;
   for (const name of entry.atoms) putStored(ctx, NODE_STORE, ["atom", name], true);

@@ -43,6 +43,11 @@ it("counts an error's line from the start of its cell, and fails only the cell t
   expect(raised).toEqual(has("cell 1:2: Jar.open/0"));
 });
 
+it("answers a missing end as stored runs have it, without the editor's hint", async () => {
+  const [answer] = await run("defmodule A do\n  def a do\n  def b do\n  end\nend");
+  expect(answer).toEqual([expect.stringMatching(/^.*missing terminator: end \(.*\)$/)]);
+});
+
 it("gives a branching section its parent's variables, and keeps its own from the main flow", async () => {
   const branch = '<!-- livebook:{"branch_parent_index":0} -->\n## Branch';
   const answers = await run(
