@@ -45,6 +45,7 @@ test("a dropped notebook shows text as text, and runs one cell or all with their
   const failed = page.getByRole("region", { name: "Failed cells" }).getByRole("button");
   await expect(failed).toHaveText([/^Cell 3 failed: \*\* \(/]);
   await expect(failed).toBeInViewport({ ratio: 1 });
+  await expect(failed).not.toHaveCSS("color", await notebook.evaluate((box) => getComputedStyle(box).color));
   await failed.press("Enter");
   await expect(answer(3).locator("[data-kind=error]")).toBeInViewport();
 
