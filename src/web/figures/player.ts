@@ -27,7 +27,7 @@ import type { FigureSpec } from "./spec.ts";
 export interface PlayerState {
   /** The figure as it opens, and as Reset restores it. */
   readonly opening: FigureSpec;
-  /** The latest time that has been shown since then. */
+  /** The latest time that has been shown since then. A run that stops early has reached the time that it was going to. */
   readonly furthestUs: number;
   /** Whether the reader has acted on the run since then. */
   readonly isAltered: boolean;
@@ -41,7 +41,7 @@ export interface PlayerState {
   readonly isPlaying: boolean;
   /** Where the newest seek is going. */
   readonly targetUs?: number | undefined;
-  /** How often it has played to where it stops by itself: its end, or an invariant violation. */
+  /** How often it has played to where it stops by itself: its end, its last event, or an invariant violation. */
   readonly endings: number;
   readonly problem?: string | undefined;
 }
@@ -167,6 +167,7 @@ export class Player implements Holder {
     return this.#enqueue(async () => {
       if (this.store.getState().targetUs !== us) return;
       await this.#show(us);
+      this.#reach(us);
       if (this.store.getState().targetUs === us) this.store.setState({ targetUs: undefined });
     });
   }
@@ -317,8 +318,13 @@ export class Player implements Holder {
     return isRewound;
   }
 
+  #reach(us: number): void {
+    this.store.setState(({ furthestUs }) => ({ furthestUs: Math.max(furthestUs, us) }));
+  }
+
   #end(): void {
     this.#playsFromUs = undefined;
+    this.#reach(this.store.getState().spec.endUs);
     this.store.setState(({ endings }) => ({ isPlaying: false, endings: endings + 1 }));
     this.#pool.update();
   }
