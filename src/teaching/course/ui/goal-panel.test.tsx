@@ -82,6 +82,16 @@ test("a goal is recorded only when the figure has reached the time of its check"
   expect([status(), solved()]).toEqual(["Goal met. ", ["goal:a"]]);
 });
 
+test("a figure that ends before the private run says that it is being checked", async () => {
+  const { set, choose } = openPanel();
+  await choose("End", 30);
+  set({ opening: { startUs: 0, endUs: END_US, parameters: { sleepMs: 30 } }, furthestUs: END_US });
+  expect(status()).toBe("Checking the result… ");
+  expect(screen.getByRole("listitem").textContent).toContain("Checking…");
+  await screen.findByText("Met. Sleep: 30 ms");
+  expect(status()).toBe("Goal met. ");
+});
+
 test("a run that the reader has changed in the picture does not meet the goal", async () => {
   const { set, choose, solved } = openPanel();
   await choose("End", 30);

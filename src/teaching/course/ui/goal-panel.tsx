@@ -11,7 +11,7 @@ import { TradeOffSlider } from "../../../web/parts/trade-off-slider.tsx";
 import type { VariableAxis } from "../../../web/picture/search/scales.ts";
 import type { Condition, Control, FigureBlock, Goal } from "../model/chapter.ts";
 import { withValues } from "../model/goal.ts";
-import { type Verdict, verdictText } from "../model/judge-goal.ts";
+import { verdictText } from "../model/judge-goal.ts";
 import { goalKey } from "../model/progress.ts";
 import { useChapter } from "./chapter-context.ts";
 import { courseStore, mark, progressIn } from "./chapter-progress.ts";
@@ -50,7 +50,7 @@ function marksOf({ values }: Control): Control["values"] {
 }
 
 function statusOf(
-  { hasBegun, verdicts, problem }: Attempt,
+  { hasBegun, verdicts, pending, problem }: Attempt,
   { conditions, controls }: Goal,
   { wasMet, hasChosen }: Readonly<Record<"wasMet" | "hasChosen", boolean>>,
 ): Status {
@@ -65,14 +65,25 @@ function statusOf(
       detail:
         controls.length > 1 ? "Move the sliders to try other values." : "Move the slider to try a value.",
     };
+  if (pending.length === conditions.length) return { title: "Checking the result…" };
   if (verdicts.length < conditions.length) return { title: "No result yet." };
   return { title: "Goal missed.", detail: "Try another value.", tone: "problem" };
 }
 
-function cardOf({ words, atUs }: Condition, verdict: Verdict | undefined, player: Player): StoryCard {
+function cardOf(
+  condition: Condition,
+  { verdicts, pending }: Pick<Attempt, "verdicts" | "pending">,
+  player: Player,
+): StoryCard {
+  const { words, atUs } = condition;
+  const verdict = verdicts.find((one) => one.condition === condition);
   const time = `${atUs / 1e6}\u00a0s`;
   if (verdict === undefined)
-    return { tone: "prompt", title: withMaths(words), detail: `Measured at ${time}` };
+    return {
+      tone: "prompt",
+      title: withMaths(words),
+      detail: pending.includes(condition) ? "Checking…" : `Measured at ${time}`,
+    };
   return {
     tone: verdict.isMet ? "good" : "problem",
     title: withMaths(words),
@@ -92,7 +103,7 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
   const attempt = useAttempt(player, goal.conditions);
   const isAltered = useStore(player.store, (state) => state.isAltered);
   const problem = useStore(player.store, (state) => refusal ?? state.problem ?? attempt.problem);
-  const verdicts = isAltered || problem !== undefined ? [] : attempt.verdicts;
+  const { verdicts, pending } = isAltered || problem !== undefined ? { verdicts: [], pending: [] } : attempt;
   const isMet = verdicts.filter((verdict) => verdict.isMet).length === goal.conditions.length;
   const wasMet = useWasMet(block);
   useEffect(() => {
@@ -106,10 +117,12 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
     if (options.ok) await player.playInstead(figureSpec(options.value));
   };
   const hasChosen = values !== goal.start;
-  const verdictOn = (wanted: Condition) => verdicts.find(({ condition }) => condition === wanted);
   return (
     <div className="goal">
-      <StoryCards label="Goal" cards={goal.conditions.map((one) => cardOf(one, verdictOn(one), player))} />
+      <StoryCards
+        label="Goal"
+        cards={goal.conditions.map((one) => cardOf(one, { verdicts, pending }, player))}
+      />
       <div>
         {goal.controls.map((control) => (
           <div key={control.name}>

@@ -17,6 +17,8 @@ export interface Attempt {
   readonly hasBegun: boolean;
   /** Of the conditions whose time the figure has reached. They stay when the reader goes back. */
   readonly verdicts: readonly Verdict[];
+  /** The conditions whose time the figure has reached before the private run, which can take seconds longer. */
+  readonly pending: readonly Condition[];
   readonly problem: string | undefined;
 }
 
@@ -74,6 +76,7 @@ export function useAttempt(player: Player, conditions: readonly Condition[]): At
   return {
     hasBegun,
     verdicts: verdicts.filter(({ condition }) => condition.atUs <= dueUs),
+    pending: verdicts.length === 0 ? conditions.filter(({ atUs }) => atUs <= dueUs) : [],
     problem: problem ?? verdicts.find(({ mistake }) => mistake !== undefined)?.mistake,
   };
 }
