@@ -47,14 +47,18 @@ function Practice({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
   );
 }
 
-/** The first open section of the furthest chapter that is begun, or else the first chapter that is not done. */
+/** The first open section of the furthest chapter with a finished section or a met goal, or else the first chapter that is not done. */
 function GoOn(): ReactNode {
   const standingIn = useStandings();
   const open = useChapters().filter((chapter) => !standingIn(chapter).isDone);
-  const next = open.findLast((chapter) => standingIn(chapter).doneSections.length > 0) ?? open[0];
+  const begun = open.findLast((chapter) => {
+    const { doneSections, sectionsWithGoalsMet } = standingIn(chapter);
+    return doneSections.length + sectionsWithGoalsMet.length > 0;
+  });
+  const next = begun ?? open[0];
   if (next === undefined) return <p className="course-done">You have finished the course.</p>;
   const { doneSections } = standingIn(next);
-  const isBegun = doneSections.length > 0;
+  const isBegun = begun !== undefined;
   const section = isBegun ? next.sections.find(({ id }) => !doneSections.includes(id))?.id : undefined;
   return (
     <a className="button button-primary" href={writeCoursePlace({ chapter: next.id, section })}>
