@@ -26,6 +26,8 @@ test.each([1, 2, 3])("a bad model that is deployed as early as possible is rolle
   const { release, tone, text, step } = after(6, BAD);
   expect({ tone, step }).toEqual({ tone: "good", step: "skip_canary" });
   expect(text).toMatch(/^The bad model v\d+ was rolled back after \d\.\d s: .* got only 25%/);
+  const half = { ...release, subject: { ...release.subject, percent: 50 } };
+  expect(releaseOutcome(half, 60).text).toMatch(/It got 50% of the requests.$/);
   expect(release.subject.measured.canary.error).toBeGreaterThan(release.subject.measured.stable.error + 0.3);
   expect(release.peakError).toBeLessThan(0.65);
 });
