@@ -38,6 +38,54 @@ test("each goal fits a laptop's window, and a vote with its plot fits a phone's"
   expect(await overflowOf(page, "limit")).toEqual([0, 0]);
 });
 
+test("a run that has no events left before the figure's end is judged", async ({ page }) => {
+  await page.goto("./#/course/supervision");
+  const figure = page.locator("[data-figure=intensity]");
+  await figure.scrollIntoViewIfNeeded();
+  await figure.getByRole("slider", { name: "Restarts allowed" }).press("Home");
+  await expect(figure.locator(".challenge-status")).toContainText("Goal missed", { timeout: 60_000 });
+  await expect(figure).toContainText("root is down too");
+  await expect(figure.getByRole("list", { name: "Goal" }).getByRole("listitem")).toContainText([
+    "Missed.",
+    "Met.",
+  ]);
+});
+
+test("on a phone, the mailbox's goal fits the window, and no label covers another", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("./#/course/overload");
+  expect(await overflowOf(page, "mailbox-limit")).toEqual([0, 0]);
+  const figure = page.locator("[data-figure=mailbox-limit]");
+  for (const limit of [9, 12, 15]) {
+    await figure.getByRole("slider", { name: "Mailbox limit" }).press("ArrowRight");
+    await expect(figure.locator(".picture-container")).toContainText(`of ${limit}`);
+    await figure.getByRole("slider", { name: "Time" }).press("End");
+    await expect(figure.getByLabel("Virtual time")).toContainText("12.000");
+    const covered = await figure.locator(".picture-container text").evaluateAll((labels) =>
+      labels.flatMap((label, i) => {
+        const a = label.getBoundingClientRect();
+        const isCovered = labels.slice(i + 1).some((other) => {
+          const b = other.getBoundingClientRect();
+          return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+        });
+        return isCovered ? [label.textContent] : [];
+      }),
+    );
+    expect(covered, `limit ${limit}`).toEqual([]);
+  }
+  expect(await overflowOf(page, "mailbox-limit")).toEqual([0, 0]);
+});
+
+test("the course continues in the furthest chapter with a met goal", async ({ page }) => {
+  const chapters = { time: { solved: ["goal:lease"] }, "finding-bugs": { solved: ["goal:compromise"] } };
+  await page.addInitScript(
+    (text) => localStorage.setItem("mabeam.course", text),
+    JSON.stringify({ chapters }),
+  );
+  await page.goto("./#/course");
+  await expect(page.getByRole("link", { name: /^Continue chapter 10/ })).toBeVisible();
+});
+
 test("both ends of a slider miss the goal, and a value between them is recorded", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./#/course/time/locks-that-expire");

@@ -104,6 +104,14 @@ test("only the mailbox without a limit keeps growing", async () => {
     expect(shown(large.seek(atS * SECOND_US))).toContain("wait for room");
 });
 
+test("a limit that has only just been reached is not said to hold the wait down", async () => {
+  const figure = await open("overload", 5.5, { callsPerSecond: 20, waitingMax: 50 });
+  expect(said(figure.seek(6.5 * SECOND_US))).toMatch(
+    /keeps growing; with a limit of 50 it is no shorter yet.$/,
+  );
+  expect(said(figure.seek(15 * SECOND_US))).toMatch(/dropping messages or slowing the producer holds it at/);
+});
+
 test("reads from a table do not queue, and only versions keep a writer from reading an old price", async () => {
   const after = await (await open("read-elsewhere", 2)).press(5 * SECOND_US);
   expect(said(after)).toMatch(/^Reads through the server wait 1.8 s/);

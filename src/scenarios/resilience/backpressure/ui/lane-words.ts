@@ -95,12 +95,19 @@ export function lanesOutcome(lanes: readonly QueueLane[]): TopicOutcome {
           tone: "warning",
           text: `${rates}, but messages still wait: ${formatCount(open.waiting)} in the mailbox without a limit.`,
         }
-      : { tone: "neutral", text: `${rates}, so all four keep up.` };
+      : { tone: "neutral", text: `${rates}, so ${bounded.length === 1 ? "both" : "all four"} keep up.` };
   if (!bounded.every((lane) => isFull(lane) || isDropping(lane) || isHolding(lane)))
     return { tone: "warning", text: `${rates}, so the mailboxes are filling up.` };
   const slowest = bounded.reduce((a, b) => (b.oldestMs > a.oldestMs ? b : a));
+  const remedies = new Set(
+    bounded.map(({ policy }) => (policy === "back_pressure" ? "slowing the producer" : "dropping messages")),
+  );
+  const isShorter = slowest.oldestMs < open.oldestMs && waitText(slowest) !== waitText(open);
+  const limited = isShorter
+    ? `${[...remedies].join(" or ")} holds it at ${waitText(slowest)} or less`
+    : `with a limit of ${formatCount(slowest.waitingMax ?? 0)} it is no shorter yet`;
   return {
     tone: "warning",
-    text: `Without a limit the wait is ${waitText(open)} and keeps growing; dropping messages or slowing the producer holds it at ${waitText(slowest)} or less.`,
+    text: `Without a limit the wait is ${waitText(open)} and keeps growing; ${limited}.`,
   };
 }

@@ -32,6 +32,8 @@ const TITLES: Readonly<Record<QueueLane["policy"], readonly [title: string, note
 const GAP = 5;
 /** A mailbox with up to this limit is one row, so that its newest and its oldest message can be told apart. */
 const ROW_MAX = 12;
+/** A note on the overflow needs this room between the producer and the mailbox, or it covers the producer's rate. */
+const NOTE_WIDTH = 105;
 const LAYOUTS = {
   single: { height: 146, y: 66, rows: 5, sender: "callers", receiver: "server" },
   several: { height: 88, y: 48, rows: 3, sender: "producer", receiver: "consumer" },
@@ -78,6 +80,7 @@ function Overflow({
   readonly isNarrow: boolean;
 }): ReactNode {
   const y = tail.y + 29;
+  const hasRoom = tail.x - senderX >= NOTE_WIDTH;
   if (isHolding(lane))
     return (
       <>
@@ -88,7 +91,7 @@ function Overflow({
           tone="vote"
           hasArrow
         />
-        <Note at={{ x: (tail.x + senderX) / 2, y }} tone="vote" text="wait for room" />
+        {hasRoom && <Note at={{ x: (tail.x + senderX) / 2, y }} tone="vote" text="wait for room" />}
       </>
     );
   if (!isDropping(lane)) return null;
@@ -105,12 +108,14 @@ function Overflow({
         hasArrow
       />
       <Badge at={bin} sign="cross" radius={7} />
-      <Note
-        at={{ x: textX, y }}
-        tone="bad"
-        text={`${rateText(lane.lostPerSecond ?? 0)}/s dropped`}
-        anchor={isRight ? "start" : "end"}
-      />
+      {hasRoom && (
+        <Note
+          at={{ x: textX, y }}
+          tone="bad"
+          text={`${rateText(lane.lostPerSecond ?? 0)}/s dropped`}
+          anchor={isRight ? "start" : "end"}
+        />
+      )}
     </>
   );
 }
@@ -191,7 +196,7 @@ interface LanesProps extends Pick<TopicInput<"queues">, "playing" | "drawTimeUs"
 
 export function LanesPicture({ lanes, isSingle, ...clock }: LanesProps): ReactNode {
   const layout = isSingle ? LAYOUTS.single : LAYOUTS.several;
-  const height = (isSingle ? 1 : 4) * (layout.height + GAP);
+  const height = Math.max(1, lanes.length) * (layout.height + GAP);
   const most = Math.max(0, ...lanes.flatMap(({ waiting, waitingMax }) => [waiting, 2 * (waitingMax ?? 0)]));
   const titleOf = (lane: QueueLane) =>
     isSingle ? (["One server", "takes one call at a time"] as const) : TITLES[lane.policy];

@@ -45,9 +45,22 @@ function actionOf(lane: QueueLane | undefined, act: TopicInput<"queues">["act"])
   return { label, onPress: perSecond <= RATE_MAX ? onPress : undefined };
 }
 
-export function topicOf({ assigns, run, act, playing, drawTimeUs }: TopicInput<"queues">): TopicParts | null {
+/** With the param `policy`, only that policy is compared with the mailbox without a limit. */
+function lanesShown(lanes: readonly QueueLane[], policy: unknown): readonly QueueLane[] {
+  const chosen = lanes.slice(1).filter((lane) => lane.policy === policy);
+  return chosen.length === 1 ? [...lanes.slice(0, 1), ...chosen] : lanes;
+}
+
+export function topicOf({
+  assigns,
+  run,
+  params,
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"queues">): TopicParts | null {
   if (!hasQueues(run.scenario)) return null;
-  const lanes = lanesIn(assigns);
+  const lanes = lanesShown(lanesIn(assigns), params["policy"]);
   const hasReads = run.scenario === "read-elsewhere";
   const outcome = hasReads ? readsOutcome(lanes) : lanesOutcome(lanes);
   const frame = { lanes, playing, drawTimeUs };
