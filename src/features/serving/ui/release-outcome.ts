@@ -83,7 +83,7 @@ function ofRelease(release: Release, requestsPerSecond: number): TopicOutcome {
   const figures = `${percentText(measured.canary[fault])} of its answers were ${FAULT_WORDS[fault]}, against ${percentText(measured.stable[fault])} of the stable version's`;
   return {
     tone: "good",
-    text: `The ${nameOf(subject)} was rolled back${livedText(subject)}: ${figures}. It got ${percent < 50 ? "only " : ""}${percent}% of the requests.`,
+    text: `The ${nameOf(subject)} was rolled back${livedText(subject)}: ${figures}. It got ${percent !== null && percent < 50 ? "only " : ""}${percent}% of the requests.`,
   };
 }
 
