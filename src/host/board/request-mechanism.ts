@@ -4,7 +4,6 @@ import { failedShareOf } from "../../analysis/cluster/picture-data.ts";
 import type { TrafficSecond } from "../../analysis/cluster/traffic.ts";
 import { FIGURES } from "../../analysis/figures/named-figures.ts";
 import { formatCount } from "../../analysis/figures/numbers.ts";
-import { listed } from "../../engine/base/index.ts";
 
 export function outcomeText(second: TrafficSecond): string {
   const failed =
@@ -20,14 +19,11 @@ export function worstFirst(a: TrafficSecond, b: TrafficSecond): number {
   return failedShareOf(b) - failedShareOf(a) || (b.p95Ms ?? 0) - (a.p95Ms ?? 0);
 }
 
-/** What became of the requests of one second. */
+/** The requests of one second. It names those that ended, because the share of failures is taken of them. */
 export function flowText({ atS, sent, succeeded, failed }: TrafficSecond): string {
-  const rest = sent - succeeded - failed;
-  const arrived = `${formatCount(sent)} requests arrived${rest < 0 ? ` and ${formatCount(-rest)} came from the backlog` : ""}`;
-  const ends = [
-    `${formatCount(succeeded)} were served`,
-    ...(failed > 0 ? [`${formatCount(failed)} failed`] : []),
-    ...(rest > 0 ? [`${formatCount(rest)} joined the backlog`] : []),
-  ];
-  return `In the second up to ${atS} s, ${arrived}: ${listed(ends)}.`;
+  const arrived = `In the second up to ${atS} s, ${formatCount(sent)} requests arrived`;
+  const served = `${formatCount(succeeded)} were served`;
+  return failed === 0
+    ? `${arrived} and ${served}.`
+    : `${arrived}. Of the ${formatCount(succeeded + failed)} that ended, ${served} and ${formatCount(failed)} failed.`;
 }

@@ -86,7 +86,7 @@ export function requestRows(
       id: "failed",
       title: FIGURES.failed.name,
       figure: "failed",
-      hint: "",
+      hint: "of those that ended",
       unit: "share",
       limit: { value: errorBudget, clause: "{} of requests failed" },
       read: (moment) => ({ failed: failedShareOf(figuresAt(moment)) }),

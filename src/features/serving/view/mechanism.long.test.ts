@@ -46,16 +46,16 @@ test("a surge: more arrive than the batches can serve, and a later action does n
   const { run, after, why, whyEvent, board } = await landing({ tuning: "off" });
   const text = after({ kind: "set_inference_load", target: "network", requests: 1_000 }, 3);
   const [capacity, atS, sent, succeeded] =
-    /serve about (\d+) .* up to (\d+) s, (\d+) requests arrived[^:]*: (\d+) were served.* the queues had filled/
+    /serve about (\d+) .* up to (\d+) s, (\d+) requests arrived\. Of the \d+ that ended, (\d+) were served.* the queues had filled/
       .exec(text)
       .slice(1)
       .map(Number);
   expect(featureSample(run.samples[atS].telemetry, "serving")).toMatchObject({ sent, succeeded });
-  const [into, out] = /up to \d+ s, ([^:]*):([^.]*)/
+  const [ended, lost] = /Of the (\d+) that ended, \d+ were served and (\d+) failed/
     .exec(text)
     .slice(1)
-    .map((side) => side.match(/\d+/g).reduce((sum, count) => sum + Number(count), 0));
-  expect(into).toBe(out);
+    .map(Number);
+  expect(succeeded + lost).toBe(ended);
   expect(succeeded / capacity).toBeCloseTo(1, 1);
   expect(text).not.toContain("The agents");
   expect(whyEvent("alerts.raised")).toBe(text);
