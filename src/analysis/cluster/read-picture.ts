@@ -9,6 +9,7 @@ import {
   readAgents,
   readCensus,
   readMetric,
+  readOwnService,
   readStatus,
 } from "../../platform/cluster/index.ts";
 import {
@@ -139,7 +140,7 @@ function agentOf(
     status,
     node,
     home,
-    score: accuracy === null ? null : Math.round(100 * accuracy) / 100,
+    score: accuracy === null || readOwnService(world.nodes) ? null : Math.round(100 * accuracy) / 100,
     movedFrom: from,
     staleCopies,
     isHung: hung[node]?.includes(agent) === true,

@@ -3,6 +3,7 @@
 import { formatTerm, type Process } from "../../engine/kernel/index.ts";
 import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 import type { World } from "../../engine/world/world.ts";
+import { readOwnService } from "../../platform/cluster/index.ts";
 import { FOUNDATION_PURPOSES } from "../../platform/foundation/purposes.ts";
 import { AGENT_LAYER_PURPOSES } from "../../platform/mabeam/purposes.ts";
 
@@ -12,13 +13,19 @@ const PURPOSES: Readonly<Record<string, string>> = {
   root: "Starts this node’s supervision tree.",
 };
 
-export function purposeOf({ scenario }: World, process: Process): string {
+/** The pages of a user's service leave out the agents' own model. */
+const BESIDE_SERVICE: Readonly<Record<string, string>> = {
+  learner: "Tries new values, and votes on the service’s settings.",
+};
+
+export function purposeOf({ scenario, nodes }: World, process: Process): string {
   if (isSupervisor(process))
     return "Supervises the processes below it, and decides which to restart after a crash.";
   const server = callbackStateOf(process)?.module;
   const module = server ?? process.loop?.name ?? process.initialCall[0];
   const described = [
     scenario.messages?.purposes ?? {},
+    readOwnService(nodes) ? BESIDE_SERVICE : {},
     AGENT_LAYER_PURPOSES,
     FOUNDATION_PURPOSES,
     PURPOSES,

@@ -2,6 +2,7 @@
 
 import { formatVariableValue } from "../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
+import { isBackground } from "../../../analysis/tuning/in-play.ts";
 import { variableTitle, variableWords, withTitles } from "../../../analysis/tuning/variable-wording.ts";
 import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
@@ -88,6 +89,7 @@ export function recentVotes(
   const states = readAgentStates(nodes, team);
   return team.proposals
     .filter(({ electorate }) => electorate.some((elector) => elector.agent === agent))
+    .filter((proposal) => !isBackground(nodes, proposal))
     .slice(-VOTES_SHOWN)
     .reverse()
     .flatMap((proposal) =>

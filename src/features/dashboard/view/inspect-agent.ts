@@ -3,12 +3,20 @@
  * A name outlasts restarts and moves. The target `NAME.state` shows the plain process.
  */
 
+import { isTrainingBesideService } from "../../../analysis/tuning/in-play.ts";
 import { nodeName } from "../../../engine/base/index.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
 import type { ActionSet } from "../../../engine/world/faults/action-set.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../host/assigns/views.ts";
 import { textParam, type ViewExtension } from "../../../host/live-view.ts";
 import { inspectProcess } from "../../../host/views/inspect-process.ts";
-import { type AgentReading, readAgents, readInterests, readMetric } from "../../../platform/cluster/index.ts";
+import {
+  type AgentReading,
+  readAgents,
+  readInterests,
+  readMetric,
+  readOwnService,
+} from "../../../platform/cluster/index.ts";
 import { recentVotes } from "./agents-view.ts";
 import type { AgentVote } from "./assigns.ts";
 import { inspectError } from "./errors.ts";
@@ -42,13 +50,13 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
         ...(process?.facts.filter(({ isDetail }) => !isDetail) ?? []),
         ...factsOf(
           agent,
-          readMetric(nodes),
+          readOwnService(nodes) ? undefined : readMetric(nodes),
           readInterests(nodes).find(({ agents }) => agents.includes(agent.agent))?.title,
         ),
       ],
       sections: [
         votesSection(recentVotes(nodes, agent.agent)),
-        appliedSection(agent),
+        appliedSection(nodes, agent),
         ...(wantsState ? (process?.sections ?? []) : []),
       ],
       actions: [...lifecycleActions(agent), ...faultActions(process)].map((entry) =>
@@ -59,23 +67,28 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
   };
 }
 
+/** `metric` is undefined where the agent's model is not shown. */
 function factsOf(
   agent: AgentReading,
-  metric: keyof typeof METRICS,
+  metric: keyof typeof METRICS | undefined,
   interest: string | undefined,
 ): InspectorAssigns["facts"] {
-  const score = METRICS[metric];
+  const score = metric && METRICS[metric];
   const node = nodeName(agent.node);
   const fact = (name: string, value: string, target: string | null = null) => ({ name, value, target });
   return [
     fact("Node", node, node),
     ...(interest === undefined ? [] : [fact("Interest", interest)]),
-    fact(`Validation ${score.name}`, score.text(agent.accuracy)),
+    ...(score ? [fact(`Validation ${score.name}`, score.text(agent.accuracy))] : []),
     ...[
-      fact(`Control ${score.name}`, score.text(agent.controlAccuracy)),
-      fact("Validation loss", decimal(agent.validationLoss)),
-      fact("Training loss", decimal(agent.trainingLoss)),
-      fact("Tasks", String(agent.tasks)),
+      ...(score
+        ? [
+            fact(`Control ${score.name}`, score.text(agent.controlAccuracy)),
+            fact("Validation loss", decimal(agent.validationLoss)),
+            fact("Training loss", decimal(agent.trainingLoss)),
+            fact("Tasks", String(agent.tasks)),
+          ]
+        : []),
       fact("Restarts", String(agent.restarts)),
     ].map((one) => ({ ...one, isDetail: true })),
     ...(agent.pid === null ? [] : [fact("Process and raw state", agent.pid, agent.agent + RAW)]),
@@ -87,10 +100,12 @@ function votesSection(votes: readonly AgentVote[]): InspectorSection {
   return { title: "Recent votes", rows, empty: "None yet." };
 }
 
-function appliedSection({ applied }: AgentReading): InspectorSection {
-  const rows = Object.entries(applied).map(([name, { value, version }]) => {
-    return { text: `${name} = ${value}`, detail: `version ${version}`, target: name };
-  });
+function appliedSection(nodes: readonly Node[], { applied }: AgentReading): InspectorSection {
+  const rows = Object.entries(applied)
+    .filter(([name]) => !isTrainingBesideService(nodes, name))
+    .map(([name, { value, version }]) => {
+      return { text: `${name} = ${value}`, detail: `version ${version}`, target: name };
+    });
   return { title: "Variables in use", rows, empty: "None." };
 }
 
