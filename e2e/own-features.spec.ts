@@ -136,7 +136,10 @@ test("the Playground's service template gets the dashboard, the comparison and a
   await page.getByRole("button", { name: "Back to the cluster" }).click();
   await page.getByRole("button", { name: "Why?" }).click();
   await page.getByRole("button", { name: "Show the vote and its evidence" }).click();
-  await expect(page.getByRole("main")).toContainText("The search behind proposal 1");
+  await page.getByRole("button", { name: "Evidence", exact: true }).press("Enter");
+  await expect(page.getByRole("region", { name: "The search behind proposal 1" })).toBeInViewport({
+    ratio: 0.9,
+  });
   await goTo(page, "Overview");
   await page.getByRole("button", { name: "Tune it yourself" }).click();
   await expect(page.getByRole("slider", { name: "Workers" })).toBeVisible();

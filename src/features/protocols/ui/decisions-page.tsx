@@ -1,6 +1,6 @@
 /** The proposals tab of the Decisions page: the conflict or one proposal's vote as a picture, with its evidence below. */
 
-import type { CSSProperties, ReactNode } from "react";
+import { type CSSProperties, type ReactNode, type Ref, useRef } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { Grid, Page } from "../../../web/parts/page.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";
@@ -108,9 +108,10 @@ interface IntroProps {
   /** The parameter `proposal`. */
   readonly chosen: unknown;
   readonly onShow: (proposal: string) => void;
+  readonly onEvidence: () => void;
 }
 
-function Intro({ data, chosen, onShow }: IntroProps): ReactNode {
+function Intro({ data, chosen, onShow, onEvidence }: IntroProps): ReactNode {
   const { shown, proposals, conflict } = data;
   const isHeld = shown !== null && (chosen === shown.id || (!conflict && shown.id !== proposals[0]?.id));
   return (
@@ -118,6 +119,9 @@ function Intro({ data, chosen, onShow }: IntroProps): ReactNode {
       text={`Agents${data.interests.length > 1 ? " with different goals" : ""} measure each change, and vote on it.`}
     >
       <ProposalPicker {...{ data, onShow }} held={isHeld ? shown.id : undefined} />
+      <button type="button" className="button page-intro-link" disabled={!shown?.search} onClick={onEvidence}>
+        Evidence
+      </button>
       <button
         type="button"
         className="button page-intro-link"
@@ -133,11 +137,16 @@ function Intro({ data, chosen, onShow }: IntroProps): ReactNode {
 export function PageComponent(props: PageProps<"coordination">): ReactNode {
   const { assigns, act, params, setParams, playing, drawTimeUs } = props;
   const session = useSession();
+  const searchRef = useRef<HTMLDivElement>(null);
   const { data } = assigns;
   if (data === null) return NO_PLATFORM;
   const { shown, conflict } = data;
   const voted = shown !== null && shown.voters.length > 0 ? shown : null;
   const onShow = (proposal: string): void => setParams({ proposal });
+  const onEvidence = (): void => {
+    searchRef.current?.focus({ preventScroll: true });
+    searchRef.current?.scrollIntoView({ block: "start" });
+  };
   const carryOut = (experiment: Experiment): void => void runExperiment(session, data, experiment);
   const actAndFollow: typeof act = (action) => {
     setParams({});
@@ -151,7 +160,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
         data-conflict={conflict !== null}
         style={frameStyle(conflict)}
       >
-        <Intro {...{ data, onShow }} chosen={params["proposal"]} />
+        <Intro {...{ data, onShow, onEvidence }} chosen={params["proposal"]} />
         <PageTopic
           of={(input) => whileReplaying(duringIncident(topicOf(input, carryOut), input), input)}
           page={props}
@@ -159,7 +168,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
         />
         {conflict && <RecountRow {...{ data, onShow }} />}
       </div>
-      <Evidence {...{ data, act }} />
+      <Evidence {...{ data, act, searchRef }} />
       <Details title="Votes and recent proposals">
         {conflict && voted && (
           <div className="decisions-count">
@@ -194,14 +203,20 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
   );
 }
 
+interface EvidenceProps extends Pick<PageProps<"coordination">, "act"> {
+  readonly data: CoordinationData;
+  readonly searchRef: Ref<HTMLDivElement>;
+}
+
 /** What the proposal in view rests on. It begins just below the first screen. */
-function Evidence({
-  data: { shown, trials },
-  act,
-}: Pick<PageProps<"coordination">, "act"> & { readonly data: CoordinationData }): ReactNode {
+function Evidence({ data: { shown, trials }, act, searchRef }: EvidenceProps): ReactNode {
   return (
     <>
-      {shown?.search && <SearchCard number={shown.number} search={shown.search} />}
+      {shown?.search && (
+        <div ref={searchRef} tabIndex={-1}>
+          <SearchCard number={shown.number} search={shown.search} />
+        </div>
+      )}
       {shown !== null && shown.voters.length > 0 && (
         <SequenceCard
           shown={shown}
