@@ -8,6 +8,7 @@ import { tellEvent } from "../analysis/narration/narrate.ts";
 import { Run } from "../analysis/run/run.ts";
 import { briefLines } from "../cli/summary-brief.ts";
 import { runCommand } from "../dev/testkit/released.ts";
+import { healthLineOf } from "../features/dashboard/ui/overview-words.ts";
 import { inputRow } from "../host/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
 import { notableEvents } from "../host/views/why-subject.ts";
@@ -106,6 +107,42 @@ test("the template is quiet until its traffic is raised, and its pages then agre
     expect(show(view).data.objectives.map(({ id }) => id)).toEqual(["in_time"]);
   expect(show("agents").data).toMatchObject({ showsModel: false, detail: { predictions: null } });
   expect(briefLines(run, summarizePlatform(run.world.nodes)).join()).not.toMatch(/Training|Accuracy/);
+});
+
+test("a heavier service: its figures agree, its agents show no model, and a harmful trial is named", async () => {
+  const { fileName, text } = example("request-service.ts");
+  const heavier = text.replace("SECOND = 15", "SECOND = 20").replace("LIMIT = 30", "LIMIT = 50");
+  const { goTo, show } = await open(loadCode({ fileName, text: heavier }), [
+    "at 8.43 s: configure app.traffic = 5",
+  ]);
+  const lines = [];
+  for (let atS = 8; atS <= 25; atS += 0.5) {
+    goTo(atS);
+    const { word, detail } = healthLineOf(show("overview").data);
+    lines.push(`${word} ${detail ?? ""}`.trim());
+  }
+  // Another trial is running when the surge begins, and is not blamed for it.
+  expect([...new Set(lines.filter((line) => /At risk|trial/.test(line)))]).toEqual([
+    "At risk answers are late during a trial of workers = 64",
+    "Recovered from a trial of workers = 64",
+  ]);
+  expect(lines.at(-1)).toBe("Healthy");
+
+  const why = show("inspector", { target: "action.1" }).mechanism.join(" ");
+  const [ended, failed, percent] =
+    /Of the (\d+) that ended, \d+ were served and (\d+) failed.*? (\d+)% of requests failed/
+      .exec(why)
+      .slice(1)
+      .map(Number);
+  expect(Math.round((100 * failed) / ended)).toBe(percent);
+  expect(show("telemetry").board.rows.find(({ id }) => id === "failed").hint).toBe("of those that ended");
+
+  const { about, facts, sections } = show("inspector", { target: "agent_01" });
+  expect(JSON.stringify(sections)).toContain("workers = ");
+  expect(JSON.stringify([about, facts, sections])).not.toMatch(
+    /train|model|accuracy|loss|momentum|learning/i,
+  );
+  expect(new Set(show("overview").data.picture.agents.map(({ score }) => score))).toEqual(new Set([null]));
 });
 
 test("a return to the value of an earlier surge is called a return", async () => {

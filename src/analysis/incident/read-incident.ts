@@ -13,7 +13,7 @@ import { isBackground } from "../tuning/in-play.ts";
 import { missedAt } from "../tuning/returns.ts";
 import { readActionIncident } from "./action-incident.ts";
 import { explainHarm, findLoadChange, findStanding } from "./causes.ts";
-import { changesOf, readDecision, type TimedProposal } from "./decisions.ts";
+import { changesOf, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
 import {
   type Harm,
   harmUntil,
@@ -24,7 +24,14 @@ import {
   notableSinceUs,
 } from "./harm.ts";
 import { type History, readHistory, readNodeStates } from "./history.ts";
-import { type Cause, findResponse, HARM_TARGET, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
+import {
+  type Cause,
+  type Change,
+  findResponse,
+  HARM_TARGET,
+  type Incident,
+  ROUTINE_WORDS_MAX,
+} from "./incident.ts";
 import { judge } from "./status.ts";
 import { followAgents } from "./tuning-responses.ts";
 
@@ -32,6 +39,8 @@ const WORDS_PER_SECOND = 4;
 const READING_US = (ROUTINE_WORDS_MAX / WORDS_PER_SECOND) * SECOND_US;
 /** A change of the load this long before a decision can be its reason. */
 const LOAD_LEAD_US = 20 * SECOND_US;
+/** A harmful trial is named for this long after the harm. */
+const TRIAL_TOLD_US = 6 * SECOND_US;
 
 /** Something to tell. Only the one that is told is read in full. */
 interface Candidate {
@@ -69,6 +78,25 @@ export function readIncident(run: Run): Incident | null {
   }
   const harm = harms.at(-1);
   return harm && harm.dueUs > action.note.record.atUs ? harm.read() : readActionIncident(history, action);
+}
+
+/**
+ * The values of the trial during which clients are harmed, or that has just been found to have harmed them.
+ * Such harm is often too brief for an incident.
+ */
+export function readHarmfulTrial(run: Run): readonly Change[] | undefined {
+  const { clients, harms, proposals } = readHistory(run);
+  const harm = harms.at(-1);
+  if (clients === undefined || harm === undefined || harm.note !== undefined) return undefined;
+  if (run.world.nowUs - harm.toUs >= TRIAL_TOLD_US) return undefined;
+  const cause = explainHarm(run, harm, clients.seconds, proposals);
+  if (cause.kind === "trial") return cause.changes;
+  if (cause.kind !== "unknown" || harm.seconds.at(-1) !== clients.seconds.at(-1)) return undefined;
+  // The clients feel the harm before the trial has its verdict.
+  const running = readLiveTrials(run).findLast(
+    ({ verdict, isWide, startedUs }) => verdict === null && !isWide && startedUs < harm.fromUs + SECOND_US,
+  );
+  return running && changesOf(run, running);
 }
 
 /** The newest action once its samples have been dropped. Its events still tell what was repaired, and what is still broken. */

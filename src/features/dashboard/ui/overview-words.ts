@@ -2,6 +2,7 @@
 
 import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
+import { settingsText } from "../../../analysis/incident/words.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { shortened } from "../../../web/widgets/words.ts";
@@ -59,7 +60,8 @@ export function healthLineOf({
   figures: { health },
   chart: { traffic },
   picture,
-}: Pick<OverviewData, "figures" | "chart" | "picture">): HealthLine {
+  harmfulTrial,
+}: Pick<OverviewData, "figures" | "chart" | "picture" | "harmfulTrial">): HealthLine {
   const { word, cause, causeKind } = health;
   if (word === "Starting") return { word, tone: "neutral", detail: null };
   const { seconds = [], objectiveMs = Infinity, errorBudget = 0 } = traffic ?? {};
@@ -68,13 +70,17 @@ export function healthLineOf({
       return `${FIGURES.failed.format(failedShareOf(second))} of requests fail`;
     return (second?.p95Ms ?? 0) > objectiveMs ? "answers are late" : null;
   };
-  const harm = harmIn(seconds.at(-1));
+  const symptom = harmIn(seconds.at(-1));
+  const trial = harmfulTrial && `a trial of ${settingsText(harmfulTrial)}`;
+  const harm = symptom && trial ? `${symptom} during ${trial}` : symptom;
+  if (word === "Healthy" && harm === null && trial)
+    return { word: "Recovered", tone: "neutral", detail: `from ${trial}` };
   if (word === "Healthy")
     return harm === null
       ? { word, tone: "good", detail: null }
       : { word: "At risk", tone: "warning", detail: harm };
   if (causeKind === "objective" && harm === null && seconds.slice(-RECOVERY_S).some(harmIn))
-    return { word: "Recovered", tone: "neutral", detail: null };
+    return { word: "Recovered", tone: "neutral", detail: trial ? `from ${trial}` : null };
   const lost = picture.hasQuorum ? lostNodesText(picture) : null;
   // The clients are served, so the line names the one thing that is still wrong.
   if (word === "Degraded" && harm === null && lost !== null)

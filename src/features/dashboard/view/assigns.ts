@@ -1,6 +1,7 @@
 /** The assigns of the platform's pages. Accuracies are from 0 to 1, except in charts, where they are percent. */
 
 import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
+import type { Change } from "../../../analysis/incident/incident.ts";
 import type { OverviewAdditions } from "../../../host/assigns/overview.ts";
 import type {
   AgentReading,
@@ -49,6 +50,8 @@ export interface OverviewData {
   /** Null where the run does not offer "Tune it yourself". */
   readonly challenge: Challenge | null;
   readonly figures: Figures;
+  /** The values of the trial during which clients are harmed, or just were. */
+  readonly harmfulTrial?: readonly Change[];
   readonly chart: OverviewChart;
   /** Null until the variables are declared. */
   readonly variable: VariableTrack | null;

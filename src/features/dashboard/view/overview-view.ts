@@ -2,6 +2,7 @@
 
 import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
+import { readHarmfulTrial } from "../../../analysis/incident/read-incident.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
@@ -57,6 +58,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   const { stage = 0, flags = {} } = readStage(nodes) ?? {};
   const flagsOff = Object.values(flags).filter((isOn) => !isOn).length;
   const focus = readFocus(run, textParam(params, "variable"));
+  const harmfulTrial = readHarmfulTrial(run);
   return {
     service: readOwnService(nodes)
       ? {
@@ -66,6 +68,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
       : null,
     debt: flagsOff === 0 ? null : { stage, flagsOff },
     figures: figuresOf(run, health, agents),
+    ...(harmfulTrial && { harmfulTrial }),
     chart: readOverviewChart(run, focus, params["untuned"] === true),
     variable: readVariableTrack(run, focus),
     challenge: readChallenge(run),
