@@ -123,7 +123,7 @@ test("a heavier service: its figures agree, its agents show no model, and a harm
   }
   // Another trial is running when the surge begins, and is not blamed for it.
   expect([...new Set(lines.filter((line) => /At risk|trial/.test(line)))]).toEqual([
-    "At risk answers are late during a trial of workers = 64",
+    "At risk answers are late during a trial",
     "Recovered from a trial of workers = 64",
   ]);
   expect(lines.at(-1)).toBe("Healthy");

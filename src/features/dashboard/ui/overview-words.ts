@@ -72,7 +72,7 @@ export function healthLineOf({
   };
   const symptom = harmIn(seconds.at(-1));
   const trial = harmfulTrial && `a trial of ${settingsText(harmfulTrial)}`;
-  const harm = symptom && trial ? `${symptom} during ${trial}` : symptom;
+  const harm = symptom && trial ? `${symptom} during a trial` : symptom;
   if (word === "Healthy" && harm === null && trial)
     return { word: "Recovered", tone: "neutral", detail: `from ${trial}` };
   if (word === "Healthy")
