@@ -137,7 +137,9 @@ test("both ends of a slider miss the goal, and a value between them is recorded"
 
   await page.goto("./#/course");
   const goals = page.locator(".course-practice > li");
-  await expect(goals.filter({ hasText: "Goal met" })).toHaveText(["Goal met: Locks that expire"]);
+  await expect(goals.filter({ hasText: "Goal met" })).toHaveText([
+    "Goal met: Outlast a short cut, and replace a crashed node",
+  ]);
   await expect(goals.filter({ hasText: "Goal to meet" })).toHaveCount(GOALS.length - 1);
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save progress" }).click();

@@ -254,6 +254,8 @@ export interface SectionEntry {
   readonly formerIds?: readonly string[];
   /** The ids of its figures that have a goal. */
   readonly goals?: readonly string[];
+  /** The titles of those figures, as one text. */
+  readonly goalTitle?: string;
   readonly predictions: readonly string[];
   readonly exercises: readonly string[];
   readonly lessons: readonly string[];

@@ -160,11 +160,14 @@ export function entryOf(chapter: Chapter): ChapterOutline {
   const { file, id, number, title, summary, minutes } = chapter;
   const sections = chapter.sections.map(({ blocks, heading: _heading, ...section }): SectionEntry => {
     const formerIds = [...chapter.moved].flatMap(([from, to]) => (to === section.id ? from : []));
-    const goals = figuresIn(blocks).flatMap((figure) => (figure.goal ? figure.id : []));
+    const withGoals = figuresIn(blocks).filter(({ goal }) => goal !== undefined);
     return {
       ...section,
       ...(formerIds.length > 0 && { formerIds }),
-      ...(goals.length > 0 && { goals }),
+      ...(withGoals.length > 0 && {
+        goals: withGoals.map((figure) => figure.id),
+        goalTitle: withGoals.map((figure) => figure.title).join("; "),
+      }),
       predictions: idsOf(blocks, "predict"),
       exercises: idsOf(blocks, "exercise"),
       lessons: idsOf(blocks, "lesson"),

@@ -24,14 +24,14 @@ function Practice({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
   if (chapter.labs.length + withGoals.length === 0) return null;
   return (
     <ul className="course-practice">
-      {withGoals.map(({ id, title }) => (
+      {withGoals.map(({ id, title, goalTitle = title }) => (
         <li key={id}>
           {sectionsWithGoalsMet.includes(id) ? (
             <b className="course-done">Goal met:</b>
           ) : (
             <span>Goal to meet:</span>
           )}{" "}
-          <a href={writeCoursePlace({ chapter: chapter.id, section: id })}>{withMaths(title)}</a>
+          <a href={writeCoursePlace({ chapter: chapter.id, section: id })}>{withMaths(goalTitle)}</a>
         </li>
       ))}
       {LABS.filter(({ id }) => chapter.labs.includes(id)).map(({ id, title }) => {
