@@ -3,7 +3,7 @@
 
 import { expect, type Page, test } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";
-import { chooseFromCourse, closePopover, openPopover } from "./frame.ts";
+import { closePopover, openPopover } from "./frame.ts";
 import { advance, openPaused } from "./virtual-time.ts";
 
 test.afterEach(closeOthers);
@@ -51,7 +51,10 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   await openPaused(page, "#/run/learning-cluster?t=1");
   await breakAndUndo(page);
 
-  await chooseFromCourse(page, "Raft under a network partition");
+  // This lesson repeats a chapter, so only Search offers it.
+  await page.keyboard.press("ControlOrMeta+k");
+  await page.getByRole("combobox", { name: "Command" }).fill("raft partition");
+  await page.getByRole("option", { name: /^Lesson\s*Raft under a network partition/ }).click();
   const lesson = lessons(page);
   await predictWrongly(page);
   await lesson.getByRole("button", { name: "Show the result now" }).click();
