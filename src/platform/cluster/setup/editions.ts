@@ -1,5 +1,5 @@
 /**
- * What each edition of the platform changes. Editions 1 to 3 are released and frozen; the README gives the reason for each row.
+ * What each edition of the platform changes. Editions 1 to 4 are released and frozen; the README gives the reason for each row.
  *
  * A fix that would change a released run joins an unreleased edition and gets no parameter of its own. For another default, add
  * a row to `defaults`. For another implementation, add a field to `Edition` and choose by it where the run's modules are built
