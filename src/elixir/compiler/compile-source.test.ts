@@ -149,10 +149,16 @@ describe("before the run", () => {
     expect(refusal(source)).toEqual([kind, problem]);
   });
 
-  // The lines of the hints are those of Elixir 1.14.
+  // Elixir's own hint names an outer block in some of these cases, and none in others.
   it.each([
     ["defmodule A do\n  def a do\n    1\n\n  def b do\n    2\n  end\nend\n", [2]],
-    ["defmodule A do\n  def a do\n    if x do\n      1\n  end\n\n  def b do\n    2\n  end\nend\n", [2]],
+    ["defmodule A do\n  def a do\n    if x do\n      1\n  end\n\n  def b do\n    2\n  end\nend\n", [3]],
+    ["defmodule A do\n  def a do\n    1\nend\n\ndefmodule B do\n  def b do\n    2\n  end\nend\n", [2]],
+    ["defmodule A do\n  def a, do: 1\nend\n\ndefmodule B do\n  def b do\n    2\nend\n", [6]],
+    [
+      "defmodule A do\n  def a(x)\n      when x > 0 do\n    with y <- x,\n         z <- y do\n      z\n    end\n  end\n\n  def b do\n    2\nend\n",
+      [10],
+    ],
     ["defmodule A do\n  def a do\n    1\n  end\n", []],
   ])("tells from the indentation which do lacks its end in %j", (source, lines) => {
     expect(refusal(source).slice(2)).toEqual(

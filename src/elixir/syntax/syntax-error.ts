@@ -30,21 +30,32 @@ export function tokensOf(node: SyntaxNode): SyntaxNode[] {
   return node.children.flatMap(tokensOf);
 }
 
+/** Whether this line continues the head of a block: a further argument, a clause of `with`, or a guard. */
+function continuesHead(lines: readonly string[], index: number): boolean {
+  return (
+    /^\s*(?:when|and|or|\|>)\s/.test(lines[index] ?? "") ||
+    /(?:[,(]|<-|\band|\bor)\s*$/.test(lines[index - 1] ?? "")
+  );
+}
+
+/** An `end` that stands further left than the head of its block was meant for an outer block. */
+function isOutdented(lines: readonly string[], opener: Opener, endLine: number): boolean {
+  const endColumn = lines[endLine - 1]?.search(/(?<=^\s*)end\b/) ?? -1;
+  let first = opener.line - 1;
+  while (first > 0 && continuesHead(lines, first)) first--;
+  return endColumn >= 0 && endColumn < (lines[first]?.search(/\S/) ?? 0);
+}
+
 function unbalanced(root: SyntaxNode, text: string): Cause | undefined {
   const open: Opener[] = [];
-  // As in Elixir, a block seems unclosed if one inside it is not indented further.
-  const unclosed: Opener[] = [];
+  let unclosed: Opener | undefined;
   const lines = text.split("\n");
-  const indentOf = (line: number): number => lines[line - 1]?.search(/\S/) ?? 0;
   const closers = [...CLOSERS.values()];
   const tokens = tokensOf(root);
   for (const [index, { type, start, end, line }] of tokens.entries()) {
     const word = text.slice(start, end);
     // `range.end` is a field.
     if (type === "quoted_content" || (tokens[index - 1]?.type === "." && type === "identifier")) continue;
-    const outer = open.at(-1);
-    if (CLOSERS.get(word) === "end" && outer?.word === word && indentOf(line) <= indentOf(outer.line))
-      unclosed.push(outer);
     if (QUOTES.includes(word) && open.at(-1)?.word !== word) open.push({ word, line });
     else if (CLOSERS.has(word)) open.push({ word, line });
     else if (closers.includes(word) || QUOTES.includes(word)) {
@@ -59,13 +70,14 @@ function unbalanced(root: SyntaxNode, text: string): Cause | undefined {
           line,
           `${unexpected}. The "${last.word}" on line ${last.line} is not closed`,
         ];
+      if (word === "end" && isOutdented(lines, last, line)) unclosed ??= last;
     }
   }
   const last = open.at(-1);
   if (last === undefined) return undefined;
   const what = CLOSERS.has(last.word) ? `"${last.word}"` : "string";
   const message = `missing terminator: ${CLOSERS.get(last.word) ?? last.word} (for ${what} starting at line ${last.line})`;
-  return ["TokenMissingError", last.line, message, unclosed.findLast(({ word }) => word === last.word)];
+  return ["TokenMissingError", last.line, message, CLOSERS.get(last.word) === "end" ? unclosed : undefined];
 }
 
 /** The innermost of the first error. */
