@@ -131,6 +131,15 @@ test("a guess that works stays, and one that fails or finds nothing only loads t
   expect(await answer("defmodule Count, do: nil")).toEqual([0, "{[], false}\n"]);
 });
 
+test("a guess that works is named, with the way to avoid it", async () => {
+  const file = fileWith("count.ex", counter("is_list"));
+  const notes = async (...args: string[]) => (await piped("1", file, ...args)).stderr;
+  expect(await notes()).toContain(
+    "guessed Count.start_link([]); to start your processes yourself, add --playground",
+  );
+  expect(await notes("--playground")).not.toContain("guessed");
+});
+
 test("--playground keeps a script's variables, and the journal of a folder replays", async () => {
   mkdirSync(join(folder, "loose"));
   fileWith("loose/count.ex", counter("is_integer"));

@@ -91,6 +91,9 @@ async function planOfConsole(options: ParsedOptions): Promise<Result<RunPlan>> {
   if (!flags.has("playground")) {
     const plan = await planOf(options, undefined, "application");
     const failed = plan.ok && !values.has("input") ? failedGuessIn(plan.value) : undefined;
+    const calls = (plan.ok && !values.has("input") && plan.value.scenario.guessedStarts) || [];
+    if (failed === undefined && calls.length > 0)
+      note(`mabeam guessed ${calls.join(" and ")}; to start your processes yourself, add --playground`);
     if (failed !== undefined) note(`${failed.guess} That failed, so the modules are only loaded.`);
     else if (plan.ok || !plan.error.endsWith(NOTHING_TO_RUN)) return plan;
   } else if (!isProjectPath(positional[0] ?? ""))
