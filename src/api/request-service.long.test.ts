@@ -9,6 +9,7 @@ import { Run } from "../analysis/run/run.ts";
 import { briefLines } from "../cli/summary-brief.ts";
 import { runCommand } from "../dev/testkit/released.ts";
 import { healthLineOf } from "../features/dashboard/ui/overview-words.ts";
+import { explainRequests } from "../features/dashboard/view/telemetry/service.ts";
 import { inputRow } from "../host/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
 import { notableEvents } from "../host/views/why-subject.ts";
@@ -41,6 +42,24 @@ async function open(scenario, faults = []) {
     show: (view, params = {}) => createView(view).render(run, { playing: false }, params),
   };
 }
+
+test("Why? shows the overload, and not the later second in which the queues drain", async () => {
+  const second = (atS, sent, succeeded, p95Ms) => ({
+    atUs: atS * 1e6,
+    telemetry: { sent, succeeded, failed: 0, p95Ms, queues: [] },
+  });
+  const steps = explainRequests(
+    { secondIn: (telemetry) => telemetry },
+    {
+      incident: { cause: { kind: "action", retunes: "live" } },
+      before: second(15, 30, 30, 100),
+      after: [second(16, 150, 89, 600), second(17, 147, 200, 900)],
+    },
+  );
+  expect(steps.flatMap(({ cause }) => cause ?? []).at(-1)).toBe(
+    "In the second up to 16 s, 150 requests arrived and 89 were served.",
+  );
+});
 
 test("in Elixir, the agents cure a surge in the code, and Why? explains it", async () => {
   const { fileName, text } = example("request-service.ex");

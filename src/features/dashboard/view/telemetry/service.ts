@@ -56,19 +56,25 @@ export function explainRequests(
   const [worst, last] = [seconds.toSorted(worstFirst)[0], seconds.at(-1)];
   const isTraffic = cause.kind === "action" && cause.retunes === "live";
   if (worst === undefined || last === undefined || !(isTraffic || impact?.harmedSeconds)) return [];
+  // The latency is often highest while the queues drain, which is after the overload.
+  const overloaded = worst.failed > 0 ? worst : (seconds.toSorted(mostUnservedFirst)[0] ?? worst);
   const capacity = (rate: number | null = null): string =>
     rate === null ? "" : ` The cluster could answer ${formatCount(rate)} a second.`;
   return [
     {
       cause: `Before, the clients sent ${formatCount(earlier.sent)} requests a second.${capacity(impact?.capacityBefore)}`,
     },
-    { cause: flowText(worst), effect: queueText(worst) },
+    { cause: flowText(overloaded), effect: queueText(overloaded) },
     {
       effect: outcomeText(worst),
       response:
         status === "fixed" && last !== worst ? outcomeText(last) + capacity(last.capacity) : undefined,
     },
   ];
+}
+
+function mostUnservedFirst(a: RequestFigures, b: RequestFigures): number {
+  return b.sent - b.succeeded - (a.sent - a.succeeded);
 }
 
 function queueText({ queues }: RequestFigures): string | undefined {
