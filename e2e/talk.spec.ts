@@ -66,3 +66,22 @@ test("a run on one page: what was done, what came of it, and the link", async ({
   const pdf = (await page.pdf({ format: "A4" })).toString("latin1");
   expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1);
 });
+
+test("the exit button of presentation mode covers none of a page's controls", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  for (const name of ["overview", "telemetry", "coordination", "agents", "supervision"]) {
+    await page.goto("about:blank");
+    await openPage(page, `#/run/platform?t=3&lens=${name}&present=1`);
+    await expect(page.locator(".page-intro")).toBeVisible();
+    const covered = await page.locator(".present-leave").evaluate((exit) => {
+      const box = exit.getBoundingClientRect();
+      return [...document.querySelectorAll("main :is(button, a, select)")]
+        .filter((control) => {
+          const { left, right, top, bottom } = control.getBoundingClientRect();
+          return right > box.left && left < box.right && bottom > box.top && top < box.bottom;
+        })
+        .map((control) => control.textContent);
+    });
+    expect(covered, name).toEqual([]);
+  }
+});
