@@ -119,7 +119,9 @@ export const TASKS = {
     // The editor opens on the file that an earlier task left in it.
     await tab.click(`//option[contains(@value, "gen-server.ts")]`);
     await tab.waitForText(".editor", /No type errors/);
-    await runAndCompareWithNode(tab, "examples/gen-server.ts");
+    await tab.clickButton("Run");
+    await tab.waitForText(".editor", /This is the code of the open run/);
+    await compareWithNode(tab, "examples/gen-server.ts");
     await replaceCode(tab, 'export const count: number = "one";');
     await tab.waitForText(".editor", /1 type error/);
   },
@@ -129,7 +131,13 @@ export const TASKS = {
     await openEditor(tab);
     await tab.click(`//option[contains(@value, "supervised-app")]`);
     await tab.waitForText(".cm-content", /defmodule/);
-    await runAndCompareWithNode(tab, "examples/supervised-app.ex");
+    await tab.clickButton("Run");
+    await tab.waitForText(".playground", /If Shop\.\w+ crashes/);
+    // A run of the Playground has a console, so its hash is not that of `mabeam run`.
+    const journal = join("test-results", "playground.journal.json");
+    const args = ["tools/cli.mjs", "iex", "examples/supervised-app.ex", "--playground", "--save", journal];
+    execFileSync(process.execPath, args, { cwd: root, input: "" });
+    await compareWithNode(tab, "--input", journal, "--allow-code");
   },
 
   async lab(tab) {
@@ -189,12 +197,10 @@ function waitForFiles(tab, count) {
   return tab.waitFor(`${names}.then(({ length }) => length)`, new RegExp(`^${count}$`));
 }
 
-/** @type {(tab: Tab, file: string, ...options: string[]) => Promise<void>} */
-async function runAndCompareWithNode(tab, file, ...options) {
-  const args = ["tools/cli.mjs", "run", file, ...options, "--until", "1s", "--json"];
+/** @type {(tab: Tab, ...options: string[]) => Promise<void>} */
+async function compareWithNode(tab, ...options) {
+  const args = ["tools/cli.mjs", "run", ...options, "--until", "1s", "--json"];
   const { hash } = JSON.parse(execFileSync(process.execPath, args, { cwd: root, encoding: "utf8" }));
-  await tab.clickButton("Run");
-  await tab.waitForText(".editor", /This is the code of the open run/);
   await tab.evaluate('mabeam.session.transport({ kind: "seek", us: 1e6 })');
   await tab.waitFor(`[${RUN}.hashAtUs, ${RUN}.hash]`, new RegExp(`^1000000,${hash}$`));
 }
