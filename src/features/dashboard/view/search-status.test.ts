@@ -26,11 +26,11 @@ test("a frozen variable, an open proposal, a running trial and a lost quorum are
     "at 5 s: force size = 30",
   );
   expect(read(2.4)).toMatchObject({ isFrozen: true, status: { text: expect.stringMatching(/^Frozen/) } });
-  expect(read(2.9).status.text).toMatch(/^Refused: the size is frozen/);
+  expect(read(2.9).status.text).toMatch(/^Refused: the setting “size” is frozen/);
   expect(read(3.5).status.text).toMatch(
     /^You proposed 10\. It is being measured on n\d; then the agents vote/,
   );
-  expect(read(3.79).status.text).toMatch(/^Refused: proposal 1 on the size is still open/);
+  expect(read(3.79).status.text).toMatch(/^Refused: proposal 1 on the setting “size” is still open/);
   expect(read(4.1).status.text).toBe("You proposed 2. Another trial is running, so its own has to wait.");
   expect(read(5.5).status).toMatchObject({
     isObstacle: true,
