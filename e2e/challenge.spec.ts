@@ -22,6 +22,8 @@ test("the visitor's run comes back after a round, by Back and after a reload", {
   await button(page, "Crash the leader").click();
   await expect(page).toHaveURL(/:kill:n\d/);
   const { nowUs, hash } = await seek(page, 1.5);
+  // Back returns to the address, which follows a seek after a moment.
+  await expect(page).toHaveURL(/[?&]t=1\.5(&|$)/);
   await button(page, "Tune it yourself").press("Enter");
   await expect(slider(page)).toBeFocused();
   await expect(page).not.toHaveURL(/:kill:n\d/);
