@@ -1,6 +1,7 @@
 /** What a trial may do to the running system, judged by the settings that config servers publish and by what nodes and agents do. */
 
 import type { Node } from "../../../../engine/kernel/index.ts";
+import { momentsOf } from "../../../../engine/numeric/index.ts";
 import { type ConfigState, configStateOf } from "../../../foundation/config/index.ts";
 import { CONFIG_SERVER } from "../../../foundation/service/index.ts";
 import { variableOf } from "../../../mabeam/variables/index.ts";
@@ -143,6 +144,19 @@ function isPlainHarm({ nodes, leased, changes, readings }: Trial, loop: Loop): b
   return gap > PLAIN.share * size && spread < PLAIN.spread * gap && gap > PLAIN.z * noise;
 }
 
+/** Whether the interest that has asked for the trial does better on its nodes. Another interest's loss is then a matter for the vote. */
+function servesItsInterest({ nodes, leased, interest }: Trial, loop: Loop): boolean {
+  const goal = loop.interests.find(({ id }) => id === interest)?.goal;
+  if (goal === undefined) return false;
+  const meanOn = (isLeased: boolean): number =>
+    momentsOf(
+      nodes.flatMap(({ node, during }) =>
+        leased.includes(node) === isLeased ? (during[goal.key]?.mean ?? []) : [],
+      ),
+    ).mean;
+  return goal.isMaximized ? meanOn(true) > meanOn(false) : meanOn(true) < meanOn(false);
+}
+
 export const stopsHarmEarly = stepChecker<Trial>(
   {
     id: "tuning_stops_harm_early",
@@ -160,7 +174,7 @@ export const stopsHarmEarly = stepChecker<Trial>(
           patienceUs === undefined,
       ),
     problemWith: (trial, { loop }) =>
-      holdsLease(trial) && isPlainHarm(trial, loop)
+      holdsLease(trial) && isPlainHarm(trial, loop) && !servesItsInterest(trial, loop)
         ? `${changeText(trial)} still runs after ${trial.rounds} rounds of far worse ${trial.metric.name}`
         : undefined,
   },
