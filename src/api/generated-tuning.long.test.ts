@@ -22,8 +22,9 @@ test.each(testSeeds([85], 10))(
   300_000,
 );
 
-// Three interests, one of which starts past its limit; and two objectives whose trials disturb each other.
-test.each(testSeeds([6, 7068], 10))(
+// Three interests, one of which starts past its limit; two objectives whose trials disturb each other; a limit to be reached
+// between spikes of a load that the variables do not name; and a noisy gain whose trial is far worse for another interest.
+test.each(testSeeds([6, 7068, 910_007, 11_035], 10))(
   "the agents keep the limits and settle in the problem with interests of seed %i",
   async (seed) => {
     const { description, ...score } = await scoreInterestProblem({ seed, ...OPTIONS });

@@ -42,6 +42,8 @@ interface Edition {
   readonly holdbacks: "significant_loss" | "severe_loss";
   /** Whether trials always leave some nodes on the agreed values, or run on all nodes once such trials have not ended an outage. */
   readonly outageTrials: "some_nodes" | "all_nodes";
+  /** Whether searches, trials and holdbacks take the load to be steady while they last, or allow for short rises of it. */
+  readonly loadBursts: "ignored" | "expected";
   /** Whether an agent's fencing tokens are a part of its checkpoint, or have a record that is synced before a save counts. */
   readonly fencing: "in_checkpoint" | "durable";
   /** Whether every ballot on a live change follows its trial's one verdict, or each agent votes for an interest. */
@@ -86,6 +88,7 @@ const EDITION_2: Edition = {
   loadChanges: "mean_of_nodes",
   holdbacks: "significant_loss",
   outageTrials: "some_nodes",
+  loadBursts: "ignored",
   fencing: "in_checkpoint",
   votes: "by_verdict",
   failedRequests: "penalty",
@@ -119,6 +122,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     loadChanges: "mean_of_nodes",
     holdbacks: "significant_loss",
     outageTrials: "some_nodes",
+    loadBursts: "ignored",
     fencing: "in_checkpoint",
     votes: "by_verdict",
     failedRequests: "penalty",
@@ -137,6 +141,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     loadChanges: "same_nodes",
     holdbacks: "severe_loss",
     outageTrials: "all_nodes",
+    loadBursts: "expected",
     fencing: "durable",
   },
 };

@@ -86,6 +86,7 @@ export function withLoop(
     comparesSameNodes: edition.loadChanges === "same_nodes",
     failsSevereLoss: edition.holdbacks === "severe_loss",
     hasClusterTrials: edition.outageTrials === "all_nodes",
+    expectsBursts: edition.loadBursts === "expected",
     slos: isGuarded ? slos : [],
     declared: hasInterests ? interests : undefined,
     weighsGains: parameters.protocol === "auction",

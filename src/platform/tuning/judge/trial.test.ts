@@ -102,6 +102,28 @@ test.each([
   expect(firstVerdict((rounds) => judgeTrial(caseOf(before, rounds, course), true))).toMatchObject(expected);
 });
 
+/** All nodes are twice as slow in the first two seconds, under this load. The candidate is a little slower than that. */
+const slowAtFirst = (offered) => (at) =>
+  at < 4 ? [260, 200].map((ms) => ({ ms, offered, ended: offered })) : [130, 100];
+
+test.each([
+  ["under a higher load leave the verdict to the candidate's own nodes", 100, true, "no_gain", undefined],
+  ["under the same load are put down to the candidate", 80, true, "harmful", "spillover"],
+  ["are always put down to the candidate in edition 3", 100, false, "harmful", "spillover"],
+])("other nodes that get slow %s", (_what, offered, expectsBursts, ...expected) => {
+  const { verdict, finding } = firstVerdict((rounds) =>
+    judgeTrial(caseOf(100, rounds, slowAtFirst(offered), { expectsBursts }), false),
+  );
+  expect([verdict, finding?.kind]).toEqual(expected);
+});
+
+test("a higher load does not let a candidate win while the other nodes stay far worse", () => {
+  const course = () => [100, 200].map((ms) => ({ ms, offered: 100, ended: 100 }));
+  expect(
+    firstVerdict((rounds) => judgeTrial(caseOf(100, rounds, course, { expectsBursts: true }), true)),
+  ).toMatchObject({ isProvisional: true, finding: { kind: "spillover" } });
+});
+
 test.each([
   ["beyond a constraint", (at) => [{ ms: 50, stale: at % 4 === 2 ? 0.9 : 0 }, 100]],
   [

@@ -69,6 +69,8 @@ const OVERLOAD_SHARE = 0.15;
 const REPAIR_ROUNDS_MAX = 8;
 /** A candidate that is twice as slow has so many rounds to prove a repair. */
 const SLOW_REPAIR_ROUNDS = 12;
+/** A rise of the load by so much may slow the other nodes, and is given so many rounds to pass. */
+const BURST = { rise: 0.1, rounds: 6 } as const;
 
 /** Harm on the trial's own nodes, which ends it whatever else it does. */
 export function directHarm(given: Case): Judgement | undefined {
@@ -281,10 +283,19 @@ function gainVerdict(
   return isSearch && rounds >= PROMISING.rounds && !isPromising ? "not_sure" : undefined;
 }
 
+/** Whether the other nodes have had more load since the trial began, and only for a short time so far. */
+function mayBeInBurst(given: Case, { load }: LiveStudy, rounds: readonly Round[]): boolean {
+  if (!given.expectsBursts || load === null || rounds.length >= BURST.rounds) return false;
+  return -changeOnNodes(load, given.before, readingsIn(rounds, "control")).gain > BURST.rise;
+}
+
 function objectiveVerdict(given: Case, study: LiveStudy, isSearch: boolean): Judgement {
   const effect = lastingEffect(given, attributableRounds(given));
   const spillover = spilloverOf(given, study, effect.rounds);
-  const isRuinous = -spillover.gain / given.share > SEVERE && isSignificant(reversed(spillover));
+  const isRuinous =
+    -spillover.gain / given.share > SEVERE &&
+    isSignificant(reversed(spillover)) &&
+    !mayBeInBurst(given, study, effect.rounds);
   const verdict =
     lossVerdict(given) ?? gainVerdict(given, study, effect, isSearch) ?? (isRuinous ? "harmful" : undefined);
   if (verdict === undefined) return UNDECIDED;

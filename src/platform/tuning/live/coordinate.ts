@@ -115,6 +115,7 @@ function watchOf(ctx: Context, loop: Loop, { view, study, heard }: StudySituatio
           ? "probation"
           : "lease",
     comparesSameNodes: loop.comparesSameNodes,
+    expectsBursts: loop.expectsBursts,
     isClockBehind: ctx.systemTimeUs() < view[TUNING].nowUs,
     nowUs: ctx.systemTimeUs(),
   };

@@ -38,6 +38,15 @@ export function interruptedGain({ speaker, history, agreed, sampler }: Scene): V
   return won && { ...agreed, ...valuesOf(won.changes) };
 }
 
+/** Whether a change of conditions has ended a search of the interest after a win, and before any of its winners was proposed. */
+export function hasLostWinner({ speaker, history, study, sampler }: Scene): boolean {
+  const { epoch } = studyOf(sampler.view[TUNING], study.id);
+  const wins = history.filter(
+    (one) => one.epoch < epoch && one.verdict === "better" && one.interest === speaker?.interest.id,
+  );
+  return wins.some((won) => !wins.some((one) => one.epoch === won.epoch && one.proposal !== null));
+}
+
 /** The least-squares slope of the interest's gain over a variable's range, from the trials that moved only this variable. */
 function slopeOf(trials: readonly Trial[], interest: Interest, spec: FloatSpec | IntegerSpec): number {
   const steps = trials.flatMap((trial) => {

@@ -74,6 +74,25 @@ function isInert(scene: Scene, name: string, isCautious: boolean): boolean {
   );
 }
 
+/**
+ * The variables in the order in which they are searched. An interest past its limit takes those last that it has tried in vain
+ * in earlier epochs, because a load that keeps changing would never let its search reach the others.
+ */
+function inSearchOrder(scene: Scene, variables: readonly FeatureVariable[]): readonly FeatureVariable[] {
+  const { sampler, speaker, history, trials, agreed } = scene;
+  if (!sampler.loop.expectsBursts || !speaker?.isPastLimit) return variables;
+  const losers = history.filter(
+    (one) =>
+      one.interest === speaker.interest.id &&
+      (one.verdict === "worse" || one.verdict === "no_gain") &&
+      !trials.includes(one) &&
+      areSameValues(one.from ?? {}, agreed),
+  );
+  const lossesOf = ({ spec }: FeatureVariable): number =>
+    losers.filter(({ changes }) => spec.name in valuesOf(changes)).length;
+  return variables.toSorted((a, b) => lossesOf(a) - lossesOf(b));
+}
+
 function dimensionOf(scene: Scene, centre: Values, { spec, candidates }: FeatureVariable): Dimension {
   const value = centre[spec.name] as VariableValue;
   const prng = createPrng(
@@ -276,7 +295,7 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
   const keepsLimits = (values: Values): boolean =>
     speaker === undefined || !deepensExcess(scene, centre, values);
   return {
-    dimensions: searched.map((one) => dimensionOf(scene, centre, one)),
+    dimensions: inSearchOrder(scene, searched).map((one) => dimensionOf(scene, centre, one)),
     centre,
     previous: won && { ...centre, ...valuesOf(won.changes, "baseValue") },
     ...(scene.sampler.hasDefect?.(TUNING_BUGS.forgetsDirection) && { previous: undefined }),

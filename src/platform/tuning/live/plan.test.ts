@@ -275,3 +275,44 @@ test.each([
     expect(plannedSizes(known).includes(83)).toBe(isTried);
   },
 );
+
+/** The first agent speaks for speed, which is past its limit in the epoch 1. */
+function pastLimitSampler(known, expectsBursts) {
+  const sampler = speakerOf(known, [{ ...SPEED, limit: 50 }, COST]);
+  sampler.view[TUNING].interests = { ...NO_INTEREST_STATE, pastLimit: ["speed"] };
+  return { ...sampler, loop: { ...sampler.loop, expectsBursts } };
+}
+
+test.each([
+  ["searches on for a value within the limit", [], true, "tryValues"],
+  ["proposes it if a change of load has discarded its earlier winners", [null], true, "propose"],
+  ["searches on if one of its earlier winners has had its vote", [null, 4], true, "tryValues"],
+  ["always searches on in edition 3", [null], false, "tryValues"],
+])("an interest whose winner leaves it past its limit %s", (_what, proposals, expectsBursts, step) => {
+  const won = { ...wonFor(0.2, -0.2), from: { size: 50 }, basis: {} };
+  const earlier = proposals.map((proposal, number) => trialOf(70, { ...won, number, epoch: 0, proposal }));
+  const winner = trialOf(70, { ...won, number: 9 });
+  const known = { trials: [...earlier, winner], observations: [seen(50, 100), seen(70, 82)] };
+  expect(planLive(pastLimitSampler(known, expectsBursts), study, [winner])).toHaveProperty(step);
+});
+
+test.each([
+  ["goes last after a change of load", {}, true, "cache"],
+  ["keeps its place under the same load", { epoch: 1 }, true, "size"],
+  ["keeps its place if other values have been agreed since", { from: { size: 50, cache: 9 } }, true, "size"],
+  ["keeps its place in edition 3", {}, false, "size"],
+])(
+  "a variable that an interest past its limit has tried in vain %s",
+  (_what, fields, expectsBursts, first) => {
+    const from = { size: 50, cache: 50 };
+    const trials = [trialOf(75, { interest: "speed", verdict: "worse", epoch: 0, from, ...fields })];
+    const sampler = pastLimitSampler({ trials, values: from }, expectsBursts);
+    const cache = { ...spec, name: "cache" };
+    sampler.view.variables.cache = { spec: cache, value: 50, isFrozen: false };
+    const both = { ...study, variables: [...study.variables, { spec: cache, definition: {} }] };
+    const speaker = { ...SPEAKER, isPastLimit: true };
+    expect(landscapeAround({ ...sceneOf(sampler, both), speaker }, undefined).dimensions[0].spec.name).toBe(
+      first,
+    );
+  },
+);

@@ -29,7 +29,7 @@ import {
 } from "../model/index.ts";
 import { furtherPoint, nextPoint } from "../search/index.ts";
 import { clusterPlan } from "./cluster-plan.ts";
-import { interruptedGain, tradeOff } from "./interest-steps.ts";
+import { hasLostWinner, interruptedGain, tradeOff } from "./interest-steps.ts";
 import {
   deepensExcess,
   EXCESS_ALIKE,
@@ -159,6 +159,8 @@ function pointAfterWin(scene: Scene, winners: readonly Trial[], best: Trial): Va
     // One vote on a value within the limit is quicker than a vote and a probation for each step.
     if (!isShort || !isOpposed || isVetoed || isPeakLoad(scene) || further >= RESTORING_TRIALS_MAX)
       return undefined;
+    // Conditions that have discarded one search's winners may change again before the next search ends.
+    if (sampler.loop.expectsBursts && hasLostWinner(scene)) return undefined;
     const landscape = landscapeAround(scene, best);
     return furtherPoint(landscape) ?? nextPoint(landscape);
   }

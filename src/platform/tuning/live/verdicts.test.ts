@@ -46,10 +46,14 @@ test.each([
 });
 
 /** The verdict on a trial whose windows keep these levels, beside the study's earlier trials and its memory. */
-function verdictOn(fields, [before, ...levels], trials, remembered) {
+function verdictOn(fields, [before, ...levels], trials, remembered, { proposals = [], ...loop } = {}) {
   const studies = { size: { memory: { ...newMemory({ size: 4 }), ...remembered } } };
-  const state = { variables: { size: SIZE }, proposals: [], [TUNING]: { ...NO_TUNING, trials, studies } };
-  const draft = { state, loop: { ...LOOP, interests: [], slos: [ANSWERED] }, hasDefect: () => false };
+  const state = { variables: { size: SIZE }, proposals, [TUNING]: { ...NO_TUNING, trials, studies } };
+  const draft = {
+    state,
+    loop: { ...LOOP, interests: [], slos: [ANSWERED], ...loop },
+    hasDefect: () => false,
+  };
   return firstVerdict((rounds) => {
     const readings = {
       before: windowsOf(8, before),
@@ -73,6 +77,19 @@ test.each([
   expect(
     verdictOn({ purpose: "holdback", proposal: "p" }, [200, 200, 100], trials, { missedUs: 10_000_000 }),
   ).toBe(expected);
+});
+
+test.each([
+  ["keeps a change whose probation showed its interest a gain", 150, true, "harmless"],
+  ["undoes a change whose probation showed its interest none", 300, true, "harmful"],
+  ["of edition 3 looks at the gain of the study's objective", 150, false, "harmful"],
+])("a holdback in which the other nodes recover %s", (_what, mean, expectsBursts, expected) => {
+  const samplesOf = (mean) => ({ ms: { count: 8, mean, squares: 8 } });
+  const nodes = [{ node: 0, before: samplesOf(300), during: samplesOf(mean) }];
+  const trials = [{ ...trialOf(2, 16), proposal: "p", purpose: "probation", pooled: { gain: -0.2 }, nodes }];
+  const proposals = [{ id: "p", stakes: { priority: "limit", stances: [{ decision: "accept" }] } }];
+  const run = { proposals, interests: [{ ...SPEED, studies: ["size"] }], expectsBursts };
+  expect(verdictOn({ purpose: "holdback", proposal: "p" }, [200, 200, 100], trials, {}, run)).toBe(expected);
 });
 
 const RETURNED = { regression: { isReturning: true, targets: [{ size: 4 }] } };

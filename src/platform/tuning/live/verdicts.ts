@@ -26,8 +26,10 @@ import {
   improvedBy,
   isLogarithmic,
   logGain,
+  mergeAll,
   readingsIn,
   sampleIn,
+  sampleOf,
   withPrior,
   Z_95,
 } from "../measure/index.ts";
@@ -52,6 +54,7 @@ import {
   isProbation,
   isSameChange,
   type Memory,
+  type Sample,
   studyOf,
   type Trial,
   type TrialReadings,
@@ -146,6 +149,7 @@ export function caseOf({ state, loop, hasDefect }: Draft, trial: Started): Case 
         ? slosAtRisk(memory, { ...memory.values, ...valuesOf(trial.changes) })
         : [],
     failsSevereLoss: loop.failsSevereLoss,
+    expectsBursts: loop.expectsBursts,
     roundsLeft: trial.roundsMax - trial.rounds,
     share: trial.leased.length / trial.nodes.length,
     priorFor: (interest) => priorEffect({ state, loop }, trial, interest),
@@ -168,6 +172,15 @@ function promisedGainOf({ state, loop }: Draft, { proposal }: Trial, lead: Inter
   if (loop.mergesQuantiles && isLogarithmic(mainGoalOf(criteriaOf(loop, won.changes))))
     return gain > 0 ? Math.abs(ln(won.metric.isMaximized ? 1 + gain : 1 - gain)) : 0;
   return current * candidate > 0 && gain > 0 ? Math.abs(ln(current / candidate)) : 0;
+}
+
+/** Whether the probation had a past to compare with, and found no gain over it for the interest that the change serves. */
+function foundNoGain({ loop }: Draft, { pooled, nodes }: Trial, lead: Interest | undefined): boolean {
+  if (pooled === null) return false;
+  if (!loop.expectsBursts || lead === undefined) return pooled.gain < GAIN_MIN;
+  const onAllNodes = (time: "before" | "during"): Sample =>
+    mergeAll(nodes.map((node) => sampleOf(lead.goal, node[time])));
+  return logGain(lead.goal, onAllNodes("before"), onAllNodes("during")).gain < GAIN_MIN;
 }
 
 /** Whether the change was found while an outage was still growing, so that the time before it looks too good. */
@@ -215,7 +228,7 @@ function judgeByPurpose(draft: Draft, trial: Started, hasCure: boolean): Judgeme
     const probation = draft.state[TUNING].trials.find(
       (one) => one.proposal === trial.proposal && one.purpose === "probation",
     );
-    const showedNoGain = probation?.pooled != null && probation.pooled.gain < GAIN_MIN;
+    const showedNoGain = probation !== undefined && foundNoGain(draft, probation, lead);
     const hasNoPast = !given.isShared && wonAtOnset(draft.state[TUNING], trial, memory);
     return judgeHoldback(given, showedNoGain && !hasNoPast);
   }

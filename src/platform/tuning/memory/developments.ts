@@ -53,6 +53,8 @@ const LOAD_CHANGES = [
 const LOAD_WINDOWS_MAX = 10;
 /** A smaller change of load is still the likeliest cause of a new level. */
 const SLIGHT_LOAD_CHANGE = { windows: 6, factor: 1.07, z: 2.5 } as const;
+/** A rise of completions that is taken for a rise of the load even on probation, where the change itself may have caused a smaller one. */
+const LOAD_BURST = { windows: 1, factor: 2, z: 4.5 } as const;
 /** How far one node's load must be from the mean for the nodes to count as unlike. */
 const UNEVEN = { factor: 1.1, z: 3 } as const;
 /** The change of the objective, and its standard errors, that count as a new level, and as worse than good values were. */
@@ -85,6 +87,8 @@ export interface Watch {
   readonly isClockBehind: boolean;
   /** A change of load is judged on the same nodes before and after. */
   readonly comparesSameNodes: boolean;
+  /** A probation notices a large rise of a load that the variables do not name. */
+  readonly expectsBursts: boolean;
   readonly nowUs: number;
 }
 
@@ -214,6 +218,20 @@ function isSlowedDown(watch: Watch): boolean {
   );
 }
 
+/** Twice the completions show a rise of the load, unless the change on probation was meant to raise them or to end a miss. */
+function burstNews(watch: Watch, completions: Goal): News | undefined {
+  const { study, known, memory } = watch;
+  const isExplained = study.objective.statistic === "rate" || memory.misses.slos.length > 0;
+  if (!watch.expectsBursts || watch.running !== "probation" || isExplained || known.load === null)
+    return undefined;
+  const { windows, factor, z } = LOAD_BURST;
+  const load = loadOf(watch, completions, newest(loadReadings(watch), windows));
+  const usual = { rate: known.load, seconds: memory.loadSeconds };
+  return load !== undefined && load.rate > usual.rate && loadDiffers(load, usual, factor, z)
+    ? { development: "load", assessment: assess(watch, 1, windows, true) }
+    : undefined;
+}
+
 function loadNews(
   watch: Watch,
   changes: readonly { windows: number; factor: number; z: number }[],
@@ -221,12 +239,10 @@ function loadNews(
   const { study, known, memory, running } = watch;
   const goal = loadGoalOf(study);
   const readings = loadReadings(watch);
+  if (goal === null) return undefined;
   // Until its baseline, a change of completions may be the effect of the new values.
-  if (
-    goal === null ||
-    (study.load === null && (running === "probation" || (memory.baseline === null && known.load !== null)))
-  )
-    return undefined;
+  if (study.load === null && (running === "probation" || (memory.baseline === null && known.load !== null)))
+    return burstNews(watch, goal);
   const { load: rate } = known;
   if (rate === null) {
     const isMeasured =

@@ -163,6 +163,33 @@ test.each([
   expect(newsOf({ ...watch, readings, hasSearched: true, nowUs: 20 * S })?.development).toBe(expected);
 });
 
+const UNNAMED_LOAD = { ...STUDY, load: null };
+
+test.each([
+  ["takes three times the completions for a new load", 240, {}, "load"],
+  ["leaves a smaller rise to the change", 130, {}, undefined],
+  ["leaves a fall to the change", 20, {}, undefined],
+  ["leaves a rise to the repair of a miss", 240, { memory: { ...CHANGED, misses: SEVERE } }, undefined],
+  [
+    "leaves a rise to a change that was tuned for throughput",
+    240,
+    { study: { ...UNNAMED_LOAD, objective: STUDY.completions } },
+    undefined,
+  ],
+  ["of edition 3 sees no new load", 240, { expectsBursts: false }, undefined],
+])("without a counter of the load, a probation %s", (_what, ended, fields, expected) => {
+  const readings = windowsOf(8, { ms: 100, ended }).map((one) => ({
+    ...one,
+    point: CHANGED.values,
+    agoUs: 4.5 * S - one.endUs,
+  }));
+  const watch = {
+    ...{ study: UNNAMED_LOAD, slos: [ANSWERED], known: { epoch: 1, sinceUs: 0, load: 80 } },
+    ...{ memory: CHANGED, agreed: CHANGED.values, running: "probation", expectsBursts: true },
+  };
+  expect(newsOf({ ...watch, readings, nowUs: 20 * S, ...fields })?.development).toBe(expected);
+});
+
 test("harm that came late and ended at once rules out every further step that way", () => {
   const missed = told(told(changed(START, 5, 64), 9, "baseline"), 25, "missed", { misses: SEVERE });
   const cured = told(changed(missed, 27, 8), 31, "met");

@@ -54,6 +54,7 @@ interface AddedRules {
   readonly comparesSameNodes: boolean;
   readonly failsSevereLoss: boolean;
   readonly hasClusterTrials: boolean;
+  readonly expectsBursts: boolean;
 }
 
 export interface Loop extends AddedRules {

@@ -166,7 +166,8 @@ async function skipToRewind({ director, tick }) {
   expect(resultMs).toBeGreaterThanOrEqual(3_000);
 }
 
-test.each(testSeeds([LEFT_ALONE, 23_009], 10))(
+// With the last seed, a burst of requests slows all nodes during the trial of the visitor's proposal.
+test.each(testSeeds([LEFT_ALONE, 23_009, 910_007], 10))(
   "the demo's story happens, and its captions say so (seed %i)",
   async (seed) => {
     const demo = await openDemo(seed % 2 === 0 ? 2 : 1);
