@@ -157,6 +157,11 @@ function servesItsInterest({ nodes, leased, interest }: Trial, loop: Loop): bool
   return goal.isMaximized ? meanOn(true) > meanOn(false) : meanOn(true) < meanOn(false);
 }
 
+/** Whether the trial's evidence is reason enough to end its lease. */
+export function shouldHaveStopped(trial: Trial, loop: Loop): boolean {
+  return isPlainHarm(trial, loop) && !servesItsInterest(trial, loop);
+}
+
 export const stopsHarmEarly = stepChecker<Trial>(
   {
     id: "tuning_stops_harm_early",
@@ -174,7 +179,7 @@ export const stopsHarmEarly = stepChecker<Trial>(
           patienceUs === undefined,
       ),
     problemWith: (trial, { loop }) =>
-      holdsLease(trial) && isPlainHarm(trial, loop) && !servesItsInterest(trial, loop)
+      holdsLease(trial) && shouldHaveStopped(trial, loop)
         ? `${changeText(trial)} still runs after ${trial.rounds} rounds of far worse ${trial.metric.name}`
         : undefined,
   },
