@@ -29,6 +29,9 @@ test.each([
   ["may go on if it raises what its interest maximises", "busy", [20, 10, 10], false],
   ["must stop if its interest gains nothing", "cheap", [10, 10, 10], true],
   ["must stop if its interest loses too", "busy", [5, 10, 10], true],
+  ["must stop if its node has no measurement for the interest", "cheap", [undefined, 10, 10], true],
+  ["must stop if the other nodes have no measurement for the interest", "busy", [5], true],
+  ["may go on if only one other node has no measurement", "cheap", [7, 10], false],
 ])("a trial that is far slower %s", (_what, interest, work, expected) => {
   expect(shouldHaveStopped(slowTrial(interest, work), LOOP)).toBe(expected);
 });

@@ -148,13 +148,14 @@ function isPlainHarm({ nodes, leased, changes, readings }: Trial, loop: Loop): b
 function servesItsInterest({ nodes, leased, interest }: Trial, loop: Loop): boolean {
   const goal = loop.interests.find(({ id }) => id === interest)?.goal;
   if (goal === undefined) return false;
-  const meanOn = (isLeased: boolean): number =>
-    momentsOf(
-      nodes.flatMap(({ node, during }) =>
-        leased.includes(node) === isLeased ? (during[goal.key]?.mean ?? []) : [],
-      ),
-    ).mean;
-  return goal.isMaximized ? meanOn(true) > meanOn(false) : meanOn(true) < meanOn(false);
+  const meansOn = (isLeased: boolean): readonly number[] =>
+    nodes.flatMap(({ node, during }) => {
+      const sample = during[goal.key];
+      return leased.includes(node) === isLeased && sample?.count ? sample.mean : [];
+    });
+  const [tested, others] = [momentsOf(meansOn(true)), momentsOf(meansOn(false))];
+  if (tested.count === 0 || others.count === 0) return false;
+  return goal.isMaximized ? tested.mean > others.mean : tested.mean < others.mean;
 }
 
 /** Whether the trial's evidence is reason enough to end its lease. */
