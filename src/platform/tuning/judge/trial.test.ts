@@ -117,6 +117,15 @@ test.each([
   expect([verdict, finding?.kind]).toEqual(expected);
 });
 
+test("other nodes that stay slow under a higher load end an undecided trial after six settled rounds", () => {
+  // The candidate's effect is too noisy for a verdict of its own.
+  const loaded = (ms) => ({ ms, offered: 100, ended: 100 });
+  const course = (at) => [(at % 2 === 0 ? [130, 290] : [290, 130]).map(loaded), loaded(200)];
+  expect(
+    firstVerdict((rounds) => judgeTrial(caseOf(100, rounds, course, { expectsBursts: true }), false)),
+  ).toMatchObject({ rounds: 8, verdict: "harmful", finding: { kind: "spillover" } });
+});
+
 test("a higher load does not let a candidate win while the other nodes stay far worse", () => {
   const course = () => [100, 200].map((ms) => ({ ms, offered: 100, ended: 100 }));
   expect(

@@ -301,16 +301,17 @@ test.each([
   ["keeps its place under the same load", { epoch: 1 }, true, "size"],
   ["keeps its place if other values have been agreed since", { from: { size: 50, cache: 9 } }, true, "size"],
   ["keeps its place in edition 3", {}, false, "size"],
+  ["keeps its place once the interest is within its limit", {}, true, "size", false],
 ])(
   "a variable that an interest past its limit has tried in vain %s",
-  (_what, fields, expectsBursts, first) => {
+  (_what, fields, expectsBursts, first, isPastLimit = true) => {
     const from = { size: 50, cache: 50 };
     const trials = [trialOf(75, { interest: "speed", verdict: "worse", epoch: 0, from, ...fields })];
     const sampler = pastLimitSampler({ trials, values: from }, expectsBursts);
     const cache = { ...spec, name: "cache" };
     sampler.view.variables.cache = { spec: cache, value: 50, isFrozen: false };
     const both = { ...study, variables: [...study.variables, { spec: cache, definition: {} }] };
-    const speaker = { ...SPEAKER, isPastLimit: true };
+    const speaker = { ...SPEAKER, isPastLimit };
     expect(landscapeAround({ ...sceneOf(sampler, both), speaker }, undefined).dimensions[0].spec.name).toBe(
       first,
     );

@@ -176,6 +176,12 @@ test.each([
     { study: { ...UNNAMED_LOAD, objective: STUDY.completions } },
     undefined,
   ],
+  [
+    "that has ended leaves a rise to the change until its baseline",
+    240,
+    { running: undefined, memory: { ...CHANGED, baseline: null } },
+    "baseline",
+  ],
   ["of edition 3 sees no new load", 240, { expectsBursts: false }, undefined],
 ])("without a counter of the load, a probation %s", (_what, ended, fields, expected) => {
   const readings = windowsOf(8, { ms: 100, ended }).map((one) => ({
