@@ -126,8 +126,11 @@ test("other nodes that stay slow under a higher load end an undecided trial afte
   ).toMatchObject({ rounds: 8, verdict: "harmful", finding: { kind: "spillover" } });
 });
 
-test("a higher load does not let a candidate win while the other nodes stay far worse", () => {
-  const course = () => [100, 200].map((ms) => ({ ms, offered: 100, ended: 100 }));
+test.each([
+  [100, 200],
+  [30, 160],
+])("a higher load does not let a candidate at %i ms win while the other nodes stay at %i ms", (...levels) => {
+  const course = () => levels.map((ms) => ({ ms, offered: 100, ended: 100 }));
   expect(
     firstVerdict((rounds) => judgeTrial(caseOf(100, rounds, course, { expectsBursts: true }), true)),
   ).toMatchObject({ isProvisional: true, finding: { kind: "spillover" } });

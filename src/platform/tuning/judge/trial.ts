@@ -292,12 +292,12 @@ function mayBeInBurst(given: Case, { load }: LiveStudy, rounds: readonly Round[]
 function objectiveVerdict(given: Case, study: LiveStudy, isSearch: boolean): Judgement {
   const effect = lastingEffect(given, attributableRounds(given));
   const spillover = spilloverOf(given, study, effect.rounds);
+  const own = lossVerdict(given) ?? gainVerdict(given, study, effect, isSearch);
   const isRuinous =
     -spillover.gain / given.share > SEVERE &&
     isSignificant(reversed(spillover)) &&
-    !mayBeInBurst(given, study, effect.rounds);
-  const verdict =
-    lossVerdict(given) ?? gainVerdict(given, study, effect, isSearch) ?? (isRuinous ? "harmful" : undefined);
+    (own === "better" || !mayBeInBurst(given, study, effect.rounds));
+  const verdict = own ?? (isRuinous ? "harmful" : undefined);
   if (verdict === undefined) return UNDECIDED;
   // An SLO outranks the objective, so a slower candidate gets the time to prove a repair.
   const mayRepair = slosMetOnlyOnTrial(given, settledRounds(given.during, given.delayUs, 0)).length > 0;

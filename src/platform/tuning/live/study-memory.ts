@@ -94,6 +94,12 @@ function reconsiderProbation(draft: Draft, trial: Trial, isRise: boolean, isSurg
     putTrial(draft, { ...trial, readings: { ...trial.readings, before: [], during: [] } });
 }
 
+/** Without a counter of the load, its rise is inferred from the completions. Retries and fast failures raise those too. */
+function mayHaveCausedRise({ loop }: Draft, id: string, { startedUs }: Trial): boolean {
+  const isInferred = loop.studies.find((one) => one.id === id)?.load === null;
+  return loop.expectsBursts && isInferred && startedUs !== null && loop.nodes > 1;
+}
+
 /** A candidate that no node has run yet leaves no record. */
 export function abandon(draft: Draft, trial: Trial): void {
   if (trial.startedUs !== null || trial.purpose !== "search") endTrial(draft, trial, "conditions_changed");
@@ -117,13 +123,10 @@ export function changeEpoch(draft: Draft, id: string, cause: Cause, before: Memo
   }
   for (const trial of state[TUNING].trials.filter((one) => isRunning(one) && one.source === "live")) {
     if (trial.purpose === "probation" || trial.purpose === "holdback") {
-      if (cause === "load" && (trial.study === id || trial.study === null))
-        reconsiderProbation(
-          draft,
-          trial,
-          isRise,
-          after.misses.slos.length > 0 || Number(after.load) > 2 * Number(before.load),
-        );
+      if (cause !== "load" || (trial.study !== id && trial.study !== null)) continue;
+      const isSurge = after.misses.slos.length > 0 || Number(after.load) > 2 * Number(before.load);
+      if (!mayHaveCausedRise(draft, id, trial)) reconsiderProbation(draft, trial, isRise, isSurge);
+      else if (trial.purpose === "probation") holdBack(draft, trial, []);
     } else if (cause === "load" && outlasts(trial, before, after))
       putTrial(draft, trial.study === id ? { ...trial, epoch } : trial);
     else if (trial.purpose === "search" || cause === "load") abandon(draft, trial);

@@ -180,7 +180,8 @@ function foundNoGain({ loop }: Draft, { pooled, nodes }: Trial, lead: Interest |
   if (!loop.expectsBursts || lead === undefined) return pooled.gain < GAIN_MIN;
   const onAllNodes = (time: "before" | "during"): Sample =>
     mergeAll(nodes.map((node) => sampleOf(lead.goal, node[time])));
-  return logGain(lead.goal, onAllNodes("before"), onAllNodes("during")).gain < GAIN_MIN;
+  const [before, during] = [onAllNodes("before"), onAllNodes("during")];
+  return before.count > 0 && during.count > 0 && logGain(lead.goal, before, during).gain < GAIN_MIN;
 }
 
 /** Whether the change was found while an outage was still growing, so that the time before it looks too good. */

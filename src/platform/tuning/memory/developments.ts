@@ -218,12 +218,11 @@ function isSlowedDown(watch: Watch): boolean {
   );
 }
 
-/** Twice the completions show a rise of the load, unless the change on probation was meant to raise them or to end a miss. */
+/** Twice the completions may show a rise of the load, unless the change on probation was meant to end a miss. */
 function burstNews(watch: Watch, completions: Goal): News | undefined {
-  const { study, known, memory } = watch;
-  const isExplained = study.objective.statistic === "rate" || memory.misses.slos.length > 0;
-  if (!watch.expectsBursts || watch.running !== "probation" || isExplained || known.load === null)
-    return undefined;
+  const { known, memory } = watch;
+  if (!watch.expectsBursts || watch.running !== "probation") return undefined;
+  if (memory.misses.slos.length > 0 || known.load === null) return undefined;
   const { windows, factor, z } = LOAD_BURST;
   const load = loadOf(watch, completions, newest(loadReadings(watch), windows));
   const usual = { rate: known.load, seconds: memory.loadSeconds };

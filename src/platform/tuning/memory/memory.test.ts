@@ -171,12 +171,6 @@ test.each([
   ["leaves a fall to the change", 20, {}, undefined],
   ["leaves a rise to the repair of a miss", 240, { memory: { ...CHANGED, misses: SEVERE } }, undefined],
   [
-    "leaves a rise to a change that was tuned for throughput",
-    240,
-    { study: { ...UNNAMED_LOAD, objective: STUDY.completions } },
-    undefined,
-  ],
-  [
     "that has ended leaves a rise to the change until its baseline",
     240,
     { running: undefined, memory: { ...CHANGED, baseline: null } },

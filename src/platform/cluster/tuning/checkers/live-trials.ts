@@ -166,7 +166,8 @@ export function shouldHaveStopped(trial: Trial, loop: Loop): boolean {
 export const stopsHarmEarly = stepChecker<Trial>(
   {
     id: "tuning_stops_harm_early",
-    title: "A trial does not go on once its nodes have done far worse than all others for 3 s.",
+    title:
+      "A trial does not go on once its nodes have done far worse than all others for 3 s, unless the interest that asked for it gains.",
   },
   {
     subjects: (step) =>
