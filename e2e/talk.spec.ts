@@ -85,3 +85,22 @@ test("the exit button of presentation mode covers none of a page's controls", as
     expect(covered, name).toEqual([]);
   }
 });
+
+test("Escape closes what is open and clears the selection, and then leaves presentation mode", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/learning-cluster?seed=42&t=2&sel=n1&present=1");
+  await waitForRun(page, (run) => !run.playing && run.nowUs === 2_000_000);
+  const exit = page.getByRole("button", { name: "Exit to the full dashboard" });
+  await page.keyboard.press("?");
+  await expect(page.getByRole("dialog")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toBeHidden();
+  await expect(page).toHaveURL(/sel=n1/);
+  await page.keyboard.press("Escape");
+  await expect(page).not.toHaveURL(/sel=/);
+  await expect(exit).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(exit).toBeHidden();
+  await expect(page.getByRole("navigation", { name: "Pages" })).toBeVisible();
+});

@@ -9,6 +9,7 @@ import { addNotice } from "../state/ui-store.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { useSession } from "./session-context.tsx";
+import { TYPING } from "./use-shortcuts.ts";
 
 const TalkBar = lazyComponent(
   async () => (await import("../../teaching/class/ui/teach/talk-bar.tsx")).TalkBar,
@@ -26,6 +27,16 @@ function leave(): void {
   if (carried.deck === undefined) return;
   const press = () => uiStore.setState({ display, carried });
   addNotice(uiStore, "info", "You have left the talk.", { label: "Back to the talk", press });
+}
+
+/** Escape first closes what is open over the run, and clears a selection that is not a slide's own. */
+function leaveOnEscape({ key, target, defaultPrevented }: KeyboardEvent): void {
+  const isInField = target instanceof Element && target.matches(TYPING);
+  if (key !== "Escape" || defaultPrevented || isInField) return;
+  const { narrationOpen, breakOpen, teachOpen, demoOpen, lesson, selection, carried } = uiStore.getState();
+  const hasDialog = document.querySelector("dialog[open], [role=dialog], .popover") !== null;
+  const isAnythingOpen = hasDialog || narrationOpen || breakOpen || teachOpen || demoOpen || lesson !== null;
+  if (!isAnythingOpen && (selection === null || carried.deck !== undefined)) leave();
 }
 
 /** A remote sends Page Up and Page Down, which go to the previous and next important moment. */
@@ -51,10 +62,13 @@ export function Presenter() {
     window.addEventListener("pointermove", follow);
     document.documentElement.addEventListener("pointerleave", follow);
     window.addEventListener("keydown", turn);
+    // The capture phase sees what is open before the key closes it.
+    window.addEventListener("keydown", leaveOnEscape, true);
     return () => {
       window.removeEventListener("pointermove", follow);
       document.documentElement.removeEventListener("pointerleave", follow);
       window.removeEventListener("keydown", turn);
+      window.removeEventListener("keydown", leaveOnEscape, true);
     };
   }, [session]);
   return (
@@ -62,11 +76,16 @@ export function Presenter() {
       <div ref={ring} className="pointer-ring" aria-hidden="true" />
       <header className="present-leave">
         {deck === undefined ? <h1 className="visually-hidden">{title}</h1> : null}
-        <IconButton label="Exit to the full dashboard" icon={<Icon name="close" />} onPress={leave} />
+        <IconButton
+          label="Exit to the full dashboard"
+          shortcut="Esc"
+          icon={<Icon name="close" />}
+          onPress={leave}
+        />
       </header>
       {deck === undefined ? null : (
         <>
-          <TalkBar deck={deck} onLeave={leave} />
+          <TalkBar deck={deck} />
           <SlideStory deck={deck} />
         </>
       )}

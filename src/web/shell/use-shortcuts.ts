@@ -35,7 +35,7 @@ export function useShortcuts(): void {
   }, [session]);
 }
 
-const TYPING = "input, textarea, select, [contenteditable=true]";
+export const TYPING = "input, textarea, select, [contenteditable=true]";
 const PRESSABLE = "button, a[href], summary, [role=button], [role=menuitem], [role=option], [role=tab]";
 const USES_ARROWS =
   "[role=slider], [role=separator], [role=tablist], [role=menu], [role=listbox], [role=radiogroup]";

@@ -5,7 +5,7 @@
  */
 import { useEffect, useMemo } from "react";
 import { useSession } from "../../../../web/shell/session-context.tsx";
-import { uiStore, useUi } from "../../../../web/state/hooks.ts";
+import { useUi } from "../../../../web/state/hooks.ts";
 import { CATALOG_IDS, resolveLink } from "../../../../web/state/session-address.ts";
 import { readDeck, type Slide } from "../../../../web/state/teach/deck.ts";
 import { useLinkRefusal } from "../../../../web/state/use-link-refusal.ts";
@@ -17,16 +17,11 @@ import "./talk.css";
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
 const USES_ARROWS = "input, textarea, select, [role=slider], [role=menu], [role=listbox], [role=radiogroup]";
 
-interface TalkProps {
-  readonly deck: string;
-  readonly onLeave: () => void;
-}
-
 function isUnreadable(slide: Slide | null): boolean {
   return slide === null || resolveLink(slide.hash, CATALOG_IDS).problems.length > 0;
 }
 
-export function TalkBar({ deck, onLeave }: TalkProps) {
+export function TalkBar({ deck }: { readonly deck: string }) {
   const session = useSession();
   const place = Number(useUi((state) => state.carried.slide) ?? 1) - 1;
   const read = useMemo(() => readDeck(deck), [deck]);
@@ -34,7 +29,6 @@ export function TalkBar({ deck, onLeave }: TalkProps) {
   useLinkRefusal((!read.ok || talk.some(isUnreadable)) && deck);
   useEffect(() => {
     const turn = (event: KeyboardEvent) => {
-      if (event.key === "Escape" && !isAnythingOpen()) onLeave();
       const by =
         event.shiftKey || event.ctrlKey || event.metaKey || event.altKey ? undefined : STEPS[event.key];
       if (by === undefined || (event.target instanceof Element && event.target.closest(USES_ARROWS))) return;
@@ -46,7 +40,7 @@ export function TalkBar({ deck, onLeave }: TalkProps) {
     };
     window.addEventListener("keydown", turn, true);
     return () => window.removeEventListener("keydown", turn, true);
-  }, [session, talk, place, onLeave]);
+  }, [session, talk, place]);
   const go = (by: number) => {
     const next = nextWhole(talk, place, by);
     return {
@@ -68,13 +62,6 @@ export function TalkBar({ deck, onLeave }: TalkProps) {
       <IconButton label="Next slide" shortcut="→" icon={<Icon name="chevronRight" />} {...go(1)} />
     </section>
   );
-}
-
-/** Escape closes what is open over the talk before it ends the talk. */
-function isAnythingOpen(): boolean {
-  const { narrationOpen, breakOpen, teachOpen, lesson } = uiStore.getState();
-  const hasDialog = document.querySelector("dialog[open], [role=dialog], .popover") !== null;
-  return hasDialog || narrationOpen || breakOpen || teachOpen || lesson !== null;
 }
 
 /** The nearest undamaged slide in this direction. */
