@@ -6,7 +6,7 @@ import { incidentText } from "../analysis/incident/cards.ts";
 import { readIncidents } from "../analysis/incident/read-incident.ts";
 import { tellEvent } from "../analysis/narration/narrate.ts";
 import { Run } from "../analysis/run/run.ts";
-import { briefLines } from "../cli/summary-brief.ts";
+import { briefLines, incidentLines } from "../cli/summary-brief.ts";
 import { runCommand } from "../dev/testkit/released.ts";
 import { healthLineOf } from "../features/dashboard/ui/overview-words.ts";
 import { explainRequests } from "../features/dashboard/view/telemetry/service.ts";
@@ -104,6 +104,28 @@ test("the traffic button begins an incident, whose cost is the objective's total
   const lost = data.chart.traffic.seconds.reduce((sum, { late, failed }) => sum + late + failed, 0);
   expect(lost).toBeGreaterThan(50);
   expect(data.chart.objectives.outcomes.at(-1).totals.in_time.bad).toBe(lost);
+});
+
+test("a spike whose harm outlasts it is told from its rise, with its whole cost", async () => {
+  const plan = [5, 1, 1.5, 1, 1.5].map(
+    (factor, at) => `at ${[10, 12, 20, 22, 24][at]} s: configure app.traffic = ${factor}`,
+  );
+  const { run, goTo, show } = await open(loadCode(example("request-service.ts")), plan);
+  goTo(28);
+  const [rise, end] = readIncidents(run);
+  const { bad } = show("overview", { untuned: true }).data.chart.objectives.outcomes.at(-1).totals.in_time;
+  expect(incidentText(end)).toMatch(
+    /^Traffic returned to normal\. Earlier, at 10 s, traffic went to 5 times/,
+  );
+  expect(incidentText(end)).toContain(`${bad} requests were late or failed`);
+  const [done, before] = show("inspector", { target: end.why }).mechanism;
+  expect(done).toMatch(/to 5\..* to 1\.$/);
+  expect(before).toBe(show("inspector", { target: rise.why }).mechanism[1]);
+  // Later incidents without harm do not push it out of the short summary.
+  expect(incidentLines(run).filter((line) => line.startsWith("incident"))).toEqual([
+    "incidents not shown: 2",
+    ...[12, 22, 24].map((atS) => `incident at ${atS}.0 s:`),
+  ]);
 });
 
 test("the template is quiet until its traffic is raised, and its pages then agree", async () => {

@@ -3,6 +3,7 @@
 import { formatNumber, formatSeconds, NBSP } from "../analysis/figures/numbers.ts";
 import { cardText, incidentCards } from "../analysis/incident/cards.ts";
 import { readTimedProposals } from "../analysis/incident/decisions.ts";
+import type { Incident } from "../analysis/incident/incident.ts";
 import { readIncidents } from "../analysis/incident/read-incident.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { isTrainingBesideService, listedObjectives } from "../analysis/tuning/in-play.ts";
@@ -51,20 +52,26 @@ export function briefLines(run: Run, given: unknown, hasTotals = true): string[]
     .map(printable);
 }
 
-/** The newest incidents in the words of the dashboard's cards, and an empty line. Commands that did no harm are left out. */
+/**
+ * Incidents in the words of the dashboard's cards, and an empty line. If not all fit, the newest one and those that did harm come
+ * first. Commands that did no harm are left out.
+ */
 export function incidentLines(run: Run, countMax = INCIDENTS_SHOWN): string[] {
   const all = readIncidents(run).filter(
     ({ cause, impact, status }) =>
       cause.kind !== "action" || cause.role !== "order" || status === "fixed" || impact?.harmedSeconds,
   );
+  const matters = (one: Incident): boolean =>
+    one === all.at(-1) || (one.status !== "interrupted" && Boolean(one.impact?.harmedSeconds));
+  const shown = all.toSorted((a, b) => Number(matters(a)) - Number(matters(b))).slice(-countMax);
   const lines = all
-    .slice(-countMax)
+    .filter((one) => shown.includes(one))
     .flatMap((incident) => [
       `incident at ${formatSeconds(incident.atUs / 1e6)}:`,
       ...incidentCards(incident).map((card) => printable(`  ${cardText(card).replaceAll(NBSP, " ")}`)),
     ]);
-  const earlier = all.length > countMax ? [`earlier incidents: ${all.length - countMax}`] : [];
-  return lines.length === 0 ? [] : [...earlier, ...lines, ""];
+  const omitted = all.length > countMax ? [`incidents not shown: ${all.length - countMax}`] : [];
+  return lines.length === 0 ? [] : [...omitted, ...lines, ""];
 }
 
 /** The platform's own fields. A user's feature may have the name of an optional one, such as `errors`. */

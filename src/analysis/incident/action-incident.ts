@@ -11,6 +11,7 @@ import { readMetric } from "../../platform/cluster/index.ts";
 import { outcomeOf } from "../narration/outcome.ts";
 import type { ActionEffects } from "../run/action-effects.ts";
 import { observedSpec } from "../run/action-role.ts";
+import type { InputNote } from "../run/input-note.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 import { describeCause, findStanding } from "./causes.ts";
@@ -65,6 +66,7 @@ export function readActionIncident(history: History, effects: ActionEffects): In
       : null,
     ...findDip(run, soFar, atUs),
     ...(cause.role === "cure" && cause.retunes === "live" && findEnded(history, soFar.slice(0, -1), atUs)),
+    ...(cause.role === "cure" && harm && findOrigin(run, soFar.slice(0, -1), whole?.note)),
     why: actionTarget(note.number),
   };
   const isWaiting =
@@ -98,6 +100,19 @@ function findDip({ world }: Run, actions: readonly ActionEffects[], atUs: number
   const { dip, note } = drift;
   const isOpen = drift === actions.at(-1) || (dip.fell !== null && (dip.recovered?.atUs ?? Infinity) > atUs);
   return isOpen ? { dip: { ...dip, metric: readMetric(world.nodes), sinceUs: note.record.atUs } } : {};
+}
+
+/** The fault to which the harm is put down, if it is one that tuning answers. */
+function findOrigin(
+  run: Run,
+  earlier: readonly ActionEffects[],
+  note: InputNote | null | undefined,
+): Pick<Incident, "origin"> {
+  const fault = earlier.find((one) => one.note === note);
+  if (fault === undefined) return {};
+  const { role, retunes, text } = describeCause(run, fault.note, fault.nodesBefore, 0);
+  const origin = { input: fault.note.number, atUs: fault.note.record.atUs, text };
+  return role === "fault" && retunes === "live" ? { origin } : {};
 }
 
 /** What happened during the fault that ends at `atUs`. It may have begun in several steps. */

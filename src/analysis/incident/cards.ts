@@ -82,8 +82,13 @@ function card(tone: IncidentCard["tone"], ...sentences: Sentences): IncidentCard
   return { tone, title, ...(kept.length > 0 && { detail: kept.join(" ") }) };
 }
 
+/** For the middle of a sentence. An abbreviation keeps its capital. */
+function inLowerCase(text: string): string {
+  return text.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase());
+}
+
 function problemCard(incident: Incident): IncidentCard {
-  const { cause, impact, alongside, dip, atUs, status } = incident;
+  const { cause, impact, alongside, dip, origin, atUs, status } = incident;
   const isHarmed = (impact?.harmedSeconds ?? 0) > 0;
   const others = alongside.length > 0 && `Meanwhile ${alongside.slice(0, 2).join(", and ")}.`;
   // A service's traffic setting is told as a factor, so no sentence before this one has the unit.
@@ -98,6 +103,7 @@ function problemCard(incident: Incident): IncidentCard {
       return card(
         role === "fault" || (role === "order" && isHarmed) || dip?.fell ? "problem" : "neutral",
         `${text}.`,
+        origin && `Earlier, at ${Math.round(origin.atUs / SECOND_US)} s, ${inLowerCase(origin.text)}.`,
         retunes === "training" && dipSentence(incident),
         retunes === "live" && role === "fault" && capacity,
         others || (isEarlier && "Clients were already affected."),
@@ -121,7 +127,7 @@ function problemCard(incident: Incident): IncidentCard {
         "neutral",
         cause.interest === null
           ? `The agents looked for ${cause.isTraining ? "a better way to train their models" : "better settings"}.`
-          : `Some agents wanted ${cause.interest.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase())}.`,
+          : `Some agents wanted ${inLowerCase(cause.interest)}.`,
       );
     case "unknown":
       return card(

@@ -114,7 +114,9 @@ export function measureImpact({ seconds, objectiveMs, errorBudget }: Clients, wi
     objectiveMs,
     capacityBefore: seconds.findLast((one) => endUsOf(one) <= atUs)?.capacity ?? null,
     capacityAfter: after.find((one) => endUsOf(one) >= changedUs + MEASURED_AFTER_US)?.capacity ?? null,
-    ...(errorBudget && after.some(({ failed }) => failed > 0) ? { usesErrorBudget: true } : {}),
+    ...(errorBudget && [...harmed, ...after].some(({ failed }) => failed > 0)
+      ? { usesErrorBudget: true }
+      : {}),
     isSilent: after.at(-1)?.sent === 0,
     worstUs: worst ? endUsOf(worst) : null,
   };

@@ -61,10 +61,11 @@ export function inspectMechanism(
     return { mechanism: vote, proposal: id };
   const later = laterBeforeElection(run, note);
   const steps = [...vote, ...stepsAfter(run, [note, later.at(-1) ?? note], features)];
-  const done = [...earlierInSameSecond(run, note), note, ...later]
-    .map(({ number }) => inputRow(run, number, "en")?.text ?? "")
-    .join(" ");
   const incident = readIncidentOf(run, (later.at(-1) ?? note).number);
+  const numbers = [...earlierInSameSecond(run, note), note, ...later].map(({ number }) => number);
+  const done = [...new Set([...(incident?.origin ? [incident.origin.input] : []), ...numbers])]
+    .map((number) => inputRow(run, number, "en")?.text ?? "")
+    .join(" ");
   const proposal = id ?? (incident && evidenceIn(run, incident)?.id);
   if (isEvent) return steps.length === 0 ? {} : { mechanism: [done, ...steps], proposal };
   return {
@@ -149,6 +150,17 @@ function hasElection({ responses }: Incident): boolean {
   return responses.some(({ kind }) => kind === "election" || kind === "no_majority");
 }
 
+/** Harm that outlasts its fault is explained from that fault on, and not from the action that has ended it. */
+function fromOrigin(
+  run: Run,
+  incident: Incident,
+): Pick<Aftermath, "action" | "atUs" | "incident"> | undefined {
+  const { cause, atUs, impact } = (incident.origin && readIncidentOf(run, incident.origin.input)) ?? {};
+  if (cause?.kind !== "action" || atUs === undefined || !impact || !incident.impact) return undefined;
+  const whole = { ...incident.impact, capacityBefore: impact.capacityBefore };
+  return { action: cause.action, atUs, incident: { ...incident, cause, impact: whole } };
+}
+
 function stepsAfter(
   run: Run,
   [first, note]: readonly [first: InputNote, last: InputNote],
@@ -156,15 +168,18 @@ function stepsAfter(
 ): readonly string[] {
   const { action, atUs } = note.record;
   const incident = readIncidentOf(run, note.number);
-  const before = run.samples.findLast((one) => one.atUs < first.record.atUs);
+  const startUs = Math.min(first.record.atUs, incident?.origin?.atUs ?? Infinity);
+  const before = run.samples.findLast((one) => one.atUs < startUs);
   if (incident === undefined || before === undefined) return [];
   const nextUs = run.actionEffects.find((one) => one.note.record.atUs > atUs + GESTURE_US)?.note.record.atUs;
   const untilUs = Math.min(nextUs ?? Infinity, (incident.endUs ?? Infinity) + FOLLOWED_US);
-  const isAfter = (one: { readonly atUs: number }): boolean => one.atUs >= atUs && one.atUs < untilUs;
+  const explained = fromOrigin(run, incident) ?? { action, atUs, incident };
+  const isAfter = (one: { readonly atUs: number }): boolean =>
+    one.atUs >= explained.atUs && one.atUs < untilUs;
   const aftermath = {
-    ...{ action, atUs, incident, before },
+    ...{ ...explained, before },
     after: run.samples.filter(isAfter),
-    events: eventsFrom(run.domain, atUs).filter(isAfter),
+    events: eventsFrom(run.domain, explained.atUs).filter(isAfter),
   };
   // The steps of the user's own vote have just been told.
   const responses = incident.responses.filter(({ kind }) => kind !== "decision" || action.kind !== "propose");
