@@ -78,7 +78,10 @@ describe("plans as text", () => {
       'line 3: expected a node (n3), found "leader". Example: at 5 s: pause n3',
     ],
     ["at 1 s: n1 > n2 loses 300%", 'line 1: expected a number from 0 to 100%, found "300"'],
-    ["at 1 s: kill n1:consensus for 2 s", "has no duration; remove"],
+    [
+      "at 1 s: kill n1:consensus for 2 s",
+      'has no duration; remove "for" and its time. To end its effect, add a later line',
+    ],
     ["at 1 s: disturb n1 - n2, delays 5 ms", 'found "delays". Example: at 5 s: disturb n1 - n2, delay 50 ms'],
     ["at 1 s: disturb n1 - n2", "link_quality needs at least one of"],
     ["at 0.0000001 s: pause n1", "a time in whole microseconds"],

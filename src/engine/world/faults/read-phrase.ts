@@ -169,7 +169,9 @@ function readTail(
 function finish(grammar: Grammar, action: Result<Action>, tail: { forUs?: number }): Result<Untimed> {
   if (!action.ok) return err(`${action.error}. Example: ${exampleOf(grammar, true)}`);
   if (tail.forUs !== undefined && grammar.spec.end === undefined)
-    return err(`"${writePhrase(action.value, grammar.spec)}" has no duration; remove "for" and its time`);
+    return err(
+      `"${writePhrase(action.value, grammar.spec)}" has no duration; remove "for" and its time. To end its effect, add a later line that undoes it`,
+    );
   if (tail.forUs === 0) return err(`the time after "for" must be above 0. Example: ${EXAMPLE_LINE}`);
   return ok({ ...tail, action: action.value });
 }
