@@ -128,6 +128,23 @@ test("a spike whose harm outlasts it is told from its rise, with its whole cost"
   ]);
 });
 
+test.each([
+  [
+    "a spike that ends during its trials tells the vote",
+    ["at 6.3 s: configure app.traffic = 5", "at 8.176 s: configure app.traffic = 1"],
+    /They voted for 16\. The trouble ended/,
+  ],
+  [
+    "harm that shows when a server resumes names its suspension",
+    ["at 7 s: suspend n2:backend for 3 s"],
+    /^You resumed backend\. Earlier, at 7 s, you suspended backend\./,
+  ],
+])("%s", async (_what, plan, text) => {
+  const { run, goTo } = await open(loadCode(example("request-service.ts")), plan);
+  goTo(15);
+  expect(incidentText(readIncidents(run).at(-1))).toMatch(text);
+});
+
 test("the template is quiet until its traffic is raised, and its pages then agree", async () => {
   const { run, goTo, show } = await open(loadCode(example("request-service.ts")), [
     "at 20 s: configure app.traffic = 5",

@@ -10,7 +10,7 @@ import { eventsNamed } from "../../engine/world/domain-log.ts";
 import { readMetric } from "../../platform/cluster/index.ts";
 import { outcomeOf } from "../narration/outcome.ts";
 import type { ActionEffects } from "../run/action-effects.ts";
-import { observedSpec } from "../run/action-role.ts";
+import { isEndOf, observedSpec } from "../run/action-role.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
@@ -43,7 +43,11 @@ export function readActionIncident(history: History, effects: ActionEffects): In
   const cluster = followCluster(aftermath);
   const retunes = cause.retunes ?? ("interest" in action ? "live" : null);
   const request = followRequest(history, aftermath);
-  const tuning = request ?? followAgents(run, proposals, { sinceUs, untilUs, harmEndUs, retunes });
+  const origin = cause.role === "cure" && harm && findOrigin(run, soFar.slice(0, -1), note, whole?.note);
+  // If a surge ends while its trials run, the vote on their winner can come just after the harm.
+  const respondsUntilUs = origin && retunes === "live" && harmEndUs ? harmEndUs + SECOND_US : harmEndUs;
+  const tuning =
+    request ?? followAgents(run, proposals, { sinceUs, untilUs, harmEndUs: respondsUntilUs, retunes });
   const tuned = tuning.responses.filter(
     ({ kind }) => kind !== "tuning_off" || cluster.responses.length === 0,
   );
@@ -66,7 +70,7 @@ export function readActionIncident(history: History, effects: ActionEffects): In
       : null,
     ...findDip(run, soFar, atUs),
     ...(cause.role === "cure" && cause.retunes === "live" && findEnded(history, soFar.slice(0, -1), atUs)),
-    ...(cause.role === "cure" && harm && findOrigin(run, soFar.slice(0, -1), whole?.note)),
+    ...(origin && { origin }),
     why: actionTarget(note.number),
   };
   const isWaiting =
@@ -102,17 +106,21 @@ function findDip({ world }: Run, actions: readonly ActionEffects[], atUs: number
   return isOpen ? { dip: { ...dip, metric: readMetric(world.nodes), sinceUs: note.record.atUs } } : {};
 }
 
-/** The fault to which the harm is put down, if it is one that tuning answers. */
+/** The fault to which the harm is put down. Harm can also show only when its fault ends, as that of a suspended server does. */
 function findOrigin(
   run: Run,
   earlier: readonly ActionEffects[],
-  note: InputNote | null | undefined,
-): Pick<Incident, "origin"> {
-  const fault = earlier.find((one) => one.note === note);
-  if (fault === undefined) return {};
-  const { role, retunes, text } = describeCause(run, fault.note, fault.nodesBefore, 0);
-  const origin = { input: fault.note.number, atUs: fault.note.record.atUs, text };
-  return role === "fault" && retunes === "live" ? { origin } : {};
+  cure: InputNote,
+  blamed: InputNote | undefined,
+): Incident["origin"] {
+  const isEnded = ({ note: { record } }: ActionEffects): boolean => {
+    const end = run.world.actions.endOf(record.action);
+    return end !== undefined && isEndOf(cure.record.action, end);
+  };
+  const fault = blamed === cure ? earlier.findLast(isEnded) : earlier.find(({ note }) => note === blamed);
+  if (fault === undefined) return undefined;
+  const { role, text } = describeCause(run, fault.note, fault.nodesBefore, 0);
+  return role === "fault" ? { input: fault.note.number, atUs: fault.note.record.atUs, text } : undefined;
 }
 
 /** What happened during the fault that ends at `atUs`. It may have begun in several steps. */

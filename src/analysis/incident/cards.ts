@@ -99,14 +99,15 @@ function problemCard(incident: Incident): IncidentCard {
   switch (cause.kind) {
     case "action": {
       const { text, role, retunes, agentsLost } = cause;
-      const isEarlier = isHarmed && role !== "cure" && (impact?.sinceUs ?? atUs) < atUs;
+      const sinceUs = impact?.sinceUs ?? atUs;
+      const isEarlier = isHarmed && role !== "cure" && sinceUs < atUs;
       return card(
         role === "fault" || (role === "order" && isHarmed) || dip?.fell ? "problem" : "neutral",
         `${text}.`,
         origin && `Earlier, at ${Math.round(origin.atUs / SECOND_US)} s, ${inLowerCase(origin.text)}.`,
         retunes === "training" && dipSentence(incident),
         retunes === "live" && role === "fault" && capacity,
-        others || (isEarlier && "Clients were already affected."),
+        others || (isEarlier && `The trouble began at ${Math.round(sinceUs / SECOND_US)} s.`),
         !others && agentsLost > 0 && `${pluralize(agentsLost, "agent")} ran there.`,
       );
     }

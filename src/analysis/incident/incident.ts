@@ -22,7 +22,7 @@ export interface Incident {
   readonly dip?: Dip & { readonly metric: string; readonly sinceUs: number };
   /** Present at the end of a fault that tuning answers, such as a surge: the failed requests and the agents' last change during it. */
   readonly ended?: { readonly failed: number; readonly decision: Decision | null };
-  /** Present if the action ends a fault whose harm goes on: that fault's input number, time and sentence. */
+  /** Present if the action is a cure and clients are harmed: the fault's input number, time and sentence. */
   readonly origin?: { readonly input: number; readonly atUs: number; readonly text: string };
   readonly status: Status;
   /** When the harm and the repairs had ended. Null until then. */

@@ -44,7 +44,7 @@ test("a surge in the same second as a kill is charged with the harm, and the kil
   inject(SURGE, 600);
   const [kill, surge] = readIncidents(run);
   expect(surge.impact).toMatchObject({ sinceUs: surge.atUs, harmedSeconds: 1 });
-  expect(text()).not.toContain("already affected");
+  expect(text()).not.toContain("The trouble began");
   expect(kill.status).toBe("fixed");
   expect(incidentText(kill)).not.toMatch(/next action|No request/);
 });

@@ -90,7 +90,7 @@ test("harm that no action began has an unknown cause, and a later action is not 
     requestsPerSecond: 400,
   });
   expect(incidentText(readIncidents(run)[0])).toMatch(/^Requests began to fail\. The cause is unknown\./);
-  expect(last.cards[0]).toBe("agent_01 was killed. Clients were already affected.");
+  expect(last.cards[0]).toMatch(/^agent_01 was killed\. The trouble began at [1-6] s\.$/);
 });
 
 test("an overload by the clients' own pattern is put down to the traffic, and not to an earlier action", () => {

@@ -63,7 +63,8 @@ export function inspectMechanism(
   const steps = [...vote, ...stepsAfter(run, [note, later.at(-1) ?? note], features)];
   const incident = readIncidentOf(run, (later.at(-1) ?? note).number);
   const numbers = [...earlierInSameSecond(run, note), note, ...later].map(({ number }) => number);
-  const done = [...new Set([...(incident?.origin ? [incident.origin.input] : []), ...numbers])]
+  const origin = incident && surgeBefore(incident);
+  const done = [...new Set([...(origin ? [origin.input] : []), ...numbers])]
     .map((number) => inputRow(run, number, "en")?.text ?? "")
     .join(" ");
   const proposal = id ?? (incident && evidenceIn(run, incident)?.id);
@@ -150,12 +151,18 @@ function hasElection({ responses }: Incident): boolean {
   return responses.some(({ kind }) => kind === "election" || kind === "no_majority");
 }
 
-/** Harm that outlasts its fault is explained from that fault on, and not from the action that has ended it. */
+/** The fault that tuning answers, such as a surge, if the action has ended it and its harm goes on. */
+function surgeBefore({ cause, origin }: Incident): Incident["origin"] {
+  return cause.kind === "action" && cause.retunes === "live" ? origin : undefined;
+}
+
+/** Harm that outlasts a surge is explained from the surge on, and not from the action that has ended it. */
 function fromOrigin(
   run: Run,
   incident: Incident,
 ): Pick<Aftermath, "action" | "atUs" | "incident"> | undefined {
-  const { cause, atUs, impact } = (incident.origin && readIncidentOf(run, incident.origin.input)) ?? {};
+  const origin = surgeBefore(incident);
+  const { cause, atUs, impact } = (origin && readIncidentOf(run, origin.input)) ?? {};
   if (cause?.kind !== "action" || atUs === undefined || !impact || !incident.impact) return undefined;
   const whole = { ...incident.impact, capacityBefore: impact.capacityBefore };
   return { action: cause.action, atUs, incident: { ...incident, cause, impact: whole } };
@@ -168,9 +175,10 @@ function stepsAfter(
 ): readonly string[] {
   const { action, atUs } = note.record;
   const incident = readIncidentOf(run, note.number);
-  const startUs = Math.min(first.record.atUs, incident?.origin?.atUs ?? Infinity);
+  if (incident === undefined) return [];
+  const startUs = Math.min(first.record.atUs, surgeBefore(incident)?.atUs ?? Infinity);
   const before = run.samples.findLast((one) => one.atUs < startUs);
-  if (incident === undefined || before === undefined) return [];
+  if (before === undefined) return [];
   const nextUs = run.actionEffects.find((one) => one.note.record.atUs > atUs + GESTURE_US)?.note.record.atUs;
   const untilUs = Math.min(nextUs ?? Infinity, (incident.endUs ?? Infinity) + FOLLOWED_US);
   const explained = fromOrigin(run, incident) ?? { action, atUs, incident };
