@@ -145,6 +145,7 @@ const watchModule = asService<Watch>(
         nodes: EXTRA_NODES.valuesIn(ctx).map(({ node }) => ({ node, heardUs: ctx.now(), report: null })),
       }),
     handleCast(ctx, request: Term, state) {
+      if (!((request as Partial<Report> | null)?.monitor instanceof Pid)) return noreply(state);
       const report = request as Report;
       const { node } = report.monitor;
       const isCurrent = Object.entries(state.times).every(
