@@ -90,6 +90,10 @@ function sendSample({ prediction }: Facts): Action {
 
 const hasAllAgents = ({ figures }: Facts): boolean => figures.running === figures.agents;
 
+/** The agents' routine search may open a vote just as the surge begins, which is no response to it. */
+const hasVoteOnCure = ({ decision, incident }: Facts): boolean =>
+  decision !== undefined && Boolean(incident?.impact?.harmedSeconds);
+
 export const SCENES: readonly [Scene, ...Scene[]] = [
   {
     ...{ id: "draw", step: 0, subject: "digit", seconds: 10, speed: 0.75 },
@@ -143,7 +147,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
       speed: RESCUE_SPEED,
       holds: true,
     },
-    isOver: ({ incident, decision }) => incident?.phase === "racing" || decision !== undefined,
+    isOver: (facts) => facts.incident?.phase === "racing" || hasVoteOnCure(facts),
   },
   {
     ...{
@@ -155,7 +159,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
       speed: RESCUE_SPEED,
       holds: true,
     },
-    isOver: ({ decision }) => decision !== undefined,
+    isOver: hasVoteOnCure,
   },
   {
     ...{ id: "vote", step: 4, subject: "cluster", seconds: 9, speed: 0 },
