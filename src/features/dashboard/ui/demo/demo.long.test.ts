@@ -7,6 +7,7 @@ import { openLivePage } from "../../../../dev/testkit/live-page.tsx";
 import { scriptedDigits } from "../../../../dev/testkit/scripted-digits.ts";
 import { testSeeds } from "../../../../dev/testkit/seeds.ts";
 import { createPrng } from "../../../../engine/base/index.ts";
+import { readTeam } from "../../../../platform/cluster/index.ts";
 import { pixelsOf } from "../../../../platform/drawing.ts";
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";
 import { CAPTIONS } from "./captions.ts";
@@ -205,4 +206,35 @@ test.each(testSeeds([LEFT_ALONE, 23_009, 910_007, 920_006], 10))(
   },
   // It only ends a test that hangs.
   600_000,
+);
+
+test.for(["waits", "skips ahead"])(
+  "a proposal that meets a vote of the agents is repeated, if the visitor %s",
+  { timeout: 600_000 },
+  async (pace) => {
+    const { session, director, tick, run } = await openDemo(2);
+    director.progress.setState({ isAutomatic: false });
+    let pressedIn = "";
+    async function goTo(id, isPressing) {
+      for (let ticks = 0; ticks < 200; ticks++) {
+        const [scene, facts] = await tick();
+        if (scene.id === id) return facts;
+        if (facts === undefined || pressedIn === scene.id || !isPressing(scene, facts)) continue;
+        pressedIn = scene.id;
+        director.turn(1);
+      }
+    }
+    await goTo("propose", () => true);
+    const isOpen = ({ state, changes }) => state === "open" && changes[0].variable === "inference_batch_size";
+    while (!readTeam(run().world.nodes).proposals.some(isOpen)) {
+      await session.transport({ kind: "seek", us: run().world.nowUs + 50_000 });
+      await tick();
+    }
+    const { inputs, decision } = await goTo(
+      "contest",
+      (scene, facts) => scene.id === "propose" || pace === "skips ahead" || scene.isOver(facts),
+    );
+    expect(inputs.filter(({ action }) => action.kind === "propose")).toHaveLength(2);
+    expect(decision.tally).toEqual({ for: 4, against: 6 });
+  },
 );

@@ -71,6 +71,8 @@ interface Stage {
   readonly startsUs: number[];
   /** The link of the run at the start of the scene, before the visitor could leave its branch. */
   sceneHash?: string;
+  /** Whether the scene has used its `retry`. */
+  hasRetried?: boolean;
   isClosed: boolean;
 }
 
@@ -170,6 +172,7 @@ async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
     const sinceUs = await begin(stage, scene, index);
     startsUs[index] = sinceUs;
     stage.sceneHash = stage.session.linkHash();
+    stage.hasRetried = false;
     const inputs = facts()?.inputs ?? [];
     const isRewound = (): boolean => !scene.looksBack && (nowUs() < sinceUs || !hasInputs(inputs, sinceUs));
     const by = await watch(stage, scene, sinceUs, isRewound);
@@ -224,6 +227,14 @@ function isOver(scene: Scene, sinceUs: number): boolean {
   return known !== undefined && (scene.isOver?.(known, sinceUs) ?? true);
 }
 
+async function retryRefusal(stage: Stage, scene: Scene): Promise<void> {
+  const known = facts();
+  const action = known && scene.retry?.(known);
+  if (action === undefined || stage.hasRetried) return;
+  stage.hasRetried = true;
+  await stage.session.act(action);
+}
+
 /** Waits until the scene has ended, and resolves to the direction in which to go on, or to 0 if the demo was closed. */
 async function watch(stage: Stage, scene: Scene, sinceUs: number, isRewound: () => boolean): Promise<number> {
   const isLast = scene === SCENES.at(-1);
@@ -233,6 +244,7 @@ async function watch(stage: Stage, scene: Scene, sinceUs: number, isRewound: () 
     if (turn !== undefined && (turn < 0 || !isLast)) return turn;
     const rewound = isRewound();
     if (rewound !== stage.progress.getState().isRewound) stage.progress.setState({ isRewound: rewound });
+    if (!rewound) await retryRefusal(stage, scene);
     const progress = stage.progress.getState();
     const over = !rewound && isOver(scene, sinceUs);
     if (over && scene.ask) return 1;
@@ -270,8 +282,10 @@ async function complete(stage: Stage, scene: Scene, sinceUs: number): Promise<vo
   else if (action !== undefined && (await stage.session.act(action)))
     await until(stage, () => isOver(scene, sinceUs));
   if (scene.ask || scene.speed === 0) return;
-  for (let us = nowUs() + SKIP_US; us - sinceUs <= PATIENCE.us && !isOver(scene, sinceUs); us += SKIP_US)
+  for (let us = nowUs() + SKIP_US; us - sinceUs <= PATIENCE.us && !isOver(scene, sinceUs); us += SKIP_US) {
+    await retryRefusal(stage, scene);
     if (!(await seek(stage, us))) return;
+  }
 }
 
 /** Leaves time to read the caption, unless a speaker sets the pace or the visitor presses again. */

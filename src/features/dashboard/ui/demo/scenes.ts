@@ -44,6 +44,8 @@ export interface Scene {
   /** Whether the visitor has done what it asks, or else whether what it tells has happened. By default it waits for nothing. */
   readonly isOver?: (facts: Facts, sinceUs: number) => boolean;
   readonly ask?: Ask;
+  /** The action of the scene before, if the cluster has refused it and would take it now. It is repeated once. */
+  readonly retry?: (facts: Facts) => Action | undefined;
   /** The run pauses as soon as it is over, because the next scene needs that moment. */
   readonly holds?: true;
   /** It ends on the step's result, which a visitor who skips ahead is shown too. */
@@ -125,6 +127,9 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
   },
   {
     ...{ id: "weigh", step: 2, subject: "cluster", seconds: 6, speed: 1, holds: true },
+    // The agents may have opened a vote on the same variable at that very moment.
+    retry: ({ incident, isVoteOpen }) =>
+      incident?.status === "refused" && !isVoteOpen ? PROPOSAL : undefined,
     isOver: ({ decision }) => decision?.atUs != null,
   },
   {
