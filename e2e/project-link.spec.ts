@@ -9,6 +9,19 @@ import { openPaused } from "./virtual-time.ts";
 
 const FINDINGS = "3 kinds of process have no supervisor";
 
+/** Runs in the page. The worker's answer and its first frame can come in either order, and this is the rarer one. */
+function answerAfterFirstFrame(): void {
+  const { client, runStore } = window.mabeam as NonNullable<Window["mabeam"]>;
+  const { open } = client;
+  client.open = async (request, views) => {
+    const reply = await open(request, views);
+    const hasFrame = (): boolean =>
+      runStore.getState().assigns.timeline?.runId === runStore.getState().opened?.id;
+    while (reply.ok && !hasFrame()) await new Promise((resolve) => setTimeout(resolve, 20));
+    return reply;
+  };
+}
+
 test("a project's link leaves out an unread file, and opens on the same diagnosis", async ({
   page,
   context,
@@ -22,6 +35,7 @@ test("a project's link leaves out an unread file, and opens on the same diagnosi
   await openPaused(page, "#/run/supervision-basics?t=0.1&lang=en");
   await expect(page.locator("main .topic-outcome")).toBeVisible();
   await dropPath(page, folder, { x: 400, y: 300 });
+  await page.evaluate(answerAfterFirstFrame);
   await diagnose(page);
   await expect(page.locator("main .topic-outcome")).toContainText(FINDINGS);
   await expect(page).toHaveURL(/elixir-application/);

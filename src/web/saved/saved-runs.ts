@@ -65,6 +65,12 @@ export function followRuns(session: Pick<Session, "linkHash">): void {
   };
   follow(runStore.getState());
   runStore.subscribe(follow);
+  // A covered run has no link to be saved with, and a paused one sends no further frame.
+  uiStore.subscribe((ui, before) => {
+    if (isCovered(ui) || !isCovered(before) || last === undefined || saved.has(last.id)) return;
+    last = undefined;
+    follow(runStore.getState());
+  });
   document.addEventListener("visibilitychange", () => document.hidden && saveTimes());
 }
 
