@@ -63,7 +63,7 @@ export function inspectMechanism(
   const steps = [...vote, ...stepsAfter(run, [note, later.at(-1) ?? note], features)];
   const incident = readIncidentOf(run, (later.at(-1) ?? note).number);
   const numbers = [...earlierInSameSecond(run, note), note, ...later].map(({ number }) => number);
-  const origin = incident && surgeBefore(incident);
+  const origin = incident && faultEndedBy(incident);
   const done = [...new Set([...(origin ? [origin.input] : []), ...numbers])]
     .map((number) => inputRow(run, number, "en")?.text ?? "")
     .join(" ");
@@ -152,7 +152,7 @@ function hasElection({ responses }: Incident): boolean {
 }
 
 /** The fault that tuning answers, such as a surge, if the action has ended it and its harm goes on. */
-function surgeBefore({ cause, origin }: Incident): Incident["origin"] {
+function faultEndedBy({ cause, origin }: Incident): Incident["origin"] {
   return cause.kind === "action" && cause.retunes === "live" ? origin : undefined;
 }
 
@@ -161,7 +161,7 @@ function fromOrigin(
   run: Run,
   incident: Incident,
 ): Pick<Aftermath, "action" | "atUs" | "incident"> | undefined {
-  const origin = surgeBefore(incident);
+  const origin = faultEndedBy(incident);
   const { cause, atUs, impact } = (origin && readIncidentOf(run, origin.input)) ?? {};
   if (cause?.kind !== "action" || atUs === undefined || !impact || !incident.impact) return undefined;
   const whole = { ...incident.impact, capacityBefore: impact.capacityBefore };
@@ -176,7 +176,7 @@ function stepsAfter(
   const { action, atUs } = note.record;
   const incident = readIncidentOf(run, note.number);
   if (incident === undefined) return [];
-  const startUs = Math.min(first.record.atUs, surgeBefore(incident)?.atUs ?? Infinity);
+  const startUs = Math.min(first.record.atUs, faultEndedBy(incident)?.atUs ?? Infinity);
   const before = run.samples.findLast((one) => one.atUs < startUs);
   if (before === undefined) return [];
   const nextUs = run.actionEffects.find((one) => one.note.record.atUs > atUs + GESTURE_US)?.note.record.atUs;
