@@ -38,6 +38,7 @@ export function recordingSession(): Recorded<Session> {
     transport: note("transport"),
     goOn: note("goOn"),
     linkHash: () => "#/run/learning-cluster?seed=42&lens=stage",
+    runHash: () => "#/run/learning-cluster?seed=42&lens=stage",
     exportRun: async (format) => {
       calls.push(["exportRun", format]);
       return { fileName: `run.${format}`, mime: "text/plain", text: format };

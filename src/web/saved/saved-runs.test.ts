@@ -7,7 +7,7 @@ import { hasFile } from "./database.ts";
 import { followRuns } from "./saved-runs.ts";
 import { listWork } from "./saved-work.ts";
 
-followRuns({ linkHash: () => (uiStore.getState().playground ? "#/playground" : "#/run/boosting?seed=1") });
+followRuns({ runHash: () => "#/run/boosting?seed=1" });
 
 /** The only frame of a paused run, whose data file no link carries. */
 function showRun(id, branchOrder) {
@@ -35,15 +35,11 @@ function showRun(id, branchOrder) {
 test.each([
   ["one branch", ["main"]],
   ["two branches", ["main", "b2"]],
-])(
-  "a run with %s and its file are saved, although its frame came behind the Playground",
-  async (id, branches) => {
-    uiStore.setState({ playground: "draft" });
-    const file = showRun(id, branches);
-    uiStore.setState({ playground: null });
+])("a run with %s and its file are saved, although the Playground covers it", async (id, branches) => {
+  uiStore.setState({ playground: "draft" });
+  const file = showRun(id, branches);
 
-    await vi.waitFor(async () => expect(await hasFile(file)).toBe(true), { timeout: 20_000 });
-    const saved = (await listWork()).entries.find(({ ids }) => ids[0].key === id);
-    expect(saved?.item).toMatchObject({ value: { data: { link: "#/run/boosting?seed=1" } } });
-  },
-);
+  await vi.waitFor(async () => expect(await hasFile(file)).toBe(true), { timeout: 20_000 });
+  const saved = (await listWork()).entries.find(({ ids }) => ids[0].key === id);
+  expect(saved?.item).toMatchObject({ value: { data: { link: "#/run/boosting?seed=1" } } });
+});

@@ -15,7 +15,6 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { filesNotInLink } from "../state/link-files.ts";
 import type { RunState } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
-import { isCovered } from "../state/session-address.ts";
 import { addNotice } from "../state/ui-store.ts";
 import type { Address } from "../state/url-state.ts";
 import { counted } from "../widgets/words.ts";
@@ -35,15 +34,13 @@ interface Shown {
 /** What was last saved of each run: its link, and its branches without their times. */
 const saved = new Map<string, { readonly link: string; readonly structure: string }>();
 
-export function followRuns(session: Pick<Session, "linkHash">): void {
+export function followRuns(session: Pick<Session, "runHash">): void {
   announceTab();
   removeFilesOnLeaving();
   let last: Shown | undefined;
   let resting: ReturnType<typeof setTimeout> | undefined;
   const link = (): string | undefined =>
-    shownIn(runStore.getState())?.id === last?.id && !isCovered(uiStore.getState())
-      ? session.linkHash()
-      : undefined;
+    shownIn(runStore.getState())?.id === last?.id ? session.runHash() : undefined;
   const saveTimes = (): void => {
     clearTimeout(resting);
     if (last !== undefined && saved.has(last.id)) save(last, link());
@@ -65,12 +62,6 @@ export function followRuns(session: Pick<Session, "linkHash">): void {
   };
   follow(runStore.getState());
   runStore.subscribe(follow);
-  // A covered run has no link to be saved with, and a paused one sends no further frame.
-  uiStore.subscribe((ui, before) => {
-    if (isCovered(ui) || !isCovered(before) || last === undefined || saved.has(last.id)) return;
-    last = undefined;
-    follow(runStore.getState());
-  });
   document.addEventListener("visibilitychange", () => document.hidden && saveTimes());
 }
 

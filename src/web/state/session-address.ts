@@ -283,8 +283,8 @@ export function resolveLink(
 }
 
 /** The link to this very moment, also of a run that plays. */
-export function linkToNow(options: SessionOptions): string {
-  const shown = withoutDemoFrame(currentAddress(options), options.uiStore.getState());
+export function linkToNow(options: SessionOptions, ui = options.uiStore.getState()): string {
+  const shown = withoutDemoFrame(currentAddress(options, ui), ui);
   const address = withoutDefaults(shown, options);
   const state = options.runStore.getState();
   const atUs = exactNowUs(state) ?? address.atUs;

@@ -626,6 +626,19 @@ describe("the Playground", () => {
     expect(uiStore.getState().playground).toBeNull();
   });
 
+  test.each([{ playground: "draft" }, { labs: {} }, { course: {} }])(
+    "%j leaves the link of the run behind it alone",
+    async (cover) => {
+      const { session, uiStore, show } = setUp();
+      await session.begin();
+      show();
+      const link = session.linkHash();
+      uiStore.setState(cover);
+      expect(session.linkHash()).not.toMatch(/^#\/run\//);
+      expect(session.runHash()).toBe(link);
+    },
+  );
+
   test("is offered a link's code with its entries, and neither reaches the worker before approval", async () => {
     const { session, uiStore, calls } = setUp();
     const parameters = { code: attach("offered.iex.exs", ":offered") };

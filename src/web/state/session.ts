@@ -86,6 +86,8 @@ export interface Session {
   goOn(us: number, isAtOnce: boolean): Promise<void>;
   /** The URL hash that links to the current moment. */
   linkHash(): string;
+  /** Like `linkHash`, but it leads to the run also while the labs, the course or the Playground cover it. */
+  runHash(): string;
   resumePoint(): ResumePoint | undefined;
   /** The run as a file of a format of the catalogue; null when the worker refused (a notice says why). */
   exportRun(format: string): Promise<ExportFile | null>;
@@ -149,6 +151,8 @@ export function createSession(options: SessionOptions): Session {
       report(await client.transport({ kind: isAtOnce ? "seek" : "run_until", us }));
     },
     linkHash: () => linkToNow(options),
+    runHash: () =>
+      linkToNow(options, { ...options.uiStore.getState(), labs: null, course: null, playground: null }),
     resumePoint: follower.resumePoint,
     async exportRun(format) {
       const reply = await client.exportRun(format);
