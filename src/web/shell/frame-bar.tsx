@@ -30,13 +30,32 @@ function leave(): void {
 }
 
 /** Escape first closes what is open over the run, and clears a selection that is not a slide's own. */
-function leaveOnEscape({ key, target, defaultPrevented }: KeyboardEvent): void {
+function mayLeave({ key, target }: KeyboardEvent): boolean {
   const isInField = target instanceof Element && target.matches(TYPING);
-  if (key !== "Escape" || defaultPrevented || isInField) return;
+  if (key !== "Escape" || isInField) return false;
   const { narrationOpen, breakOpen, teachOpen, demoOpen, lesson, selection, carried } = uiStore.getState();
   const hasDialog = document.querySelector("dialog[open], [role=dialog], .popover") !== null;
   const isAnythingOpen = hasDialog || narrationOpen || breakOpen || teachOpen || demoOpen || lesson !== null;
-  if (!isAnythingOpen && (selection === null || carried.deck !== undefined)) leave();
+  return !isAnythingOpen && (selection === null || carried.deck !== undefined);
+}
+
+/** Returns the function that stops listening. */
+function leaveOnEscape(): () => void {
+  let isLeaving = false;
+  // The capture phase sees what is open before the key closes it.
+  const before = (event: KeyboardEvent): void => {
+    isLeaving = mayLeave(event);
+  };
+  // A control that has used the key, such as a chart that clears its cursor, has prevented its default or stopped it.
+  const after = ({ defaultPrevented }: KeyboardEvent): void => {
+    if (isLeaving && !defaultPrevented) leave();
+  };
+  window.addEventListener("keydown", before, true);
+  document.addEventListener("keydown", after);
+  return () => {
+    window.removeEventListener("keydown", before, true);
+    document.removeEventListener("keydown", after);
+  };
 }
 
 /** A remote sends Page Up and Page Down, which go to the previous and next important moment. */
@@ -45,6 +64,7 @@ export function Presenter() {
   const ring = useRef<HTMLDivElement>(null);
   const deck = useUi((state) => state.carried.deck);
   const title = useRun((run) => run.scenarioTitle) ?? "";
+  useEffect(leaveOnEscape, []);
   useEffect(() => {
     const follow = ({ type, pointerType, clientX, clientY }: PointerEvent) => {
       if (ring.current === null) return;
@@ -62,13 +82,10 @@ export function Presenter() {
     window.addEventListener("pointermove", follow);
     document.documentElement.addEventListener("pointerleave", follow);
     window.addEventListener("keydown", turn);
-    // The capture phase sees what is open before the key closes it.
-    window.addEventListener("keydown", leaveOnEscape, true);
     return () => {
       window.removeEventListener("pointermove", follow);
       document.documentElement.removeEventListener("pointerleave", follow);
       window.removeEventListener("keydown", turn);
-      window.removeEventListener("keydown", leaveOnEscape, true);
     };
   }, [session]);
   return (
