@@ -82,9 +82,9 @@ function card(tone: IncidentCard["tone"], ...sentences: Sentences): IncidentCard
   return { tone, title, ...(kept.length > 0 && { detail: kept.join(" ") }) };
 }
 
-/** For the middle of a sentence. An abbreviation keeps its capital. */
+/** For the middle of a sentence. An abbreviation or a name such as `Shop.Cart` keeps its capital. */
 function inLowerCase(text: string): string {
-  return text.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase());
+  return text.replace(/^[A-Z](?=[a-z'-]*(?:[ ,]|$))/, (first) => first.toLowerCase());
 }
 
 function problemCard(incident: Incident): IncidentCard {

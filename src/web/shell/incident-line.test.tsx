@@ -3,6 +3,7 @@
 
 import { render } from "@testing-library/react";
 import { expect, test } from "vitest";
+import { incidentText } from "../../analysis/incident/cards.ts";
 import { runStore } from "../state/hooks.ts";
 import { IncidentLine, ShowsOpenRun } from "./incident-line.tsx";
 
@@ -35,4 +36,13 @@ test("an incident that ended without the shown vote does not head its verdict", 
   expect(lineOf(voted, 3)).toContain("was killed");
   expect(lineOf(voted, 4)).toBe("");
   expect(lineOf({ ...KILL, status: "ongoing", endUs: null }, 3)).toContain("Not fixed yet");
+});
+
+test.each([
+  ["Traffic doubled", "traffic doubled"],
+  ["Shop.Cart stopped answering", "Shop.Cart stopped answering"],
+])("an earlier fault is told in the middle of a sentence: %s", (text, told) => {
+  const cause = { kind: "action", action: { kind: "resume" }, role: "cure", text: "You resumed it" };
+  const cured = { ...KILL, cause, nodes: ["up"], origin: { input: 1, atUs: 1_000_000, text } };
+  expect(incidentText(cured)).toContain(`Earlier, at 1 s, ${told}.`);
 });
