@@ -149,13 +149,20 @@ test.each([
   ["ends a tested change's probation if a counter shows it", COUNTED, "probation", ["conditions_changed"]],
   ["leads to a holdback if it is inferred from the completions", INFERRED, "probation", ["suspect", null]],
   ["does not end a holdback if it is inferred from the completions", INFERRED, "holdback", [null]],
-])("a surge %s", (_what, load, purpose, verdicts) => {
+  [
+    "ends the probation in edition 3, even if it is inferred",
+    INFERRED,
+    "probation",
+    ["conditions_changed"],
+    false,
+  ],
+])("a surge %s", (_what, load, purpose, verdicts, expectsBursts = true) => {
   const own = { ...TRIAL, proposal: "p", nodes: [] };
   const draft = draftOf({}, [
     { ...own, verdict: "better" },
     { ...own, number: 2, purpose, verdict: null, startedUs: 0 },
   ]);
-  draft.loop = { ...draft.loop, expectsBursts: true, studies: [{ ...draft.loop.studies[0], load }] };
+  draft.loop = { ...draft.loop, expectsBursts, studies: [{ ...draft.loop.studies[0], load }] };
   const { trials } = assessed(draft, "load", { ...MISSED, slos: [] });
   expect(trials.filter((one) => one.purpose !== "search").map(({ verdict }) => verdict)).toEqual(verdicts);
 });
