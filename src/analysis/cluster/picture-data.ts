@@ -108,6 +108,11 @@ export interface PictureClients {
 
 export type PictureQueue = NodeQueue;
 
+/** Whether requests fail at a node that has a backlog. The node knows this before the clients' second has ended. */
+export function isOverloaded(queue: PictureQueue | null): boolean {
+  return queue !== null && queue.failedShare > 0 && queue.waiting > 2 * queue.concurrency;
+}
+
 /** The share that failed, of the requests that ended in the last second. */
 export function failedShareOf({ failed, succeeded }: Pick<PictureClients, "failed" | "succeeded">): number {
   return failed === 0 ? 0 : failed / (failed + succeeded);

@@ -50,7 +50,7 @@ export function ClusterCard(props: ClusterCardProps): ReactNode {
       aria-label="Cluster"
       data-lanes={requests?.clients !== undefined}
     >
-      <Health data={data} />
+      <Health {...{ data, assigns }} />
       <div className="cluster-container">
         <ClusterPicture
           data={picture}
@@ -73,8 +73,8 @@ export function ClusterCard(props: ClusterCardProps): ReactNode {
   );
 }
 
-function Health({ data }: Pick<ClusterCardProps, "data">): ReactNode {
-  const { word, tone, detail } = healthLineOf(data);
+function Health({ data, assigns }: Pick<ClusterCardProps, "data" | "assigns">): ReactNode {
+  const { word, tone, detail } = healthLineOf(data, assigns.requests?.clients?.queues);
   const { figures, chart } = data;
   const p95Ms = chart.traffic?.seconds.at(-1)?.p95Ms ?? null;
   const { name, hint, format } = FIGURES.latency;

@@ -1,6 +1,6 @@
 /** The Overview's introduction and its line on the cluster's health. */
 
-import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
+import { failedShareOf, isOverloaded, type PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { settingsText } from "../../../analysis/incident/words.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
@@ -56,12 +56,15 @@ function lostNodesText({ nodes }: OverviewData["picture"]): string | null {
 }
 
 /** Objectives are judged over a window, so the platform's health lags what the clients get, both into trouble and out of it. */
-export function healthLineOf({
-  figures: { health },
-  chart: { traffic },
-  picture,
-  harmfulTrial,
-}: Pick<OverviewData, "figures" | "chart" | "picture" | "harmfulTrial">): HealthLine {
+export function healthLineOf(
+  {
+    figures: { health },
+    chart: { traffic },
+    picture,
+    harmfulTrial,
+  }: Pick<OverviewData, "figures" | "chart" | "picture" | "harmfulTrial">,
+  queues: PictureClients["queues"] = [],
+): HealthLine {
   const { word, cause, causeKind } = health;
   if (word === "Starting") return { word, tone: "neutral", detail: null };
   const { seconds = [], objectiveMs = Infinity, errorBudget = 0 } = traffic ?? {};
@@ -73,6 +76,8 @@ export function healthLineOf({
   const symptom = harmIn(seconds.at(-1));
   const trial = harmfulTrial && `a trial of ${settingsText(harmfulTrial)}`;
   const harm = symptom && trial ? `${symptom} during a trial` : symptom;
+  if (word === "Healthy" && harm === null && queues.some(isOverloaded))
+    return { word: "At risk", tone: "warning", detail: "a node is overloaded" };
   if (word === "Healthy" && harm === null && trial)
     return { word: "Recovered", tone: "neutral", detail: `from ${trial}` };
   if (word === "Healthy")

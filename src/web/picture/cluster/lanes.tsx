@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import {
   type ClusterPictureData,
   failedShareOf,
+  isOverloaded,
   type PictureClients,
   type PictureQueue,
   type PictureRequests,
@@ -181,8 +182,8 @@ interface BoxProps {
 }
 
 function backlogTrouble(queue: PictureQueue | null): Tone | undefined {
-  const { waiting = 0, concurrency = 1, failedShare = 0 } = queue ?? {};
-  if (failedShare > 0 && waiting > 2 * concurrency) return "bad";
+  if (isOverloaded(queue)) return "bad";
+  const { waiting = 0, concurrency = 1 } = queue ?? {};
   return waiting > 3 * concurrency + 2 ? "warning" : undefined;
 }
 
