@@ -206,9 +206,11 @@ export function findResponse<Kind extends Response["kind"]>(
   return responses.findLast((one): one is ResponseOf<Kind> => one.kind === kind);
 }
 
+export const ACTION_TARGET = "action.";
+
 /** The selection whose inspector explains the input with this number. */
 export function actionTarget(number: number): string {
-  return `action.${number}`;
+  return `${ACTION_TARGET}${number}`;
 }
 
 /** With its time, the selection whose inspector explains harm that no action began. */

@@ -23,7 +23,8 @@ export function worstFirst(a: TrafficSecond, b: TrafficSecond): number {
 export function flowText({ atS, sent, succeeded, failed }: TrafficSecond): string {
   const arrived = `In the second up to ${atS} s, ${formatCount(sent)} requests arrived`;
   const served = `${formatCount(succeeded)} were served`;
+  const earlier = succeeded + failed > sent ? " Some of them had arrived earlier." : "";
   return failed === 0
-    ? `${arrived} and ${served}.`
-    : `${arrived}. Of the ${formatCount(succeeded + failed)} that ended, ${served} and ${formatCount(failed)} failed.`;
+    ? `${arrived} and ${served}.${earlier}`
+    : `${arrived}. Of the ${formatCount(succeeded + failed)} that ended, ${served} and ${formatCount(failed)} failed.${earlier}`;
 }

@@ -27,7 +27,7 @@ async function landing(more = {}) {
   const pass = (seconds: number) => run.advance(run.world.nowUs + seconds * 1_000_000, Infinity);
   pass(3.5);
   return {
-    ...{ run, why },
+    ...{ run, why, render },
     board: (params = {}) => render("telemetry", params).board,
     /** Why? for the first event of this name. */
     whyEvent(name: string): string {
@@ -98,7 +98,7 @@ test("a crash of the leader, a partition, and the loss of the majority", async (
   );
   expect(after({ kind: "crash_node", target: leader() }, 0.1)).toContain("No majority is left");
   expect(after({ kind: "set_inference_load", target: "network", requests: 50 }, 0.1)).toMatch(
-    /^You crashed n\d.* You set /,
+    /^You crashed n\d.* Then you set /,
   );
 });
 
@@ -111,7 +111,7 @@ test("a leader that is cut off in several steps is explained up to the election"
   after({ kind: "propose", target: "inference_batch_size", value: 4 }, 0.07);
   after({ kind: "partition", target: "network", group: [old] }, 1.5);
   after({ kind: "heal_all", target: "network" }, 0.1);
-  expect(why("action.1")).toMatch(/^You cut .* You proposed .* kept running.* n\d was elected leader/);
+  expect(why("action.1")).toMatch(/^You cut .* Then you proposed .* kept running.* n\d was elected leader/);
   expect(why("action.1")).not.toContain("no election");
 
   run.restore(start);
@@ -181,3 +181,20 @@ test.each([2, 16])(
     expect(parts.at(-1).response).toContain("A batch of 16 ");
   },
 );
+
+test("a spike of a second: its actions are in order, and the drained queues explain the counts", async () => {
+  const { after } = await landing({ tuning: "off" });
+  after({ kind: "set_inference_load", target: "network", requests: 1_000 }, 1.1);
+  const text = after({ kind: "set_inference_load", target: "network", requests: 100 }, 4);
+  expect(text).toMatch(/^You set the load to 1000 [^.]*\. Then you set the load to 100 /);
+  const [sent, ended] = /(\d+) requests arrived\. Of the (\d+) that ended/.exec(text).slice(1).map(Number);
+  expect(ended).toBeGreaterThan(sent);
+  expect(text).toContain("Some of them had arrived earlier.");
+  expect(text).toContain("were emptying again");
+});
+
+test("Why? for an action that a rewind or another branch has taken away shows no id", async () => {
+  const { render } = await landing();
+  const { title, gone } = render("inspector", { target: "action.4" });
+  expect([title, gone]).toEqual(["Action", "This action has not happened at this moment of the run."]);
+});

@@ -47,18 +47,22 @@ function capacityText(second: Second): string {
 const MARGIN = 1.1;
 
 function overload(worst: Second, capacity: number | null): readonly Mechanism[] {
-  const { succeeded, failed, queues } = worst;
+  const { sent, succeeded, failed, queues } = worst;
   const waiting = FIGURES.queue.format(sumBy(queues, (queue) => queue?.waiting ?? 0));
   const refusal = failed > 0 ? " A request that finds its queue full, or waits too long, fails." : "";
   const isHelped =
     queues.some((queue) => (queue?.concurrency ?? 0) > worst.batchSize) ||
     succeeded > MARGIN * nominalRate(worst);
   const help = isHelped ? " Some nodes were already on larger batches." : "";
+  const backlog =
+    succeeded + failed > MARGIN * sent
+      ? "The queues had filled, and were emptying again."
+      : `By then the queues had filled: ${waiting} requests waited there, and more were in batches or on the network.`;
   return [
     { cause: capacityText({ ...worst, capacity }) },
     {
       cause: `${flowText(worst)}${help}`,
-      effect: `By then the queues had filled: ${waiting} requests waited there, and more were in batches or on the network.${refusal}`,
+      effect: `${backlog}${refusal}`,
     },
   ];
 }
