@@ -76,6 +76,16 @@ test("at most 40 controls and no scrolling, at rest and during a surge; on a pho
   await expect(page.getByText("training on your 7")).toBeVisible();
 });
 
+test("the health line warns as soon as the queues overflow, before the clients' second has ended", async ({
+  page,
+}) => {
+  await openPaused(page, "");
+  await seek(page, 7.125);
+  await page.getByRole("button", { name: "10× traffic" }).click();
+  await seek(page, 7.875);
+  await expect(page.getByRole("list", { name: "Summary" })).toContainText(/At risk \d nodes overloaded/);
+});
+
 test("Search has every entry of every menu, and opens the popovers that Tools opens", {
   tag: "@gate",
 }, async ({ page }) => {

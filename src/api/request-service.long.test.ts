@@ -176,7 +176,8 @@ test("a heavier service: its figures agree, its agents show no model, and a harm
   const lines = [];
   for (let atS = 8; atS <= 25; atS += 0.5) {
     goTo(atS);
-    const { word, detail } = healthLineOf(show("overview").data);
+    const { data, requests } = show("overview");
+    const { word, detail } = healthLineOf(data, requests.clients.queues);
     lines.push(`${word} ${detail ?? ""}`.trim());
   }
   // Another trial is running when the surge begins, and is not blamed for it.

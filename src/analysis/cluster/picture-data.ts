@@ -108,9 +108,13 @@ export interface PictureClients {
 
 export type PictureQueue = NodeQueue;
 
-/** Whether requests fail at a node that has a backlog. The node knows this before the clients' second has ended. */
+/**
+ * Whether requests fail at a node that has a backlog of several batches. The node knows this before the clients' second
+ * has ended. A service without batches has no measure of a backlog.
+ */
 export function isOverloaded(queue: PictureQueue | null): boolean {
-  return queue !== null && queue.failedShare > 0 && queue.waiting > 2 * queue.concurrency;
+  const { waiting = 0, concurrency = 0, failedShare = 0 } = queue ?? {};
+  return failedShare > 0 && concurrency > 0 && waiting > 2 * concurrency;
 }
 
 /** The share that failed, of the requests that ended in the last second. */

@@ -5,7 +5,7 @@ import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { settingsText } from "../../../analysis/incident/words.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
-import { shortened } from "../../../web/widgets/words.ts";
+import { counted, shortened } from "../../../web/widgets/words.ts";
 import type { Figures, OverviewData } from "../view/assigns.ts";
 
 const NUMBERS = "No One Two Three Four Five Six Seven Eight Nine Ten Eleven Twelve".split(" ");
@@ -76,8 +76,9 @@ export function healthLineOf(
   const symptom = harmIn(seconds.at(-1));
   const trial = harmfulTrial && `a trial of ${settingsText(harmfulTrial)}`;
   const harm = symptom && trial ? `${symptom} during a trial` : symptom;
-  if (word === "Healthy" && harm === null && queues.some(isOverloaded))
-    return { word: "At risk", tone: "warning", detail: "a node is overloaded" };
+  const overloaded = queues.filter(isOverloaded).length;
+  if (word === "Healthy" && harm === null && overloaded > 0)
+    return { word: "At risk", tone: "warning", detail: `${counted(overloaded, "node", "nodes")} overloaded` };
   if (word === "Healthy" && harm === null && trial)
     return { word: "Recovered", tone: "neutral", detail: `from ${trial}` };
   if (word === "Healthy")

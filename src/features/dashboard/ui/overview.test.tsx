@@ -84,7 +84,9 @@ describe("a surge from 4 s to 9 s", () => {
   test("the health line is not green above a queue that is drawn as overloaded", () => {
     const queue = { waiting: 30, capacity: 32, concurrency: 2, computing: 2, p95Ms: 300, failedShare: 0.1 };
     const wordWith = (change) => healthLineOf(moments[6], [null, { ...queue, ...change }]).word;
-    expect([{}, { failedShare: 0 }, { waiting: 1 }].map(wordWith)).toEqual(["At risk", "Healthy", "Healthy"]);
+    expect(wordWith({})).toBe("At risk");
+    for (const change of [{ failedShare: 0 }, { waiting: 1 }, { concurrency: 0 }])
+      expect(wordWith(change)).toBe("Healthy");
   });
 
   test("the end of the cured surge recalls its change and its failures", () => {
