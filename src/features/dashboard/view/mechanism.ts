@@ -57,7 +57,11 @@ export function inspectMechanism(
   const id = (isEvent ? proposalDecidedBy(run, target) : undefined) ?? (note && proposalOpenedBy(run, note));
   const vote = id === undefined ? [] : voteSteps(run.world, id);
   if (note === undefined && target?.startsWith(ACTION_TARGET))
-    return { title: "Action", gone: "This action has not happened at this moment of the run." };
+    return {
+      kind: "event",
+      title: "Action",
+      gone: "This action has not happened at this moment of the run.",
+    };
   if (note === undefined) return vote.length === 0 ? {} : { mechanism: vote, proposal: id };
   // The story of an incident runs on to its end, so a vote within it is told on its own.
   if (isEvent && note.record.action.kind !== "propose" && vote.length > 0)
@@ -69,6 +73,8 @@ export function inspectMechanism(
   const origin = incident && faultEndedBy(incident);
   const done = [...new Set([...(origin ? [origin.input] : []), ...numbers])]
     .map((number) => inputRow(run, number, "en")?.text ?? "")
+    // Links that were cut at one instant share a sentence.
+    .filter((text, index, texts) => text !== texts[index - 1])
     .map((text, index) => (index === 0 ? text : text.replace(/^You /, "Then you ")))
     .join(" ");
   const proposal = id ?? (incident && evidenceIn(run, incident)?.id);

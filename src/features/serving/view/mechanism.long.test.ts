@@ -198,3 +198,29 @@ test("Why? for an action that a rewind or another branch has taken away shows no
   const { title, gone } = render("inspector", { target: "action.4" });
   expect([title, gone]).toEqual(["Action", "This action has not happened at this moment of the run."]);
 });
+
+test("queues that stay full after two crashes are not said to empty", async () => {
+  const { after } = await landing({ tuning: "off" });
+  after({ kind: "set_inference_load", target: "network", requests: 500 }, 3.55);
+  after({ kind: "crash_node", target: "n3" }, 0.1);
+  expect(after({ kind: "crash_node", target: "n4" }, 3)).toContain("By then the queues had filled");
+});
+
+test("two links that were cut at one instant are told once", async () => {
+  const { after } = await landing({ tuning: "off" });
+  after({ kind: "cut_link", target: "n1>n2" }, 0);
+  after({ kind: "cut_link", target: "n2>n1" }, 0.3);
+  expect(after({ kind: "crash_node", target: "n3" }, 1)).toMatch(
+    /^You cut the links [^.]*\. Then you crashed n3\./,
+  );
+});
+
+test("a spike that no whole second shows is explained by its backlog", async () => {
+  const { after } = await landing({ tuning: "off" });
+  after({ kind: "set_inference_load", target: "network", requests: 100 }, 1.2);
+  after({ kind: "set_inference_load", target: "network", requests: 1_000 }, 0.28);
+  const text = after({ kind: "set_inference_load", target: "network", requests: 100 }, 4);
+  const [capacity, sent] = /serve about (\d+) .* (\d+) requests arrived/.exec(text).slice(1).map(Number);
+  expect(sent).toBeLessThan(capacity);
+  expect(text).toContain("The queues had filled, and were emptying again.");
+});

@@ -46,18 +46,24 @@ function capacityText(second: Second): string {
 /** A count of one second can exceed the capacity by this factor, because batches straddle its ends. */
 const MARGIN = 1.1;
 
+const waitingIn = ({ queues }: Second): number => sumBy(queues, (queue) => queue?.waiting ?? 0);
+
+/** Requests that are lost with a node have ended too, so the counts alone do not show this. */
+function isDraining(second: Second): boolean {
+  const { sent, succeeded, failed, queues } = second;
+  return succeeded + failed > sent && waitingIn(second) < sumBy(queues, (queue) => queue?.capacity ?? 0) / 2;
+}
+
 function overload(worst: Second, capacity: number | null): readonly Mechanism[] {
-  const { sent, succeeded, failed, queues } = worst;
-  const waiting = FIGURES.queue.format(sumBy(queues, (queue) => queue?.waiting ?? 0));
+  const { succeeded, failed, queues } = worst;
   const refusal = failed > 0 ? " A request that finds its queue full, or waits too long, fails." : "";
   const isHelped =
     queues.some((queue) => (queue?.concurrency ?? 0) > worst.batchSize) ||
     succeeded > MARGIN * nominalRate(worst);
   const help = isHelped ? " Some nodes were already on larger batches." : "";
-  const backlog =
-    succeeded + failed > MARGIN * sent
-      ? "The queues had filled, and were emptying again."
-      : `By then the queues had filled: ${waiting} requests waited there, and more were in batches or on the network.`;
+  const backlog = isDraining(worst)
+    ? "The queues had filled, and were emptying again."
+    : `By then the queues had filled: ${FIGURES.queue.format(waitingIn(worst))} requests waited there, and more were in batches or on the network.`;
   return [
     { cause: capacityText({ ...worst, capacity }) },
     {
@@ -81,7 +87,17 @@ function causesOf({ action, incident }: Aftermath, before: Second, worst: Second
     });
   const isResized = action.target === "inference_batch_size" && worst.batchSize !== before.batchSize;
   const isLoad = action.kind === "set_inference_load";
-  if (worst.gateways > 0 && worst.sent > nominalRate(worst) && (isLoad || isResized || causes.length > 0))
+  // After a spike of under a second, no whole second has more arrivals than the cluster can serve.
+  const isBacklog =
+    isLoad &&
+    Number(fieldOf(action, "requests")) > nominalRate(worst) &&
+    isDraining(worst) &&
+    Boolean(incident.impact?.harmedSeconds);
+  if (
+    worst.gateways > 0 &&
+    (worst.sent > nominalRate(worst) || isBacklog) &&
+    (isLoad || isResized || causes.length > 0)
+  )
     return [
       ...overload(worst, isLoad ? (incident.impact?.capacityBefore ?? null) : worst.capacity),
       ...causes,
