@@ -57,11 +57,7 @@ export function inspectMechanism(
   const id = (isEvent ? proposalDecidedBy(run, target) : undefined) ?? (note && proposalOpenedBy(run, note));
   const vote = id === undefined ? [] : voteSteps(run.world, id);
   if (note === undefined && target?.startsWith(ACTION_TARGET))
-    return {
-      kind: "event",
-      title: "Action",
-      gone: "This action has not happened at this moment of the run.",
-    };
+    return { title: "Action", subtitle: "", gone: "This action has not happened at this moment of the run." };
   if (note === undefined) return vote.length === 0 ? {} : { mechanism: vote, proposal: id };
   // The story of an incident runs on to its end, so a vote within it is told on its own.
   if (isEvent && note.record.action.kind !== "propose" && vote.length > 0)
