@@ -124,6 +124,9 @@ test("the course pauses the run, Back returns to it, a lesson leads back to its 
   for (const file of readdirSync(CHAPTERS_FOLDER).filter((name) => /^\d.*\.md$/.test(name))) {
     await page.goto(`./#/course/${file.replace(/^\d+-|\.md$/g, "")}`);
     const first = page.getByRole("region", { name: `Figure ${Number.parseInt(file, 10)}.` }).first();
+    // Figures appear as their scenarios load, so a later one can be the first for a moment.
+    await expect(first).toBeAttached();
+    await expect(page.locator(".chapter-figure-waiting")).toHaveCount(0);
     await first.scrollIntoViewIfNeeded();
     await expect(first.locator(".picture-container > svg").first()).toBeVisible();
     await expectIdle(page, file);
