@@ -47,7 +47,13 @@ interface Correction {
 const ENGINE_FIELDS = ["hash", "hashMatchesJournal", "events"];
 
 /** The fixtures of these releases have kept their hashes under later engines, so they must match in those fields too. */
-const RELEASES_WITH_SAME_HASHES: readonly Release[] = ["0e92253", "c27d7183", "42dbeada", "290687c3"];
+const RELEASES_WITH_SAME_HASHES: readonly Release[] = [
+  "0e92253",
+  "c27d7183",
+  "42dbeada",
+  "290687c3",
+  "0d05e623",
+];
 
 /** A new diagnosis may be worded differently, and runs in the newest edition. */
 const DIAGNOSIS_FIELDS = [
@@ -129,6 +135,21 @@ export function testCommands(release: Release): void {
           promised(release, prints, changing),
         );
       }
+    },
+  );
+}
+
+export function testTuningRuns(edition: number): void {
+  const folder = `fixtures/released/edition-${edition}`;
+  it.each<{ command: string; events: number; hash: string }>(
+    JSON.parse(readFileSync(`${folder}/runs.json`, "utf8")),
+  )(
+    `two minutes of edition ${edition} keep their hash: $command`,
+    { timeout: 600_000 },
+    async ({ command, events, hash }) => {
+      const { exitCode, stdout, stderr } = await runCommand(folder, command.split(" "));
+      expect(exitCode, stderr).toBe(0);
+      expect(JSON.parse(stdout)).toMatchObject({ events, hash });
     },
   );
 }
