@@ -26,7 +26,7 @@
  * Nodes that your code has disconnected stay apart until one of them addresses the other or restarts.
  *
  * With `hostNames=true`, your code and invariants see `:n1@localhost`, while plans and pages still say `n1`.
- * Naming edition 3 or `latest` switches it on too.
+ * Naming edition 3, 5 or `latest` switches it on too. Edition 4, and a run that names no edition, have `:n1`.
  *
  * A campaign draws faults of the network and of nodes, and kills supervised processes, but never the runtime's own.
  * An application on the platform has none of this: its network can lose and reorder messages, and its exit is judged like a crash of the workload.
@@ -59,7 +59,8 @@ export const CLUSTER_PARAMETERS = [
     title: "Node names with @host",
     initial: false,
     survivesReset: true,
-    initialByEdition: { [DISTRIBUTION_EDITION]: true },
+    // Edition 4 was released with short names, and its stored runs depend on them.
+    initialByEdition: { [DISTRIBUTION_EDITION]: true, 4: false, 5: true },
   },
   { ...OF_CLUSTER, name: "preventOverlap", title: "Prevent overlapping partitions", initial: true },
 ] as const satisfies readonly ParameterSpec[];

@@ -12,7 +12,7 @@ export const EDITION_PARAMETER = "edition";
 export const FIRST_EDITION = 1;
 
 /** The edition of everything that a new user opens. */
-export const NEWEST_EDITION = 4;
+export const NEWEST_EDITION = 5;
 
 /** The word for the newest edition. Its meaning changes with each release, so whatever is stored holds the number. */
 export const LATEST = "latest";
@@ -80,8 +80,10 @@ export function isTooNew({ sinceEdition = FIRST_EDITION }: ParameterSpec, editio
   return edition < sinceEdition;
 }
 
+/** An edition that sets no default of its own has that of the edition before it. */
 export function defaultOf(spec: ParameterSpec, edition = FIRST_EDITION): ParameterValue {
-  return spec.initialByEdition?.[edition] ?? spec.initial;
+  const row = Object.entries(spec.initialByEdition ?? {}).findLast(([since]) => Number(since) <= edition);
+  return row?.[1] ?? spec.initial;
 }
 
 /** The default of every parameter in the edition of `given`. */

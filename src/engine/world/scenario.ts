@@ -32,7 +32,7 @@ export interface ParameterSpec {
   readonly name: string;
   readonly title: string;
   readonly initial: ParameterValue;
-  /** Replaces `initial` in these editions; `defaultOf` reads both. */
+  /** Replaces `initial` from each of these editions on; `defaultOf` reads both. */
   readonly initialByEdition?: Readonly<Record<number, ParameterValue>>;
   /** Marks the parameter that selects the edition. */
   readonly isEdition?: boolean;

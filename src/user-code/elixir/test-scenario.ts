@@ -153,7 +153,8 @@ export function testScenario(suite: TestSuite, fileName: string): Scenario {
         name: "peers",
         title: "Nodes that the tests may start",
         initial: 0,
-        initialByEdition: { [TEST_OPTIONS_EDITION]: room },
+        // Edition 4 was released with no room by default, and its stored runs depend on that.
+        initialByEdition: { [TEST_OPTIONS_EDITION]: room, 4: 0, 5: room },
         survivesReset: true,
         min: 0,
         max: PEERS_MAX,

@@ -1,7 +1,7 @@
 /**
- * What each edition of the platform changes. Editions 1 to 4 are released and frozen; the README gives the reason for each row.
+ * What each edition changes in the one before it. Editions 1 to 4 are released and frozen; the README gives the reason for each row.
  *
- * A fix that would change a released run joins an unreleased edition and gets no parameter of its own. For another default, add
+ * A fix that would change a released run joins edition 5 and gets no parameter of its own. For another default, add
  * a row to `defaults`. For another implementation, add a field to `Edition` and choose by it where the run's modules are built
  * (`clusterCode`, or a feature's `cluster`), which have the parameter `edition`. Processes never see the number.
  */
@@ -60,8 +60,35 @@ interface Edition {
   readonly deviceCheckpoints: "all" | "fitting";
 }
 
+const EDITION_1: Edition = {
+  defaults: {},
+  featureDefaults: {},
+  health: "services",
+  clients: "per_node",
+  codes: "numbers",
+  times: "coarse",
+  history: "local",
+  protocols: "basic",
+  tuning: "per_agent",
+  liveTuning: "basic",
+  returns: "recent_change",
+  quantiles: "per_window",
+  loadChanges: "mean_of_nodes",
+  holdbacks: "significant_loss",
+  outageTrials: "some_nodes",
+  loadBursts: "ignored",
+  fencing: "in_checkpoint",
+  votes: "by_verdict",
+  failedRequests: "penalty",
+  batching: "per_replica",
+  handwriting: "fixed",
+  federation: "local",
+  deviceCheckpoints: "all",
+};
+
 // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
 const EDITION_2: Edition = {
+  ...EDITION_1,
   defaults: {
     resilience: "on",
     configPush: "on",
@@ -78,20 +105,9 @@ const EDITION_2: Edition = {
   health: "outcomes",
   clients: "outside",
   codes: "text",
-  times: "coarse",
   history: "replicated",
   protocols: "robust",
   tuning: "pooled",
-  liveTuning: "basic",
-  returns: "recent_change",
-  quantiles: "per_window",
-  loadChanges: "mean_of_nodes",
-  holdbacks: "significant_loss",
-  outageTrials: "some_nodes",
-  loadBursts: "ignored",
-  fencing: "in_checkpoint",
-  votes: "by_verdict",
-  failedRequests: "penalty",
   batching: "per_node",
   handwriting: "changeable",
   federation: "global",
@@ -105,45 +121,28 @@ const EDITION_3: Edition = {
   failedRequests: "share",
 };
 
+const EDITION_4: Edition = {
+  ...EDITION_3,
+  times: "exact",
+  returns: "any_change",
+  quantiles: "merged",
+  loadChanges: "same_nodes",
+  holdbacks: "severe_loss",
+  outageTrials: "all_nodes",
+  loadBursts: "expected",
+  fencing: "durable",
+};
+
+const EDITION_5: Edition = {
+  ...EDITION_4,
+};
+
 export const EDITIONS: Readonly<Record<number, Edition>> = {
-  1: {
-    defaults: {},
-    featureDefaults: {},
-    health: "services",
-    clients: "per_node",
-    codes: "numbers",
-    times: "coarse",
-    history: "local",
-    protocols: "basic",
-    tuning: "per_agent",
-    liveTuning: "basic",
-    returns: "recent_change",
-    quantiles: "per_window",
-    loadChanges: "mean_of_nodes",
-    holdbacks: "significant_loss",
-    outageTrials: "some_nodes",
-    loadBursts: "ignored",
-    fencing: "in_checkpoint",
-    votes: "by_verdict",
-    failedRequests: "penalty",
-    batching: "per_replica",
-    handwriting: "fixed",
-    federation: "local",
-    deviceCheckpoints: "all",
-  },
+  1: EDITION_1,
   2: EDITION_2,
   3: EDITION_3,
-  4: {
-    ...EDITION_3,
-    times: "exact",
-    returns: "any_change",
-    quantiles: "merged",
-    loadChanges: "same_nodes",
-    holdbacks: "severe_loss",
-    outageTrials: "all_nodes",
-    loadBursts: "expected",
-    fencing: "durable",
-  },
+  4: EDITION_4,
+  5: EDITION_5,
 };
 
 export function editionOf(parameters: Parameters): Edition {
