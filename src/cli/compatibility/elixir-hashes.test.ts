@@ -57,3 +57,19 @@ it("keeps the hash that 0.4.0 gave to entries which call functions of edition 4"
   const { stdout } = await runCli("run", ...`src/cli/compatibility/fixtures/${line}`.split(" "));
   expect(JSON.parse(stdout).hash).toBe("767e1dddd396bd1c");
 });
+
+const TESTS_TWICE =
+  "waiting.ex --set nodes=1 --allow-code --faults src/cli/compatibility/fixtures/tests-twice.plan";
+
+it.each([
+  [`${TESTS_TWICE} --until 150ms`, "7f45e0d35ae73c1d"],
+  [`${TESTS_TWICE} --until 300ms`, "ca54f5b843a85d1b"],
+  ["waiting_test.exs --seed 4 --until 150ms", "7aff025694986635"],
+  ["waiting_test.exs --seed 4 --until 20s", "5309d76e7ed0f1f7"],
+])("run %s keeps the hash of 0.5.0 in edition 4", async (line, hash) => {
+  const { stdout } = await runCli(
+    "run",
+    ...`src/cli/compatibility/fixtures/${line} --set edition=4 --json`.split(" "),
+  );
+  expect(JSON.parse(stdout).hash).toBe(hash);
+});

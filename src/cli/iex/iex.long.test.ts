@@ -1,6 +1,6 @@
 // A session in processes and threads that have not loaded Elixir, or compiled its entries.
 
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -48,4 +48,11 @@ test("says what could not be checked or summarised after an entry", async () => 
   expect(stderr).toContain("was not fully checked");
   const { stdout } = await runBinary(["run", "--input", journal, "--allow-code", "--summary"]);
   expect(stdout).toMatch(/was not fully checked.*there is no summary/s);
+});
+
+test.each(["sum.exs", "sum.ex"])("ExUnit.run() at the prompt runs the tests of %s once", async (name) => {
+  const file = join(folder, name);
+  writeFileSync(file, 'defmodule SumTest do\nuse ExUnit.Case\ntest "adds", do: assert(1 + 1 == 3)\nend\n');
+  const { stdout } = await runBinary(["iex", file], { input: "ExUnit.run()\nExUnit.run()\n" });
+  expect(stdout.match(/failures: \d/g)).toEqual(["failures: 1", "failures: 0"]);
 });

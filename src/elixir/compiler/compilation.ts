@@ -3,8 +3,9 @@
  * time, for a struct, a macro or a call in its body, so files and modules may come in any order.
  */
 
-import type { Term } from "../../engine/kernel/index.ts";
+import type { Context, Term } from "../../engine/kernel/index.ts";
 import type { BodyChange } from "../natives/settings.ts";
+import { isTestModule, queueTestModule } from "../natives/test-queue.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import {
   copyOfUnavailable,
@@ -240,6 +241,11 @@ export class Compilation {
     }
   }
 
+  private queueTests(ctx: Context, { ast }: Statement): void {
+    for (const module of modulesOf(ast).flatMap((name) => this.modules.get(name) ?? []))
+      if (isTestModule(module)) queueTestModule(ctx, module.name);
+  }
+
   /** Compiles the file's expressions up to `last`, and passes over its definitions. */
   private advance(file: OpenFile, last: Statement): void {
     if (file.isAdvancing) return;
@@ -251,6 +257,7 @@ export class Compilation {
         if (isDefinition(next.ast)) {
           // Mix compiles the other files in a VM that need not be the one that runs them.
           if (file.scope.unit.file.endsWith(".exs")) addBodyChanges(file.scope.builder, next.changes);
+          else addBodyChanges(file.scope.builder, [(ctx) => this.queueTests(ctx, next)]);
           continue;
         }
         this.hasExpressions ||= !isSetting(next.ast);

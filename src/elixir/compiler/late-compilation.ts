@@ -9,6 +9,7 @@
 
 import { type Context, Raise, type Term } from "../../engine/kernel/index.ts";
 import { copySettings, environmentRows } from "../natives/settings.ts";
+import { isTestModule, queueTestModule } from "../natives/test-queue.ts";
 import { CHANGE_KINDS, changeCode, digestOf, type OpenProgram } from "../runtime/code-changes.ts";
 import { deleteStored, dictionaryOf, NODE_STORE, putStored, storedRows } from "../runtime/dictionary.ts";
 import { raiseMessage } from "../runtime/errors.ts";
@@ -61,12 +62,13 @@ function replaceDictionary(ctx: Context, rows: readonly Tuple[]): void {
 }
 
 /** What compiling has done besides its result. In Elixir, a module's body runs in the process that defines it. */
-type Effects = readonly [output: Tuple[], settings: Tuple[], dictionary: Tuple[]];
+type Effects = readonly [output: Tuple[], settings: Tuple[], dictionary: Tuple[], testModules: string[]];
 
-function applyEffects(ctx: Context, [output, settings, dictionary]: Effects): void {
+function applyEffects(ctx: Context, [output, settings, dictionary, testModules]: Effects): void {
   for (const [device, text] of output) writeOutput(device, text);
   for (const [key, value] of settings) putStored(ctx, NODE_STORE, key, value);
   replaceDictionary(ctx, dictionary);
+  for (const name of testModules) queueTestModule(ctx, name);
 }
 
 /** Returns the function that running code calls. `compile` must depend only on its arguments, which are plain data. */
@@ -82,11 +84,15 @@ export function lateCompiler(
     COMPILE_TIME_OUTPUT.length = 0;
     const before = new Set(program.modules.values());
     const result = atCompileTime(() => compile(target, ...args));
+    const defined = [...program.modules.values()].filter((module) => !before.has(module));
     // The process has reached whatever a module's body has reached.
-    for (const module of program.modules.values())
-      if (module.unsupported !== undefined && !before.has(module))
-        throw new CompileError("unsupported", [module.unsupported]);
-    return [result, [COMPILE_TIME_OUTPUT.splice(0), changedSettings(), dictionaryRows(compiler)]];
+    for (const module of defined)
+      if (module.unsupported !== undefined) throw new CompileError("unsupported", [module.unsupported]);
+    const testModules = defined.filter(isTestModule).map(({ name }) => name);
+    return [
+      result,
+      [COMPILE_TIME_OUTPUT.splice(0), changedSettings(), dictionaryRows(compiler), testModules],
+    ];
   });
   return (...args) => {
     const ctx = MACHINE.context;

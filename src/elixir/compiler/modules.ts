@@ -1,7 +1,13 @@
 /** `defmodule` and `def`. A module's body is compiled and run at compile time, and each `def` in it adds a clause. */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import { applyBodyChanges, type BodyChange, recordingBodyChanges } from "../natives/settings.ts";
+import {
+  applyBodyChanges,
+  type BodyChange,
+  noteBodyChange,
+  recordingBodyChanges,
+} from "../natives/settings.ts";
+import { isTestModule, queueTestModule } from "../natives/test-queue.ts";
 import { inspected } from "../runtime/execution.ts";
 import {
   activeProgram,
@@ -193,7 +199,9 @@ export function defineModule(
     unit.modules.set(name, module);
     if (isAgain) resetLinks();
     try {
-      return buildModule(module, body, scope, { variables, expandsAtOnce }).value;
+      const { value } = buildModule(module, body, scope, { variables, expandsAtOnce });
+      if (isTestModule(module)) noteBodyChange((ctx) => queueTestModule(ctx, name));
+      return value;
     } catch (thrown) {
       OPEN_MODULES.delete(module);
       if (thrown instanceof LateAttributeChange) {

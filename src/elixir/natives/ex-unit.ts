@@ -20,6 +20,7 @@ import { moduleText, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
 import { atomArgument, bytesArgument, listArgument, textArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
+import { isTestModule, noteSuitePhase, takeTestModules } from "./test-queue.ts";
 
 /** The data of each is a `TestNews`, apart from those of `listed` and `configured`. */
 export const TEST_EVENTS = {
@@ -122,7 +123,7 @@ function watchedStack(): Term {
 
 function testModules(): Term {
   const modules = [...activeProgram().modules.values()];
-  return listOf(modules.filter(({ functions }) => functions.has("__ex_unit__/0")).map(({ name }) => name));
+  return listOf(modules.filter(isTestModule).map(({ name }) => name));
 }
 
 function docsOf(module: Term): Term {
@@ -139,8 +140,11 @@ export const EX_UNIT_MODULES: readonly NativeModule[] = [
     name: "elixir_test",
     functions: {
       "modules/0": testModules,
-      "announce/3": (name, title, report) =>
-        emit(name, { title: textArgument(title), report: textArgument(report) }),
+      "take_modules/0": takeTestModules,
+      "announce/3": (name, title, report) => {
+        noteSuitePhase(name);
+        return emit(name, { title: textArgument(title), report: textArgument(report) });
+      },
       "list/4": list,
       "configured/2": configured,
       "has_environment?/0": isAfterFirstEdition,

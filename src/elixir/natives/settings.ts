@@ -74,6 +74,11 @@ export function recordingBodyChanges<T>(changes: BodyChange[], define: () => T):
   }
 }
 
+/** Adds a change of another kind to those that are being recorded. */
+export function noteBodyChange(change: BodyChange): void {
+  bodyChanges?.push(change);
+}
+
 export function applyBodyChanges(changes: readonly BodyChange[]): void {
   if (sinceEdition(4)) for (const change of changes) change(context());
 }

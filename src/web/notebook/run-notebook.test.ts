@@ -138,3 +138,13 @@ it("titles the run with the notebook's name", async () => {
   const { fileName, text } = sessionCodeOf({ fileName: "lesson.livemd", text: "# A" });
   expect((await openIexSession(text, { fileName })).driver.run.world.scenario.title).toBe("lesson.livemd");
 });
+
+it("runs the tests of each cell, also those of a module that is defined again", async () => {
+  const cell = (name, sum) =>
+    `ExUnit.start(autorun: false)\ndefmodule ${name} do\nuse ExUnit.Case\ntest "adds", do: assert(1 + 1 == ${sum})\nend\nExUnit.run()`;
+  const answers = await run(cell("ATest", 2), cell("BTest", 3), cell("BTest", 3), cell("BTest", 2));
+  expect(answers.map((lines) => lines.at(-1))).toEqual(
+    [0, 1, 1, 0].map((failures) => `%{excluded: 0, failures: ${failures}, skipped: 0, total: 1}`),
+  );
+  expect(answers[1].join()).toContain("Assertion with == failed");
+});

@@ -62,7 +62,25 @@ defmodule ExUnit do
   def fetch_test_supervisor,
     do: if(:elixir_test.owned(self()), do: {:ok, ExUnit.Callbacks.__supervisor__()}, else: :error)
 
-  # Under `mabeam test` the command chooses the tests, so a script's own call runs none.
+  def run() when :elixir_net.since_edition?(5) do
+    is_suite = :elixir_process.setting({ExUnit, :has_run}, false)
+
+    case is_suite && :elixir_process.setting({ExUnit, :phase}, :loading) do
+      # Under `mabeam test` the command chooses the tests, so a script's own call runs none.
+      :loading ->
+        :elixir_suite.totals([])
+
+      :loaded ->
+        raise "cannot call ExUnit.run/0 while the tests of the file are still running"
+
+      _ ->
+        totals = :elixir_suite.totals(:elixir_test.run_and_print(:elixir_test.take_modules()))
+        :elixir_suite.call_after_suite(totals)
+        totals
+    end
+  end
+
+  # In editions 1 to 4, the first call runs all test modules and later calls run none.
   def run do
     is_first = :elixir_process.setting({ExUnit, :has_run}, false) == false
     :elixir_process.put_setting({ExUnit, :has_run}, true)

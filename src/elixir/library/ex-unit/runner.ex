@@ -1,7 +1,9 @@
 # Runs tests one after another. natives/ex-unit.ts has the functions that talk to the scheduler and the command.
 defmodule :elixir_test do
-  def tests do
-    for module <- modules(),
+  def tests, do: tests(modules())
+
+  def tests(modules) do
+    for module <- modules,
         suite = module.__ex_unit__(),
         parameters <- suite.parameters,
         tags <- suite.tests do
@@ -29,12 +31,26 @@ defmodule :elixir_test do
 
   ## In a script
 
+  def run_and_print(modules) do
+    say("Running ExUnit with seed: 0, max_cases: 1\n\n")
+    began = :elixir_process.now_us()
+    :elixir_suite.checked(nil)
+    {pid, ref} = spawn_monitor(fn -> exit({:shutdown, run(tests(modules), &status(&1, []), [], &print/3)}) end)
+    {:shutdown, results} = receive do: ({:DOWN, ^ref, _, ^pid, reason} -> reason)
+    print_summary(results, began)
+  end
+
+  # Editions 1 to 4 run all modules. This function stays apart, because stored hashes include its frame while it waits.
   def run_and_print do
     say("Running ExUnit with seed: 0, max_cases: 1\n\n")
     began = :elixir_process.now_us()
     :elixir_suite.checked(nil)
     {pid, ref} = spawn_monitor(fn -> exit({:shutdown, run(tests(), &status(&1, []), [], &print/3)}) end)
     {:shutdown, results} = receive do: ({:DOWN, ^ref, _, ^pid, reason} -> reason)
+    print_summary(results, began)
+  end
+
+  defp print_summary(results, began) do
     seconds = Float.round((:elixir_process.now_us() - began) / 1_000_000, 2)
     say("\nFinished in #{seconds} seconds of virtual time\n#{:elixir_test_report.summary(results)}\n")
     results

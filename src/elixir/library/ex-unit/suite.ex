@@ -1,5 +1,6 @@
 # Under `mabeam elixir`, a script that calls `ExUnit.start()` runs its tests once, in the order of their
-# definition and without pauses, and exits with 2 if one fails. In the dashboard's editor and under
+# definition and without pauses, and exits with 2 if one fails. There, in the console and in a notebook, each
+# `ExUnit.run()` runs the test modules that were defined since the call before it. In the dashboard's editor and under
 # `mabeam run`, a file's tests run in turn on one node, under the schedule of the run's seed. The invariant
 # `tests_pass` holds only once all have finished, and never after an unsupported call.
 # @difference ExUnit

@@ -1,0 +1,32 @@
+/** The test modules that a node has defined since its last `ExUnit.run/0`. Before edition 5, only the first call runs tests. */
+
+import type { Context, Term } from "../../engine/kernel/index.ts";
+import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
+import { context } from "../runtime/errors.ts";
+import { sinceEdition } from "../runtime/execution.ts";
+import type { ElixirModule } from "../runtime/modules.ts";
+import { listOf } from "../terms/lists.ts";
+
+const KEY = ["Elixir.ExUnit", "queue"];
+
+export const isTestModule = ({ functions }: ElixirModule): boolean => functions.has("__ex_unit__/0");
+
+const queueOf = (ctx: Context): readonly string[] =>
+  (storedAt(ctx, NODE_STORE, KEY) ?? []) as readonly string[];
+
+/** As in Elixir, a module that is defined twice runs twice. */
+export function queueTestModule(ctx: Context, name: string): void {
+  if (sinceEdition(5)) putStored(ctx, NODE_STORE, KEY, [...queueOf(ctx), name]);
+}
+
+export function takeTestModules(): Term {
+  const queue = queueOf(context());
+  putStored(context(), NODE_STORE, KEY, []);
+  return listOf(queue);
+}
+
+/** On a node that runs a file's tests, `ExUnit.run/0` reads how far they are. The console can run tests once they have finished. */
+export function noteSuitePhase(event: Term): void {
+  if ((event === "loaded" || event === "finished") && sinceEdition(5))
+    putStored(context(), NODE_STORE, ["Elixir.ExUnit", "phase"], event);
+}
