@@ -44,6 +44,8 @@ interface Edition {
   readonly outageTrials: "some_nodes" | "all_nodes";
   /** Whether searches, trials and holdbacks take the load to be steady while they last, or allow for short rises of it. */
   readonly loadBursts: "ignored" | "expected";
+  /** Whether a rescue tries all values of one variable before the next, or each further wave of trials takes another variable. */
+  readonly rescueWaves: "same_variable" | "next_variable";
   /** Whether an agent's fencing tokens are a part of its checkpoint, or have a record that is synced before a save counts. */
   readonly fencing: "in_checkpoint" | "durable";
   /** Whether every ballot on a live change follows its trial's one verdict, or each agent votes for an interest. */
@@ -77,6 +79,7 @@ const EDITION_1: Edition = {
   holdbacks: "significant_loss",
   outageTrials: "some_nodes",
   loadBursts: "ignored",
+  rescueWaves: "same_variable",
   fencing: "in_checkpoint",
   votes: "by_verdict",
   failedRequests: "penalty",
@@ -135,6 +138,7 @@ const EDITION_4: Edition = {
 
 const EDITION_5: Edition = {
   ...EDITION_4,
+  rescueWaves: "next_variable",
 };
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {

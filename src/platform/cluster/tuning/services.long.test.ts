@@ -1,4 +1,4 @@
-// Edition 4's rules on services with real queues, each loaded as a user's file and run with all invariants.
+// The rules of editions 4 and 5 on services with real queues, each loaded as a user's file and run with all invariants.
 
 import { expect, test } from "vitest";
 import { scoreService } from "../../../dev/testkit/sim/tuned-service.ts";
@@ -78,4 +78,16 @@ test("an outside outage that ends during a trial on all nodes leaves the old val
   const { values, trials } = await scored("pool", 1, 35, { edit });
   expect(trials.findLast(({ isClusterWide }) => isClusterWide).finding).toEqual({ kind: "unconfirmed" });
   expect(values).toEqual({ pool_size: 30 });
+});
+
+test.each([
+  [["delay", "batch", "copies"], 2],
+  [["delay", "copies", "batch"], 2],
+  [["copies", "delay", "batch"], 3],
+  [["copies", "batch", "delay"], 2],
+])("a rescue reaches the one helpful variable of %j", async (order, seed) => {
+  const edit = (text) => text.replace('["delay", "batch", "copies"]', JSON.stringify(order));
+  const { isMet, lateOrFailed } = await scored("batcher", seed, 50, { edition: 5, edit });
+  expect(isMet).toBe(true);
+  expect(lateOrFailed).toBeLessThan(4_000);
 });

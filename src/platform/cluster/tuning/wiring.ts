@@ -87,6 +87,7 @@ export function withLoop(
     failsSevereLoss: edition.holdbacks === "severe_loss",
     hasClusterTrials: edition.outageTrials === "all_nodes",
     expectsBursts: edition.loadBursts === "expected",
+    rotatesRescues: edition.rescueWaves === "next_variable",
     slos: isGuarded ? slos : [],
     declared: hasInterests ? interests : undefined,
     weighsGains: parameters.protocol === "auction",

@@ -317,3 +317,52 @@ test.each([
     );
   },
 );
+
+const OVERLOAD = {
+  misses: { ...MILD, isSevere: true, followsLoad: true },
+  ...{ missedUs: 25 * S, rise: { from: 20, atUs: 25 * S } },
+};
+const BOTH = { size: 50, wait: 50 };
+const RETURNED = { regression: { isReturning: true, targets: [BOTH] } };
+const waveOf = (variable, endedUs = 28 * S) =>
+  trialOf(20, {
+    isWide: true,
+    verdict: "no_gain",
+    rounds: 4,
+    basis: {},
+    endedUs,
+    changes: [{ variable, baseValue: 50, value: 20 }],
+  });
+
+test.each([
+  ["begins with the first variable", {}, "size"],
+  ["goes on with the next variable", { trials: [waveOf("size")] }, "wait"],
+  ["stays with the first variable in edition 4", { trials: [waveOf("size")] }, "size", false],
+  ["does not take a return for a wave", { trials: [{ ...waveOf("size"), patienceUs: S }] }, "size"],
+  [
+    "comes before trials on all nodes",
+    { ...RETURNED, trials: [waveOf("size"), { ...waveOf("wait"), patienceUs: S, endedInOutage: true }] },
+    "wait",
+  ],
+  ["ignores the waves of an earlier miss", { trials: [waveOf("size", 10 * S)] }, "size"],
+  ["goes on after a return that has left an overload", { ...RETURNED, trials: [waveOf("size")] }, "wait"],
+  [
+    "waits for a return if the load has not risen",
+    { ...RETURNED, rise: undefined, trials: [waveOf("size")] },
+  ],
+  [
+    "waits for a return once each variable has had a wave",
+    { ...RETURNED, trials: [waveOf("size"), waveOf("wait")] },
+  ],
+])("a rescue %s", (_what, known, variable = undefined, rotatesRescues = true) => {
+  const wait = { ...spec, name: "wait" };
+  const sampler = samplerOf({ ...OVERLOAD, values: BOTH, ...known });
+  Object.assign(sampler.loop, { rotatesRescues, hasClusterTrials: true });
+  sampler.view.variables.wait = { spec: wait, value: 50, isFrozen: false };
+  const plan = planLive(
+    sampler,
+    { ...study, variables: [...study.variables, { spec: wait, definition: {} }] },
+    [],
+  );
+  expect(plan && Object.keys(BOTH).find((name) => plan.tryValues[name] !== 50)).toBe(variable);
+});

@@ -28,7 +28,7 @@ import {
   winnersOf,
 } from "../model/index.ts";
 import { furtherPoint, nextPoint } from "../search/index.ts";
-import { clusterPlan } from "./cluster-plan.ts";
+import { clusterPlan, DRAIN_US } from "./cluster-plan.ts";
 import { hasLostWinner, interruptedGain, tradeOff } from "./interest-steps.ts";
 import {
   deepensExcess,
@@ -41,6 +41,7 @@ import {
 import {
   isShared,
   mayBeBurst,
+  needsNextWave,
   postponedReturns,
   rescue,
   rescueDuringRecovery,
@@ -261,8 +262,12 @@ export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly T
   const scene = sceneOf(sampler, study);
   if (scene === undefined) return undefined;
   const { loop, view, sampling } = sampler;
+  // A wave tries four values in the time that a trial on all nodes needs for one.
+  const isWaveDue = sampling.nowUs - scene.memory.missedUs < DRAIN_US && needsNextWave(scene);
   const onAllNodes =
-    loop.hasClusterTrials && clusterPlan({ view, study, memory: scene.memory, nowUs: sampling.nowUs });
+    loop.hasClusterTrials &&
+    !isWaveDue &&
+    clusterPlan({ view, study, memory: scene.memory, nowUs: sampling.nowUs });
   if (onAllNodes) {
     const best = bestOf(scene, winners);
     if (best !== undefined) return { propose: best };

@@ -3,9 +3,9 @@
 import { nearsLimit } from "../interests/index.ts";
 import { GAIN_MIN } from "../judge/index.ts";
 import { logGain } from "../measure/index.ts";
-import { areSameValues, changedValues, isAtOrBeyond, isSameLoad } from "../memory/index.ts";
-import { type Sample, TUNING, type Values } from "../model/index.ts";
-import { rescuePoints } from "../search/index.ts";
+import { areSameValues, changedValues, followsRise, isAtOrBeyond, isSameLoad } from "../memory/index.ts";
+import { type Sample, TUNING, type Values, valuesOf } from "../model/index.ts";
+import { type Dimension, rescuePoints } from "../search/index.ts";
 import { EXCESS_ALIKE, landscapeAround, mayTry } from "./landscape.ts";
 import { observationAt, pointOf, type Scene } from "./scene.ts";
 import { sharesResource } from "./verdicts.ts";
@@ -34,6 +34,32 @@ export function postponedReturns({
     .toReversed();
 }
 
+/** How many wide trials have changed the variable since the miss began. A return to the last good values is no search of it. */
+function rescueTrialsOf({ history, memory }: Scene, { spec }: Dimension): number {
+  return history.filter(
+    ({ isWide, patienceUs, endedUs, changes }) =>
+      isWide &&
+      patienceUs === undefined &&
+      (endedUs ?? 0) > memory.missedUs &&
+      spec.name in valuesOf(changes),
+  ).length;
+}
+
+/** The least tried variables come first, so that one which cannot help does not hold up the others. */
+function inRescueOrder(scene: Scene, dimensions: readonly Dimension[]): readonly Dimension[] {
+  if (!scene.sampler.loop.rotatesRescues) return dimensions;
+  return dimensions.toSorted((a, b) => rescueTrialsOf(scene, a) - rescueTrialsOf(scene, b));
+}
+
+/** Whether a rescue has left an overload as it was, and has not reached every variable. Waiting would not end that miss. */
+export function needsNextWave(scene: Scene): boolean {
+  const { sampler, memory } = scene;
+  if (!sampler.loop.rotatesRescues || !memory.misses.isSevere || !followsRise(memory) || isShared(scene))
+    return false;
+  const counts = landscapeAround(scene, undefined).dimensions.map((one) => rescueTrialsOf(scene, one));
+  return counts.includes(0) && counts.some((count) => count > 0);
+}
+
 /** The last good values, the cures of other loads, and values from the whole range, on all nodes but one. */
 export function rescue(scene: Scene, target: Values | undefined): readonly Values[] {
   const landscape = landscapeAround(scene, undefined);
@@ -47,7 +73,7 @@ export function rescue(scene: Scene, target: Values | undefined): readonly Value
   ]
     .map(({ values }) => values)
     .filter(landscape.isOpen);
-  const points = rescuePoints(landscape);
+  const points = rescuePoints({ ...landscape, dimensions: inRescueOrder(scene, landscape.dimensions) });
   const safe = points.filter(isSafe);
   const movesOf = (one: Values): string => Object.keys(changedValues(one, scene.agreed)).join();
   const wave = points.filter(
@@ -63,8 +89,12 @@ export function rescue(scene: Scene, target: Values | undefined): readonly Value
   return distinct.slice(0, Math.min(ARMS_MAX, scene.sampler.loop.nodes - 1));
 }
 
-/** An outage that outlasts a rollback may have an outside cause. It gets one wide trial, away from the values that have failed. */
+/**
+ * An outage that outlasts a rollback may have an outside cause. It gets one wide trial, away from the values that have failed.
+ * An overload that outlasts a return gets one for each variable that its rescue has not reached.
+ */
 export function rescueDuringRecovery(scene: Scene): readonly Values[] {
+  if (needsNextWave(scene)) return rescue(scene, undefined);
   const { memory, history, sampler } = scene;
   const hasHadRescue = history.some(({ isWide, endedUs }) => isWide && (endedUs ?? 0) > memory.missedUs);
   const isDue =

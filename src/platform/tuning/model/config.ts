@@ -47,7 +47,7 @@ export interface LiveStudy {
   readonly unitUs: number | null;
 }
 
-/** The rules that edition 4 adds. The table of editions describes each. */
+/** The rules that editions 4 and 5 add. The table of editions describes each. */
 interface AddedRules {
   readonly returnsAfterAnyChange: boolean;
   readonly mergesQuantiles: boolean;
@@ -55,6 +55,7 @@ interface AddedRules {
   readonly failsSevereLoss: boolean;
   readonly hasClusterTrials: boolean;
   readonly expectsBursts: boolean;
+  readonly rotatesRescues: boolean;
 }
 
 export interface Loop extends AddedRules {

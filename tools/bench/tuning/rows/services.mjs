@@ -19,6 +19,7 @@ const repaired = (id, most) => ({
 export const SERVICES = [
   repaired("retries", 3_000),
   repaired("pool", 15_000),
+  repaired("batcher", 4_000),
   {
     id: "tail-limit",
     goal: "keeps its p99 within 300 ms, or reports the limit as passed",
