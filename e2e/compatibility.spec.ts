@@ -25,6 +25,10 @@ interface ReleasedLink {
   readonly firstPress?: string;
   readonly file?: string;
   readonly telemetry?: { readonly rows: readonly string[]; readonly range: string };
+  /** The console's results in order. */
+  readonly answers?: readonly string[];
+  /** The late or failed requests of a round of Tune it yourself. */
+  readonly scores?: { readonly you: number; readonly agents: number; readonly untuned: number };
 }
 
 interface CourseLink {
@@ -81,6 +85,20 @@ function readShown(page: Page): Promise<object> {
   });
 }
 
+const answersOf = (page: Page) =>
+  page.locator(".console [data-kind=result], .notebook-answer [data-kind=result]");
+
+async function expectResults(page: Page, { answers, scores }: ReleasedLink): Promise<void> {
+  if (answers !== undefined) await expect(answersOf(page)).toHaveText([...answers]);
+  if (scores === undefined) return;
+  const counts = [scores.you, scores.agents, scores.untuned];
+  // The agents' run and the untuned one have to be computed.
+  await expect(page.getByRole("list", { name: worded("Scores") }).getByRole("listitem")).toContainText(
+    counts.map((count) => new RegExp(`: ${count.toLocaleString("en")}\\b`)),
+    { timeout: 240_000 },
+  );
+}
+
 async function openAfterPress(page: Page, link: string, button: string, file?: string): Promise<void> {
   await page.goto(`./${link}`);
   const press = page.getByRole("button", { name: worded(button) });
@@ -91,12 +109,13 @@ async function openAfterPress(page: Page, link: string, button: string, file?: s
   await (await chooser)?.setFiles(pathOf(`504deaa5/${file}`));
 }
 
-for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada", "290687c3"])
+for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada", "290687c3", "0d05e623"])
   for (const [index, released] of readReleased<ReleasedLink[]>(`${release}/links.json`).entries()) {
     const { name, link, mustShow, engine4Only, engine5Only, engine6Only, firstPress, file } = released;
     test(`a link of ${release} opens: ${name}`, {
       tag: index === 0 || released.telemetry ? "@gate" : [],
     }, async ({ page }) => {
+      test.slow(released.scores !== undefined);
       const { outcome, lensRailVisible, notices, texts, ...state } = mustShow;
       await (firstPress === undefined ? openPage(page, link) : openAfterPress(page, link, firstPress, file));
       await expect
@@ -113,6 +132,7 @@ for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada", "290687c3"
       await expect(page.getByRole("navigation", { name: worded("Pages") })).toBeVisible({
         visible: lensRailVisible,
       });
+      await expectResults(page, released);
       for (const text of texts) await expect(page.getByText(worded(text)).first()).toBeVisible();
       if (released.telemetry === undefined) return;
       await expect(page.getByLabel(worded("Time range"))).toHaveValue(released.telemetry.range);
@@ -341,11 +361,12 @@ touchTest("the saved work of 42dbeada opens", { tag: "@gate" }, async ({ page })
   await expect(page.locator(".notice-problem")).toHaveCount(0);
 });
 
-test("a link of 290687c3 brings a teacher's chapter", async ({ page }) => {
-  const [{ link, firstPress, texts }] = readReleased<[CourseLink]>("290687c3/course-links.json");
-  await openAfterPress(page, link, firstPress);
-  for (const text of texts) await expect(page.getByText(text).first()).toBeVisible();
-});
+for (const release of ["290687c3", "0d05e623"])
+  test(`a link of ${release} brings a teacher's chapter`, async ({ page }) => {
+    const [{ link, firstPress, texts }] = readReleased<[CourseLink]>(`${release}/course-links.json`);
+    await openAfterPress(page, link, firstPress);
+    for (const text of texts) await expect(page.getByText(text).first()).toBeVisible();
+  });
 
 test("a course list of 290687c3 chooses the chapters", async ({ page }, info) => {
   const host = new StaticHost();
@@ -381,4 +402,49 @@ test("the local storage and saved work of 290687c3 are read", { tag: "@gate" }, 
 
   await page.goto("./#/course/early-shift");
   await expect(page.getByRole("radio", { name: "No, four are enough" })).toBeChecked();
+});
+
+test("the Playground's drafts and sessions of 0d05e623 are read", { tag: "@gate" }, async ({ page }) => {
+  const press = (name: string) => page.getByRole("button", { name: worded(name), exact: true }).click();
+  await presetLocalStorage(page, "0d05e623");
+  await page.goto("./#/playground");
+  const code = page.getByRole("textbox", { name: "Code of cloakroom.exs" });
+  await code.press("ControlOrMeta+End");
+  await expect(code).toContainText("my note: Grüße");
+  await press("Run");
+  await press("Run the 3 entries and the kill again");
+  await expect(answersOf(page).last()).toHaveText('["blue"]');
+  for (const [draft, answer] of [
+    ["orchard.livemd", "42"],
+    ["scratch.exs", '["rice", "Müsli"]'],
+  ]) {
+    await press("Open");
+    await page.getByRole("menuitem", { name: draft }).click();
+    await press("Run");
+    await expect(answersOf(page).last()).toHaveText(answer);
+  }
+});
+
+test("the met goals and the tables of 0d05e623 are read", { tag: "@gate" }, async ({ page }) => {
+  await presetDatabase(page, readReleased("0d05e623/indexed-db.json"));
+  await openWithStorage(page, "0d05e623");
+  await chooseFromMenu(page, "Share", "Saved work");
+  const items = page.getByRole("dialog", { name: worded("Saved work") }).getByRole("group");
+  const open = { name: worded("Open") };
+  await expect(items.getByRole("button", open)).toHaveCount(2);
+  await items.filter({ hasText: "80 rows" }).getByRole("button", open).click();
+  const table = page.getByRole("dialog", { name: worded("Use your own data") });
+  for (const text of ["80 rows", "bed", "air", "wind", "water"]) await expect(table).toContainText(text);
+  await page.keyboard.press("Escape");
+
+  await page.goto("./#/course");
+  await expect(page.locator(".course-practice > li", { hasText: worded("Goal met") })).toHaveCount(2);
+});
+
+test("the progress file of 0d05e623 adds a built-in goal and a teacher's", async ({ page }) => {
+  const [{ link, firstPress }] = readReleased<[CourseLink]>("0d05e623/course-links.json");
+  await openAfterPress(page, link, firstPress);
+  await page.goto("./#/course");
+  await page.getByLabel(worded("Progress file")).setInputFiles(pathOf("0d05e623/files/mabeam-progress.json"));
+  await expect(page.locator(".course-practice > li", { hasText: worded("Goal met") })).toHaveCount(2);
 });

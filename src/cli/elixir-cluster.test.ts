@@ -90,6 +90,8 @@ it.each([
   ["run app.ex", 0, "I am n1."],
   ["run app.ex", 0, /:net_kernel.allow\/1 is not supported/],
   ["run app.ex --set edition=3", 0, "I am n1@localhost."],
+  ["run app.ex --set edition=4", 0, "I am n1."],
+  ["run app.ex --set edition=latest", 0, "I am n1@localhost."],
   ["run app.ex --set edition=2", 1, "monitor_nodes/2"],
   ["run app.ex --set edition=2,join=seeded", 2, "join needs edition 3"],
   ["run app.ex --set join=seeded", 0, "n1 is connected to n2."],

@@ -89,3 +89,11 @@ it.each(RELEASES.flatMap((release) => Object.entries(readReleased(release, "surf
       });
   },
 );
+
+it.each(RELEASES.flatMap((release) => Object.entries(readReleased(release, "surface.json").goals ?? {})))(
+  "the chapter %s keeps the ids under which its goals were recorded as met",
+  (chapter, released) => {
+    const { sections } = CHAPTERS.find(({ id }) => id === chapter);
+    expect(sections.flatMap(({ goals = [] }) => goals)).toEqual(expect.arrayContaining(released));
+  },
+);
