@@ -77,7 +77,13 @@ test("the replay page opens from a file, asks nothing of any network, and moves 
   await replay.goto(pathToFileURL(path).href);
   await expect(replay.getByRole("heading", { level: 1 })).toHaveText(/, seed 7$/);
   await expect(replay.locator(".outcome")).toHaveText(/lead/);
-  await expect(replay.locator("#story li").last()).toBeInViewport();
+  for (const size of [
+    { width: 390, height: 844 },
+    { width: 1366, height: 650 },
+  ]) {
+    await replay.setViewportSize(size);
+    await expect(replay.locator("#story li").last()).toBeInViewport();
+  }
   await expect(replay.getByText("interventions", { exact: true })).toBeHidden();
   await replay.locator("#story button").first().click();
   await expect(replay.locator("#time")).toHaveText(/^t 1\.000\ss$/);

@@ -41,6 +41,7 @@ export const test = base.extend<{ isFresh: boolean }, { profile: Profile }>({
         ...{ headless, baseURL, extraHTTPHeaders, reducedMotion: "reduce", serviceWorkers: "block" },
         // Playwright fills in the options of the worker's first test, which may be a phone's.
         ...{ hasTouch: false, isMobile: false, colorScheme: "light", locale: "en-US" },
+        viewport: { width: 1280, height: 720 },
       });
       const anchor = context.pages()[0] ?? (await context.newPage());
       await anchor.goto("./icon.svg");

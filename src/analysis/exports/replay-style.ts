@@ -55,7 +55,8 @@ th { text-align: left; font-weight: 600; color: var(--second); }
 th, td { padding: 3px 12px 3px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
 td:first-child, th:first-child { white-space: nowrap; }
 #states td + td, #states th + th { width: 100%; }
-.moments { max-height: 460px; overflow: auto; border: 1px solid var(--line); border-radius: 6px; }
+.moments { overflow: auto; border: 1px solid var(--line); border-radius: 6px; }
+.moments[role="region"] { max-height: 460px; }
 .moments:has(ol:empty) { display: none; }
 .moments ol { margin: 0; padding: 0; list-style: none; }
 .moments button {
@@ -78,6 +79,7 @@ summary { min-height: 24px; cursor: pointer; }
   .bar output { flex: 1; min-width: 0; font-size: 14px; white-space: nowrap; }
   .bar button { padding: 0 8px; }
   .bar input { flex-basis: 100%; order: 1; }
-  .moments button { grid-template-columns: 1fr; gap: 0; }
+  .moments button { display: block; }
+  .moments time { margin-right: 8px; }
 }
 `;
