@@ -12,7 +12,7 @@ const UNSAVED =
   "The browser’s storage is full or switched off, so your latest progress, answers or questions last only until you reload or close this tab.";
 
 /** The labs and the editor warn beside their code, and a lost preference is not worth a warning. */
-const WORK_KEY = /^mabeam\.(course|chapters|lessons|class|teach|tallies)$/;
+const WORK_KEY = /^mabeam\.(course(\.\/.*)?|chapters|lessons|class|teach|tallies)$/;
 
 /** Returns how to stop. */
 export function followStorage(uiStore: UiStore): () => void {

@@ -54,6 +54,7 @@ export interface ListedChapter extends ChapterOutline {
  * A built-in chapter that is not listed still opens from a link. The search has the full text of built-in chapters only.
  *
  * The page reads the list when the course is first opened in a visit, and keeps a copy of it and its files for use offline.
+ * If the site takes over half a second, the page shows that copy, and replaces it when the answer comes.
  * It leaves out a line or file with a mistake, and names the mistake on the course's first page.
  *
  * @format Course list

@@ -17,16 +17,24 @@ import {
 } from "../model/own-course.ts";
 import { publicText } from "../model/read-chapter.ts";
 import { isChapterFile } from "./chapter-link.ts";
-import { type CourseChapter, chaptersStore, STORAGE_KEYS } from "./course-chapters.ts";
-import { refreshSiteFiles, siteFile } from "./site-course.ts";
+import { type CourseChapter, chaptersStore, SITE_FOLDER, STORAGE_KEYS } from "./course-chapters.ts";
+import { hasSiteCopy, refreshSiteFiles, siteFile } from "./site-course.ts";
+
+/** How long a cached course waits for the site, so that a reader on a good network never sees it change. */
+const REFRESH_WAIT_MS = 500;
+
+/** A chapter without a folder was added by an earlier release, and belongs to every course of the host. */
+type AddedFile = ChapterFile & { readonly folder?: string };
+
+const isInThisCourse = ({ folder = SITE_FOLDER }: AddedFile): boolean => folder === SITE_FOLDER;
 
 /** A chapter that this version cannot read is set aside like any damaged record. */
 const added = storedRecord(STORAGE_KEYS.added, (json) =>
-  validItems<ChapterFile>(json, (item) => isChapterFile(item) && readOwnChapter(item).ok),
+  validItems<AddedFile>(json, (item) => isChapterFile(item) && readOwnChapter(item).ok),
 );
 
 function addedChapters(): readonly (Required<ListedChapter> & { readonly isAdded: true })[] {
-  return (added.read() ?? []).flatMap((source) => {
+  return (added.read() ?? []).filter(isInThisCourse).flatMap(({ folder: _folder, ...source }) => {
     const chapter = readOwnChapter(source);
     return chapter.ok ? { ...entryOf(chapter.value), source, isAdded: true } : [];
   });
@@ -58,10 +66,24 @@ export function assembleCourse(): void {
   chaptersStore.setState({ chapters, mistakes: listed.mistakes });
 }
 
-/** For `useCode`, which calls it once in a visit. */
-export async function loadCourse(): Promise<true> {
+// Without the other tab's chapters, this tab could give one of their ids to a new chapter.
+globalThis.window?.addEventListener("storage", ({ key }) => key === STORAGE_KEYS.added && assembleCourse());
+
+async function refreshCourse(): Promise<void> {
+  chaptersStore.setState({ isRefreshing: true });
   await refreshSiteFiles();
   assembleCourse();
+  chaptersStore.setState({ isRefreshing: false });
+}
+
+/** For `useCode`, which calls it once in a visit. A cached course opens without a slow site's answer, and takes it over later. */
+export async function loadCourse(): Promise<true> {
+  const refreshed = refreshCourse();
+  const isCached = hasSiteCopy() || Boolean(globalThis.navigator?.serviceWorker?.controller);
+  await (isCached
+    ? Promise.race([refreshed, new Promise((resolve) => setTimeout(resolve, REFRESH_WAIT_MS))])
+    : refreshed);
+  if (chaptersStore.getState().isRefreshing) assembleCourse();
   return true;
 }
 
@@ -96,10 +118,13 @@ export function placeInCourse(
 
 /** Adds or replaces the user's chapter with this id, or removes it if there is no `source`. */
 export function setAddedChapter(id: string, source: ChapterFile | undefined): void {
-  const sources = new Map(addedChapters().map((chapter) => [chapter.id, chapter.source]));
-  if (source === undefined) sources.delete(id);
-  else sources.set(id, source);
-  added.write([...sources.values()]);
+  const files = added.read() ?? [];
+  const earlier = files.find((file) => isInThisCourse(file) && chapterIdOf(file) === id);
+  const folder = earlier === undefined ? SITE_FOLDER : earlier.folder;
+  const next = source === undefined ? [] : [{ ...source, ...(folder !== undefined && { folder }) }];
+  added.write(
+    earlier === undefined ? [...files, ...next] : files.flatMap((file) => (file === earlier ? next : file)),
+  );
   noteDeliberateSave();
   assembleCourse();
 }

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { entryOf } from "../model/contents.ts";
 import { chapterOf } from "../testkit/chapters.ts";
 import { ChapterPage } from "./chapter-page.tsx";
-import { courseStore, keepChapters } from "./chapter-progress.ts";
+import { changeChapter, courseStore, keepChapters } from "./chapter-progress.ts";
 
 vi.mock("./teach-figure.ts", () => ({ useTeachOnFigure: () => undefined }));
 vi.mock("./ask-class.tsx", () => ({ AskClass: () => null }));
@@ -76,6 +76,12 @@ test("options are shown in their order, and stored by their place in the file", 
   expect(first.parentElement.textContent).toBe("n2");
   fireEvent.click(first);
   fireEvent.click(screen.getByText("Run it and see"));
+  expect(courseStore.getState().chapters["example"].answers).toEqual({ who: "1" });
+});
+
+test("skipping a question keeps the guess from another tab", () => {
+  changeChapter("example", () => ({ answers: { who: "1" } }));
+  fireEvent.click(screen.getByText(/^Skip/));
   expect(courseStore.getState().chapters["example"].answers).toEqual({ who: "1" });
 });
 

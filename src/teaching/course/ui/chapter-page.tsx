@@ -107,7 +107,7 @@ function SectionView(
     return () => {
       for (const observer of observers) observer.disconnect();
     };
-  }, [entry, section, onSection, whole, end]);
+  }, [entry.id, section, onSection, whole, end]);
   return (
     <section ref={whole} className="chapter-section">
       <h2 ref={heading} tabIndex={-1} data-section={section.id} dir={directionOf(section.title)}>

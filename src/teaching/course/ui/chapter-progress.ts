@@ -1,4 +1,4 @@
-/** The reader's progress in the chapters, kept in this browser. Other tabs' changes are taken over as they happen. */
+/** The reader's progress in the chapters, kept in this browser for each folder of the host. Other tabs' changes are taken over as they happen. */
 
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
@@ -13,12 +13,27 @@ import {
 } from "../../../web/storage/stored-record.ts";
 import { keptStore, progressOf } from "../../labs/ui/storage.ts";
 import { type ChapterProgress, NOT_BEGUN, type Standing, standingIn } from "../model/progress.ts";
+import { SITE_FOLDER } from "./course-chapters.ts";
 
 export interface CourseProgress {
   readonly chapters: Readonly<Record<string, ChapterProgress>>;
 }
 
-const STORAGE_KEY = "mabeam.course";
+/**
+ * Each folder of a host has a course of its own in local storage. FOLDER is its path, such as `/networks/`.
+ *
+ * | key | contents |
+ * |---|---|
+ * | `mabeam.course.FOLDER` | the progress in the chapters |
+ * | `mabeam.course` | the same for a site at the host's root. Releases up to 0.5.0 used it for all folders, so a folder without a record starts from it. |
+ * | `mabeam.course.legacy` | what `mabeam.course` held before the root's site first changed it. If it exists, the folders start from this instead. |
+ * | `mabeam.site.FOLDER` | the offline copy of `course.txt` and its files. The earlier `mabeam.site` is read until the folder's list has been fetched. |
+ * | `mabeam.chapters` | the chapters from files and links, each with its `folder`. One without that field appears in all folders. |
+ *
+ * @format Courses in the browser
+ */
+const ROOT_KEY = "mabeam.course";
+const STORAGE_KEY = SITE_FOLDER === "/" ? ROOT_KEY : `${ROOT_KEY}.${SITE_FOLDER}`;
 export const FULL_MARKS = 100;
 
 function salvageChapter(json: unknown): ChapterProgress {
@@ -31,12 +46,20 @@ function salvageChapter(json: unknown): ChapterProgress {
   };
 }
 
-const record = storedRecord<CourseProgress>(STORAGE_KEY, (json) => {
+function salvageCourse(json: unknown): CourseProgress {
   const chapters = Object.entries(validEntries(fieldsOf(json)["chapters"], isObject));
   return { chapters: Object.fromEntries(chapters.map(([id, chapter]) => [id, salvageChapter(chapter)])) };
-});
+}
 
-const readStored = (): CourseProgress => record.read() ?? { chapters: {} };
+const record = storedRecord(STORAGE_KEY, salvageCourse);
+const rootRecord = storedRecord(ROOT_KEY, salvageCourse);
+const legacyRecord = storedRecord(`${ROOT_KEY}.legacy`, salvageCourse);
+
+function readStored(): CourseProgress {
+  const inherited = (): CourseProgress | undefined =>
+    STORAGE_KEY === ROOT_KEY ? undefined : (legacyRecord.read() ?? rootRecord.read());
+  return record.read() ?? inherited() ?? { chapters: {} };
+}
 
 export const courseStore: StoreApi<CourseProgress> = createStore<CourseProgress>(readStored);
 
@@ -45,7 +68,14 @@ globalThis.window?.addEventListener(
   ({ key }) => key === STORAGE_KEY && courseStore.setState(readStored()),
 );
 
+// A page in the back/forward cache may have missed storage events.
+globalThis.window?.addEventListener(
+  "pageshow",
+  ({ persisted }) => persisted && courseStore.setState(readStored()),
+);
+
 export function keepChapters(chapters: CourseProgress["chapters"]): void {
+  if (STORAGE_KEY === ROOT_KEY && legacyRecord.read() === undefined) legacyRecord.write(readStored());
   courseStore.setState({ chapters });
   record.write({ chapters });
 }
@@ -55,7 +85,8 @@ export function progressIn({ chapters }: CourseProgress, id: string): ChapterPro
 }
 
 export function changeChapter(id: string, change: (now: ChapterProgress) => Partial<ChapterProgress>): void {
-  const course = courseStore.getState();
+  // The event for another tab's change may still be on its way.
+  const course = readStored();
   const now = progressIn(course, id);
   keepChapters({ ...course.chapters, [id]: { ...now, ...change(now) } });
 }

@@ -5,6 +5,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import type { ChapterFile } from "../model/chapter-file.ts";
+import { decodeAddress } from "../model/hosted-files.ts";
 
 export interface CourseChapter extends ChapterEntry {
   /** Absent from a built-in chapter. Any other's code is not trusted. */
@@ -16,14 +17,25 @@ export interface CourseChapter extends ChapterEntry {
 interface Course {
   readonly chapters: readonly CourseChapter[];
   readonly mistakes: readonly string[];
+  /** The site has not answered yet, so it may have further chapters. */
+  readonly isRefreshing: boolean;
 }
 
-/** The chapters that the user has added, and the copy of the site's list and its files. */
-export const STORAGE_KEYS = { added: "mabeam.chapters", site: "mabeam.site" } as const;
+/** The path of the site's folder, such as `/networks/`. One host may have several courses, which share its local storage. */
+export const SITE_FOLDER: string =
+  decodeAddress(globalThis.location?.pathname ?? "/").replace(/[^/]*$/, "") || "/";
+
+/** The chapters that the user has added, the copy of the site's list and its files, and the one copy that earlier releases kept for a whole host. */
+export const STORAGE_KEYS = {
+  added: "mabeam.chapters",
+  site: `mabeam.site.${SITE_FOLDER}`,
+  legacySite: "mabeam.site",
+} as const;
 
 export const chaptersStore: StoreApi<Course> = createStore<Course>(() => ({
   chapters: CHAPTERS,
   mistakes: [],
+  isRefreshing: false,
 }));
 
 export function useChapters(): readonly CourseChapter[] {

@@ -1,6 +1,7 @@
 /** The course, in the place of the dashboard, whose run stays paused behind it. */
 
 import { type DragEvent, type ReactNode, useEffect, useRef, useState } from "react";
+import { useStore } from "zustand";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { usePausedRun } from "../../../web/shell/use-paused-run.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
@@ -12,7 +13,7 @@ import { releaseWorker } from "../host/program-client.ts";
 import { loadCourse } from "./chapter-library.ts";
 import { ChapterOffer } from "./chapter-offer.tsx";
 import { ChapterPage } from "./chapter-page.tsx";
-import { findChapter, useChapters } from "./course-chapters.ts";
+import { chaptersStore, findChapter, SITE_FOLDER, useChapters } from "./course-chapters.ts";
 import { CourseHome } from "./course-home.tsx";
 import { Outline } from "./outline.tsx";
 import { loadProgress } from "./progress-actions.tsx";
@@ -45,7 +46,7 @@ function closeWhenDashboardIsWanted(): () => void {
 }
 
 /** This tab's reading position, as the course's link and a section, so that Back and a reload do not lead to the chapter's top. */
-const POSITION_KEY = "mabeam.course.position";
+const POSITION_KEY = `mabeam.course.position.${SITE_FOLDER}`;
 
 function keepSection(place: CoursePlace, section = ""): void {
   try {
@@ -91,9 +92,17 @@ function takeProgressFile(event: DragEvent): void {
 
 export function CourseScreen(): ReactNode {
   const [place, section, onSection] = usePlace();
-  const isLoaded = useCode(loadCourse).code === true;
   const entry = findChapter(useChapters(), place.file === undefined ? place.chapter : undefined);
   const namesChapter = place.file === undefined && place.chapter !== undefined;
+  const lacksSection =
+    !!place.section &&
+    !entry?.sections.some(({ id, formerIds = [] }) => [id, ...formerIds].includes(place.section ?? ""));
+  // A link may name what the teacher has published since the course was cached.
+  const awaitsSite = useStore(
+    chaptersStore,
+    ({ isRefreshing }) => isRefreshing && namesChapter && (entry === undefined || lacksSection),
+  );
+  const isLoaded = useCode(loadCourse).code === true && !awaitsSite;
   useLinkRefusal(isLoaded && namesChapter && entry === undefined && place);
   usePausedRun();
   // Back and links leave Teach open behind the course, where its button would only close it.

@@ -107,7 +107,8 @@ function useAnswer({ block, lesson, measurement, onMeasure }: AskingProps) {
   const hasGuess = readGuess(gate, guess) !== undefined;
   const run = (): void => {
     changeChapter(chapter.id, ({ answers }) => ({
-      answers: { ...answers, [block.id]: hasGuess ? (guess ?? null) : null },
+      // Skipping the question keeps the guess that another tab has stored.
+      answers: hasGuess ? { ...answers, [block.id]: guess ?? null } : { [block.id]: null, ...answers },
     }));
     onMeasure();
     setPhase(block.figure === undefined ? "answered" : "playing");

@@ -67,7 +67,7 @@ const RECORD = v.object({
   taken: v.optional(v.record(v.string(), v.unknown()), {}),
   /**
    * For each chapter: the sections `read`, `answers` by prediction, the exercises `solved`, and their `code`. A goal
-   * that was met is in `solved`, as `goal:FIGURE`. Local storage has them in `mabeam.course`.
+   * that was met is in `solved`, as `goal:FIGURE`. Local storage has them [for each folder](docs/reference/formats.md#courses-in-the-browser).
    */
   chapters: v.optional(CHAPTERS_SCHEMA, {}),
   /** [The labs' records](docs/reference/formats.md#labs-in-the-browser), by their keys without `mabeam.labs.`. */

@@ -12,28 +12,37 @@ const TIMEOUT_MS = 10_000;
 const ABSENT = [403, 404, 410];
 
 /** Texts by path. */
-const record = storedRecord(STORAGE_KEYS.site, (json) => validEntries<string>(json, isText));
+const salvage = (json: unknown): Readonly<Record<string, string>> => validEntries(json, isText);
+const record = storedRecord(STORAGE_KEYS.site, salvage);
+/** It does not say which folder it is from, so it serves only until this folder's list has been fetched. */
+const legacyRecord = storedRecord(STORAGE_KEYS.legacySite, salvage);
 
-export const siteFile = (path: string): string | undefined => record.read()?.[path];
+export const siteFile = (path: string): string | undefined => (record.read() ?? legacyRecord.read())?.[path];
 
+export const hasSiteCopy = (): boolean => record.read() !== undefined;
+
+/** Undefined if the site has no such file. Rejects if the site cannot be reached. */
 async function fetchText(path: string): Promise<string | undefined> {
-  try {
-    const response = await fetch(addressOf(path), {
-      cache: "no-cache",
-      signal: AbortSignal.timeout(TIMEOUT_MS),
-    });
-    if (!response.ok) return ABSENT.includes(response.status) ? undefined : siteFile(path);
-    const text = decodeText(new Uint8Array(await response.arrayBuffer()));
-    // Other hosts answer with the page.
-    return /^\s*<(!doctype|html)/i.test(text) ? undefined : text;
-  } catch {
-    return siteFile(path);
-  }
+  const response = await fetch(addressOf(path), {
+    cache: "no-cache",
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
+  if (ABSENT.includes(response.status)) return undefined;
+  if (!response.ok) throw new Error(`${path}: HTTP status ${response.status}`);
+  const text = decodeText(new Uint8Array(await response.arrayBuffer()));
+  // Other hosts answer with the page.
+  return /^\s*<(!doctype|html)/i.test(text) ? undefined : text;
 }
 
 export async function refreshSiteFiles(): Promise<void> {
-  const list = (await fetchText(LIST_FILE)) ?? "";
-  if (list.replace(/#.*/g, "").trim() === "") return record.remove();
-  const files = await Promise.all(filesInList(list).map(async (path) => [path, await fetchText(path)]));
-  record.write({ ...Object.fromEntries(files), [LIST_FILE]: list });
+  const list = await fetchText(LIST_FILE).catch(() => null);
+  if (list === null) return;
+  if (list === undefined || list.replace(/#.*/g, "").trim() === "")
+    return legacyRecord.read() === undefined ? record.remove() : record.write({});
+  const files = await Promise.all(
+    filesInList(list).map(async (path) => [path, await fetchText(path).catch(() => siteFile(path))]),
+  );
+  const copy = { ...Object.fromEntries(files), [LIST_FILE]: list };
+  if (JSON.stringify(copy) === JSON.stringify(legacyRecord.read())) legacyRecord.remove();
+  record.write(copy);
 }
