@@ -22,6 +22,7 @@ import {
   evaluated,
   offline,
   styleInPage,
+  trailingSlash,
   workerAtOnce,
 } from "./tools/build/page-plugins.mjs";
 import { pythonFiles } from "./tools/build/python-plugin.mjs";
@@ -54,6 +55,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     manual(),
     styleInPage(),
     workerAtOnce(DEFAULT_SCENARIO.id, firstPageOf(DEFAULT_SCENARIO.id)),
+    trailingSlash(),
     contentSecurityPolicy(),
     firstScreen(),
     offline(),

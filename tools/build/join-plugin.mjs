@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectPath, root, tsconfig } from "../project.mjs";
-import { relayOfBuild, withPolicy } from "./page-plugins.mjs";
+import { relayOfBuild, withPolicy, withTrailingSlash } from "./page-plugins.mjs";
 
 const joinPageFile = "join/index.html";
 
@@ -34,7 +34,7 @@ async function buildJoinPage() {
   const html = readFileSync(join(root, "src/teaching/class/phone/index.html"), "utf8")
     .replace("<!-- style -->", () => `<style>${style.trim()}</style>`)
     .replace("<!-- script -->", () => `<script>${script.trim()}</script>`);
-  return withPolicy(html, relayOfBuild());
+  return withPolicy(withTrailingSlash(html), relayOfBuild());
 }
 
 /** @returns {import("vite").Plugin} */

@@ -65,6 +65,32 @@ export function withPolicy(html, relay) {
     .replace(charset, `${charset}\n    <meta http-equiv="Content-Security-Policy" content="${content}" />`);
 }
 
+/**
+ * An index.html that adds the slash to its address if the host serves it as `/folder`. Its relative addresses would
+ * otherwise lead to the parent folder. A redirect would loop on a host that removes the slash.
+ *
+ * @param {string} html
+ * @param {string} [afterwards] code to run if the address was changed
+ * @returns {string}
+ */
+export function withTrailingSlash(html, afterwards = "") {
+  const add = 'history.replaceState(history.state, "", location.href.replace(/[?#]|$/, "/$&"));';
+  const script = `if (!/\\/(index)?$|\\.html?$/.test(location.pathname)) { ${add}${afterwards} }`;
+  return html.replace("</title>", () => `</title><script>${script}</script>`);
+}
+
+/** @returns {import("vite").Plugin} */
+export function trailingSlash() {
+  // The address without the slash is outside the service worker's scope.
+  const reloadOnce =
+    'if (performance.getEntriesByType("navigation")[0]?.type === "navigate") location.reload();';
+  return {
+    name: "trailing-slash",
+    apply: "build",
+    transformIndexHtml: { order: "post", handler: (html) => withTrailingSlash(html, reloadOnce) },
+  };
+}
+
 /** @returns {import("vite").Plugin} */
 export function contentSecurityPolicy() {
   return {
@@ -157,8 +183,13 @@ export function withWorker(html, files, { scenario, pageFiles }) {
     '  if (document.hidden || !PerformanceObserver.supportedEntryTypes.includes("paint")) resolve();',
     '  else new PerformanceObserver(resolve).observe({ type: "paint", buffered: true });',
     "});",
-    `Promise.all([fetched, painted]).then(() => import("${entry}"))`,
-    '  .catch(() => { globalThis.firstScreen?.remove(); document.getElementById("still-sentence").textContent = "The program of this page did not arrive. Reload to try again."; });',
+    'const whyFailed = () => location.protocol === "file:"',
+    '  ? "This page cannot run from a file. Serve its folder with a web server, for example with “npx serve”."',
+    '  : origin === "null" ? "This page cannot run in this frame. Add allow-same-origin to the frame’s sandbox attribute."',
+    '  : "The program of this page did not arrive. Reload to try again.";',
+    // An opaque origin cannot start the workers, even on a host whose CORS headers let it load the script.
+    `Promise.all([fetched, painted]).then(() => (globalThis.origin === "null" ? Promise.reject() : import("${entry}")))`,
+    '  .catch(() => { globalThis.firstScreen?.remove(); document.getElementById("still-sentence").textContent = whyFailed(); });',
   ];
   // It comes before the other scripts, which read storage and so wait for the browser.
   const at = html.indexOf("<script");

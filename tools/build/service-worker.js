@@ -3,9 +3,10 @@
 // Invariants
 // - A version is cached whole or not at all, in a cache of its own; a page is never a mixture of two versions.
 // - A new version waits for the message "activate", or until no tab of the old one is open. The exception is an old
-//   version whose cache is broken: its page cannot start, so it could never send the message.
+//   version whose cache is broken: its page or its sandbox cannot start.
 // - Only the page and the files of a build are answered from the cache first. The manual comes from the network, and the
-//   pages that were read are kept for when that fails. Everything else in the folder is left alone.
+//   pages that were read are kept for when that fails or is slow. Everything else in the folder is left alone.
+// - No cached page is marked as redirected, because a browser refuses such an answer to a navigation.
 //
 // The build replaces the three constants (tools/build/page-plugins.mjs).
 const version = "development";
@@ -33,6 +34,8 @@ const hashedFolder = "assets/";
 const manualFolder = `${folder}manual/`;
 /** It outlasts the versions of the app. */
 const manualCache = `mabeam-manual ${folder}`;
+/** How long a cached file of the manual waits for a newer one from the network. */
+const MANUAL_WAIT_MS = 1_000;
 
 scope.addEventListener("install", (event) => event.waitUntil(install()));
 
@@ -52,7 +55,7 @@ scope.addEventListener("fetch", (event) => {
   const path = request.url.slice(folder.length).replace(/[?#].*/, "");
   const file = path === "" || path === "index.html" ? "./" : path;
   if (files.includes(file) || file.startsWith(hashedFolder)) event.respondWith(answer(file, request));
-  else if (request.url.startsWith(manualFolder)) event.respondWith(answerManual(request));
+  else if (`${folder}${path}/`.startsWith(manualFolder)) event.respondWith(answerManual(request));
 });
 
 async function install() {
@@ -66,11 +69,21 @@ async function install() {
     .map((file) => new Request(file, { cache: file.startsWith(hashedFolder) ? "default" : "reload" }));
   const cache = await caches.open(name);
   await cache.addAll(requests);
-  await cache.put("./", page);
+  // Many hosts redirect x.html to x.
+  for (const file of files.filter((path) => path.endsWith(".html"))) {
+    const response = await cache.match(file, { ignoreVary: true });
+    if (response?.redirected) await cache.put(file, withoutRedirect(response));
+  }
+  await cache.put("./", withoutRedirect(page));
   const others = await otherVersions();
   // What worked offline before an update still does after it.
   await keep((await Promise.all(others.map(({ cacheName }) => partsIn(cacheName)))).flat());
   if (others[0]?.isBroken) await scope.skipWaiting();
+}
+
+/** @param {Response} response */
+function withoutRedirect(response) {
+  return response.redirected ? new Response(response.body, response) : response;
 }
 
 /**
@@ -102,14 +115,26 @@ async function keep(parts) {
 async function keepManual(addresses) {
   const cache = await caches.open(manualCache);
   await Promise.allSettled(
-    addresses.filter((url) => url.startsWith(manualFolder)).map((url) => cache.add(url)),
+    addresses
+      .filter((url) => url.startsWith(manualFolder))
+      .map(async (url) => {
+        const response = await fetch(url);
+        if (response.ok) await cache.put(url, withoutRedirect(response));
+      }),
   );
 }
 
 /** @param {Request} request */
-function answerManual(request) {
+async function answerManual(request) {
   const options = { cacheName: manualCache, ignoreSearch: true, ignoreVary: true };
-  return fetch(request).catch(async () => (await caches.match(request, options)) ?? Response.error());
+  // A page is cached under the address to which the host has redirected its link.
+  const url = request.url.replace(/[?#].*/, "");
+  const addresses = [url, url.replace(/(\/)index(\.html)?$|\.html$/, "$1"), `${url}/`];
+  const cached = (await Promise.all(addresses.map((one) => caches.match(one, options)))).find(Boolean);
+  if (cached === undefined) return fetch(request);
+  /** @type {Promise<Response>} */
+  const fallback = new Promise((resolve) => setTimeout(resolve, MANUAL_WAIT_MS, cached));
+  return Promise.race([fetch(request).catch(() => cached), fallback]);
 }
 
 async function activate() {
@@ -146,7 +171,8 @@ async function answer(file, request) {
 }
 
 /**
- * The other cached versions of this folder, oldest first. A cache is broken when its page needs a file that it lacks.
+ * The other cached versions of this folder, oldest first. A cache is broken when its page needs a file that it lacks,
+ * or when its sandbox is marked as redirected.
  * Activation deletes all broken caches, so the oldest one can be broken only if it is that of the active worker.
  *
  * @returns {Promise<{ cacheName: string, isBroken: boolean }[]>}
@@ -159,7 +185,8 @@ async function otherVersions() {
     const page = await match("./");
     if (page === undefined) continue;
     const assets = await Promise.all((await assetsOf(page)).map(match));
-    versions.push({ cacheName, isBroken: assets.includes(undefined) });
+    const sandbox = await match("sandbox.html");
+    versions.push({ cacheName, isBroken: assets.includes(undefined) || sandbox?.redirected === true });
   }
   return versions;
 }

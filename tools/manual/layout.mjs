@@ -1,6 +1,6 @@
 // The HTML around an article of the manual: header, search, navigation and the list of its sections.
 import { LICENCES } from "../../src/web/shell/licences.ts";
-import { withPolicy } from "../build/page-plugins.mjs";
+import { withPolicy, withTrailingSlash } from "../build/page-plugins.mjs";
 import { escapeHtml } from "./markdown.mjs";
 
 /**
@@ -38,7 +38,7 @@ const OFFLINE_SCRIPT = `addEventListener("load", async () => {
  */
 export function layout(page) {
   const { article, linkTo, script } = page;
-  return withPolicy(`<!doctype html>
+  const html = `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8" />
@@ -70,7 +70,8 @@ ${navigation(page)}
 <script>${OFFLINE_SCRIPT}</script>
 </body>
 </html>
-`);
+`;
+  return withPolicy(page.address === "index.html" ? withTrailingSlash(html) : html);
 }
 
 /** @param {Page} page */
