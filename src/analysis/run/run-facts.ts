@@ -1,5 +1,7 @@
 /** What a chapter's checks read from a run, apart from its picture. */
 
+import type { TuningRequest } from "../tuning/read-request.ts";
+
 export interface RunFacts {
   readonly scenario: string;
   readonly nowUs: number;
@@ -9,4 +11,6 @@ export interface RunFacts {
   readonly isStoryCut: boolean;
   /** The last value of each line, by `CHART/LINE`. */
   readonly charts: Readonly<Record<string, number>>;
+  /** Present on the platform. */
+  readonly request?: TuningRequest | null;
 }

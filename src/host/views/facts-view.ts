@@ -6,7 +6,7 @@ import type { RunFacts } from "../../analysis/run/run-facts.ts";
 import type { LiveView } from "../live-view.ts";
 import { namesOf } from "./names.ts";
 
-export function readFacts(run: Run): RunFacts {
+function readFacts(run: Run): RunFacts {
   const { domain, samples, world } = run;
   const { nameOf } = namesOf(run);
   const { id, messages } = world.scenario;

@@ -50,6 +50,8 @@ export interface FrameRenderer {
   /** Presses the primary button at the moment of the last frame. False if it cannot be pressed. */
   press(): Promise<boolean>;
   /** What the run knows at the moment of the last frame, beyond its picture. */
-  facts(): Promise<Pick<AssignsByView, "facts" | "run">>;
+  facts(): Promise<
+    Pick<AssignsByView, "facts" | "run"> & { readonly assigns: AssignsByView[FigureSpec["page"]] }
+  >;
   close(): void;
 }

@@ -56,10 +56,10 @@ export function openRenderer(spec: FigureSpec, widthPx: number): FrameRenderer {
     },
     async facts() {
       const { client, store } = ensure(connection, "a frame is drawn before its facts are read");
-      const { run } = ensure(player.store.getState().frame, "a connected player has a frame");
+      const frame = ensure(player.store.getState().frame, "a connected player has a frame");
       accepted(await client.mount({ view: "facts", params: {} }));
-      await untilState(store, ({ assigns }) => assigns.facts?.nowUs === run.nowUs);
-      return { run, facts: ensure(store.getState().assigns.facts, "the facts have arrived") };
+      await untilState(store, ({ assigns }) => assigns.facts?.nowUs === frame.run.nowUs);
+      return { ...frame, facts: ensure(store.getState().assigns.facts, "the facts have arrived") };
     },
     close() {
       failure = "The export was cancelled.";

@@ -28,6 +28,9 @@ export interface FigureSpec {
 
 export type FigureOptions = Pick<FigureSpec, "scenario"> & {
   readonly [K in keyof FigureSpec]?: FigureSpec[K] | undefined;
+} & {
+  /** In place of the preset that the scenario has today. */
+  readonly preset?: Parameters | undefined;
 };
 
 /** How long a figure lasts, unless it says otherwise. */
@@ -42,7 +45,7 @@ export function figureSpec(options: FigureOptions): FigureSpec {
     endUs = startUs + SPAN_US,
     speed = outline?.defaultSpeed ?? 1,
   } = options;
-  const parameters = { ...outline?.preset, ...options.parameters };
+  const parameters = { ...(options.preset ?? outline?.preset), ...options.parameters };
   return {
     scenario,
     seed,

@@ -13,6 +13,7 @@ export const VIEWS: FeatureViews = {
   },
   extensions: {
     run: async () => (await import("./run-extension.ts")).createRunExtension,
+    facts: async () => (await import("./facts-extension.ts")).createFactsExtension,
     events: async () => (await import("./further-views.ts")).createEventsExtension,
     telemetry: async () => (await import("./further-views.ts")).createTelemetryExtension,
     cluster: async () => (await import("./further-views.ts")).createClusterExtension,

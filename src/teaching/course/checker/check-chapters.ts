@@ -5,7 +5,7 @@ import { GLOSSARY } from "../../../catalog/glossary.ts";
 import { pluralize } from "../../../engine/base/index.ts";
 import type { Chapter } from "../model/chapter.ts";
 import { claimsOf, figuresOf } from "../model/contents.ts";
-import { readChapter } from "../model/read-chapter.ts";
+import { createReport, readChapter } from "../model/read-chapter.ts";
 import { missingParts, unknownNames } from "./review-chapter.ts";
 import { earlyUses } from "./terms.ts";
 import { describeFacts, verifyChapter } from "./verify-chapter.tsx";
@@ -31,15 +31,17 @@ export async function checkChapters(
   let count = 0;
   for (const chapter of own) {
     const { file } = chapter;
+    const remarks = createReport(file);
     const ofRuns = await verifyChapter(chapter, {
       onFacts: showsFacts ? (...facts) => print(describeFacts(...facts)) : undefined,
       onAttempt: showsFacts ? print : undefined,
+      onRemark: remarks.report,
     });
     const mistakes = [...unknownNames(chapter, all), ...ofRuns];
     for (const part of missingParts(chapter)) print(`${file}:1: note: the built-in chapters have ${part}`);
     for (const { line, word } of uses.filter((use) => use.chapter === chapter))
       print(`${file}:${line}: note: “${word}” has not been explained yet`);
-    for (const mistake of mistakes) print(mistake);
+    for (const line of [...remarks.list(), ...mistakes]) print(line);
     const checked = `${pluralize(figuresOf(chapter).length, "figure")}, ${pluralize(claimsOf(chapter).length, "claim")}`;
     const goals = figuresOf(chapter).filter(({ goal }) => goal !== undefined).length;
     print(

@@ -1,6 +1,7 @@
 /** A figure without a browser or a worker: its outcome, action and steps at any time, on the same driver and views as in the page. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import type { RunFacts } from "../../../analysis/run/run-facts.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import type { RunAssigns } from "../../../host/assigns/views.ts";
 import { Driver } from "../../../host/driver.ts";
@@ -18,7 +19,8 @@ import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 export interface FigureReading extends TopicParts {
   readonly steps: NonNullable<TopicParts["steps"]>;
   readonly run: RunAssigns;
-  readonly assigns: unknown;
+  readonly assigns: TopicInput<FigureSpec["page"]>["assigns"];
+  readonly params: FigureSpec["params"];
 }
 
 export interface HeadlessFigure {
@@ -27,6 +29,8 @@ export interface HeadlessFigure {
   /** Where it would stop now; a press may have moved that. */
   endUs(): number;
   read(): FigureReading;
+  /** What the run knows now, beyond its picture. */
+  facts(): Promise<RunFacts>;
   seek(us: number): FigureReading;
   /** Presses the primary button now, and goes on for `forUs`: by default to where the figure would stop. */
   press(forUs?: number): Promise<FigureReading>;
@@ -57,6 +61,12 @@ function goTo(driver: Driver, us: number): number {
   return driver.run.world.nowUs;
 }
 
+async function readFacts(driver: Driver): Promise<RunFacts> {
+  await loadView("facts");
+  const driving = { ...driver.driving(), ...inputFacts(driver.run) };
+  return createView("facts")?.render(driver.run, driving, {}, driver.timeline) as RunFacts;
+}
+
 /** It opens at the figure's start. An action that the run does not accept throws. */
 export async function openFigure(options: FigureOptions): Promise<HeadlessFigure> {
   const opening = figureSpec(options);
@@ -70,17 +80,22 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
     const { page, params, button } = spec;
     const driving = { ...driver.driving(), ...inputFacts(driver.run) };
     const run = createView("run")?.render(driver.run, driving, {}, driver.timeline) as RunAssigns;
-    const assigns = createView(page)?.render(driver.run, driving, params, driver.timeline);
+    const assigns = createView(page)?.render(
+      driver.run,
+      driving,
+      params,
+      driver.timeline,
+    ) as FigureReading["assigns"];
     const topic = topicOf?.({
       ...{ run, params, selection, playing: false, drawTimeUs: () => run.nowUs },
       ...commandsTo((effect) => effects.push(effect)),
-      assigns: assigns as TopicInput<typeof page>["assigns"],
+      assigns,
       select: (target) => (selection = target),
       setParams: (next) => (spec = { ...spec, params: next }),
     });
     const parts = ensure(topic ?? undefined, `the page ${page} has no picture of ${spec.scenario}`);
     const action = button === undefined ? parts.action : { label: button, onPress: () => undefined };
-    return { ...parts, action, steps: parts.steps ?? [], run, assigns };
+    return { ...parts, action, steps: parts.steps ?? [], run, assigns, params };
   };
   const seek = (us: number): FigureReading => {
     goTo(driver, us);
@@ -107,5 +122,13 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
     spec = after.spec;
     return seek(forUs === undefined ? spec.endUs : after.nowUs + forUs);
   };
-  return { spec, simulation: () => driver.run, endUs: () => spec.endUs, read, seek, press };
+  return {
+    spec,
+    simulation: () => driver.run,
+    endUs: () => spec.endUs,
+    read,
+    facts: () => readFacts(driver),
+    seek,
+    press,
+  };
 }

@@ -2,22 +2,21 @@
 
 import { runInNewContext } from "node:vm";
 import { renderToStaticMarkup } from "react-dom/server";
-import type { Run } from "../../../analysis/run/run.ts";
 import { LESSONS } from "../../../catalog/lessons.ts";
 import { describeAction } from "../../../engine/world/input.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
-import { readFacts } from "../../../host/views/facts-view.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { runProgram } from "../host/run-program.ts";
 import type { Chapter, Claim, FigureBlock, Program, Report } from "../model/chapter.ts";
 import { blocksOf, claimsOf, figuresOf } from "../model/contents.ts";
 import { type Facts, factsOf } from "../model/facts.ts";
-import { whyFalse } from "../model/judge-claim.ts";
+import { formerMatch, whyFalse } from "../model/judge-claim.ts";
 import { judgeCondition, type Verdict } from "../model/judge-goal.ts";
 import { isSameOutput } from "../model/output.ts";
 import { createReport } from "../model/read-chapter.ts";
 import { COLUMN_PX } from "../model/still.ts";
 import { figureOptions } from "../ui/figure-options.ts";
+import { formerWordingsOf } from "../ui/former-wording/releases.ts";
 import { type FigureReading, type HeadlessFigure, openFigure } from "./figure-run.ts";
 import { verifyGoal } from "./verify-goal.ts";
 
@@ -29,12 +28,21 @@ interface VerifyOptions {
   readonly onFacts?: ((figure: FigureBlock, atUs: number, facts: Facts) => void) | undefined;
   /** Takes a line for each value of a goal's controls. */
   readonly onAttempt?: ((text: string) => void) | undefined;
+  /** Takes each note and warning, neither of which is a mistake. */
+  readonly onRemark?: Report | undefined;
   readonly onEnd?: (block: FigureBlock, figure: HeadlessFigure) => void;
 }
 
-function factsIn({ picture, outcome, run }: FigureReading, simulation: Run): Facts {
+async function factsIn(reading: FigureReading, figure: HeadlessFigure, isBuiltIn = false): Promise<Facts> {
+  const { picture, outcome, run } = reading;
   const markup = renderToStaticMarkup(<PictureWidth value={COLUMN_PX}>{picture}</PictureWidth>);
-  return factsOf(readFacts(simulation), run, outcome.text, markup);
+  const facts = await figure.facts();
+  const former = isBuiltIn ? undefined : await formerWordingsOf(figure.spec.page, { ...reading, facts });
+  return factsOf(facts, run, outcome.text, markup, former);
+}
+
+function formerNote({ kind, text }: Claim["check"], release: string): string {
+  return `note: “${kind}: ${text}” matches the wording of ${release}, which readers no longer see; --facts prints today's`;
 }
 
 /** What an author needs to write a claim. */
@@ -58,7 +66,7 @@ async function verifyRun(
   block: FigureBlock,
   claims: readonly Claim[],
   report: Report,
-  { isBuiltIn, onFacts, onEnd }: VerifyOptions,
+  { isBuiltIn, onFacts, onEnd, onRemark }: VerifyOptions,
 ): Promise<{ readonly scenario: Scenario; readonly verdicts: readonly Verdict[] } | undefined> {
   const options = await figureOptions(block, isBuiltIn);
   if (!options.ok) return void report(options.error.line, options.error.cause);
@@ -73,12 +81,14 @@ async function verifyRun(
   )) {
     const reading = figure.seek(atUs);
     const run = figure.simulation();
-    const facts = factsIn(reading, run);
+    const facts = await factsIn(reading, figure, isBuiltIn);
     factsByTime.set(atUs, facts);
     onFacts?.(block, atUs, facts);
     for (const { line, check, words } of claims.filter((claim) => timeOf(claim) === atUs)) {
       const cause = whyFalse(check, words, facts);
+      const former = formerMatch(check, words, facts);
       if (cause !== undefined) report(line, cause);
+      else if (former !== undefined) onRemark?.(line, formerNote(check, former.release));
     }
     if (atUs !== endUs) continue;
     onEnd?.(block, figure);
@@ -88,27 +98,32 @@ async function verifyRun(
     if (violation !== undefined && block.defects.length === 0)
       report(block.line, `the run violates the invariant ${violation[0]} without a seeded bug`);
   }
-  const verdicts = conditions.map((one) => judgeCondition(one, factsByTime.get(one.atUs) as Facts));
-  for (const { condition, mistake } of verdicts) if (mistake !== undefined) report(condition.line, mistake);
+  const verdicts = conditions.map((one) =>
+    judgeCondition(one, factsByTime.get(one.atUs) as Facts, block.edition),
+  );
+  for (const { condition, mistake, formerRelease } of verdicts) {
+    if (mistake !== undefined) report(condition.line, mistake);
+    if (formerRelease !== undefined) onRemark?.(condition.line, formerNote(condition.check, formerRelease));
+  }
   return { scenario: figure.simulation().world.scenario, verdicts };
 }
 
-async function verifyFigure(
+export async function verifyFigure(
   block: FigureBlock,
   claims: readonly Claim[],
   report: Report,
   options: VerifyOptions,
 ): Promise<void> {
-  const { isBuiltIn = false, onAttempt } = options;
+  const { isBuiltIn = false, onAttempt, onRemark } = options;
   const { goal } = block;
   const first = await verifyRun(block, claims, report, options);
   if (first === undefined || goal === undefined) return;
   await verifyGoal({
-    ...{ block, goal, report, isBuiltIn, onAttempt },
+    ...{ block, goal, report, isBuiltIn, onAttempt, onRemark },
     scenario: first.scenario,
     atStart: first.verdicts,
     attempt: async (changed, reportOfRun) =>
-      (await verifyRun(changed, [], reportOfRun, { isBuiltIn }))?.verdicts ?? [],
+      (await verifyRun(changed, [], reportOfRun, { isBuiltIn, onRemark }))?.verdicts ?? [],
   });
 }
 

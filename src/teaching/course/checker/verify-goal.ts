@@ -19,6 +19,7 @@ interface GoalCheck {
   readonly isBuiltIn: boolean;
   /** If it is given, each value of each control is run and described. */
   readonly onAttempt: ((text: string) => void) | undefined;
+  readonly onRemark: Report | undefined;
 }
 
 function settingsText(values: Parameters): string {
@@ -38,6 +39,25 @@ async function takesEveryValue({ block, goal, scenario, report, isBuiltIn }: Goa
       return false;
     }
   return true;
+}
+
+/** A count of zero and a `not` also hold for a text that no run has. Further values are run only until the text occurs. */
+async function reportUnmatched(
+  { goal, report, isBuiltIn, onRemark }: GoalCheck,
+  verdictsWith: (changes: Parameters) => Promise<readonly Verdict[]>,
+): Promise<void> {
+  const others = goal.controls.flatMap(({ name, values }) => values.map((value) => ({ [name]: value })));
+  const occursAnywhere = async (index: number): Promise<boolean> => {
+    for (const changes of [goal.start, goal.solution, ...others])
+      if ((await verdictsWith(changes))[index]?.occurs) return true;
+    return false;
+  };
+  for (const [index, { check, line }] of goal.conditions.entries()) {
+    if ((check.kind !== "count" && !check.isNegated) || (await occursAnywhere(index))) continue;
+    const cause = `no value that was tried makes “${check.text}” occur, so this condition tells none of them apart; --facts prints the figure's words`;
+    if (isBuiltIn) report(line, cause);
+    else onRemark?.(line, `warning: ${cause}`);
+  }
 }
 
 export async function verifyGoal(check: GoalCheck): Promise<void> {
@@ -68,6 +88,7 @@ export async function verifyGoal(check: GoalCheck): Promise<void> {
     if (missed.includes(-1) || missed[0] === missed[1])
       report(line, "the two ends of a built-in control must miss the goal for different reasons");
   }
+  await reportUnmatched(check, (changes) => verdictsWith(changes, () => undefined));
   if (onAttempt === undefined) return;
   for (const { name, values } of controls)
     for (const value of values) {

@@ -17,6 +17,7 @@ export interface Fence {
 
 export interface Reader {
   readonly report: Report;
+  readonly edition: number;
   /** Takes the block that comes next, if it is a fence that begins with these words. */
   readonly take: (...words: readonly string[]) => Fence | undefined;
 }
@@ -51,7 +52,7 @@ function idOf({ words: [kind, id = "", ...more], line }: Fence, report: Report):
  *
  * @format Chapter
  */
-function readFigure(fence: Fence, { report }: Reader): FigureBlock {
+function readFigure(fence: Fence, { report, edition }: Reader): FigureBlock {
   const keys = {
     required: ["title", "scenario", "until"],
     optional: ["seed", "from", "speed", "page", "button", ...GOAL_KEYS.optional],
@@ -71,6 +72,7 @@ function readFigure(fence: Fence, { report }: Reader): FigureBlock {
     seed: fields.number("seed", 0, SEED_MAX, true) ?? 1,
     page: fields.text("page"),
     lines: { scenario: lineOf("scenario"), page: lineOf("page") },
+    edition,
     parameters: withEditionNumber([editionSpec()], parametersOf(fields.all("set"), report)),
     params: parametersOf(fields.all("show"), report),
     defects: fields.all("bug").map(({ text }) => text),

@@ -2,10 +2,21 @@
 
 import type { RunFacts } from "../../../analysis/run/run-facts.ts";
 
+/** What an earlier release's picture would say about the same moment. */
+export interface FormerWording {
+  readonly release: string;
+  /** The newest edition of that release. */
+  readonly edition: number;
+  readonly outcome?: string | undefined;
+  readonly shows?: readonly string[] | undefined;
+}
+
 export interface Facts extends RunFacts {
   readonly outcome: string;
   /** The picture's labels and its text alternative. */
   readonly shows: readonly string[];
+  /** Oldest first. Absent for a built-in chapter, which may quote only what its reader sees. */
+  readonly former?: readonly FormerWording[] | undefined;
   /** The ids of the run's invariants, and of those that are violated. */
   readonly invariants: readonly string[];
   readonly violated: readonly string[];
@@ -37,11 +48,18 @@ interface WithInvariants {
 }
 
 /** `markup` is that of the picture, at the width of a chapter's column. */
-export function factsOf(ofRun: RunFacts, run: WithInvariants, outcome: string, markup: string): Facts {
+export function factsOf(
+  ofRun: RunFacts,
+  run: WithInvariants,
+  outcome: string,
+  markup: string,
+  former: Facts["former"],
+): Facts {
   const lights = Object.entries(run.invariants);
   return {
     ...ofRun,
     outcome,
+    former,
     shows: labelsIn(markup),
     invariants: lights.map(([id]) => id),
     violated: lights.flatMap(([id, { violation, expectedFailure }]) =>

@@ -4,17 +4,22 @@
  * A YAML parser would refuse valid headers, which may repeat `moved` and have a colon in an unquoted title.
  */
 
+import { LATEST, NEWEST_EDITION, whyNoEdition } from "../../../engine/world/edition.ts";
 import type { Report } from "./chapter.ts";
-import { type Fields, readFields } from "./fields.ts";
+import { type Fields, parameterValue, readFields } from "./fields.ts";
 
 /** Pandoc may close a header with three dots, and Hugo writes TOML between plus signs. */
 const HEADER = /^(\s*(?:---|\+\+\+)\n)((?:.*\n)*?)((?:---+|\.\.\.|\+\+\+)(?:\n|$))/;
 /** Pandoc's older header gives the title, the authors and the date in up to three lines. */
 const TITLE_BLOCK = /^% +(\S.*\n(?: .*\n)*)((?:%(?: .*)?\n(?: .*\n)*){0,2})/;
 const ENTRY = /^["']?([\p{L}_][^:="'\n]*?)(?<!\s)["']?\s*[:=]\s*(.*)$/u;
+/** Notes may have a key `edition` of their own, for the edition of a book. */
+const EDITION_KEY = "mabeam_edition";
+/** The edition of 0.5.0, the last release whose chapters named none. */
+const UNNAMED_EDITION = 4;
 const KEYS = {
   required: [],
-  optional: ["title", "summary", "description", "subtitle", "minutes", "everyday"],
+  optional: ["title", "summary", "description", "subtitle", "minutes", "everyday", EDITION_KEY],
   repeated: ["moved"],
 };
 const QUOTED = /^(?:"((?:\\.|[^"\\])*)"|'((?:''|[^'])*)')(?=\s+#|$)/;
@@ -70,4 +75,29 @@ export function readHeader(header: string, report: Report): Fields {
     .replace(/^(minutes: )["'](\d+)["']$/m, "$1$2");
   const fields = readFields(rows, 0, KEYS, report);
   return { ...fields, text: (key) => scalarOf(fields.one(key)?.text ?? "") || undefined };
+}
+
+export function readEdition(fields: Fields, report: Report): number {
+  const field = fields.one(EDITION_KEY);
+  if (field === undefined) return UNNAMED_EDITION;
+  const value = parameterValue(scalarOf(field.text));
+  const problem = whyNoEdition(value);
+  if (problem !== undefined) report(field.line, problem);
+  return value === LATEST ? NEWEST_EDITION : Number(value);
+}
+
+/** A chapter's public text, with the number of the edition in which it runs today. */
+export function withEditionRecorded(text: string): string {
+  const { header, body } = splitHeader(text);
+  const ignore: Report = () => undefined;
+  const fields = readHeader(header, ignore);
+  const row = `${EDITION_KEY}: ${readEdition(fields, ignore)}\n`;
+  const [, open, inside = "", close] = HEADER.exec(header) ?? [];
+  if (open === undefined) {
+    // Pandoc's title block has no place for another key.
+    const title = fields.text("title");
+    return `---\n${title === undefined ? "" : `title: ${JSON.stringify(title)}\n`}${row}---\n${body}`;
+  }
+  const entry = new RegExp(`^${EDITION_KEY}:.*\\n(?:\\n* .*\\n)*`, "m");
+  return `${open}${entry.test(inside) ? inside.replace(entry, row) : inside + row}${close}${body}`;
 }

@@ -1,7 +1,7 @@
 /** Whether what a figure says and shows bears out a claim. */
 
 import { type Check, NUMBER, numbersIn, plain, type Stated, toNumber } from "./check.ts";
-import type { Facts } from "./facts.ts";
+import type { Facts, FormerWording } from "./facts.ts";
 
 /** How far off a number may be after "about". */
 const ABOUT_SHARE = 0.1;
@@ -46,6 +46,8 @@ interface Comparison {
   readonly found: string;
   /** The numbers that the check has read. */
   readonly numbers: readonly number[];
+  /** Whether the text occurs at all, with whatever numbers. True for a check that searches no text. */
+  readonly occurs: boolean;
 }
 
 export function compare({ kind, text }: Check, stated: readonly Stated[], facts: Facts): Comparison {
@@ -55,10 +57,16 @@ export function compare({ kind, text }: Check, stated: readonly Stated[], facts:
     isTrue: areStated([value]),
     found: `${verb} ${value}`,
     numbers: [value],
+    occurs: kind === "chart" || value > 0,
   });
   if (kind === "invariants") {
     const holds = text === "hold" ? facts.violated.length === 0 : facts.violated.includes(text);
-    return { isTrue: holds, found: `violated: ${facts.violated.join(", ") || "none"}`, numbers: [] };
+    return {
+      isTrue: holds,
+      found: `violated: ${facts.violated.join(", ") || "none"}`,
+      numbers: [],
+      occurs: true,
+    };
   }
   if (kind === "chart") return ofNumber(facts.charts[text] ?? Number.NaN, "it is");
   const texts = { outcome: [facts.outcome], shows: facts.shows, story: facts.story, count: facts.story }[
@@ -75,7 +83,29 @@ export function compare({ kind, text }: Check, stated: readonly Stated[], facts:
     isTrue: readings.some(areStated),
     found: kind === "outcome" ? `it is “${facts.outcome}”` : `found ${seen || "nothing"}`,
     numbers: readings.find(areStated) ?? readings.at(-1) ?? [],
+    occurs: matches.length > 0,
   };
+}
+
+/** The facts in each former wording that the check reads, oldest first. */
+export function inFormerWordings({ kind }: Check, facts: Facts): readonly (Facts & FormerWording)[] {
+  if (kind !== "outcome" && kind !== "shows") return [];
+  return (facts.former ?? [])
+    .filter((wording) => wording[kind] !== undefined)
+    .map(({ outcome = "", shows = [], ...release }) => ({ ...facts, ...release, outcome, shows }));
+}
+
+/** The former wording that bears out a check, without its `not`, where today's words do not. */
+export function formerMatch(
+  check: Check,
+  words: string,
+  facts: Facts,
+): (Comparison & Pick<FormerWording, "release">) | undefined {
+  const stated = numbersIn(words, check);
+  if (compare(check, stated, facts).isTrue) return undefined;
+  return inFormerWordings(check, facts)
+    .map((former) => ({ ...compare(check, stated, former), release: former.release }))
+    .findLast(({ isTrue }) => isTrue);
 }
 
 /** A check that cannot be made never holds, not even with `not`. */
@@ -93,7 +123,8 @@ export function whyFalse(check: Check, words: string, facts: Facts): string | un
   const { kind, text, isNegated } = check;
   const mistake = whyUncheckable(check, facts);
   if (mistake !== undefined) return mistake;
-  const { isTrue, found } = compare(check, numbersIn(words, check), facts);
+  const former = formerMatch(check, words, facts);
+  const { isTrue, found } = former ?? compare(check, numbersIn(words, check), facts);
   if (isTrue !== isNegated) return undefined;
-  return `“${words}” is not what the run gives for “${isNegated ? "not " : ""}${kind}: ${text}”: ${found}`;
+  return `“${words}” is not what the run gives for “${isNegated ? "not " : ""}${kind}: ${text}”: ${found}${former ? `, in the wording of ${former.release}` : ""}`;
 }

@@ -4,7 +4,7 @@ import type { Condition } from "./chapter.ts";
 import { numbersIn, plain } from "./check.ts";
 import type { Facts } from "./facts.ts";
 import { wordsToCheck } from "./goal.ts";
-import { compare, whyUncheckable } from "./judge-claim.ts";
+import { compare, inFormerWordings, whyUncheckable } from "./judge-claim.ts";
 
 export interface Verdict {
   readonly condition: Condition;
@@ -13,6 +13,10 @@ export interface Verdict {
   readonly measured: string | undefined;
   /** For the author: what the check found. */
   readonly found: string;
+  /** Whether the check's text occurs in the run at all. */
+  readonly occurs: boolean;
+  /** The release whose wording was read, if today's words would give another result. */
+  readonly formerRelease: string | undefined;
   /** Why the check cannot be made on this run. The condition is then not met. */
   readonly mistake: string | undefined;
 }
@@ -32,22 +36,33 @@ function normaliserFor(pattern: string): (text: string) => string {
     );
 }
 
-/** `facts` are those of the condition's time. */
-export function judgeCondition(condition: Condition, facts: Facts): Verdict {
+/**
+ * `facts` are those of the condition's time, and `edition` is the chapter's. Only one wording is read, so that another
+ * number in another wording cannot meet the goal: the first in which the text occurs, starting with the chapter's own release.
+ */
+export function judgeCondition(condition: Condition, facts: Facts, edition: number): Verdict {
   const { check, words, measure = "Measured" } = condition;
   const stated = numbersIn(wordsToCheck(words), check);
   const normalise = normaliserFor(check.text);
-  const { isTrue, found, numbers } = compare({ ...check, text: normalise(check.text) }, stated, {
-    ...facts,
-    outcome: normalise(facts.outcome),
-    shows: facts.shows.map(normalise),
-    story: facts.story.map(normalise),
-  });
+  const read = (worded: Facts) =>
+    compare({ ...check, text: normalise(check.text) }, stated, {
+      ...worded,
+      outcome: normalise(worded.outcome),
+      shows: worded.shows.map(normalise),
+      story: worded.story.map(normalise),
+    });
+  const today = read(facts);
+  const matching = inFormerWordings(check, facts).filter((one) => read(one).occurs);
+  const former =
+    matching.find((one) => one.edition >= edition) ?? (today.occurs ? undefined : matching.at(-1));
+  const { isTrue, found, numbers, occurs } = former ? read(former) : today;
+  const formerRelease = today.occurs && today.numbers.join() === numbers.join() ? undefined : former?.release;
   const values = numbers.map((value, i) => `${rounded(value)} ${stated[i]?.unit ?? ""}`.trim());
   const lacking = check.text.includes("#") ? "It did not happen." : undefined;
   const measured = values.length > 0 ? `${measure}: ${values.join(", ").replaceAll(" %", "%")}` : lacking;
   const mistake = whyUncheckable(check, facts);
-  return { condition, isMet: mistake === undefined && isTrue !== check.isNegated, measured, found, mistake };
+  const isMet = mistake === undefined && isTrue !== check.isNegated;
+  return { condition, isMet, measured, found, occurs, formerRelease, mistake };
 }
 
 export function verdictText({ isMet, measured }: Verdict): string {

@@ -8,7 +8,7 @@ import { mayHaveComments, withoutComments } from "./comments.ts";
 import { blocksOf, claimsOf, figuresOf, partsOf, withNested } from "./contents.ts";
 import { type Fence, readFence } from "./directives.ts";
 import type { Field } from "./fields.ts";
-import { type Divided, readHeader, splitHeader } from "./header.ts";
+import { type Divided, readEdition, readHeader, splitHeader } from "./header.ts";
 import { blockTokensOf, type Located } from "./markdown.ts";
 import { headingOf, proseOf, wordsOf } from "./prose.ts";
 import { headingSlug, idsWithComments, sectionAt, withDistinctIds } from "./section-ids.ts";
@@ -149,7 +149,8 @@ function parse(
   const opening = takeTitle(tokens, fields.text("title"), report);
   const title = opening || file.replace(/.*[\\/]/, "").replace(CHAPTER_ENDING, "");
   const summaryKey = ["summary", "description"].find(fields.text) ?? "subtitle";
-  const { lead, sections, moved } = readSections(tokens, { title, formerIds }, report);
+  const edition = readEdition(fields, report);
+  const { lead, sections, moved } = readSections(tokens, { title, formerIds, edition }, report);
   const chapter: Chapter = {
     file,
     id,
@@ -229,7 +230,11 @@ function fenceOf(located: Located | undefined): Fence | undefined {
 
 function readSections(
   tokens: readonly Located[],
-  { title, formerIds }: { readonly title: string; readonly formerIds: FormerIds },
+  {
+    title,
+    formerIds,
+    edition,
+  }: { readonly title: string; readonly edition: number; readonly formerIds: FormerIds },
   report: Report,
 ): Pick<Chapter, "lead" | "sections" | "moved"> {
   const coming = tokens.toReversed();
@@ -255,7 +260,7 @@ function readSections(
       continue;
     }
     if (fence !== undefined && isUnclosed(token.raw)) report(line, "this block has no closing ```");
-    const block = fence === undefined ? proseOf(next, report) : readFence(fence, { report, take });
+    const block = fence === undefined ? proseOf(next, report) : readFence(fence, { report, take, edition });
     if (block === undefined) continue;
     if (blocks === lead && ["predict", "exercise", "lab"].includes(block.kind))
       report(line, `“${block.kind}” belongs in a section, after a ## heading`);

@@ -2,13 +2,16 @@
 
 import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
 import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
+import { EDITION_PARAMETER } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
 import { loadCode } from "../../../host/load-code.ts";
 import { loadFaults } from "../../../host/load-faults.ts";
 import { EXAMPLE_PROJECTS, isExampleProject } from "../../../host/user-code.ts";
 import type { FigureOptions } from "../../../web/figures/spec.ts";
 import { firstPageOf, PAGE_IDS } from "../../../web/pages/index.ts";
 import type { FigureBlock } from "../model/chapter.ts";
+import { releasedOpening } from "../model/released-presets.ts";
 
 export interface Mistake {
   readonly line: number;
@@ -38,6 +41,11 @@ async function inputsOf(
   return ok(inputs.sort((a, b) => a.atUs - b.atUs));
 }
 
+/** A preset that names no edition is the same in all of them. */
+function inEdition(preset: Parameters, edition: number): Parameters {
+  return EDITION_PARAMETER in preset ? { ...preset, [EDITION_PARAMETER]: edition } : preset;
+}
+
 /** A console line would run outside the sandbox, so only a built-in chapter may have one. It rejects if the reader of plans cannot be fetched. */
 export async function figureOptions(
   block: FigureBlock,
@@ -47,7 +55,8 @@ export async function figureOptions(
   const scenarios = [...SCENARIO_OUTLINES.map(({ id }) => id), ...EXAMPLE_PROJECTS];
   if (!scenarios.includes(scenario))
     return err({ line: lines.scenario, cause: unknownName("scenario", scenario, scenarios) });
-  const page = PAGE_IDS.find((id) => id === block.page);
+  const released = releasedOpening(scenario, block.edition);
+  const page = PAGE_IDS.find((id) => id === (block.page ?? released?.page));
   if (block.page !== undefined && page === undefined)
     return err({ line: lines.page, cause: unknownName("page", block.page, PAGE_IDS) });
   const inputs = await inputsOf(block, allowsConsole);
@@ -56,6 +65,7 @@ export async function figureOptions(
   const options = {
     scenario,
     seed,
+    preset: released && inEdition(released.preset ?? {}, block.edition),
     parameters,
     defects,
     inputs: inputs.value,
@@ -66,6 +76,9 @@ export async function figureOptions(
   };
   if (!isExampleProject(scenario)) return ok(options);
   const example = (await loadCode(() => import("../../../host/diagnosis/examples.ts"))).exampleRun(scenario);
-  const own = { parameters: { ...example.parameters, ...parameters }, page: page ?? firstPageOf(scenario) };
+  const own = {
+    parameters: { ...inEdition(example.parameters, block.edition), ...parameters },
+    page: page ?? firstPageOf(scenario),
+  };
   return ok({ ...options, ...example, ...own });
 }

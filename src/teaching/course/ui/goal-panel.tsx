@@ -100,7 +100,11 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
   const [values, setValues] = useState(goal.start);
   const [refusal, setRefusal] = useState<string>();
   const newest = useRef(values);
-  const attempt = useAttempt(player, goal.conditions);
+  const attempt = useAttempt(player, {
+    conditions: goal.conditions,
+    edition: block.edition,
+    isBuiltIn: ownText === undefined,
+  });
   const isAltered = useStore(player.store, (state) => state.isAltered);
   const problem = useStore(player.store, (state) => refusal ?? state.problem ?? attempt.problem);
   const { verdicts, pending } = isAltered || problem !== undefined ? { verdicts: [], pending: [] } : attempt;

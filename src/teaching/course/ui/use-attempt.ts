@@ -12,6 +12,7 @@ import type { Condition } from "../model/chapter.ts";
 import { type Facts, factsOf } from "../model/facts.ts";
 import { judgeCondition, type Verdict } from "../model/judge-goal.ts";
 import { COLUMN_PX } from "../model/still.ts";
+import { formerWordingsOf } from "./former-wording/releases.ts";
 
 export interface Attempt {
   readonly hasBegun: boolean;
@@ -28,9 +29,16 @@ interface Judged {
   readonly problem?: string;
 }
 
+interface Judging {
+  readonly conditions: readonly Condition[];
+  /** The chapter's edition. */
+  readonly edition: number;
+  readonly isBuiltIn: boolean;
+}
+
 async function judgeRun(
   spec: FigureSpec,
-  conditions: readonly Condition[],
+  { conditions, edition, isBuiltIn }: Judging,
   signal: AbortSignal,
 ): Promise<readonly Verdict[]> {
   const open = await loadRenderer();
@@ -43,16 +51,19 @@ async function judgeRun(
     for (const us of new Set(conditions.map(({ atUs }) => atUs).sort((a, b) => a - b))) {
       const { outcome, picture } = await renderer.frameAt(us);
       const markup = picture.outerHTML;
-      const { facts, run } = await renderer.facts();
-      factsByTime.set(us, factsOf(facts, run, outcome.text, markup));
+      const frame = await renderer.facts();
+      const former = isBuiltIn
+        ? undefined
+        : await formerWordingsOf(spec.page, { ...frame, params: spec.params });
+      factsByTime.set(us, factsOf(frame.facts, frame.run, outcome.text, markup, former));
     }
-    return conditions.map((one) => judgeCondition(one, factsByTime.get(one.atUs) as Facts));
+    return conditions.map((one) => judgeCondition(one, factsByTime.get(one.atUs) as Facts, edition));
   } finally {
     renderer.close();
   }
 }
 
-export function useAttempt(player: Player, conditions: readonly Condition[]): Attempt {
+export function useAttempt(player: Player, { conditions, edition, isBuiltIn }: Judging): Attempt {
   const spec = useStore(player.store, ({ opening }) => opening);
   const hasBegun = useStore(player.store, ({ furthestUs }) => furthestUs > spec.startUs);
   const dueUs = useStore(player.store, ({ furthestUs }) =>
@@ -63,7 +74,7 @@ export function useAttempt(player: Player, conditions: readonly Condition[]): At
     if (!hasBegun) return undefined;
     const stop = new AbortController();
     const keep = (result: Judged): void => void (stop.signal.aborted || setJudged(result));
-    judgeRun(spec, conditions, stop.signal).then(
+    judgeRun(spec, { conditions, edition, isBuiltIn }, stop.signal).then(
       (verdicts) => keep({ spec, verdicts }),
       (error: unknown) => keep({ spec, problem: error instanceof Error ? error.message : String(error) }),
     );
@@ -71,7 +82,7 @@ export function useAttempt(player: Player, conditions: readonly Condition[]): At
       stop.abort();
       setJudged(undefined);
     };
-  }, [spec, conditions, hasBegun]);
+  }, [spec, conditions, edition, isBuiltIn, hasBegun]);
   const { verdicts = [], problem }: Partial<Judged> = judged?.spec === spec ? judged : {};
   return {
     hasBegun,

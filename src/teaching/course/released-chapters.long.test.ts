@@ -1,0 +1,43 @@
+// The chapters that teachers have downloaded keep their claims, their outcomes and their goals' verdicts. `-t "07-agents.md vote"` runs one figure.
+
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { verifyChapter, verifyFigure } from "./checker/verify-chapter.tsx";
+import { claimsOf, figuresOf } from "./model/contents.ts";
+import type { Facts } from "./model/facts.ts";
+import { whyFalse } from "./model/judge-claim.ts";
+import { createReport } from "./model/read-chapter.ts";
+import { chapterOf } from "./testkit/chapters.ts";
+
+const FOLDER = "fixtures/released/chapters";
+const LONG = { timeout: 240_000 };
+
+const read = (path: string): string => readFileSync(`${FOLDER}/${path}`, "utf8");
+
+describe.each(["290687c3", "0d05e623"])("%s", (commit) => {
+  for (const { file, figure, outcome, falseClaims, goal = [] } of JSON.parse(read(`${commit}/figures.json`)))
+    test(`${file} ${figure}`, LONG, async () => {
+      const chapter = chapterOf(read(`${commit}/${file}`), file);
+      const claims = claimsOf(chapter);
+      const { report, list } = createReport(file);
+      const attempts: string[] = [];
+      let atEnd: Facts;
+      await verifyFigure(
+        figuresOf(chapter).find(({ id }) => id === figure),
+        claims.filter((claim) => claim.figure === figure),
+        report,
+        { onFacts: (_block, _atUs, facts) => (atEnd = facts), onAttempt: (text) => attempts.push(text) },
+      );
+      expect.soft(list()).toEqual([]);
+      expect.soft(attempts).toEqual(goal);
+      expect.soft([atEnd, ...atEnd.former].map((wording) => wording.outcome)).toContain(outcome);
+      const passing = falseClaims
+        .map((index: number) => claims[index])
+        .filter(({ check, words }) => whyFalse(check, words, atEnd) === undefined);
+      expect(passing).toEqual([]);
+    });
+});
+
+test.each(readdirSync(`${FOLDER}/other-figures`))("other-figures %s", LONG, async (file) => {
+  expect(await verifyChapter(chapterOf(read(`other-figures/${file}`), file))).toEqual([]);
+});

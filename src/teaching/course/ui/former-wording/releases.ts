@@ -1,0 +1,55 @@
+/**
+ * What the pictures of earlier releases would say about the current run. Teachers' chapters quote those words in their checks.
+ *
+ * Invariants: an entry is never removed, and no page shows its words.
+ */
+
+import type { AssignsByView, ViewName } from "../../../../host/assigns/views.ts";
+import { loadCode } from "../../../../host/load-code.ts";
+import type { TopicInput } from "../../../../web/picture/contract.ts";
+import type { FormerWording } from "../../model/facts.ts";
+
+export interface FormerInput<V extends ViewName> extends Pick<TopicInput<V>, "assigns" | "run" | "params"> {
+  readonly facts: AssignsByView["facts"];
+}
+
+/** It leaves out the outcome and the labels that today's picture still has. */
+export type FormerWords = Pick<FormerWording, "outcome" | "shows">;
+
+type Loader<V extends ViewName> = () => Promise<{
+  readonly formerWords: (input: FormerInput<V>) => FormerWords;
+}>;
+
+interface Release extends Pick<FormerWording, "release" | "edition"> {
+  readonly pages: { readonly [V in ViewName]?: Loader<V> };
+}
+
+/** Oldest first. Each has the pages that the next release reworded. */
+const RELEASES: readonly Release[] = [
+  {
+    release: "0.4.0",
+    edition: 3,
+    pages: {
+      coordination: () => import("./decisions-0-4.ts"),
+      overview: () => import("./overview-0-4.ts"),
+    },
+  },
+  {
+    release: "0.5.0",
+    edition: 4,
+    pages: {},
+  },
+];
+
+/** It rejects if a page's wording cannot be fetched, because a verdict without it could be wrong. */
+export function formerWordingsOf<V extends ViewName>(
+  page: V,
+  input: FormerInput<V>,
+): Promise<readonly FormerWording[]> {
+  return Promise.all(
+    RELEASES.flatMap(({ pages, ...release }) => {
+      const load: Loader<V> | undefined = pages[page];
+      return load ? loadCode(load).then(({ formerWords }) => ({ ...release, ...formerWords(input) })) : [];
+    }),
+  );
+}
