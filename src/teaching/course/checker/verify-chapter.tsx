@@ -38,7 +38,7 @@ async function factsIn(reading: FigureReading, figure: HeadlessFigure, isBuiltIn
   const markup = renderToStaticMarkup(<PictureWidth value={COLUMN_PX}>{picture}</PictureWidth>);
   const facts = await figure.facts();
   const former = isBuiltIn ? undefined : await formerWordingsOf(figure.spec.page, { ...reading, facts });
-  return factsOf(facts, run, outcome.text, markup, former);
+  return factsOf({ facts, run }, outcome.text, markup, former);
 }
 
 function formerNote({ kind, text }: Claim["check"], release: string): string {

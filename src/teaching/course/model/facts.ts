@@ -49,15 +49,14 @@ interface WithInvariants {
 
 /** `markup` is that of the picture, at the width of a chapter's column. */
 export function factsOf(
-  ofRun: RunFacts,
-  run: WithInvariants,
+  { facts, run }: { readonly facts: RunFacts; readonly run: WithInvariants },
   outcome: string,
   markup: string,
   former: Facts["former"],
 ): Facts {
   const lights = Object.entries(run.invariants);
   return {
-    ...ofRun,
+    ...facts,
     outcome,
     former,
     shows: labelsIn(markup),

@@ -55,7 +55,7 @@ async function judgeRun(
       const former = isBuiltIn
         ? undefined
         : await formerWordingsOf(spec.page, { ...frame, params: spec.params });
-      factsByTime.set(us, factsOf(frame.facts, frame.run, outcome.text, markup, former));
+      factsByTime.set(us, factsOf(frame, outcome.text, markup, former));
     }
     return conditions.map((one) => judgeCondition(one, factsByTime.get(one.atUs) as Facts, edition));
   } finally {
