@@ -26,6 +26,7 @@ const SLOWEST = [
   "feature-pairs",
   "manual",
   "lessons",
+  "released-chapters",
 ].map((name) => `/${name}.long.test.ts`);
 
 /**

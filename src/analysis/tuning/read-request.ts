@@ -5,24 +5,25 @@ import {
   hasLoop,
   type ProposalReading,
   readEvidence,
+  readObjectives,
   readProposals,
   readTuning,
 } from "../../platform/cluster/index.ts";
-import { holdsLease } from "../../platform/tuning/model/index.ts";
+import { holdsLease, type Trial } from "../../platform/tuning/model/index.ts";
 import { changesOf, readTimedProposals } from "../incident/decisions.ts";
 import type { Change } from "../incident/incident.ts";
-import { readIncidentOf } from "../incident/read-incident.ts";
 import { findOwnProposal } from "../incident/tuning-responses.ts";
 import { isScripted } from "../narration/outcome.ts";
+import { eventsOfNames } from "../run/event-index.ts";
 import type { Run } from "../run/run.ts";
 import { isAccepted } from "./vote-wording.ts";
 
 export interface TuningRequest {
   readonly action: Action;
-  /** Whether clients were harmed afterwards, or the agents began to cure a missed objective. */
+  /** Whether an objective's alert was raised afterwards, or the agents began to cure a missed objective. */
   readonly hasMissedObjective: boolean;
-  /** The changes of each trial that is running as one of several. */
-  readonly parallelTrials: readonly (readonly Change[])[];
+  /** The trials that have begun since, and that some nodes are running now. */
+  readonly trials: readonly (Pick<Trial, "leased" | "purpose"> & { readonly changes: readonly Change[] })[];
   readonly decision: RequestedDecision | null;
 }
 
@@ -60,13 +61,18 @@ export function readRequest(run: Run): TuningRequest | null {
     ? (responses.findLast(({ proposal }) => isAccepted(proposal)) ?? responses.at(-1))
     : findOwnProposal(proposals, action, atUs);
   const [proposal] = chosen ? readProposals(nodes, 1, chosen.proposal.id) : [];
-  const wide = readTuning(nodes).trials.filter(
-    ({ isWide, startedUs }) => isWide && (startedUs ?? -1) >= atUs,
+  const trials = readTuning(nodes).trials.filter(({ startedUs }) => (startedUs ?? -1) >= atUs);
+  const objectives = readObjectives(nodes);
+  const hasAlert = eventsOfNames(run.domain, "alerts.raised").some(
+    (event) => event.atUs >= atUs && objectives.some(({ id }) => id === event.data.rule),
   );
   return {
     action,
-    hasMissedObjective: wide.length > 0 || (readIncidentOf(run, note.number)?.impact?.harmedSeconds ?? 0) > 0,
-    parallelTrials: wide.filter(holdsLease).map((trial) => changesOf(run, trial)),
+    hasMissedObjective:
+      hasAlert || trials.some(({ isWide, finding }) => isWide || finding?.kind === "recalled"),
+    trials: trials
+      .filter(holdsLease)
+      .map((one) => ({ leased: one.leased, purpose: one.purpose, changes: changesOf(run, one) })),
     decision: proposal
       ? { proposal, changes: changesOf(run, proposal), measured: readMeasured(run, proposal.id) }
       : null,

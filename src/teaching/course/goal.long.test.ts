@@ -125,3 +125,17 @@ test("a chapter that was done before it had a goal stays done", () => {
   expect(standing(["sleep"])).toEqual({ isDone: true, doneSections: ["a"], sectionsWithGoalsMet: [] });
   expect(standing(["goal:sleep"]).sectionsWithGoalsMet).toEqual(["a"]);
 });
+
+test.each([
+  ["goal: No lease is lost\ncheck: count: lost its lease", true],
+  ["goal: It holds\ncheck: not shows: lost its lease", true],
+  // Only the shortest sleep, which is neither the start nor the solution, gives this number.
+  ["goal: It holds\ncheck: not shows: Runs with a sleep: 265", false],
+  ["goal: It holds\ncheck: invariants: hold", false],
+])("%j has a text that never occurs: %s", async (condition, isUnmatched) => {
+  const text = TEXT.replace("solution:", `${condition}\nsolution:`);
+  const remarks: string[] = [];
+  expect(await mistakesIn(text, { onRemark: (line, cause) => remarks.push(`${line}: ${cause}`) })).toBe("");
+  expect(remarks).toEqual(isUnmatched ? [expect.stringMatching(/^22: warning: .*“lost its lease”/)] : []);
+  expect((await mistakesIn(text, { isBuiltIn: true })).includes("lost its lease")).toBe(isUnmatched);
+});

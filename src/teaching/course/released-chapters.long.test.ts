@@ -41,3 +41,10 @@ describe.each(["290687c3", "0d05e623"])("%s", (commit) => {
 test.each(readdirSync(`${FOLDER}/other-figures`))("other-figures %s", LONG, async (file) => {
   expect(await verifyChapter(chapterOf(read(`other-figures/${file}`), file))).toEqual([]);
 });
+
+test("a built-in chapter may not quote former wording", LONG, async () => {
+  const chapter = chapterOf(read("other-figures/01-busy-morning.md"));
+  expect(await verifyChapter(chapter, { isBuiltIn: true })).toEqual([
+    expect.stringContaining("filled the queues"),
+  ]);
+});

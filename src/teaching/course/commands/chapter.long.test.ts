@@ -58,3 +58,13 @@ test.each(["course.txt", "week/notes.md"])("checking %s finds the files beside t
   const { stdout } = await runBinary(`chapter check ${file}`, { cwd });
   expect(stdout.match(/warning: .*/g)).toEqual(["warning: “slides.pdf” is not beside the chapter"]);
 });
+
+test("a claim in former wording passes with a note, and --facts has only today's words", async () => {
+  const { exitCode, stdout } = await runBinary("chapter check 01-busy-morning.md --facts", {
+    cwd: "fixtures/released/chapters/other-figures",
+  });
+  expect(exitCode).toBe(0);
+  expect(stdout.match(/.*filled the queues.*/g)).toEqual([
+    expect.stringMatching(/:20: note: .*wording of 0.4.0/),
+  ]);
+});

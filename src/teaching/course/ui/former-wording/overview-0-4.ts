@@ -2,6 +2,7 @@
 
 import { formatCount } from "../../../../analysis/figures/numbers.ts";
 import type { Change } from "../../../../analysis/incident/incident.ts";
+import { nodesText } from "../../../../analysis/incident/words.ts";
 import type { RequestedDecision, TuningRequest } from "../../../../analysis/tuning/read-request.ts";
 import { settingText, withCapitalArticle } from "../../../../analysis/tuning/variable-wording.ts";
 import { isAccepted, isByInterest } from "../../../../analysis/tuning/vote-wording.ts";
@@ -12,13 +13,13 @@ import { fullTallyText, reasonText } from "./votes-0-4.ts";
 
 export function formerWords({ facts: { request }, run }: FormerInput<"overview">): FormerWords {
   if (!request) return {};
-  const { action, decision } = request;
+  const { action, decision, trials } = request;
   const change = decision?.changes.map(({ words, to }) => settingText(words, to)).join(" with ") ?? "";
   if (action.kind === "propose" || action.kind === "force") {
     const cause = `You ${action.kind === "force" ? "forced" : "proposed"} ${change}.`;
-    return decision ? { outcome: `${cause} ${decisionText(decision, "It")}`.trim() } : {};
+    return decision ? { outcome: `${cause} ${decisionText(decision, trials, "It")}`.trim() } : {};
   }
-  const response = decision ? decisionText(decision, change) : searchText(request, run.parameters);
+  const response = decision ? decisionText(decision, trials, change) : searchText(request, run.parameters);
   return { outcome: `${trafficText(request, run.parameters)} ${withCapitalArticle(response)}`.trim() };
 }
 
@@ -36,19 +37,28 @@ function oldValues(changes: readonly Change[]): string {
   return changes.map(({ from }) => from).join(", ");
 }
 
-function searchText({ parallelTrials }: TuningRequest, parameters: Parameters): string {
+function searchText({ trials }: TuningRequest, parameters: Parameters): string {
   if (parameters["tuning"] === "off" || parameters["trialEveryTasks"] === 0)
     return "Tuning is off, so the agents change no value.";
-  const changes = parallelTrials.flat();
+  const changes = trials.flatMap((trial) => trial.changes);
   const [first] = changes;
-  if (!first || changes.length < 2 || changes.some(({ words }) => words.name !== first.words.name)) return "";
+  if (!first || changes.some(({ words }) => words.name !== first.words.name)) return "";
   const values = settingText(first.words, ...changes.map(({ to }) => to));
-  return `The agents are trying ${values} at once, instead of ${first.from}.`;
+  const where = trials.length > 1 ? "at once" : `on ${nodesText(trials.flatMap(({ leased }) => leased))}`;
+  return `The agents are trying ${values} ${where}, instead of ${first.from}.`;
 }
 
-function decisionText(decision: RequestedDecision, subject: string): string {
+function decisionText(
+  decision: RequestedDecision,
+  [trial]: TuningRequest["trials"],
+  subject: string,
+): string {
   const { proposal, changes } = decision;
   const { state, byInterest, votes } = proposal;
+  if (trial?.purpose === "holdback" && proposal.isOnProbation)
+    return `The nodes do worse now. To see whether the change is the cause, the old value ${oldValues(changes)} runs on ${nodesText(trial.leased)}.`;
+  if (trial?.purpose === "vote" && state === "open")
+    return `${subject} is being tried on ${nodesText(trial.leased)} before the vote.`;
   if (isAccepted(proposal)) return acceptedText(decision, subject);
   const tried = subject === "It" ? "" : `${subject} was tried. `;
   const evidence = isByInterest(byInterest) ? `${tried}${reasonText(byInterest)} ` : "";
