@@ -7,9 +7,11 @@ import type { RequestedDecision, TuningRequest } from "../../../../analysis/tuni
 import { settingText, withCapitalArticle } from "../../../../analysis/tuning/variable-wording.ts";
 import { isAccepted, isByInterest } from "../../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
-import type { Parameters } from "../../../../engine/world/scenario.ts";
+import type { PlatformParameters } from "../../../../platform/cluster/index.ts";
 import type { FormerInput, FormerWords } from "./releases.ts";
 import { fullTallyText, reasonText } from "./votes-0-4.ts";
+
+type Parameters = PlatformParameters & { readonly requestsPerSecond?: unknown };
 
 export function formerWords({ facts: { request }, run }: FormerInput<"overview">): FormerWords {
   if (!request) return {};
@@ -26,7 +28,7 @@ export function formerWords({ facts: { request }, run }: FormerInput<"overview">
 function trafficText({ action, hasMissedObjective }: TuningRequest, parameters: Parameters): string {
   if (action.kind !== "set_inference_load") return "";
   const requests = Number(action["requests"]);
-  const factor = requests / Number(parameters["requestsPerSecond"]);
+  const factor = requests / Number(parameters.requestsPerSecond);
   const rate = `${formatCount(requests)} requests a second`;
   if (factor > 1 && hasMissedObjective)
     return `${factor === 10 ? "Ten times the traffic" : `Traffic of ${rate}`} filled the queues.`;
@@ -38,7 +40,7 @@ function oldValues(changes: readonly Change[]): string {
 }
 
 function searchText({ trials }: TuningRequest, parameters: Parameters): string {
-  if (parameters["tuning"] === "off" || parameters["trialEveryTasks"] === 0)
+  if (parameters.tuning === "off" || parameters.trialEveryTasks === 0)
     return "Tuning is off, so the agents change no value.";
   const changes = trials.flatMap((trial) => trial.changes);
   const [first] = changes;

@@ -30,8 +30,8 @@ const RELEASES: readonly Release[] = [
     release: "0.4.0",
     edition: 3,
     pages: {
-      coordination: () => import("./decisions-0-4.ts"),
-      overview: () => import("./overview-0-4.ts"),
+      coordination: () => loadCode(() => import("./decisions-0-4.ts")),
+      overview: () => loadCode(() => import("./overview-0-4.ts")),
     },
   },
   {
@@ -49,7 +49,7 @@ export function formerWordingsOf<V extends ViewName>(
   return Promise.all(
     RELEASES.flatMap(({ pages, ...release }) => {
       const load: Loader<V> | undefined = pages[page];
-      return load ? loadCode(load).then(({ formerWords }) => ({ ...release, ...formerWords(input) })) : [];
+      return load ? load().then(({ formerWords }) => ({ ...release, ...formerWords(input) })) : [];
     }),
   );
 }
