@@ -41,6 +41,22 @@ test("prints the output, results and errors of piped entries", async () => {
   expect(stdout).toMatch(/^\[1\]\né\n:ok\n\*\* \(SyntaxError\).*\n:n2\n\*\* \(TokenMissingError\).*\n$/);
 });
 
+test.each([
+  ["latest", ["failures: 0", "failures: 1"]],
+  ["4", ["failures: 0", "failures: 0"]],
+])("on the platform in edition %s, two calls of ExUnit.run() report %j", async (edition, expected) => {
+  const runOf = (sum: number): string =>
+    `defmodule Sum${sum}Test do use ExUnit.Case; test "adds", do: assert(1 + 1 == ${sum}) end\nExUnit.run()\n`;
+  const lines = `ExUnit.start(autorun: false)\n${runOf(2)}${runOf(3)}`;
+  const { stdout } = await piped(lines, "--until", "0s", "--set", `edition=${edition}`);
+  expect(stdout.match(/failures: \d/g)).toEqual(expected);
+});
+
+test("a timer in the platform's console has its whole time left", async () => {
+  const line = "Process.read_timer(Process.send_after(self(), :due, 50))";
+  expect((await piped(line, "--until", "0s", "--set", "edition=latest")).stdout).toBe("50\n");
+});
+
 test("interrupts an entry that waits too long, and goes on", async () => {
   const lines = "x = 1\nProcess.sleep(500)\nreceive do: (_ -> 0)\nx\nSystem.halt(3)\nx";
   expect(await piped(lines, ...SMALL, "--wait", "1s")).toEqual({

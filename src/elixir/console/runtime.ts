@@ -18,6 +18,7 @@
  */
 
 import {
+  type Code,
   type Mfa,
   type Module,
   markConsoleProcess,
@@ -32,6 +33,7 @@ import {
   type ConsoleRuntime,
   consoleSessionOf,
 } from "../../engine/world/console.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { CALLS_MAX } from "../runtime/execution.ts";
 import { EMPTY_PROGRAM, type Library, type Program } from "../runtime/modules.ts";
@@ -65,10 +67,18 @@ export interface ConsoleExtension {
 
 export function createConsole(library: Library, parse: Parse, extension: ConsoleExtension): ConsoleRuntime {
   const added = [...extension.modules, { name: EXTENSION, callbacks: extension.program }];
-  // It has all of OTP, because a scenario lists only the behaviours that it uses.
-  const code = createElixirCode({ program: EMPTY_PROGRAM, callsMax: CALLS_MAX }, added);
+  // The code has all of OTP, because a scenario lists only the behaviours that it uses.
+  const codeByEdition = new Map<number, Code>();
+  const codeOf = (edition: number): Code => {
+    const code =
+      codeByEdition.get(edition) ??
+      createElixirCode({ program: EMPTY_PROGRAM, callsMax: CALLS_MAX, edition, hasExactTimers: true }, added);
+    codeByEdition.set(edition, code);
+    return code;
+  };
   return {
-    findModule: (name) => code.get(name),
+    // Editions 2 to 4 were released with the first edition's Elixir in the console of a TypeScript scenario.
+    findModule: (name, edition) => codeOf(edition >= 5 ? edition : FIRST_EDITION).get(name),
     evaluate,
     interrupt: (node, inputSeq) => sendFromOutside(node, CONSOLE_SERVER, "interrupt", inputSeq),
     complete: (node, text) => complete(node, text, library, parse),

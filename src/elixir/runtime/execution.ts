@@ -44,6 +44,8 @@ export interface Settings {
   readonly scheduler?: Scheduler;
   /** Absent: the first, as in a run that names none. */
   readonly edition?: number;
+  /** Set where a console adds Elixir to a running node, which has no rule that rounds timers. */
+  readonly hasExactTimers?: boolean;
   readonly host?: Host;
   /** Present if the world has Erlang's distribution. */
   readonly clusterNames?: readonly string[];

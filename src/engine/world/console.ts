@@ -12,7 +12,9 @@ import {
   type ObservationLog,
   withFallback,
 } from "../kernel/index.ts";
+import { editionNamedIn } from "./edition.ts";
 import type { InputRecord } from "./faults/action.ts";
+import type { Parameters } from "./scenario.ts";
 
 export { CONSOLE_TABLE } from "../kernel/index.ts";
 
@@ -85,7 +87,7 @@ export interface Completions {
 
 export interface ConsoleRuntime {
   /** The modules that consoles need and a scenario does not list. */
-  readonly findModule: (name: string) => Module | undefined;
+  readonly findModule: (name: string, edition: number) => Module | undefined;
   /** `node` is up and not paused. */
   readonly evaluate: (nodes: readonly Node[], node: Node, text: string, inputSeq: number) => void;
   readonly interrupt: (node: Node, inputSeq: number) => void;
@@ -126,10 +128,15 @@ export function needsConsole(inputs: readonly Pick<InputRecord, "action">[]): bo
 }
 
 /** The code of a world's nodes. It has the console's modules from when `inputs` first has an entry. */
-export function codeWithConsole(modules: readonly Module[], inputs: () => readonly InputRecord[]): Code {
+export function codeWithConsole(
+  modules: readonly Module[],
+  parameters: Parameters,
+  inputs: () => readonly InputRecord[],
+): Code {
+  const edition = editionNamedIn(parameters);
   let isNeeded = false;
   return withFallback(createCode(modules), (name) => {
     isNeeded ||= needsConsole(inputs());
-    return isNeeded ? installed?.findModule(name) : undefined;
+    return isNeeded ? installed?.findModule(name, edition) : undefined;
   });
 }
