@@ -31,7 +31,7 @@ test("former wording loads when a goal is judged, and a download records the edi
   await page.goto("./#/course");
   await expect(page.locator(".chapter h1")).toHaveText("Course");
   await expect(page.locator("#still")).toHaveCount(0);
-  writeFileSync(info.outputPath("rush.md"), TEXT);
+  writeFileSync(info.outputPath("rush.md"), `---\nmabeam_edition: "3"\n---\n${TEXT}`);
   await dropPath(page, info.outputPath("rush.md"), { x: 600, y: 300 });
   const figure = page.locator(".chapter-figure");
   await expect(figure.locator(".picture")).toBeVisible();
@@ -47,5 +47,5 @@ test("former wording loads when a goal is judged, and a download records the edi
 
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download", exact: true }).click();
-  expect(readFileSync(await (await download).path(), "utf8")).toBe(`---\nmabeam_edition: 4\n---\n${TEXT}`);
+  expect(readFileSync(await (await download).path(), "utf8")).toBe(`---\nmabeam_edition: 3\n---\n${TEXT}`);
 });

@@ -5,6 +5,7 @@ import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { figureSpec } from "../../web/figures/spec.ts";
 import { figuresOf } from "./model/contents.ts";
 import { withEditionRecorded } from "./model/header.ts";
+import { whyFalse } from "./model/judge-claim.ts";
 import { judgeCondition } from "./model/judge-goal.ts";
 import { publicText, readChapter } from "./model/read-chapter.ts";
 import { releasedOpening } from "./model/released-presets.ts";
@@ -69,7 +70,9 @@ test.each([
   ["# failed", false, 4, { isMet: false, measured: "Measured: 9", formerRelease: "0.5.0" }],
   ["# failed", false, 5, { isMet: true, measured: "Measured: 2", formerRelease: undefined }],
   ["# late", false, 4, { isMet: false, measured: "Measured: 7", formerRelease: undefined }],
-  ["# lost", false, 4, { isMet: true, measured: "Measured: 1", formerRelease: "0.4.0" }],
+  ["# lost", false, 4, { isMet: false }],
+  ["lost", true, 4, { isMet: true }],
+  ["# lost", false, 3, { isMet: true, measured: "Measured: 1", formerRelease: "0.4.0" }],
   ["in all", true, 4, { isMet: false }],
 ])("a goal reads “%s” (negated: %s) from one wording in edition %d", (text, isNegated, edition, verdict) => {
   const former = [
@@ -79,4 +82,21 @@ test.each([
   const facts = { outcome: "2 failed just now, 7 late", shows: [], story: [], invariants: [], former };
   const condition = { words: "At most three", check: { kind: "outcome", text, isNegated } };
   expect(judgeCondition(condition, facts, edition)).toMatchObject(verdict);
+});
+
+test.each([
+  ["outcome", 3, ["oldest"]],
+  ["outcome", 4, ["older"]],
+  ["outcome", 5, ["today"]],
+  ["shows", 4, ["older", "today"]],
+  ["shows", 5, ["today"]],
+])("“not %s” in edition %d fails only on the words %j", (kind, edition, failing) => {
+  const saying = (text: string) => ({ outcome: text, shows: [text] });
+  const former = [
+    { release: "0.4.0", edition: 3, ...saying("oldest") },
+    { release: "0.5.0", edition: 4, ...saying("older") },
+  ];
+  const facts = { ...saying("today"), story: [], invariants: [], former };
+  const fails = (text: string) => whyFalse({ kind, text, isNegated: true }, "", facts, edition);
+  expect(["oldest", "older", "today"].filter(fails)).toEqual(failing);
 });

@@ -33,13 +33,24 @@ describe.each(["290687c3", "0d05e623"])("%s", (commit) => {
       expect.soft([atEnd, ...atEnd.former].map((wording) => wording.outcome)).toContain(outcome);
       const passing = falseClaims
         .map((index: number) => claims[index])
-        .filter(({ check, words }) => whyFalse(check, words, atEnd) === undefined);
+        .filter(
+          ({ check, words }) => whyFalse(check, words, atEnd, figuresOf(chapter)[0].edition) === undefined,
+        );
       expect(passing).toEqual([]);
     });
 });
 
 test.each(readdirSync(`${FOLDER}/other-figures`))("other-figures %s", LONG, async (file) => {
-  expect(await verifyChapter(chapterOf(read(`other-figures/${file}`), file))).toEqual([]);
+  const { report: onRemark, list } = createReport(file);
+  expect(await verifyChapter(chapterOf(read(`other-figures/${file}`), file), { onRemark })).toEqual([]);
+  expect(list().filter((remark) => remark.includes("is not what the run gives"))).toEqual([]);
+});
+
+test("a “not” that passed with 0.5.0 gets only a warning for the words of 0.4.0", LONG, async () => {
+  const text = read("other-figures/01-busy-morning.md").replace('"outcome:', '"not outcome:');
+  const { report: onRemark, list } = createReport("1-a.md");
+  expect(await verifyChapter(chapterOf(text), { onRemark })).toEqual([]);
+  expect(list()).toEqual([expect.stringMatching(/warning: .* in the wording of 0\.4\.0/)]);
 });
 
 test("a built-in chapter may not quote former wording", LONG, async () => {

@@ -85,9 +85,15 @@ async function verifyRun(
     factsByTime.set(atUs, facts);
     onFacts?.(block, atUs, facts);
     for (const { line, check, words } of claims.filter((claim) => timeOf(claim) === atUs)) {
-      const cause = whyFalse(check, words, facts);
+      const cause = whyFalse(check, words, facts, block.edition);
+      const causeInAnyWording = whyFalse(check, words, facts);
       const former = formerMatch(check, words, facts);
       if (cause !== undefined) report(line, cause);
+      else if (causeInAnyWording !== undefined)
+        onRemark?.(
+          line,
+          `warning: ${causeInAnyWording}; the claim holds in the wording of edition ${block.edition}`,
+        );
       else if (former !== undefined) onRemark?.(line, formerNote(check, former.release));
     }
     if (atUs !== endUs) continue;

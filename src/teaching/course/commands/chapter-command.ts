@@ -25,7 +25,7 @@ const USAGE = `usage: mabeam chapter list
              and what a goal measures with each value of its controls
 
 A mistake is printed as FILE:LINE: cause, and the exit code is then 1. A warning names
-what the page will not render, or a goal's text that never occurs, and a note is advice;
+what the page will not render, or a check that may pass by accident, and a note is advice;
 neither changes the exit code. A wrong command exits with 2.
 See docs/writing-chapters.md.`;
 

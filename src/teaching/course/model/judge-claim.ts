@@ -118,13 +118,24 @@ export function whyUncheckable({ kind, text, isNegated }: Check, facts: Facts): 
   return undefined;
 }
 
-/** Undefined if the claim holds. */
-export function whyFalse(check: Check, words: string, facts: Facts): string | undefined {
+/** What the release of a chapter's edition would say. A former outcome replaces today's, while former labels add to them. */
+function inOwnWording(check: Check, facts: Facts, edition: number): Facts {
+  const former = inFormerWordings(check, facts).filter((one) => one.edition >= edition);
+  if (check.kind === "outcome" && former[0]) return { ...facts, outcome: "", former: [former[0]] };
+  return { ...facts, former };
+}
+
+/**
+ * Undefined if the claim holds. With the chapter's `edition`, a `not` reads only the wording of that release,
+ * so that another release's words cannot break a claim that has passed.
+ */
+export function whyFalse(check: Check, words: string, facts: Facts, edition?: number): string | undefined {
   const { kind, text, isNegated } = check;
   const mistake = whyUncheckable(check, facts);
   if (mistake !== undefined) return mistake;
-  const former = formerMatch(check, words, facts);
-  const { isTrue, found } = former ?? compare(check, numbersIn(words, check), facts);
+  const worded = isNegated && edition !== undefined ? inOwnWording(check, facts, edition) : facts;
+  const former = formerMatch(check, words, worded);
+  const { isTrue, found } = former ?? compare(check, numbersIn(words, check), worded);
   if (isTrue !== isNegated) return undefined;
   return `“${words}” is not what the run gives for “${isNegated ? "not " : ""}${kind}: ${text}”: ${found}${former ? `, in the wording of ${former.release}` : ""}`;
 }

@@ -39,6 +39,7 @@ function normaliserFor(pattern: string): (text: string) => string {
 /**
  * `facts` are those of the condition's time, and `edition` is the chapter's. Only one wording is read, so that another
  * number in another wording cannot meet the goal: the first in which the text occurs, starting with the chapter's own release.
+ * An older wording is never read, because it could change a verdict that the chapter's author has checked.
  */
 export function judgeCondition(condition: Condition, facts: Facts, edition: number): Verdict {
   const { check, words, measure = "Measured" } = condition;
@@ -52,9 +53,7 @@ export function judgeCondition(condition: Condition, facts: Facts, edition: numb
       story: worded.story.map(normalise),
     });
   const today = read(facts);
-  const matching = inFormerWordings(check, facts).filter((one) => read(one).occurs);
-  const former =
-    matching.find((one) => one.edition >= edition) ?? (today.occurs ? undefined : matching.at(-1));
+  const former = inFormerWordings(check, facts).find((one) => one.edition >= edition && read(one).occurs);
   const { isTrue, found, numbers, occurs } = former ? read(former) : today;
   const formerRelease = today.occurs && today.numbers.join() === numbers.join() ? undefined : former?.release;
   const values = numbers.map((value, i) => `${rounded(value)} ${stated[i]?.unit ?? ""}`.trim());
