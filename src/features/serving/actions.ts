@@ -32,6 +32,7 @@ declare module "../../engine/world/faults/action.ts" {
     roll_back_model: NoFields;
     set_canary_split: { readonly percent: number };
     set_inference_load: { readonly requests: number };
+    restore_inference_load: NoFields;
   }
 }
 
@@ -209,5 +210,24 @@ export const ACTIONS: readonly ActionSpec[] = [
     samples: [],
     whyMalformed: whyTooLong,
     narration: { en: ({ label }, who) => `${who} labelled an example as ${label}` },
+  }),
+  defineAction({
+    kind: "restore_inference_load",
+    family: "load",
+    role: "order",
+    target: "world",
+    title: "Restore the inference load",
+    what: "The load generators return to the traffic that the run began with, including its varying pattern.",
+    retunes: "live",
+    opening: () => ({ text: "Traffic returned to its usual pattern" }),
+    fields: [],
+    phrases: [{ words: "restore the inference load" }],
+    // A further order to draw from would change the campaign of every released seed.
+    samples: [],
+    apply({ nodes }, _, inputSeq) {
+      for (const node of nodes.filter(runsServer(CLIENT)))
+        sendFromOutside(node, CLIENT, "restore_load", inputSeq);
+    },
+    narration: { en: (_, who) => `${who} restored the usual traffic` },
   }),
 ];

@@ -51,3 +51,14 @@ test("a link that needs a later edition says so", () => {
     expect.stringContaining("needs a newer version"),
   ]);
 });
+
+test.each([1, 7])(
+  "a link to an old edition with %d of a newer action starts the update, and opens here",
+  (length) => {
+    const action = { kind: "restore_inference_load", target: "network" } as const;
+    const inputs = Array.from({ length }, (_, atUs) => ({ atUs, action }));
+    const link = linkTo({ parameters: { edition: 3 }, inputs });
+    expect(link).toContain("&needs=5&");
+    expect(resolveLink(link, CATALOG_IDS)).toMatchObject({ address: { inputs }, problems: [] });
+  },
+);

@@ -1,5 +1,6 @@
 /**
- * The link field `needs`: the newest edition that a link uses, in its run or in a slide.
+ * The link field `needs`: the newest edition that a link uses, in its run or in a slide. An action counts as the
+ * edition that it was released with.
  *
  * It exists for browsers that have cached version 0.4.0. That page drops a link whose edition it lacks, but keeps one with an
  * unknown field, and updates itself.
@@ -8,9 +9,13 @@
 import { EDITION_PARAMETER, editionIn, LATEST, NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import type { Parameters } from "../../host/protocol.ts";
+import type { TimedAction } from "./input-codec.ts";
 
 /** Version 0.4.0 has the editions before this one. */
 const FIRST_MARKED_EDITION = 4;
+
+/** The actions that a run of any edition can have, but that version 0.4.0 lacks. */
+const EDITION_OF_ACTION: ReadonlyMap<string, number> = new Map([["restore_inference_load", 5]]);
 
 /** A user's own parameter named `edition` can have any value. */
 function isMarkedEdition(edition: unknown): edition is number {
@@ -24,10 +29,17 @@ export function markedEdition({ parameterSpecs }: RunAssigns, parameters: Parame
 }
 
 /** `deck` is a talk's field, which holds the links of its slides. */
-export function writeNeeds(parameters: Parameters = {}, deck = ""): readonly string[] {
+export function writeNeeds(
+  parameters: Parameters = {},
+  deck = "",
+  inputs: readonly TimedAction[] = [],
+): readonly string[] {
   const named = parameters[EDITION_PARAMETER];
   const ofSlides = [...deck.matchAll(/%26needs=(\d+)/g)].map(([, edition]) => Number(edition));
-  const editions = [named === LATEST ? NEWEST_EDITION : named, ...ofSlides].filter(isMarkedEdition);
+  const ofActions = inputs.map(({ action }) => EDITION_OF_ACTION.get(action.kind));
+  const editions = [named === LATEST ? NEWEST_EDITION : named, ...ofSlides, ...ofActions].filter(
+    isMarkedEdition,
+  );
   return editions.length === 0 ? [] : [`needs=${Math.max(...editions)}`];
 }
 

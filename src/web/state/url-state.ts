@@ -104,7 +104,7 @@ export const LINK_LENGTH_MAX = 2_000;
  * | `t`, `until` | virtual seconds at which the run opens, paused, and at which it stops |
  * | `speed` | 0.01 to 100, or `max` |
  * | `set` | parameters, as `NAME:VALUE;NAME:VALUE` |
- * | `needs` | the newest edition that the link uses, written from edition 4 on; it makes an older cached page update itself, and does not change the run |
+ * | `needs` | the newest edition that the link uses, or that one of its actions was released with, written from edition 4 on; it makes an older cached page update itself, and does not change the run |
  * | `with` | features to add, as `NAME+NAME` |
  * | `plant` | seeded bugs, as `NAME;NAME` |
  * | `file` | the texts of your files in base64url, separated by dots |
@@ -146,7 +146,7 @@ export function writeAddress(address: Address, engineVersion?: string): string {
   if (address.atUs !== null) parts.push(`t=${writeSeconds(address.atUs)}`);
   if (address.untilUs !== null) parts.push(`until=${writeSeconds(address.untilUs)}`);
   if (address.speed !== null) parts.push(`speed=${Number.isFinite(address.speed) ? address.speed : "max"}`);
-  parts.push(...writeNeeds(address.parameters, address.carried?.deck));
+  parts.push(...writeNeeds(address.parameters, address.carried?.deck, address.inputs));
   parts.push(...writeDisplay(address.display ?? WHOLE_PAGE), ...writeLesson(address.lesson));
   const settings = Object.entries(address.parameters ?? {});
   if (settings.length > 0) parts.push(`set=${settings.map(writeSetting).join(";")}`);

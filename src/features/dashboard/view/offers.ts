@@ -68,6 +68,7 @@ interface Surge {
   readonly perSecond: { readonly normal: number; readonly surge: number } | null;
   readonly isOn: boolean;
   readonly start: Action;
+  /** Sets the normal rate, and keeps it steady. */
   readonly end: Action;
 }
 
@@ -93,13 +94,14 @@ function trafficToggle({ nodes }: World): Toggle | null {
   const surge = readSurge(nodes);
   if (surge === undefined) return null;
   const { factor, perSecond, isOn, start, end } = surge;
+  const restore = isOn ? readClientFigures(nodes)?.restorePattern : undefined;
   const rate = perSecond
     ? `${pluralize(perSecond[isOn ? "normal" : "surge"], "request")} a second`
     : `${isOn ? "" : `${factor} times `}their normal traffic`;
   return {
     title: isOn ? "End the surge" : `${factor}× traffic`,
-    description: `The clients send ${rate}`,
-    action: isOn ? end : start,
+    description: `The clients send ${restore ? "their usual, varying traffic" : rate}`,
+    action: isOn ? (restore ?? end) : start,
     isReverse: isOn,
   };
 }

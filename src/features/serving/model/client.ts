@@ -52,7 +52,7 @@ export const CLIENTS_COUNT = defineHook<true>("serving_clients_count");
 export type Client = Caller & {
   /** Whether there has ever been an endpoint. The load begins then, and goes on whether or not there is one. */
   readonly isLaunched: boolean;
-  /** Whether the rate follows the varying pattern. An action that sets a rate ends that. */
+  /** Whether the rate follows the varying pattern. An action that sets a rate ends that, until another restores the load. */
   readonly isVarying?: boolean;
   readonly arrival: { readonly timer: Ref; readonly dueUs: number } | null;
   readonly balancer: Pid | null;
@@ -102,6 +102,14 @@ function followPattern(ctx: Context, state: Client, config: ClientConfig): Clien
   return requestsPerSecond === state.requestsPerSecond
     ? state
     : restartLoad(ctx, { ...state, requestsPerSecond });
+}
+
+/** The pattern goes on where it would be had no rate been set. */
+function restoreLoad(ctx: Context, state: Client, { requestsPerSecond, isVarying }: ClientConfig): Client {
+  const load = isVarying
+    ? { isVarying, requestsPerSecond: varyingRate(requestsPerSecond, ctx.now()) }
+    : { requestsPerSecond };
+  return restartLoad(ctx, { ...state, ...load });
 }
 
 /** A monitor stands for the connection. Null while no load balancer is running. */
@@ -216,6 +224,7 @@ function handle(ctx: Context, message: Term, state: Client, config: ClientConfig
       requestsPerSecond: Number(message[1]),
       ...(state.isVarying && { isVarying: false }),
     });
+  if (message === "restore_load") return restoreLoad(ctx, state, config);
   if (isTagged(message, "DOWN"))
     return giveUp(ctx, { ...state, balancer: null }, Number.POSITIVE_INFINITY, "connection");
   return handleExchange(ctx, message, state, TO_BALANCER);

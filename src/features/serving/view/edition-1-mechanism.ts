@@ -13,7 +13,7 @@ export function explainEdition1Load(
 ): readonly Mechanism[] {
   // The first seconds still count requests of the earlier load.
   const [worst] = after.slice(2).map(secondOf).toSorted(worstFirst);
-  if (action.kind !== "set_inference_load") return [];
+  if (action.kind !== "set_inference_load" && action.kind !== "restore_inference_load") return [];
   const capacity = {
     cause: `A batch of up to ${batchSize} takes at least ${BATCH_OVERHEAD_US / 1_000} ms, so each node's replica can serve at most ${formatCount((batchSize * SECOND_US) / BATCH_OVERHEAD_US)} requests a second. It queues up to ${QUEUE_MAX}, and refuses any more.`,
   };

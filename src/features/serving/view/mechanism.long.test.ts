@@ -7,8 +7,9 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { domainRow } from "../../../host/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../../../host/views/index.ts";
-import { featureSample, readAgents } from "../../../platform/cluster/index.ts";
+import { featureSample, readAgents, readClientFigures } from "../../../platform/cluster/index.ts";
 import { explainServing } from "./mechanism.ts";
+import { declareTelemetry } from "./telemetry.ts";
 
 async function landing(more = {}) {
   const { preset } = SUMMARIES.find(({ id }) => id === "platform");
@@ -223,4 +224,18 @@ test("a spike that no whole second shows is explained by its backlog", async () 
   const [capacity, sent] = /serve about (\d+) .* (\d+) requests arrived/.exec(text).slice(1).map(Number);
   expect(sent).toBeLessThan(capacity);
   expect(text).toContain("The queues had filled, and were emptying again.");
+});
+
+test("End the surge brings back the varying traffic, and Telemetry marks only the shifts that took place", async () => {
+  await loadView("overview");
+  const { run, after, render } = await landing({ tuning: "off", requestsPerSecond: 20 });
+  const button = () => render("overview", {}).offers.traffic;
+  const rate = () => readClientFigures(run.world.nodes).readLoad(run.world.nodes).perSecond;
+  after(button().action, 6);
+  expect([button().title, rate()]).toEqual(["End the surge", 200]);
+  after(button().action, 0.1);
+  expect(rate()).toBe(8);
+  run.advance(27_000_000, Infinity);
+  expect([button().title, rate()]).toEqual(["10× traffic", 37]);
+  expect(declareTelemetry(run).context).toMatchObject([{ atS: 26, label: "busy period" }]);
 });

@@ -86,7 +86,7 @@ function causesOf({ action, incident }: Aftermath, before: Second, worst: Second
         "Serving needs no majority: a node answers with the model that it has, for as long as the load balancer reaches it.",
     });
   const isResized = action.target === "inference_batch_size" && worst.batchSize !== before.batchSize;
-  const isLoad = action.kind === "set_inference_load";
+  const isLoad = action.kind === "set_inference_load" || action.kind === "restore_inference_load";
   // After a spike of under a second, no whole second has more arrivals than the cluster can serve.
   const isBacklog =
     isLoad &&

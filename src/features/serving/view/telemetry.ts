@@ -65,15 +65,21 @@ function headroomRow(limit: number | null): RowSpec {
   };
 }
 
-/** The traffic follows its pattern until an action sets a rate. */
+/** The traffic follows its pattern except between an action that sets a rate and one that restores the load. */
 function trafficShifts({ world, samples }: Run): NonNullable<TelemetryDeclaration["context"]> {
   const { trafficPattern, requestsPerSecond } = world.parameters as ServingParameters;
   if (trafficPattern !== "varying") return [];
-  const untilUs = world.inputs.find(({ action }) => action.kind === "set_inference_load")?.atUs ?? Infinity;
+  const changes = world.inputs.filter(
+    ({ action }) => action.kind === "set_inference_load" || action.kind === "restore_inference_load",
+  );
+  const isOverridden = (atUs: number): boolean => {
+    const last = changes.findLast((input) => input.atUs <= atUs);
+    return last?.action.kind === "set_inference_load" || last?.atUs === atUs;
+  };
   const rateAt = (atUs: number): number => Math.round(varyingRate(Number(requestsPerSecond), atUs));
   return samples.flatMap(({ atUs }) => {
     const [from, to] = [rateAt(atUs - 1), rateAt(atUs)];
-    if (from === to || atUs >= untilUs) return [];
+    if (from === to || isOverridden(atUs)) return [];
     return {
       atS: atUs / SECOND_US,
       label: to < from ? "quiet period" : "busy period",
@@ -109,6 +115,7 @@ export const declareTelemetry: DeclareTelemetry = (run) => {
     }),
     labelOf(action) {
       if (action.kind === "watch_prediction") return "your request";
+      if (action.kind === "restore_inference_load") return "usual traffic";
       return action.kind === "set_inference_load"
         ? `traffic ${String(fieldOf(action, "requests"))}/s`
         : undefined;

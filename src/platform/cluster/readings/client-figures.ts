@@ -86,6 +86,8 @@ export interface ClientFigures {
   readonly readLoad?: (nodes: readonly Node[]) => ClientLoad | undefined;
   /** The action that makes the clients send a steady number of requests a second. */
   readonly setLoad?: (perSecond: number) => Action;
+  /** For traffic that varies by itself: the action that brings its pattern back after `setLoad`. */
+  readonly restorePattern?: Action;
   /** The live variable that "Tune it yourself" offers, and what its low and its high values are good for. */
   readonly tradeOff?: { readonly variable: string; readonly ends: readonly [low: string, high: string] };
 }

@@ -47,6 +47,7 @@ export function createLegacyClient(
     }
     if (isTagged(message, "set_load"))
       return scheduleNext(ctx, { ...state, requestsPerSecond: Number(message[1]) });
+    if (message === "restore_load") return scheduleNext(ctx, { ...state, requestsPerSecond });
     return isOutside(ctx)
       ? handleExchange(ctx, message, state, { clients: 1, answersKept: 4, entry: "load balancer", send })
       : handleExchange(ctx, message, state, { clients: nodes, answersKept: 4, entry: "gateway", send });
