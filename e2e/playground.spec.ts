@@ -380,3 +380,28 @@ test("a zipped Mix project starts its application, runs its tests, and is there 
   await button(page, "Playground").click();
   await expect(answer(page)).toHaveText("3");
 });
+
+test("a key in one tab keeps the code that another has added, and so does a reload", async ({
+  page,
+  context,
+}) => {
+  await openExample(page);
+  await run(page, tally("sum + n"));
+  await expect(page).toHaveURL(/tally/);
+  const other = await context.newPage();
+  await openPaused(other, "#/playground");
+  await expect(other).toHaveURL(/tally/);
+  await code(other).press("ControlOrMeta+End");
+  await code(other).pressSequentially("added = 7");
+  await button(other, "Run").click();
+  await expect(other.getByText("Edited, not run")).toBeHidden();
+  await enter(other, "added");
+  await expect(answer(other)).toHaveText("7");
+  await other.close();
+  await code(page).press("Space");
+  await page.reload();
+  await expect(code(page)).toContainText("added = 7");
+  expect(
+    await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes("draft.tally"))),
+  ).toHaveLength(1);
+});

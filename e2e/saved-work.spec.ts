@@ -291,3 +291,20 @@ test("playing writes nothing, saved code needs approval in a new tab, and damage
   await expectBranches(next, ["main", "mine"]);
   expect(await inDatabase(next), "the closed tab's record is moved, not copied").toEqual([2, 0]);
 });
+
+test("a run that another tab has saved again since it was listed opens with its newest branch", async ({
+  page,
+  context,
+}) => {
+  const other = await context.newPage();
+  await openPaused(other, RUN);
+  await fork(other, "listed");
+  await openPaused(page, "#/run/bottleneck");
+  await openList(page);
+  await expect(rows(page)).toHaveCount(1);
+  await fork(other, "later");
+  await expect.poll(() => wouldWarn(other)).toBe(false);
+  await other.close();
+  await rows(page).getByRole("button", { name: "Open" }).click();
+  await expectBranches(page, ["main", "listed", "later"]);
+});

@@ -6,6 +6,7 @@
 
 import { LEVELS } from "../../analysis/narration/language.ts";
 import { INITIAL_UI, INSPECTOR_WIDTH, themeOf, type UiState, type UiStore } from "../state/ui-store.ts";
+import { changedFields } from "../storage/shared-store.ts";
 import { fieldsOf, storedRecord } from "../storage/stored-record.ts";
 
 const DARK = "(prefers-color-scheme: dark)";
@@ -31,7 +32,10 @@ export function followPreferences(uiStore: UiStore): void {
   applyTheme(uiStore.getState());
   uiStore.subscribe((state, before) => {
     if (themeOf(state) !== themeOf(before)) applyTheme(state);
-    if (isChanged(state, before)) record.write(pick(state));
+    const changes = changedFields(pick(before), pick(state));
+    // The other preferences stay as they are stored, because another tab may have changed them.
+    if (Object.keys(changes).length > 0)
+      record.write({ ...preferencesIn(record.read() ?? state), ...changes });
   });
 }
 
@@ -60,10 +64,6 @@ function preferencesIn(json: unknown): Preferences {
 function pick(state: UiState): Preferences {
   const { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen } = state;
   return { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen };
-}
-
-function isChanged(state: UiState, before: UiState): boolean {
-  return JSON.stringify(pick(state)) !== JSON.stringify(pick(before));
 }
 
 function applyTheme(state: UiState): void {

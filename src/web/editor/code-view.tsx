@@ -2,7 +2,7 @@
 
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter } from "@codemirror/lint";
-import { Compartment, EditorState, type Extension, Prec } from "@codemirror/state";
+import { Compartment, EditorState, type Extension, Prec, Transaction } from "@codemirror/state";
 import { Decoration, EditorView, keymap } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
@@ -16,7 +16,7 @@ export interface Place {
 }
 
 interface CodeViewProps {
-  /** A text other than the one last given to `onChange` replaces the document, and can be undone. */
+  /** A text other than the one last given to `onChange` replaces the document, and can be undone. `onChange` is not called for it. */
   readonly text: string;
   readonly label: string;
   /** Must keep its identity. */
@@ -83,8 +83,8 @@ export function CodeView(props: CodeViewProps): ReactNode {
         EditorView.lineWrapping,
         attributes.of(labelled(latest.current.label)),
         EditorState.readOnly.of(latest.current.onChange === undefined),
-        EditorView.updateListener.of(({ docChanged, state }) => {
-          if (docChanged) latest.current.onChange?.(state.doc.toString());
+        EditorView.updateListener.of(({ transactions, state }) => {
+          if (transactions.some(isUsersEdit)) latest.current.onChange?.(state.doc.toString());
         }),
         theme.of([]),
         errors.of([]),
@@ -96,11 +96,7 @@ export function CodeView(props: CodeViewProps): ReactNode {
     return () => created.destroy();
   }, [language]);
   useEffect(() => view.current?.dispatch({ effects: attributes.reconfigure(labelled(label)) }), [label]);
-  useEffect(() => {
-    const doc = view.current?.state.doc;
-    if (doc !== undefined && !doc.eq(view.current?.state.toText(text) ?? doc))
-      view.current?.dispatch({ changes: { from: 0, to: doc.length, insert: text } });
-  }, [text]);
+  useEffect(() => view.current && replaceText(view.current, text), [text]);
   useEffect(
     () => view.current?.dispatch({ effects: theme.reconfigure(EditorView.darkTheme.of(isDark)) }),
     [isDark],
@@ -112,6 +108,25 @@ export function CodeView(props: CodeViewProps): ReactNode {
     view.current.focus();
   }, [place]);
   return <div className="editor-code" ref={parent} />;
+}
+
+/** A text that came from another tab must not be saved again, because that tab may have a newer one by now. */
+function isUsersEdit(transaction: Transaction): boolean {
+  return transaction.docChanged && transaction.annotation(Transaction.remote) !== true;
+}
+
+/** Replaces only the part that differs, so that the cursor and the scroll position stay. */
+function replaceText(view: EditorView, text: string): void {
+  const [before, after] = [view.state.doc.toString(), view.state.toText(text).toString()];
+  if (before === after) return;
+  const shorter = Math.min(before.length, after.length);
+  let [head, tail] = [0, 0];
+  while (head < shorter && before[head] === after[head]) head++;
+  while (head + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
+  view.dispatch({
+    changes: { from: head, to: before.length - tail, insert: after.slice(head, after.length - tail) },
+    annotations: Transaction.remote.of(true),
+  });
 }
 
 function markLines(view: EditorView, marks: readonly Mark[]): void {

@@ -1,10 +1,25 @@
-/** The editor's files: the templates, and the user's drafts, which are saved in this browser on every change. */
+/**
+ * The editor's files: the templates, and the user's drafts, which are saved in this browser on every change.
+ *
+ * Invariant: a tab never erases a text that it has not shown. It takes over other tabs' changes, and keeps a copy of one that it has missed.
+ */
 
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import { exampleProject } from "../../host/diagnosis/examples.ts";
 import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
-import { keysWith, readText, removeText, unsavedStore, writeText } from "../storage/stored-text.ts";
+import { uiStore } from "../state/hooks.ts";
+import { addNotice } from "../state/ui-store.ts";
+import {
+  followOtherTabs,
+  keysWith,
+  markSeen,
+  readText,
+  readUnseenText,
+  removeText,
+  unsavedStore,
+  writeText,
+} from "../storage/stored-text.ts";
 import type { Mark } from "./error-places.ts";
 import { EXTENSIONS, type Language, languageOf } from "./languages.ts";
 
@@ -44,7 +59,7 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
 const FIRST_FILE = "gen-server.ts";
 /** With a number and an extension, a name fits into a reference. */
 const STEM_LENGTH_MAX = 70;
-/** One key for each file, so that two tabs overwrite each other only in the same file. */
+/** One key for each file, so that two tabs can conflict only in the same file. */
 const DRAFT_KEY = "mabeam.code.draft.";
 const OPEN_KEY = "mabeam.code.open";
 
@@ -65,18 +80,25 @@ export function templateOf(fileName: string): string | undefined {
   return SOURCES[`../../../examples/${fileName}`] ?? PROJECTS.find((one) => one.fileName === fileName)?.text;
 }
 
-function readDrafts(): Drafts {
-  const names = [
-    ...Object.keys(TEMPLATE_TITLES),
-    ...keysWith(DRAFT_KEY).map((key) => key.slice(DRAFT_KEY.length)),
-  ];
-  const files = Object.fromEntries(
-    names.map((name) => [name, readText(DRAFT_KEY + name) ?? templateOf(name) ?? ""]),
-  );
-  return { files, open: names.find((name) => name === readText(OPEN_KEY)) ?? FIRST_FILE };
+/** The caller must put these texts into the store, because they count as seen. */
+function takeStoredFiles(): Drafts["files"] {
+  const entries = keysWith(DRAFT_KEY).map((key) => {
+    markSeen(key);
+    return [key.slice(DRAFT_KEY.length), readText(key) ?? ""];
+  });
+  return Object.fromEntries(entries);
 }
 
-export const draftStore = createStore<Drafts>(readDrafts);
+export const draftStore = createStore<Drafts>(() => {
+  const templates = Object.keys(TEMPLATE_TITLES).map((name) => [name, templateOf(name) ?? ""] as const);
+  const files = { ...Object.fromEntries(templates), ...takeStoredFiles() };
+  return { files, open: Object.keys(files).find((name) => name === readText(OPEN_KEY)) ?? FIRST_FILE };
+});
+
+// A file that another tab has deleted may be open here, so it stays until a reload. An edit saves it again.
+followOtherTabs(DRAFT_KEY, () =>
+  draftStore.setState(({ files }) => ({ files: { ...files, ...takeStoredFiles() } })),
+);
 
 /** The draft that was open when the user left each language. */
 const leftAt = new Map<Language, string>();
@@ -102,8 +124,23 @@ export function requestRun(fileName: string): void {
 }
 
 export function saveDraft(fileName: string, text: string): void {
-  writeText(DRAFT_KEY + fileName, text);
+  writeText(DRAFT_KEY + fileName, text, () => copyUnseenText(fileName, text));
+  showText(fileName, text);
+}
+
+function showText(fileName: string, text: string): void {
   draftStore.setState(({ files }) => ({ files: { ...files, [fileName]: text } }));
+}
+
+/** Keeps another tab's text in a file of its own. It throws if the storage refuses, so that the original stays. */
+function copyUnseenText(fileName: string, ownText: string | undefined): void {
+  const text = readUnseenText(DRAFT_KEY + fileName);
+  if (text === null || text === ownText) return;
+  const name = freeName(fileName, text, 2);
+  localStorage.setItem(DRAFT_KEY + name, text);
+  markSeen(DRAFT_KEY + name);
+  showText(name, text);
+  addNotice(uiStore, "problem", `Another tab has also changed ${fileName}. Its version is kept as ${name}.`);
 }
 
 export const UNSAVED = "The browser’s storage did not take this draft: download it to keep it.";
@@ -122,22 +159,27 @@ export function importDraft(fileName: string, text: string): string {
 
 /** Saves a text as a draft. Returns its name, which is a new one where it would replace another draft. */
 export function keepDraft(fileName: string, text: string): string {
-  // Another tab may have written a draft since this one read them.
-  const { files } = readDrafts();
+  const name = freeName(fileName, text, 1);
+  saveDraft(name, text);
+  return name;
+}
+
+/** The first name under which no tab has saved another text. Number 1 is the name without a number. */
+function freeName(fileName: string, text: string, firstNumber: number): string {
   const stem = fileName
     .replace(/\.\w+$/, "")
     .replace(/[^\w.-]+/g, "_")
     .slice(0, STEM_LENGTH_MAX);
   const extension = /\.(exs|livemd)$/.exec(fileName.toLowerCase())?.[1] ?? EXTENSIONS[languageOf(fileName)];
-  let name = `${stem}.${extension}`;
-  for (let n = 2; Object.hasOwn(files, name) && files[name] !== text; n++) name = `${stem}-${n}.${extension}`;
-  saveDraft(name, text);
-  return name;
+  for (let number = firstNumber; ; number++) {
+    const name = `${stem}${number === 1 ? "" : `-${number}`}.${extension}`;
+    if ((readText(DRAFT_KEY + name) ?? templateOf(name) ?? text) === text) return name;
+  }
 }
 
 /** Only for files that are no template. */
 export function deleteDraft(fileName: string): void {
-  removeText(DRAFT_KEY + fileName);
+  removeText(DRAFT_KEY + fileName, () => copyUnseenText(fileName, draftStore.getState().files[fileName]));
   openDraft(FIRST_FILE);
   draftStore.setState(({ files: { [fileName]: _deleted, ...files } }) => ({ files }));
 }

@@ -160,9 +160,17 @@ export function followRun(code: string): void {
   const { files } = draftStore.getState();
   const names = Object.keys(files).filter((name) => lastRunOf(name).code === code);
   const known =
-    names.find(isOfTab) ?? names.find((name) => lastRunOf(name).textHash === hashOfText(files[name] ?? ""));
+    Object.keys(files).find(isOfTab) ??
+    names.find((name) => lastRunOf(name).textHash === hashOfText(files[name] ?? ""));
   choose(known ?? keepDraft(fileName, text));
-  remember(known === undefined ? { ...NOT_RUN, code, textHash: hashOfText(text) } : {});
+  // Another tab may have run an edit of this tab's file. Its entries are then offered to run again.
+  const stored = playgroundStore.getState().lastRun;
+  const earlier = known === undefined || stored.code === "" ? [] : stored.entries;
+  remember(
+    known !== undefined && stored.code === code
+      ? {}
+      : { code, textHash: hashOfText(text), entries: [], earlier },
+  );
   const [edited] = names;
   if (known === undefined && edited !== undefined)
     addNotice(uiStore, "info", `Your edits of this code are kept in ${edited}.`, {

@@ -145,19 +145,22 @@ export async function findItem(key: string): Promise<Result<Item | null>> {
 }
 
 /** Makes an item this tab's own: it is moved from a closed tab, and copied from an open one. */
-export async function adoptItem(source: Item): Promise<Item> {
-  if (source.tab === "" || source.tab === tabId()) {
-    newest.set(source.key, source);
-    return source;
+export async function adoptItem(listed: Item): Promise<Item> {
+  if (listed.tab === "" || listed.tab === tabId()) {
+    newest.set(listed.key, listed);
+    return listed;
   }
-  const isTaken =
-    (await storedItems(source.key)).some(({ tab }) => tab === tabId()) || pending.has(source.key);
+  const isMoved = await isClosed(listed.tab);
+  const stored = await storedItems(listed.key);
+  // Its tab may have saved a newer version since it was listed, which the move would delete.
+  const source = stored.find((one) => isSameId(one, listed)) ?? listed;
+  const isTaken = stored.some(({ tab }) => tab === tabId()) || pending.has(source.key);
   const item = { ...source, tab: tabId(), key: isTaken && source.kind === "run" ? randomId() : source.key };
   enqueue({
     item,
     files: [],
     isEssential: false,
-    replaces: (await isClosed(source.tab)) ? source : undefined,
+    replaces: isMoved ? source : undefined,
   });
   return item;
 }

@@ -42,7 +42,8 @@ export const unreadableStore: StoreApi<readonly Unreadable[]> = createStore((): 
 export interface StoredRecord<T> {
   /** Undefined if nothing is stored, or nothing of it can be read. */
   read(): T | undefined;
-  write(value: T): void;
+  /** `prepare` runs before each attempt to store it, and prevents that by throwing. */
+  write(value: T, prepare?: () => void): void;
   remove(): void;
 }
 
@@ -76,8 +77,11 @@ export function storedRecord<T>(key: string, salvage: (json: unknown) => T | und
       if (!isWhole) list({ key, text, rest: JSON.stringify(value) });
       return value;
     },
-    write(value) {
-      writeText(key, JSON.stringify(value), setAside);
+    write(value, prepare) {
+      writeText(key, JSON.stringify(value), () => {
+        setAside();
+        prepare?.();
+      });
       if (unreadableStore.getState().length > 0) refreshUnreadable();
     },
     remove() {

@@ -17,6 +17,9 @@ interface Write {
 /** The newest text of each key that the storage has refused. */
 export const unsavedStore: StoreApi<Readonly<Record<string, Write>>> = createStore(() => ({}));
 
+/** What the storage held under each key when this tab last wrote it or took it over. */
+const seen = new Map<string, string | null>();
+
 let freeSpace: (() => Promise<unknown>) | undefined;
 
 /** Sets how to make room when the quota is used up. Refused texts are then tried again. */
@@ -36,6 +39,25 @@ export function readStoredText(key: string): string | null {
 /** Returns null if there is none. */
 export function readText(key: string): string | null {
   return unsavedStore.getState()[key]?.text ?? readStoredText(key);
+}
+
+/** Records that this tab now works with the stored text. A tab with an unsaved text goes on with that one. */
+export function markSeen(key: string): void {
+  if (!(key in unsavedStore.getState())) seen.set(key, readStoredText(key));
+}
+
+/** The text that a write would erase unseen, because another tab has stored it meanwhile. Null if there is none. */
+export function readUnseenText(key: string): string | null {
+  const text = readStoredText(key);
+  return text === seen.get(key) ? null : text;
+}
+
+/** Calls `takeOver` whenever another tab may have written a key that begins with the prefix. */
+export function followOtherTabs(prefix: string, takeOver: () => void): void {
+  if (typeof addEventListener === "undefined") return;
+  addEventListener("storage", ({ key }) => (key ?? prefix).startsWith(prefix) && takeOver());
+  // A page gets no storage events while it is in the back/forward cache.
+  addEventListener("pageshow", ({ persisted }) => persisted && takeOver());
 }
 
 /** The sorted keys that begin with the prefix, unsaved ones included. */
@@ -62,6 +84,7 @@ function attempt(key: string, write: Write): "saved" | "full" | "refused" {
     unsavedStore.setState({ [key]: write });
     return (error as Error).name === "QuotaExceededError" ? "full" : "refused";
   }
+  seen.set(key, write.text);
   forgetUnsaved(key);
   return "saved";
 }

@@ -1,4 +1,4 @@
-/** Other code for this lab that came with a progress file. Switching exchanges the two drafts, each with its last Check. */
+/** Other code for this lab from a progress file or another tab. Switching exchanges the two drafts, each with its last Check. */
 
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
@@ -39,7 +39,7 @@ export function SpareDrafts({ id, language, text }: SpareDraftsProps): ReactNode
     };
     return (
       <p key={name} className="labs-warning">
-        <span>{`Loading a progress file left you with another draft, of ${lines}.${score}`}</span>
+        <span>{`A progress file or a second tab left you with another draft, of ${lines}.${score}`}</span>
         <Button onPress={swap}>Switch drafts</Button>
         <Button onPress={discard}>Discard the other</Button>
       </p>

@@ -1,11 +1,18 @@
 /**
- * What the labs keep in this browser. Each record has a key of its own, so that two tabs overwrite
- * each other only in the same record.
+ * What the labs keep in this browser. Each record has a key of its own, and a tab takes over what other tabs write.
+ * Code that it has missed is kept as a spare draft.
  */
 
 import { createStore } from "zustand/vanilla";
+import { parseJson } from "../../../engine/base/index.ts";
 import { isCopyKey, type StoredRecord, storedRecord } from "../../../web/storage/stored-record.ts";
-import { keysWith } from "../../../web/storage/stored-text.ts";
+import {
+  followOtherTabs,
+  keysWith,
+  markSeen,
+  readText,
+  readUnseenText,
+} from "../../../web/storage/stored-text.ts";
 import { isLabResult } from "../host/lab-protocol.ts";
 import type { LabLanguage, LabResult } from "../model/results.ts";
 
@@ -45,7 +52,7 @@ export interface AddedLab {
 export interface Records {
   /** `draft.ID.LANGUAGE`: the student's code. */
   readonly draft: { readonly text: string };
-  /** `spare.ID.LANGUAGE.N`: other code for the same lab, from a progress file, and its last Check as `checked`, if any. */
+  /** `spare.ID.LANGUAGE.N`: other code for the same lab, from a progress file or another tab, and its last Check as `checked`, if any. */
   readonly spare: { readonly text: string; readonly checked?: Checked | undefined };
   /** `progress.ID`: the `language`, the number of open `hints`, and the `best` score or null. */
   readonly progress: Progress;
@@ -105,6 +112,7 @@ export const keptStore = createStore<Kept>(() => ({ records: {} }));
 export function readStorage(): void {
   const keys = keysWith(PREFIX).flatMap((key) => (isCopyKey(key) ? [] : key.slice(PREFIX.length)));
   const entries = keys.flatMap((key) => {
+    markSeen(PREFIX + key);
     const fields = storedAt(key).read();
     return fields === undefined ? [] : [[key, fields] as const];
   });
@@ -129,8 +137,25 @@ export function namesOf({ records }: Kept, kind: Kind): readonly string[] {
 export function keep<K extends Kind>(kind: K, name: string, record: Records[K]): void {
   const key = `${kind}.${name}`;
   const fields: Fields = Object.fromEntries([["version", VERSION], ...Object.entries(record)]);
-  storedAt(key).write(fields);
+  storedAt(key).write(fields, kind === "draft" ? () => copyUnseenDraft(name, fields) : undefined);
+  show(key, fields);
+}
+
+function show(key: string, fields: Fields): void {
   keptStore.setState(({ records }) => ({ records: { ...records, [key]: fields } }));
+}
+
+/** Keeps another tab's code as a spare draft. It throws if the storage refuses, so that the original stays. */
+function copyUnseenDraft(name: string, own: Fields): void {
+  const text = readUnseenText(`${PREFIX}draft.${name}`);
+  if (text === null || text === JSON.stringify(own)) return;
+  const json = parseJson(text);
+  // A damaged record has been set aside already.
+  if (!json.ok || readRecord(`draft.${name}`, json.value) === undefined) return;
+  let number = 1;
+  while ((readText(`${PREFIX}spare.${name}.${number}`) ?? text) !== text) number++;
+  localStorage.setItem(`${PREFIX}spare.${name}.${number}`, text);
+  show(`spare.${name}.${number}`, json.value as Fields);
 }
 
 export function forget(kind: Kind, name: string): void {
@@ -163,4 +188,4 @@ export function keepResult(id: string, language: LabLanguage, checked: Checked):
 }
 
 readStorage();
-globalThis.addEventListener?.("storage", readStorage);
+followOtherTabs(PREFIX, readStorage);

@@ -4,16 +4,11 @@
  * Invariant: what cannot be read of the stored record is left out and set aside; nothing here throws.
  */
 
-import { createStore, type StoreApi } from "zustand/vanilla";
+import type { StoreApi } from "zustand/vanilla";
 import type { Language } from "../../../analysis/narration/language.ts";
 import { LESSON_STEPS, type LessonPlace } from "../../../web/state/lesson-place.ts";
-import {
-  fieldsOf,
-  isObject,
-  isText,
-  storedRecord,
-  validEntries,
-} from "../../../web/storage/stored-record.ts";
+import { changedFields, createSharedStore } from "../../../web/storage/shared-store.ts";
+import { fieldsOf, isObject, isText, validEntries } from "../../../web/storage/stored-record.ts";
 
 export interface Progress {
   readonly language: Language;
@@ -23,30 +18,20 @@ export interface Progress {
   readonly taken: Readonly<Record<string, { readonly right: number; readonly of: number }>>;
 }
 
-const STORAGE_KEY = "mabeam.lessons";
-
-const record = storedRecord(STORAGE_KEY, (json) => (isObject(json) ? salvageProgress(json) : undefined));
-
 function emptyProgress(): Progress {
   const isGerman = typeof navigator !== "undefined" && /^de\b/i.test(navigator.language);
   return { language: isGerman ? "de" : "en", open: null, taken: {} };
 }
 
-export const progressStore: StoreApi<Progress> = createStore<Progress>(
-  () => record.read() ?? emptyProgress(),
-);
-
-let isTakingOver = false;
-
-progressStore.subscribe((progress) => isTakingOver || record.write(progress));
-
-// A chapter and its lesson may be open in two tabs.
-globalThis.window?.addEventListener("storage", ({ key }) => {
-  const stored = key === STORAGE_KEY ? record.read() : undefined;
-  if (stored === undefined) return;
-  isTakingOver = true;
-  progressStore.setState({ taken: stored.taken });
-  isTakingOver = false;
+export const progressStore: StoreApi<Progress> = createSharedStore<Progress>("mabeam.lessons", {
+  initial: emptyProgress(),
+  salvage: (json) => (isObject(json) ? salvageProgress(json) : undefined),
+  perTab: ["language"],
+  merge({ base, own, stored }) {
+    if (own.taken === base.taken) return {};
+    const changes = [stored, own].map(({ taken }) => changedFields(base.taken, taken));
+    return { taken: Object.assign({}, own.taken, ...changes) };
+  },
 });
 
 /** Keeps every lesson of both, each with its better score. A browser that has progress keeps its language and open lesson. */

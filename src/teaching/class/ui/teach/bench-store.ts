@@ -7,10 +7,13 @@
  * - Only the teacher deletes a draft: one that is replaced is kept.
  */
 import * as v from "valibot";
-import { createStore, type StoreApi } from "zustand/vanilla";
+import type { StoreApi } from "zustand/vanilla";
 import { LOCKS, type Lock, PARTS, type Part } from "../../../../web/state/display.ts";
+import { uiStore } from "../../../../web/state/hooks.ts";
 import type { Slide } from "../../../../web/state/teach/deck.ts";
-import { fieldsOf, isText, storedRecord, validItems } from "../../../../web/storage/stored-record.ts";
+import { addNotice } from "../../../../web/state/ui-store.ts";
+import { changedFields, createSharedStore, type Versions } from "../../../../web/storage/shared-store.ts";
+import { fieldsOf, isText, validItems } from "../../../../web/storage/stored-record.ts";
 
 const TABS = ["questions", "link", "answers", "live", "talk"] as const;
 export type BenchTab = (typeof TABS)[number];
@@ -98,11 +101,40 @@ const EARLIER_DRAFT = v.object({
 });
 const SLIDE = v.object({ caption: text, hash: text });
 
-const record = storedRecord("mabeam.teach", salvageBench);
+export const benchStore: StoreApi<Bench> = createSharedStore<Bench>("mabeam.teach", {
+  initial: EMPTY_BENCH,
+  salvage: salvageBench,
+  perTab: ["tab"],
+  merge: keepBoth,
+});
 
-export const benchStore: StoreApi<Bench> = createStore<Bench>(() => record.read() ?? EMPTY_BENCH);
-
-benchStore.subscribe((bench) => record.write(bench));
+/** Where two tabs have changed the same field, lists and pasted answers are joined, and the other tab's draft becomes an earlier one. */
+function keepBoth({ base, own, stored }: Versions<Bench>): Partial<Bench> {
+  const differences = [changedFields(base, own), changedFields(base, stored), changedFields(own, stored)];
+  const conflicts = (name: string): boolean => differences.every((fields) => name in fields);
+  const joined = <T>(listOf: (bench: Bench) => readonly T[]): readonly T[] => {
+    const known = new Set([base, own].flatMap(listOf).map((item) => JSON.stringify(item)));
+    return [...listOf(own), ...listOf(stored).filter((item) => !known.has(JSON.stringify(item)))];
+  };
+  const { title, intro, questions, lock, hide, hash } = stored;
+  const setAside = ["title", "intro", "questions"].some(conflicts)
+    ? [{ draft: { title, intro, questions, lock, hide }, hash }]
+    : [];
+  if (setAside.length > 0)
+    addNotice(
+      uiStore,
+      "problem",
+      "Another tab has also changed this quiz. Its version is kept under Earlier drafts.",
+    );
+  return {
+    ...((setAside.length > 0 || conflicts("earlier")) && {
+      earlier: [...setAside, ...joined(({ earlier }) => earlier)],
+    }),
+    ...(conflicts("pasted") && { pasted: joined(({ pasted }) => pasted.split("\n")).join("\n") }),
+    ...(conflicts("sent") && { sent: joined(({ sent }) => sent) }),
+    ...(conflicts("talk") && { talk: joined(({ talk }) => talk) }),
+  };
+}
 
 export function remember(ask: string): void {
   const { sent } = benchStore.getState();

@@ -5,6 +5,7 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
+import { changedFields } from "../../../../web/storage/shared-store.ts";
 import {
   fieldsOf,
   isObject,
@@ -13,6 +14,7 @@ import {
   validEntries,
   validItems,
 } from "../../../../web/storage/stored-record.ts";
+import { followOtherTabs } from "../../../../web/storage/stored-text.ts";
 
 export interface Work {
   readonly name: string;
@@ -31,7 +33,9 @@ export const NO_WORK: Work = { name: "", guesses: {}, done: 0, explained: [] };
 /** The number of sheets stored; the oldest are dropped first. */
 const KEPT = 20;
 
-const record = storedRecord<Works>("mabeam.class", (json) =>
+const STORAGE_KEY = "mabeam.class";
+
+const record = storedRecord<Works>(STORAGE_KEY, (json) =>
   Object.fromEntries(
     Object.entries(validEntries(json, isObject)).map(([sheet, work]) => [sheet, salvageWork(work)]),
   ),
@@ -39,11 +43,15 @@ const record = storedRecord<Works>("mabeam.class", (json) =>
 
 export const workStore: StoreApi<Works> = createStore<Works>(() => record.read() ?? {});
 
+followOtherTabs(STORAGE_KEY, () => workStore.setState(record.read() ?? {}));
+
 export function changeWork(sheet: string, change: Partial<Work>): void {
-  // Another tab may have stored answers to other sheets meanwhile.
-  const { [sheet]: _stored, ...others } = { ...workStore.getState(), ...record.read() };
-  const work = workStore.getState()[sheet] ?? NO_WORK;
-  const kept = [...Object.entries(others), [sheet, { ...work, ...change }] as const].slice(-KEPT);
+  // Another tab may have stored answers that this one has not heard of yet.
+  const { [sheet]: stored = NO_WORK, ...others } = { ...workStore.getState(), ...record.read() };
+  const known = (workStore.getState()[sheet] ?? NO_WORK).guesses;
+  const own = change.guesses ?? known;
+  const guesses = Object.assign({}, own, changedFields(known, stored.guesses), changedFields(known, own));
+  const kept = [...Object.entries(others), [sheet, { ...stored, ...change, guesses }] as const].slice(-KEPT);
   workStore.setState(Object.fromEntries(kept), true);
   record.write(workStore.getState());
 }
