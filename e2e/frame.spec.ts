@@ -53,7 +53,7 @@ test("parameters are checked, kept in the link, undone by Back, and reset", { ta
   await openPopover(page, "Parameters");
   await expect(lie).toHaveValue("30");
   await panel.getByRole("button", { name: "Reset to defaults" }).click();
-  await expect(page).not.toHaveURL(/set=/);
+  await expect(page).toHaveURL(/set=mechanism:pay_as_bid$/);
 });
 
 test("a panel opened from a menu by keyboard takes the focus and gives it back; its tabs follow the arrows", async ({

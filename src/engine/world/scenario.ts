@@ -324,7 +324,8 @@ export function namesIn(set: unknown): readonly string[] {
   return [...new Set(names.filter((name) => name !== ""))].sort();
 }
 
-function problemWith(spec: ParameterSpec, value: ParameterValue): string | undefined {
+/** Why the parameter cannot have this value, if it cannot. */
+export function problemWith(spec: ParameterSpec, value: ParameterValue): string | undefined {
   if (spec.isEdition === true) return whyNoEdition(value);
   if (typeof value !== typeof spec.initial)
     return `${spec.name} must be a ${typeof spec.initial}; got ${String(value)}`;

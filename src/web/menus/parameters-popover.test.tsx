@@ -3,10 +3,12 @@
 
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
+import { loadScenario } from "../../catalog/load-scenario.ts";
+import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
-import { NEWEST_EDITION } from "../../engine/world/edition.ts";
+import { defaultsOf, NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { belongsToFile, type ParameterSpec, type Parameters } from "../../engine/world/scenario.ts";
 import { SessionProvider } from "../shell/session-context.tsx";
 import { runStore } from "../state/hooks.ts";
@@ -24,10 +26,10 @@ afterEach(() => {
   runStore.setState(EMPTY_RUN, true);
 });
 
-function show(parameterSpecs: readonly ParameterSpec[], set: Parameters = {}) {
+function show(parameterSpecs: readonly ParameterSpec[], set: Parameters = {}, scenario = "without-preset") {
   const defaults = Object.fromEntries(parameterSpecs.map(({ name, initial }) => [name, initial]));
   runStore.setState({
-    assigns: { run: { ...runFixture(), parameterSpecs, parameters: { ...defaults, ...set } } },
+    assigns: { run: { ...runFixture(), scenario, parameterSpecs, parameters: { ...defaults, ...set } } },
   });
   const { subject, calls } = recordingSession();
   render(
@@ -141,9 +143,42 @@ test("the fields that the user has not set show the defaults of the chosen editi
   expect(calls).toEqual([["openRun", { parameters: { nodes: 7, edition: 2, resilience: "off" } }]]);
 });
 
-test("reset keeps the edition, and returns to its defaults", () => {
+test("without a preset, reset keeps the edition, and returns to its defaults", () => {
   const calls = show(WITH_EDITIONS, { edition: 2, resilience: "off" });
   expect(screen.getByText("resilience · default on")).toBeDefined();
   reset();
   expect(calls).toEqual([["openRun", { parameters: { edition: 2 } }]]);
+});
+
+test.each(["platform", "bottleneck", "federated"])(
+  "reset restores the preset of %s, whose values the hints name",
+  async (id) => {
+    const { preset } = SCENARIO_OUTLINES.find((one) => one.id === id);
+    const specs = (await loadScenario(id, preset)).value.parameters;
+    const resolved = (given: Parameters) => ({ ...defaultsOf(specs, given), ...given });
+    const press = () => fireEvent.click(screen.getByText("Reset to defaults"));
+    const untouched = show(specs, resolved(preset), id);
+    const [name, value] = Object.entries(preset).at(-1);
+    expect(screen.getByText(`${name} · default ${value}`)).toBeDefined();
+    press();
+    expect(untouched).toEqual([]);
+    cleanup();
+    const calls = show(specs, preset.with ? { with: preset.with } : {}, id);
+    press();
+    expect(resolved(calls[0][1].parameters)).toEqual(resolved(preset));
+  },
+);
+
+test.each([
+  ["on other data", { data: "penguins" }, 1, { data: "penguins" }],
+  ["whose features forbid the value", {}, 0.3, {}],
+])("reset gives no value of the preset to a run %s", (_, set, max, parameters) => {
+  const data = SCENARIOS.find(({ id }) => id === "platform").parameters.find(({ name }) => name === "data");
+  const calls = show(
+    [data, { name: "learningRate", title: "Rate", initial: 0.1, max }],
+    { ...set, learningRate: 0.2 },
+    "platform",
+  );
+  reset();
+  expect(calls).toEqual([["openRun", { parameters }]]);
 });

@@ -1,6 +1,7 @@
 /** The parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
 
 import { type ReactNode, useState } from "react";
+import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import {
   defaultOf,
   defaultsOf,
@@ -9,8 +10,9 @@ import {
   NEWEST_EDITION,
   overridesAfter,
 } from "../../engine/world/edition.ts";
-import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
-import { belongsToFile } from "../../engine/world/scenario.ts";
+import type { ParameterSpec, Parameters, ParameterValue } from "../../engine/world/scenario.ts";
+import { belongsToFile, problemWith } from "../../engine/world/scenario.ts";
+import { codeIn } from "../../host/user-code.ts";
 import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { Form } from "../parts/form.tsx";
@@ -48,7 +50,8 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const [resets, setResets] = useState(0);
   // The edition that is chosen in the form and not yet applied.
   const [chosen, setChosen] = useState<Parameters>({});
-  const edition = editionIn(allSpecs, values);
+  const scenario = useRun((run) => run.scenario);
+  const preset = presetOf(scenario, allSpecs, values);
   const overrides = overridesAfter(allSpecs, values, chosen);
   const shown = { ...defaultsOf(allSpecs, overrides), ...overrides };
   const restart = (changes: Parameters, newSeed?: unknown): void => {
@@ -60,10 +63,11 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   };
   const reset = (): void => {
     setChosen({});
-    // The edition stays, because it says what the defaults are.
+    // The edition says what the defaults are, so it changes only to that of a preset.
+    const edition = editionIn(allSpecs, { ...values, ...preset });
     const defaults = specs
-      .filter(({ isEdition, survivesReset }) => !isEdition && !survivesReset)
-      .map((spec) => [spec.name, defaultOf(spec, edition)] as const);
+      .filter(({ name, isEdition, survivesReset }) => name in preset || !(isEdition || survivesReset))
+      .map((spec) => [spec.name, preset[spec.name] ?? defaultOf(spec, edition)] as const);
     if (defaults.some(([name, initial]) => (values[name] ?? initial) !== initial))
       restart(Object.fromEntries(defaults));
     else setResets(resets + 1);
@@ -75,7 +79,9 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
         key={resets}
         label="Scenario parameters"
         fields={[
-          ...specs.map((spec) => fieldOf(spec, editionIn(allSpecs, shown))),
+          ...specs.map((spec) =>
+            fieldOf(spec, preset[spec.name] ?? defaultOf(spec, editionIn(allSpecs, shown))),
+          ),
           ...(isSeedHidden ? [] : [SEED]),
         ]}
         values={{ ...shown, [SEED.name]: seed }}
@@ -96,9 +102,24 @@ function isChosenElsewhere(spec: ParameterSpec): boolean {
   return belongsToFile(spec) || spec.name === WITH_PARAMETER;
 }
 
-function fieldOf(spec: ParameterSpec, edition: number | undefined): Field {
+/**
+ * The values with which the gallery opens the scenario, as far as the run's features allow them. There are none for a run on
+ * other code or data, because a preset is chosen for the scenario's own.
+ */
+function presetOf(scenario: string | null, specs: readonly ParameterSpec[], values: Parameters): Parameters {
+  const preset = SCENARIO_OUTLINES.find(({ id }) => id === scenario)?.preset ?? {};
+  const defaults = { ...defaultsOf(specs, values), ...preset };
+  const hasOtherFile = specs.some(({ name, file }) => file !== undefined && values[name] !== defaults[name]);
+  if (hasOtherFile || codeIn(values) !== undefined) return {};
+  return Object.fromEntries(
+    Object.entries(preset).filter(([name, value]) =>
+      specs.some((spec) => spec.name === name && problemWith(spec, value) === undefined),
+    ),
+  );
+}
+
+function fieldOf(spec: ParameterSpec, initial: ParameterValue): Field {
   const { name, title, min, max, isWhole, choices, group } = spec;
-  const initial = defaultOf(spec, edition);
   const note = spec.isEdition
     ? `sets the other defaults, and how agents tune and vote; latest is ${NEWEST_EDITION}`
     : `default ${initial}`;

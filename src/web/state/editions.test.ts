@@ -67,7 +67,7 @@ test.each([
   expect(address.parameters ?? {}).toEqual(given);
 });
 
-test("the gallery replaces an older edition of the open scenario, and keeps the settings of the newest", async () => {
+test("the gallery restores the preset of the open scenario, whatever its edition and settings", async () => {
   const [old, newest] = [
     show("serving", { nodes: 4 }),
     show("serving", { edition: NEWEST_EDITION, nodes: 4 }),
@@ -76,7 +76,7 @@ test("the gallery replaces an older edition of the open scenario, and keeps the 
   expect(old.opened()).toMatchObject({ edition: 1, nodes: 4 });
   for (const { session } of [old, newest]) await session.openRun({ scenario: "serving" });
   expect(old.opened()).toEqual({ edition: NEWEST_EDITION });
-  expect(newest.opened()).toMatchObject({ edition: NEWEST_EDITION, nodes: 4 });
+  expect(newest.opened()).toEqual({ edition: NEWEST_EDITION });
 });
 
 test.each([

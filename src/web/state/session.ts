@@ -11,7 +11,6 @@
  */
 
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
-import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
 import { loadCode } from "../../host/load-code.ts";
@@ -278,6 +277,7 @@ async function importJournal(
   );
   const parsed = parseJournal(text);
   if (!parsed.ok) return addNotice(uiStore, "problem", parsed.error);
+  uiStore.setState({ labs: null });
   const { untilUs, hash, ...run } = parsed.value;
   const { parameters: _replaced, defects: _planted, ...now } = currentAddress(options);
   const address = { ...now, ...run, selection: null, atUs: untilUs, untilUs: null };
@@ -287,19 +287,16 @@ async function importJournal(
   if (await open({ ...address, lens })) compareHash(runStore, uiStore, { untilUs, hash });
 }
 
-/** The address of another scenario or seed, from the start. Parameters, seeded bugs and selection are kept only within a scenario. */
+/** The address of another scenario or seed, from the start. A scenario that is named gets its preset, even if it is open already. */
 function addressOfFreshRun({ parameters, defects, viewParams, ...now }: Address, run: RunChange): Address {
   const preset = SCENARIO_OUTLINES.find(({ id }) => id === run.scenario)?.preset;
-  // A scenario that is named is the gallery's, also where the open run has a user's code or an older edition.
-  const isOfGallery =
-    codeIn(parameters) === undefined && parameters?.[EDITION_PARAMETER] === preset?.[EDITION_PARAMETER];
-  const isSame = run.scenario === undefined || (run.scenario === now.scenario && isOfGallery);
+  const isSame = run.scenario === undefined;
   const kept = isSame
     ? { ...(parameters && { parameters }), ...(defects && { defects }) }
     : preset && { parameters: preset };
   const selection = isSame ? now.selection : null;
   // A scenario that is named opens on its first page.
-  const shown = run.scenario === undefined && viewParams && { viewParams };
+  const shown = isSame && viewParams && { viewParams };
   return { ...now, ...kept, ...shown, ...run, selection, atUs: null, untilUs: null, speed: null, inputs: [] };
 }
 
