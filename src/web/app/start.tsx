@@ -30,6 +30,7 @@ import { type AddressBar, createAddressBar } from "./address-bar.ts";
 import { afterPaintAndPause } from "./after-paint.ts";
 import { findFonts } from "./find-fonts.ts";
 import { markFirstLiveEvent } from "./first-live-event.ts";
+import { explainLongReplay } from "./long-replay.ts";
 import { nextTask } from "./next-task.ts";
 import { keepOffline } from "./offline.ts";
 import { PageBoundary } from "./page-boundary.tsx";
@@ -75,7 +76,6 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   keepRuns(session, runStore, uiStore);
   window.mabeam = { client, session, runStore, uiStore };
   followPreferences(uiStore);
-  listenForDrops(session);
   setRendererLoader(async () => (await loadCode(() => import("../figures/renderer.tsx"))).openRenderer);
   if (!("clipboard" in navigator))
     void prefetchCode(async () => (await loadCode(() => import("./clipboard-fallback.ts"))).addClipboard());
@@ -85,13 +85,18 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   });
   removePlaceholderWhenLive(runStore);
   await nextTask();
-  void holdLink(() => session.begin(wasPlaying));
+  const follow = (open: () => Promise<void>): Promise<void> =>
+    explainLongReplay({ session, runStore, uiStore }, () => holdLink(open));
+  void listenForDrops(
+    session,
+    follow(() => session.begin(wasPlaying)),
+  );
   saveOnLeaving(() => (isHoldingLink() ? undefined : session.resumePoint()));
   await nextTask();
   // Fetched while the worker starts. `begin` has set the page of the link.
   prefetchPage(uiStore.getState().lens);
   followStorage(uiStore);
-  bar.onChange((isOwn) => void holdLink(() => (isOwn ? session.navigate() : session.openAddressBar())));
+  bar.onChange((isOwn) => void follow(() => (isOwn ? session.navigate() : session.openAddressBar())));
   document.addEventListener("visibilitychange", () => session.setHidden(document.hidden));
   await nextTask();
   await findFonts();

@@ -1,10 +1,26 @@
-/** Takes files that are dropped anywhere on the page. */
+/**
+ * Takes files that are dropped anywhere on the page.
+ *
+ * Invariant: a file that is dropped during the start waits for the first run, whose opening would close what the file has opened.
+ */
 
 import { createStore } from "zustand/vanilla";
 import { withCode } from "../loading/retry.ts";
-import { uiStore } from "../state/hooks.ts";
+import { failureOf } from "../state/arrival.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { isLocked } from "../state/ui-store.ts";
+import type { Dropped } from "./take-files.ts";
+
+interface Drop {
+  readonly files: readonly File[];
+  readonly dropped: readonly Dropped[];
+}
+
+declare global {
+  /** The drops that wait for the start to end. The script in index.html begins the list. */
+  var earlyDrops: Drop[] | undefined;
+}
 
 /** Holds tables and models until the data dialog has loaded and takes them. */
 export const droppedFiles = createStore<{ readonly files: readonly File[] }>(() => ({ files: [] }));
@@ -14,20 +30,51 @@ export function onFileDrag(session: Session, event: DragEvent): void {
   // Or the browser would leave the run to show the file.
   event.preventDefault();
   const files = [...event.dataTransfer.files];
-  if (event.type !== "drop" || files.length === 0 || isLocked(uiStore, "tools")) return;
+  if (event.type !== "drop") return;
   // The items can be read only during the event.
   const dropped = [...event.dataTransfer.items].flatMap(
     (item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? [],
   );
-  void withCode(
+  if (globalThis.earlyDrops === undefined) void take(session, { files, dropped });
+  else globalThis.earlyDrops.push({ files, dropped });
+}
+
+async function take(session: Session, { files, dropped }: Drop): Promise<void> {
+  if (files.length === 0 || isLocked(uiStore, "tools")) return;
+  await withCode(
     "The file reader",
     () => import("./take-files.ts"),
     async ({ takeFiles }) => droppedFiles.setState({ files: await takeFiles(session, dropped, files) }),
   );
 }
 
-/** It is called before the page renders, so that a drop during the start is not lost. */
-export function listenForDrops(session: Session): void {
+/** Takes over from the script in index.html. `opening` settles when the page's link has been opened or refused. */
+export async function listenForDrops(session: Session, opening: Promise<void>): Promise<void> {
+  window.ondragover = window.ondrop = null;
   for (const type of ["dragover", "drop"] as const)
     window.addEventListener(type, (event) => onFileDrag(session, event));
+  await untilStarted(opening);
+  const drops = globalThis.earlyDrops ?? [];
+  globalThis.earlyDrops = undefined;
+  for (const drop of drops) await take(session, drop);
+}
+
+/** The start ends with the first frame, with a failure, or when the link waits for the user's approval. */
+function untilStarted(opening: Promise<void>): Promise<void> {
+  return new Promise((resolve) => {
+    let isAnswered = false;
+    const check = (): void => {
+      const [state, { codeOffer, lineOffer }] = [runStore.getState(), uiStore.getState()];
+      const isOpening = !isAnswered && codeOffer === null && lineOffer === null;
+      const lacksFrame = state.opened !== undefined && state.assigns.run === undefined;
+      if ((isOpening || lacksFrame) && failureOf(state) === undefined) return;
+      for (const stop of stops) stop();
+      resolve();
+    };
+    const stops = [runStore.subscribe(check), uiStore.subscribe(check)];
+    void opening.finally(() => {
+      isAnswered = true;
+      check();
+    });
+  });
 }

@@ -3,6 +3,7 @@
 import type { ChangeEvent, ReactNode } from "react";
 import { withCode } from "../loading/retry.ts";
 import { uiStore } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
 import { useSession } from "./session-context.tsx";
 
 const INPUT_ID = "journal-file";
@@ -11,17 +12,21 @@ export function chooseJournalFile(): void {
   document.getElementById(INPUT_ID)?.click();
 }
 
+export function openJournal(session: Session, file: File): Promise<void> {
+  return withCode(
+    "The journal reader",
+    () => import("../state/journal-file.ts"),
+    ({ openJournalFile }) => openJournalFile(file, (text) => session.importJournal(text), uiStore),
+  );
+}
+
 export function JournalInput(): ReactNode {
   const session = useSession();
   const upload = async (event: ChangeEvent<HTMLInputElement>) => {
     const field = event.currentTarget;
     const file = field.files?.[0];
     if (file === undefined) return;
-    await withCode(
-      "The journal reader",
-      () => import("../state/journal-file.ts"),
-      ({ openJournalFile }) => openJournalFile(file, (text) => session.importJournal(text), uiStore),
-    );
+    await openJournal(session, file);
     field.value = "";
   };
   return (

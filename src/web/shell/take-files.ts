@@ -1,6 +1,6 @@
-/** Sends dropped files where they belong: chapters to the course, code to the Playground, the editor or the tree import, and a table or a model to the data dialog. */
+/** Sends dropped files where they belong: a journal to a run, chapters to the course, code to the Playground, the editor or the tree import, and a table or a model to the data dialog. */
 
-import { decodeBytes } from "../../engine/base/index.ts";
+import { decodeBytes, INPUT_LIMITS } from "../../engine/base/index.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../teaching/course/model/chapter-file.ts";
 import { withCode } from "../loading/retry.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
@@ -12,6 +12,7 @@ import { itemOfEntry } from "../state/project-files.ts";
 import type { Session } from "../state/session.ts";
 import { importTree, TREE_PAGE } from "../state/tree-import.ts";
 import { addNotice } from "../state/ui-store.ts";
+import { openJournal } from "./journal-input.tsx";
 import { openDataDialog } from "./open-data-dialog.ts";
 import { withEditor } from "./open-editor.ts";
 
@@ -24,7 +25,21 @@ const TREE = /\.(exs?|erl|json)$/i;
 const TABLE = /\.(csv|tsv|tab|txt|data?|xls[xm]?)$/i;
 
 const MODEL_FORMAT = /"format"\s*:\s*"mabeam-model"/;
-const MODEL_HEAD_BYTES = 1_000;
+const JOURNAL_FIELD = /"journal"\s*:\s*\d/;
+const JSON_ENDING = /\.json$/i;
+const HEAD_BYTES = 1_000;
+
+/** Empty if the file cannot be read. */
+async function readHead(file: File, bytes: number): Promise<string> {
+  return decodeBytes(
+    new Uint8Array(
+      await file
+        .slice(0, bytes)
+        .arrayBuffer()
+        .catch(() => new ArrayBuffer(0)),
+    ),
+  );
+}
 
 /** Returns false unless it is code, a folder or a tree. */
 function takeCode(session: Session, dropped: readonly Dropped[]): boolean {
@@ -55,21 +70,56 @@ function takeCode(session: Session, dropped: readonly Dropped[]): boolean {
 async function takeLab([file, ...others]: readonly File[]): Promise<boolean> {
   if (!file || others.length > 0 || !/\.m?[tj]s$/i.test(file.name) || file.size > FILE_BYTES_MAX)
     return false;
-  const text = decodeBytes(new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0))));
+  const text = await readHead(file, FILE_BYTES_MAX);
   if (definesLab(text)) openLabs(placeOfLabFile(text));
   return definesLab(text);
 }
 
 /** Trees and journals are JSON too. A damaged model is known by its name, so that the dialog can say what is wrong with it. */
 async function isModel(file: File): Promise<boolean> {
-  if (!/\.json$/i.test(file.name)) return false;
+  if (!JSON_ENDING.test(file.name)) return false;
   if (/^model\b/i.test(file.name)) return true;
-  return MODEL_FORMAT.test(
-    await file
-      .slice(0, MODEL_HEAD_BYTES)
-      .text()
-      .catch(() => ""),
-  );
+  return MODEL_FORMAT.test(await readHead(file, HEAD_BYTES));
+}
+
+/** A journal may have any name, and its fields any order. A damaged one is known by its name, so that the reader can say what is wrong. */
+async function isJournal(file: File): Promise<boolean> {
+  const head = await readHead(file, HEAD_BYTES);
+  if (MODEL_FORMAT.test(head) || CODE.test(file.name)) return false;
+  if (/\bjournal\.json$/i.test(file.name)) return true;
+  return /^\s*\{/.test(head) && JOURNAL_FIELD.test(await readHead(file, INPUT_LIMITS.bytes));
+}
+
+/** Opens the first journal. Returns false if there is none, or if it is only one of a project's files. */
+async function takeJournal(session: Session, files: readonly File[]): Promise<boolean> {
+  if (files.some(({ name }) => CODE.test(name))) return false;
+  const journal = files[(await Promise.all(files.map(isJournal))).indexOf(true)];
+  if (journal === undefined) return false;
+  if (files.length > 1)
+    addNotice(uiStore, "info", `A journal opens alone, so only ${journal.name} was read.`);
+  await openJournal(session, journal);
+  return true;
+}
+
+/** The labs take every file, and the course takes JSON as a progress file. Returns false for the rest. */
+async function takeOnScreen(files: readonly File[]): Promise<boolean> {
+  const { labs, course } = uiStore.getState();
+  if (labs !== null && course === null) {
+    await withCode(
+      "The labs",
+      () => import("../../teaching/labs/ui/open-file.tsx"),
+      ({ takeLabFiles }) => takeLabFiles(files, labs.id ?? undefined),
+    );
+    return true;
+  }
+  const records = course === null ? [] : files.filter(({ name }) => JSON_ENDING.test(name));
+  for (const file of records)
+    await withCode(
+      "The course",
+      () => import("../../teaching/course/ui/progress-actions.tsx"),
+      ({ loadProgress }) => loadProgress(file),
+    );
+  return records.length > 0;
 }
 
 /** Returns the files for the data dialog, which is then open: a table, or a model with a table to predict for. */
@@ -78,6 +128,7 @@ export async function takeFiles(
   dropped: readonly Dropped[],
   files: readonly File[],
 ): Promise<readonly File[]> {
+  if ((await takeJournal(session, files)) || (await takeOnScreen(files))) return [];
   // Before the others, because its name may end as a chapter's or a table's does.
   const notebook = files.find(({ name }) => NOTEBOOK_ENDING.test(name));
   if (notebook !== undefined && !files.some(({ name }) => CODE.test(name))) {
@@ -102,8 +153,8 @@ export async function takeFiles(
   const name = files[0]?.name ?? "";
   if (!hasModel && !TABLE.test(name)) {
     const advice =
-      "Drop a table as CSV or .xlsx, a model.json, a chapter as .md, or Elixir, TypeScript or Python code.";
-    addNotice(uiStore, "problem", `${name} is not a CSV file. ${advice}`);
+      "Drop a table as CSV or .xlsx, a model.json, a journal, a chapter as .md, or Elixir, TypeScript or Python code.";
+    addNotice(uiStore, "problem", `${name} was not opened. ${advice}`);
     return [];
   }
   await openDataDialog(session);

@@ -37,6 +37,8 @@ const IMPLIED_SCENARIO = "learning-cluster";
 export const DEFAULT_SEED = 42;
 /** Safari refuses more than a hundred address changes in thirty seconds. */
 const ADDRESS_DELAY_MS = 250;
+/** From here on, replaying the landing run takes several seconds. */
+const LONG_RUN_US = 30_000_000;
 const NOT_IN_ADDRESS = `${TOO_MANY_INPUTS} The URL no longer tracks this run; download the journal to keep it.`;
 
 /** The run that the page opens without a link. */
@@ -188,10 +190,35 @@ function showsOpenedRun({ assigns: { run }, opened }: RunState): boolean {
 }
 
 function resumePointOf(options: SessionOptions): ResumePoint | undefined {
-  const { assigns, connection, opened } = options.runStore.getState();
+  const { assigns, connection, opened, engineVersion } = options.runStore.getState();
   const isLinkable = connection.kind === "live" && options.client.inputs().length <= INPUTS_MAX;
   if (!isLinkable || assigns.run?.seekPercent !== null) return undefined;
+  const address = withoutDefaults(
+    withoutDemoFrame(currentAddress(options), options.uiStore.getState()),
+    options,
+  );
+  // The address of a playing run has no moment, and a selected process or event may not exist at the start.
+  if (assigns.run.nowUs >= LONG_RUN_US && isUntouchedLanding(address, options))
+    return {
+      hash: writeAddress({ ...address, selection: null }, engineVersion ?? undefined),
+      isPlaying: true,
+    };
   return { hash: linkToNow(options), isPlaying: assigns.run.playing, runId: opened?.id };
+}
+
+/** Whether the landing run is just playing, with nothing that a new start would lose. Looking at its pages does not count. */
+function isUntouchedLanding(address: Address, options: SessionOptions): boolean {
+  const { inputs, atUs, defects = [], lesson, carried = NOTHING_CARRIED } = address;
+  const identity = ({ scenario, seed, parameters = {} }: Address): string =>
+    JSON.stringify([scenario, seed, Object.entries(parameters).sort()]);
+  return (
+    identity(address) === identity(withoutDefaults({ ...address, ...LANDING_RUN }, options)) &&
+    atUs === null &&
+    [inputs, defects, Object.keys(carried)].every(({ length }) => length === 0) &&
+    lesson === undefined &&
+    !options.uiStore.getState().isClassLive &&
+    (options.runStore.getState().assigns.timeline?.branchOrder.length ?? 1) === 1
+  );
 }
 
 /** A journal or a lesson lists every parameter. The defaults are known only for the scenario on the screen. */

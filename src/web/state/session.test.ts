@@ -12,7 +12,7 @@ import { WHOLE_PAGE } from "./display.ts";
 import { INPUTS_MAX } from "./input-codec.ts";
 import { createRunStore } from "./run-store.ts";
 import { createSession, type Session } from "./session.ts";
-import { defaultAddress } from "./session-address.ts";
+import { defaultAddress, LANDING_RUN } from "./session-address.ts";
 import { createUiStore, select, setPage, setParams } from "./ui-store.ts";
 
 function setUp(hash = "", replies: Parameters<typeof recordingClient>[0] = {}) {
@@ -657,3 +657,22 @@ describe("the Playground", () => {
     expect(uiStore.getState().playground).toBeNull();
   });
 });
+
+test.each([
+  ["that is long and untouched", false, {}],
+  ["that is short", true, { run: { nowUs: 29_000_000 } }],
+  ["that is paused", true, { run: { playing: false } }],
+  ["with another seed", true, { run: { seed: 7 } }],
+  ["with another parameter", true, { set: { nodes: 3 } }],
+  ["with an action", true, { inputs: [{ atUs: 1, action: { kind: "crash_node", target: "n1" } }] }],
+  ["with a branch", true, { branchOrder: ["main", "other"] }],
+])(
+  "a reload of a landing run %s returns to its moment: %s",
+  (_, returns, { run, set, inputs = [], branchOrder = ["main"] }) => {
+    const settings = { parameters: { ...LANDING_RUN.parameters, ...set } };
+    const { session, runStore, show } = setUp("", { inputs, settings });
+    runStore.setState({ connection: { kind: "live" }, assigns: { timeline: { branchOrder } } });
+    show({ ...LANDING_RUN, playing: true, nowUs: 90_000_000, ...run });
+    expect(session.resumePoint().hash.includes("&t=")).toBe(returns);
+  },
+);

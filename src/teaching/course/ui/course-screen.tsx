@@ -1,6 +1,6 @@
 /** The course, in the place of the dashboard, whose run stays paused behind it. */
 
-import { type DragEvent, type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { usePausedRun } from "../../../web/shell/use-paused-run.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
@@ -15,7 +15,6 @@ import { ChapterPage } from "./chapter-page.tsx";
 import { findChapter, useChapters } from "./course-chapters.ts";
 import { CourseHome } from "./course-home.tsx";
 import { Outline } from "./outline.tsx";
-import { loadProgress } from "./progress-actions.tsx";
 import "../../lessons/ui/lessons.css";
 import "../../lessons/ui/verdict.css";
 import "./course.css";
@@ -83,12 +82,6 @@ function usePlace(): readonly [
   return [given === first.given ? first.place : given, section, setSection];
 }
 
-function takeProgressFile(event: DragEvent): void {
-  const files = [...event.dataTransfer.files].filter(({ name }) => /\.json$/i.test(name));
-  if (files.length > 0) event.preventDefault();
-  for (const file of files) void loadProgress(file);
-}
-
 export function CourseScreen(): ReactNode {
   const [place, section, onSection] = usePlace();
   const isLoaded = useCode(loadCourse).code === true;
@@ -114,7 +107,7 @@ export function CourseScreen(): ReactNode {
     return entry ? <ChapterPage {...{ entry, place, onSection }} /> : <CourseHome unknown={place.chapter} />;
   };
   return (
-    <div className="course" onDropCapture={takeProgressFile}>
+    <div className="course">
       {isLoaded ? <Outline place={place} section={section} /> : <div className="course-outline" />}
       <main id="page" key={entry?.id} className="course-page" aria-label="Course" tabIndex={-1}>
         {page()}

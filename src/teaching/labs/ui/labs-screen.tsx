@@ -4,6 +4,8 @@ import { type DragEvent, type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { LABS } from "../../../catalog/labs.ts";
 import { keepParts } from "../../../host/keep-offline.ts";
+import { onFileDrag } from "../../../web/shell/file-drop.ts";
+import { useSession } from "../../../web/shell/session-context.tsx";
 import { usePausedRun } from "../../../web/shell/use-paused-run.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { placeOfLabFile } from "../../../web/state/lab-file.ts";
@@ -20,7 +22,6 @@ import { closeLabs } from "./close-labs.ts";
 import { LabList } from "./lab-list.tsx";
 import { LabPage } from "./lab-page.tsx";
 import { LabReview } from "./lab-review.tsx";
-import { takeLabFiles } from "./open-file.tsx";
 import { type Kept, keptStore, recordOf } from "./storage.ts";
 import { StorageNote } from "./storage-note.tsx";
 import "../../../web/editor/editor.css";
@@ -73,12 +74,9 @@ export function LabsScreen(): ReactNode {
   useEffect(() => keepParts("labs", "editor", "types", "sandbox", "sandbox_elixir"), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each place starts at its title
   useEffect(() => heading.current?.focus(), [id, file]);
-  const drop = (event: DragEvent): void => {
-    if (event.dataTransfer.files.length === 0) return;
-    // Before CodeMirror, which would insert the file as text.
-    event.preventDefault();
-    void takeLabFiles([...event.dataTransfer.files], id ?? undefined);
-  };
+  const session = useSession();
+  // Before CodeMirror, which would insert the file as text.
+  const drop = (event: DragEvent): void => onFileDrag(session, event.nativeEvent);
   return (
     <main className="labs" aria-label="Labs" onDropCapture={drop}>
       <header className="labs-header">

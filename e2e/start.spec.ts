@@ -1,0 +1,84 @@
+/** The start of the page: files that are dropped during it, and a reload of a long run. */
+
+import { writeFileSync } from "node:fs";
+import { expect, type Page } from "playwright/test";
+import { dropPath } from "./drop.ts";
+import { inPage, openPage, readRun, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
+
+const AT = { x: 600, y: 300 };
+const JOURNAL = JSON.stringify({
+  scenario: "bottleneck",
+  seed: 7,
+  untilUs: 1_000_000,
+  inputs: [],
+  journal: 1,
+});
+const notices = (page: Page) => page.getByRole("log", { name: "Notices" });
+
+async function drop(page: Page, name: string, text: string): Promise<void> {
+  const path = test.info().outputPath(name);
+  writeFileSync(path, text);
+  await dropPath(page, path, AT);
+}
+
+for (const [hash, name, text, shown] of [
+  ["", "early.exs", "early = :bird", "early = :bird"],
+  ["", "early.csv", `wingspan,kind\n${"1,a\n2,b\n".repeat(30)}`, "wingspan"],
+  ["#/playground", "early.json", JOURNAL, "Journal replayed to t 1 s"],
+] as const)
+  for (const [part, scripts] of [
+    ["app", /\.js$/],
+    ["worker", /worker.*\.js$/],
+  ] as const)
+    test(`${name} opens if it is dropped before the ${part} has loaded`, async ({ page, context }) => {
+      let release = (): void => undefined;
+      const released = new Promise<void>((resolve) => {
+        release = resolve;
+      });
+      await context.route(scripts, (route) => released.then(() => route.continue()));
+      await page.goto(`./${hash}`, { waitUntil: "commit" });
+      await expect(page.locator(part === "app" ? "#still" : "#root .shell")).toBeVisible();
+      await drop(page, name, text);
+      release();
+      await expect(page.locator("#still")).toHaveCount(0);
+      await expect(page.locator("#root")).toContainText(shown);
+    });
+
+for (const screen of ["labs", "course"])
+  test(`a journal that is dropped on the ${screen} opens, and a damaged one says why not`, async ({
+    page,
+  }) => {
+    await page.goto(`./#/${screen}`);
+    await expect(page.locator(`.${screen}`)).toBeVisible();
+    await drop(page, "cut.journal.json", JOURNAL.slice(0, 30));
+    await expect(notices(page)).toContainText("this is not a journal: the file is not JSON");
+    await drop(page, "run.txt", JOURNAL);
+    await expect(notices(page)).toContainText("Journal replayed to t 1 s");
+    await expect(page.locator(`.${screen}`)).toHaveCount(0);
+  });
+
+test("a long landing run starts afresh after a reload", async ({ page }) => {
+  await openPage(page, "");
+  const { parameters } = await readRun(page);
+  await inPage(page, 'session.transport({ kind: "speed", speed: Infinity })');
+  await page.waitForFunction(
+    () => Number(window.mabeam?.runStore.getState().assigns.run?.nowUs) > 31_000_000,
+  );
+  await inPage(page, 'session.transport({ kind: "speed", speed: 0.1 })');
+  await waitForRun(page, ({ speed }) => speed === 0.1);
+  await page.reload();
+  const run = await waitForRun(page, ({ playing, seekPercent }) => playing && seekPercent === null);
+  expect(run.nowUs).toBeLessThan(30_000_000);
+  expect(run.parameters).toEqual(parameters);
+});
+
+test("a long replay says so, and Start again can be undone", async ({ page }) => {
+  await page.goto("./#/run/platform?t=3000&do=1:kill:n3");
+  await notices(page).getByRole("button", { name: "Start again" }).press("Enter");
+  await waitForRun(page, ({ playing, seekPercent }) => playing && seekPercent === null);
+  await expect(page).not.toHaveURL(/kill:n3/);
+  await notices(page).getByRole("button", { name: "Undo" }).press("Enter");
+  await expect(notices(page)).toHaveText(/^Replaying this run/);
+  await expect(page).toHaveURL(/t=3000&do=1:kill:n3/);
+});
