@@ -5,13 +5,14 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { WHOLE_PAGE } from "../state/display.ts";
 import { countOpenRequest, createRunStore } from "../state/run-store.ts";
 import { createUiStore, type UiState } from "../state/ui-store.ts";
-import { explainLongReplay } from "./long-replay.ts";
+import { withReplayNotice } from "./long-replay.ts";
 
 async function replay(ui: Partial<UiState> = {}) {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const [runStore, uiStore] = [createRunStore(), createUiStore(ui)];
   const session = {
+    begin: () => runStore.setState({ opened: { id: "a" } }),
     openRun: () => countOpenRequest(runStore),
     returnTo: vi.fn(),
     client: { inputs: () => [{}] },
@@ -19,9 +20,7 @@ async function replay(ui: Partial<UiState> = {}) {
   const show = (seekPercent: number | null) =>
     runStore.setState({ assigns: { run: { seekPercent }, timeline: { runId: "a" } } });
   location.hash = "#/run/platform?t=900";
-  await explainLongReplay({ session, runStore, uiStore }, async () =>
-    runStore.setState({ opened: { id: "a" } }),
-  );
+  await withReplayNotice({ session, runStore, uiStore }).begin();
   show(1);
   const actions = async () => {
     await vi.advanceTimersByTimeAsync(5_000);

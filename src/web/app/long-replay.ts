@@ -1,4 +1,4 @@
-/** A reload or a link computes its run from the start. If that takes long, a notice says so, and offers to start again. */
+/** A reload, a link or a journal replays its run from the start. If that takes long, a notice says so, and offers to start again. */
 
 import { failureOf } from "../state/arrival.ts";
 import { isSameRunAs, type RunState, type RunStore } from "../state/run-store.ts";
@@ -16,10 +16,23 @@ const NOTICE_AFTER_MS = 2_000;
 const REPLAYING = "Replaying this run from its start, up to the saved moment.";
 const STARTED_AGAIN = "The run has started again, without its earlier actions.";
 
-/** `open` opens the address bar's run, and resolves when the worker has begun to replay it. */
-export async function explainLongReplay(page: Page, open: () => Promise<void>): Promise<void> {
+export function withReplayNotice(page: Page): Session {
+  const { session } = page;
+  return {
+    ...session,
+    begin: (isPlaying) => explain(page, () => session.begin(isPlaying), location.hash),
+    openAddressBar: () => explain(page, () => session.openAddressBar(), location.hash),
+    navigate: () => explain(page, () => session.navigate(), location.hash),
+    returnTo: (hash, runId) => explain(page, () => session.returnTo(hash, runId), hash),
+    importJournal: (text) => explain(page, () => session.importJournal(text)),
+  };
+}
+
+/** `open` resolves when the worker has begun to replay. A journal has no `link`. */
+async function explain(page: Page, open: () => Promise<void>, link?: string): Promise<void> {
   const { runStore, uiStore } = page;
-  const [{ opened }, link] = [runStore.getState(), location.hash];
+  const { opened } = runStore.getState();
+  const isReplaying = (): boolean => runStore.getState().assigns.run?.seekPercent != null;
   await open();
   const begun = runStore.getState();
   const isOver = (state: RunState): boolean =>
@@ -29,7 +42,7 @@ export async function explainLongReplay(page: Page, open: () => Promise<void>): 
   if (begun.opened === opened || isOver(begun) || uiStore.getState().display.frame === "embed") return;
   const timer = setInterval(() => {
     // On a slow machine the first frame may still be missing, and the run may have nothing to replay.
-    if (runStore.getState().assigns.run?.seekPercent == null) return;
+    if (!isReplaying()) return;
     clearInterval(timer);
     const action = { label: "Start again", press: () => void startAgain(page, link) };
     addNotice(uiStore, "info", REPLAYING, mayStartAgain(uiStore.getState()) ? action : undefined);
@@ -47,14 +60,15 @@ function mayStartAgain({ lesson, carried, display }: UiState): boolean {
   return !lesson?.id && !carried.ask && !display.lock.some((lock) => lock === "time" || lock === "faults");
 }
 
-/** The address was the only record of the run's actions, so a notice offers the way back while the new run is open. */
-async function startAgain({ session, runStore, uiStore }: Page, link: string): Promise<void> {
+/** A link may be the only record of the run's actions, so a notice offers the way back while the new run is open. */
+async function startAgain(page: Page, link: string | undefined): Promise<void> {
+  const { session, runStore, uiStore } = page;
   const [runId, hadActions] = [runStore.getState().opened?.id, session.client.inputs().length > 0];
   await session.openRun({});
-  if (!hadActions) return;
+  if (!hadActions || link === undefined) return;
   addNotice(uiStore, "info", STARTED_AGAIN, {
     label: "Undo",
-    press: () => void session.returnTo(link, runId),
+    press: () => void withReplayNotice(page).returnTo(link, runId),
   });
   const stop = runStore.subscribe((state, before) => {
     if (isSameRunAs(before, state)) return;

@@ -30,7 +30,7 @@ import { type AddressBar, createAddressBar } from "./address-bar.ts";
 import { afterPaintAndPause } from "./after-paint.ts";
 import { findFonts } from "./find-fonts.ts";
 import { markFirstLiveEvent } from "./first-live-event.ts";
-import { explainLongReplay } from "./long-replay.ts";
+import { withReplayNotice } from "./long-replay.ts";
 import { nextTask } from "./next-task.ts";
 import { keepOffline } from "./offline.ts";
 import { PageBoundary } from "./page-boundary.tsx";
@@ -85,18 +85,14 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   });
   removePlaceholderWhenLive(runStore);
   await nextTask();
-  const follow = (open: () => Promise<void>): Promise<void> =>
-    explainLongReplay({ session, runStore, uiStore }, () => holdLink(open));
-  void listenForDrops(
-    session,
-    follow(() => session.begin(wasPlaying)),
-  );
+  const opening = holdLink(() => session.begin(wasPlaying));
+  void listenForDrops(session, opening);
   saveOnLeaving(() => (isHoldingLink() ? undefined : session.resumePoint()));
   await nextTask();
   // Fetched while the worker starts. `begin` has set the page of the link.
   prefetchPage(uiStore.getState().lens);
   followStorage(uiStore);
-  bar.onChange((isOwn) => void follow(() => (isOwn ? session.navigate() : session.openAddressBar())));
+  bar.onChange((isOwn) => void holdLink(() => (isOwn ? session.navigate() : session.openAddressBar())));
   document.addEventListener("visibilitychange", () => session.setHidden(document.hidden));
   await nextTask();
   await findFonts();
@@ -154,5 +150,5 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
   experimentStore.setState({
     fetchActions: async () => (await loadCode(() => import("./experiments.ts"))).startExperiments(client),
   });
-  return { client, session };
+  return { client, session: withReplayNotice({ session, runStore, uiStore }) };
 }

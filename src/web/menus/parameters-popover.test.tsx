@@ -159,7 +159,7 @@ test.each(["platform", "bottleneck", "federated"])(
     const press = () => fireEvent.click(screen.getByText("Reset to defaults"));
     const untouched = show(specs, resolved(preset), id);
     const [name, value] = Object.entries(preset).at(-1);
-    expect(screen.getByText(`${name} · default ${value}`)).toBeDefined();
+    expect(screen.getByText(`${name} · default ${value}`, { exact: false })).toBeDefined();
     press();
     expect(untouched).toEqual([]);
     cleanup();

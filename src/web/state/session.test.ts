@@ -670,7 +670,8 @@ test.each([
   "a reload of a landing run %s returns to its moment: %s",
   (_, returns, { run, set, inputs = [], branchOrder = ["main"] }) => {
     const settings = { parameters: { ...LANDING_RUN.parameters, ...set } };
-    const { session, runStore, show } = setUp("", { inputs, settings });
+    const { session, client, runStore, show } = setUp();
+    Object.assign(client, { inputs: () => inputs, settings: () => settings });
     runStore.setState({ connection: { kind: "live" }, assigns: { timeline: { branchOrder } } });
     show({ ...LANDING_RUN, playing: true, nowUs: 90_000_000, ...run });
     expect(session.resumePoint().hash.includes("&t=")).toBe(returns);

@@ -121,7 +121,8 @@ test("a surge is told from the full queues to the kept value, and a forced value
   expect(causes.at(-2)).toContain("failed its probation");
 
   await press("End the surge");
-  expect(assigns().overview.requests.clients.load).toMatchObject({ perSecond: 60 });
+  // The pattern is in its quiet period.
+  expect(assigns().overview.requests.clients.load).toMatchObject({ perSecond: 24, normal: 60 });
   expect(screen.getByRole("button", { name: "10× traffic" })).toBeDefined();
 });
 

@@ -229,7 +229,7 @@ test("a spike that no whole second shows is explained by its backlog", async () 
 test("End the surge brings back the varying traffic, and Telemetry marks only the shifts that took place", async () => {
   await loadView("overview");
   const { run, after, render } = await landing({ tuning: "off", requestsPerSecond: 20 });
-  const button = () => render("overview", {}).offers.traffic;
+  const button = () => render("overview", {}).data.offers.traffic;
   const rate = () => readClientFigures(run.world.nodes).readLoad(run.world.nodes).perSecond;
   after(button().action, 6);
   expect([button().title, rate()]).toEqual(["End the surge", 200]);
