@@ -6,11 +6,14 @@ export async function dropPath(
   page: Page,
   path: string,
   at: { readonly x: number; readonly y: number },
+  beforeStep?: (type: string) => Promise<void>,
 ): Promise<void> {
   const browser = await page.context().newCDPSession(page);
   const data = { items: [], files: [path], dragOperationsMask: 1 };
-  for (const type of ["dragEnter", "dragOver", "drop"] as const)
+  for (const type of ["dragEnter", "dragOver", "drop"] as const) {
+    await beforeStep?.(type);
     await browser.send("Input.dispatchDragEvent", { type, ...at, data });
+  }
 }
 
 /** Diagnoses the project that is open in the Playground. */

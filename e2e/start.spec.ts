@@ -16,10 +16,15 @@ const JOURNAL = JSON.stringify({
 });
 const notices = (page: Page) => page.getByRole("log", { name: "Notices" });
 
-async function drop(page: Page, name: string, text: string): Promise<void> {
+async function drop(
+  page: Page,
+  name: string,
+  text: string,
+  beforeStep?: (type: string) => Promise<void>,
+): Promise<void> {
   const path = test.info().outputPath(name);
   writeFileSync(path, text);
-  await dropPath(page, path, AT);
+  await dropPath(page, path, AT, beforeStep);
 }
 
 for (const [hash, name, text, shown] of [
@@ -44,6 +49,17 @@ for (const [hash, name, text, shown] of [
       await expect(page.locator("#still")).toHaveCount(0);
       await expect(page.locator("#root")).toContainText(shown);
     });
+
+for (const step of ["dragOver", "drop"])
+  test(`a file opens if the page under it is replaced just before ${step}`, async ({ page }) => {
+    await openPage(page, "#/run/bottleneck?t=1");
+    await drop(page, "late.exs", "late = :bird", async (type) => {
+      if (type !== step) return;
+      await inPage(page, "uiStore.setState({ course: {} })");
+      await expect(page.locator(".course")).toBeVisible();
+    });
+    await expect(page.locator("#root")).toContainText("late = :bird");
+  });
 
 for (const screen of ["labs", "course"])
   test(`a journal that is dropped on the ${screen} opens, and a damaged one says why not`, async ({

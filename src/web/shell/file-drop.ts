@@ -50,9 +50,17 @@ async function take(session: Session, { files, dropped }: Drop): Promise<void> {
 
 /** Takes over from the script in index.html. `opening` settles when the page's link has been opened or refused. */
 export async function listenForDrops(session: Session, opening: Promise<void>): Promise<void> {
-  window.ondragover = window.ondrop = null;
-  for (const type of ["dragover", "drop"] as const)
-    window.addEventListener(type, (event) => onFileDrag(session, event));
+  window.ondragenter = window.ondragover = window.ondrop = null;
+  // A drop goes to the element that was last dragged over. If the page has replaced that since, it does not reach the window.
+  const onDetachedDrop = (event: Event): void => {
+    if (event.target instanceof Node && !event.target.isConnected) onFileDrag(session, event as DragEvent);
+  };
+  // An element that has just appeared under the pointer gets only `dragenter`, which then decides whether a drop is allowed.
+  for (const type of ["dragenter", "dragover", "drop"] as const)
+    window.addEventListener(type, (event) => {
+      event.target?.addEventListener("drop", onDetachedDrop);
+      onFileDrag(session, event);
+    });
   await untilStarted(opening);
   const drops = globalThis.earlyDrops ?? [];
   globalThis.earlyDrops = undefined;
