@@ -55,7 +55,6 @@ export async function listenForDrops(session: Session, opening: Promise<void>): 
   const onDetachedDrop = (event: Event): void => {
     if (event.target instanceof Node && !event.target.isConnected) onFileDrag(session, event as DragEvent);
   };
-  // An element that has just appeared under the pointer gets only `dragenter`, which then decides whether a drop is allowed.
   for (const type of ["dragenter", "dragover", "drop"] as const)
     window.addEventListener(type, (event) => {
       event.target?.addEventListener("drop", onDetachedDrop);

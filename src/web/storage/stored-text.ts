@@ -55,9 +55,12 @@ export function readUnseenText(key: string): string | null {
 /** Calls `takeOver` whenever another tab may have written a key that begins with the prefix. */
 export function followOtherTabs(prefix: string, takeOver: () => void): void {
   if (typeof addEventListener === "undefined") return;
-  addEventListener("storage", ({ key }) => (key ?? prefix).startsWith(prefix) && takeOver());
+  addEventListener(
+    "storage",
+    ({ key }: Event & { key?: string | null }) => (key ?? prefix).startsWith(prefix) && takeOver(),
+  );
   // A page gets no storage events while it is in the back/forward cache.
-  addEventListener("pageshow", ({ persisted }) => persisted && takeOver());
+  addEventListener("pageshow", ({ persisted }: Event & { persisted?: boolean }) => persisted && takeOver());
 }
 
 /** The sorted keys that begin with the prefix, unsaved ones included. */
