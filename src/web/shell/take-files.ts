@@ -154,7 +154,7 @@ export async function takeFiles(
   if (!hasModel && !TABLE.test(name)) {
     const advice =
       "Drop a table as CSV or .xlsx, a model.json, a journal, a chapter as .md, or Elixir, TypeScript or Python code.";
-    addNotice(uiStore, "problem", `${name} was not opened. ${advice}`);
+    addNotice(uiStore, "problem", `${name} is not in a format that this page reads. ${advice}`);
     return [];
   }
   await openDataDialog(session);
