@@ -30,6 +30,7 @@ import { type AddressBar, createAddressBar } from "./address-bar.ts";
 import { afterPaintAndPause } from "./after-paint.ts";
 import { findFonts } from "./find-fonts.ts";
 import { markFirstLiveEvent } from "./first-live-event.ts";
+import { withReplayNotice } from "./long-replay.ts";
 import { nextTask } from "./next-task.ts";
 import { keepOffline } from "./offline.ts";
 import { PageBoundary } from "./page-boundary.tsx";
@@ -75,7 +76,6 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   keepRuns(session, runStore, uiStore);
   window.mabeam = { client, session, runStore, uiStore };
   followPreferences(uiStore);
-  listenForDrops(session);
   setRendererLoader(async () => (await loadCode(() => import("../figures/renderer.tsx"))).openRenderer);
   if (!("clipboard" in navigator))
     void prefetchCode(async () => (await loadCode(() => import("./clipboard-fallback.ts"))).addClipboard());
@@ -85,7 +85,8 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   });
   removePlaceholderWhenLive(runStore);
   await nextTask();
-  void holdLink(() => session.begin(wasPlaying));
+  const opening = holdLink(() => session.begin(wasPlaying));
+  void listenForDrops(session, opening);
   saveOnLeaving(() => (isHoldingLink() ? undefined : session.resumePoint()));
   await nextTask();
   // Fetched while the worker starts. `begin` has set the page of the link.
@@ -149,5 +150,5 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
   experimentStore.setState({
     fetchActions: async () => (await loadCode(() => import("./experiments.ts"))).startExperiments(client),
   });
-  return { client, session };
+  return { client, session: withReplayNotice({ session, runStore, uiStore }) };
 }
