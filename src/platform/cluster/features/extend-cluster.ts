@@ -79,6 +79,7 @@ export function extendCluster(
     catalogue: Object.assign({}, ...parts.map(({ catalogue }) => catalogue)),
     metrics: parts.flatMap(({ metrics = [] }) => metrics),
     settings: parts.flatMap(({ settings = [] }) => settings),
+    agentSettings: Object.assign({}, ...parts.map(({ agentSettings }) => agentSettings)),
     ...(role && { role }),
   };
   const objectives = hasObjectives ? valuesOf(SERVICE_LEVEL_OBJECTIVES, allHooks) : [];

@@ -28,6 +28,7 @@ import type { Catalogue, MetricDefinition } from "../../foundation/telemetry/ind
 import type { ReadTrainedModel } from "../../mabeam/learning/index.ts";
 import type { Interest, VariableDefinition } from "../../mabeam/variable-definition/index.ts";
 import type { Operation } from "../calls/hot-call.ts";
+import type { AgentSettings } from "../model/agent-state.ts";
 import type { AgentRole } from "../model/role.ts";
 import type { OwnService } from "../readings/client-figures.ts";
 import type { LearningTask } from "../setup/task.ts";
@@ -69,6 +70,8 @@ export interface ClusterExtension {
   readonly metrics?: readonly MetricDefinition[];
   /** For the config server of every node. */
   readonly settings?: ConfigSchema;
+  /** Other initial values of the agents' own settings there. A later feature's win. */
+  readonly agentSettings?: Partial<AgentSettings>;
 }
 
 /**

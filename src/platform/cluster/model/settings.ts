@@ -36,7 +36,11 @@ const VALIDATION_SCHEDULE = { firstMs: 500, stepMs: 500, stepEveryTasks: 6, last
 /** In larger teams each agent pauses longer, to bound the cost of trials and validations. */
 const FULL_PACE_AGENTS = { trials: 10, validations: 40 } as const;
 
-export function initialSettings(taskEveryMs: number, trialEveryTasks: number): AgentSettings {
+export function initialSettings(
+  taskEveryMs: number,
+  trialEveryTasks: number,
+  ofFeatures?: Partial<AgentSettings>,
+): AgentSettings {
   const validateEveryMs = VALIDATION_SCHEDULE.firstMs;
   return {
     taskEveryMs: Math.round(taskEveryMs),
@@ -44,6 +48,7 @@ export function initialSettings(taskEveryMs: number, trialEveryTasks: number): A
     replicateEveryTasks: 3,
     validateEveryMs,
     isValidationAdaptive: true,
+    ...ofFeatures,
   };
 }
 

@@ -159,9 +159,9 @@ function metricsOf(
 /** Beside the Foundation's own. */
 function settingsOf(
   { taskEveryMs, trialEveryTasks }: BootParameters,
-  { settings = [] }: ClusterExtension,
+  { settings = [], agentSettings }: ClusterExtension,
 ): ConfigSchema {
-  return [...settingsSchema(initialSettings(taskEveryMs, trialEveryTasks)), ...settings];
+  return [...settingsSchema(initialSettings(taskEveryMs, trialEveryTasks, agentSettings)), ...settings];
 }
 
 function rootChildren(
@@ -214,11 +214,12 @@ function agentChild(
   parameters: BootParameters,
   task: LearningTask,
   { agent, index, home }: Member,
+  { agentSettings }: ClusterExtension,
 ): ClusterChild {
   const { nodes, agentsPerNode, momentum, batchSize } = parameters;
   const network = networkOf(parameters);
   const teamSize = nodes * agentsPerNode;
-  const settings = initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks);
+  const settings = initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks, agentSettings);
   const shape = shapeFor(task.train);
   // A larger network gets a faster node, so that tasks and votes take no longer than with the digits.
   const speedUp = Math.max(1, flopsOfForward(shape, 1) / flopsOfForward(DIGITS_SHAPE, 1));
@@ -302,7 +303,7 @@ export function clusterCode(
     ...createTeamMachines({
       nodes,
       agentsPerNode,
-      childFor: (member) => agentChild(parameters, task, member),
+      childFor: (member) => agentChild(parameters, task, member, added),
       machines: added.machines ?? [],
       functions: new Map(variables.map((one) => [one.spec.name, one])),
       review: reviewFor(given),
