@@ -19,9 +19,17 @@ export interface GallerySection {
   readonly entries: readonly GalleryEntry[];
 }
 
-const PATH = ["platform", "supervision-basics", "two-halves", "overload", "tune-digits", "own-tree"];
+const PATH = [
+  "platform",
+  "learning-together",
+  "supervision-basics",
+  "two-halves",
+  "overload",
+  "tune-digits",
+  "own-tree",
+];
 
-/** For a newcomer, in order: the whole system, one scenario for each of its foundations, then their own work. */
+/** For a newcomer, in order: the whole system, why its agents cooperate, one scenario for each of its foundations, then their own work. */
 export const RECOMMENDED: readonly ScenarioEntry[] = PATH.map((id) =>
   ensure(
     SUMMARIES.find((entry) => entry.id === id),

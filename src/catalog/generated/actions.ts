@@ -14,6 +14,7 @@ import { ACTIONS as of_dashboard } from "../../features/dashboard/actions.ts";
 import { ACTIONS as of_edge } from "../../features/edge/actions.ts";
 import { ACTIONS as of_federated } from "../../features/federated/actions.ts";
 import { ACTIONS as of_kubernetes } from "../../features/kubernetes/actions.ts";
+import { ACTIONS as of_learning_together } from "../../features/learning-together/actions.ts";
 import { ACTIONS as of_ml_sessions } from "../../features/ml-sessions/actions.ts";
 import { ACTIONS as of_multi_region } from "../../features/multi-region/actions.ts";
 import { ACTIONS as of_pbft } from "../../scenarios/distributed/pbft/actions.ts";
@@ -39,6 +40,7 @@ export const ACTION_LISTS: ReadonlyArray<readonly ActionSpec[]> = [
   of_edge,
   of_federated,
   of_kubernetes,
+  of_learning_together,
   of_ml_sessions,
   of_multi_region,
   of_pbft,

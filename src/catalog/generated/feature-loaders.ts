@@ -11,6 +11,7 @@ export const FEATURE_LOADERS: Readonly<Record<string, () => Promise<PlatformFeat
   "edge": async () => (await import("../../features/edge/feature.ts")).FEATURE,
   "federated": async () => (await import("../../features/federated/feature.ts")).FEATURE,
   "kubernetes": async () => (await import("../../features/kubernetes/feature.ts")).FEATURE,
+  "learning-together": async () => (await import("../../features/learning-together/feature.ts")).FEATURE,
   "ml-sessions": async () => (await import("../../features/ml-sessions/feature.ts")).FEATURE,
   "multi-region": async () => (await import("../../features/multi-region/feature.ts")).FEATURE,
   "primitives": async () => (await import("../../features/primitives/feature.ts")).FEATURE,

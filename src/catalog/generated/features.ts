@@ -9,6 +9,7 @@ import { FEATURE as of_compute_market } from "../../features/compute-market/feat
 import { FEATURE as of_edge } from "../../features/edge/feature.ts";
 import { FEATURE as of_federated } from "../../features/federated/feature.ts";
 import { FEATURE as of_kubernetes } from "../../features/kubernetes/feature.ts";
+import { FEATURE as of_learning_together } from "../../features/learning-together/feature.ts";
 import { FEATURE as of_ml_sessions } from "../../features/ml-sessions/feature.ts";
 import { FEATURE as of_multi_region } from "../../features/multi-region/feature.ts";
 import { FEATURE as of_primitives } from "../../features/primitives/feature.ts";
@@ -25,6 +26,7 @@ export const PLATFORM_FEATURES: ReadonlyArray<PlatformFeature> = [
   of_edge,
   of_federated,
   of_kubernetes,
+  of_learning_together,
   of_ml_sessions,
   of_multi_region,
   of_primitives,

@@ -19,6 +19,7 @@ import { manifest as of_federated } from "../../features/federated/manifest.ts";
 import { manifest as of_flaky_tests } from "../../scenarios/otp/flaky-tests/manifest.ts";
 import { manifest as of_kubernetes } from "../../features/kubernetes/manifest.ts";
 import { manifest as of_learning } from "../../scenarios/ml/learning/manifest.ts";
+import { manifest as of_learning_together } from "../../features/learning-together/manifest.ts";
 import { manifest as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/manifest.ts";
 import { manifest as of_lost_messages } from "../../scenarios/distributed/lost-messages/manifest.ts";
 import { manifest as of_ml_sessions } from "../../features/ml-sessions/manifest.ts";
@@ -60,6 +61,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_flaky_tests,
   of_kubernetes,
   of_learning,
+  of_learning_together,
   of_logical_clocks,
   of_lost_messages,
   of_ml_sessions,

@@ -20,6 +20,7 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "flaky-tests": async () => (await import("../../scenarios/otp/flaky-tests/scenarios/index.ts")).SCENARIOS,
   "kubernetes": async () => (await import("../../features/kubernetes/scenarios/index.ts")).SCENARIOS,
   "learning": async () => (await import("../../scenarios/ml/learning/scenarios/index.ts")).SCENARIOS,
+  "learning-together": async () => (await import("../../features/learning-together/scenarios/index.ts")).SCENARIOS,
   "logical-clocks": async () => (await import("../../scenarios/distributed/logical-clocks/scenarios/index.ts")).SCENARIOS,
   "lost-messages": async () => (await import("../../scenarios/distributed/lost-messages/scenarios/index.ts")).SCENARIOS,
   "ml-sessions": async () => (await import("../../features/ml-sessions/scenarios/index.ts")).SCENARIOS,

@@ -18,6 +18,7 @@ import { SCENARIOS as of_federated } from "../../features/federated/scenarios/in
 import { SCENARIOS as of_flaky_tests } from "../../scenarios/otp/flaky-tests/scenarios/index.ts";
 import { SCENARIOS as of_kubernetes } from "../../features/kubernetes/scenarios/index.ts";
 import { SCENARIOS as of_learning } from "../../scenarios/ml/learning/scenarios/index.ts";
+import { SCENARIOS as of_learning_together } from "../../features/learning-together/scenarios/index.ts";
 import { SCENARIOS as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/scenarios/index.ts";
 import { SCENARIOS as of_lost_messages } from "../../scenarios/distributed/lost-messages/scenarios/index.ts";
 import { SCENARIOS as of_ml_sessions } from "../../features/ml-sessions/scenarios/index.ts";
@@ -57,6 +58,7 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_flaky_tests,
   of_kubernetes,
   of_learning,
+  of_learning_together,
   of_logical_clocks,
   of_lost_messages,
   of_ml_sessions,

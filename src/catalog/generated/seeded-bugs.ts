@@ -14,6 +14,7 @@ import { SEEDED_BUGS as of_edge } from "../../features/edge/seeded-bugs.ts";
 import { SEEDED_BUGS as of_federated } from "../../features/federated/seeded-bugs.ts";
 import { SEEDED_BUGS as of_kubernetes } from "../../features/kubernetes/seeded-bugs.ts";
 import { SEEDED_BUGS as of_learning } from "../../scenarios/ml/learning/seeded-bugs.ts";
+import { SEEDED_BUGS as of_learning_together } from "../../features/learning-together/seeded-bugs.ts";
 import { SEEDED_BUGS as of_ml_sessions } from "../../features/ml-sessions/seeded-bugs.ts";
 import { SEEDED_BUGS as of_multi_region } from "../../features/multi-region/seeded-bugs.ts";
 import { SEEDED_BUGS as of_pbft } from "../../scenarios/distributed/pbft/seeded-bugs.ts";
@@ -44,6 +45,7 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_federated,
   of_kubernetes,
   of_learning,
+  of_learning_together,
   of_ml_sessions,
   of_multi_region,
   of_pbft,

@@ -10,6 +10,7 @@ export const manifest = {
     id: "compute-market",
     title: "Compute market",
     summary: "Agents bid for training time and trade models.",
+    exclusive: ["whether agents share their models"],
   },
   scenarios: [
     {

@@ -10,6 +10,7 @@ export const manifest = {
     id: "federated",
     title: "Federated learning",
     summary: "Agents train one global model by FedAvg.",
+    exclusive: ["which rows each agent trains on"],
   },
   scenarios: [
     {

@@ -15,7 +15,7 @@ export const manifest = {
     {
       id: "ml-sessions",
       title: "Ensembles and workflows",
-      chapter: "training",
+      variantOf: "federated",
       summary:
         "Pick one agent's model in a tournament, or let all answer together as an ensemble. Which reads more digits correctly?",
       keywords: ["ML session", "tournament", "fusion", "search", "reasoning", "tool workflow"],

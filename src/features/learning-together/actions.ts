@@ -1,0 +1,48 @@
+/** Starting and stopping the sharing of models. Parsers load this file for every scenario, so it imports only names. */
+
+import { setCondition } from "../../engine/kernel/index.ts";
+import { type ActionSpec, type Affected, defineAction } from "../../engine/world/faults/action-spec.ts";
+import { SHARING } from "./model/names.ts";
+
+declare module "../../engine/world/faults/action.ts" {
+  interface ActionsByKind {
+    start_sharing: NoFields;
+    stop_sharing: NoFields;
+  }
+}
+
+function switching(isOn: boolean, already: string) {
+  const isAlready = ({ nodes }: Affected): boolean =>
+    nodes.every((node) => (node.condition(SHARING) === true) === isOn);
+  return {
+    family: "load",
+    role: "order",
+    target: "world",
+    fields: [],
+    isOrdinaryUse: true,
+    whySkipped: (world: Affected) => (isAlready(world) ? already : undefined),
+    apply({ nodes }: Affected, _action: unknown, inputSeq: number): void {
+      for (const node of nodes)
+        if ((node.condition(SHARING) === true) !== isOn) setCondition(node, SHARING, isOn, inputSeq);
+    },
+  } as const;
+}
+
+export const ACTIONS: readonly ActionSpec[] = [
+  defineAction({
+    ...switching(true, "the agents already share their models"),
+    kind: "start_sharing",
+    title: "Start sharing",
+    what: "After each training task, an agent averages its model with that of a random peer.",
+    phrases: [{ words: "start sharing models" }],
+    narration: { en: (_, who) => `${who} let the agents share their models` },
+  }),
+  defineAction({
+    ...switching(false, "the agents already learn alone"),
+    kind: "stop_sharing",
+    title: "Stop sharing",
+    what: "Each agent goes on training alone, on its own rows.",
+    phrases: [{ words: "stop sharing models" }],
+    narration: { en: (_, who) => `${who} stopped the sharing of models` },
+  }),
+];

@@ -1,0 +1,44 @@
+/** The invariant of learning alone. */
+
+import type { Node, Pid } from "../../engine/kernel/index.ts";
+import type { Checker } from "../../engine/world/checkers/checker.ts";
+import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
+import { type AgentState, readServerState } from "../../platform/cluster/index.ts";
+import { readDirectory } from "../../platform/mabeam/agents/index.ts";
+import { firstProblem, variablesChecker } from "../../platform/mabeam/checkers/index.ts";
+import { COMMS } from "../../platform/mabeam/comms/index.ts";
+import { SHARING } from "./model/names.ts";
+
+/** An agent's process, and its tasks when it was first seen with sharing off. The last of those may still be exchanging. */
+interface FirstSeen {
+  readonly pid: Pid | null;
+  readonly tasks: number;
+}
+
+const learnsAlone: Checker = variablesChecker(
+  {
+    id: "specialist_learns_alone",
+    title: "While sharing is off, no task ends with a request for a peer's model",
+    source: "Learning together",
+  },
+  () => {
+    const firstSeen = new SmallMap<string, FirstSeen | undefined>();
+    const look = (node: Node, compared: () => void): string | undefined =>
+      firstProblem(readDirectory(node), ({ spec: { id }, pid }) => {
+        const key = `${node.name}:${id}`;
+        const agent = node.condition(SHARING) === true ? undefined : readServerState<AgentState>(node, id);
+        const seen = firstSeen.get(key);
+        if (agent === undefined || seen?.pid !== pid) {
+          firstSeen.set(key, agent && { pid, tasks: agent.learnt.tasks });
+          return undefined;
+        }
+        compared();
+        if (agent.gossip === null || agent.gossip.round <= seen.tasks) return undefined;
+        return `${id} asked ${agent.gossip.peer} for its model after task ${agent.gossip.round}, although sharing was off`;
+      });
+    // Requests for models go through this server.
+    return { memory: [firstSeen], ofServer: { name: COMMS, look } };
+  },
+);
+
+export const CHECKERS: readonly Checker[] = [learnsAlone];

@@ -1,0 +1,25 @@
+/** learning-together: ten agents that each train on three digits, and begin alone. */
+
+import { summaryIn } from "../../../analysis/catalog.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
+import { platformPreset } from "../../dashboard/index.ts";
+import { FEATURE } from "../feature.ts";
+import { manifest } from "../manifest.ts";
+
+export const SCENARIOS: readonly Scenario[] = [
+  platformPreset({
+    summary: summaryIn(manifest, "learning-together"),
+    features: [FEATURE],
+    // One step between two averagings keeps a model from drifting towards its own digits.
+    defaults: {
+      learningRate: 0.3,
+      momentum: 0.5,
+      batchSize: 32,
+      examplesPerTask: 32,
+      taskEveryMs: 100,
+      initialHiddenUnits: 32,
+      drawnDigits: "on",
+    },
+    defaultsAlone: { tuning: "off" },
+  }),
+];

@@ -1,0 +1,13 @@
+/** The gallery's run of Learning together, for tests. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import { ALL_ACTIONS } from "../../../catalog/actions.ts";
+import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { manifest } from "../manifest.ts";
+
+export function openTogether(seed: number, plan: readonly string[]): Run {
+  const [{ id, preset }] = manifest.scenarios;
+  const inputs = scriptOf(plan.join("\n"), ALL_ACTIONS.specs);
+  return openRun(id, seed, { ...optionsFor(id, seed, preset), inputs });
+}
