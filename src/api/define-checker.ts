@@ -10,8 +10,9 @@ import type {
 import { Cell } from "../engine/world/checkers/memory/memory.ts";
 import { watch } from "../engine/world/checkers/watch.ts";
 import type { DomainEvent } from "../engine/world/domain-log.ts";
-import { refuseUnknown } from "./arguments.ts";
+import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { agentStatesOf } from "./features/agent-states.ts";
+import { CheckerGate } from "./features/checker-gate.ts";
 import type { Pid, Term } from "./processes.ts";
 
 /**
@@ -30,8 +31,11 @@ export interface Cluster {
    * For a state machine it is `{ state, data }`.
    */
   readonly statesOf: <State extends Term = Term>(name: string) => readonly (State | undefined)[];
-  /** The state of a feature's agent behaviour in each running agent that has it, by the agent's name. */
-  readonly agentStates: <State extends Term = Term>(featureId: string) => Readonly<Record<string, State>>;
+  /** The state of a feature's agent behaviour in each running agent that has it, by the agent's name; with `kind`, only in agents of that kind. */
+  readonly agentStates: <State extends Term = Term>(
+    featureId: string,
+    kind?: string,
+  ) => Readonly<Record<string, State>>;
   /** The living processes of all nodes, named or not; with `module`, only those that run it. It looks at every process. */
   readonly processes: <State extends Term = Term>(module?: string) => readonly ProcessFacts<State>[];
   /** All nodes, n1 first. */
@@ -88,6 +92,13 @@ interface CheckerDefinition<Memory> {
   readonly title?: string;
   /** The value that `memory.value` has when a run begins. */
   readonly memory?: Memory;
+  /** With this or `healthyForMs`, it is checked ten times a second instead of after every event, and only from this virtual time on. */
+  readonly fromMs?: number;
+  /**
+   * It is checked only when, for so long, nothing was injected, no node, link or process was faulty, and each agent of the
+   * platform has run exactly once. With this or `fromMs`, a campaign waits for the check in every seed, and fails a seed without it.
+   */
+  readonly healthyForMs?: number;
   /** Says what is wrong, or returns undefined. To remember something, replace `memory.value`; never mutate it. */
   readonly check: (cluster: Cluster, memory: { value: Memory }) => string | undefined;
 }
@@ -113,18 +124,27 @@ interface CheckerDefinition<Memory> {
  * (await runScenario(scenario)).invariants[0]?.violation; // => "fell from 0 to -1"
  */
 export function defineChecker<Memory = undefined>(definition: CheckerDefinition<Memory>): Checker {
-  refuseUnknown("defineChecker", definition, ["id", "title", "memory", "check"]);
+  refuseUnknown("defineChecker", definition, ["id", "title", "memory", "check", "fromMs", "healthyForMs"]);
   const { id, title = id, check } = definition;
   if (typeof id !== "string" || typeof check !== "function")
     throw new Error("defineChecker needs an id and a check function");
-  return { id, title, source: "defineChecker", create: (world) => watchCluster(world, definition) };
+  const { fromMs, healthyForMs } = definition;
+  for (const [name, ms] of Object.entries({ fromMs, healthyForMs }))
+    if (ms !== undefined) wholeNumber(`${id}: ${name}`, ms, 0, WAIT_MS_MAX);
+  const waits = (fromMs ?? healthyForMs) !== undefined && {
+    waitsFor: { fromUs: 1_000 * (fromMs ?? 0), healthyUs: 1_000 * (healthyForMs ?? 0) },
+  };
+  return { id, title, source: "defineChecker", ...waits, create: (world) => watchCluster(world, definition) };
 }
+
+const WAIT_MS_MAX = 3_600_000;
 
 /** Enough to show a misspelling, however many names a check makes up. */
 const ABSENT_NAMES_MAX = 5;
 
 function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Memory>): RunningChecker {
-  const { id, check } = definition;
+  const { id, check, fromMs, healthyForMs } = definition;
+  const gate = (fromMs ?? healthyForMs) === undefined ? undefined : new CheckerGate(world, definition);
   const memory = new Cell(definition.memory as Memory);
   const hasReadWorld = new Cell(false);
   const hasFoundServer = new Cell(false);
@@ -155,8 +175,8 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
         states,
       );
     },
-    agentStates<State extends Term>(featureId: string) {
-      const states = agentStatesOf<State>(world.nodes, featureId);
+    agentStates<State extends Term>(featureId: string, kind?: string) {
+      const states = agentStatesOf<State>(world.nodes, featureId, kind);
       return asked(featureId, Object.keys(states).length > 0, states);
     },
     processes<State extends Term>(module?: string) {
@@ -167,8 +187,11 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
     events: () => read((world.emitted?.since(eventsMet.value) ?? []).map(eventFactsOf)),
   };
   return watch({
-    memory: [memory, hasReadWorld, hasFoundServer, absent, eventsMet],
+    memory: [memory, hasReadWorld, hasFoundServer, absent, eventsMet, ...(gate?.memory ?? [])],
+    isUndecided: () => gate?.whyWaiting() !== undefined,
     whyIdle() {
+      const waiting = gate?.whyWaiting();
+      if (waiting !== undefined) return waiting;
       if (hasFoundServer.value) return undefined;
       const names = absent.value.map((name) => JSON.stringify(name)).join(" or ");
       if (names !== "") return `no node ran a server named ${names}`;
@@ -176,6 +199,7 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
       return hasReadWorld.value ? undefined : "its check read neither statesOf nor nowUs";
     },
     look(_node, compared) {
+      if (gate?.isOpen() === false) return undefined;
       hasFound = undefined;
       const problem = check(cluster, memory);
       eventsMet.value = world.emitted?.count ?? 0;
@@ -190,7 +214,7 @@ export function clusterOf({ nodes, nowUs }: WorldView, emitted: WorldView["emitt
   return {
     nowUs,
     statesOf: (name) => statesOf(nodes, name),
-    agentStates: (featureId) => agentStatesOf(nodes, featureId),
+    agentStates: (featureId, kind) => agentStatesOf(nodes, featureId, kind),
     processes: (module) => processesOf(nodes, module),
     nodes: () => nodes.map(factsOf),
     events: () => (emitted?.since(0) ?? []).map(eventFactsOf),

@@ -5,7 +5,12 @@ import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import { nearestName } from "../engine/base/index.ts";
 import { EDITION_PARAMETER, editionIn, whyNoEdition } from "../engine/world/edition.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
-import { adaptScenario, type PlatformFeature, votingPolicyModule } from "../platform/cluster/index.ts";
+import {
+  adaptScenario,
+  type PlatformFeature,
+  votingPolicyModule,
+  whyNotWithOwnTeam,
+} from "../platform/cluster/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";
 import type { Feature } from "./define-feature.ts";
@@ -37,7 +42,7 @@ type Vote = Decision | { readonly decision: Decision; readonly reason: string };
 
 interface PlatformDefinition {
   readonly title?: string;
-  /** The edition of the platform's behaviour. Write "latest" in new code, or a number to keep one behaviour; the default is 1. A run's parameter `edition` overrides it. */
+  /** The edition of the platform's behaviour. Write "latest" in new code, or a number to keep one behaviour; the default is 1, or "latest" with a feature's `agents`. A run's parameter `edition` overrides it. */
   readonly edition?: number | "latest";
   /** Decides one agent's vote on one proposal, after the agent has measured it. It must be a pure function. */
   readonly vote?: (ballot: Ballot) => Vote;
@@ -67,9 +72,12 @@ export function definePlatform(definition: PlatformDefinition): Scenario {
     );
   const own: readonly Feature[] = features.filter((one) => typeof one !== "string");
   const requiredFeatures = features.filter((one) => typeof one === "string").map(builtInId);
-  const { title = `Platform with ${vote ? "your voting policy" : "your features"}` } = definition;
   const policy = vote === undefined ? [] : [votingPolicyModule(vote)];
-  const preset = platformPreset({ features: own, edition });
+  const hasOwnTeam = checkOwnTeam(own, requiredFeatures);
+  const preset = platformPreset({ features: own, edition: edition ?? (hasOwnTeam ? "latest" : undefined) });
+  const {
+    title = hasOwnTeam ? "Your own agents" : `Platform with ${vote ? "your voting policy" : "your features"}`,
+  } = definition;
   for (const feature of own) checkDefaults(preset, feature);
   // Only ids are kept of the built-in features, so that a run loads the code of no others.
   return adaptScenario(preset, (platform) => ({
@@ -79,10 +87,24 @@ export function definePlatform(definition: PlatformDefinition): Scenario {
       summary:
         "Your service runs on simulated machines, where agents try better settings and vote on each change.",
     }),
+    ...(hasOwnTeam && {
+      summary: "Your agents run on simulated machines, where they can crash and lose messages.",
+    }),
     requiredFeatures,
     checkers: [...checkers, ...platform.checkers],
     code: (parameters, resources) => [...platform.code(parameters, resources), ...policy],
   }));
+}
+
+/** Whether a feature replaces the learning agents. Throws if the others cannot run with it. */
+function checkOwnTeam(own: readonly PlatformFeature[], builtIn: readonly string[]): boolean {
+  const [first, second] = own.filter(({ ownTeam }) => ownTeam);
+  if (first && second)
+    throw new Error(
+      `definePlatform: ${first.id} and ${second.id} both have agents; put all kinds into one feature`,
+    );
+  if (first && builtIn[0]) throw new Error(`definePlatform: ${whyNotWithOwnTeam(builtIn[0])}`);
+  return first !== undefined;
 }
 
 function isFeatureOrId(one: Feature | string | undefined): boolean {

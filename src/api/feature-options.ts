@@ -126,6 +126,12 @@ export interface AgentFacts {
   readonly name: string;
   /** From 0. */
   readonly index: number;
+  /** Its name in the feature's `agents`. Null for a learning agent. */
+  readonly kind: string | null;
+  /** The names of all other agents in order, also of those that are down. */
+  readonly peers: readonly string[];
+  /** In `onMessage`, the agent that sent the message with `sendToAgent`. Null otherwise. */
+  readonly from: string | null;
   /** Training tasks so far. */
   readonly tasks: number;
   /** Of the last validation: the accuracy from 0 to 1 (R² for a regression), and the loss. Null before the first. */
@@ -138,13 +144,14 @@ type Decision = "accept" | "reject" | "abstain";
 interface AgentBallot {
   readonly proposer: string;
   readonly changes: readonly { readonly variable: string; readonly from: Term; readonly to: Term }[];
-  /** How the agent is about to vote, after measuring the proposal. */
+  /** How the agent is about to vote, after measuring the proposal. In `agents` it is "accept" unless the variable can be measured. */
   readonly decision: Decision;
 }
 
 /**
- * What a feature adds to the platform's agents. Hooks run in the agent's process and give the next state. They must not
- * wait; see `runInBackground`.
+ * What agents do: one kind in a feature's `agents`, or what its `agent` adds to the learning agents. Hooks run in the agent's
+ * process and give the next state; one that returns nothing keeps it. They must not wait; see `runInBackground`.
+ * [The guide](docs/agents.md) has examples and the guarantees.
  *
  * @example
  * const agent: AgentBehaviour<number> = { state: 0, only: ["agent_02"], onStart: (_ctx, starts) => starts + 1 };
@@ -154,19 +161,32 @@ interface AgentBallot {
  * (await measureScenario(scenario, { ...options, metrics: { agents } })).metrics["agents"]?.median; // => 1
  */
 export interface AgentBehaviour<State> {
-  /** The first state. */
-  readonly state: State;
-  /** "live" (the default) ends with the process. "checkpoint" is saved with the model: it survives a restart or a move, and after the loss of a node returns to the last replicated checkpoint. */
+  /** The first state, unless `init` computes it. */
+  readonly state?: State;
+  /** Gives the first state, once the whole team has joined. */
+  init?(ctx: Context, agent: AgentFacts): State;
+  /** Runs every `everyMs`, from when the team has joined. */
+  step?(ctx: Context, state: State, agent: AgentFacts): State | undefined;
+  /** Default: 500. */
+  readonly everyMs?: number;
+  /** Only in `agents`: how many there are of this kind, or the name of the parameter that says so. Default: 10 for the only kind, otherwise 1. */
+  readonly count?: number | string;
+  /** Only in `agents`: what pages, exports and the summary show of a state. Default: its own fields. */
+  fields?(state: State): Readonly<Record<string, Term>>;
+  /** Only in `agents`: the text of a message that this kind sends, for the picture. */
+  formatMessage?(message: Term): string;
+  /** Only in `agent`. "live" (the default) ends with the process. "checkpoint" is saved and replicated, as in `agents`. Before edition 5, only a training task replicates it. */
   readonly keep?: "live" | "checkpoint";
-  /** The agents that behave so. Default: all, also those added later. */
+  /** Only in `agent`: the agents that behave so. Default: all, also those added later. */
   readonly only?: readonly string[] | ((agent: { readonly name: string; readonly index: number }) => boolean);
   /** After every start and restart. */
-  onStart?(ctx: Context, state: State, agent: AgentFacts): State;
-  /** False skips the training task that is due. */
+  onStart?(ctx: Context, state: State, agent: AgentFacts): State | undefined;
+  /** Only in `agent`. False skips the training task that is due. */
   mayTrain?(ctx: Context, state: State, agent: AgentFacts): boolean;
+  /** Only in `agent`. */
   afterTask?(ctx: Context, state: State, agent: AgentFacts): State;
-  /** Any message that is not the platform's: a timer, a background result, or one from another process. */
-  onMessage?(ctx: Context, message: Term, state: State, agent: AgentFacts): State;
+  /** Any message that is not the platform's: another agent's, a timer, the outcome of a proposal, or a background result. */
+  onMessage?(ctx: Context, message: Term, state: State, agent: AgentFacts): State | undefined;
   /** What it leaves out stays as it is. The dashboard shows the reason beside the vote. */
   onVote?(
     ctx: Context,
@@ -183,7 +203,11 @@ export interface PartOptions<AgentState> {
   readonly parameters?: Readonly<Record<string, ValueOption>>;
   /** Settings of the config server, which change at run time, by dotted names. A number needs `min` and `max`. */
   readonly settings?: Readonly<Record<string, ValueOption>>;
+  /** What it adds to the platform's learning agents. */
   readonly agent?: AgentBehaviour<AgentState>;
+  /** A team of your own in place of the learning agents, by kind. Its agents are numbered in this order, and never train. */
+  // biome-ignore lint/suspicious/noExplicitAny: each kind has a state of its own type
+  readonly agents?: Readonly<Record<string, AgentBehaviour<any>>>;
   /** A result of `defineServer` stands for a service without options. The root supervisor allows 12 restarts in 30 s. */
   // biome-ignore lint/suspicious/noExplicitAny: each service has a state of its own type
   readonly services?: readonly (Module | Service<any>)[];

@@ -24,7 +24,7 @@ const PLATFORM =
   words(`checkRate circuitChild circuitModule definePlatform orLastAnswer poolChild poolModule rateLimiterChild
   rateLimiterModule readVariable throughBreaker withSlot`);
 const ON_PLATFORM =
-  words(`acquireLock addToCounter awaitBarrier emitAgentEvent lookup proposeVariableChange queryEvents
+  words(`acquireLock addToCounter awaitBarrier emitAgentEvent listAgents lookup propose proposeVariableChange queryEvents sendToAgent sendToSelf
   readConfig readCounter readParameter recordMetric recordOutcome releaseLock runInBackground withServiceFallback writeConfig`);
 const ALL = [...ON_PLATFORM, "PlatformResult", ...ROOT, ...TYPES, ...OTP, ...PLATFORM].sort();
 

@@ -15,13 +15,16 @@ import type { World } from "../engine/world/world.ts";
 import {
   featureSections,
   type InterestRow,
+  ownTeamOf,
   type PlatformSummary,
   readOwnService,
   readSettleHints,
   readSource,
   readStatus,
   readVariableValues,
+  type TeamSummary,
 } from "../platform/cluster/index.ts";
+import { teamLines } from "./summary-team.ts";
 import { compactLines, printable, tableResultLines, wrappedLines } from "./summary-text.ts";
 import { effectText, valuesText, valueText } from "./summary-tuning.ts";
 
@@ -40,6 +43,7 @@ export function briefLines(run: Run, given: unknown, hasTotals = true): string[]
   const summary = withoutSections(given as object, sections);
   const paragraphs = [
     [...healthLines(world, summary), ...(hasTotals ? totalLines(summary) : [])],
+    ownTeamOf(world.nodes[0]) ? teamLines((given as { team: TeamSummary }).team) : [],
     featureLines(world, sections),
     summary.data === undefined ? [] : tableResultLines(given),
     variableLines(run, summary),
@@ -93,7 +97,7 @@ function tally(words: readonly string[]): string[] {
 }
 
 function healthLines(world: World, summary: Summary): string[] {
-  const { objectives = [], errors = [], accuracy, baselineAccuracy, data } = summary;
+  const { objectives = [], errors = [], accuracy = null, baselineAccuracy = null, data } = summary;
   const { word, cause } = readStatus(world);
   const titles = (status: string): string[] =>
     listedObjectives(world.nodes, objectives)

@@ -1,8 +1,16 @@
 /** A mistake in a user's file. Its message begins with `file:line: `, which is all that crosses threads. */
 
 export class CodeError extends Error {
+  readonly file: string;
+  readonly line: number | undefined;
+  /** The message without the place. */
+  readonly reason: string;
+
   constructor(fileName: string, line: number | undefined, message: string) {
     super(`${fileName}${line === undefined ? "" : `:${line}`}: ${message}`);
+    this.file = fileName;
+    this.line = line;
+    this.reason = message;
   }
 }
 

@@ -5,6 +5,7 @@ import type { Guard } from "./guard.ts";
 
 interface Processes {
   readonly agent?: unknown;
+  readonly agents?: unknown;
   readonly services?: unknown;
   readonly modules?: unknown;
 }
@@ -19,9 +20,10 @@ export function guardProcesses(
     typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype
       ? Object.fromEntries(Object.entries(value).map(([name, part]) => [name, wrapAll(part)]))
       : guard.wrap(value);
-  const { agent, services, modules } = options ?? {};
+  const { agent, agents, services, modules } = options ?? {};
   return {
     ...(agent !== undefined && { agent: wrapAll(agent) }),
+    ...(agents !== undefined && { agents: wrapAll(agents) }),
     ...(Array.isArray(services) && { services: services.map(wrapAll) }),
     ...(Array.isArray(modules) && { modules: modules.map(guardModule) }),
   };

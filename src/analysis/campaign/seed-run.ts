@@ -109,10 +109,13 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
   const quietUs = Math.max(calmUs + longestReplayUs(faults), ...faults.map(({ atUs }) => atUs));
   isPassing &&= passTime(run, quietUs);
   const convergence = new Convergence();
-  const stuck = isPassing
-    ? watchHealth(run, convergence, quietUs + healthyUs, shuttingDown)
-    : standstillOf(run);
-  const violation = run.checks.firstViolation ?? stuck;
+  const waits = world.scenario.checkers.flatMap(({ waitsFor }) => waitsFor ?? []);
+  const endUs = Math.max(
+    quietUs + healthyUs,
+    ...waits.flatMap((one) => [one.fromUs, quietUs + one.healthyUs]),
+  );
+  const stuck = isPassing ? watchHealth(run, convergence, endUs, shuttingDown) : standstillOf(run);
+  const violation = run.checks.firstViolation ?? stuck ?? neverCompared(run);
   const { events, nowUs: untilUs } = world;
   const warning = run.checks.states().find((state) => state.warning)?.warning;
   const outcome = {
@@ -131,6 +134,20 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
     ...convergence.expectedFailures,
   ];
   return expectedFailures.length === 0 ? outcome : { ...outcome, expectedFailures };
+}
+
+/** A seed says nothing about an invariant that has waited in vain, so it must not pass. */
+function neverCompared({ world, checks }: Run): FirstViolation | undefined {
+  const waiting = world.scenario.checkers.filter(({ waitsFor }) => waitsFor).map(({ id }) => id);
+  const idle = idleCheckersOf(checks.states()).find(({ id }) => waiting.includes(id));
+  return (
+    idle && {
+      atUs: world.nowUs,
+      text: `it was not compared: ${idle.reason}`,
+      event: undefined,
+      checker: idle.id,
+    }
+  );
 }
 
 /** When the scenario's own scripted faults end. The healthy phase starts no earlier. */

@@ -1,15 +1,21 @@
 /** Maps the options of `defineFeature` that are not about variables onto the contract of built-in features. */
 
 import type { Module, Node, Term } from "../../engine/kernel/index.ts";
+import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
+import type { ParameterSpec } from "../../engine/world/scenario.ts";
 import {
+  type AgentRole,
   METRIC_TITLES,
+  type OwnTeamIn,
   type PlatformFeature,
   SERVICE_LEVEL_OBJECTIVES,
   summarizePlatform,
+  TEAM_RESULTS,
 } from "../../platform/cluster/index.ts";
 import type { PartOptions, Service } from "../feature-options.ts";
 import { actionSpecs } from "./actions.ts";
-import { ownRole } from "./agent.ts";
+import { addedRole, teamRole } from "./agent.ts";
+import { checkBehaviour, teamOf } from "./agent-options.ts";
 import { DECLARED_EVENTS, eventMessages } from "./events.ts";
 import {
   chartOf,
@@ -30,6 +36,7 @@ export const PART_OPTIONS = [
   "parameters",
   "settings",
   "agent",
+  "agents",
   "services",
   "modules",
   "children",
@@ -43,12 +50,13 @@ export const PART_OPTIONS = [
 export function partsOf(
   options: PartOptions<Term> & { readonly id: string },
 ): Omit<PlatformFeature, "id" | "title" | "summary"> {
-  const { id, agent } = options;
+  const { id } = options;
   const at = (option: string): string => `feature ${id}: ${option}`;
   const services = listOf(at("services"), options.services).map((one) =>
     ownService(at("services"), one as Module | Service<Term>),
   );
-  const role = agent === undefined ? undefined : ownRole(at("agent"), id, agent);
+  const parameters = parameterSpecs(at("parameters"), options.parameters);
+  const { role, ownTeam, actions: agentActions } = agentPartsOf(options, parameters);
   const modules = listOf(at("modules"), options.modules);
   if (modules.some((module) => typeof module?.name !== "string"))
     throw new Error(
@@ -71,13 +79,11 @@ export function partsOf(
   const hasProcesses = services.length + modules.length > 0 || role !== undefined;
   const others = modules.filter(({ name }) => services.every(({ spec }) => spec.name !== name));
   return {
-    parameters: parameterSpecs(at("parameters"), options.parameters),
-    needs: hasProcesses ? [RUNTIME, ...needs] : needs,
+    parameters,
+    needs: [...(hasProcesses ? [RUNTIME] : []), ...(ownTeam ? [TEAM_RESULTS] : []), ...needs],
+    ...(ownTeam && { ownTeam }),
     checkers,
-    actions: [
-      ...services.flatMap(({ actions }) => actions),
-      ...actionSpecs(at("agent: actions"), agent?.actions),
-    ],
+    actions: [...services.flatMap(({ actions }) => actions), ...agentActions],
     messages: eventMessages(at("events"), options.events),
     charts: metrics.map(chartOf),
     titles: new Map([
@@ -106,6 +112,29 @@ export function partsOf(
       keyResults: summaryLabels(metrics),
     }),
   };
+}
+
+function agentPartsOf(
+  { id, agent, agents }: PartOptions<Term> & { readonly id: string },
+  parameters: readonly ParameterSpec[],
+): { readonly role?: AgentRole; readonly ownTeam?: OwnTeamIn; readonly actions: readonly ActionSpec[] } {
+  const where = `feature ${id}: ${agents === undefined ? "agent" : "agents"}`;
+  if (agent !== undefined && agents !== undefined)
+    throw new Error(`feature ${id}: agent extends the learning agents, and agents replaces them; keep one`);
+  if (agents !== undefined) {
+    const ownTeam = teamOf(where, id, agents, parameters);
+    // Kinds may share an action. The first one's title and fields count.
+    const actions = Object.assign(
+      {},
+      ...Object.values(agents)
+        .map((one) => one.actions)
+        .toReversed(),
+    );
+    return { ownTeam, role: teamRole(where, id, agents), actions: actionSpecs(`${where}: actions`, actions) };
+  }
+  if (agent === undefined) return { actions: [] };
+  checkBehaviour(where, agent);
+  return { role: addedRole(where, id, agent), actions: actionSpecs(`${where}: actions`, agent.actions) };
 }
 
 /** A section would replace a field of the platform's summary that has its name. */

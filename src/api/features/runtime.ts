@@ -19,6 +19,7 @@ import {
   syncEvents,
 } from "../../platform/foundation/event-store/index.ts";
 import { serverChild } from "../supervisors.ts";
+import { agentProposalsModule } from "./agent-proposals.ts";
 import { RUN_PARAMETERS } from "./values.ts";
 
 export const EVENT_BUFFER = "event_buffer";
@@ -68,7 +69,7 @@ export const RUNTIME: PlatformFeature = {
   summary: "",
   hooks: ({ parameters }) => [RUN_PARAMETERS.add(parameters)],
   cluster: () => ({
-    modules: [eventBuffer, background],
+    modules: [eventBuffer, background, agentProposalsModule],
     children: () => [serverChild(eventBuffer)],
     services: [{ name: EVENT_BUFFER, dependsOn: [] }],
   }),

@@ -15,6 +15,7 @@ interface Options {
   readonly settings?: Readonly<Record<string, ValueOption>>;
   readonly variables?: readonly (VariableDefinition | SettingVariable)[];
   readonly interests: Readonly<Record<string, Interest>>;
+  readonly agents?: object;
 }
 
 /** What is malformed stays so, for `variablesOfFeatures` to report. */
@@ -23,12 +24,15 @@ export function variableDefinitions({
   settings,
   variables = [],
   interests,
+  agents,
 }: Options): readonly VariableDefinition[] {
   if (!Array.isArray(variables)) return variables as readonly VariableDefinition[];
   const specs = settingSpecs(`feature ${id}: settings`, settings);
   const [firstInterest] = Object.values(interests);
   return variables.map((written) => {
-    if (typeof written?.setting !== "string") return written;
+    // A user's own agents vote on a variable even though they cannot measure it.
+    if (typeof written?.setting !== "string")
+      return agents && written ? { conflictRule: "consensus", ...written } : written;
     const variable = firstInterest === undefined ? written : withObjective(id, written, firstInterest);
     const setting = specs.find(({ path }) => path === variable.setting);
     const given = Object.entries(variable).filter(([, value]) => value !== undefined);

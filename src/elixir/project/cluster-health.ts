@@ -1,7 +1,7 @@
 /** Whether a cluster is free of faults, and for how long it has been. */
 
-import type { Node } from "../../engine/kernel/index.ts";
 import type { WorldView } from "../../engine/world/checkers/checker.ts";
+import { isFaultFree } from "../../engine/world/checkers/fault-free.ts";
 import { endOfInputUs } from "../../engine/world/input.ts";
 import { hasLastingFault } from "./application-exit.ts";
 import { hasStrictChecks } from "./node-facts.ts";
@@ -24,19 +24,8 @@ export function undisturbedUs(world: WorldView): number {
   return nowUs - disturbedUs;
 }
 
-function isHealthy(node: Node, { nodes, network }: WorldView): boolean {
-  if (!node.up || node.paused || node.slowness !== 1 || node.connected.size < nodes.length - 1) return false;
-  const links = nodes.flatMap((other) =>
-    other === node ? [] : (network?.peek(node.index, other.index) ?? []),
-  );
-  return (
-    links.every(({ cut, clog, impairment }) => !cut && clog === undefined && impairment === undefined) &&
-    node.slots.every((process) => process === undefined || (process.suspensions === 0 && !process.isHung))
-  );
-}
-
 export const isHealthyFor = (world: WorldView, us: number): boolean =>
-  undisturbedUs(world) >= us && world.nodes.every((node) => isHealthy(node, world));
+  undisturbedUs(world) >= us && world.nodes.every((node) => isFaultFree(node, world));
 
 /** Whether neither a fault nor the start of the run excuses a crash any longer. */
 export const hasRecovered = (world: WorldView): boolean =>

@@ -103,3 +103,4 @@ export {
 export type { Timing } from "./timing.ts";
 export type { EventId, EventKind, TraceRecord, TraceTail } from "./trace.ts";
 export { EVENT_KIND, INPUT_NODE, Trace } from "./trace.ts";
+export { bodiesUnderWay } from "./under-way.ts";

@@ -66,7 +66,7 @@ export { wouldForfeitVote } from "./model/deferrals.ts";
 export { PLATFORM_EVENTS } from "./model/events.ts";
 export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
 export { publishAsAgent } from "./model/publish.ts";
-export { AGENT_REPLICAS, MAY_REPLICATE } from "./model/replicas.ts";
+export { AGENT_REPLICAS, hasReplicatedBehaviours, MAY_REPLICATE, replicateChange } from "./model/replicas.ts";
 export { requestsInOrder } from "./model/request-checker.ts";
 export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./model/requests.ts";
 export {
@@ -92,6 +92,22 @@ export { mergeModels, modelsOf } from "./model/training.ts";
 export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
 export { castDeferredVotes } from "./model/votes.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
+export { recordDelivered, recordSent } from "./own-agents/message-log.ts";
+export { messageSlot, type Outbox } from "./own-agents/message-state.ts";
+export {
+  type Envelope,
+  envelopeIn,
+  hasTeamJoined,
+  indexOfAgent,
+  isLater,
+  isOnRoster,
+  sendEnvelope,
+  teamNames,
+} from "./own-agents/messages.ts";
+export { crashWith } from "./own-agents/mistakes.ts";
+export { TEAM_RESULTS, type TeamSummary } from "./own-agents/results.ts";
+export { whyNotWithOwnTeam } from "./own-agents/scenario.ts";
+export { kindAt, type OwnTeamIn, ownTeamOf, sizeOf } from "./own-agents/team.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
 export {

@@ -118,5 +118,7 @@ export interface Checker {
   readonly title: string;
   /** Where it comes from, e.g. "Raft paper §5.2". */
   readonly source: string;
+  /** Present if it compares only from some time on, and in a cluster that has been healthy for so long. Every seed of a campaign must let it compare. */
+  readonly waitsFor?: { readonly fromUs: number; readonly healthyUs: number };
   create(world: WorldView): RunningChecker;
 }

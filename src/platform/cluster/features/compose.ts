@@ -12,6 +12,7 @@ import {
 } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
 import { variablesOfFeatures } from "../../tuning/model/index.ts";
+import { whyNotWithOwnTeam, withoutTraining } from "../own-agents/scenario.ts";
 import { withReport } from "../readings/table-scores.ts";
 import { clusterCode, whyVariablesMisfit } from "../setup/cluster.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";
@@ -60,8 +61,11 @@ export function composePlatform(base: Scenario, preset: Preset): Scenario {
   return scenario.ok ? scenario.value : mistake(scenario.error);
 }
 
-function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature[]): Result<Scenario> {
+function compose(platform: Scenario, preset: Preset, given: readonly PlatformFeature[]): Result<Scenario> {
   const own = inOrder(preset.features ?? []);
+  const team = own.find(({ ownTeam }) => ownTeam);
+  if (team && given[0]) return err(whyNotWithOwnTeam(given[0].id));
+  const base = team?.ownTeam ? withoutTraining(platform, team.ownTeam) : platform;
   const added = inOrder(given.filter(({ id }) => own.every((one) => one.id !== id)));
   const chosen = inOrder([...own, ...added]);
   const features = inOrder([...chosen, ...new Set(chosen.flatMap(({ needs = [] }) => needs))]);
@@ -114,9 +118,9 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
     },
     features: chosen,
     presetFeatures: own,
-    withFeatures: (others) => compose(base, preset, others),
+    withFeatures: (others) => compose(platform, preset, others),
   };
-  return ok(withReport(composed));
+  return ok(team ? composed : withReport(composed));
 }
 
 function labelled(variable: ScenarioVariable, features: readonly PlatformFeature[]): ScenarioVariable {

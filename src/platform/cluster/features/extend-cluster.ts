@@ -11,7 +11,10 @@ import {
   type FeatureVariable,
   variablesOfFeatures,
 } from "../../tuning/model/index.ts";
+import { REPLICATED_BEHAVIOURS } from "../model/replicas.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
+import { NO_TASK } from "../own-agents/no-training.ts";
+import { OWN_TEAM, type OwnTeam } from "../own-agents/team.ts";
 import { editionOf } from "../setup/editions.ts";
 import { handwritingHooks } from "../setup/handwriting.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
@@ -32,15 +35,17 @@ export function extendCluster(
   resources: Resources,
 ): {
   readonly task: LearningTask;
+  readonly team: OwnTeam | undefined;
   readonly extension: ClusterExtension;
   readonly guards: readonly MachineGuard[];
   readonly variables: readonly FeatureVariable[];
   readonly objectives: readonly ServiceLevelObjective[];
   readonly interests: readonly DeclaredInterests[];
 } {
+  const team = features.find(({ ownTeam }) => ownTeam)?.ownTeam?.(parameters);
   const task = features.reduce(
     (rest, { reserveRows }) => reserveRows?.(rest) ?? rest,
-    learningTaskOf(parameters, resources),
+    team ? NO_TASK : learningTaskOf(parameters, resources),
   );
   const setupOf = (feature: PlatformFeature): PlatformSetup => ({
     ...layoutOf(feature, features, parameters),
@@ -55,7 +60,8 @@ export function extendCluster(
   const hooks = [
     ...(parameters.resilience === "on" ? [RESILIENCE.add(true)] : []),
     ...(editionOf(parameters).fencing === "durable" ? [DURABLE_FENCING.add(true)] : []),
-    ...handwritingHooks(parameters),
+    ...(editionOf(parameters).behaviours === "replicated" ? [REPLICATED_BEHAVIOURS.add(true)] : []),
+    ...(team ? [OWN_TEAM.add(team)] : handwritingHooks(parameters)),
     ...variables.map(FEATURE_VARIABLES.add),
     ...tuningHooks(features, parameters),
     ...features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []),
@@ -68,7 +74,7 @@ export function extendCluster(
   const hasObjectives = judgesOutcomes(features, parameters);
   if (hasObjectives) parts.unshift(SLO_MONITORING);
   const ownHooks = [...hooks, ...extraNodes.hooks];
-  const allHooks = hasObjectives ? withObjectiveHooks(ownHooks) : ownHooks;
+  const allHooks = hasObjectives ? withObjectiveHooks(ownHooks, team === undefined) : ownHooks;
   const role = chainRoles(parts.flatMap((part) => part.role ?? []));
   const extension: ClusterExtension = {
     modules: [...parts.flatMap(({ modules = [] }) => modules), ...hookModules(allHooks)],
@@ -87,7 +93,7 @@ export function extendCluster(
     variables: feature.variables?.map(({ name }) => name) ?? [],
     interests: feature.interests?.(setupOf(feature)) ?? {},
   }));
-  return { task, extension, variables, objectives, interests, guards: valuesOf(MACHINE_GUARDS, hooks) };
+  return { task, team, extension, variables, objectives, interests, guards: valuesOf(MACHINE_GUARDS, hooks) };
 }
 
 function extraNodesOf(

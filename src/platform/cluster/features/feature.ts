@@ -30,6 +30,7 @@ import type { Interest, VariableDefinition } from "../../mabeam/variable-definit
 import type { Operation } from "../calls/hot-call.ts";
 import type { AgentSettings } from "../model/agent-state.ts";
 import type { AgentRole } from "../model/role.ts";
+import type { OwnTeamIn } from "../own-agents/team.ts";
 import type { OwnService } from "../readings/client-figures.ts";
 import type { LearningTask } from "../setup/task.ts";
 import type { FeatureSummary } from "./summary.ts";
@@ -95,6 +96,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   /** What is wrong with the parameters or files, as a sentence. The platform's data has been checked by then. */
   readonly check?: (parameters: P, resources: Resources) => string | undefined;
 
+  /** Present if a user's own agents replace the learning ones. It throws if the parameters give an impossible team. */
+  readonly ownTeam?: OwnTeamIn;
   /** Variables on the platform's Raft log. Agents search and vote on those that have a `measure`. */
   readonly variables?: readonly VariableDefinition[];
   /** What pages call them, by name. These are free text, such as the titles of their settings. */

@@ -32,6 +32,8 @@ export type PlatformAgentSpec = AgentSpec & {
   readonly isSubscribed?: true;
   /** Present if a validation waits for the averaging that follows a task. */
   readonly validatesAveraged?: true;
+  /** The kind of a user's own agent, which never trains. A learning agent has none. */
+  readonly kind?: string;
 };
 
 /** A model, and where it stands in its training data. */
@@ -53,6 +55,8 @@ export type Checkpoint = SavedAgent & {
   readonly restarts: number;
   /** In the final checkpoint of an agent that was shut down in order: its node. */
   readonly stoppedOn: number | null;
+  /** Counts the replicated changes of a user's behaviour, which need no task. Absent before the first. */
+  readonly revision?: number;
   /** What the agent's role keeps across restarts; see `role.ts`. */
   readonly role?: Term;
 };
@@ -128,7 +132,7 @@ export type AgentState = LearnerState & {
   readonly spec: PlatformAgentSpec;
   readonly learnt: Checkpoint;
   /** The checkpoint this process started from; null when it had none. */
-  readonly origin: { readonly incarnation: number; readonly tasks: number } | null;
+  readonly origin: Pick<Checkpoint, "incarnation" | "tasks" | "revision"> | null;
   /** The rest of the running task's outcome, beside `training`. */
   readonly pending: { readonly examples: number; readonly control: Track } | null;
   /** The running job first, and the held ones last. */

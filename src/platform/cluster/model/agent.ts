@@ -93,7 +93,7 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     spec,
     learnt,
     trials: { ...learner.trials, factor: firstStepOf(spec) },
-    origin: found === undefined ? null : { incarnation: found.incarnation, tasks: found.tasks },
+    origin: found === undefined ? null : originOf(found),
     pending: null,
     jobs: [],
     validatedUs: ctx.now(),
@@ -105,7 +105,7 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     comms: [],
     data: { tasks: 0, echoSeed: null },
   };
-  ctx.send(ctx.self, "validate");
+  if (isLearner(spec)) ctx.send(ctx.self, "validate");
   const announced = publishAsAgent(ctx, state, "agent.started", {
     node: ctx.nodeName,
     from,
@@ -114,17 +114,25 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     ...restoredVersions(ctx, learnt),
   });
   subscribeTo(ctx, rosterTopic(spec.id));
-  const ready = followRoster(
-    ctx,
-    prefetch(ctx, retryLater(ctx, followSettings(ctx, announced))),
-    desiredStatus(ctx, spec.id),
-  );
+  const prepared = isLearner(spec)
+    ? prefetch(ctx, retryLater(ctx, followSettings(ctx, announced)))
+    : announced;
+  const ready = followRoster(ctx, prepared, desiredStatus(ctx, spec.id));
   return started(roleOf(ctx).onStart?.(ctx, ready) ?? ready);
+}
+
+/** False for a user's own agent, which neither trains nor validates nor searches. */
+function isLearner({ kind }: PlatformAgentSpec): boolean {
+  return kind === undefined;
+}
+
+function originOf({ incarnation, tasks, revision }: Checkpoint): AgentState["origin"] {
+  return { incarnation, tasks, ...(revision !== undefined && { revision }) };
 }
 
 function* firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: number): Blocking<Checkpoint> {
   const fresh = newLearnt(ctx, spec, incarnation);
-  const teammate = yield* selectModel(ctx, spec);
+  const teammate = isLearner(spec) ? yield* selectModel(ctx, spec) : undefined;
   const learnt = { ...fresh, model: teammate?.model ?? fresh.model };
   const control = { model: teammate?.control.model ?? fresh.model, cursor: learnt.cursor, examples: 0 };
   const first = {
@@ -140,15 +148,9 @@ function* firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: nu
 }
 
 function handle(ctx: Context, message: Term, state: AgentState): AgentState {
-  switch (message) {
-    case SLICE_OVER:
-      return continueJobs(ctx, state, finishJob);
-    case "validate":
-      return validate(ctx, state);
-    case "trial":
-      return requestTrial(ctx, state);
-    default:
-  }
+  if (message === SLICE_OVER) return continueJobs(ctx, state, finishJob);
+  if (message === "validate" && isLearner(state.spec)) return validate(ctx, state);
+  if (message === "trial" && isLearner(state.spec)) return requestTrial(ctx, state);
   if (isProtocolMessage(message)) return onSessionMessage(ctx, state, message);
   const pushed = pushedSettingsIn(message);
   if (pushed !== undefined) return onPushedSettings(ctx, state, pushed);
@@ -161,7 +163,7 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
   const result = takeResult(ctx, state.comms, message);
   if (result !== undefined) return onResult(ctx, state, result);
   if (isTagged(message, DIRECT_LOAD)) return withLoaded(state, message[1]);
-  if (isTagged(message, "trial")) return onTurn(ctx, state, message);
+  if (isTagged(message, "trial") && isLearner(state.spec)) return onTurn(ctx, state, message);
   if (isTagged(message, VARIABLES)) {
     if (message[1] === "evaluate") return onEvaluate(ctx, state, message);
     if (message[1] === "apply") return apply(ctx, state, message[2] as readonly AppliedValue[]);
@@ -192,16 +194,22 @@ function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentSta
 }
 
 function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
+  if (!isLearner(before.spec)) return yield* renewPresence(ctx, scheduleTask(ctx, before));
   const state = scheduleTask(ctx, refreshSettings(ctx, before));
   noteSearching(ctx, state.settings.trialEveryTasks > 0 && isSearchOn(ctx));
   noteAttempt(ctx, "inputs", state.data.tasks > 0 && optionsOf(state) !== undefined);
-  stayEnrolled(ctx, state);
-  subscribeTo(ctx, rosterTopic(state.spec.id));
-  const events = syncEvents(ctx, state.events);
-  const next = yield* refreshStatus(ctx, events === state.events ? state : { ...state, events });
+  const next = yield* renewPresence(ctx, state);
   const begun = yield* beginTask(ctx, next);
   noteTaskDue(ctx, next, begun);
   return strategyOf(ctx).onTick(ctx, begun);
+}
+
+/** Repairs what a restart of the registry, the hub or the event store has lost, and follows the roster. */
+function* renewPresence(ctx: Context, state: AgentState): Blocking<AgentState> {
+  stayEnrolled(ctx, state);
+  subscribeTo(ctx, rosterTopic(state.spec.id));
+  const events = syncEvents(ctx, state.events);
+  return yield* refreshStatus(ctx, events === state.events ? state : { ...state, events });
 }
 
 /** The steps that contain a hot call, and so may have to wait. */

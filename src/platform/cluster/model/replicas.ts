@@ -19,9 +19,10 @@ import { defineServer, noreply, reply, started } from "../../../engine/otp/index
 import { traceEnd } from "../../foundation/call-trace/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import { defineCoordinator, runIsolated } from "../../foundation/spawn-sites/index.ts";
+import { saveAgent } from "../../mabeam/agents/index.ts";
 import { broadcast, notify } from "../../mabeam/comms/index.ts";
 import { connectedMembers, EXTRA_NODE_MONITOR, EXTRA_NODES } from "../features/extra-nodes.ts";
-import type { Checkpoint } from "./agent-state.ts";
+import type { AgentState, Checkpoint } from "./agent-state.ts";
 
 /** Name of the module, of the registered process and of its table. */
 export const AGENT_REPLICAS = "agent_replicas";
@@ -57,6 +58,21 @@ function firstStores(ring: readonly number[]): readonly RemoteName[] {
 
 function storeOn(node: number): RemoteName {
   return { name: AGENT_REPLICAS, node };
+}
+
+/** It has a value in the editions that replicate each change of a user's behaviour. */
+export const REPLICATED_BEHAVIOURS = defineHook<true>("replicated_behaviours");
+
+export function hasReplicatedBehaviours(where: Pick<Context, "code">): boolean {
+  return REPLICATED_BEHAVIOURS.valuesIn(where).length > 0;
+}
+
+/** Writes a change that no task has made to the node's disk and to the backups. */
+export function replicateChange(ctx: Context, agent: AgentState): AgentState {
+  const learnt = { ...agent.learnt, revision: (agent.learnt.revision ?? 0) + 1 };
+  saveAgent(ctx, learnt, true);
+  notify(ctx, backupsOf(ctx, learnt), ["put", learnt]);
+  return { ...agent, learnt };
 }
 
 /** A final checkpoint goes to the agent's own node too, which has it before the agent can be placed elsewhere. */
@@ -112,10 +128,11 @@ export function checkpointKey({ agent, incarnation, tasks }: Checkpoint): string
   return `${agent}#${incarnation}/${tasks}`;
 }
 
-type Age = Pick<Checkpoint, "incarnation" | "tasks">;
+type Age = Pick<Checkpoint, "incarnation" | "tasks" | "revision">;
 
 export function isNewer(a: Age, b: Age): boolean {
-  return a.incarnation === b.incarnation ? a.tasks > b.tasks : a.incarnation > b.incarnation;
+  if (a.incarnation !== b.incarnation) return a.incarnation > b.incarnation;
+  return a.tasks === b.tasks ? (a.revision ?? 0) > (b.revision ?? 0) : a.tasks > b.tasks;
 }
 
 function newestToken({ applied }: Checkpoint): number {

@@ -44,7 +44,8 @@ export const MACHINE_GUARDS = defineHook<MachineGuard>("machine_guards");
 
 export interface TeamLayout {
   readonly nodes: number;
-  readonly agentsPerNode: number;
+  /** The agents at the start. They are spread evenly over the nodes, in order. */
+  readonly teamSize: number;
   readonly childFor: (member: Member) => ClusterChild;
   /** Of a scenario that extends the platform. Each keeps its state under its name. */
   readonly machines: readonly StateMachine<Term>[];
@@ -102,9 +103,14 @@ function memoized(machine: StateMachine<TeamState>): StateMachine<TeamState> {
   };
 }
 
-function initialTeam({ nodes, agentsPerNode, childFor, machines }: TeamLayout): TeamState {
-  const roster = Array.from({ length: nodes * agentsPerNode }, (_, index): Member => {
-    return { agent: agentName(index), index, home: Math.floor(index / agentsPerNode), desired: "running" };
+function initialTeam({ nodes, teamSize, childFor, machines }: TeamLayout): TeamState {
+  const roster = Array.from({ length: teamSize }, (_, index): Member => {
+    return {
+      agent: agentName(index),
+      index,
+      home: Math.floor((index * nodes) / teamSize),
+      desired: "running",
+    };
   });
   const placement = initialPlacements(roster.map(childFor), nodes);
   const added = Object.fromEntries(machines.map(({ name, initial }) => [name, initial]));

@@ -73,6 +73,8 @@ import type { Member } from "../model/roster.ts";
 import { agentManagerModule } from "../model/roster-server.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
+import { withTrainingOff } from "../own-agents/no-training.ts";
+import { kindAt, type OwnTeam, ownTeamOf, sizeOf } from "../own-agents/team.ts";
 import { reviewFor, withProtocolEngine } from "../protocols/wiring.ts";
 import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import { BENCH_MODULES } from "../registry/modules.ts";
@@ -160,7 +162,9 @@ function metricsOf(
 function settingsOf(
   { taskEveryMs, trialEveryTasks }: BootParameters,
   { settings = [], agentSettings }: ClusterExtension,
+  team: OwnTeam | undefined,
 ): ConfigSchema {
+  if (team !== undefined) return settings;
   return [...settingsSchema(initialSettings(taskEveryMs, trialEveryTasks, agentSettings)), ...settings];
 }
 
@@ -172,17 +176,18 @@ function rootChildren(
   const { services = [], catalogue } = added;
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
   const voters = Math.min(VOTERS_MAX, ...MAX_VOTERS.valuesIn(ctx));
+  const team = ownTeamOf(ctx);
   const isThorough = parameters.thoroughTests === "on";
   const [consensus, agentLayer] = agentNodeChildren({
     consensus: { members: nodes.slice(0, voters), learners: nodes.slice(voters), ...RAFT_TIMES },
     variables: {
       specs: [
-        ...variableSpecs(initialValuesOf(parameters)),
+        ...(team ? [] : variableSpecs(initialValuesOf(parameters))),
         ...FEATURE_VARIABLES.valuesIn(ctx).map(({ spec }) => spec),
       ],
       ...(parameters.protocol !== "majority" && { protocol: parameters.protocol }),
       deadlineTicks: Math.ceil((parameters.deadlineMs * 1_000) / TICK_US),
-      isBatching: parameters.nodes * parameters.agentsPerNode > UNBATCHED_AGENTS_MAX,
+      isBatching: teamSizeOf(parameters, team) > UNBATCHED_AGENTS_MAX,
     },
     agents: [],
     supervisor: distributedSupervisionChild(
@@ -196,7 +201,7 @@ function rootChildren(
       nodes: nodes.length,
       catalogue: { ...CLUSTER_EVENTS, ...catalogue },
       metrics: metricsOf(parameters, added),
-      settings: settingsOf(parameters, added),
+      settings: settingsOf(parameters, added, team),
       services: [...SERVICES, ...services],
     }),
     ...CALL_CHILDREN,
@@ -210,23 +215,28 @@ function rootChildren(
   ];
 }
 
+function teamSizeOf({ nodes, agentsPerNode }: BootParameters, team: OwnTeam | undefined): number {
+  return team === undefined ? nodes * agentsPerNode : sizeOf(team);
+}
+
 function agentChild(
   parameters: BootParameters,
-  task: LearningTask,
+  { task, team }: Pick<ReturnType<typeof extendCluster>, "task" | "team">,
   { agent, index, home }: Member,
   { agentSettings }: ClusterExtension,
 ): ClusterChild {
-  const { nodes, agentsPerNode, momentum, batchSize } = parameters;
+  const { agentsPerNode, momentum, batchSize } = parameters;
   const network = networkOf(parameters);
-  const teamSize = nodes * agentsPerNode;
+  const teamSize = teamSizeOf(parameters, team);
   const settings = initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks, agentSettings);
   const shape = shapeFor(task.train);
   // A larger network gets a faster node, so that tasks and votes take no longer than with the digits.
   const speedUp = Math.max(1, flopsOfForward(shape, 1) / flopsOfForward(DIGITS_SHAPE, 1));
+  const kind = team && kindAt(team, index).name;
   const spec: Omit<PlatformAgentSpec, "epoch"> = {
     id: agent,
     module: LEARNER,
-    capabilities: ["model_training", "hyperparameter_optimization"],
+    capabilities: kind === undefined ? ["model_training", "hyperparameter_optimization"] : ["coordination"],
     weight: 1,
     restart: "permanent",
     index,
@@ -236,6 +246,7 @@ function agentChild(
     settings,
     ...(parameters.configPush === "on" && { isSubscribed: true }),
     ...(trainingOf(parameters).validateAveraged === "on" && { validatesAveraged: true }),
+    ...(kind !== undefined && { kind }),
     config: {
       dataset: `${task.name}/${index % shardCount(parameters, task)}`,
       heldOut: `${task.name}_held_out`,
@@ -264,10 +275,10 @@ function shardCount(parameters: BootParameters, { train }: LearningTask): number
 
 function withTuning(
   given: Parameters,
-  { extension, variables, objectives, interests }: ReturnType<typeof extendCluster>,
+  { extension, variables, objectives, interests, team }: ReturnType<typeof extendCluster>,
 ): ReturnType<typeof withLoop> {
   const parameters = typed(given);
-  const settings = [...settingsOf(parameters, extension), ...foundationSettings(parameters.nodes)];
+  const settings = [...settingsOf(parameters, extension, team), ...foundationSettings(parameters.nodes)];
   const metrics = [...STANDARD_METRICS, ...metricsOf(parameters, extension)];
   return withLoop({ parameters: given, variables, settings, metrics, objectives, interests }, extension);
 }
@@ -292,18 +303,17 @@ export function clusterCode(
   resources: Resources,
   features: readonly PlatformFeature[] = [],
 ): readonly Module[] {
-  const parameters = typed(given);
   const parts = extendCluster(features, given, resources);
-  const { task, guards, variables } = parts;
-  const { nodes, agentsPerNode } = parameters;
+  const { task, team, guards, variables } = parts;
+  const parameters = typed(team ? withTrainingOff(given) : given);
   const tuned = withTuning(given, parts);
   const added = withProtocolEngine(given, withGossipBarrier(given, tuned.added));
   const extended = [
     withPlaceholders(agentModule),
     ...createTeamMachines({
-      nodes,
-      agentsPerNode,
-      childFor: (member) => agentChild(parameters, task, member, added),
+      nodes: parameters.nodes,
+      teamSize: teamSizeOf(parameters, team),
+      childFor: (member) => agentChild(parameters, parts, member, added),
       machines: added.machines ?? [],
       functions: new Map(variables.map((one) => [one.spec.name, one])),
       review: reviewFor(given),

@@ -46,6 +46,8 @@ interface Edition {
   readonly loadBursts: "ignored" | "expected";
   /** Whether a rescue tries all values of one variable before the next, or each further wave of trials takes another variable. */
   readonly rescueWaves: "same_variable" | "next_variable";
+  /** Whether the saved state of a user's behaviour is replicated with the next training task, or at each change. The latter also names the agent and the hook in errors. */
+  readonly behaviours: "with_tasks" | "replicated";
   /** Whether an agent's fencing tokens are a part of its checkpoint, or have a record that is synced before a save counts. */
   readonly fencing: "in_checkpoint" | "durable";
   /** Whether every ballot on a live change follows its trial's one verdict, or each agent votes for an interest. */
@@ -80,6 +82,7 @@ const EDITION_1: Edition = {
   outageTrials: "some_nodes",
   loadBursts: "ignored",
   rescueWaves: "same_variable",
+  behaviours: "with_tasks",
   fencing: "in_checkpoint",
   votes: "by_verdict",
   failedRequests: "penalty",
@@ -139,6 +142,7 @@ const EDITION_4: Edition = {
 const EDITION_5: Edition = {
   ...EDITION_4,
   rescueWaves: "next_variable",
+  behaviours: "replicated",
 };
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {

@@ -21,8 +21,8 @@ export const RESERVED_OBJECTIVE_IDS: readonly string[] = [
 ].map(({ id }) => id);
 
 /** The hook values of a run, with the platform's objectives and an alert rule for every objective. */
-export function withObjectiveHooks(hooks: readonly HookValue[]): readonly HookValue[] {
-  const all = [...TRAINING_OBJECTIVES.map(SERVICE_LEVEL_OBJECTIVES.add), ...hooks];
+export function withObjectiveHooks(hooks: readonly HookValue[], isTraining: boolean): readonly HookValue[] {
+  const all = [...(isTraining ? TRAINING_OBJECTIVES : []).map(SERVICE_LEVEL_OBJECTIVES.add), ...hooks];
   const rules = outcomeRules(valuesOf(SERVICE_LEVEL_OBJECTIVES, all));
   const ids = [...rules, ...valuesOf(ADDED_ALERT_RULES, hooks)].map(({ id }) => id);
   const twice = ids.find((id, index) => ids.indexOf(id) < index);

@@ -1,0 +1,111 @@
+/** Public API: what an agent's callbacks use to reach other agents, to set a timer and to propose. None of it waits. */
+
+import {
+  indexOfAgent,
+  isOnRoster,
+  kindAt,
+  ownTeamOf,
+  recordSent,
+  sendEnvelope,
+  sizeOf,
+  teamNames,
+} from "../platform/cluster/index.ts";
+import { localView } from "../platform/mabeam/coordination/index.ts";
+import { variablesOf } from "../platform/mabeam/variables/index.ts";
+import { FEATURE_VARIABLES } from "../platform/tuning/model/index.ts";
+import { countTraffic, isInCallback, queueMessage } from "./features/agent-callback.ts";
+import { FOR_BEHAVIOUR } from "./features/agent-hooks.ts";
+import { AGENT_PROPOSALS } from "./features/agent-proposals.ts";
+import { noSuch, requirePlatform } from "./features/on-platform.ts";
+import { RUN_PARAMETERS } from "./features/values.ts";
+import type { Context, Term } from "./processes.ts";
+
+/**
+ * The names of all agents in order, or of those of one kind. An agent stays in the list while it is down.
+ *
+ * @example
+ * // In a process on the platform:
+ * listAgents(ctx); // => ["agent_01", "agent_02"]
+ */
+export function listAgents(ctx: Context, kind?: string): readonly string[] {
+  requirePlatform(ctx, "listAgents");
+  const team = ownTeamOf(ctx);
+  const [{ nodes, agentsPerNode } = {}] = RUN_PARAMETERS.valuesIn(ctx);
+  const names = teamNames(ctx, team ? sizeOf(team) : Number(nodes) * Number(agentsPerNode));
+  if (kind === undefined) return names;
+  const kinds = team?.kinds.map(({ name }) => name) ?? [];
+  if (team === undefined || !kinds.includes(kind)) throw noSuch("listAgents", "kind of agent", kind, kinds);
+  return names.filter((name) => kindAt(team, indexOfAgent(name)).name === kind);
+}
+
+/**
+ * Sends a message to the `onMessage` of an agent, wherever that runs. From an agent's callback, it leaves when the callback
+ * has returned. It arrives at most once, and [a fault can lose it](docs/agents.md#guarantees).
+ *
+ * @example
+ * // In a process on the platform:
+ * sendToAgent(ctx, "agent_02", ["coins", 1]); // => undefined
+ */
+export function sendToAgent(ctx: Context, name: string, message: Term): void {
+  requirePlatform(ctx, "sendToAgent");
+  const names = listAgents(ctx);
+  if (!names.includes(name) && !isOnRoster(ctx, name)) {
+    const given = typeof name === "string" ? `"${name}"` : JSON.stringify(name);
+    throw new Error(`there is no agent ${given}; the agents are ${names[0]} to ${names.at(-1)}`);
+  }
+  if (message === undefined) throw new Error("sendToAgent takes ctx, an agent's name and a message");
+  if (isInCallback()) queueMessage(ctx, name, message);
+  else sendFromProcess(ctx, name, message);
+}
+
+function sendFromProcess(ctx: Context, name: string, message: Term): void {
+  const envelope = { from: null, stamp: null, feature: null, to: name, body: message, sentUs: ctx.now() };
+  recordSent(ctx, envelope);
+  sendEnvelope(ctx, envelope);
+}
+
+/**
+ * Sets a timer: after `afterMs`, the agent's own `onMessage` gets the message. A timer ends with the agent's process, so
+ * set it again in `onStart`.
+ *
+ * @example
+ * const agents = { sleeper: { count: 1, state: "asleep", onStart: (ctx: Context) => sendToSelf(ctx, 100, "awake"), onMessage: (_ctx: Context, message: Term) => message } };
+ * const scenario = definePlatform({ features: [defineFeature({ id: "alarm", agents })] });
+ * const awake = (cluster: Cluster) => Number(cluster.agentStates("alarm")["agent_01"] === "awake");
+ * (await measureScenario(scenario, { seeds: 1, until: "2s", metrics: { awake } })).metrics["awake"]?.median; // => 1
+ */
+export function sendToSelf(ctx: Context, afterMs: number, message: Term): void {
+  requireCallback(ctx, "sendToSelf");
+  if (!(Number.isFinite(afterMs) && afterMs >= 0))
+    throw new Error(`sendToSelf takes ctx, a delay in ms and a message; the delay is ${String(afterMs)}`);
+  countTraffic(ctx);
+  ctx.sendAfter(Math.round(1_000 * afterMs), ctx.self, [FOR_BEHAVIOUR, message]);
+}
+
+/**
+ * Puts a value to the agents' vote, from an agent's callback. The proposer's `onMessage` later gets
+ * `["decided", { variable, value, isAccepted, reason }]`, unless its process ends before.
+ *
+ * @example
+ * const variables = [{ name: "tax", type: "float", min: 0, max: 1, initial: 0 }] as const;
+ * const agents = { mayor: { count: 1, onStart: (ctx: Context) => propose(ctx, "tax", 0.2), onMessage: (ctx: Context) => readVariable(ctx, "tax") } };
+ * const scenario = definePlatform({ features: [defineFeature({ id: "town", agents, variables })] });
+ * const tax = (cluster: Cluster) => Number(cluster.agentStates("town")["agent_01"]);
+ * (await measureScenario(scenario, { seeds: 1, until: "3s", metrics: { tax } })).metrics["tax"]?.median; // => 0.2
+ */
+export function propose(ctx: Context, variable: string, value: Term): void {
+  requireCallback(ctx, "propose");
+  const own = FEATURE_VARIABLES.valuesIn(ctx).map(({ spec }) => spec.name);
+  const known = [...new Set([...own, ...variablesOf(localView(ctx)).map(({ spec }) => spec.name)])];
+  if (!known.includes(variable)) throw noSuch("propose", "variable", variable, known);
+  countTraffic(ctx);
+  ctx.spawn([AGENT_PROPOSALS, "propose", [ctx.self, variable, value]], {
+    link: true,
+    label: `proposes ${variable}`,
+  });
+}
+
+function requireCallback(ctx: Context, caller: string): void {
+  requirePlatform(ctx, caller);
+  if (!isInCallback()) throw new Error(`${caller} works only in a callback of an agent`);
+}

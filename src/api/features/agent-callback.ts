@@ -1,0 +1,161 @@
+/**
+ * Runs one callback of a user's behaviour in an agent's process.
+ *
+ * Invariant: a callback takes effect whole or not at all. Its messages leave only after it has returned, together with the
+ * save of its state.
+ */
+
+import { memoizeByObject } from "../../engine/base/index.ts";
+import { type Address, type Context, formatTerm, Raise, type Term } from "../../engine/kernel/index.ts";
+import {
+  type AgentState,
+  crashWith,
+  type Envelope,
+  hasReplicatedBehaviours,
+  messageSlot,
+  type Outbox,
+  recordSent,
+  sendEnvelope,
+} from "../../platform/cluster/index.ts";
+
+/**
+ * Messages and timers of one of your agents in a virtual second. More count as an endless exchange, which fails the run.
+ * @limit Your code
+ */
+const MESSAGES_PER_SECOND_MAX = 2_000;
+/** The pause before an agent looks again for its team, or for the recipients of held messages. */
+export const RETRY_US = 20_000;
+export const RETRY = "$agent_retry";
+
+const EMPTY_OUTBOX: Outbox = { sequence: 0, held: [], second: 0, countInSecond: 0 };
+
+/** A mistake whose place and callback another language knows better than a JavaScript stack does. */
+export class AgentMistake extends Error {
+  readonly reason: string;
+  readonly file: string | undefined;
+  readonly line: number | undefined;
+  readonly callback: string | undefined;
+
+  constructor(reason: string, place: Partial<Pick<AgentMistake, "file" | "line" | "callback">> = {}) {
+    super(reason);
+    this.reason = reason;
+    this.file = place.file;
+    this.line = place.line;
+    this.callback = place.callback;
+  }
+}
+
+interface Running {
+  readonly agent: AgentState;
+  readonly feature: string;
+  readonly messages: { readonly to: string; readonly body: Term }[];
+  outbox: Outbox | undefined;
+}
+
+/** Callbacks cannot wait, so at most one runs at a time, and none is running when a world is captured. */
+let running: Running | undefined;
+
+export function isInCallback(): boolean {
+  return running !== undefined;
+}
+
+/** Counts a message or a timer of the running callback against the limit. */
+export function countTraffic(ctx: Context): void {
+  if (running === undefined) return;
+  const outbox = running.outbox ?? messageSlot(running.feature).live(running.agent) ?? EMPTY_OUTBOX;
+  const second = Math.floor(ctx.now() / 1e6);
+  const countInSecond = (outbox.second === second ? outbox.countInSecond : 0) + 1;
+  running.outbox = { ...outbox, second, countInSecond };
+  if (countInSecond > MESSAGES_PER_SECOND_MAX)
+    throw new Error(
+      `it sent more than ${MESSAGES_PER_SECOND_MAX} messages within one second. Check whether the agents answer each other without end`,
+    );
+}
+
+export function queueMessage(ctx: Context, to: string, body: Term): void {
+  countTraffic(ctx);
+  running?.messages.push({ to, body });
+}
+
+export interface Callback<T> {
+  readonly name: string;
+  readonly feature: string;
+  readonly run: (ctx: Context) => T;
+  /** Puts the result into the agent, before its messages leave. */
+  readonly commit: (result: T) => AgentState;
+}
+
+export function runCallback<T>(ctx: Context, agent: AgentState, callback: Callback<T>): AgentState {
+  const own: Running = { agent, feature: callback.feature, messages: [], outbox: undefined };
+  let result: T;
+  running = own;
+  try {
+    result = callback.run(hasReplicatedBehaviours(ctx) ? checkingNames(ctx) : ctx);
+  } catch (thrown) {
+    throw named(ctx, agent, callback.name, thrown);
+  } finally {
+    running = undefined;
+  }
+  const next = callback.commit(result);
+  if (own.outbox === undefined) return next;
+  const { sequence, held } = own.outbox;
+  const envelopes = own.messages.map(({ to, body }, at): Envelope => {
+    const stamp = [agent.incarnation, sequence + at + 1] as const;
+    return { from: agent.spec.id, stamp, feature: own.feature, to, body, sentUs: ctx.now() };
+  });
+  for (const envelope of envelopes) recordSent(ctx, envelope);
+  // While some are held, later ones queue behind them to keep the order.
+  const waiting = held.length > 0 ? [...held, ...envelopes] : sendOrHold(ctx, own.feature, envelopes);
+  const outbox = { ...own.outbox, sequence: sequence + envelopes.length, held: waiting };
+  return messageSlot(own.feature).withLive(next, outbox);
+}
+
+/** Returns the messages that have to wait. */
+function sendOrHold(ctx: Context, feature: string, envelopes: readonly Envelope[]): readonly Envelope[] {
+  const held = envelopes.filter((envelope) => !sendEnvelope(ctx, envelope));
+  if (held.length > 0) ctx.sendAfter(RETRY_US, ctx.self, [RETRY, feature]);
+  return held;
+}
+
+export function sendHeld(ctx: Context, feature: string, agent: AgentState): AgentState {
+  const slot = messageSlot(feature);
+  const outbox = slot.live(agent);
+  return outbox === undefined
+    ? agent
+    : slot.withLive(agent, { ...outbox, held: sendOrHold(ctx, feature, outbox.held) });
+}
+
+/** A context whose `send` refuses an agent's name with an error that has a line. The kernel would crash the sender without a word. */
+const checkingNames = memoizeByObject((ctx: Context): Context => {
+  const send = (to: Address, message: Term): void => {
+    const isOwn = running?.agent.spec.kind !== undefined;
+    if (typeof to === "string" && /^agent_\d+$/.test(to) && (isOwn || ctx.whereis(to) === undefined))
+      throw new Error(
+        `ctx.send finds only the names of its own node; use sendToAgent(ctx, "${to}", message)`,
+      );
+    ctx.send(to, message);
+  };
+  return Object.create(ctx, { send: { value: send } });
+});
+
+/** Crashes a user's own agent with the mistake. For a learning agent it returns what to throw, which stops the run. */
+function named(ctx: Context, { spec }: AgentState, callback: string, thrown: unknown): unknown {
+  const isMistake = thrown instanceof Error || (thrown instanceof Raise && thrown.class !== "exit");
+  if (spec.kind === undefined || !isMistake) {
+    if (thrown instanceof Error && hasReplicatedBehaviours(ctx))
+      thrown.message += ` (in ${callback} of ${spec.id})`;
+    return thrown;
+  }
+  // The errors of a user's file have the same fields as an `AgentMistake`.
+  const given: Partial<AgentMistake> =
+    thrown instanceof Raise ? { reason: formatTerm(thrown.reason) } : thrown;
+  return crashWith(ctx, {
+    agent: spec.id,
+    kind: spec.kind,
+    callback: given.callback ?? callback,
+    reason: given.reason ?? String(given.message),
+    file: given.file ?? null,
+    line: given.line ?? null,
+    atUs: ctx.now(),
+  });
+}

@@ -1,0 +1,223 @@
+/** Calls the hooks of one behaviour at the right moments, and keeps its state. A hook sees only that state and a few facts. */
+
+import { type Context, isTagged, type Term } from "../../engine/kernel/index.ts";
+import {
+  type AgentRole,
+  type AgentState,
+  agentName,
+  type Envelope,
+  envelopeIn,
+  hasReplicatedBehaviours,
+  hasTeamJoined,
+  isLater,
+  messageSlot,
+  recordDelivered,
+  replicateChange,
+  roleState,
+  teamNames,
+} from "../../platform/cluster/index.ts";
+import { saveAgent } from "../../platform/mabeam/agents/index.ts";
+import type { AgentFacts } from "../feature-options.ts";
+import { isActionRequest, requestIn, runAction } from "./actions.ts";
+import { RETRY, RETRY_US, runCallback, sendHeld } from "./agent-callback.ts";
+import type { Behaviour } from "./agent-options.ts";
+import { behaviourField } from "./agent-states.ts";
+import { voteOf } from "./agent-vote.ts";
+import { nextState, withoutWaiting } from "./options.ts";
+
+/** The agent's messages to itself. Each is followed by the id of the feature. */
+const [BEGIN, STEP] = ["$agent_begin", "$agent_step"];
+/** Wraps a message that must reach `onMessage` even if it looks like one of the platform's. */
+export const FOR_BEHAVIOUR = "$agent_own";
+
+const DEFAULT_EVERY_MS = 500;
+
+export class BehaviourHooks {
+  readonly #feature: string;
+  readonly #behaviour: Behaviour;
+  readonly #isSaved: boolean;
+  /** Whether it has no state until the team has joined. */
+  readonly #waitsForTeam: boolean;
+  readonly #slot: ReturnType<typeof roleState<Term, Term>>;
+  /** Begins the message of an error. A mistake of a user's own agent names the agent instead. */
+  readonly #where: string;
+
+  constructor(where: string, feature: string, behaviour: Behaviour, isKind: boolean) {
+    this.#where = isKind ? "" : `${where}: `;
+    this.#feature = feature;
+    this.#behaviour = behaviour;
+    this.#isSaved = isKind || behaviour.keep === "checkpoint";
+    this.#waitsForTeam = isKind || behaviour.init !== undefined || behaviour.step !== undefined;
+    this.#slot = roleState(behaviourField(feature));
+  }
+
+  /** Undefined in an agent that has not begun. */
+  #read(agent: AgentState): Term {
+    return this.#isSaved ? this.#slot.saved(agent.learnt) : this.#slot.live(agent);
+  }
+
+  #write(agent: AgentState, state: Term): AgentState {
+    return this.#isSaved ? this.#slot.withSaved(agent, state) : this.#slot.withLive(agent, state);
+  }
+
+  #store(ctx: Context, agent: AgentState, state: Term): AgentState {
+    if (state === this.#read(agent)) return agent;
+    const changed = this.#write(agent, state);
+    if (this.#isSaved && hasReplicatedBehaviours(ctx)) return replicateChange(ctx, changed);
+    // The agent itself saves only at the end of a task, before the hooks run.
+    if (this.#isSaved) saveAgent(ctx, changed.learnt);
+    return changed;
+  }
+
+  #update(
+    ctx: Context,
+    name: string,
+    agent: AgentState,
+    hook: ((ctx: Context, state: Term) => Term) | undefined,
+  ): AgentState {
+    const state = this.#read(agent);
+    if (state === undefined || hook === undefined) return agent;
+    return runCallback(ctx, agent, {
+      name,
+      feature: this.#feature,
+      run: (own) => nextState(this.#where + name, hook(own, state), state),
+      commit: (next) => this.#store(ctx, agent, next),
+    });
+  }
+
+  #call(ctx: Context, name: "onStart" | "step" | "afterTask", agent: AgentState): AgentState {
+    const behaviour = this.#behaviour;
+    const hook = (own: Context, state: Term): Term => behaviour[name]?.(own, state, factsOf(ctx, agent));
+    return this.#update(ctx, name, agent, behaviour[name] && hook);
+  }
+
+  start(ctx: Context, agent: AgentState): AgentState {
+    if (this.#waitsForTeam) {
+      ctx.send(ctx.self, [BEGIN, this.#feature]);
+      return agent;
+    }
+    const ready = this.#read(agent) === undefined ? this.#write(agent, this.#behaviour.state ?? null) : agent;
+    return this.#call(ctx, "onStart", ready);
+  }
+
+  /** Once in each process, before any other callback. */
+  #begin(ctx: Context, agent: AgentState): AgentState {
+    const begun = roleState<true>(`begun:${this.#feature}`);
+    if (!this.#waitsForTeam || begun.live(agent) === true) return agent;
+    const { init, state = null, step } = this.#behaviour;
+    const marked = begun.withLive(agent, true);
+    const ready =
+      this.#read(agent) !== undefined
+        ? marked
+        : runCallback(ctx, marked, {
+            name: "init",
+            feature: this.#feature,
+            run: (own) => nextState(`${this.#where}init`, init?.(own, factsOf(ctx, agent)), state),
+            commit: (first) => this.#store(ctx, marked, first),
+          });
+    // The agents take their steps in a random order.
+    if (step !== undefined)
+      this.#scheduleStep(ctx, ctx.drawBetween(`step:${agent.spec.id}`, 1, this.#everyUs));
+    return this.#call(ctx, "onStart", ready);
+  }
+
+  get #everyUs(): number {
+    return Math.round(1_000 * (this.#behaviour.everyMs ?? DEFAULT_EVERY_MS));
+  }
+
+  #scheduleStep(ctx: Context, afterUs: number): void {
+    ctx.sendAfter(afterUs, ctx.self, [STEP, this.#feature]);
+  }
+
+  /** Undefined for a message that is neither a timer of this behaviour nor another agent's message to it. */
+  onOwnMessage(ctx: Context, message: Term, agent: AgentState): AgentState | undefined {
+    const envelope = envelopeIn(message);
+    if (envelope?.feature === this.#feature) return this.#receive(ctx, envelope, agent);
+    if (!Array.isArray(message) || message[1] !== this.#feature) return undefined;
+    switch (message[0]) {
+      case BEGIN:
+        if (this.#read(agent) !== undefined || hasTeamJoined(ctx, agent.spec.teamSize))
+          return this.#begin(ctx, agent);
+        ctx.sendAfter(RETRY_US, ctx.self, message);
+        return agent;
+      case STEP:
+        this.#scheduleStep(ctx, this.#everyUs);
+        return agent.isSuspended ? agent : this.#call(ctx, "step", agent);
+      case RETRY:
+        return sendHeld(ctx, this.#feature, agent);
+      default:
+        return undefined;
+    }
+  }
+
+  /** A peer's message shows that the team has joined, even if this node does not know that yet. */
+  #receive(ctx: Context, envelope: Envelope, before: AgentState): AgentState {
+    const { from, stamp, body } = envelope;
+    const slot = messageSlot(this.#feature);
+    let agent = this.#begin(ctx, before);
+    if (from !== null && stamp !== null) {
+      const newest = slot.saved(agent.learnt);
+      if (!isLater(stamp, newest?.[from])) return agent;
+      agent = slot.withSaved(agent, { ...newest, [from]: stamp });
+    }
+    recordDelivered(ctx, envelope);
+    if (this.#behaviour.onMessage === undefined && agent.spec.kind !== undefined)
+      return this.#update(ctx, "onMessage", agent, () => {
+        throw new Error(`it got a message from ${from ?? "a process"}, but has no onMessage`);
+      });
+    return this.#deliver(ctx, body, agent, from);
+  }
+
+  #deliver(ctx: Context, message: Term, agent: AgentState, from: string | null): AgentState {
+    const behaviour = this.#behaviour;
+    const hook = (own: Context, state: Term): Term =>
+      behaviour.onMessage?.(own, message, state, factsOf(ctx, agent, from));
+    return this.#update(ctx, "onMessage", agent, behaviour.onMessage && hook);
+  }
+
+  onOtherMessage(ctx: Context, message: Term, agent: AgentState): AgentState {
+    const envelope = envelopeIn(message);
+    if (envelope !== undefined)
+      return envelope.feature === null ? this.#receive(ctx, envelope, agent) : agent;
+    if (isTagged(message, FOR_BEHAVIOUR)) return this.#deliver(ctx, message[1], agent, null);
+    // The agent traps exits, and the platform links helpers to it.
+    if (agent.spec.kind !== undefined && isTagged(message, "EXIT")) return agent;
+    if (!isActionRequest(message)) return this.#deliver(ctx, message, agent, null);
+    const { actions } = this.#behaviour;
+    const request = requestIn(message, actions);
+    if (request === undefined) return agent;
+    const run = (own: Context, state: Term): Term => runAction(own, actions, request, state);
+    return this.#update(ctx, request.kind, this.#begin(ctx, agent), run);
+  }
+
+  mayTrain(ctx: Context, agent: AgentState): boolean {
+    const state = this.#read(agent);
+    if (state === undefined || this.#behaviour.mayTrain === undefined) return true;
+    const answer = this.#behaviour.mayTrain(ctx, state, factsOf(ctx, agent));
+    return withoutWaiting(`${this.#where}mayTrain`, answer) !== false;
+  }
+
+  afterTask(ctx: Context, agent: AgentState): AgentState {
+    return this.#call(ctx, "afterTask", agent);
+  }
+
+  readonly beforeVote: NonNullable<AgentRole["beforeVote"]> = (ctx, before, measured) => {
+    const agent = before.spec.kind === undefined ? before : this.#begin(ctx, before);
+    if (this.#read(agent) === undefined) return undefined;
+    const asked = { where: `${this.#where}onVote`, feature: this.#feature, agent, measured };
+    return voteOf(ctx, this.#behaviour, asked, (ask) =>
+      this.#update(ctx, "onVote", agent, (own, state) => ask(own, state, factsOf(ctx, agent))),
+    );
+  };
+}
+
+function factsOf(ctx: Context, { spec, learnt }: AgentState, from: string | null = null): AgentFacts {
+  const { id: name, index, kind = null, teamSize } = spec;
+  const { tasks, lastAccuracy: accuracy, validationLoss } = learnt;
+  // A read of a table can enter the hash, so the released editions know only the first agents.
+  const names = hasReplicatedBehaviours(ctx)
+    ? teamNames(ctx, teamSize)
+    : Array.from({ length: teamSize }, (_, at) => agentName(at));
+  const peers = names.filter((other) => other !== name);
+  return { name, index, kind, peers, from, tasks, accuracy, validationLoss };
+}

@@ -1,0 +1,104 @@
+/** Checks the options `agent` and `agents` of a feature, and makes a team of the kinds in `agents`. */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import type { ParameterSpec } from "../../engine/world/scenario.ts";
+import type { OwnTeamIn } from "../../platform/cluster/index.ts";
+import { refuseUnknown } from "../arguments.ts";
+import type { AgentBehaviour } from "../feature-options.ts";
+import { behaviourField } from "./agent-states.ts";
+import { entriesOf, requireTypes } from "./options.ts";
+
+const HOOKS = ["init", "onStart", "step", "onMessage", "onVote"];
+const OPTIONS = ["state", "everyMs", "actions", ...HOOKS];
+const TRAINING_HOOKS = ["mayTrain", "afterTask"];
+const VIEWS = ["fields", "formatMessage"];
+
+/**
+ * Agents in a team of your own.
+ * @limit Your code
+ */
+const TEAM_SIZE_MAX = 200;
+const EVERY_MS = { min: 10, max: 3_600_000 } as const;
+/** The size of a team of one kind that names none. */
+const DEFAULT_COUNT = 10;
+
+export type Behaviour = AgentBehaviour<Term>;
+
+function checkShared(where: string, behaviour: Behaviour): void {
+  requireTypes(where, behaviour, "function", [...HOOKS, ...TRAINING_HOOKS, ...VIEWS]);
+  const { everyMs = EVERY_MS.min, state, init, step } = behaviour;
+  if (!(typeof everyMs === "number" && everyMs >= EVERY_MS.min && everyMs <= EVERY_MS.max))
+    throw new Error(
+      `${where}: everyMs must be a number from ${EVERY_MS.min} to ${EVERY_MS.max}; got ${everyMs}`,
+    );
+  if (behaviour.everyMs !== undefined && step === undefined)
+    throw new Error(`${where}: everyMs is the interval of step, so it needs that function`);
+  if (state !== undefined && init !== undefined)
+    throw new Error(`${where}: state and init both give the first state; keep one of them`);
+  if (typeof state === "function") throw new Error(`${where}: state must be data; to compute it, use init`);
+}
+
+/** A behaviour that is added to the learning agents. */
+export function checkBehaviour(where: string, behaviour: Behaviour): void {
+  const [misplaced] = ["count", ...VIEWS].filter((name) => Object.hasOwn(behaviour ?? {}, name));
+  if (misplaced !== undefined)
+    throw new Error(`${where}: ${misplaced} is for a team of your own; write agents: { name: behaviour }`);
+  refuseUnknown(where, behaviour, [...OPTIONS, ...TRAINING_HOOKS, "keep", "only"]);
+  checkShared(where, behaviour);
+  const { keep = "live", only = [] } = behaviour;
+  if (keep !== "live" && keep !== "checkpoint")
+    throw new Error(`${where}: keep must be "live" or "checkpoint"`);
+  if (
+    typeof only !== "function" &&
+    !(Array.isArray(only) && only.every((name) => /^agent_\d{2,}$/.test(name)))
+  )
+    throw new Error(`${where}: only must be a function, or a list of names such as "agent_01"`);
+}
+
+function checkKind(where: string, behaviour: Behaviour, parameters: readonly ParameterSpec[]): void {
+  refuseUnknown(where, behaviour, [...OPTIONS, ...VIEWS, "count"]);
+  checkShared(where, behaviour);
+  const { count = 1 } = behaviour;
+  if (typeof count !== "string" && !(Number.isInteger(count) && count >= 0))
+    throw new Error(`${where}: count must be a whole number, or the name of a parameter; got ${count}`);
+  if (typeof count === "string" && !parameters.some(({ name }) => name === count))
+    throw new Error(`${where}: count names "${count}", which is not among the feature's parameters`);
+}
+
+/** The team throws if a run's parameters give it an impossible size. */
+export function teamOf(
+  where: string,
+  feature: string,
+  agents: Readonly<Record<string, Behaviour>>,
+  parameters: readonly ParameterSpec[],
+): OwnTeamIn {
+  const kinds = entriesOf(where, agents);
+  if (kinds.length === 0 || kinds.some(([, behaviour]) => typeof behaviour !== "object") || "state" in agents)
+    throw new Error(`${where} must name each kind of agent, as in agents: { trader: behaviour }`);
+  for (const [name, behaviour] of kinds) {
+    if (!/^\p{L}[\p{L}\p{N}_.-]{0,59}$/u.test(name))
+      throw new Error(`${where}: "${name}" must be a word of up to 60 letters, digits and _`);
+    checkKind(`${where}: ${name}`, behaviour, parameters);
+  }
+  const teamIn: OwnTeamIn = (values) => {
+    const counted = kinds.map(
+      ([name, { count = kinds.length === 1 ? DEFAULT_COUNT : 1, fields, formatMessage }]) => {
+        const value =
+          typeof count === "number"
+            ? count
+            : (values[count] ?? parameters.find((one) => one.name === count)?.initial);
+        if (typeof value === "number" && Number.isInteger(value) && value >= 0)
+          return { name, count: value, fields, formatMessage };
+        throw new Error(
+          `${count} is the number of agents of the kind ${name}, so it must be a whole number; got ${value}`,
+        );
+      },
+    );
+    const size = counted.reduce((sum, { count }) => sum + count, 0);
+    if (size >= 1 && size <= TEAM_SIZE_MAX)
+      return { feature, stateField: behaviourField(feature), kinds: counted };
+    throw new Error(`a team has 1 to ${TEAM_SIZE_MAX} agents; this one would have ${size}`);
+  };
+  teamIn({});
+  return teamIn;
+}

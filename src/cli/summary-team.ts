@@ -1,0 +1,37 @@
+/** The lines of the short summary on a user's own agents: their fields and their messages. */
+
+import type { TeamSummary } from "../platform/cluster/index.ts";
+import { wrappedLines } from "./summary-text.ts";
+
+/** In a larger team only the statistics are shown; `--details` has every agent. */
+const AGENTS_LISTED_MAX = 20;
+
+/** Six significant digits show a small difference between agents, and no rounding error. */
+function numberText(value: number): string {
+  return Number.isInteger(value) ? String(value) : String(Number(value.toPrecision(6)));
+}
+
+export function teamLines({ kinds, messages, fields, agents }: TeamSummary): string[] {
+  const { sent, delivered, underWay, lost } = messages;
+  const states = Object.values(agents);
+  const fieldLines = Object.entries(fields).flatMap(([name, figures]) => {
+    const numbers = states.map((state) => state[name]).filter((value) => typeof value === "number");
+    const statistics = Object.entries(figures).map(([label, value]) =>
+      numbers.length > 0 ? `${label} ${numberText(value)}` : `${value} × ${label}`,
+    );
+    const isListed = numbers.length > 1 && numbers.length <= AGENTS_LISTED_MAX;
+    return [
+      ...wrappedLines(name, numbers.length === 1 ? numbers.map(numberText) : statistics),
+      ...(isListed ? wrappedLines("  by agent", numbers.map(numberText)) : []),
+    ];
+  });
+  return [
+    ...wrappedLines(
+      "agents",
+      Object.entries(kinds).map(([kind, count]) => `${count} × ${kind}`),
+    ),
+    ...(states.length === 0 ? ["  none has begun, because the team has not joined yet"] : []),
+    ...fieldLines.map((line) => `  ${line}`),
+    `messages: ${sent} sent, ${delivered} delivered, ${underWay > 0 ? `${underWay} under way, ` : ""}${lost} lost`,
+  ];
+}

@@ -1,0 +1,147 @@
+/**
+ * The observers' record of messages between agents. It is outside the hash, and is rewound with the run.
+ *
+ * A message is lost if it was sent, has not been delivered, and is nowhere in the cluster any longer.
+ */
+
+import {
+  bodiesUnderWay,
+  type Context,
+  type Node,
+  type ObservationLog,
+  readObservations,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import type { WorldView } from "../../../engine/world/checkers/checker.ts";
+import type { AgentState } from "../model/agent-state.ts";
+import { MEMBERS_MAX } from "../model/roster.ts";
+import { readServerState } from "../readings/team.ts";
+import { messageSlot } from "./message-state.ts";
+import { type Envelope, envelopeIn, indexOfAgent } from "./messages.ts";
+import { ownTeamOf } from "./team.ts";
+
+/** The recent messages are filed by the period in which they were sent. */
+const PERIOD_US = 500_000;
+const PERIODS_KEPT = 5;
+const KEPT_FOR_AN_AGENT = 8;
+
+const TOTALS: ObservationLog = {
+  name: "agent_message_totals",
+  keysKept: 2,
+  reduce: (total) => Number(total ?? 0) + 1,
+};
+const [SENT_KEY, DELIVERED_KEY] = [0, 1];
+const SENT: ObservationLog = { name: "agent_messages_sent", keysKept: PERIODS_KEPT };
+const DELIVERED: ObservationLog = { name: "agent_messages_delivered", keysKept: PERIODS_KEPT };
+const BY_AGENT: ObservationLog = {
+  name: "agent_messages_by_agent",
+  keysKept: MEMBERS_MAX,
+  reduce: (newest, fact, atUs) => [...((newest ?? []) as Term[]).slice(1 - KEPT_FOR_AN_AGENT), [atUs, fact]],
+};
+
+export interface MessageCounts {
+  readonly sent: number;
+  readonly delivered: number;
+  /** In the network, or waiting for its recipient. */
+  readonly underWay: number;
+  readonly lost: number;
+}
+
+export interface AgentMessage {
+  /** Unique among the messages of agents. */
+  readonly id: string;
+  /** Null if the sender is no agent. */
+  readonly from: string | null;
+  readonly to: string;
+  readonly body: Term;
+  readonly sentUs: number;
+  /** The nodes tell the two copies of an agent apart. `toNode` is null unless it was delivered. */
+  readonly fromNode: number;
+  readonly toNode: number | null;
+  readonly state: "under_way" | "delivered" | "lost";
+}
+
+/** A message that an agent has sent or received. */
+export interface AgentExchange extends Pick<Envelope, "from" | "to" | "body"> {
+  readonly atUs: number;
+  readonly isSent: boolean;
+}
+
+type Cluster = Pick<WorldView, "nodes" | "network">;
+
+export function recordSent(ctx: Context, envelope: Envelope): void {
+  ctx.observe(TOTALS, SENT_KEY, null);
+  ctx.observe(SENT, Math.floor(envelope.sentUs / PERIOD_US), envelope);
+  if (envelope.from !== null) ctx.observe(BY_AGENT, indexOfAgent(envelope.from), [true, envelope]);
+}
+
+export function recordDelivered(ctx: Context, envelope: Envelope): void {
+  ctx.observe(TOTALS, DELIVERED_KEY, null);
+  ctx.observe(DELIVERED, Math.floor(envelope.sentUs / PERIOD_US), envelope);
+  ctx.observe(BY_AGENT, indexOfAgent(envelope.to), [false, envelope]);
+}
+
+function idOf({ from, stamp, to, sentUs }: Envelope): string {
+  return `${from}/${stamp?.join(".") ?? sentUs}/${to}`;
+}
+
+/** The ids of the messages that can still arrive. */
+function idsUnderWay({ nodes, network }: Cluster): ReadonlySet<string> {
+  const clogged = nodes.flatMap((from) =>
+    nodes.flatMap((to) => (from === to ? [] : (network?.peek(from.index, to.index).clog?.held ?? []))),
+  );
+  const bodies = [...nodes.flatMap(bodiesUnderWay), ...clogged.map(({ signal }) => signal.body)];
+  return new Set([...bodies.flatMap((body) => envelopeIn(body) ?? []), ...nodes.flatMap(heldOn)].map(idOf));
+}
+
+/** The messages that a node's agents hold back, because they do not know yet where the recipient runs. */
+function heldOn(node: Node): readonly Envelope[] {
+  const slot = messageSlot(ownTeamOf(node)?.feature ?? "");
+  return [...node.names.keys()].flatMap((name) => {
+    const agent = /^agent_\d+$/.test(name) ? readServerState<AgentState>(node, name) : undefined;
+    return (agent && slot.live(agent)?.held) ?? [];
+  });
+}
+
+export function readMessageCounts(cluster: Cluster): MessageCounts {
+  const total = (key: number): number =>
+    readObservations<number>(cluster.nodes, TOTALS, key).reduce((sum, count) => sum + count, 0);
+  const [sent, delivered] = [total(SENT_KEY), total(DELIVERED_KEY)];
+  // The duplicate of a delivered message may still be in the network.
+  const underWay = Math.max(0, Math.min(idsUnderWay(cluster).size, sent - delivered));
+  return { sent, delivered, underWay, lost: Math.max(0, sent - delivered - underWay) };
+}
+
+/** The messages that were sent in the last `spanUs`, oldest first. The log keeps at least two seconds. */
+export function readRecentMessages(cluster: Cluster, nowUs: number, spanUs: number): readonly AgentMessage[] {
+  const first = Math.floor((nowUs - spanUs) / PERIOD_US);
+  const periods = Array.from({ length: Math.floor(nowUs / PERIOD_US) - first + 1 }, (_, at) => first + at);
+  const readLog = (log: ObservationLog): readonly (readonly [Envelope, number])[] =>
+    cluster.nodes.flatMap((node) =>
+      periods
+        .flatMap((period) => readObservations<Envelope>([node], log, period))
+        .map((envelope) => [envelope, node.index] as const),
+    );
+  const deliveredOn = new Map(readLog(DELIVERED).map(([envelope, node]) => [idOf(envelope), node]));
+  const underWay = idsUnderWay(cluster);
+  return readLog(SENT)
+    .filter(([{ sentUs }]) => sentUs >= nowUs - spanUs)
+    .map(([envelope, fromNode]): AgentMessage => {
+      const { from, to, body, sentUs } = envelope;
+      const id = idOf(envelope);
+      const toNode = deliveredOn.get(id) ?? null;
+      const state = toNode !== null ? "delivered" : underWay.has(id) ? "under_way" : "lost";
+      return { id, from, to, body, sentUs, fromNode, toNode, state };
+    })
+    .sort((a, b) => a.sentUs - b.sentUs);
+}
+
+/** The last few messages that an agent has sent and received on these nodes, oldest first. */
+export function readExchanges(nodes: readonly Node[], agent: string): readonly AgentExchange[] {
+  type Entry = readonly [atUs: number, fact: readonly [isSent: boolean, envelope: Envelope]];
+  return readObservations<readonly Entry[]>(nodes, BY_AGENT, indexOfAgent(agent))
+    .flat()
+    .map(([atUs, [isSent, { from, to, body }]]) => ({ atUs, isSent, from, to, body }))
+    .sort((a, b) => a.atUs - b.atUs)
+    .slice(-KEPT_FOR_AN_AGENT);
+}

@@ -1,0 +1,83 @@
+/**
+ * Messages between agents by name. A sender looks the recipient up in its node's copy of the Raft log, and sends once.
+ *
+ * Invariant: an agent takes the messages of one sender at most once and in order, as between two Erlang processes. A message
+ * that the network has duplicated, or that a later one has overtaken, is dropped.
+ */
+
+import { memoizeByObject } from "../../../engine/base/index.ts";
+import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { localView } from "../../mabeam/coordination/index.ts";
+import { agentOf, type VariablesState } from "../../mabeam/variables/index.ts";
+import { agentName } from "../model/roster.ts";
+import { desiredStatus } from "../model/roster-server.ts";
+
+const TAG = "$agent_message";
+
+/** About as long as the network takes, so that a model does not depend on which agents share a node. */
+const LOCAL_DELAY_US = 10_000;
+
+/** Orders the messages of one sender, also across its restarts. */
+export type Stamp = readonly [incarnation: number, sequence: number];
+
+export type Envelope = {
+  /** Null if the sender is no agent. Such a message has no stamp and no feature. */
+  readonly from: string | null;
+  readonly stamp: Stamp | null;
+  /** The id of the feature whose behaviour sent it, and takes it. */
+  readonly feature: string | null;
+  readonly to: string;
+  readonly body: Term;
+  readonly sentUs: number;
+};
+
+export function envelopeIn(message: Term): Envelope | undefined {
+  return isTagged(message, TAG) ? (message[1] as Envelope) : undefined;
+}
+
+/** Sends the message, unless this node does not know yet where its recipient runs. */
+export function sendEnvelope(ctx: Context, envelope: Envelope): boolean {
+  const node = agentOf(localView(ctx), envelope.to)?.node;
+  if (node === undefined) return false;
+  if (node === ctx.node) ctx.sendAfter(LOCAL_DELAY_US, envelope.to, [TAG, envelope]);
+  else ctx.send({ name: envelope.to, node }, [TAG, envelope]);
+  return true;
+}
+
+export function isLater([incarnation, sequence]: Stamp, newest: Stamp | undefined): boolean {
+  return newest === undefined || (incarnation === newest[0] ? sequence > newest[1] : incarnation > newest[0]);
+}
+
+const joinedIn = memoizeByObject((agents: VariablesState["agents"]) => {
+  const records = Object.values(agents);
+  return {
+    size: Math.max(0, ...records.map(({ agent }) => indexOfAgent(agent) + 1)),
+    down: records.filter(({ isUp }) => !isUp).map(({ agent }) => agent),
+  };
+});
+
+export function indexOfAgent(name: string): number {
+  return Number(name.slice("agent_".length)) - 1;
+}
+
+/** The names of the first `teamSize` agents and of those that have joined since. An agent that is down stays, and a retired one does not. */
+export function teamNames(ctx: Context, teamSize: number): readonly string[] {
+  const { size, down } = joinedIn(localView(ctx).agents);
+  const retired = down.filter((name) => desiredStatus(ctx, name) === "retired");
+  const names = Array.from({ length: Math.max(size, teamSize) }, (_, index) => agentName(index));
+  return retired.length === 0 ? names : names.filter((name) => !retired.includes(name));
+}
+
+/** Whether this node knows where each of the first agents has started. One that a user stopped before is not waited for. */
+export function hasTeamJoined(ctx: Context, teamSize: number): boolean {
+  const view = localView(ctx);
+  return teamNames(ctx, teamSize).every(
+    (name) =>
+      agentOf(view, name) !== undefined || ["stopped", "retired"].includes(desiredStatus(ctx, name) ?? ""),
+  );
+}
+
+/** Also true for an agent that has retired, or that was added and has not joined yet. */
+export function isOnRoster(ctx: Context, name: Term): boolean {
+  return typeof name === "string" && desiredStatus(ctx, name) !== undefined;
+}

@@ -1,0 +1,68 @@
+/** A failed callback of a user's agent. The agent crashes, and an invariant names the mistake. */
+
+import {
+  type Context,
+  exit,
+  isTagged,
+  type Node,
+  type ObservationLog,
+  readObservations,
+} from "../../../engine/kernel/index.ts";
+import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
+import { watch } from "../../../engine/world/checkers/watch.ts";
+
+const EXIT_TAG = "callback_failed";
+
+export type Mistake = {
+  readonly agent: string;
+  readonly kind: string;
+  readonly callback: string;
+  readonly reason: string;
+  /** Both are null where the place is not known. */
+  readonly file: string | null;
+  readonly line: number | null;
+  readonly atUs: number;
+};
+
+/** Each node keeps its first mistake. The reason is not in the exit reason, because JavaScript engines word their errors differently. */
+const MISTAKES: ObservationLog = {
+  name: "agent_mistakes",
+  keysKept: 1,
+  reduce: (first, fact) => first ?? fact,
+};
+
+export function crashWith(ctx: Context, mistake: Mistake): never {
+  ctx.observe(MISTAKES, 0, mistake);
+  return exit([EXIT_TAG, mistake.callback]);
+}
+
+/** The first of the run. */
+export function readMistake(nodes: readonly Node[]): Mistake | undefined {
+  return readObservations<Mistake>(nodes, MISTAKES, 0).toSorted((a, b) => a.atUs - b.atUs)[0];
+}
+
+export function mistakeText({ agent, kind, callback, reason, file, line }: Mistake): string {
+  const place = file === null ? "" : ` at ${file}${line === null ? "" : `:${line}`}`;
+  return `${agent} (${kind}) failed in ${callback}${place}: ${reason}`;
+}
+
+export const agentsRun: Checker = {
+  id: "agents_run",
+  title: "No callback of an agent fails.",
+  source: "Your own agents",
+  create(world) {
+    const hasFailed = new Cell(false);
+    return watch({
+      memory: [hasFailed],
+      onExit(_node, _process, reason) {
+        if (isTagged(reason, EXIT_TAG)) hasFailed.value = true;
+      },
+      look(_node, compared) {
+        compared();
+        const mistake = hasFailed.value ? readMistake(world.nodes) : undefined;
+        return mistake && mistakeText(mistake);
+      },
+    });
+  },
+};

@@ -1,0 +1,41 @@
+/** The constants that stand in for a learning task and its parameters, for a team that does not train. */
+
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Dataset } from "../../mabeam/learning/index.ts";
+import { TUNING_PARAMETER } from "../setup/parameters.ts";
+import { DATA_PARAMETERS, type LearningTask } from "../setup/task.ts";
+import { TRAINING_PARAMETERS } from "../setup/training-parameters.ts";
+
+const ONE_ROW: Dataset = {
+  rows: 1,
+  featureCount: 1,
+  classCount: 2,
+  features: new Float32Array(1),
+  labels: new Uint8Array(1),
+};
+
+/** Every checkpoint has a model. With this task it has a few weights, which never change. */
+export const NO_TASK: LearningTask = { name: "none", train: ONE_ROW, heldOut: ONE_ROW };
+
+/** These stand in for the parameters that such a run does not have. The task timer then only renews the agent's registrations. */
+const NO_TRAINING = {
+  agentsPerNode: 2,
+  learningRate: 0.01,
+  momentum: 0,
+  batchSize: 4,
+  taskEveryMs: 1_000,
+  trialEveryTasks: 0,
+} as const;
+
+export const TRAINING_ONLY: readonly string[] = [
+  ...Object.keys(NO_TRAINING),
+  ...[TUNING_PARAMETER, ...TRAINING_PARAMETERS, ...DATA_PARAMETERS].map(({ name }) => name),
+  "gossipBarrier",
+  "configPush",
+];
+
+/** The parameters as the platform's own code reads them. A user's parameter may have one of these names, such as `data`. */
+export function withTrainingOff(parameters: Parameters): Parameters {
+  const others = Object.entries(parameters).filter(([name]) => !TRAINING_ONLY.includes(name));
+  return { ...Object.fromEntries(others), ...NO_TRAINING };
+}

@@ -1,0 +1,99 @@
+/** The states of a user's own agents, as fields that pages, exports and the summary show. */
+
+import { formatTerm, type Node, type Term } from "../../../engine/kernel/index.ts";
+import type { AgentState, Checkpoint } from "../model/agent-state.ts";
+import { AGENT_REPLICAS, isNewer } from "../model/replicas.ts";
+import { type AgentReading, readAgents } from "../readings/agents.ts";
+import { readServerState } from "../readings/team.ts";
+import { indexOfAgent } from "./messages.ts";
+import { type AgentKind, type Fields, kindAt, type OwnTeam, ownTeamOf } from "./team.ts";
+
+const TEXT_LENGTH_MAX = 80;
+const FIELDS_MAX = 24;
+
+export interface OwnAgentReading
+  extends Pick<AgentReading, "agent" | "status" | "node" | "home" | "restarts"> {
+  readonly kind: string;
+  /** Null until it has begun. An agent without a process has those of its newest replica, from which it will go on. */
+  readonly fields: Fields | null;
+  /** Copies that still act on a node that is cut off. Their work is discarded when the partition heals. */
+  readonly isolatedCopies: readonly { readonly node: number; readonly fields: Fields | null }[];
+}
+
+/** Empty where the agents learn. */
+export function readOwnAgents(
+  nodes: readonly Node[],
+  agents = readAgents(nodes),
+): readonly OwnAgentReading[] {
+  const team = ownTeamOf(nodes[0]);
+  if (team === undefined) return [];
+  return agents.map(({ agent, status, node, home, restarts, pid, staleCopies }) => {
+    const kind = kindAt(team, indexOfAgent(agent));
+    const runningOn = (index: number): Checkpoint | undefined =>
+      readServerState<AgentState>(nodes[index], agent)?.learnt;
+    const fieldsIn = (checkpoint: Checkpoint | undefined): Fields | null => {
+      const state = stateIn(team, checkpoint);
+      return state === undefined ? null : fieldsOf(kind, state);
+    };
+    const current = (pid === null ? undefined : runningOn(node)) ?? newestReplica(nodes, agent, staleCopies);
+    const isolatedCopies = staleCopies.map((index) => ({ node: index, fields: fieldsIn(runningOn(index)) }));
+    return {
+      agent,
+      kind: kind.name,
+      status,
+      node,
+      home,
+      restarts,
+      fields: fieldsIn(current),
+      isolatedCopies,
+    };
+  });
+}
+
+function stateIn({ stateField }: OwnTeam, checkpoint: Checkpoint | undefined): Term {
+  return (checkpoint as Readonly<Record<string, Term>> | undefined)?.[stateField];
+}
+
+function newestReplica(
+  nodes: readonly Node[],
+  agent: string,
+  cutOff: readonly number[],
+): Checkpoint | undefined {
+  return nodes
+    .filter(({ up, index }) => up && !cutOff.includes(index))
+    .flatMap(({ tables }) => (tables.get(AGENT_REPLICAS)?.rows.get(agent) as Checkpoint | undefined) ?? [])
+    .reduce<Checkpoint | undefined>((best, one) => (best && !isNewer(one, best) ? best : one), undefined);
+}
+
+function isRecord(value: Term): value is Readonly<Record<string, Term>> {
+  return typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+}
+
+function shown(value: Term): Fields[string] {
+  if (typeof value === "boolean" || Number.isFinite(value)) return value as number | boolean;
+  return typeof value === "string" ? value.slice(0, TEXT_LENGTH_MAX) : formatTerm(value, TEXT_LENGTH_MAX);
+}
+
+function fieldsOf({ fields }: AgentKind, state: Term): Fields {
+  try {
+    const given = fields === undefined ? state : fields(state);
+    const entries = isRecord(given) ? Object.entries(given) : [["state", given] as const];
+    return Object.fromEntries(entries.slice(0, FIELDS_MAX).map(([name, value]) => [name, shown(value)]));
+  } catch (error) {
+    return { error: `fields failed: ${error instanceof Error ? error.message : String(error)}` };
+  }
+}
+
+/** A message as the kind of its sender writes it, or else that of its recipient. */
+export function messageText(
+  nodes: readonly Node[],
+  { from, to, body }: { readonly from: string | null; readonly to: string; readonly body: Term },
+): string {
+  const team = ownTeamOf(nodes[0]);
+  const format = team && kindAt(team, indexOfAgent(from ?? to)).formatMessage;
+  try {
+    return String(shown(format === undefined ? body : format(body)));
+  } catch {
+    return String(shown(body));
+  }
+}

@@ -1,0 +1,91 @@
+/** What a run keeps of a user's own agents for every second, and their section of the summary. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { SummaryInput } from "../../../engine/world/scenario.ts";
+import type { PlatformFeature } from "../features/feature.ts";
+import { type MessageCounts, readMessageCounts } from "./message-log.ts";
+import { agentsRun } from "./mistakes.ts";
+import { type OwnAgentReading, readOwnAgents } from "./readings.ts";
+import type { Fields } from "./team.ts";
+
+/** A longer text is no category that a chart could count. */
+const CATEGORY_LENGTH_MAX = 24;
+const CATEGORIES_MAX = 8;
+
+/** By agent: its numbers, booleans and short texts. An agent that has not begun is absent. */
+export type OwnAgentsSample = Readonly<Record<string, Fields>>;
+
+function sampleOwnAgents(nodes: readonly Node[]): OwnAgentsSample {
+  const isKept = ([, value]: readonly [string, Fields[string]]): boolean =>
+    typeof value !== "string" || value.length <= CATEGORY_LENGTH_MAX;
+  return Object.fromEntries(
+    readOwnAgents(nodes).flatMap(({ agent, fields }) =>
+      fields === null ? [] : [[agent, Object.fromEntries(Object.entries(fields).filter(isKept))]],
+    ),
+  );
+}
+
+/** A part that every run with such a team has. Its `sample` is an `OwnAgentsSample`, and its `sampleTelemetry` the `MessageCounts`. */
+export const TEAM_RESULTS: PlatformFeature = {
+  id: "shared:own_agents",
+  title: "Your own agents",
+  summary: "",
+  checkers: [agentsRun],
+  sample: sampleOwnAgents,
+  sampleTelemetry: readMessageCounts,
+};
+
+/**
+ * With [your own agents](docs/agents.md), the summary has the section `team`, and no accuracy.
+ *
+ * @format Run summary
+ */
+export interface TeamSummary {
+  /** The number of agents of each kind. */
+  readonly kinds: Readonly<Record<string, number>>;
+  /** `{ sent, delivered, underWay, lost }`. */
+  readonly messages: MessageCounts;
+  /** For each numeric field `{ sum, mean, min, max }` over the agents that have it. For a field with up to eight other values, the number of agents with each. */
+  readonly fields: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** The fields of each agent that has begun, by its name. */
+  readonly agents: Readonly<Record<string, Fields>>;
+}
+
+export function summarizeTeam(nodes: readonly Node[], { network }: SummaryInput): TeamSummary {
+  const agents = readOwnAgents(nodes);
+  const names = new Set(agents.flatMap(({ fields }) => Object.keys(fields ?? {})));
+  return {
+    kinds: tally(agents.map(({ kind }) => kind)),
+    messages: readMessageCounts({ nodes, network }),
+    fields: Object.fromEntries([...names].flatMap((name) => statisticsOf(agents, name))),
+    agents: Object.fromEntries(
+      agents.flatMap(({ agent, fields }) => (fields === null ? [] : [[agent, fields]])),
+    ),
+  };
+}
+
+function tally(words: readonly string[]): Readonly<Record<string, number>> {
+  return Object.fromEntries(
+    [...new Set(words)].map((word) => [word, words.filter((one) => one === word).length]),
+  );
+}
+
+function statisticsOf(
+  agents: readonly OwnAgentReading[],
+  name: string,
+): readonly (readonly [string, Readonly<Record<string, number>>])[] {
+  const values = agents.flatMap(({ fields }) =>
+    fields && Object.hasOwn(fields, name) ? [fields[name]] : [],
+  );
+  const numbers = values.filter((value) => typeof value === "number");
+  if (numbers.length > 0) {
+    const sum = numbers.reduce((total, value) => total + value, 0);
+    return [
+      [name, { sum, mean: sum / numbers.length, min: Math.min(...numbers), max: Math.max(...numbers) }],
+    ];
+  }
+  const words = values.map(String);
+  const isCategory =
+    new Set(words).size <= CATEGORIES_MAX && words.every(({ length }) => length <= CATEGORY_LENGTH_MAX);
+  return isCategory ? [[name, tally(words)]] : [];
+}

@@ -1,0 +1,53 @@
+/** The platform's scenario for a user's own team: without the parameters, actions and results of training. */
+
+import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import { DATA_ACTIONS } from "../calls/actions.ts";
+import { editionOf } from "../setup/editions.ts";
+import { HANDWRITING_ACTIONS } from "../setup/handwriting-actions.ts";
+import { INTEREST_ACTIONS } from "../tuning/actions.ts";
+import { TRAINING_ONLY, withTrainingOff } from "./no-training.ts";
+import { summarizeTeam } from "./results.ts";
+import type { OwnTeamIn } from "./team.ts";
+
+const TRAINING_ACTIONS = [...DATA_ACTIONS, ...HANDWRITING_ACTIONS, ...INTEREST_ACTIONS];
+
+/** The platform without features, for such a team. */
+export function withoutTraining(platform: Scenario, teamIn: OwnTeamIn): Scenario {
+  const { baselines: _baselines, trainedModel: _trainedModel, ...rest } = platform;
+  return {
+    ...rest,
+    opensWith: "agents",
+    parameters: platform.parameters.filter(({ name }) => !TRAINING_ONLY.includes(name)),
+    campaignParameters: {},
+    resources: [],
+    variables: [],
+    // A campaign draws none of the platform's requests, because adding or stopping an agent would change the user's model.
+    actions: (platform.actions ?? [])
+      .filter((spec) => !TRAINING_ACTIONS.includes(spec))
+      .map((spec) => (spec.role === "order" ? { ...spec, samples: [] } : spec)),
+    checkFiles: (parameters) => whyNoTeam(teamIn, parameters),
+    summarize(nodes, given) {
+      const summary = platform.summarize?.(nodes, {
+        ...given,
+        parameters: withTrainingOff(given.parameters),
+      });
+      const { accuracy: _own, baselineAccuracy: _control, ...kept } = summary as Record<string, unknown>;
+      return { team: summarizeTeam(nodes, given), ...kept };
+    },
+  };
+}
+
+function whyNoTeam(teamIn: OwnTeamIn, parameters: Parameters): string | undefined {
+  if (editionOf(parameters).behaviours !== "replicated")
+    return 'your own agents need edition 5 or later; leave the edition out, or set it to "latest"';
+  try {
+    teamIn(parameters);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+export function whyNotWithOwnTeam(feature: string): string {
+  return `the feature ${feature} builds on the learning agents, so it cannot run with a team of your own`;
+}

@@ -1,0 +1,49 @@
+/** A team of a user's own agents, which replaces the learning one. Its agents have kinds, and never train. */
+
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
+
+/** What pages and exports show of an agent's state, by name. */
+export type Fields = Readonly<Record<string, number | string | boolean>>;
+
+export interface AgentKind {
+  readonly name: string;
+  readonly count: number;
+  /** Both are a user's functions. They run in observers, so they cannot change a run. */
+  readonly fields?: ((state: Term) => Readonly<Record<string, Term>>) | undefined;
+  readonly formatMessage?: ((message: Term) => string) | undefined;
+}
+
+export interface OwnTeam {
+  /** The id of the feature that defines it. */
+  readonly feature: string;
+  /** The field of a checkpoint that holds the user's state. */
+  readonly stateField: string;
+  /** The agents are numbered in this order. */
+  readonly kinds: readonly AgentKind[];
+}
+
+/** The team of a run with these parameters. */
+export type OwnTeamIn = (parameters: Parameters) => OwnTeam;
+
+export const OWN_TEAM = defineHook<OwnTeam>("own_team");
+
+/** Undefined where the agents learn. Takes a process's context, or any node. */
+export function ownTeamOf(where: Pick<Context, "code"> | undefined): OwnTeam | undefined {
+  return where && OWN_TEAM.valuesIn(where)[0];
+}
+
+export function sizeOf({ kinds }: OwnTeam): number {
+  return kinds.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** The kind of the agent with this index in the roster. An agent that is added later is of the most numerous kind. */
+export function kindAt({ kinds }: OwnTeam, index: number): AgentKind {
+  let end = 0;
+  for (const kind of kinds) {
+    end += kind.count;
+    if (index < end) return kind;
+  }
+  return kinds.reduce((largest, kind) => (kind.count > largest.count ? kind : largest));
+}
