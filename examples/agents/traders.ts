@@ -1,4 +1,4 @@
-// Ten traders give coins to each other at random for eight seconds. A trader without coins proposes a tax on the rich.
+// Ten traders give coins to each other at random for 20 seconds. A trader without coins proposes a tax on the rich.
 // Try it: crash a node while they trade, and watch the sum of the coins.
 import { type AgentBehaviour, defineChecker, defineFeature } from "mabeam-live";
 import { definePlatform, propose, readVariable, sendToAgent } from "mabeam-live/platform";
@@ -10,7 +10,7 @@ const trader: AgentBehaviour<Purse> = {
   everyMs: 500,
   state: { coins: 5 },
   step(ctx, { coins }, { peers }) {
-    if (coins === 0 || ctx.now() > 8_000_000) return { coins };
+    if (coins === 0 || ctx.now() > 20_000_000) return { coins };
     const tax = Math.floor(coins * readVariable<number>(ctx, "tax"));
     const given = Math.max(1, tax);
     sendToAgent(ctx, peers[Math.floor(Math.random() * peers.length)] as string, given);
@@ -28,7 +28,7 @@ const trader: AgentBehaviour<Purse> = {
 const coinsAreKept = defineChecker({
   id: "coins_are_kept",
   title: "Once trading has stopped, the traders have the coins that they began with.",
-  fromMs: 9_000,
+  fromMs: 21_000,
   healthyForMs: 2_000,
   check(cluster) {
     const purses = Object.values(cluster.agentStates<Purse>("trade"));

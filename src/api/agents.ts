@@ -25,7 +25,7 @@ import type { Context, Term } from "./processes.ts";
  *
  * @example
  * // In a process on the platform:
- * listAgents(ctx); // => ["agent_01", "agent_02"]
+ * listAgents(ctx); // => ["agent_01"]
  */
 export function listAgents(ctx: Context, kind?: string): readonly string[] {
   requirePlatform(ctx, "listAgents");
@@ -44,7 +44,7 @@ export function listAgents(ctx: Context, kind?: string): readonly string[] {
  *
  * @example
  * // In a process on the platform:
- * sendToAgent(ctx, "agent_02", ["coins", 1]); // => undefined
+ * sendToAgent(ctx, "agent_01", ["coins", 1]); // => undefined
  */
 export function sendToAgent(ctx: Context, name: string, message: Term): void {
   requirePlatform(ctx, "sendToAgent");
