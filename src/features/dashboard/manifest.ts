@@ -53,7 +53,7 @@ export const manifest = {
     {
       id: "agents",
       title: "Agents",
-      hint: "Predictions, status and votes of each agent, and your own data",
+      hint: "What each agent knows and gets from the others, and your own data",
       keywords: ["lifecycle", "predictions", "accuracy"],
       page: "Agents",
       position: 1,

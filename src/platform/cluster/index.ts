@@ -87,6 +87,7 @@ export type { ManagerState } from "./model/roster-server.ts";
 export { SEARCHED_UNITS_MAX } from "./model/search.ts";
 export { agentSettingsIn, changedSettings } from "./model/settings.ts";
 export { settingsReachAgents } from "./model/settings-checker.ts";
+export { observeAgentStep, type TimedStep } from "./model/step-record.ts";
 export { MACHINE_GUARDS } from "./model/team-machine.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
 export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
@@ -109,6 +110,7 @@ export { TEAM_RESULTS, type TeamSummary } from "./own-agents/results.ts";
 export { whyNotWithOwnTeam } from "./own-agents/scenario.ts";
 export { kindAt, type OwnTeamIn, ownTeamOf, sizeOf } from "./own-agents/team.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
+export { readAgentSteps, readClasses } from "./readings/agent-steps.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
 export {
   CLIENT_FIGURES,

@@ -1,7 +1,12 @@
 /** How a model gets from its seller to a buyer, an auditor or a reviewer, who measures it before trusting it. */
 
 import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
-import { type AgentState, computeNow, mergeModels } from "../../../platform/cluster/index.ts";
+import {
+  type AgentState,
+  computeNow,
+  mergeModels,
+  observeAgentStep,
+} from "../../../platform/cluster/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { type Dataset, flopsOfForward, withWeights } from "../../../platform/mabeam/learning/index.ts";
 import { agentOf } from "../../../platform/mabeam/variables/index.ts";
@@ -45,6 +50,8 @@ export function takeStatement(ctx: Context, agent: AgentState, statement: Statem
 
 export function deliver(ctx: Context, agent: AgentState, { tester, contract, model }: Fetch): AgentState {
   const models = tradingOf(agent).snapshots.find(({ id }) => id === model)?.models ?? null;
+  if (models !== null)
+    observeAgentStep(ctx, agent, { kind: "sent", peer: String(tester), what: "its model" });
   ctx.send(tester, [ECONOMY, DELIVERED, { contract, models }]);
   return agent;
 }

@@ -1,22 +1,14 @@
-/** The Agents page's sentence: how well the chosen agent predicts. */
+/** The sentence above an agent's predictions: how well it predicts. */
 
-import { nodeName } from "../../../engine/base/index.ts";
 import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
 import { baselinesText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { AgentsData } from "../view/assigns.ts";
 import { METRICS } from "../view/messages.ts";
 
-export function agentsOutcome(
-  { detail, metric, showsModel }: AgentsData,
-  baselines?: TableBaselines,
-): TopicOutcome {
+export function agentsOutcome({ detail, metric }: AgentsData, baselines?: TableBaselines): TopicOutcome {
   if (detail === null) return { tone: "pending", text: "No agent has started yet." };
-  const { agent, status, accuracy, node } = detail.agent;
-  if (!showsModel)
-    return status === "failed" || status === "stopped"
-      ? { tone: "warning", text: `${agent} has ${status}.` }
-      : { tone: "neutral", text: `${agent} is ${status} on ${nodeName(node)}.` };
+  const { agent, status, accuracy } = detail.agent;
   if (detail.predictions === null || accuracy === null)
     return status === "failed" || status === "stopped"
       ? { tone: "warning", text: `${agent} has ${status}, so it predicts nothing.` }

@@ -44,7 +44,7 @@ test("the inspector says what a node is, and which one has the clients", () => {
 test("Agents gives the chosen agent's score, and one row of its predictions", () => {
   const { data } = show(createAgentsView, { agent: "agent_02" });
   const [, percent] = /^agent_02 gets ([\d.]+)%/.exec(agentsOutcome(data).text) ?? [];
-  expect(Number(percent)).toBeCloseTo(100 * data.agents[1].accuracy, 0);
+  expect(Number(percent)).toBeCloseTo(100 * data.team.rows[1].score, 0);
   expect(data.detail.predictions).toMatchObject({ agent: "agent_02", samples: { length: 15 } });
 });
 

@@ -1,34 +1,55 @@
-/** The Agents page: all agents, and the votes and predictions of one. */
+/** The Agents page: the team's picture and learning curve, and the steps, votes and predictions of one agent. */
 
-import { formatVariableValue } from "../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { isBackground } from "../../../analysis/tuning/in-play.ts";
 import { variableTitle, variableWords, withTitles } from "../../../analysis/tuning/variable-wording.ts";
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
+import type { TeamData } from "../../../host/assigns/agents.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
+  type AgentReading,
+  type PlatformParameters,
   readAgentStates,
+  readAgentSteps,
   readAgents,
+  readClasses,
   readInterests,
   readMetric,
   readOwnService,
   readStatus,
   readTeam,
-  readTuning,
   readVotes,
 } from "../../../platform/cluster/index.ts";
-import { holdsLease } from "../../../platform/tuning/model/index.ts";
-import type { AgentsData, AgentVote } from "./assigns.ts";
+import {
+  type Exchange,
+  exchangesIn,
+  RECENT_US,
+  type StepsByAgent,
+  sampleOf,
+  wholeSecondUs,
+} from "./agent-exchanges.ts";
+import {
+  type NoteContext,
+  noteOf,
+  rareSentences,
+  readNoteContext,
+  routineSentences,
+  settingsText,
+} from "./agent-notes.ts";
+import type { AgentDetail, AgentsData, AgentVote, LearningCurve } from "./assigns.ts";
 import { hasPlatform } from "./has-platform.ts";
+import { scorePointsOf } from "./history.ts";
 import { verbsFor } from "./lifecycle.ts";
+import { readOffers } from "./offers.ts";
 import { predictionsOf } from "./rows.ts";
 
 const PREDICTIONS_SHOWN = 15;
 const POINTS_PLOTTED = 150;
 const VOTES_SHOWN = 8;
+const SPAN_S = { min: 20, max: 90 } as const;
 
-/** Parameter `agent`: the one shown in detail; by default the first. */
+/** Parameter `agent`: the selected one; by default the first. */
 export function createAgentsView(): LiveView<"agents"> {
   return {
     name: "agents",
@@ -36,46 +57,128 @@ export function createAgentsView(): LiveView<"agents"> {
   };
 }
 
-function readAgentsPage({ world }: Run, params: ViewParams): AgentsData {
-  const { nodes } = world;
+/** What the parts of the page are read from. */
+interface Sources extends NoteContext {
+  readonly showsModel: boolean;
+  readonly agents: readonly AgentReading[];
+  readonly chosen: AgentReading | undefined;
+  readonly steps: StepsByAgent;
+  readonly exchanges: readonly Exchange[];
+  /** The exchanges of the last seconds. */
+  readonly recent: readonly Exchange[];
+}
+
+function readAgentsPage(run: Run, params: ViewParams): AgentsData {
+  const { nodes, nowUs, parameters } = run.world;
   const agents = readAgents(nodes);
   const chosen = agents.find(({ agent }) => agent === textParam(params, "agent")) ?? agents[0];
-  const metric = readMetric(nodes);
-  const titleOf = (variable: string): string => variableTitle(variableWords(world.scenario, variable));
-  const voted = readTeam(nodes).proposals.findLast(({ electorate }) => electorate.length > 0);
   const showsModel = readOwnService(nodes) === undefined;
+  const steps = readAgentSteps(nodes, agents);
+  const exchanges = showsModel ? exchangesIn(steps, nowUs) : [];
+  const recent = exchanges.filter(({ atUs }) => wholeSecondUs(nowUs) - atUs <= RECENT_US);
+  const sources = { ...readNoteContext(run), showsModel, agents, chosen, steps, exchanges, recent };
+  const [proposal] = sources.proposals;
+  const status = readStatus(run.world);
+  const team = teamOf(sources);
   return {
     showsModel,
-    metric,
-    agents,
-    interests: readInterests(nodes),
-    votedOn:
-      voted?.changes
-        .map(({ variable, value }) => `${titleOf(variable)} ${formatVariableValue(value)}`)
-        .join(" and ") ?? null,
-    nodesOnTrial: readTuning(nodes)
-      .trials.filter(holdsLease)
-      .flatMap(({ leased }) => leased),
-    nodesUp: readStatus(world).nodes.flatMap((state, index) => (state === "up" ? nodeName(index) : [])),
-    detail:
-      chosen === undefined
-        ? null
-        : {
-            agent: chosen,
-            verbs: verbsFor(chosen.status),
-            votes: recentVotes(nodes, chosen.agent, titleOf).map(({ vote, ...one }) => ({
-              ...one,
-              vote: { ...vote, reason: vote.reason && withTitles(world.scenario, vote.reason) },
-            })),
-            predictions: showsModel
-              ? predictionsOf(
-                  nodes,
-                  agents,
-                  chosen.agent,
-                  metric === "r2" ? POINTS_PLOTTED : PREDICTIONS_SHOWN,
-                )
-              : null,
-          },
+    metric: readMetric(nodes),
+    team,
+    curve: showsModel ? readCurve(run) : null,
+    sharing: sharingOf(recent, team.servers),
+    proposal: proposal
+      ? { by: proposal.by, state: proposal.state, change: settingsText(run, proposal.changes) }
+      : null,
+    isTuning: (parameters as PlatformParameters).tuning !== "off",
+    offers: { ...readOffers(run, status), ...(showsModel && { traffic: null }) },
+    nodesUp: status.nodes.flatMap((state, index) => (state === "up" ? nodeName(index) : [])),
+    detail: chosen === undefined ? null : detailOf(chosen, sources),
+  };
+}
+
+function teamOf(sources: Sources): TeamData {
+  const { run, showsModel, agents, chosen, steps, exchanges, recent } = sources;
+  const { nodes } = run.world;
+  const { target, classes, recallOf } = readClasses(nodes[0] as Node);
+  const interests = new Map(
+    readInterests(nodes).flatMap(({ title, agents }) => agents.map((one) => [one, title])),
+  );
+  const roster = new Set(readTeam(nodes).roster.map(({ agent }) => agent));
+  const servers = [...new Set(exchanges.flatMap(({ from, to }) => [from, to]))]
+    .filter((end) => !roster.has(end))
+    .sort();
+  const present = new Set([...servers, ...agents.flatMap(({ agent, pid }) => (pid === null ? [] : agent))]);
+  const selected = chosen?.agent ?? null;
+  const arrows = sampleOf(
+    recent.filter(({ from, to }) => present.has(from) && present.has(to)),
+    selected,
+    servers,
+  );
+  return {
+    shows: !showsModel ? "interests" : classes.length === 0 ? "r2" : "classes",
+    ...{ target, classes, servers, selected },
+    rows: agents.map((reading) => {
+      const { agent, node, status } = reading;
+      const own = steps.get(agent) ?? [];
+      const score = showsModel ? reading.accuracy : null;
+      return {
+        agent,
+        node: nodeName(node),
+        isWorking: status === "running",
+        score,
+        recall: score === null ? [] : recallOf(own).map((share) => share && Math.round(100 * share)),
+        interest: interests.get(agent) ?? null,
+        note: noteOf(reading, own, sources),
+      };
+    }),
+    arrows: arrows.map(({ from, to }) => ({ from, to })),
+    isAveraging: servers.length === 0,
+  };
+}
+
+function sharingOf(recent: readonly Exchange[], [server]: readonly string[]): AgentsData["sharing"] {
+  const whatOf = (end: "from" | "to"): string | null =>
+    recent.findLast((one) => one[end] === server)?.what ?? null;
+  const [sent, received] = [whatOf("to"), whatOf("from")];
+  if (server !== undefined && (sent ?? received) !== null) return { kind: "server", server, sent, received };
+  return recent.length > 0 ? { kind: "averaging" } : null;
+}
+
+function readCurve(run: Run): LearningCurve {
+  const { nowUs, actions } = run.world;
+  const nowS = Math.ceil(nowUs / SECOND_US);
+  const fromS = Math.max(0, nowS - SPAN_S.max);
+  return {
+    spanS: [fromS, Math.max(SPAN_S.min, nowS)],
+    points: scorePointsOf(run).flatMap(({ atS, accuracy }) =>
+      accuracy === null || atS < fromS ? [] : [[atS, accuracy.mean, accuracy.low, accuracy.high] as const],
+    ),
+    changesS: run.notes
+      .filter(({ record }) => actions.find(record.action.kind)?.retunes === "training")
+      .map(({ record }) => record.atUs / SECOND_US)
+      .filter((atS) => atS >= fromS),
+  };
+}
+
+function detailOf(chosen: AgentReading, sources: Sources): AgentDetail {
+  const { run, showsModel, agents, exchanges } = sources;
+  const { nodes, scenario, nowUs } = run.world;
+  const { agent } = chosen;
+  const steps = sources.steps.get(agent) ?? [];
+  const titleOf = (variable: string): string => variableTitle(variableWords(scenario, variable));
+  const sampleCount = readMetric(nodes) === "r2" ? POINTS_PLOTTED : PREDICTIONS_SHOWN;
+  return {
+    agent: chosen,
+    steps: [
+      ...(showsModel ? routineSentences(agent, steps, exchanges, nowUs) : []),
+      ...rareSentences(agent, steps, sources),
+    ],
+    verbs: verbsFor(chosen.status),
+    votes: recentVotes(nodes, agent, titleOf).map(({ vote, ...one }) => ({
+      ...one,
+      vote: { ...vote, reason: vote.reason && withTitles(scenario, vote.reason) },
+    })),
+    predictions: showsModel ? predictionsOf(nodes, agents, agent, sampleCount) : null,
   };
 }
 

@@ -2,6 +2,7 @@
 
 import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import type { Change } from "../../../analysis/incident/incident.ts";
+import type { AgentsAdditions, TeamData } from "../../../host/assigns/agents.ts";
 import type { OverviewAdditions } from "../../../host/assigns/overview.ts";
 import type {
   AgentReading,
@@ -10,7 +11,6 @@ import type {
   ClusterStatus,
   ConfigReading,
   EventTotals,
-  InterestRow,
   ObjectiveRow,
   PredictionsReading,
   ProposalReading,
@@ -124,20 +124,46 @@ export interface AgentsData {
   /** False beside a user's service, where the agents' own model is of no interest. */
   readonly showsModel: boolean;
   readonly metric: Metric;
-  readonly agents: readonly AgentReading[];
-  /** Empty in a run without any. */
-  readonly interests: readonly InterestRow[];
-  /** The change that each agent's `vote` is about. */
-  readonly votedOn: string | null;
-  /** The nodes that run the value of a live trial. */
-  readonly nodesOnTrial: readonly number[];
+  readonly team: TeamData;
+  /** Null beside a user's service. */
+  readonly curve: LearningCurve | null;
+  /** What the agents have exchanged in the last seconds, or else null. `sent` and `received` are noun phrases. */
+  readonly sharing:
+    | { readonly kind: "averaging" }
+    | {
+        readonly kind: "server";
+        readonly server: string;
+        readonly sent: string | null;
+        readonly received: string | null;
+      }
+    | null;
+  /** The newest that was put to the vote. `by` is an agent's name or "user", and `change` is like "a batch size of 8". */
+  readonly proposal: (Pick<ProposalReading, "by" | "state"> & { readonly change: string }) | null;
+  readonly isTuning: boolean;
+  readonly offers: Offers;
   /** The nodes that can take an agent: not down, paused or cut off. */
   readonly nodesUp: readonly string[];
   readonly detail: AgentDetail | null;
 }
 
+/** The agents' mean validation score and its range, from 0 to 1. */
+export interface LearningCurve {
+  readonly spanS: readonly [from: number, to: number];
+  readonly points: readonly (readonly [atS: number, mean: number, low: number, high: number])[];
+  /** When the data changed. */
+  readonly changesS: readonly number[];
+}
+
+export interface StepSentence {
+  readonly kind: "training" | "exchange" | "event";
+  readonly text: string;
+  /** Null for routine work of the last seconds. */
+  readonly atUs: number | null;
+}
+
 export interface AgentDetail {
   readonly agent: AgentReading;
+  readonly steps: readonly StepSentence[];
   /** The lifecycle requests that its status allows. */
   readonly verbs: readonly Verb[];
   readonly votes: readonly AgentVote[];
@@ -205,7 +231,7 @@ declare module "../../../host/assigns/events.ts" {
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
     readonly overview: OverviewAssigns;
-    readonly agents: PageAssigns<AgentsData>;
+    readonly agents: PageAssigns<AgentsData> & AgentsAdditions;
     readonly services: PageAssigns<ServicesData>;
     readonly alerts: PageAssigns<AlertsData>;
   }

@@ -28,7 +28,7 @@ function platformOf({ custom }: Sample): PlatformSample {
 type Point = Pick<PlatformSample, "accuracy" | "baseline" | "examples"> & { readonly atS: number };
 
 /** The samples, and then the current figures if they are others, so that the chart ends on what every page shows. */
-function pointsOf({ samples, world: { nodes, nowUs } }: Run): readonly Point[] {
+export function scorePointsOf({ samples, world: { nodes, nowUs } }: Run): readonly Point[] {
   const sampled = shownSamples(samples).map((sample) => ({
     ...platformOf(sample),
     atS: sample.atUs / 1_000_000,
@@ -57,7 +57,7 @@ function examplesSeen(points: readonly Point[]): readonly number[] {
 }
 
 export function readHistory(run: Run, variables: readonly string[]): History {
-  const samples = pointsOf(run);
+  const samples = scorePointsOf(run);
   const reference = referenceScores(taskOf(run.world.nodes[0]), examplesSeen(samples), run.world.parameters);
   const metric = readMetric(run.world.nodes);
   const score = (share: number | undefined): number | null =>

@@ -113,7 +113,7 @@ describe("three seconds after the user's proposal", () => {
       createInspectorExtension()(run, { target }, { ...context, assigns: { target } }).sections?.map(
         ({ title }) => title,
       );
-    const pid = show(createAgentsView, run).data?.agents[0]?.pid ?? "";
+    const pid = show(createAgentsView, run).data?.detail?.agent.pid ?? "";
     expect(titles("agent_01")).toEqual(["Recent votes", "Variables in use"]);
     expect(titles(pid)).toEqual(titles("agent_01"));
     expect(titles("agent_01.state")).toContain("State");

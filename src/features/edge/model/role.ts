@@ -96,7 +96,7 @@ function onMessage(ctx: Context, message: Term, agent: AgentState): AgentState |
   const device = deviceOf(agent);
   if (device === undefined) return undefined;
   if (isTagged(message, "timeout") && message[1] === device.timer) return tick(ctx, agent, device);
-  if (isTagged(message, SYNCED)) return takeSync(agent, device, message);
+  if (isTagged(message, SYNCED)) return takeSync(ctx, agent, device, message);
   if (isTagged(message, CONSENSUS) && isTagged(message[2], VERSIONS))
     return takeVersions(agent, device, message);
   if (isTagged(message, SET_BATTERY)) {

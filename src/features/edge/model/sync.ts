@@ -7,7 +7,7 @@
  */
 
 import { type Context, emit, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
-import { type AgentState, mayShareModel } from "../../../platform/cluster/index.ts";
+import { type AgentState, mayShareModel, observeAgentStep } from "../../../platform/cluster/index.ts";
 import { type CurrentRead, readCurrentAsync } from "../../../platform/foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { averageWithPeer } from "../../../platform/mabeam/learning/index.ts";
@@ -55,15 +55,18 @@ export function answerSync(
 ): AgentState {
   const isShared = weights !== null && mayShareModel(ctx, agent);
   ctx.send(pid as Pid, [SYNCED, isShared ? weightsOf(agent) : null, sentUs]);
+  if (isShared) observeAgentStep(ctx, agent, { kind: "averaged", peer: String(pid) });
   return isShared ? merge(agent, weights as Weights) : agent;
 }
 
 export function takeSync(
+  ctx: Context,
   agent: AgentState,
   device: Device,
   [, weights, sentUs]: readonly Term[],
 ): AgentState {
   if (Number(sentUs) <= device.answeredUs) return agent;
+  if (weights !== null && sentUs === device.sentUs) observeAgentStep(ctx, agent, { kind: "averaged" });
   const merged = withDevice(merge(agent, weights as Weights | null), { answeredUs: Number(sentUs) });
   return withMeter(merged, { syncs: meterOf(agent).syncs + 1 });
 }
@@ -114,6 +117,7 @@ export function syncIfDue(ctx: Context, agent: AgentState, device: Device): Agen
   const weights = mayShareModel(ctx, agent) ? weightsOf(agent) : null;
   ctx.send({ name: peer.agent, node: peer.node }, [SYNC, weights, sentUs, ctx.self]);
   if (weights === null) return withDevice(agent, { sentUs });
+  observeAgentStep(ctx, agent, { kind: "sent", peer: peer.agent, what: "its model" });
   const syncBytes = device.syncBytes + syncBytesOf(agent);
   return withDevice(spend(ctx, agent, "sync"), {
     sentUs,

@@ -10,6 +10,7 @@ import {
   type AgentRole,
   type AgentState,
   canComputeNow,
+  observeAgentStep,
   requestTrialIfDue,
   roleOf,
   roleState,
@@ -43,6 +44,8 @@ type RoundRequest = Request<GlobalModel, Settings>;
 const STRAGGLER_DEADLINES = 3;
 /** An update that begins later than this share of the deadline would be wasted. */
 const LATEST_START = 0.75;
+/** As the Agents page calls it. */
+const SERVER = "the federation server";
 const TRY_AGAIN = "federation_try_again";
 
 type Attempt = { readonly request: RoundRequest; readonly waitedUs: number };
@@ -83,7 +86,10 @@ export function clientRole(parameters: RoundParameters, shardCount: number, work
     afterRestore: (_ctx, agent, proposal) =>
       HELD.withSaved(offerLastGood(agent, proposal, heldRound(agent) ?? 0), 0),
     onMessage(ctx, message, agent) {
-      if (sendIfAnswer(ctx, FEDERATION, message)) return agent;
+      if (sendIfAnswer(ctx, FEDERATION, message)) {
+        observeAgentStep(ctx, agent, { kind: "sent", peer: SERVER, what: "its update" });
+        return agent;
+      }
       if (isTagged(message, STRAGGLE)) {
         const longestUs = Math.round(STRAGGLER_DEADLINES * parameters.roundDeadlineMs * 1_000);
         ctx.sendAfter(ctx.drawBetween(`agent:${agent.spec.id}`, 0, longestUs), ctx.self, message[1]);
@@ -114,6 +120,8 @@ function adopt(ctx: Context, agent: AgentState, { id, step, value }: RoundReques
     tasks: learnt.tasks,
     rows: predictions.length,
   });
+  observeAgentStep(ctx, agent, { kind: "received", peer: SERVER, what: "the global model" });
+  observeAgentStep(ctx, agent, { kind: "validated", predictions, isDrifted: false });
   const adopted = {
     ...agent,
     predictions,
@@ -177,6 +185,7 @@ function sendUpdate(
   const next = behaviour.includes("straggler") ? [STRAGGLE, answer] : answer;
   if (!canComputeNow(ctx, agent, flops, next)) return agent;
   saveAgent(ctx, trained);
+  observeAgentStep(ctx, agent, { kind: "trained", examples: trained.examples - learnt.examples });
   const queued = workload.compute(ctx, { ...asked, learnt: trained }, flops, next);
   if (localTrials) requestTrialIfDue(ctx, queued);
   return roles.afterTask?.(ctx, queued) ?? queued;

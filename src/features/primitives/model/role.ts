@@ -6,6 +6,7 @@ import {
   type AgentRole,
   type AgentState,
   mayShareModel,
+  observeAgentStep,
   publishAsAgent,
   roleState,
 } from "../../../platform/cluster/index.ts";
@@ -79,6 +80,9 @@ export const PARTY_ROLE: AgentRole = {
   },
 };
 
+/** As the Agents page calls it. */
+const BARRIER_TITLE = "the barrier";
+
 const TASK_LABELS = { takePart: "barrier task", probe: "probe", publish: "publisher" } as const;
 
 function startTask(
@@ -102,6 +106,7 @@ function onInvitation(ctx: Context, agent: AgentState, invitation: Invitation): 
   const event = nextEvent(ctx, agent, { type: SHARED, round, inputs: [], clock: NO_CLOCK });
   const from = { agent: event.agent, actor: event.actor, serial: event.serial, round };
   const contribution: Contribution = { from, clock: event.clock, weights };
+  observeAgentStep(ctx, agent, { kind: "sent", peer: BARRIER_TITLE, what: "its model" });
   startTask(ctx, agent, "takePart", ctx.self, invitation, contribution);
   return stored(ctx, changed(agent, { invitation, shared: weights }), event);
 }
@@ -117,6 +122,7 @@ function onAverage(ctx: Context, agent: AgentState, { round, inputs, clock, weig
     const publication: Publication = { agent: id, round, weights: weights.model, shape, heldOut };
     startTask(ctx, agent, "publish", publication);
   }
+  observeAgentStep(ctx, agent, { kind: "received", peer: BARRIER_TITLE, what: "the round's models" });
   const heard = isOff(switches, "clocks", ctx) ? NO_CLOCK : clock;
   const event = nextEvent(ctx, agent, { type: RECEIVED, round, inputs, clock: heard });
   const next = mayShareModel(ctx, agent) ? adopt(agent, shared, weights) : agent;

@@ -5,6 +5,7 @@ import type { FeatureViews } from "../../../host/live-view.ts";
 export const VIEWS: FeatureViews = {
   views: { serving: async () => (await import("./serving-view.ts")).createServingView },
   extensions: {
+    agents: async () => (await import("./agents-extension.ts")).createAgentsExtension,
     overview: async () => (await import("./overview-extension.ts")).createOverviewExtension,
   },
   telemetry: async () => (await import("./telemetry.ts")).declareTelemetry,

@@ -68,6 +68,7 @@ import { MAY_START_AGENT, roleOf } from "./role.ts";
 import { desiredStatus, rosterTopic } from "./roster-server.ts";
 import { finishTrial, firstStepOf, retryLater, startTrial } from "./search.ts";
 import { followSettings, onPushedSettings, refreshSettings, scheduleTask } from "./settings.ts";
+import { observeAgentStep } from "./step-record.ts";
 import { finishTask, MODELS, modelsOf, validate } from "./training.ts";
 import { finishVote, onEvaluate, onSessionMessage } from "./votes.ts";
 
@@ -87,6 +88,7 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
   const { tasks, steps, restarts } = learnt;
   const from = found === undefined ? null : local && !isNewer(found, local) ? restored?.from : "replica";
   if (from !== null) record(ctx, "agent.restored", { agent: spec.id, tasks, steps, incarnation, from });
+  observeAgentStep(ctx, { spec }, { kind: "started", node: ctx.node, tasks: found?.tasks ?? null });
   const learner = joinCluster(ctx, spec, learnt);
   const state: AgentState = {
     ...learner,

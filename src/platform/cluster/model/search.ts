@@ -32,6 +32,7 @@ import { MAX_LEARNING_RATE } from "./hyperparameters.ts";
 import { queueJob } from "./jobs.ts";
 import { publishAsAgent } from "./publish.ts";
 import { roleOf } from "./role.ts";
+import { observeAgentStep } from "./step-record.ts";
 
 /** Momentum m averages over 1 / (1 − m) steps; this multiplies that horizon. */
 export function scaleHorizon(momentum: number, factor: number): number {
@@ -120,6 +121,7 @@ export function reportTrial(ctx: Context, before: AgentState, result: TrialResul
   const { variable, value } = candidate;
   const verdict = verdictOf(comparison);
   const score = comparison.kind === "scored" ? comparison.score : 0;
+  observeAgentStep(ctx, state, { kind: "tried", variable, value, verdict });
   record(ctx, "agent.trial_finished", { agent: state.spec.id, variable, value, score, verdict });
   return publishAsAgent(ctx, state, "agent.trial_finished", { variable, value, score, verdict });
 }

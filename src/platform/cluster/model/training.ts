@@ -22,6 +22,7 @@ import type { AgentState, Track } from "./agent-state.ts";
 import { queueJob } from "./jobs.ts";
 import { roleOf } from "./role.ts";
 import { validationPauseUs } from "./settings.ts";
+import { observeAgentStep } from "./step-record.ts";
 
 /** Seeded bug: every step is taken with a learning rate of 1e-12, so tasks finish and nothing is learnt. */
 const LEARNS_NOTHING = "learning_rate_vanishes";
@@ -73,6 +74,7 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
 
 export function finishTask(ctx: Context, state: AgentState): AgentState {
   if (state.pending === null) return state;
+  observeAgentStep(ctx, state, { kind: "trained", examples: state.pending.examples - state.learnt.examples });
   const trained = { ...state, learnt: { ...state.learnt, ...state.pending }, pending: null };
   // Sharing may have to wait, so it follows in `shareTask`.
   const next = endTask<AgentState>(ctx, trained, (_ctx, ended) => ended);
@@ -114,6 +116,7 @@ export function mergeModels(ctx: Context, state: AgentState, answer: readonly Te
   if (answer[4] !== strategyOf(ctx).sharingToken?.(state)) return state;
   const next = takeModel(state, [answer[1], state.gossip?.round, answer[2]]);
   if (next.learnt === state.learnt) return next;
+  observeAgentStep(ctx, state, { kind: "averaged", peer: answer[1] as string });
   const { control } = next.learnt;
   const model = averageWithPeer(control.model, answer[3] as Float32Array);
   return { ...next, learnt: { ...next.learnt, control: { ...control, model } } };
@@ -129,6 +132,7 @@ export function validate(ctx: Context, state: AgentState): AgentState {
   const controlAccuracy = validationOf(learnt.control.model, heldOut).evaluation.accuracy;
   record(ctx, "agent.evaluated", { agent: spec.id, accuracy, loss, tasks, rows });
   const isDrifted = hasDrifted(ctx);
+  observeAgentStep(ctx, state, { kind: "validated", predictions, isDrifted: isDrifted === true });
   const hasNewRows = isDrifted !== undefined && isDrifted !== state.validationRows?.isDrifted;
   const next: AgentState = {
     ...state,

@@ -55,7 +55,7 @@ export function readPredictions(
   return { agent, target: target?.name ?? null, classes, samples, confusion };
 }
 
-function classesOf({ target, classCount }: Dataset): readonly string[] {
+export function classesOf({ target, classCount }: Dataset): readonly string[] {
   if (target === undefined) return Array.from({ length: classCount }, (_, digit) => String(digit));
   return target.kind === "classification" ? target.classes : [];
 }

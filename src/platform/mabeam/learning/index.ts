@@ -12,6 +12,7 @@ export {
   PENDING,
   SAMPLE_ROWS,
   SCORE_MAX,
+  type Verdict,
   verdictOf,
 } from "./comparison.ts";
 export { flopsOfForward, flopsOfStep, virtualDurationUs } from "./cost.ts";

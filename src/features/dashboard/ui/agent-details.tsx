@@ -1,0 +1,80 @@
+/** What opens below the Agents page's picture: the selected agent's predictions and its votes. */
+
+import type { ReactNode } from "react";
+import type { PageProps } from "../../../web/page.ts";
+import { Card } from "../../../web/parts/page.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { OutcomeText } from "../../../web/picture/topic.tsx";
+import { useBaselines } from "../../../web/report/use-baselines.ts";
+import type { AgentsData, AgentVote } from "../view/assigns.ts";
+import { lossChangeText, STATE_WORDS, VOTE_WORDS, voteKind } from "../view/messages.ts";
+import { agentsOutcome } from "./agents-outcome.ts";
+import { ConfusionMatrix } from "./confusion-matrix.tsx";
+import { PredictionWall } from "./prediction-wall.tsx";
+
+const BALLOT_WORDS = { ...VOTE_WORDS, accept: "in favour", reject: "against", abstain: "abstained" };
+
+/** A late ballot is in no tally, so it must not read like a counted one. */
+function ballotText(vote: AgentVote["vote"]): string {
+  return `${BALLOT_WORDS[voteKind(vote)]}${vote.stage === "late" ? ", after the decision" : ""}`;
+}
+
+const VOTE_COLUMNS: readonly Column<AgentVote>[] = [
+  { title: "Proposal", value: ({ change }) => change, widthPx: 190 },
+  { title: "Vote", value: ({ vote }) => ballotText(vote) },
+  { title: "Reason", value: ({ vote }) => vote.reason },
+  {
+    title: "Measured change",
+    value: ({ vote: { evaluation } }) => evaluation && evaluation.proposedLoss - evaluation.currentLoss,
+    render: ({ vote }) => lossChangeText(vote) || "–",
+    numeric: true,
+    widthPx: 150,
+  },
+  { title: "Outcome", value: ({ state }) => STATE_WORDS[state] },
+];
+
+export function AgentPredictions({ data }: { readonly data: AgentsData }): ReactNode {
+  const predictions = data.detail?.predictions;
+  const baselines = useBaselines();
+  return (
+    <>
+      <section className="part-card agent-predictions" aria-label="Predictions">
+        <header>
+          <OutcomeText outcome={agentsOutcome(data, baselines)} />
+        </header>
+        {predictions && <PredictionWall predictions={predictions} />}
+      </section>
+      {predictions?.classes.length ? <ConfusionMatrix predictions={predictions} /> : null}
+    </>
+  );
+}
+
+export function AgentVotes(
+  props: Pick<PageProps<"agents">, "selection" | "select"> & { readonly data: AgentsData },
+): ReactNode {
+  const {
+    data: { detail, showsModel, team },
+    selection,
+    select,
+  } = props;
+  if (detail === null) return null;
+  const live = team.rows.some(({ interest }) => interest)
+    ? "; on a live change it votes for its interest"
+    : "";
+  return (
+    <Card
+      title={`Votes of ${detail.agent.agent}`}
+      hint={showsModel ? `it trains with both values and compares its validation loss${live}` : ""}
+    >
+      <Table
+        label="Recent votes"
+        columns={VOTE_COLUMNS}
+        rows={detail.votes}
+        rowId={({ id }) => id}
+        selected={selection}
+        onSelect={({ id }) => select(id)}
+        empty="The agent has not been asked yet."
+      />
+    </Card>
+  );
+}

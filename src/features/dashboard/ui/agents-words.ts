@@ -1,0 +1,74 @@
+/** What the Agents page says above its picture: who learns, who decides, and who answers the clients. */
+
+import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
+import type { StoryCard } from "../../../web/parts/story-cards.tsx";
+import type { AgentsData } from "../view/assigns.ts";
+import { STATE_WORDS } from "../view/messages.ts";
+
+export function agentsIntroduction({ showsModel, team: { rows, target } }: AgentsData): string {
+  if (!showsModel) return "The agents look for better settings for your service.";
+  const task = target === null ? "read handwritten digits" : `predict ${target}`;
+  if (rows.length === 0) return `Agents learn to ${task}.`;
+  return rows.length === 1 ? `One agent learns to ${task}.` : `${rows.length} agents learn to ${task}.`;
+}
+
+function learningCard({ sharing, team }: AgentsData): StoryCard {
+  const title = "Each agent trains its own model.";
+  if (sharing === null)
+    return {
+      tone: "neutral",
+      title,
+      detail:
+        team.rows.length === 1
+          ? "This one has no peer to learn from."
+          : "They exchange no models at the moment.",
+    };
+  if (sharing.kind === "averaging")
+    return {
+      tone: "neutral",
+      title,
+      detail: "It averages it with its peers' models, and so gains what they have learnt.",
+    };
+  const { server, sent, received } = sharing;
+  const detail =
+    sent === null
+      ? `It gets ${received} from ${server}.`
+      : `It sends ${sent} to ${server}${received === null ? "" : `, and gets ${received}`}.`;
+  return { tone: "neutral", title, detail };
+}
+
+function decisionCard({ proposal, isTuning }: AgentsData): StoryCard {
+  const title = isTuning
+    ? "Agents propose settings, and all vote."
+    : "Tuning is off, so no agent proposes settings.";
+  if (proposal === null) return { tone: "neutral", title, detail: "Nothing has been put to the vote yet." };
+  const { by, change, state } = proposal;
+  const outcome = state === "open" ? "The vote is open" : STATE_WORDS[state];
+  return {
+    tone: "neutral",
+    title,
+    detail: `${by === "user" ? "Proposed:" : `${by} proposed`} ${change}. ${outcome}.`,
+  };
+}
+
+function clientsCard({ showsModel, team }: AgentsData, served: AgentsAdditions["served"]): StoryCard | [] {
+  if (!showsModel)
+    return {
+      tone: "neutral",
+      title: "Your service answers the clients.",
+      detail: "It runs with the settings that the agents accept.",
+    };
+  if (served === undefined) return [];
+  const { source } = served;
+  const isAgent = team.rows.some(({ agent }) => agent === source);
+  const model = isAgent ? `a snapshot of ${source}'s model` : `the model from ${source}`;
+  return {
+    tone: "neutral",
+    title: "Model servers answer the clients.",
+    detail: source === null ? "No model has been released to them yet." : `They use ${model}.`,
+  };
+}
+
+export function agentsCards(data: AgentsData, served: AgentsAdditions["served"]): readonly StoryCard[] {
+  return [data.showsModel ? learningCard(data) : [], decisionCard(data), clientsCard(data, served)].flat();
+}

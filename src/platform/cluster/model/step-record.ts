@@ -1,0 +1,71 @@
+/**
+ * What observers keep of each agent's newest steps, filed under its index. It is neither traced nor hashed, so every edition has it.
+ *
+ * Invariants
+ * - Its size does not depend on the run's length or pace: of a routine step it keeps the last of each of a few seconds.
+ * - Recording makes no system call, which a blocked handler's hash would show. The time is added when the step is filed.
+ */
+
+import { SECOND_US } from "../../../engine/base/index.ts";
+import type { Context, ObservationLog, Term } from "../../../engine/kernel/index.ts";
+import type { Verdict } from "../../mabeam/learning/index.ts";
+import type { VariableValue } from "../../mabeam/variables/index.ts";
+import type { AgentState } from "./agent-state.ts";
+import { MEMBERS_MAX } from "./roster.ts";
+
+/**
+ * A `peer` is an agent's name or pid, or else a server in words, such as "the federation server". `what` is a noun phrase
+ * from the agent's point of view, such as "its update".
+ */
+export type AgentStep =
+  /** `tasks` is null without a checkpoint. */
+  | { readonly kind: "started"; readonly node: number; readonly tasks: number | null }
+  | { readonly kind: "trained"; readonly examples: number }
+  /** Without a peer, it is the one that the agent last sent something to. */
+  | { readonly kind: "averaged"; readonly peer?: string }
+  | { readonly kind: "sent" | "received"; readonly peer: string; readonly what: string }
+  /** The class or value that it predicts for each validation row. */
+  | {
+      readonly kind: "validated";
+      readonly predictions: Uint8Array | Float32Array;
+      readonly isDrifted: boolean;
+    }
+  | {
+      readonly kind: "tried";
+      readonly variable: string;
+      readonly value: VariableValue;
+      readonly verdict: Verdict;
+    };
+
+export type TimedStep = AgentStep & { readonly atUs: number };
+
+/** One agent's steps on one node, by kind and oldest first. */
+export type StepRecord = { readonly [Kind in AgentStep["kind"]]?: readonly TimedStep[] };
+
+const KEPT_OF_A_KIND = 4;
+
+function withStep(record: StepRecord = {}, step: AgentStep, atUs: number): StepRecord {
+  const known = record[step.kind] ?? [];
+  const last = known.at(-1);
+  const isRoutine = step.kind !== "started" && step.kind !== "tried";
+  const isSameSecond =
+    last !== undefined && Math.floor(last.atUs / SECOND_US) === Math.floor(atUs / SECOND_US);
+  const kept = isRoutine && isSameSecond ? known.slice(0, -1) : known.slice(1 - KEPT_OF_A_KIND);
+  const asked = step.kind === "averaged" && step.peer === undefined ? record.sent?.at(-1) : undefined;
+  return {
+    ...record,
+    [step.kind]: [...kept, { ...step, ...(asked?.kind === "sent" && { peer: asked.peer }), atUs }],
+  };
+}
+
+export const AGENT_STEPS: ObservationLog = {
+  name: "agent_steps",
+  keysKept: MEMBERS_MAX,
+  reduce: (record, step, nowUs) =>
+    withStep(record as StepRecord | undefined, step as AgentStep, nowUs) as Term,
+};
+
+/** Tells the Agents page what the agent has just done. A role calls it for its own exchanges. */
+export function observeAgentStep(ctx: Context, { spec }: Pick<AgentState, "spec">, step: AgentStep): void {
+  ctx.observe(AGENT_STEPS, spec.index, step);
+}

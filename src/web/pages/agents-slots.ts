@@ -1,0 +1,16 @@
+/** Lets a feature put its own parts on the platform's Agents page, without either importing the other. */
+import { createContext, type ReactNode } from "react";
+
+export interface AgentsSlots {
+  /** In place of the page's introduction, buttons and three cards. */
+  readonly top?: ReactNode;
+  /** A card in place of the selected agent's. */
+  readonly side?: ReactNode;
+  /** By agent, a short text in place of its row's score, and the heading of that column. */
+  readonly answers?:
+    | { readonly title: string; readonly byAgent: Readonly<Record<string, string>> }
+    | undefined;
+}
+
+/** Provided by the feature's extension of the page. Its view's extension adds data as `AgentsAdditions`. */
+export const AgentsSlots = createContext<AgentsSlots>({});

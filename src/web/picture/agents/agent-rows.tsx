@@ -1,0 +1,266 @@
+/**
+ * A team as one picture: a row for each agent, and arrows for messages between them. It knows no domain; the caller draws what
+ * a row holds. The rows are a list box, so one Tab stop and the arrow keys reach them all.
+ */
+import { type KeyboardEvent, type ReactNode, useId } from "react";
+import { type Canvas, type LegendEntry, Picture } from "../picture.tsx";
+import { fitted } from "../search/scales.ts";
+import { AgentShape, Box, type Fill, Label } from "../shapes.tsx";
+import type { Tone } from "../tone.ts";
+import { Arrows, type RowArrow } from "./row-arrows.tsx";
+import { middleOf, placeRows, READABLE_HEIGHT, type RowPlace, withRoomForText } from "./row-layout.ts";
+import "./agent-rows.css";
+
+export interface AgentRow {
+  /** Arrows name it. A second copy of an agent is a row with an id of its own. */
+  readonly id: string;
+  /** Up to three characters. */
+  readonly badge: string;
+  /** The accessible name, which says all that the row shows. */
+  readonly label: string;
+  /** A `copy` is outlined with dashes. A `server` is no agent: it has a square badge, and cannot be selected. */
+  readonly kind?: "copy" | "server" | undefined;
+  /** Of the badge. */
+  readonly tone?: Tone | undefined;
+  readonly fill?: Fill | undefined;
+  readonly note?: { readonly text: string; readonly tone: Tone } | null | undefined;
+}
+
+/** The room for a row's body or for the heading, with the origin at its top left. In a large team a row may be 1 unit high. */
+export interface BodySize {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface AgentRowsProps<Row extends AgentRow> {
+  readonly label: string;
+  readonly description: string;
+  readonly rows: readonly Row[];
+  readonly arrows: readonly RowArrow[];
+  readonly selected: string | null;
+  readonly onSelect: (id: string) => void;
+  readonly body: (row: Row, size: BodySize) => ReactNode;
+  /** Above the bodies. */
+  readonly heading?: (size: BodySize) => ReactNode;
+  /** Above the arrows and badges, in two or three words. */
+  readonly title?: string;
+  readonly legend?: readonly LegendEntry[];
+  /** The room for notes at the right, where the picture is wide. */
+  readonly noteWidth?: number;
+}
+
+const STILL = { playing: false, drawTimeUs: (): number => 0 } as const;
+const [WIDE, NARROW] = [
+  { width: 720, height: 380 },
+  { width: 340, height: 480 },
+];
+/** Below this width a note goes under its row's body. */
+const NARROW_BELOW = 560;
+const [HEADING_HEIGHT, NOTE_HEIGHT, ROW_MAX] = [28, 15, 56];
+const NOTE_ORDER: readonly Tone[] = ["bad", "warning", "good", "accent"];
+
+export function AgentRows<Row extends AgentRow>(props: AgentRowsProps<Row>): ReactNode {
+  const { label, description, legend = [] } = props;
+  return (
+    <Picture {...{ label, description, legend }} wide={WIDE} narrow={NARROW} isFluid {...STILL}>
+      {(canvas) => <Scene {...props} canvas={canvas} />}
+    </Picture>
+  );
+}
+
+interface Columns {
+  readonly isNarrow: boolean;
+  readonly badgeX: number;
+  readonly bodyX: number;
+  readonly bodyWidth: number;
+  readonly width: number;
+}
+
+function columnsOf({ width }: Canvas, noteWidth = 190): Columns {
+  const isNarrow = width < NARROW_BELOW;
+  const badgeX = isNarrow ? 54 : 104;
+  const bodyX = badgeX + (isNarrow ? 20 : 24);
+  return { isNarrow, badgeX, bodyX, bodyWidth: width - bodyX - (isNarrow ? 4 : noteWidth), width };
+}
+
+function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly canvas: Canvas }): ReactNode {
+  const { canvas, rows, arrows, selected, onSelect, label, title, heading, body } = props;
+  const id = useId();
+  const columns = columnsOf(canvas, props.noteWidth);
+  const chosen = rows.findIndex((row) => row.id === selected);
+  const isFull = rows.map(({ kind }, index) => index === chosen || kind === "server");
+  const places = placeRows(isFull, HEADING_HEIGHT, canvas.height - HEADING_HEIGHT, ROW_MAX);
+  const indexes = [...rows.keys()];
+  const urgencyOf = (index: number): number => {
+    const urgency = NOTE_ORDER.indexOf(rows[index]?.note?.tone ?? "quiet");
+    return index === chosen ? -1 : urgency < 0 ? NOTE_ORDER.length : urgency;
+  };
+  const withNote = indexes.filter((index) => rows[index]?.note).sort((a, b) => urgencyOf(a) - urgencyOf(b));
+  const noted = withRoomForText(places, withNote);
+  const ends = arrows.flatMap(({ from, to }) => (from === selected || to === selected ? [from, to] : []));
+  const every = rows.length > 100 ? 20 : rows.length > 50 ? 10 : 1;
+  const badged = withRoomForText(places, [
+    ...indexes.filter((index) => isFull[index]),
+    ...indexes.filter((index) => ends.includes(rows[index]?.id ?? "")),
+    ...indexes.filter((index) => (index + 1) % every === 0),
+  ]);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const next = rowAfterKey(
+      event.key,
+      rows.filter(({ kind }) => kind !== "server"),
+      selected,
+    );
+    if (next === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+    // These keys would also scroll the page and move the run.
+    event.preventDefault();
+    event.stopPropagation();
+    onSelect(next.id);
+  };
+  return (
+    <g className="agent-rows">
+      {title === undefined || columns.isNarrow ? null : (
+        <Label at={{ x: 0, y: HEADING_HEIGHT / 2 - 2 }} anchor="start" size={14} isBold>
+          {fitted(title, columns.bodyX - 4, 14)}
+        </Label>
+      )}
+      <g transform={`translate(${columns.bodyX} 0)`}>
+        {heading?.({ width: columns.bodyWidth, height: HEADING_HEIGHT - 4 })}
+      </g>
+      <g
+        role="listbox"
+        aria-label={label}
+        tabIndex={0}
+        aria-activedescendant={chosen < 0 ? undefined : `${id}-${chosen}`}
+        onKeyDown={onKeyDown}
+      >
+        {rows.map((row, index) => (
+          <RowShape
+            key={row.id}
+            id={`${id}-${index}`}
+            place={places[index] as RowPlace}
+            isSelected={index === chosen}
+            showsNote={noted.has(index)}
+            showsBadge={badged.has(index)}
+            {...{ row, columns, body, onSelect }}
+          />
+        ))}
+      </g>
+      <Arrows
+        {...{ arrows, selected }}
+        right={columns.badgeX - 15}
+        heights={new Map(rows.map((row, index) => [row.id, middleOf(places[index] as RowPlace)]))}
+      />
+    </g>
+  );
+}
+
+function rowAfterKey(key: string, rows: readonly AgentRow[], selected: string | null): AgentRow | undefined {
+  const steps = {
+    ArrowDown: 1,
+    ArrowUp: -1,
+    PageDown: 10,
+    PageUp: -10,
+    End: rows.length,
+    Home: -rows.length,
+  };
+  const step = new Map(Object.entries(steps)).get(key);
+  if (step === undefined) return undefined;
+  return rows[Math.max(0, Math.min(rows.length - 1, rows.findIndex(({ id }) => id === selected) + step))];
+}
+
+interface RowShapeProps<Row extends AgentRow> extends Pick<AgentRowsProps<Row>, "body" | "onSelect"> {
+  readonly id: string;
+  readonly row: Row;
+  readonly place: RowPlace;
+  readonly columns: Columns;
+  readonly isSelected: boolean;
+  readonly showsNote: boolean;
+  readonly showsBadge: boolean;
+}
+
+function RowShape<Row extends AgentRow>(props: RowShapeProps<Row>): ReactNode {
+  const { id, row, place, isSelected, showsNote, showsBadge } = props;
+  const { isNarrow, badgeX, bodyX, bodyWidth, width } = props.columns;
+  const { height } = place;
+  const hasNoteLine = isNarrow && height >= READABLE_HEIGHT + NOTE_HEIGHT;
+  const gap = height < 6 ? 0 : Math.min(6, 0.16 * height);
+  const bodyHeight = hasNoteLine ? height - NOTE_HEIGHT - 3 : height - gap;
+  const top = hasNoteLine ? 3 : gap / 2;
+  const noteAt = hasNoteLine
+    ? { x: bodyX, y: height - NOTE_HEIGHT / 2 }
+    : { x: isNarrow ? bodyX + 4 : bodyX + bodyWidth + 10, y: height / 2 };
+  const isServer = row.kind === "server";
+  return (
+    <g
+      id={id}
+      role="option"
+      aria-label={row.label}
+      aria-selected={isSelected}
+      aria-disabled={isServer || undefined}
+      transform={`translate(0 ${place.top.toFixed(2)})`}
+      onClick={() => isServer || props.onSelect(row.id)}
+    >
+      <rect
+        className="agent-row-band"
+        x={badgeX - 18}
+        width={Math.max(0, width - badgeX + 17)}
+        height={height}
+        rx={Math.min(6, height / 4)}
+      />
+      {showsBadge && <RowBadge row={row} x={badgeX} height={height} />}
+      <g transform={`translate(${bodyX} ${top.toFixed(2)})`}>
+        {props.body(row, { width: bodyWidth, height: bodyHeight })}
+      </g>
+      {showsNote && row.note && (
+        <g className="agent-row-note" data-covers={isNarrow && !hasNoteLine}>
+          <Label at={noteAt} anchor="start" tone={row.note.tone} isBold={row.note.tone !== "neutral"}>
+            {fitted(row.note.text, width - noteAt.x, 12.5)}
+          </Label>
+        </g>
+      )}
+    </g>
+  );
+}
+
+function RowBadge({
+  row,
+  x,
+  height,
+}: {
+  readonly row: AgentRow;
+  readonly x: number;
+  readonly height: number;
+}): ReactNode {
+  const { badge, kind, tone = "accent", fill = kind === "copy" ? "dashed" : "plain" } = row;
+  const at = { x, y: height / 2 };
+  if (height < READABLE_HEIGHT)
+    return (
+      <Label at={at} size={12} tone={tone === "accent" ? "neutral" : tone}>
+        {badge}
+      </Label>
+    );
+  const radius = Math.min(15, height / 2 - 1);
+  const text = (
+    <Label at={at} size={badge.length > 2 ? 11 : 12} isBold>
+      {badge}
+    </Label>
+  );
+  return kind === "server" ? (
+    <>
+      <Box
+        at={{ x: x - 0.85 * radius, y: at.y - 0.85 * radius }}
+        width={1.7 * radius}
+        height={1.7 * radius}
+        radius={4}
+        fill="tint"
+      />
+      {text}
+    </>
+  ) : (
+    <AgentShape {...{ at, radius, tone, fill }}>
+      <Label at={{ x: 0, y: 0 }} size={badge.length > 2 ? 11 : 12} isBold>
+        {badge}
+      </Label>
+    </AgentShape>
+  );
+}

@@ -1,0 +1,82 @@
+/** The messages of a team's picture, as arcs at the left of its rows. */
+import type { ReactNode } from "react";
+import { fitted } from "../search/scales.ts";
+import { Label } from "../shapes.tsx";
+
+export interface RowArrow {
+  /** The ids of two rows. An arrow with an unknown end is not drawn. */
+  readonly from: string;
+  readonly to: string;
+  /** Shown on the first of the selected row's arrows that has one. */
+  readonly text?: string | undefined;
+  /** It ends in a cross, short of its receiver. */
+  readonly isLost?: boolean | undefined;
+}
+
+interface ArrowsProps {
+  readonly arrows: readonly RowArrow[];
+  readonly selected: string | null;
+  /** Where the arcs begin and end. */
+  readonly right: number;
+  /** The middle of each row, by its id. */
+  readonly heights: ReadonlyMap<string, number>;
+}
+
+/** An arc leaves a little beside the middle of its row, so that it does not hide the head of one that arrives there. */
+const APART = 5;
+
+export function Arrows({ arrows, selected, right, heights }: ArrowsProps): ReactNode {
+  const unique = new Map(arrows.map((arrow) => [`${arrow.from} ${arrow.to} ${arrow.isLost}`, arrow]));
+  const arcs = [...unique].flatMap(([key, arrow]) => {
+    const [fromY, toY] = [heights.get(arrow.from), heights.get(arrow.to)];
+    if (fromY === undefined || toY === undefined) return [];
+    const isOwn = arrow.from === selected || arrow.to === selected;
+    const reach = (right - 3) * (0.3 + 0.7 * Math.min(1, Math.abs(toY - fromY) / 300));
+    return { ...arrow, key, isOwn, fromY: fromY + (toY > fromY ? APART : -APART), toY, reach };
+  });
+  const titled = arcs.find(({ isOwn, text }) => isOwn && text);
+  return (
+    <g className="agent-arrows">
+      {arcs
+        .toSorted((a, b) => Number(a.isOwn) - Number(b.isOwn))
+        .map(({ key, isOwn, isLost, fromY, toY, reach }) => {
+          // A cubic curve reaches three quarters of the way to its control points.
+          const [controlX, endX] = [right - reach / 0.75, right - (isLost ? 10 : 8)];
+          return (
+            <g
+              key={key}
+              data-tone={isLost ? "bad" : isOwn ? "vote" : "quiet"}
+              data-own={isOwn}
+              data-lost={isLost}
+            >
+              <path d={`M${right} ${fromY}C${controlX} ${fromY} ${controlX} ${toY} ${endX} ${toY}`} />
+              {isLost ? (
+                <path className="agent-arrow-cross" d={`M${endX} ${toY - 4}l8 8m0-8l-8 8`} />
+              ) : (
+                <path className="agent-arrow-head" d={`M${right + 1} ${toY}l-10-5v10z`} />
+              )}
+            </g>
+          );
+        })}
+      {titled?.text && (
+        <Label
+          at={{ x: 0, y: (titled.fromY + titled.toY) / 2 }}
+          anchor="start"
+          tone={titled.isLost ? "bad" : "vote"}
+        >
+          {fitted(titled.text, right)}
+        </Label>
+      )}
+    </g>
+  );
+}
+
+/** For a legend. */
+export const ARROW_MARK: ReactNode = (
+  <g className="agent-arrows">
+    <g data-tone="quiet">
+      <path d="M-10 0H2" />
+      <path className="agent-arrow-head" d="M11 0l-10-5v10z" />
+    </g>
+  </g>
+);

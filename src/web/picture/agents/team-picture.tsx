@@ -1,0 +1,201 @@
+/** A team that learns: each row shows how well its agent knows each class, and the arrows show who sent a model to whom. */
+import type { ReactNode } from "react";
+import { FIGURES } from "../../../analysis/figures/named-figures.ts";
+import { listedUpTo } from "../../../engine/base/index.ts";
+import type { AgentsAdditions, RowNote, TeamData, TeamRow } from "../../../host/assigns/agents.ts";
+import type { AgentsSlots } from "../../pages/agents-slots.ts";
+import type { LegendEntry } from "../picture.tsx";
+import { fitted } from "../search/scales.ts";
+import { Label } from "../shapes.tsx";
+import { type AgentRow, AgentRows, type BodySize } from "./agent-rows.tsx";
+import { ARROW_MARK } from "./row-arrows.tsx";
+
+export interface TeamPictureProps extends Pick<AgentsSlots, "answers"> {
+  readonly team: TeamData;
+  readonly served?: AgentsAdditions["served"];
+  readonly trainsOn?: AgentsAdditions["trainsOn"];
+  readonly onSelect: (agent: string) => void;
+}
+
+interface Row extends AgentRow {
+  /** Absent for a server. */
+  readonly member?: TeamRow;
+}
+
+const SCORE_WIDTH = 54;
+/** A lower body has no room for text, and a lower cell fills from the left instead of from the bottom. */
+const TEXT_HEIGHT_MIN = 12;
+const SERVED: RowNote = { text: "clients get its snapshot", tone: "accent" };
+
+export function TeamPicture(props: TeamPictureProps): ReactNode {
+  const { team, onSelect } = props;
+  const servers = team.servers.map((id): Row => ({ id, badge: "S", label: id, kind: "server" }));
+  const title = {
+    classes: team.target === null ? "Digits it reads" : "Classes it gets",
+    r2: "R²",
+    interests: "Its interest",
+  };
+  return (
+    <AgentRows
+      label="Team"
+      description={describe(team)}
+      title={title[team.shows]}
+      rows={[...servers, ...team.rows.map((member) => rowOf(member, props))]}
+      arrows={team.arrows}
+      selected={team.selected}
+      legend={legendOf(props)}
+      noteWidth={team.shows === "interests" ? 320 : 200}
+      heading={(size) => <Heading {...props} {...size} />}
+      body={({ id, member }, size) =>
+        member ? (
+          <Body {...props} {...size} member={member} />
+        ) : (
+          <BodyText {...size} text={id.replace(/^the /, "")} />
+        )
+      }
+      onSelect={onSelect}
+    />
+  );
+}
+
+function scoreText({ shows }: TeamData, score: number): string {
+  return shows === "r2" ? score.toFixed(3) : FIGURES.accuracy.format(score);
+}
+
+function rowOf(member: TeamRow, { team, served, answers }: TeamPictureProps): Row {
+  const { agent, node, score, recall, interest, isWorking } = member;
+  const isServed = served?.source === agent;
+  const note = member.note ?? (isServed ? SERVED : null);
+  const weak = team.classes.filter((_, label) => (recall[label] ?? 100) < 50);
+  const facts = [
+    `${agent} on ${node}`,
+    score !== null && `${team.shows === "r2" ? "R²" : "accuracy"} ${scoreText(team, score)}`,
+    weak.length > 0 && `mostly wrong on ${listedUpTo(10, weak)}`,
+    team.shows === "interests" && interest,
+    answers?.byAgent[agent] !== undefined && `${answers.title} ${answers.byAgent[agent]}`,
+    note?.text,
+  ];
+  return {
+    id: agent,
+    badge: agent.replace(/^agent_0?/, ""),
+    label: facts.filter(Boolean).join(", "),
+    tone: isWorking ? "accent" : note?.tone,
+    fill: isWorking ? (isServed ? "solid" : "plain") : "dashed",
+    note,
+    member,
+  };
+}
+
+function describe({ rows, arrows, isAveraging }: TeamData): string {
+  const working = rows.filter(({ isWorking }) => isWorking).length;
+  const messages = arrows.map(({ from, to }) => `from ${from} to ${to}`).join(", ");
+  const exchange =
+    arrows.length === 0 ? "" : ` ${isAveraging ? "Models" : "Messages"} just went ${messages}.`;
+  return `${working} of ${rows.length} agents are working.${exchange}`;
+}
+
+function legendOf({ team, trainsOn }: TeamPictureProps): readonly LegendEntry[] {
+  if (team.shows === "interests") return [];
+  const cell = (kind: string, text: string): LegendEntry => ({
+    text,
+    mark: <rect className={`agent-cells-${kind}`} x={-8} y={-8} width={16} height={16} rx={3} />,
+  });
+  const cells = trainsOn
+    ? [cell("trained", "trains on it"), cell("learnt", "learnt from others")]
+    : [cell("known", team.shows === "r2" ? "1 is a perfect fit" : "share that it gets right")];
+  return [
+    { mark: ARROW_MARK, text: `${team.isAveraging ? "model" : "message"} sent (a sample)` },
+    ...cells,
+    ...(team.shows === "classes" ? [{ mark: null, text: "mean of up to three validations" }] : []),
+  ];
+}
+
+function Heading({ team, answers, width, height }: TeamPictureProps & BodySize): ReactNode {
+  if (team.shows !== "classes") return null;
+  const step = (width - SCORE_WIDTH) / team.classes.length;
+  const isDigits = team.target === null;
+  const [y, longest] = [height / 2, Math.max(...team.classes.map(({ length }) => length))];
+  // Names that are cut to a letter or two say nothing, so narrow cells are only counted.
+  const hasNames = step >= 8 * Math.min(4, longest) + 2;
+  return (
+    <>
+      {hasNames ? (
+        [...team.classes.entries()].map(([label, name]) => (
+          <Label key={label} at={{ x: step * (label + 0.5) - 1, y }} size={isDigits ? 18 : 13} isBold>
+            {isDigits ? name : fitted(name, step - 4, 14)}
+          </Label>
+        ))
+      ) : (
+        <Label at={{ x: 0, y }} anchor="start" tone="neutral">
+          {fitted(`${team.classes.length} classes of ${team.target ?? "digits"}`, width - SCORE_WIDTH)}
+        </Label>
+      )}
+      <Label at={{ x: width - 2, y }} anchor="end" tone="neutral">
+        {answers?.title ?? "all"}
+      </Label>
+    </>
+  );
+}
+
+function BodyText({ text, width, height }: BodySize & { readonly text: string }): ReactNode {
+  return height < TEXT_HEIGHT_MIN ? null : (
+    <Label at={{ x: 0, y: height / 2 }} anchor="start" size={14}>
+      {fitted(text, width, 14)}
+    </Label>
+  );
+}
+
+function Body(props: TeamPictureProps & BodySize & { readonly member: TeamRow }): ReactNode {
+  const { team, member, trainsOn, answers, width, height } = props;
+  const { agent, score, isWorking } = member;
+  if (team.shows === "interests")
+    return <BodyText {...{ width, height }} text={member.interest ?? "Better settings"} />;
+  const isBar = team.shows === "r2";
+  const shares = isBar ? [100 * (score ?? 0)] : team.classes.map((_, label) => member.recall[label]);
+  const step = (width - SCORE_WIDTH) / shares.length;
+  const cellWidth = step - Math.min(4, 0.12 * step);
+  const own = trainsOn?.[agent];
+  const paths = new Map<string, string>();
+  const add = (kind: string, path: string): unknown => paths.set(kind, (paths.get(kind) ?? "") + path);
+  for (const [label, percent] of shares.entries()) {
+    if (percent === null) continue;
+    add("empty", cellPath(label * step, 0, cellWidth, height));
+    if (!percent) continue;
+    const kind = !isWorking
+      ? "idle"
+      : own === undefined
+        ? "known"
+        : own.includes(label)
+          ? "trained"
+          : "learnt";
+    const share = percent / 100;
+    if (isBar || height < TEXT_HEIGHT_MIN) add(kind, cellPath(label * step, 0, share * cellWidth, height));
+    else add(kind, cellPath(label * step, (1 - share) * height, cellWidth, share * height));
+  }
+  return (
+    <>
+      {[...paths].map(([kind, path]) => (
+        <path key={kind} className={`agent-cells-${kind}`} d={path} />
+      ))}
+      {height >= TEXT_HEIGHT_MIN && (
+        <Label
+          at={{ x: width - 2, y: height / 2 }}
+          anchor="end"
+          size={answers ? 16 : 13}
+          isBold={answers !== undefined}
+        >
+          {answers ? answers.byAgent[agent] : score !== null && scoreText(team, score)}
+        </Label>
+      )}
+    </>
+  );
+}
+
+/** A rectangle with round corners. A row's cells are a few paths, because an element for each would be costly in a large team. */
+function cellPath(x: number, y: number, width: number, height: number): string {
+  const r = Math.min(width, height) < 8 ? 0 : 3;
+  const [left, top, w, h] = [x + r, y, width - 2 * r, height - 2 * r].map((value) => value.toFixed(1));
+  return r === 0
+    ? `M${left} ${top}h${w}v${h}h-${w}z`
+    : `M${left} ${top}h${w}q3 0 3 3v${h}q0 3-3 3h-${w}q-3 0-3-3v-${h}q0-3 3-3z`;
+}
