@@ -1,4 +1,4 @@
-/** What `run` prints while an Elixir application runs: its output, the faults on its processes, and the crashes and restarts. */
+/** What `run` prints while an Elixir application runs: its output, the faults on its processes, and the crashes and restarts. On the platform, whose summary tells the rest, it prints only the output. */
 
 import { describeInput } from "../analysis/narration/action-descriptions.ts";
 import { narrate } from "../analysis/narration/narrate.ts";
@@ -25,9 +25,11 @@ export async function printLog(
     const head = `${(atUs / 1e6).toFixed(3).padStart(7)} s ${nodeName(node)}  `;
     write(`${head}${printable(text).replaceAll("\n", `\n${" ".repeat(head.length)}`)}\n`);
   };
+  const isOnlyOutput = run.world.scenario.features !== undefined;
   let inputsTold = 0;
   // A fault on a process may cause no event at all, so it has a line of its own.
   const printInputs = (): void => {
+    if (isOnlyOutput) return;
     for (const { record, pid, processLabel, killed } of run.notes.slice(inputsTold)) {
       const node = parsePid(pid ?? "")?.node;
       if (node === undefined) continue;
@@ -45,6 +47,7 @@ export async function printLog(
         event.node,
         outputTextOf(event.data).replace(/^\n\d\d:\d\d:\d\d\.\d{3} |\n$/g, ""),
       );
+    if (isOnlyOutput) return;
     const told = narrate(event, namesOf(run).nameOf, "operator", run.world);
     if (told !== undefined && told.importance >= 2) print(event.atUs, event.node, told.text);
   };

@@ -144,8 +144,9 @@ function failsToStart(plan: Plan): boolean {
 }
 
 function hasElixirLog({ scenario, parameters }: Plan): boolean {
-  if (labIn(parameters) === undefined) return scenario.id === ELIXIR_APPLICATION;
-  return isElixirFile(fileNameOf(codeIn(parameters) ?? ""));
+  if (scenario.id === ELIXIR_APPLICATION) return true;
+  const printsWhileRunning = labIn(parameters) !== undefined || scenario.features !== undefined;
+  return printsWhileRunning && isElixirFile(fileNameOf(codeIn(parameters) ?? ""));
 }
 
 async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> {
