@@ -152,7 +152,7 @@ const architecture: Architecture = {
     api: layer("(api/|index\\.ts$)", [...models, "catalog", "host", "node host"], []),
     "user code": layer(
       "(user-code|teaching/labs/loader)/",
-      [...models, "catalog", "host", "api", "elixir loader", "elixir files"],
+      [...models, "catalog", "host", "api", "platform console", "elixir loader", "elixir files"],
       ["@lezer/*", "comlink", "sucrase"],
     ),
     cli: {

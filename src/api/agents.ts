@@ -14,7 +14,7 @@ import { localView } from "../platform/mabeam/coordination/index.ts";
 import { variablesOf } from "../platform/mabeam/variables/index.ts";
 import { FEATURE_VARIABLES } from "../platform/tuning/model/index.ts";
 import { countTraffic, isInCallback, queueMessage } from "./features/agent-callback.ts";
-import { FOR_BEHAVIOUR } from "./features/agent-hooks.ts";
+import { startOwnTimer } from "./features/agent-hooks.ts";
 import { AGENT_PROPOSALS } from "./features/agent-proposals.ts";
 import { noSuch, requirePlatform } from "./features/on-platform.ts";
 import { RUN_PARAMETERS } from "./features/values.ts";
@@ -78,8 +78,7 @@ export function sendToSelf(ctx: Context, afterMs: number, message: Term): void {
   requireCallback(ctx, "sendToSelf");
   if (!(Number.isFinite(afterMs) && afterMs >= 0))
     throw new Error(`sendToSelf takes ctx, a delay in ms and a message; the delay is ${String(afterMs)}`);
-  countTraffic(ctx);
-  ctx.sendAfter(Math.round(1_000 * afterMs), ctx.self, [FOR_BEHAVIOUR, message]);
+  startOwnTimer(ctx, afterMs, message);
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Calls the hooks of one behaviour at the right moments, and keeps its state. A hook sees only that state and a few facts. */
 
-import { type Context, isTagged, type Term } from "../../engine/kernel/index.ts";
+import { type Context, isTagged, type Ref, type Term } from "../../engine/kernel/index.ts";
 import {
   type AgentRole,
   type AgentState,
@@ -19,7 +19,7 @@ import {
 import { saveAgent } from "../../platform/mabeam/agents/index.ts";
 import type { AgentFacts } from "../feature-options.ts";
 import { isActionRequest, requestIn, runAction } from "./actions.ts";
-import { RETRY, RETRY_US, runCallback, sendHeld } from "./agent-callback.ts";
+import { countTraffic, RETRY, RETRY_US, runCallback, sendHeld } from "./agent-callback.ts";
 import type { Behaviour } from "./agent-options.ts";
 import { behaviourField } from "./agent-states.ts";
 import { voteOf } from "./agent-vote.ts";
@@ -31,6 +31,12 @@ const [BEGIN, STEP] = ["$agent_begin", "$agent_step"];
 export const FOR_BEHAVIOUR = "$agent_own";
 
 const DEFAULT_EVERY_MS = 500;
+
+/** Sends a message to the running callback's own `onMessage`. */
+export function startOwnTimer(ctx: Context, afterMs: number, message: Term): Ref {
+  countTraffic(ctx);
+  return ctx.sendAfter(Math.round(1_000 * afterMs), ctx.self, [FOR_BEHAVIOUR, message]);
+}
 
 export class BehaviourHooks {
   readonly #feature: string;

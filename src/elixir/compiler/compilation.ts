@@ -84,6 +84,7 @@ export class Compilation {
       atoms: new Set(base.atoms),
       unavailable: copyOfUnavailable(base),
       mayChange: base.mayChange === true,
+      offered: base.offered && ((name) => (this.definers.has(name) ? undefined : base.offered?.(name))),
       compileUntil: (name) => this.compileUntil(name),
       compileOnDemand: (name) => this.demand(name),
     };

@@ -129,6 +129,7 @@ export function compileSource(
     atoms: new Set(base.atoms),
     unavailable: copyOfUnavailable(base),
     mayChange: base.mayChange === true,
+    offered: base.offered,
   };
   const scope = newScope(source.file, `${program.id}:`, modules);
   scope.isTopLevel = true;

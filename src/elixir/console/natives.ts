@@ -57,6 +57,7 @@ export function scenarioProgram(code: Code): Program {
     id,
     modules: new Map([...added.modules, ...own.modules]),
     atoms: new Set([...added.atoms, ...own.atoms]),
+    offered: own.offered,
   };
   CONSOLE_PROGRAMS.set(id, program);
   return program;

@@ -4,12 +4,11 @@ import { type Blocking, type Context, isTagged, type Term } from "../../engine/k
 import { tryAsk } from "../../engine/otp/index.ts";
 import type { AgentState } from "../../platform/cluster/index.ts";
 import {
-  CONSOLE_REQUESTS,
   type ConfigClient,
   createConfigClient,
+  type ElixirRequests,
   readSettings,
 } from "../../platform/foundation/config/index.ts";
-import type { HookValue } from "../../platform/foundation/hooks/index.ts";
 import {
   CONFIG_SERVER,
   keepOnNode,
@@ -60,7 +59,7 @@ function read(settings: Settings, path: string): Term {
   );
 }
 
-export const CONFIG_REQUESTS_IN_ELIXIR: HookValue = CONSOLE_REQUESTS.add((request, settings, write) => {
+export const answerInElixir: ElixirRequests = (request, settings, write) => {
   const [verb, ...args] = isTuple(request) ? request : [request];
   if (READS.includes(verb) && args.length <= 1)
     return read(settings, args.length === 0 ? "" : dotted(args[0]));
@@ -70,7 +69,7 @@ export const CONFIG_REQUESTS_IN_ELIXIR: HookValue = CONSOLE_REQUESTS.add((reques
     toPlain(args[1], () => "?"),
   );
   return written.ok ? "ok" : failure(written.error.type, written.error.message);
-});
+};
 
 /** A console that has never reached the server has no cache of its own, so it takes over that of an agent on its node. */
 function* withAgentsCache(ctx: Context, client: ConfigClient): Blocking<ConfigClient> {

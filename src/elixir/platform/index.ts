@@ -1,7 +1,8 @@
-/** Entry point of `elixir/platform`: the console, with the platform's API under its original Elixir names. */
+/** Entry point of `elixir/platform`: the platform's API under its original Elixir names, for the console and for files, and users' agents. */
 
 /**
- * The [console](docs/console.md#the-platforms-api) has these functions on the platform; in other scenarios they raise. A
+ * The [console](docs/console.md#the-platforms-api) has these functions on the platform; in other scenarios they raise. So does a
+ * file with `platform_feature/0` or agents, unless it has a module of the same name. They wait, so an agent's callback must `spawn` them. A
  * name is an atom or a string, and a failure is `{:error, {type, "message"}}`.
  *
  * | function | result |
@@ -20,28 +21,60 @@
  */
 
 import { installExchanges } from "../../analysis/timeline/exchanges.ts";
+import type { Module } from "../../engine/kernel/index.ts";
 import type { ConsoleRuntime } from "../../engine/world/console.ts";
+import { CONSOLE_REQUESTS, PROGRAM_REQUESTS } from "../../platform/foundation/config/index.ts";
 import { hookModules } from "../../platform/foundation/hooks/index.ts";
 import { nativeDefinition } from "../compiler/definitions.ts";
+import { createLibrary } from "../compiler/library.ts";
 import { observeExchanges } from "../exchanges/observe-exchanges.ts";
-import { loadElixir } from "../index.ts";
-import { EMPTY_PROGRAM } from "../runtime/modules.ts";
-import { CONFIG_FUNCTIONS, CONFIG_REQUESTS_IN_ELIXIR } from "./configuration.ts";
+import { type CompiledProject, type Elixir, loadElixir } from "../index.ts";
+import type { ProjectFile } from "../project/bundle.ts";
+import { EMPTY_PROGRAM, type Program } from "../runtime/modules.ts";
+import agentText from "./agent.ex?raw";
+import { AGENT_MODULE } from "./agent-calls.ts";
+import { answerInElixir, CONFIG_FUNCTIONS } from "./configuration.ts";
 import { EVENT_FUNCTIONS } from "./events.ts";
 import text from "./platform.ex?raw";
 import { SERVICE_FUNCTIONS } from "./services.ts";
 import { VARIABLE_FUNCTIONS } from "./variables.ts";
 
+export { CallbackError, printed, runCallback, runInvariant, teamCode } from "./agent-callbacks.ts";
+export type { AgentHost } from "./agent-calls.ts";
+export { type AgentInvariant, type AgentKind, type Team, teamOf } from "./agent-team.ts";
+export { agentTerm, ballotTerms, checkedState, fieldsOf, messageTerm, voteOf } from "./agent-terms.ts";
+
 const NATIVE = "mabeam";
+const NATIVES = { ...SERVICE_FUNCTIONS, ...CONFIG_FUNCTIONS, ...EVENT_FUNCTIONS, ...VARIABLE_FUNCTIONS };
 
 export async function loadPlatformConsole(): Promise<ConsoleRuntime> {
   const elixir = await loadElixir();
-  const natives = { ...SERVICE_FUNCTIONS, ...CONFIG_FUNCTIONS, ...EVENT_FUNCTIONS, ...VARIABLE_FUNCTIONS };
   const functions = new Map(
-    Object.entries(natives).map(([key, run]) => [key, nativeDefinition(NATIVE, key, run)]),
+    Object.entries(NATIVES).map(([key, run]) => [key, nativeDefinition(NATIVE, key, run)]),
   );
   const base = { ...EMPTY_PROGRAM, modules: new Map([[NATIVE, { name: NATIVE, functions }]]) };
   const { program } = elixir.compile({ file: "mabeam.ex", text }, base);
   installExchanges(observeExchanges);
-  return elixir.consoleWith({ program, modules: hookModules([CONFIG_REQUESTS_IN_ELIXIR]) });
+  return elixir.consoleWith({ program, modules: hookModules([CONSOLE_REQUESTS.add(answerInElixir)]) });
+}
+
+let offered: Program["offered"];
+
+/**
+ * Compiles files that run on the platform. They get the API as a library, so their program's id is that of their own sources,
+ * and an error inside the API has the user's line. Throws a `CompileError`.
+ */
+export function compileForPlatform(elixir: Elixir, files: readonly ProjectFile[]): CompiledProject {
+  const sources = [
+    { file: "platform/platform.ex", text },
+    { file: "platform/agent.ex", text: agentText },
+  ];
+  offered ??= createLibrary(sources, [{ name: NATIVE, blocking: NATIVES }, AGENT_MODULE], elixir.parse).find;
+  return elixir.compileProject(files, { base: { ...EMPTY_PROGRAM, offered } });
+}
+
+/** What the nodes need beside such a program. The config server keeps its released answers for one that never asks it. */
+export function modulesForPlatform({ atoms }: Program): readonly Module[] {
+  const asks = [...atoms].some((atom) => atom === "config_server" || atom.startsWith("Elixir.Foundation"));
+  return asks ? hookModules([PROGRAM_REQUESTS.add(answerInElixir)]) : [];
 }

@@ -29,7 +29,16 @@ const OPTIONS = [
 const CALLS_MAX = 5_000_000;
 const DEPTH_MAX = 8;
 
-type Fields = Readonly<Record<string, unknown>>;
+export type Fields = Readonly<Record<string, unknown>>;
+
+/** Settings, parameters or variables, each of which is its initial value or has the option `initial`. */
+export interface Values {
+  readonly names: readonly string[];
+  /** Plain data, by name. */
+  readonly options: Fields;
+  /** A value, of the same Elixir type as the initial one. */
+  readonly termOf: (name: string, value: Term) => Term;
+}
 
 export interface FeatureOptions {
   /** Plain data. Options have their names in camel case, and the name of an event is joined by dots. */
@@ -41,7 +50,7 @@ export interface FeatureOptions {
 }
 
 /** Undefined for anything but a map or a keyword list. */
-function pairsIn(term: Term): (readonly [string, Term])[] | undefined {
+export function pairsIn(term: Term): (readonly [string, Term])[] | undefined {
   const pairs = isMap(term) ? entriesOf(term as ElixirMap) : itemsOf(term);
   const isPair = (pair: Term): pair is readonly [Term, Term] =>
     isTuple(pair) && pair.length === 2 && (typeof pair[0] === "string" || isBinary(pair[0]));
@@ -51,7 +60,7 @@ function pairsIn(term: Term): (readonly [string, Term])[] | undefined {
 
 const camelCase = (name: string): string => name.replace(/_([a-z])/g, (_, letter) => letter.toUpperCase());
 
-function plain(term: Term, depth = 0): unknown {
+export function plain(term: Term, depth = 0): unknown {
   if (isAtom(term)) return term ?? undefined;
   if (isBinary(term)) return textOf(term);
   if (isNumber(term)) return toNumber(term);
@@ -63,7 +72,7 @@ function plain(term: Term, depth = 0): unknown {
   throw new Error("the options can hold only keyword lists, maps, lists, numbers, strings and atoms");
 }
 
-function pairsOf(what: string, term: Term): (readonly [string, Term])[] {
+export function pairsOf(what: string, term: Term): (readonly [string, Term])[] {
   const pairs = term === undefined ? [] : pairsIn(term);
   if (pairs === undefined) throw new Error(`${what} must be a keyword list or a map`);
   return pairs;
@@ -92,33 +101,42 @@ function fedByEvents(what: "metric" | "objective", term: Term): Fields {
   return Object.fromEntries(entries);
 }
 
+export function valuesOf(pairs: readonly (readonly [string, Term])[]): Values {
+  const initials = new Map<string, Term>();
+  const options = pairs.map(([name, option]) => {
+    const initial = new Map(pairsIn(option) ?? [["initial", option]]).get("initial");
+    initials.set(name, initial);
+    const isWhole = isNumber(initial) && !isFloat(initial);
+    return [name, isWhole && pairsIn(option) ? { isWhole, ...(plain(option) as Fields) } : plain(option)];
+  });
+  return {
+    names: [...initials.keys()],
+    options: Object.fromEntries(options),
+    termOf(name, value) {
+      const initial = initials.get(name);
+      if (typeof value === "number") return isFloat(initial) ? float(value) : value;
+      return typeof value === "string" && isBinary(initial) ? stringOf(value) : value;
+    },
+  };
+}
+
 function convert(returned: Term): Omit<FeatureOptions, "refuse"> {
   const given = new Map(pairsOf("its result", returned));
   const unknown = [...given.keys()].find((key) => !OPTIONS.includes(key));
   if (unknown !== undefined)
     throw new Error(`there is no option ${unknown}; there are: ${OPTIONS.join(", ")}`);
-  const initials = new Map<string, Term>();
-  const settings = pairsOf("settings", given.get("settings")).map(([path, option]) => {
-    const initial = new Map(pairsIn(option) ?? [["initial", option]]).get("initial");
-    initials.set(path, initial);
-    const isWhole = isNumber(initial) && !isFloat(initial);
-    return [path, isWhole && pairsIn(option) ? { isWhole, ...(plain(option) as Fields) } : plain(option)];
-  });
+  const settings = valuesOf(pairsOf("settings", given.get("settings")));
   const others = [...given].filter(([key]) => !["settings", "metrics", "objectives"].includes(key));
   return {
     options: {
       ...Object.fromEntries(
         others.map(([key, value]) => [key, key === "interests" ? interestsIn(value) : plain(value)]),
       ),
-      settings: Object.fromEntries(settings),
+      settings: settings.options,
       metrics: fedByEvents("metric", given.get("metrics")),
       objectives: fedByEvents("objective", given.get("objectives")),
     },
-    termOf(path, value) {
-      const initial = initials.get(path);
-      if (typeof value === "number") return isFloat(initial) ? float(value) : value;
-      return typeof value === "string" && isBinary(initial) ? stringOf(value) : value;
-    },
+    termOf: settings.termOf,
   };
 }
 

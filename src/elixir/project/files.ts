@@ -135,3 +135,18 @@ export function withoutRequiredFiles(files: readonly ProjectFile[]): ProjectFile
 
 /** A last line that only keeps `elixir` from ending would keep the console from answering. */
 export const KEEP_ALIVE = /^(Process|:timer)\.sleep\(:infinity\)\s*(?![\s\S])/m;
+
+const mentions = (files: readonly Pick<ProjectFile, "text">[], pattern: RegExp): boolean =>
+  files.some(({ text }) => pattern.test(text));
+
+/** Whether the code has `use MABEAM.Agent`. The original MABEAM has a module of that name, and its users mean that one. */
+export function definesAgents(files: readonly Pick<ProjectFile, "text">[]): boolean {
+  return (
+    mentions(files, /^[^#\n]*\buse[ (]+MABEAM\.Agent(?![.\w])/m) &&
+    !mentions(files, /^[ \t]*defmodule MABEAM\.Agent(?![.\w])|^[^#\n]*\{:mabeam,/m)
+  );
+}
+
+/** Whether the code is compiled with the platform's API, which must be known before it is compiled. */
+export const runsOnPlatform = (files: readonly Pick<ProjectFile, "text">[]): boolean =>
+  definesAgents(files) || mentions(files, /^[^#\n]*\bdef platform_feature\b/m);

@@ -11,7 +11,7 @@ import { atomName, type Fun, isAtom, isFun, type Tuple } from "../terms/kinds.ts
 import { EMPTY, listOf } from "../terms/lists.ts";
 import { errorIn } from "./errors.ts";
 import type { Code } from "./machine.ts";
-import { findModule, isInternalModule, linkTo } from "./modules.ts";
+import { activeProgram, findModule, isInternalModule, linkTo } from "./modules.ts";
 
 /** A place at which a function can go on. */
 export interface Site {
@@ -42,7 +42,9 @@ export function codeById<T>(registry: ReadonlyMap<string, T>, id: string): T {
   if (found !== undefined) return found;
   const owner = id.slice(0, id.lastIndexOf("#"));
   const [module = "", key = ""] = owner.split(" ");
-  findModule(module)?.functions.get(key)?.compiled();
+  // A console's module may have come to hide the offered one that the id belongs to.
+  for (const one of [findModule(module), activeProgram().offered?.(module)])
+    one?.functions.get(key)?.compiled();
   for (const finish of UNFINISHED.get(owner)?.values() ?? []) finish();
   return registry.get(id) ?? mistake(`the Elixir code "${id}" is not loaded`);
 }

@@ -100,6 +100,8 @@ export interface Program {
   testModules?: ReadonlySet<ElixirModule>;
   /** After such a change, the program that the node began with. */
   readonly unchanged?: Program;
+  /** Finds the modules that its host offers, such as the platform's API. The program's own modules hide them. */
+  readonly offered?: Library["find"] | undefined;
   /** Of a project: compiles further modules until this one exists, for a name that only a macro knows. */
   readonly compileUntil?: (name: string) => ElixirModule | undefined;
   /** Of a project: compiles a module that is needed before its turn. */
@@ -186,7 +188,7 @@ export function activeProgram(): Program {
 
 /** As `findModule`, where the module is not needed before the run. Compiling it now could close a cycle. */
 export function findCompiled(name: string): ElixirModule | undefined {
-  return active.program.modules.get(name) ?? active.library.find(name);
+  return active.program.modules.get(name) ?? active.library.find(name) ?? active.program.offered?.(name);
 }
 
 export function findModule(name: string): ElixirModule | undefined {

@@ -9,8 +9,15 @@ import {
   refuseUnsupported,
   solutionOf,
 } from "../../elixir/index.ts";
+import { compileForPlatform, teamOf } from "../../elixir/platform/index.ts";
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
-import { isSource, isTestBundle, whyTooMuch } from "../../elixir/project/files.ts";
+import {
+  definesAgents,
+  isSource,
+  isTestBundle,
+  runsOnPlatform,
+  whyTooMuch,
+} from "../../elixir/project/files.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { loadConsole } from "../../host/load-console.ts";
 import { isSessionFile, sourceFileName } from "../../host/session-file.ts";
@@ -25,6 +32,7 @@ import { platformScenario } from "./platform-scenario.ts";
 import { elixirPolicyScenario } from "./policy-scenario.ts";
 import { processNamesOf } from "./process-names.ts";
 import { sessionScenario } from "./session-scenario.ts";
+import { teamScenario } from "./team-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
 /** Its message begins with the place of the first problem: a file of the bundle, and that file's own line. */
@@ -58,13 +66,18 @@ export async function scenarioOfElixir(code: UserCode): Promise<Scenario> {
   if (isSessionFile(code.fileName)) await loadConsole();
   const fileName = sourceFileName(code.fileName);
   return withElixir({ ...code, fileName }, (elixir, files) => {
-    const session = isSessionFile(code.fileName) ? sessionScenario(elixir, files, fileName) : undefined;
+    const sources = files.filter(isSource);
+    const isOnPlatform = runsOnPlatform(sources);
+    const isSession = isSessionFile(code.fileName) && !isOnPlatform;
+    const session = isSession ? sessionScenario(elixir, files, fileName) : undefined;
     if (session !== undefined) return session;
     if (isTestBundle(files)) return testScenario(compileTests(elixir, files), fileName);
-    const project = elixir.compileProject(files);
+    const project = isOnPlatform ? compileForPlatform(elixir, files) : elixir.compileProject(files);
     const lab = solutionOf(project, fileName)?.lab;
     if (lab !== undefined) throw new CodeError(fileName, undefined, needsItsLab(lab));
     const read = codeReadOf(project, fileName);
+    const team = definesAgents(sources) ? teamOf(project) : undefined;
+    if (team !== undefined) return adaptScenario(teamScenario(project, team), (one) => ({ ...one, ...read }));
     const policy = policyOf(project, files);
     if (policy !== undefined) {
       refuseUnsupported(project.warnings);
@@ -72,9 +85,8 @@ export async function scenarioOfElixir(code: UserCode): Promise<Scenario> {
     }
     const application = applicationIn(project, fileName);
     const feature = featureOptionsOf(project, application.simulation ?? "", files);
-    if (feature !== undefined)
-      return adaptScenario(platformScenario(project, application, feature), (one) => ({ ...one, ...read }));
-    return applicationScenario(project, application, fileName);
+    if (feature === undefined) return applicationScenario(project, application, fileName);
+    return adaptScenario(platformScenario(project, application, feature), (one) => ({ ...one, ...read }));
   });
 }
 

@@ -32,6 +32,7 @@ import type { MetricOption, Scalar, Service } from "../../api/feature-options.ts
 import { settingSpecs } from "../../api/features/values.ts";
 import { receiveWithin } from "../../api/otp.ts";
 import type { Application, CompiledProject, FeatureOptions, Host } from "../../elixir/index.ts";
+import { modulesForPlatform } from "../../elixir/platform/index.ts";
 import { become, type Context, type Module, REX, type Term } from "../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, started } from "../../engine/otp/index.ts";
 import { type EditionChoice, editionNamedIn } from "../../engine/world/edition.ts";
@@ -148,6 +149,32 @@ function withoutEvents<Option>(options: Readonly<Record<string, Option>> = {}): 
   );
 }
 
+/** The parts of a platform's scenario that differ when its nodes also run a user's Elixir. */
+export function besideElixir(
+  platform: Scenario,
+  { program }: CompiledProject,
+  codeOf: (edition: number) => readonly Module[],
+): Pick<Scenario, "code" | "checkers" | "messages"> {
+  const { en, ...messages } = messagesOf(program);
+  return {
+    code(parameters, resources) {
+      const own = platform.code(parameters, resources);
+      const code = [...codeOf(editionNamedIn(parameters)), ...modulesForPlatform(program)];
+      return [...own, ...code.filter(({ name }) => own.every((module) => module.name !== name))];
+    },
+    // A program is free to have processes without a supervisor.
+    checkers: platform.checkers.filter(({ id }) => id !== "no_orphan"),
+    messages: { ...platform.messages, ...messages, en: { ...platform.messages?.en, ...en } },
+  };
+}
+
+/** A message of `defineFeature` or `definePlatform`, with the options as Elixir spells them. */
+export function inElixirSpelling(message: string): string {
+  return message
+    .replace(/^(defineFeature|definePlatform|feature [\w-]+): /, "")
+    .replace(/(?<=\b[a-z][a-zA-Z]*)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+}
+
 function build(project: CompiledProject, application: Application, given: FeatureOptions): Scenario {
   const { edition = DEFAULT_EDITION, ...options } = given.options as Partial<Definition> & {
     readonly edition?: EditionChoice;
@@ -165,7 +192,6 @@ function build(project: CompiledProject, application: Application, given: Featur
   });
   const host = hostOf(given);
   const title = `Platform with ${options.title ?? "your Elixir application"}`;
-  const { en, ...messages } = messagesOf(project.program);
   const { laterProcesses = [], ...names } = processNamesOf(project);
   return adaptScenario(definePlatform({ edition, title, features: [feature] }), (platform) => ({
     ...platform,
@@ -177,15 +203,10 @@ function build(project: CompiledProject, application: Application, given: Featur
       [platform.laterProcesses ?? [], laterProcesses].flatMap((some) =>
         typeof some === "function" ? some(...run) : some,
       ),
-    code(parameters, resources) {
-      const own = platform.code(parameters, resources);
-      // Such an application has never run on the Elixir of edition 1, even where the platform does.
-      const code = application.code({ edition: Math.max(DEFAULT_EDITION, editionNamedIn(parameters)), host });
-      return [...own, ...code.filter(({ name }) => own.every((module) => module.name !== name))];
-    },
-    // A program is free to have processes without a supervisor.
-    checkers: platform.checkers.filter(({ id }) => id !== "no_orphan"),
-    messages: { ...platform.messages, ...messages, en: { ...platform.messages?.en, ...en } },
+    // Such an application has never run on the Elixir of edition 1, even where the platform does.
+    ...besideElixir(platform, project, (edition) =>
+      application.code({ edition: Math.max(DEFAULT_EDITION, edition), host }),
+    ),
     loadNotes: application.notes,
   }));
 }
@@ -199,9 +220,6 @@ export function platformScenario(
   try {
     return build(project, application, given);
   } catch (error) {
-    const message = (error as Error).message.replace(/^(defineFeature|definePlatform|feature [\w-]+): /, "");
-    return given.refuse(
-      message.replace(/(?<=\b[a-z][a-zA-Z]*)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
-    );
+    return given.refuse(inElixirSpelling((error as Error).message));
   }
 }

@@ -1,7 +1,7 @@
 /** Runs a draft in place of the open run. */
 
 import { featureOf } from "../../catalog/folders.ts";
-import { isElixirFile } from "../../elixir/project/files.ts";
+import { definesAgents, isElixirFile, runsOnPlatform } from "../../elixir/project/files.ts";
 import { ok, type Result } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { EDITION_PARAMETER, NEWEST_EDITION } from "../../engine/world/edition.ts";
@@ -48,8 +48,8 @@ const FIRST_PAGES: ReadonlyMap<string, PageId> = new Map([
 
 function firstPageOfCode(scenario: string, code: UserCode): PageId {
   if (scenario === ELIXIR_APPLICATION && isMixProject(code)) return "distribution";
-  // Any other Elixir runs on the platform, as a feature or as a voting policy.
-  const isPolicy = isElixirFile(code.fileName) && !/\bdef platform_feature\b/.test(code.text);
+  // Any other Elixir runs on the platform, as a feature, a team of agents or a voting policy.
+  const isPolicy = isElixirFile(code.fileName) && !runsOnPlatform([code]);
   return FIRST_PAGES.get(scenario) ?? (isPolicy ? "policy" : firstPageOf(scenario));
 }
 
@@ -67,10 +67,10 @@ async function labOf(solution: UserCode): Promise<Result<Parameters>> {
 /** The option of `definePlatform`, or its counterpart in a Python or Elixir policy, outside a comment. */
 const NAMES_EDITION = /^(?![ \t]*(?:\/[/*]|[#*])).*\b(?:edition["']?\s*[:,}]|platform_edition\b)/im;
 
-/** What a draft takes from the open run. One that names an edition gets its own. */
+/** What a draft takes from the open run. One that names an edition gets its own, and agents get the newest. */
 export function inheritedBy(text: string, parameters: Parameters): Parameters {
   const { [EDITION_PARAMETER]: _edition, ...others } = parameters;
-  return NAMES_EDITION.test(text) ? others : parameters;
+  return NAMES_EDITION.test(text) || definesAgents([{ text }]) ? others : parameters;
 }
 
 /** The seed stays, and so does the page while the scenario is the same. */

@@ -63,15 +63,17 @@ export const SUPERSEDED = platformError(
   "A later change of this setting has replaced it",
 );
 
-/** Answers the calls in Elixir's terms, which the server's own clients do not make. It applies once a console is in use. */
-export const CONSOLE_REQUESTS =
-  defineHook<
-    (
-      request: Term,
-      settings: Settings,
-      write: (path: string, value: Term) => Result<null, PlatformError>,
-    ) => Term
-  >("config_console_requests");
+/** Answers the calls in Elixir's terms, which the server's own clients do not make. */
+export type ElixirRequests = (
+  request: Term,
+  settings: Settings,
+  write: (path: string, value: Term) => Result<null, PlatformError>,
+) => Term;
+
+/** Every run of a thread finds it once Elixir is loaded, so it applies only when a console is in use. */
+export const CONSOLE_REQUESTS = defineHook<ElixirRequests>("config_console_requests");
+/** For a user's Elixir file, from the start of the run. */
+export const PROGRAM_REQUESTS = defineHook<ElixirRequests>("config_program_requests");
 
 const DISK_KEY = "config_overrides";
 const ANTI_ENTROPY_US = 2_000_000;
@@ -163,8 +165,9 @@ function answerOther(ctx: Context, request: Term, before: ConfigState): CallResu
     state = next;
     return result;
   };
-  const [answer] = CONSOLE_REQUESTS.valuesIn(ctx);
-  if (answer !== undefined && ctx.tableExists(CONSOLE_TABLE)) {
+  const [ofProgram] = PROGRAM_REQUESTS.valuesIn(ctx);
+  const [answer = ofProgram] = CONSOLE_REQUESTS.valuesIn(ctx);
+  if (answer !== undefined && (ofProgram !== undefined || ctx.tableExists(CONSOLE_TABLE))) {
     const answered = answer(request, state.settings, write);
     return reply(answered, state);
   }

@@ -19,6 +19,8 @@ export {
   CONSOLE_REQUESTS,
   configServerModule,
   configStateOf,
+  type ElixirRequests,
+  PROGRAM_REQUESTS,
   SETTINGS_ROW,
 } from "./config-server.ts";
 export { CONFIG_EVENTS } from "./events.ts";

@@ -1,0 +1,110 @@
+/** Checks the functions of a module with `use MABEAM.Agent`, so that a misspelt callback is found before the run. */
+
+import { editDistance } from "../../engine/base/index.ts";
+import type { Definition, ElixirModule, Program } from "../runtime/modules.ts";
+import { type Ast, atomIn } from "../syntax/ast.ts";
+import { CompileError } from "../syntax/compile-error.ts";
+import { moduleText } from "../terms/kinds.ts";
+
+/** The arguments of each callback. */
+export const CALLBACKS = {
+  init: ["agent"],
+  handle_start: ["state", "agent"],
+  step: ["state", "agent"],
+  handle_message: ["message", "state", "agent"],
+  handle_vote: ["ballot", "state", "agent"],
+  fields: ["state"],
+} as const;
+
+export type Callback = keyof typeof CALLBACKS;
+
+export const INVARIANT = "invariant_";
+
+const NAMES = Object.keys(CALLBACKS) as Callback[];
+/** The callbacks of GenServer, of a voting policy and of the TypeScript API, with what an agent has in their place. */
+const FOREIGN: readonly (readonly [RegExp, Callback])[] = [
+  [/^(handle_(info|cast|call|msg)|(on|receive)_message)$/, "handle_message"],
+  [/^(on_)?vote$/, "handle_vote"],
+  [/^(on_)?start$/, "handle_start"],
+  [/^(handle|on)_step$/, "step"],
+];
+/** A name of this length may have two mistakes. In a shorter one, two give another word. */
+const LONG_NAME = 10;
+
+const headOf = (name: Callback): string => `${name}(${CALLBACKS[name].join(", ")})`;
+const lettersOf = (name: string): string => [...name].sort().join("");
+
+export const callbackIn = ({ functions }: ElixirModule, name: Callback): Definition | undefined =>
+  functions.get(`${name}/${CALLBACKS[name].length}`);
+
+export function refuseAt(
+  { name, file = "", line: first = 1 }: ElixirModule,
+  message: string,
+  line = first,
+): never {
+  throw new CompileError("ArgumentError", [{ file, line, message: `${moduleText(name)}: ${message}` }]);
+}
+
+/** Every name in the bodies of the program's functions, other than that of the function itself. */
+export function namesUsedIn({ modules }: Program): ReadonlySet<string> {
+  const used = new Set<string>();
+  const visit = (ast: Ast | string, own: string): void => {
+    const name = typeof ast === "string" ? ast : ast.kind === "variable" ? ast.name : atomIn(ast);
+    if (name !== undefined && name !== own) used.add(name);
+    if (typeof ast === "string") return;
+    const parts = ast.kind === "call" ? [ast.target, ...ast.args] : ast.kind === "list" ? ast.items : [];
+    for (const part of parts) visit(part, own);
+  };
+  for (const { functions } of modules.values())
+    for (const { name, clauses = [] } of functions.values())
+      for (const { body } of clauses) visit(body, name);
+  return used;
+}
+
+function isTypoOf(typed: string, name: string): boolean {
+  const allowed = name.length >= LONG_NAME || lettersOf(typed) === lettersOf(name) ? 2 : 1;
+  return editDistance(typed, name) <= allowed;
+}
+
+/** For a function that nothing calls: the head that its author has probably meant. */
+function meantBy(name: string): string | undefined {
+  const callback =
+    FOREIGN.find(([names]) => names.test(name))?.[1] ?? NAMES.find((one) => isTypoOf(name, one));
+  if (callback !== undefined) return headOf(callback);
+  return isTypoOf(name.split("_")[0] ?? "", "invariant") || /^in\w{6,9}t_/.test(name)
+    ? `${INVARIANT}NAME(states)`
+    : undefined;
+}
+
+function problemWith(module: ElixirModule, { name, arity, kind }: Definition): string | undefined {
+  if (name.startsWith(INVARIANT)) {
+    const isOnly = [...module.functions.values()].filter((one) => one.name === name).length === 1;
+    const isRight = kind === "def" && (arity === 1 || arity === 2) && isOnly;
+    return isRight ? undefined : `must be either def ${name}(states) or def ${name}(states, memory)`;
+  }
+  const callback = NAMES.find((one) => one === name);
+  return callback === undefined || callbackIn(module, callback)?.kind === "def"
+    ? undefined
+    : `must be def ${headOf(callback)}`;
+}
+
+/** Throws a `CompileError`. Returns a warning for each other function that nothing calls. */
+export function checkFunctions(module: ElixirModule, used: ReadonlySet<string>): string[] {
+  const warnings: string[] = [];
+  for (const definition of module.functions.values()) {
+    const { name, arity, line, kind } = definition;
+    if (line === undefined || name.startsWith("_") || kind.startsWith("defmacro")) continue;
+    // A helper may be called `fields`, as long as it is one.
+    const isHelper = name === "fields" && arity !== 1 && used.has(name);
+    const problem = isHelper ? undefined : problemWith(module, definition);
+    if (problem !== undefined) refuseAt(module, `${name}/${arity} ${problem}`, line);
+    if (used.has(name) || Object.hasOwn(CALLBACKS, name) || name.startsWith(INVARIANT)) continue;
+    const unused = `${name}/${arity} is no callback, and nothing calls it`;
+    const meant = meantBy(name);
+    if (meant !== undefined) refuseAt(module, `${unused}; did you mean ${meant}?`, line);
+    warnings.push(`${module.file}:${line}: ${unused}; the callbacks are ${NAMES.join(", ")}`);
+  }
+  if (callbackIn(module, "init") === undefined)
+    refuseAt(module, `an agent needs def ${headOf("init")}, which returns its first state`);
+  return warnings;
+}

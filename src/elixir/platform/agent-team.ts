@@ -1,0 +1,216 @@
+/** Reads the modules with `use MABEAM.Agent` of a compiled project: their options, callbacks and invariants. */
+
+/**
+ * Each module with `use MABEAM.Agent` is one kind of [agent](docs/agents.md). The agents are named `:agent_01` and so on,
+ * in the order of the modules. The file runs on the platform, in the newest edition.
+ *
+ * | option of `use` | meaning |
+ * |---|---|
+ * | `count` | How many agents of this kind there are, or the name of a parameter. The default is 10 for the only kind, and otherwise 1. |
+ * | `every_ms` | the interval of `step/2`; the default is 500 |
+ * | `nodes`, `title` | For the whole team, so only one module may have each. The default is 5 nodes. |
+ * | `parameters` | `[coins: 5, risk: [initial: 0.1, min: 0, max: 1]]`. They are fixed for a run, which may set them with `--set`. |
+ * | `variables` | `[tax: [initial: 0.0, min: 0, max: 1]]`. They change by the agents' vote, and a number needs `min` and `max`. |
+ *
+ * All kinds share the parameters and variables. A value has the type of `initial`: an integer, a float, a boolean, or an atom or
+ * string, for which `choices` lists the values that are allowed.
+ *
+ * | an invariant | meaning |
+ * |---|---|
+ * | `def invariant_NAME(states)` | Gets `%{name => state}` of the running agents of its module, whenever one changes, once all have started. It holds if it returns `:ok`, `true` or `nil`. `{:error, message}`, `false` and an exception break it. |
+ * | `def invariant_NAME(states, memory)` | The same with a memory, which is `nil` at first. It returns `{:ok, memory}` to change it. |
+ * | `@invariant from_ms: 8_000, healthy_for_ms: 2_000` | Before either form: checks it only from that time on, and only while the cluster has been healthy for that long. A campaign waits for this in every seed. |
+ *
+ * @format Agents in Elixir
+ */
+
+import { nearestName } from "../../engine/base/index.ts";
+import { Raise, type Term } from "../../engine/kernel/index.ts";
+import type { CompiledProject } from "../project/compile-project.ts";
+import { type Fields, pairsOf, plain, type Values, valuesOf } from "../project/feature-options.ts";
+import { observe } from "../project/observe.ts";
+import { describeCrash } from "../project/print-values.ts";
+import { exitReason, traced } from "../runtime/errors.ts";
+import type { Definition, ElixirModule, Program } from "../runtime/modules.ts";
+import { CompileError } from "../syntax/compile-error.ts";
+import { isMap, moduleText, type Tuple } from "../terms/kinds.ts";
+import { itemsOf } from "../terms/lists.ts";
+import {
+  type Callback,
+  callbackIn,
+  checkFunctions,
+  INVARIANT,
+  namesUsedIn,
+  refuseAt,
+} from "./agent-functions.ts";
+
+const OPTIONS = ["count", "every_ms", "nodes", "title", "parameters", "variables"];
+const INVARIANT_OPTIONS = ["from_ms", "healthy_for_ms"];
+const VARIABLE_OPTIONS = ["initial", "min", "max", "choices"];
+const VALUE_OPTIONS = { parameter: [...VARIABLE_OPTIONS, "title"], variable: VARIABLE_OPTIONS };
+const CALLS_MAX = 5_000_000;
+
+export interface AgentInvariant {
+  readonly id: string;
+  readonly definition: Definition;
+  /** Those of `@invariant`, in camel case. */
+  readonly options: Fields;
+}
+
+export interface AgentKind {
+  /** Such as `Elixir.Trader`. */
+  readonly module: string;
+  /** As it is written: `Trader`. */
+  readonly name: string;
+  readonly file: string;
+  /** `count` and `everyMs`, as far as they are given. */
+  readonly options: Fields;
+  readonly callback: (name: Callback) => Definition | undefined;
+  readonly invariants: readonly AgentInvariant[];
+}
+
+export interface Team {
+  readonly program: Program;
+  readonly kinds: readonly AgentKind[];
+  /** `nodes` and `title`, as far as they are given. */
+  readonly options: Fields;
+  readonly parameters: Values;
+  readonly variables: Values;
+  /** Warnings, as sentences. */
+  readonly notes: readonly string[];
+  /** Throws a `CompileError` at the options of the kind with this name, or else of the first. */
+  readonly refuse: (message: string, kind?: string) => never;
+}
+
+type Pairs = readonly (readonly [string, Term])[];
+
+function optionsIn(what: string, term: Term, names: readonly string[]): Pairs {
+  const pairs = pairsOf(`the options of ${what}`, term);
+  const [unknown] = pairs.find(([name]) => !names.includes(name)) ?? [];
+  if (unknown === undefined) return pairs;
+  const meant = nearestName(unknown, names);
+  throw new Error(`${what} has no option ${unknown}; did you mean ${meant}? There are: ${names.join(", ")}`);
+}
+
+/** Only those of the given names, as plain data. */
+const fieldsOf = (pairs: Pairs, names: readonly string[]): Fields =>
+  plain(Object.fromEntries(pairs.filter(([name]) => names.includes(name)))) as Fields;
+
+function invariantsOf(module: ElixirModule, attributes: Term): AgentInvariant[] {
+  const marked = ((itemsOf(attributes) ?? []) as Tuple[])
+    .filter(([attribute]) => attribute === "__invariants__")
+    .flatMap(([, values]) => (itemsOf(values) ?? []) as (readonly [string, Term])[]);
+  const [misplaced] = marked.find(([name]) => !name.startsWith(INVARIANT)) ?? [];
+  if (misplaced !== undefined)
+    throw new Error(`@invariant stands before ${misplaced}, whose name must then begin with ${INVARIANT}`);
+  return [...module.functions.values()]
+    .filter(({ name }) => name.startsWith(INVARIANT))
+    .map((definition) => ({
+      id: definition.name.slice(INVARIANT.length),
+      definition,
+      options: fieldsOf(
+        optionsIn("@invariant", new Map(marked).get(definition.name), INVARIANT_OPTIONS),
+        INVARIANT_OPTIONS,
+      ),
+    }));
+}
+
+/** What all modules have declared so far. */
+interface Shared {
+  readonly options: Map<string, Term>;
+  readonly parameters: Map<string, Term>;
+  readonly variables: Map<string, Term>;
+}
+
+function declare(declared: Map<string, Term>, what: string, name: string, value: Term): void {
+  if (declared.has(name)) throw new Error(`the ${what} ${name} is given twice; all kinds of agent share it`);
+  declared.set(name, value);
+}
+
+function readKind(module: ElixirModule, program: Program, shared: Shared): AgentKind {
+  const ask = (name: string, ...args: Term[]): Term =>
+    observe(module.name, name, args, { program, callsMax: CALLS_MAX });
+  const given = optionsIn("use MABEAM.Agent", ask("__agent__"), OPTIONS);
+  for (const [option, term] of given) {
+    if (option === "nodes" || option === "title") declare(shared.options, "option", option, term);
+    if (option !== "parameters" && option !== "variables") continue;
+    const what = option === "parameters" ? "parameter" : "variable";
+    for (const [name, value] of pairsOf(option, term)) {
+      const isLong = itemsOf(value) !== undefined || isMap(value);
+      const options = isLong
+        ? optionsIn(`the ${what} ${name}`, value, VALUE_OPTIONS[what])
+        : [["initial", value]];
+      declare(shared[option], what, name, Object.fromEntries(options));
+    }
+  }
+  return {
+    module: module.name,
+    name: moduleText(module.name),
+    file: module.file ?? "",
+    options: fieldsOf(given, ["count", "every_ms"]),
+    callback: (name) => callbackIn(module, name),
+    invariants: invariantsOf(module, ask("__info__", "attributes")),
+  };
+}
+
+/** An invariant's name is its id in reports. */
+function checkInvariantNames(modules: readonly ElixirModule[]): void {
+  const seen = new Set<string>();
+  for (const module of modules)
+    for (const { name, line } of module.functions.values())
+      if (name.startsWith(INVARIANT) && seen.size === seen.add(name).size)
+        refuseAt(module, `another module has ${name} too; give each invariant a name of its own`, line);
+}
+
+/** The line of `use`, where the options are. */
+const lineOfUse = ({ functions }: ElixirModule): number | undefined => functions.get("__agent__/0")?.line;
+
+/** Undefined if no module has `use MABEAM.Agent`. Throws a `CompileError`. */
+export function teamOf(project: CompiledProject): Team | undefined {
+  const { program, warnings, hasExpressions } = project;
+  const all = [...program.modules.values()];
+  const [unsupported] = all.flatMap((module) => (project.files.has(module.name) && module.unsupported) || []);
+  if (unsupported !== undefined) throw new CompileError("unsupported", [unsupported]);
+  // A module that another one needs is compiled before its turn.
+  const order = [...project.files.keys()];
+  const modules = all
+    .filter(({ functions }) => functions.has("__agent__/0"))
+    .sort((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
+  const [first] = modules;
+  if (first === undefined) return undefined;
+  const simulation = all.find(({ functions }) => functions.has("__simulation__/0"));
+  if (simulation !== undefined)
+    refuseAt(
+      simulation,
+      "agents run without use MABEAM.Simulation; give the options and invariants to an agent's module",
+    );
+  const used = namesUsedIn(program);
+  const unused = modules.flatMap((module) => checkFunctions(module, used));
+  checkInvariantNames(modules);
+  const shared: Shared = { options: new Map(), parameters: new Map(), variables: new Map() };
+  const kinds = modules.map((module) => {
+    try {
+      return readKind(module, program, shared);
+    } catch (thrown) {
+      const crash = thrown instanceof Raise ? describeCrash(exitReason(traced(thrown)), program) : undefined;
+      return refuseAt(module, crash ?? (thrown as Error).message, lineOfUse(module));
+    }
+  });
+  return {
+    program,
+    kinds,
+    options: fieldsOf([...shared.options], ["nodes", "title"]),
+    parameters: valuesOf([...shared.parameters]),
+    variables: valuesOf([...shared.variables]),
+    notes: [
+      ...project.notes,
+      ...warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`),
+      ...unused,
+      ...(hasExpressions ? ["expressions outside a module are not run; the platform starts the agents"] : []),
+    ],
+    refuse(message, kind) {
+      const module = modules.find(({ name }) => moduleText(name) === kind) ?? first;
+      return refuseAt(module, message, lineOfUse(module));
+    },
+  };
+}

@@ -1,0 +1,125 @@
+/** Converts between the plain data of the platform's agents and the terms of a user's Elixir callbacks. */
+
+import { isTagged, type Term } from "../../engine/kernel/index.ts";
+import { pairsIn } from "../project/feature-options.ts";
+import { stringOf, textOf } from "../terms/binaries.ts";
+import { isBinary, isEmptyList, isMap, isNumber, isRef, isTuple } from "../terms/kinds.ts";
+import { itemsOf, listOf } from "../terms/lists.ts";
+import { structName } from "../terms/maps.ts";
+import { toNumber } from "../terms/numbers.ts";
+import { same } from "../terms/order.ts";
+import { callbackError, printed, runFields } from "./agent-callbacks.ts";
+import type { Callback } from "./agent-functions.ts";
+import type { AgentKind, Team } from "./agent-team.ts";
+
+const DECISIONS = ["accept", "reject", "abstain"] as const;
+const SERVER_RESULTS = ["noreply", "reply", "ok", "stop"];
+
+interface Facts {
+  readonly name: string;
+  readonly index: number;
+  readonly peers: readonly string[];
+  readonly from: string | null;
+}
+
+interface Ballot {
+  readonly proposer: string;
+  readonly changes: readonly { readonly variable: string; readonly from: Term; readonly to: Term }[];
+}
+
+interface Outcome {
+  readonly variable: string;
+  readonly value: Term;
+  readonly isAccepted: boolean;
+  readonly reason: string | null;
+}
+
+export function agentTerm({ module }: AgentKind, { name, index, peers, from }: Facts): Term {
+  return { name, index, kind: module, peers: listOf(peers), from };
+}
+
+export function ballotTerms({ variables }: Team, { proposer, changes }: Ballot): Term[] {
+  return changes.map(({ variable, from, to }) => ({
+    variable,
+    from: variables.termOf(variable, from),
+    to: variables.termOf(variable, to),
+    proposer,
+  }));
+}
+
+/** The outcome of a proposal is the only message that Elixir code has not made. */
+export function messageTerm({ variables }: Team, message: Term): Term {
+  const outcome = isTagged(message, "decided") ? (message[1] as Partial<Outcome> | null) : undefined;
+  if (typeof outcome?.isAccepted !== "boolean") return message;
+  const { variable, value, isAccepted, reason } = outcome as Outcome;
+  return [
+    "decided",
+    {
+      variable,
+      value: variables.termOf(variable, value),
+      "accepted?": isAccepted,
+      reason: reason === null ? null : stringOf(reason),
+    },
+  ];
+}
+
+/** Whether the result is that of an `if`, a `send_to`, a timer or a `for` in the callback's last line. */
+function isForgottenState(next: Term, before: Term): boolean {
+  if (before === undefined) return false;
+  if (next === null || next === "ok") return true;
+  if (isRef(next)) return !isRef(before) && before !== null;
+  if (isEmptyList(next)) return isMap(before);
+  return itemsOf(before) === undefined && itemsOf(next)?.every((one) => one === "ok" || isRef(one)) === true;
+}
+
+/** Returns `next`, unless it cannot be meant as a state. `before` is undefined for `init/1`. Throws a `CallbackError`. */
+export function checkedState(
+  { program }: Team,
+  kind: AgentKind,
+  name: Callback,
+  { before, next }: { readonly before: Term; readonly next: Term },
+): Term {
+  const isServerResult = isTuple(next) && next.length > 1 && SERVER_RESULTS.includes(next[0] as string);
+  // An equal state is no change, so the platform need not save and replicate it.
+  if (before !== undefined && same(next, before)) return before;
+  if (!isServerResult && !isForgottenState(next, before)) return next;
+  const advice = isServerResult
+    ? "return the state itself, without the tuple of a GenServer"
+    : "its last expression must be the next state, also in the else of an if";
+  throw callbackError(kind, name, `it returned ${printed(next, program)}; ${advice}`);
+}
+
+/** Throws a `CallbackError`. */
+export function voteOf(
+  { program }: Team,
+  kind: AgentKind,
+  result: Term,
+): { readonly decision: (typeof DECISIONS)[number]; readonly reason?: string } {
+  const [given, reason] = isTuple(result) && result.length === 2 ? result : [result];
+  const decision = DECISIONS.find((one) => one === given);
+  if (decision !== undefined && reason === undefined) return { decision };
+  if (decision !== undefined && isBinary(reason)) return { decision, reason: textOf(reason) };
+  const problem = `it returned ${printed(result, program)}; a vote is :accept, :reject or :abstain, alone or as {decision, "reason"}`;
+  throw callbackError(kind, "handle_vote", problem);
+}
+
+/** What pages and exports show of a state: numbers and booleans as they are, and other values as Elixir prints them. */
+export function fieldsOf(
+  team: Team,
+  kind: AgentKind,
+  state: Term,
+): Record<string, number | boolean | string> {
+  const definition = kind.callback("fields");
+  const shown = definition === undefined ? state : runFields(team, kind, definition, state);
+  // The fields of the library's structs, such as those of a MapSet, mean nothing to a user.
+  const isOpaque = !team.program.modules.has(structName(shown) ?? kind.module);
+  const pairs = isOpaque || isEmptyList(shown) ? undefined : pairsIn(shown);
+  return Object.fromEntries(
+    (pairs ?? [["state", shown]])
+      .filter(([name]) => name !== "__struct__")
+      .map(([name, value]) => [
+        name,
+        isNumber(value) ? toNumber(value) : typeof value === "boolean" ? value : printed(value, team.program),
+      ]),
+  );
+}

@@ -1,0 +1,201 @@
+/** The scenario of a file whose modules have `use MABEAM.Agent`: each becomes a kind in the `agents` of one feature. */
+
+import { listAgents, propose, sendToAgent } from "../../api/agents.ts";
+import { readParameter } from "../../api/configuration.ts";
+import { type Checker, type Cluster, defineChecker } from "../../api/define-checker.ts";
+import { defineFeature } from "../../api/define-feature.ts";
+import { definePlatform } from "../../api/define-platform.ts";
+import type { AgentBehaviour, AgentFacts } from "../../api/feature-options.ts";
+import { AgentMistake } from "../../api/features/agent-callback.ts";
+import { startOwnTimer } from "../../api/features/agent-hooks.ts";
+import { RUN_PARAMETERS } from "../../api/features/values.ts";
+import { readVariable } from "../../api/read-variable.ts";
+import type { CompiledProject } from "../../elixir/index.ts";
+import {
+  type AgentHost,
+  type AgentInvariant,
+  type AgentKind,
+  agentTerm,
+  ballotTerms,
+  CallbackError,
+  checkedState,
+  fieldsOf,
+  messageTerm,
+  printed,
+  runCallback,
+  runInvariant,
+  type Team,
+  teamCode,
+  voteOf,
+} from "../../elixir/platform/index.ts";
+import type { Context, Node, Term } from "../../engine/kernel/index.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import { adaptScenario, agentName, kindAt, ownTeamOf, sizeOf } from "../../platform/cluster/index.ts";
+import { besideElixir, inElixirSpelling } from "./platform-scenario.ts";
+
+const FEATURE = "agents";
+
+type Definition = Parameters<typeof defineFeature>[0];
+type StateCallback = "init" | "handle_start" | "step" | "handle_message";
+type States = Readonly<Record<string, Term>>;
+
+function hostOf(ctx: Context): AgentHost {
+  return {
+    agents: (kind) => listAgents(ctx, kind),
+    parameter: (name) => readParameter(ctx, name),
+    nowUs: () => ctx.now(),
+    send: (to, message) => sendToAgent(ctx, to, message),
+    sendToSelf: (afterMs, message) => startOwnTimer(ctx, afterMs, message),
+    variable: (name) => readVariable(ctx, name),
+    propose: (variable, value) => propose(ctx, variable, value),
+  };
+}
+
+function namingMistakes<T>(act: () => T): T {
+  try {
+    return act();
+  } catch (thrown) {
+    throw thrown instanceof CallbackError ? new AgentMistake(thrown.message, thrown.place) : thrown;
+  }
+}
+
+function behaviourOf(team: Team, kind: AgentKind): AgentBehaviour<Term> {
+  const call = (ctx: Context, name: StateCallback | "handle_vote", args: Term[], agent: AgentFacts): Term =>
+    runCallback(ctx, { team, kind, host: hostOf(ctx) }, name, [...args, agentTerm(kind, agent)]);
+  const nextState = (ctx: Context, name: StateCallback, args: Term[], agent: AgentFacts): Term =>
+    namingMistakes(() => {
+      const before = args.at(-1);
+      const next = checkedState(team, kind, name, { before, next: call(ctx, name, args, agent) });
+      // Pages call it outside the run, where a mistake could not fail it.
+      if (kind.callback("fields") && next !== before) fieldsOf(team, kind, next);
+      return next;
+    });
+  return {
+    ...kind.options,
+    init: (ctx, agent) => nextState(ctx, "init", [], agent),
+    onMessage: (ctx, message, state, agent) =>
+      nextState(ctx, "handle_message", [messageTerm(team, message), state], agent),
+    ...(kind.callback("handle_start") && {
+      onStart: (ctx, state, agent) => nextState(ctx, "handle_start", [state], agent),
+    }),
+    ...(kind.callback("step") && { step: (ctx, state, agent) => nextState(ctx, "step", [state], agent) }),
+    ...(kind.callback("handle_vote") && {
+      onVote: (ctx, ballot, state, agent) =>
+        namingMistakes(() => {
+          const votes = ballotTerms(team, ballot).map((one) =>
+            voteOf(team, kind, call(ctx, "handle_vote", [one, state], agent)),
+          );
+          // A proposal of several changes gets the first objection.
+          return votes.find(({ decision }) => decision !== "accept") ?? votes[0];
+        }),
+    }),
+    fields: (state) => fieldsOf(team, kind, state),
+    formatMessage: (message) => printed(message, team.program),
+  };
+}
+
+/** The last evaluation of an invariant. It is a pure function of what it has read, so it is repeated only when that changes. */
+type Evaluation = {
+  readonly states: Readonly<Record<string, States>>;
+  /** Null unless it has read the time. */
+  readonly nowMs: number | null;
+  readonly memory: Term;
+};
+
+const nowMsOf = ({ nowUs }: Cluster): number => Math.floor(nowUs / 1_000);
+
+function isCurrent({ states, nowMs }: Evaluation, cluster: Cluster): boolean {
+  const isSame = ([kind, before]: readonly [string, States]): boolean => {
+    const now = Object.entries(cluster.agentStates(FEATURE, kind));
+    return now.length === Object.keys(before).length && now.every(([name, state]) => before[name] === state);
+  };
+  return (nowMs === null || nowMs === nowMsOf(cluster)) && Object.entries(states).every(isSame);
+}
+
+function namesOn(node: Node | undefined, kind?: string): string[] {
+  const team = ownTeamOf(node);
+  if (team === undefined) return [];
+  const indexes = Array.from({ length: sizeOf(team) }, (_, index) => index);
+  return indexes.filter((index) => kind === undefined || kindAt(team, index).name === kind).map(agentName);
+}
+
+function checkerOf(team: Team, invariant: AgentInvariant): Checker {
+  const { id, options } = invariant;
+  const words = id.replaceAll("_", " ");
+  const on = (node?: Node): Checker =>
+    defineChecker<Evaluation | null>({
+      id,
+      title: `${words.charAt(0).toUpperCase()}${words.slice(1)}.`,
+      ...options,
+      memory: null,
+      check(cluster, last) {
+        const isStarting =
+          last.value === null && Object.keys(cluster.agentStates(FEATURE)).length < namesOn(node).length;
+        if (isStarting || (last.value !== null && isCurrent(last.value, cluster))) return undefined;
+        const states: Record<string, States> = {};
+        let nowMs: number | null = null;
+        const result = runInvariant(team, invariant, last.value?.memory ?? null, {
+          agents: (kind) => namesOn(node, kind),
+          parameter: (name) => node && RUN_PARAMETERS.valuesIn(node)[0]?.[name],
+          nowUs() {
+            nowMs = nowMsOf(cluster);
+            return cluster.nowUs;
+          },
+          states(kind) {
+            states[kind] = cluster.agentStates(FEATURE, kind);
+            return states[kind];
+          },
+        });
+        if (typeof result === "string") return result;
+        last.value = { states, nowMs, memory: result.memory };
+        return undefined;
+      },
+    });
+  // Every node's code has the team and the parameters of its run.
+  return { ...on(), source: "MABEAM.Agent", create: (world) => on(world.nodes[0]).create(world) };
+}
+
+function variablesOf({ variables }: Team): NonNullable<Definition["variables"]> {
+  return Object.entries(variables.options).map(([name, option]) => {
+    const { isWhole, ...given } = option as { isWhole?: boolean; initial?: unknown; choices?: unknown };
+    const numeric = isWhole ? "integer" : "float";
+    const type = given.choices
+      ? "choice"
+      : typeof given.initial === "number"
+        ? numeric
+        : typeof given.initial;
+    return { name, type, ...given } as never;
+  });
+}
+
+function build(project: CompiledProject, team: Team): Scenario {
+  const { kinds, options } = team;
+  const feature = defineFeature({
+    id: FEATURE,
+    agents: Object.fromEntries(kinds.map((kind) => [kind.name, behaviourOf(team, kind)])),
+    parameters: team.parameters.options as NonNullable<Definition["parameters"]>,
+    variables: variablesOf(team),
+    defaults: options["nodes"] === undefined ? {} : { nodes: options["nodes"] as number },
+    checkers: kinds.flatMap(({ invariants }) => invariants.map((one) => checkerOf(team, one))),
+  });
+  const title = options["title"] === undefined ? {} : { title: String(options["title"]) };
+  return adaptScenario(definePlatform({ ...title, features: [feature] }), (platform) => ({
+    ...platform,
+    ...besideElixir(platform, project, (edition) => teamCode(team, edition)),
+    loadNotes: team.notes,
+  }));
+}
+
+/** Throws a `CompileError`, which names the options as Elixir spells them. */
+export function teamScenario(project: CompiledProject, team: Team): Scenario {
+  try {
+    return build(project, team);
+  } catch (error) {
+    const at = (name: string): string => `feature ${FEATURE}: agents: ${name}: `;
+    const { message } = error as Error;
+    const kind = team.kinds.find(({ name }) => message.startsWith(at(name)))?.name;
+    const problem =
+      kind === undefined ? inElixirSpelling(message) : inElixirSpelling(message.slice(at(kind).length));
+    return team.refuse(problem.replace(/^(agents|defaults): /, ""), kind);
+  }
+}
