@@ -1,0 +1,83 @@
+/** The Elixir examples of agents, each without faults and with the one that its comment suggests. */
+
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { readMessageCounts } from "../../platform/cluster/own-agents/message-log.ts";
+import type { OwnAgentReading } from "../../platform/cluster/own-agents/readings.ts";
+import { type PlayedTeam, playTeam } from "./testkit/play-team.ts";
+
+const play = (name: string, plan = ""): Promise<PlayedTeam> =>
+  playTeam(readFileSync(`examples/agents/${name}.ex`, "utf8"), { plan });
+
+const valuesOf = (agents: readonly OwnAgentReading[], field: string): number[] =>
+  agents.map(({ fields }) => Number(fields?.[field]));
+const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
+const spreadOf = (values: readonly number[]): number => Math.max(...values) - Math.min(...values);
+
+describe("the traders", () => {
+  it("vote for a tax, and have the same sum once trading has stopped", async () => {
+    const team = await play("traders");
+    const coins = valuesOf(team.agentsAt(22), "coins");
+    expect([sumOf(coins), team.violation()]).toEqual([50, undefined]);
+    expect(spreadOf(coins)).toBeGreaterThan(2);
+    expect(team.output).toEqual([expect.stringContaining("the tax is 0.25")]);
+  });
+
+  it("lose coins when a node crashes", async () => {
+    const team = await play("traders", "at 3 s: crash n5 for 2 s");
+    const sum = sumOf(valuesOf(team.agentsAt(22), "coins"));
+    expect(sum).toBeLessThan(50);
+    expect(team.violation()).toBe(`coins_are_kept: they have ${sum} coins instead of 50`);
+  });
+});
+
+describe("the sensors", () => {
+  it("all end within 1% of the true mean", async () => {
+    const team = await play("average");
+    const agents = team.agentsAt(26);
+    const mean = sumOf(valuesOf(agents, "reading")) / 10;
+    expect(spreadOf(valuesOf(agents, "reading"))).toBeGreaterThan(80);
+    for (const estimate of valuesOf(agents, "estimate"))
+      expect(Math.abs(estimate / mean - 1)).toBeLessThan(0.01);
+    expect(team.violation()).toBeUndefined();
+  });
+
+  it("drift apart in a partition, run twice, and then agree on a wrong average", async () => {
+    const team = await play("average", "at 1500 ms: cut off n5 for 10 s");
+    const during = team.agentsAt(11);
+    const isolated = during.flatMap(({ isolatedCopies }) =>
+      isolatedCopies.map(({ fields }) => Number(fields?.["estimate"])),
+    );
+    expect(isolated).toHaveLength(2);
+    expect(Math.min(...isolated) - Math.max(...valuesOf(during, "estimate"))).toBeGreaterThan(10);
+    expect(spreadOf(valuesOf(team.agentsAt(26), "estimate"))).toBeLessThan(1);
+    expect(readMessageCounts(team.run.world).lost).toBeGreaterThan(0);
+    expect(team.violation()).toMatch(/^estimates_are_within_one_percent: agent_\d+ estimates/);
+  });
+});
+
+describe("the contract net", () => {
+  it("awards each task to the cheapest bidder", async () => {
+    const team = await play("contract-net");
+    const awards: string[] = [];
+    for (let tenths = 1; tenths <= 150; tenths++) {
+      const [manager, ...bidders] = team.agentsAt(tenths / 10);
+      if (manager?.fields?.["phase"] !== ":waiting") continue;
+      const price = Math.min(...valuesOf(bidders, "price"));
+      const cheapest = bidders.find(({ fields }) => fields?.["price"] === price)?.agent;
+      const task = Number(manager.fields["task"]);
+      awards[task - 1] = `Task ${task} goes to ${cheapest} for ${price}.`;
+    }
+    expect(awards.length).toBeGreaterThan(3);
+    expect([team.output, team.violation()]).toEqual([awards, undefined]);
+  });
+
+  it("awards the task of a lost winner again, and it gets done", async () => {
+    const team = await play("contract-net");
+    const winner = team.agentsAt(2.5).find(({ fields }) => fields?.["working"] === true);
+    team.run.world.take({ kind: "kill_process", target: `n${(winner?.node ?? 0) + 1}:${winner?.agent}` });
+    const bidders = team.agentsAt(9).slice(1);
+    expect(team.output.map((line) => line.slice(0, 6))).toEqual(["Task 1", "Task 1", "Task 2"]);
+    expect([sumOf(valuesOf(bidders, "done")), team.violation()]).toEqual([1, undefined]);
+  });
+});
