@@ -29,8 +29,8 @@ import { nativeDefinition } from "../compiler/definitions.ts";
 import { createLibrary } from "../compiler/library.ts";
 import { observeExchanges } from "../exchanges/observe-exchanges.ts";
 import { type CompiledProject, type Elixir, loadElixir } from "../index.ts";
-import type { ProjectFile } from "../project/bundle.ts";
 import { EMPTY_PROGRAM, type Program } from "../runtime/modules.ts";
+import type { SourceFile } from "../syntax/read-source.ts";
 import agentText from "./agent.ex?raw";
 import { AGENT_MODULE } from "./agent-calls.ts";
 import { answerInElixir, CONFIG_FUNCTIONS } from "./configuration.ts";
@@ -64,7 +64,7 @@ let offered: Program["offered"];
  * Compiles files that run on the platform. They get the API as a library, so their program's id is that of their own sources,
  * and an error inside the API has the user's line. Throws a `CompileError`.
  */
-export function compileForPlatform(elixir: Elixir, files: readonly ProjectFile[]): CompiledProject {
+export function compileForPlatform(elixir: Elixir, files: readonly SourceFile[]): CompiledProject {
   const sources = [
     { file: "platform/platform.ex", text },
     { file: "platform/agent.ex", text: agentText },
