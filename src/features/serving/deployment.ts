@@ -92,9 +92,10 @@ export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>
       readNow: readRequestFigures,
       tradeOff: TRADE_OFF,
       setLoad: (requests) => ({ kind: "set_inference_load", target: "network", requests }),
-      ...(parameters.trafficPattern === "varying" && {
-        restorePattern: { kind: "restore_inference_load", target: "network" },
-      }),
+      ...(parameters.trafficPattern === "varying" &&
+        hasOutsideClients(parameters) && {
+          restorePattern: { kind: "restore_inference_load", target: "network" },
+        }),
       readLoad(nodes) {
         const clients = clientNode(nodes);
         return clients && loadOn(clients, Number(parameters.requestsPerSecond));

@@ -43,7 +43,8 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
     incident?.responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind));
   const { crash, traffic, handwriting } = data.offers;
   const chosen = new Map(Object.entries({ crash, traffic, handwriting })).get(String(params["action"]));
-  const { title: label, action } = chosen ?? (showsTuning ? (traffic ?? handwriting) : undefined) ?? crash;
+  const offer = chosen ?? (showsTuning ? (traffic ?? handwriting) : undefined) ?? crash;
+  const [label, action] = [offer.title, offer.figureAction ?? offer.action];
   const marks = hasMarks && data.loop !== null ? marksOf(data.picture, data.loop) : undefined;
   const speed = run.slowMotion ?? run.speed;
   return {

@@ -8,6 +8,7 @@ import { nodeName, pluralize } from "../../../engine/base/index.ts";
 import type { World } from "../../../engine/world/world.ts";
 import type { Action } from "../../../host/protocol.ts";
 import {
+  editionOf,
   hasLoop,
   readClientFigures,
   readDriftedDigits,
@@ -26,6 +27,8 @@ export interface Offer {
 /** A button that turns into its reverse. */
 export interface Toggle extends Offer {
   readonly isReverse: boolean;
+  /** A figure's button does this instead of `action`, because teachers' chapters make claims about the run that follows. */
+  readonly figureAction?: Action;
 }
 
 export interface Offers {
@@ -90,7 +93,7 @@ export function readSurge(nodes: World["nodes"]): Surge | undefined {
   };
 }
 
-function trafficToggle({ nodes }: World): Toggle | null {
+function trafficToggle({ nodes, parameters }: World): Toggle | null {
   const surge = readSurge(nodes);
   if (surge === undefined) return null;
   const { factor, perSecond, isOn, start, end } = surge;
@@ -103,6 +106,7 @@ function trafficToggle({ nodes }: World): Toggle | null {
     description: `The clients send ${restore ? "their usual, varying traffic" : rate}`,
     action: isOn ? (restore ?? end) : start,
     isReverse: isOn,
+    ...(restore && editionOf(parameters).surgeEndInFigures === "steady" && { figureAction: end }),
   };
 }
 

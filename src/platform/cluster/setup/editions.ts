@@ -48,6 +48,8 @@ interface Edition {
   readonly rescueWaves: "same_variable" | "next_variable";
   /** Whether the saved state of a user's behaviour is replicated with the next training task, or at each change. The latter also names the agent and the hook in errors. */
   readonly behaviours: "with_tasks" | "replicated";
+  /** Whether a figure's button ends a surge with steady traffic, or brings back the varying pattern as the dashboard's does. */
+  readonly surgeEndInFigures: "steady" | "pattern";
   /** Whether an agent's fencing tokens are a part of its checkpoint, or have a record that is synced before a save counts. */
   readonly fencing: "in_checkpoint" | "durable";
   /** Whether every ballot on a live change follows its trial's one verdict, or each agent votes for an interest. */
@@ -83,6 +85,7 @@ const EDITION_1: Edition = {
   loadBursts: "ignored",
   rescueWaves: "same_variable",
   behaviours: "with_tasks",
+  surgeEndInFigures: "steady",
   fencing: "in_checkpoint",
   votes: "by_verdict",
   failedRequests: "penalty",
@@ -143,6 +146,7 @@ const EDITION_5: Edition = {
   ...EDITION_4,
   rescueWaves: "next_variable",
   behaviours: "replicated",
+  surgeEndInFigures: "pattern",
 };
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {

@@ -70,7 +70,8 @@ export function topicOf(input: TopicInput<"telemetry">): TopicParts | null {
   // A heat map has no single line.
   const rows = [...ids].flatMap((id) => board?.rows.find((row) => row.id === id && !row.fullness) ?? []);
   if (board === undefined || offers === undefined || rows.length < ids.size) return null;
-  const { title: label, action } = offers.traffic ?? offers.crash;
+  const offer = offers.traffic ?? offers.crash;
+  const [label, action] = [offer.title, offer.figureAction ?? offer.action];
   const [newest, height] = [board.timeS.length - 1, rows.length * ROW_HEIGHT + AXIS_HEIGHT];
   const limits = new Set(rows.flatMap(({ limit }) => limit?.label || []));
   const [fromS, toS] = board.span;
