@@ -48,6 +48,12 @@ function act(run: Run, action, forUs = 20_000): string {
 
 const enter = (run: Run, text: string, target = "n1", forUs?: number): string =>
   act(run, { kind: "console", target, text }, forUs);
+
+test("the transcript says that a second ExUnit.run() ran no tests", () => {
+  const run = started();
+  expect(enter(run, "ExUnit.start(autorun: false); ExUnit.run()")).not.toContain("No tests ran");
+  expect(enter(run, "ExUnit.run()")).toContain("No tests ran.");
+});
 const statuses = (run: Run) => linesOf(run).flatMap(({ status }) => status ?? []);
 
 describe("a console", () => {

@@ -9,6 +9,7 @@ import {
   ENTRY_COUNT_ROW,
   ENTRY_LOG,
   OUTPUT_LOG,
+  REMARK_LOG,
 } from "../../engine/world/console.ts";
 
 export interface TranscriptLine {
@@ -52,6 +53,21 @@ function factsOf(node: Node, log: ObservationLog, count: number): Placed[] {
   return placed;
 }
 
+/** The node's remarks from that time on, as notices. Each instant has at most one, after its other facts. */
+export function remarksSince(node: Node, sinceUs: number): Placed[] {
+  const notice = { kind: "notice", number: 0, writer: 0, order: Number.MAX_SAFE_INTEGER } as const;
+  return [...(node.observations.read()[REMARK_LOG.name] ?? [])].flatMap(([atUs, texts]) =>
+    atUs < sinceUs ? [] : { atUs, node, fact: { ...notice, text: [...new Set(texts)].join("\n") } },
+  );
+}
+
+/** A remark from before the first entry is about a script. */
+function allFactsOf(node: Node): Placed[] {
+  const entries = factsOf(node, ENTRY_LOG, LINES_MAX);
+  const firstUs = entries.at(-1)?.atUs ?? Number.POSITIVE_INFINITY;
+  return [...entries, ...factsOf(node, OUTPUT_LOG, LINES_MAX), ...remarksSince(node, firstUs)];
+}
+
 const inOrder = (a: Placed, b: Placed): number =>
   a.atUs - b.atUs || a.node.index - b.node.index || a.fact.order - b.fact.order;
 
@@ -60,7 +76,7 @@ function factsFor(nodes: readonly Node[], own: Node): Placed[] {
   let usedLast: Node | undefined;
   let isOpen = false;
   return nodes
-    .flatMap((node) => [...factsOf(node, ENTRY_LOG, LINES_MAX), ...factsOf(node, OUTPUT_LOG, LINES_MAX)])
+    .flatMap(allFactsOf)
     .sort(inOrder)
     .filter(({ node, fact: { kind } }) => {
       if (kind === "entry") usedLast = node;

@@ -48,8 +48,15 @@ test.each([
   const runOf = (sum: number): string =>
     `defmodule Sum${sum}Test do use ExUnit.Case; test "adds", do: assert(1 + 1 == ${sum}) end\nExUnit.run()\n`;
   const lines = `ExUnit.start(autorun: false)\n${runOf(2)}${runOf(3)}`;
-  const { stdout } = await piped(lines, "--until", "0s", "--set", `edition=${edition}`);
+  const { stdout, stderr } = await piped(lines, "--until", "0s", "--set", `edition=${edition}`);
   expect(stdout.match(/failures: \d/g)).toEqual(expected);
+  expect(stderr.includes("No tests ran")).toBe(edition === "4");
+});
+
+test("without editions, an entry whose ExUnit.run() ran no tests gets one note", async () => {
+  const lines = "ExUnit.start(autorun: false)\nExUnit.run()\nExUnit.run(); ExUnit.run()\n:done\n";
+  const { stderr } = await piped(lines, ...SMALL);
+  expect(stderr.match(/^note: No tests ran\./gm)).toHaveLength(1);
 });
 
 test("a timer in the platform's console has its whole time left", async () => {

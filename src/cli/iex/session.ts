@@ -1,7 +1,7 @@
 /** Gives entries to the console of a run, and lets virtual time pass until each has ended. */
 
 import { setImmediate as yieldToHost } from "node:timers/promises";
-import { nextEntryNumber, readTranscript } from "../../analysis/console/transcript.ts";
+import { nextEntryNumber, readTranscript, remarksSince } from "../../analysis/console/transcript.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { HALT_EVENT, OUTPUT_EVENT } from "../../elixir/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
@@ -81,7 +81,9 @@ export class Session {
     const given = giveInput(world, { kind: "console", target: node.name, text });
     if (!given.ok)
       return this.#end(`${node.name} is ${node.up ? "paused" : "down"}, so its console takes no entries`);
+    const givenUs = world.nowUs;
     await this.#awaitAnswer(nextEntryNumber(node));
+    for (const { fact } of remarksSince(node, givenUs)) this.#write("stderr", `note: ${fact.text}\n`);
   }
 
   async #awaitAnswer(number: number): Promise<void> {

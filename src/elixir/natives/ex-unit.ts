@@ -20,7 +20,7 @@ import { moduleText, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
 import { atomArgument, bytesArgument, listArgument, textArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
-import { isTestModule, noteSuitePhase, takeTestModules } from "./test-queue.ts";
+import { hasRunBefore, isTestModule, noteSuitePhase, takeTestModules } from "./test-queue.ts";
 
 /** The data of each is a `TestNews`, apart from those of `listed` and `configured`. */
 export const TEST_EVENTS = {
@@ -141,6 +141,7 @@ export const EX_UNIT_MODULES: readonly NativeModule[] = [
     functions: {
       "modules/0": testModules,
       "take_modules/0": takeTestModules,
+      "has_run?/0": hasRunBefore,
       "announce/3": (name, title, report) => {
         noteSuitePhase(name);
         return emit(name, { title: textArgument(title), report: textArgument(report) });

@@ -1,6 +1,7 @@
 /** The test modules that a node has defined since its last `ExUnit.run/0`. Before edition 5, only the first call runs tests. */
 
 import type { Context, Term } from "../../engine/kernel/index.ts";
+import { REMARK_LOG } from "../../engine/world/console.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
 import { sinceEdition } from "../runtime/execution.ts";
@@ -8,6 +9,8 @@ import type { ElixirModule } from "../runtime/modules.ts";
 import { listOf } from "../terms/lists.ts";
 
 const KEY = ["Elixir.ExUnit", "queue"];
+const NO_TESTS_RAN =
+  "No tests ran. Before edition 5, and in a scenario without editions, only the first ExUnit.run() runs tests.";
 
 export const isTestModule = ({ functions }: ElixirModule): boolean => functions.has("__ex_unit__/0");
 
@@ -23,6 +26,16 @@ export function takeTestModules(): Term {
   const queue = queueOf(context());
   putStored(context(), NODE_STORE, KEY, []);
   return listOf(queue);
+}
+
+/**
+ * For `ExUnit.run/0` before edition 5. Stored runs keep its answer of no failures, which needs a note or it reads as a pass.
+ * It must read nothing else from the context, because what a process has read enters those runs' hashes.
+ */
+export function hasRunBefore(): boolean {
+  const hasRun = storedAt(context(), NODE_STORE, ["Elixir.ExUnit", "has_run"]) === true;
+  if (hasRun) context().observe(REMARK_LOG, "now", NO_TESTS_RAN);
+  return hasRun;
 }
 
 /** On a node that runs a file's tests, `ExUnit.run/0` reads how far they are. The console can run tests once they have finished. */

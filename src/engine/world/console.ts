@@ -77,6 +77,8 @@ export type ConsoleFact = {
 /** Both are filed by time. Output has its own log, so that a talkative process does not evict the entries. */
 export const ENTRY_LOG: ObservationLog = { name: "console entries", keysKept: 600 };
 export const OUTPUT_LOG: ObservationLog = { name: "console output", keysKept: 300 };
+/** The texts of notices that are no part of the run, so that a stored run can get them and keep its hash. Filed by time. */
+export const REMARK_LOG: ObservationLog = { name: "console remarks", keysKept: 100 };
 
 export interface Completions {
   /** The end of the text, which a choice replaces. */

@@ -82,7 +82,7 @@ defmodule ExUnit do
 
   # In editions 1 to 4, the first call runs all test modules and later calls run none.
   def run do
-    is_first = :elixir_process.setting({ExUnit, :has_run}, false) == false
+    is_first = :elixir_test.has_run?() == false
     :elixir_process.put_setting({ExUnit, :has_run}, true)
     totals = :elixir_suite.totals(if is_first, do: :elixir_test.run_and_print(), else: [])
     if is_first, do: :elixir_suite.call_after_suite(totals)
