@@ -60,7 +60,7 @@ test("a vote is recounted at once, and its limits and agents are controls", { ta
     /Lower p95 inference response timeHigher headroom.*\d+ → \d+ at/,
   );
   await goTo(page, "Agents");
-  await expect(page.getByRole("list", { name: "Headroom for a surge" })).toContainText("agent_01");
+  await expect(page.getByRole("region", { name: "agent_01" })).toContainText("Headroom for a surge");
 
   await goTo(page, "Events");
   await page.getByRole("button", { name: "Why?" }).last().press("Enter");

@@ -126,21 +126,27 @@ test("the search finds the Agents page, where an agent is added, suspended, resu
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("agents");
   await page.keyboard.press("Enter");
-  const team = page.locator(".agent-team li");
-  const row = team.filter({ hasText: "agent_01" });
-  const press = (name: string) => page.getByRole("main").getByRole("button", { name, exact: true }).click();
-  await press("Add an agent");
-  await advanceUntil(team.filter({ hasText: "agent_11" }), { text: /training|voting/, stepSeconds: 0.5 });
-  for (const [button, text] of [
+  const team = page.getByRole("listbox", { name: "Team" });
+  const row = team.getByRole("option", { name: /^agent_02 / });
+  const choose = async (name: string): Promise<void> => {
+    await page.getByRole("main").getByRole("button", { name: "More", exact: true }).click();
+    await page.getByRole("menuitem", { name }).click();
+  };
+  await page.getByRole("button", { name: "Add an agent" }).click();
+  await advanceUntil(team.getByRole("option", { name: /^agent_11 .*accuracy/ }), { stepSeconds: 0.5 });
+  await team.press("ArrowDown");
+  await expect(row).toHaveAttribute("aria-selected", "true");
+  await expect(page.getByRole("list", { name: "Last steps" })).toContainText(/Trained on \d+ examples/);
+  for (const [entry, text] of [
     ["Suspend", /suspended/],
-    ["Resume", /training|voting/],
-    ["Migrate to", /(training|voting) on n2/],
+    ["Resume", /^(?!.*suspended)/],
+    ["Migrate to n2", /on n2.*moved from n1/],
     ["Stop", /stopped/],
   ] as const) {
-    await press(button);
-    await advanceUntil(row, { text: text, stepSeconds: 0.5 });
+    await choose(entry);
+    await advanceUntil(row, { text, stepSeconds: 0.5 });
   }
-  await press("Retire");
+  await choose("Retire");
   await advance(page, 0.5);
   await expect(row).toHaveCount(0);
 });

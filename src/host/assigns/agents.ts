@@ -2,7 +2,8 @@
 
 export interface RowNote {
   readonly text: string;
-  readonly tone: "neutral" | "accent" | "good" | "warning" | "bad" | "vote";
+  /** `quiet` is routine work, which gives way to any other note. */
+  readonly tone: "quiet" | "neutral" | "accent" | "good" | "warning" | "bad" | "vote";
 }
 
 export interface TeamRow {
@@ -36,8 +37,8 @@ export interface TeamData {
   readonly servers: readonly string[];
   /** A sample: those of the selected agent, and a few others. */
   readonly arrows: readonly TeamArrow[];
-  /** Whether every arrow is a model that was averaged into its receiver's. */
-  readonly isAveraging: boolean;
+  /** Whether every arrow is an agent's model. */
+  readonly sendsModels: boolean;
   readonly selected: string | null;
 }
 

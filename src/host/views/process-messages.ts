@@ -32,19 +32,30 @@ function newestOf(all: readonly TraceRecord[]): readonly TraceRecord[] {
   return all.filter((record) => !older.has(record)).slice(-MESSAGES_MAX);
 }
 
-export function recentMessages(run: Run, self: ProcessId, isElixir: boolean): Sequence {
-  const found = run.world.nodes
+/** Those to and from a process that the traces still hold, oldest first. */
+export function tracedMessages(run: Run, self: ProcessId): readonly TraceRecord[] {
+  return run.world.nodes
     .flatMap(({ trace }) => trace.messagesOf(self.node, self.serial, SEARCHED_MAX))
     .filter(({ payload }) => !isConsoleProtocol(payload))
     .sort((a, b) => a.timeUs - b.timeUs || a.node - b.node || a.seq - b.seq);
-  const records = newestOf(found);
+}
+
+/** Gives a process's name, or else its pid. */
+export function processNames(run: Run): (id: ProcessId) => string {
   const names = namesOf(run);
-  const nameOf = (id: ProcessId): string => {
+  return (id) => {
     const node = run.world.nodes[id.node];
     const process = node && findBySerial(node, id.serial);
-    const name = process ? names.nameOf(process.pid) : names.childName(pidText(id));
-    if (name === undefined || name === pidText(id)) return pidText(id);
-    return id.node === self.node ? name : `${name} on ${nodeName(id.node)}`;
+    return (process ? names.nameOf(process.pid) : names.childName(pidText(id))) ?? pidText(id);
+  };
+}
+
+export function recentMessages(run: Run, self: ProcessId, isElixir: boolean): Sequence {
+  const records = newestOf(tracedMessages(run, self));
+  const plainNameOf = processNames(run);
+  const nameOf = (id: ProcessId): string => {
+    const name = plainNameOf(id);
+    return id.node === self.node || name === pidText(id) ? name : `${name} on ${nodeName(id.node)}`;
   };
   const everyone = new Map([self, ...records.flatMap(endsOf)].map((id) => [pidText(id), nameOf(id)]));
   const participants = [...everyone].map(([id, name]) => ({ id, name }));
@@ -71,7 +82,7 @@ function isConsoleProtocol(message: Term): boolean {
 }
 
 /** The sender and the receiver. A timer or a notice of the runtime has no sender. */
-function endsOf({ node, actor, peerNode, peer }: TraceRecord): readonly ProcessId[] {
+export function endsOf({ node, actor, peerNode, peer }: TraceRecord): readonly ProcessId[] {
   const receiver = { node, serial: actor };
   return [peer === 0 ? receiver : { node: peerNode, serial: peer }, receiver];
 }

@@ -45,6 +45,7 @@ const FIGURES = [
     title: "desktop, Telemetry against the other's Overview",
     ratioMax: 1,
   },
+  { part: "telemetry", key: "agentsShare", title: "desktop, Agents: main thread, × the Overview's", max: 1 },
   { part: "paused", key: "pausedFrames", title: "paused Space-time and Topology: frames a second", max: 0 },
 ];
 
@@ -88,9 +89,12 @@ async function watch(page, { parts, length }) {
   if (parts.has("telemetry")) {
     // By then the charts are full.
     await runTo(page, Math.max(60e6 * length, (await readRun(page)).nowUs + 1e6));
-    sample["overviewMs"] = (await play(page, meter)).mainMs;
+    const overviewMs = (await play(page, meter)).mainMs;
+    sample["overviewMs"] = overviewMs;
     await openPage(page, "telemetry");
     sample["telemetryMs"] = (await play(page, meter)).mainMs;
+    await openPage(page, "agents");
+    sample["agentsShare"] = (await play(page, meter)).mainMs / overviewMs;
   }
   if (parts.has("paused"))
     sample["pausedFrames"] = (await pausedFrames(page, "spacetime")) + (await pausedFrames(page, "stage"));
@@ -207,7 +211,7 @@ async function click(page, meter, us) {
   return mainMs + workerMs - before.mainMs - before.workerMs;
 }
 
-/** @type {(page: Page, lens: "telemetry" | "spacetime" | "stage") => Promise<void>} */
+/** @type {(page: Page, lens: "telemetry" | "agents" | "spacetime" | "stage") => Promise<void>} */
 async function openPage(page, lens) {
   await page.evaluate((one) => window.mabeam?.uiStore.setState({ lens: one }), lens);
   await page.waitForFunction(

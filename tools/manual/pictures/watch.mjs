@@ -23,6 +23,18 @@ export const RECIPES = {
     width: 1_366,
     height: 700,
   },
+  "agents.png": {
+    link: SMALL_RUN,
+    async act(page) {
+      await choose(page, "platform");
+      await page.getByRole("navigation").getByRole("button", { name: "Agents", exact: true }).click();
+      await skipAhead(page, 10);
+      await page.getByRole("button", { name: "Change the handwriting" }).click();
+      await skipAhead(page, 3);
+    },
+    width: 1_366,
+    height: 700,
+  },
   "deploy.svg": { command: "ls -Cp dist | expand", needsBuild: true },
   "plans.svg": {
     command: "mabeam run platform --preset --faults plan.txt --until 5s",

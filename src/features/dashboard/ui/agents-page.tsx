@@ -1,6 +1,6 @@
 /** The Agents page: one picture of the team, its learning curve, and the last steps of one agent. */
 
-import { type ReactNode, use, useState } from "react";
+import { type ReactNode, use, useCallback, useState } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { AgentsSlots } from "../../../web/pages/agents-slots.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
@@ -23,6 +23,7 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
   const { top, side, answers } = use(AgentsSlots);
   const [section, setSection] = useState<Section | null>(null);
   const push = usePush(props);
+  const onSelect = useCallback((agent: string) => push({ agent }), [push]);
   if (data === null) return <NoPlatform />;
   const { team, curve, metric, detail, offers } = data;
   const dataLink = (
@@ -45,7 +46,7 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
           <IncidentLine />
         </div>
         <div className="part-card agents-team">
-          <TeamPicture {...{ team, served, trainsOn, answers }} onSelect={(agent) => push({ agent })} />
+          <TeamPicture {...{ team, served, trainsOn, answers, onSelect }} />
           <div className="page-intro-actions">
             <button
               type="button"

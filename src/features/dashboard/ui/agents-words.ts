@@ -23,11 +23,14 @@ function learningCard({ sharing, team }: AgentsData): StoryCard {
           ? "This one has no peer to learn from."
           : "They exchange no models at the moment.",
     };
-  if (sharing.kind === "averaging")
+  if (sharing.kind !== "server")
     return {
       tone: "neutral",
       title,
-      detail: "It averages it with its peers' models, and so gains what they have learnt.",
+      detail:
+        sharing.kind === "averaging"
+          ? "It learns from its peers by averaging models."
+          : "It sends that model to peers that ask for it.",
     };
   const { server, sent, received } = sharing;
   const detail =

@@ -74,8 +74,9 @@ export function settingsText({ world }: Run, settings: Settings): string {
 }
 
 /** "batch size 8", for a note, which has little room. */
-function shortText({ world }: Run, settings: Settings): string {
-  const { title } = variableNames(world.scenario);
+function shortText(run: Run, settings: Settings): string {
+  if (settings.some(({ value }) => typeof value === "string")) return settingsText(run, settings);
+  const { title } = variableNames(run.world.scenario);
   return listed(settings.map(({ variable, value }) => `${title(variable)} ${formatVariableValue(value)}`));
 }
 
@@ -116,9 +117,9 @@ export function noteOf(
   }
   const trial = trialsIn(run, steps).at(-1);
   if (trial && nowUs - trial.atUs < SHOWN_US.trial)
-    return { text: `tried ${shortText(run, [trial])}`, tone: "neutral" };
+    return { text: `tried ${shortText(run, [trial])}`, tone: "quiet" };
   const lease = leases.get(node);
-  return lease ? { text: `${nodeName(node)} tries ${shortText(run, lease)}`, tone: "neutral" } : null;
+  return lease ? { text: `${nodeName(node)} tries ${shortText(run, lease)}`, tone: "quiet" } : null;
 }
 
 /** In the order of a task, so that the lines keep their places. A step that is no longer routine gets its time. */

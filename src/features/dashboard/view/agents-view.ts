@@ -47,6 +47,8 @@ import { predictionsOf } from "./rows.ts";
 const PREDICTIONS_SHOWN = 15;
 const POINTS_PLOTTED = 150;
 const VOTES_SHOWN = 8;
+/** A market trades a model only now and then, and the card must not change in between. */
+const SHARING_US = 10_000_000;
 const SPAN_S = { min: 20, max: 90 } as const;
 
 /** Parameter `agent`: the selected one; by default the first. */
@@ -85,7 +87,7 @@ function readAgentsPage(run: Run, params: ViewParams): AgentsData {
     metric: readMetric(nodes),
     team,
     curve: showsModel ? readCurve(run) : null,
-    sharing: sharingOf(recent, team.servers),
+    sharing: sharingOf(sources, team.servers),
     proposal: proposal
       ? { by: proposal.by, state: proposal.state, change: settingsText(run, proposal.changes) }
       : null,
@@ -132,16 +134,18 @@ function teamOf(sources: Sources): TeamData {
       };
     }),
     arrows: arrows.map(({ from, to }) => ({ from, to })),
-    isAveraging: servers.length === 0,
+    sendsModels: servers.length === 0,
   };
 }
 
-function sharingOf(recent: readonly Exchange[], [server]: readonly string[]): AgentsData["sharing"] {
+function sharingOf({ run, exchanges }: Sources, [server]: readonly string[]): AgentsData["sharing"] {
+  const lately = exchanges.filter(({ atUs }) => run.world.nowUs - atUs <= SHARING_US);
+  if (lately.some(({ what }) => what === null)) return { kind: "averaging" };
   const whatOf = (end: "from" | "to"): string | null =>
-    recent.findLast((one) => one[end] === server)?.what ?? null;
+    lately.findLast((one) => one[end] === server)?.what ?? null;
   const [sent, received] = [whatOf("to"), whatOf("from")];
   if (server !== undefined && (sent ?? received) !== null) return { kind: "server", server, sent, received };
-  return recent.length > 0 ? { kind: "averaging" } : null;
+  return lately.length > 0 ? { kind: "sending" } : null;
 }
 
 function readCurve(run: Run): LearningCurve {

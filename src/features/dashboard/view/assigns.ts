@@ -129,7 +129,7 @@ export interface AgentsData {
   readonly curve: LearningCurve | null;
   /** What the agents have exchanged in the last seconds, or else null. `sent` and `received` are noun phrases. */
   readonly sharing:
-    | { readonly kind: "averaging" }
+    | { readonly kind: "averaging" | "sending" }
     | {
         readonly kind: "server";
         readonly server: string;

@@ -17,6 +17,7 @@ import {
   readMetric,
   readOwnService,
 } from "../../../platform/cluster/index.ts";
+import { agentMessages } from "./agent-messages.ts";
 import { recentVotes } from "./agents-view.ts";
 import type { AgentVote } from "./assigns.ts";
 import { inspectError } from "./errors.ts";
@@ -32,10 +33,18 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
     if (target.startsWith("error.")) return inspectError(run, target);
     if (!/^(agent_|<)/.test(target)) return inspectMechanism(run, assigns, telemetry);
     const { nodes } = run.world;
-    const agent = readAgents(nodes).find((one) => [one.agent, one.agent + RAW, one.pid].includes(target));
+    const team = readAgents(nodes);
+    const agent = team.find((one) => [one.agent, one.agent + RAW, one.pid].includes(target));
     if (agent === undefined) return {};
-    const process = agent.pid === null ? null : inspectProcess({ run, driving, params, timeline }, agent.pid);
-    if (process !== null && target.endsWith(RAW)) return { ...process, target };
+    const process =
+      agent.pid === null
+        ? null
+        : inspectProcess({ run, driving, params: { ...params, messages: false }, timeline }, agent.pid);
+    const pid = agent.pid === null ? undefined : nodes[agent.node]?.names.get(agent.agent);
+    const names = team.map((one) => one.agent);
+    const messages =
+      pid && params["messages"] === true ? agentMessages(run, agent.agent, pid, names) : undefined;
+    if (process !== null && target.endsWith(RAW)) return { ...process, target, messages };
     const wantsState = textParam(params, "section").toLowerCase() === "state";
     const isSuspended = process?.actions.some(({ action }) => action.kind === "resume_process");
     return {
@@ -45,7 +54,7 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
       subtitle: `agent, ${agent.status}${isSuspended ? "; its process handles no messages" : ""}`,
       gone: null,
       about: process?.about,
-      messages: process === null ? { participants: [], arrows: [] } : process.messages,
+      messages: process === null ? { participants: [], arrows: [] } : messages,
       facts: [
         ...(process?.facts.filter(({ isDetail }) => !isDetail) ?? []),
         ...factsOf(
@@ -109,7 +118,7 @@ function appliedSection(nodes: readonly Node[], { applied }: AgentReading): Insp
   return { title: "Variables in use", rows, empty: "None." };
 }
 
-/** Migration needs a node, which the Agents page asks for. */
+/** Migration needs a node, which the menu of the Agents page offers. */
 function lifecycleActions({ agent, status }: AgentReading): readonly InspectorAction[] {
   return verbsFor(status)
     .filter((verb) => verb !== "migrate")

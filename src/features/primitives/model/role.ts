@@ -122,7 +122,7 @@ function onAverage(ctx: Context, agent: AgentState, { round, inputs, clock, weig
     const publication: Publication = { agent: id, round, weights: weights.model, shape, heldOut };
     startTask(ctx, agent, "publish", publication);
   }
-  observeAgentStep(ctx, agent, { kind: "received", peer: BARRIER_TITLE, what: "the round's models" });
+  observeAgentStep(ctx, agent, { kind: "received", peer: BARRIER_TITLE, what: "the average" });
   const heard = isOff(switches, "clocks", ctx) ? NO_CLOCK : clock;
   const event = nextEvent(ctx, agent, { type: RECEIVED, round, inputs, clock: heard });
   const next = mayShareModel(ctx, agent) ? adopt(agent, shared, weights) : agent;

@@ -15,5 +15,6 @@ export {
 export {
   COMMS,
   COMMS_HELPER,
+  type Submission,
 } from "./protocol.ts";
 export { COMMS_MODULES, commsChild, REQUEST_DURATION } from "./supervisor.ts";

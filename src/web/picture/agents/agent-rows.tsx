@@ -16,7 +16,7 @@ export interface AgentRow {
   readonly id: string;
   /** Up to three characters. */
   readonly badge: string;
-  /** The accessible name, which says all that the row shows. */
+  /** The tooltip and the accessible name, which says all that the row shows. */
   readonly label: string;
   /** A `copy` is outlined with dashes. A `server` is no agent: it has a square badge, and cannot be selected. */
   readonly kind?: "copy" | "server" | undefined;
@@ -182,24 +182,24 @@ function RowShape<Row extends AgentRow>(props: RowShapeProps<Row>): ReactNode {
   const { id, row, place, isSelected, showsNote, showsBadge } = props;
   const { isNarrow, badgeX, bodyX, bodyWidth, width } = props.columns;
   const { height } = place;
-  const hasNoteLine = isNarrow && height >= READABLE_HEIGHT + NOTE_HEIGHT;
+  const hasNoteLine = isNarrow && height >= READABLE_HEIGHT + NOTE_HEIGHT + 2;
   const gap = height < 6 ? 0 : Math.min(6, 0.16 * height);
-  const bodyHeight = hasNoteLine ? height - NOTE_HEIGHT - 3 : height - gap;
+  const bodyHeight = hasNoteLine ? height - NOTE_HEIGHT - 7 : height - gap;
   const top = hasNoteLine ? 3 : gap / 2;
   const noteAt = hasNoteLine
-    ? { x: bodyX, y: height - NOTE_HEIGHT / 2 }
+    ? { x: bodyX, y: top + bodyHeight + NOTE_HEIGHT / 2 + 1 }
     : { x: isNarrow ? bodyX + 4 : bodyX + bodyWidth + 10, y: height / 2 };
   const isServer = row.kind === "server";
   return (
     <g
       id={id}
       role="option"
-      aria-label={row.label}
       aria-selected={isSelected}
       aria-disabled={isServer || undefined}
       transform={`translate(0 ${place.top.toFixed(2)})`}
       onClick={() => isServer || props.onSelect(row.id)}
     >
+      <title>{row.label}</title>
       <rect
         className="agent-row-band"
         x={badgeX - 18}

@@ -1,5 +1,5 @@
 /** A team that learns: each row shows how well its agent knows each class, and the arrows show who sent a model to whom. */
-import type { ReactNode } from "react";
+import { memo, type ReactNode } from "react";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { listedUpTo } from "../../../engine/base/index.ts";
 import type { AgentsAdditions, RowNote, TeamData, TeamRow } from "../../../host/assigns/agents.ts";
@@ -27,7 +27,7 @@ const SCORE_WIDTH = 54;
 const TEXT_HEIGHT_MIN = 12;
 const SERVED: RowNote = { text: "clients get its snapshot", tone: "accent" };
 
-export function TeamPicture(props: TeamPictureProps): ReactNode {
+export const TeamPicture = memo(function TeamPicture(props: TeamPictureProps): ReactNode {
   const { team, onSelect } = props;
   const servers = team.servers.map((id): Row => ({ id, badge: "S", label: id, kind: "server" }));
   const title = {
@@ -56,7 +56,7 @@ export function TeamPicture(props: TeamPictureProps): ReactNode {
       onSelect={onSelect}
     />
   );
-}
+});
 
 function scoreText({ shows }: TeamData, score: number): string {
   return shows === "r2" ? score.toFixed(3) : FIGURES.accuracy.format(score);
@@ -65,7 +65,7 @@ function scoreText({ shows }: TeamData, score: number): string {
 function rowOf(member: TeamRow, { team, served, answers }: TeamPictureProps): Row {
   const { agent, node, score, recall, interest, isWorking } = member;
   const isServed = served?.source === agent;
-  const note = member.note ?? (isServed ? SERVED : null);
+  const note = isServed && (member.note?.tone ?? "quiet") === "quiet" ? SERVED : member.note;
   const weak = team.classes.filter((_, label) => (recall[label] ?? 100) < 50);
   const facts = [
     `${agent} on ${node}`,
@@ -86,11 +86,11 @@ function rowOf(member: TeamRow, { team, served, answers }: TeamPictureProps): Ro
   };
 }
 
-function describe({ rows, arrows, isAveraging }: TeamData): string {
+function describe({ rows, arrows, sendsModels }: TeamData): string {
   const working = rows.filter(({ isWorking }) => isWorking).length;
   const messages = arrows.map(({ from, to }) => `from ${from} to ${to}`).join(", ");
   const exchange =
-    arrows.length === 0 ? "" : ` ${isAveraging ? "Models" : "Messages"} just went ${messages}.`;
+    arrows.length === 0 ? "" : ` ${sendsModels ? "Models" : "Messages"} just went ${messages}.`;
   return `${working} of ${rows.length} agents are working.${exchange}`;
 }
 
@@ -104,7 +104,7 @@ function legendOf({ team, trainsOn }: TeamPictureProps): readonly LegendEntry[] 
     ? [cell("trained", "trains on it"), cell("learnt", "learnt from others")]
     : [cell("known", team.shows === "r2" ? "1 is a perfect fit" : "share that it gets right")];
   return [
-    { mark: ARROW_MARK, text: `${team.isAveraging ? "model" : "message"} sent (a sample)` },
+    { mark: ARROW_MARK, text: `${team.sendsModels ? "model" : "message"} sent (a sample)` },
     ...cells,
     ...(team.shows === "classes" ? [{ mark: null, text: "mean of up to three validations" }] : []),
   ];
