@@ -10,6 +10,7 @@ import { briefLines, incidentLines } from "../cli/summary-brief.ts";
 import { runCommand } from "../dev/testkit/released.ts";
 import { healthLineOf } from "../features/dashboard/ui/overview-words.ts";
 import { explainRequests } from "../features/dashboard/view/telemetry/service.ts";
+import { outcomeOf } from "../features/protocols/ui/outcome.ts";
 import { inputRow } from "../host/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
 import { notableEvents } from "../host/views/why-subject.ts";
@@ -74,6 +75,9 @@ test("in Elixir, the agents cure a surge in the code, and Why? explains it", asy
   goTo(26);
   const incident = readIncidents(run).at(-1);
   expect(incidentText(incident)).toMatch(/^Traffic rose .* could answer \d+\. .* for workers\..* Fixed in/);
+  const { data } = show("coordination");
+  expect(outcomeOf(data).text).toMatch(/^Traffic rose to about .* raised the workers to \d+\. Fixed in/);
+  expect(data.findings.rows.length).toBeGreaterThan(3);
   expect(show("inspector", { target: incident.why }).mechanism.join(" ")).toMatch(
     /requests arrived.*waited in the queues.*with the old value\. They voted/,
   );

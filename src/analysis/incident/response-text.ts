@@ -119,7 +119,7 @@ function decisionSentences(decision: Decision, incident: Incident): readonly str
   return [`${agents} ${deed}.`, ...(later.length > 0 ? later : reasonSentences(decision))];
 }
 
-export function changeText({ changes, isReturn }: Decision): string {
+export function changeText({ changes, isReturn }: Pick<Decision, "changes" | "isReturn">): string {
   if (isReturn) return `returned to ${settingsText(changes)}`;
   const [first] = changes;
   const step = Number(first?.to) - Number(first?.from);
@@ -131,7 +131,7 @@ export function changeText({ changes, isReturn }: Decision): string {
 
 /** The rule that decided, or else the tally. */
 function reasonSentences({ decidedBy, tally, limit }: Decision): readonly string[] {
-  const bound = limit ? `the ${limit.name} ${limit.isMinimum ? "minimum" : "limit"}` : "a limit";
+  const bound = limit ? `the ${limit.name} limit` : "a limit";
   switch (decidedBy) {
     case "slo":
       return ["A missed objective comes first."];

@@ -43,12 +43,25 @@ export function tallyText({ byInterest, ...vote }: Vote): string {
 export function decidingRule(vote: InterestVote | undefined, state: string): string | undefined {
   // Every honest agent votes for a cure, so only ballots against the evidence can reject it.
   if (vote?.decidedBy === "slo")
-    return state === "rejected" ? undefined : "a missed objective comes before any interest";
+    return state === "rejected" ? undefined : "it helps to meet an objective that the service was missing";
   if (!vote?.isOverruled) return undefined;
-  if (vote.decidedBy === "harm") return "a harmful change cannot pass";
+  if (vote.decidedBy === "harm") return "it did harm in its trial";
   if (vote.decidedBy === "veto") return "a veto overrules any majority";
-  const served = vote.sides.find(({ ballot }) => servesLimit(ballot.cause));
-  return `keeping to ${served ? `the ${served.limitName}` : "a constraint"} comes before any majority`;
+  return `keeping to ${servedSide(vote) ? "a limit" : "a constraint"} comes before any majority`;
+}
+
+function servedSide({ sides }: InterestVote): InterestSide | undefined {
+  return sides.find(({ ballot }) => servesLimit(ballot.cause));
+}
+
+/** That rule in the narration, which keeps its sentences because teachers' chapters quote them. */
+export function narratedRule(vote: InterestVote | undefined, state: string): string | undefined {
+  const rule = decidingRule(vote, state);
+  if (vote === undefined || rule === undefined) return undefined;
+  if (vote.decidedBy === "slo") return "a missed objective comes before any interest";
+  if (vote.decidedBy === "harm") return "a harmful change cannot pass";
+  const served = vote.decidedBy === "limit" && servedSide(vote);
+  return served ? `keeping to the ${served.narrated.limitName} comes before any majority` : rule;
 }
 
 /** What has decided a vote: the rule, or else the tally. */

@@ -4,7 +4,7 @@ import { PROPOSAL_DECIDED } from "../../../analysis/narration/english/agents.ts"
 import type { WorldMessage } from "../../../analysis/narration/narrate.ts";
 import { RETURN_NOTE } from "../../../analysis/tuning/returns.ts";
 import { variableNames, withCapitalArticle, withTitles } from "../../../analysis/tuning/variable-wording.ts";
-import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
+import { narratedRule } from "../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { World } from "../../../engine/world/world.ts";
@@ -67,7 +67,7 @@ function overrulingIn(
   const side = readInterestVote(world.nodes, trial?.proposal)?.sides.find(
     ({ ballot }) => ballot.interest === event.data.interest,
   );
-  return { ...leadingChange(world, event), reason: side?.reason ?? String(event.data.reason) };
+  return { ...leadingChange(world, event), reason: side?.narrated.reason ?? String(event.data.reason) };
 }
 
 /** The search goes on all the time. A harmful change and a missed objective are news. */
@@ -116,7 +116,7 @@ const DECIDED_BY_RULE: WorldMessage<DomainEvent<"variables.proposal_decided">> =
   fieldsIn({ nodes }, { data: { proposal, state } }) {
     const rule =
       (state === "accepted" || state === "rejected") &&
-      decidingRule(readInterestVote(nodes, proposal), state);
+      narratedRule(readInterestVote(nodes, proposal), state);
     const note = isReturn(nodes, String(proposal)) ? RETURN_NOTE : "";
     return rule ? { state: "by_rule", verdict: state, rule, note } : { note };
   },

@@ -61,7 +61,7 @@ function columnsOf(short: string, long: string): readonly Column<ObjectiveRow>[]
       numeric: true,
       widthPx: 88,
     },
-    { title: "Goal", value: ({ goal }) => goal },
+    { title: "Definition", value: ({ goal }) => goal },
     burnColumn(`Burn rate, ${short}`, ({ shortBurnRate }) => shortBurnRate),
     burnColumn(`Burn rate, ${long}`, ({ longBurnRate }) => longBurnRate),
   ];

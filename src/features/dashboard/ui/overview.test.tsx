@@ -134,6 +134,22 @@ describe("a surge from 4 s to 9 s", () => {
     expect(Object.values(marksOf(cured.picture, cured.loop).ballots)).toContain("accept");
   });
 
+  test("while the cards tell a vote or its trials, the picture has no ballots of another", () => {
+    const { picture, loop } = moments.findLast((one) => one.loop.told?.vote?.decidedUs);
+    const other = {
+      ...loop.told.vote,
+      id: "other",
+      decidedUs: null,
+      votes: [{ agent: "agent_01", stage: "counted", decision: "reject" }],
+    };
+    const ballotsWith = (told) => marksOf(picture, { ...loop, told, vote: other }).ballots;
+    expect(Object.values(ballotsWith(loop.told))).toContain("accept");
+    expect(Object.values(ballotsWith(loop.told))).not.toContain("reject");
+    const racing = moments.find((one) => one.loop.leases.length > 1);
+    expect(ballotsWith(racing.loop.told)).toEqual({});
+    expect(ballotsWith(null)).toEqual({ agent_01: "reject" });
+  });
+
   test("overload and failures are drawn once they have happened, and failures also without a capacity", () => {
     const seconds = readTrafficSeconds(runs[1]);
     expect(chartOf(seconds.slice(0, 5))).not.toMatch(/line-plot-(failed|overload)/);

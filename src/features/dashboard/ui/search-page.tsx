@@ -11,6 +11,13 @@ import "./search-page.css";
 export function PageComponent(props: PageProps<"search">): ReactNode {
   const { assigns, act, select, playing, params } = props;
   const push = usePush(props);
+  if (assigns.data === null && assigns.hasOwnTeam)
+    return (
+      <EmptyState
+        title="These agents run no trials"
+        reason="Each votes by its own code. The Proposals tab has their ballots and their reasons."
+      />
+    );
   if (assigns.data === null)
     return (
       <EmptyState

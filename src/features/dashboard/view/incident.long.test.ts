@@ -48,7 +48,7 @@ test("untouched for five minutes, the cards tell only changes, each for long eno
     expect([outcome, /\d against/.test(text)], text).toEqual(["accepted", decidedBy === "protocol"]);
   }
   expect(states.map(({ text }) => text).join()).toMatch(
-    /Traffic rose[^,]*minimum required it[^,]*Capacity rose/,
+    /Traffic rose[^,]*limit required it[^,]*Capacity rose/,
   );
 }, 600_000);
 

@@ -11,8 +11,10 @@ import {
   type Forecast,
   forecastProposal,
   hasLoop,
+  ownTeamOf,
   readOwnService,
   readProposableSettings,
+  readSource,
   readTeam,
   readVariableValues,
   type VariableReading,
@@ -37,7 +39,7 @@ export interface SearchReading {
 
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
-    readonly search: { readonly data: SearchReading | null };
+    readonly search: { readonly data: SearchReading | null; readonly hasOwnTeam: boolean };
   }
 }
 
@@ -45,7 +47,10 @@ export function createSearchView(): LiveView<"search"> {
   const read = createSearchReading();
   return {
     name: "search",
-    render: (run, _driving, params) => ({ data: hasPlatform(run) ? read(run, params) : null }),
+    render: (run, _driving, params) => ({
+      data: hasPlatform(run) ? read(run, params) : null,
+      hasOwnTeam: ownTeamOf(run.world.nodes[0]) !== undefined,
+    }),
   };
 }
 
@@ -57,10 +62,13 @@ export function createSearchView(): LiveView<"search"> {
 export function createSearchReading(): (run: Run, params: ViewParams) => SearchReading | null {
   let suggestion: SearchReading["suggestion"] = null;
   return (run, params) => {
-    const inPlay = readInPlay(run);
     const { nodes, parameters } = run.world;
+    // A user's own agents vote on a plain variable by their code, so it has no trials.
+    const variables = ownTeamOf(nodes[0])
+      ? readVariableValues(nodes).filter(({ name }) => readSource(nodes, name) !== undefined)
+      : [...readVariableValues(nodes), ...readProposableSettings(nodes)];
+    const inPlay = inPlayAmong(run, variables);
     if (inPlay === null) return null;
-    const variables = [...readVariableValues(nodes), ...readProposableSettings(nodes)];
     const chosen = variables.find(
       ({ name }) => name === (textParam(params, "held") || textParam(params, "variable")),
     )?.name;
@@ -94,6 +102,13 @@ export function createSearchReading(): (run: Run, params: ViewParams) => SearchR
       suggestion,
     };
   };
+}
+
+function inPlayAmong(run: Run, variables: readonly { readonly name: string }[]): InPlay | null {
+  const inPlay = readInPlay(run);
+  if (!ownTeamOf(run.world.nodes[0]) || variables.some(({ name }) => name === inPlay?.variable))
+    return inPlay;
+  return variables[0] ? readInPlay(run, variables[0].name) : null;
 }
 
 /** A past decision gives way to what agents have tried alone since, and to a value that was set in another way. */

@@ -3,7 +3,7 @@
 import { tellEvent } from "../../../analysis/narration/narrate.ts";
 import { RETURN_NOTE } from "../../../analysis/tuning/returns.ts";
 import { variableNames, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
-import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
+import { narratedRule } from "../../../analysis/tuning/vote-wording.ts";
 import { formatTerm, type Term } from "../../../engine/kernel/index.ts";
 import type { AnyEvent, DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { World } from "../../../engine/world/world.ts";
@@ -23,7 +23,7 @@ export function storedEventRow(
   const state = type === "variables.proposal_decided" && data?.["state"];
   const rule =
     (state === "accepted" || state === "rejected") &&
-    decidingRule(readInterestVote(world.nodes, correlation), state);
+    narratedRule(readInterestVote(world.nodes, correlation), state);
   const added = { ...(isScripted && { proposer: "The script" }), ...(rule && { rule }) };
   const text =
     describeAgentEvent(

@@ -1,6 +1,6 @@
 /** What the Overview draws of the tuning loop at one moment: trials, ballots and a change of the data. */
 
-import { type Dip, findResponse } from "../../../analysis/incident/incident.ts";
+import { type Dip, findResponse, type Incident } from "../../../analysis/incident/incident.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { eventsOfNames } from "../../../analysis/run/event-index.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -25,6 +25,7 @@ import {
   readTuning,
   type VoteReading,
 } from "../../../platform/cluster/index.ts";
+import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
 import { holdsLease, type Trial } from "../../../platform/tuning/model/index.ts";
 
 export interface TuningData {
@@ -32,6 +33,8 @@ export interface TuningData {
   readonly vote: VoteData | null;
   /** The newest vote that has ended. */
   readonly lastVote: VoteData | null;
+  /** Present while the cards tell of trials or of a change, with the vote that they tell, if any. */
+  readonly told: { readonly vote: VoteData | null } | null;
   /** The trials that some nodes run beside the others. There are several only while an objective is missed. */
   readonly leases: readonly (ChangeData & Pick<Trial, "purpose" | "leased">)[];
   readonly interests: readonly Pick<InterestRow, "title" | "agents">[];
@@ -64,8 +67,6 @@ interface VoteData
   readonly votes: readonly (Pick<VoteReading, "agent" | "decision"> & {
     readonly stage: VoteReading["stage"] | "sent";
   })[];
-  /** Whether the cards tell it, as the response to the user's action. */
-  readonly isRequested: boolean;
 }
 
 /** How long an agent's own trial stays marked. */
@@ -75,20 +76,24 @@ const MARKED_US = 1_500_000;
 export function readTuningData(run: Run): TuningData | null {
   const { nodes, parameters } = run.world;
   if (!hasLoop(parameters)) return null;
-  const incident = run.actionEffects.length === 0 ? null : readIncident(run);
-  const requested = incident ? findResponse(incident, "decision")?.proposal : undefined;
-  const newestVote = (isOpen: boolean): VoteData | null => {
-    const found = readTeam(nodes).proposals.findLast(
-      (one) => one.electorate.length > 0 && (one.state === "open") === isOpen && !isBackground(nodes, one),
-    );
+  const incident = readIncident(run);
+  const decision = incident && findResponse(incident, "decision");
+  const findVote = (isWanted: (proposal: Proposal) => boolean): VoteData | null => {
+    const found = readTeam(nodes).proposals.findLast((one) => one.electorate.length > 0 && isWanted(one));
     const [proposal] = found ? readProposals(nodes, 1, found.id) : [];
-    return proposal ? readVote(run, proposal, proposal.number === requested) : null;
+    return proposal ? readVote(run, proposal) : null;
   };
+  const newestVote = (isOpen: boolean): VoteData | null =>
+    findVote((one) => (one.state === "open") === isOpen && !isBackground(nodes, one));
   const digits = readDriftedDigits(nodes, parameters);
   const dip = incident?.dip ?? null;
   return {
     vote: newestVote(true),
     lastVote: newestVote(false),
+    told:
+      incident && tellsTuning(incident)
+        ? { vote: findVote(({ number }) => number === decision?.proposal) }
+        : null,
     leases: readTuning(nodes)
       .trials.filter(holdsLease)
       .map((trial) => ({ ...joinChanges(run, trial), purpose: trial.purpose, leased: trial.leased })),
@@ -97,6 +102,15 @@ export function readTuningData(run: Run): TuningData | null {
     dip,
     agentTrial: dip?.fell && dip.recovered === null ? readAgentTrial(run, dip.fell.atUs) : null,
   };
+}
+
+function tellsTuning({ cause, responses, ended }: Incident): boolean {
+  return (
+    /^(trial|change|missed)$/.test(cause.kind) ||
+    (cause.kind === "action" && /^(propose|force)$/.test(cause.action.kind)) ||
+    ended?.decision != null ||
+    responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind))
+  );
 }
 
 function joinChanges({ world }: Run, { changes }: Pick<Trial, "changes">): ChangeData {
@@ -112,12 +126,12 @@ function joinChanges({ world }: Run, { changes }: Pick<Trial, "changes">): Chang
   };
 }
 
-function readVote(run: Run, proposal: ProposalReading, isRequested: boolean): VoteData {
+function readVote(run: Run, proposal: ProposalReading): VoteData {
   const { id, number, state, against, decidedUs, byInterest } = proposal;
   const cast = readObservations<CastVote>(run.world.nodes, CAST_VOTES, number);
   return {
     ...joinChanges(run, proposal),
-    ...{ id, state, for: proposal.for, against, decidedUs, isRequested },
+    ...{ id, state, for: proposal.for, against, decidedUs },
     ...(byInterest && { byInterest }),
     votes: proposal.votes.map(({ agent, stage, decision }) => {
       const sent = stage === "evaluating" ? cast.find((one) => one.agent === agent) : undefined;

@@ -3,7 +3,6 @@
 import { sentenceOf } from "../../../analysis/tuning/vote-wording.ts";
 import { effectText, figureText } from "../../../analysis/tuning/wording.ts";
 import { listed, nodeName } from "../../../engine/base/index.ts";
-import { limitNameOf } from "../../../platform/cluster/index.ts";
 import { valueText } from "../../../web/pages/variables/variable-values.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { Activity, Conflict, ConflictInterest, CoordinationData } from "../view/assigns.ts";
@@ -44,11 +43,10 @@ function brokenLimitTexts({ interests, conflict }: CoordinationData): readonly s
     .flatMap(({ id, title, direction }) => {
       const side = direction === "maximize" ? "below" : "above";
       const [interest, level] = [conflict?.interests.find((one) => one.id === id), conflict?.recent[id]];
-      if (interest?.limit == null || level === undefined)
-        return `“${title}” is ${side} its ${direction === "maximize" ? "minimum" : "maximum"}`;
+      if (interest?.limit == null || level === undefined) return `“${title}” is ${side} its limit`;
       const { name, unit } = interest.quantity;
       return breaksLimit(interest, level)
-        ? `${name} is now ${figureText(level, unit)}, ${side} its ${limitNameOf(interest.quantity, interest.limit)} of ${figureText(interest.limit, unit)}`
+        ? `${name} is now ${figureText(level, unit)}, ${side} its limit of ${figureText(interest.limit, unit)}`
         : [];
     });
 }

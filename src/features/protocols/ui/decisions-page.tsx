@@ -9,7 +9,7 @@ import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { IncidentLine } from "../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
-import { uiStore } from "../../../web/state/hooks.ts";
+import { uiStore, useRun } from "../../../web/state/hooks.ts";
 import { setPage, setParams as setPageParams } from "../../../web/state/ui-store.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import type { Conflict, CoordinationData } from "../view/assigns.ts";
@@ -19,8 +19,10 @@ import { conflictSize } from "./conflict/layout.ts";
 import { OtherProtocols } from "./conflict/other-protocols.tsx";
 import { RecountRow } from "./conflict/recount.tsx";
 import { runExperiment } from "./current-run.ts";
-import { type Experiment, primaryExperiment, schedule } from "./experiments.ts";
+import { type Experiment, primaryExperiment, schedule, suggestionFor } from "./experiments.ts";
 import { outcomeOf } from "./outcome.ts";
+import { FindingsPicture } from "./pictures/findings-picture.tsx";
+import { ReasonsPicture } from "./pictures/reasons-picture.tsx";
 import { VotePicture } from "./pictures/vote-picture.tsx";
 import {
   ExplanationCard,
@@ -51,8 +53,6 @@ export function topicOf(
     plan,
     rerun,
     setParams,
-    playing,
-    drawTimeUs,
   } = input;
   if (data === null) return null;
   const onExperiment = (experiment: Experiment): void => {
@@ -62,15 +62,31 @@ export function topicOf(
     else rerun(experiment.parameters, { inputs: data.inputs });
   };
   const primary = primaryExperiment(data);
+  const { target } = suggestionFor(data, "better");
+  // A user's own team may have no variable for which a value can be guessed.
+  const canPress = !data.hasOwnTeam || data.variables.some(({ spec }) => spec.name === target);
   return {
     outcome: outcomeOf(data),
-    action: { label: primary.label, onPress: () => onExperiment(primary), leavesClock: "steps" in primary },
-    picture: data.conflict ? (
-      <ConflictPicture {...input} data={data} conflict={data.conflict} />
-    ) : (
-      <VotePicture {...{ data, playing, drawTimeUs, onExperiment }} />
-    ),
+    action: canPress
+      ? { label: primary.label, onPress: () => onExperiment(primary), leavesClock: "steps" in primary }
+      : { label: "Propose a value", onPress: undefined },
+    picture: pictureOf(input, data, onExperiment),
   };
+}
+
+/** The parameter `picture = vote` asks for the ballots, also where nobody contested them. */
+function pictureOf(
+  input: TopicInput<"coordination">,
+  data: CoordinationData,
+  onExperiment: (experiment: Experiment) => void,
+): ReactNode {
+  const { params, playing, drawTimeUs } = input;
+  const { shown, findings, conflict } = data;
+  if (findings && shown?.search && params["picture"] !== "vote")
+    return <FindingsPicture {...{ data, shown, findings }} search={shown.search} />;
+  if (conflict) return <ConflictPicture {...input} {...{ data, conflict }} />;
+  if (shown?.reasons && !data.activity?.trials.length) return <ReasonsPicture shown={shown} />;
+  return <VotePicture {...{ data, playing, drawTimeUs, onExperiment }} />;
 }
 
 /** The conflict's picture grows with the number of interests, so it sets the least height of its frame. */
@@ -116,12 +132,23 @@ function Intro({ data, chosen, onShow, onEvidence }: IntroProps): ReactNode {
   const isHeld = shown !== null && (chosen === shown.id || (!conflict && shown.id !== proposals[0]?.id));
   return (
     <PageIntro
-      text={`Agents${data.interests.length > 1 ? " with different goals" : ""} measure each change, and vote on it.`}
+      text={
+        data.hasOwnTeam
+          ? "Your agents propose changes, and each votes by its own code."
+          : `Agents${data.interests.length > 1 ? " with different interests" : ""} measure each change, and vote on it.`
+      }
     >
       <ProposalPicker {...{ data, onShow }} held={isHeld ? shown.id : undefined} />
-      <button type="button" className="button page-intro-link" disabled={!shown?.search} onClick={onEvidence}>
-        Evidence
-      </button>
+      {(!data.hasOwnTeam || shown?.search) && (
+        <button
+          type="button"
+          className="button page-intro-link"
+          disabled={!shown?.search}
+          onClick={onEvidence}
+        >
+          Evidence
+        </button>
+      )}
       <button
         type="button"
         className="button page-intro-link"
@@ -138,9 +165,11 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
   const { assigns, act, params, setParams, playing, drawTimeUs } = props;
   const session = useSession();
   const searchRef = useRef<HTMLDivElement>(null);
+  const incidentId = useRun((run) => run.incident?.id);
   const { data } = assigns;
   if (data === null) return NO_PLATFORM;
-  const { shown, conflict } = data;
+  const { shown, conflict, findings, occasion } = data;
+  const tellsIncident = findings !== null && occasion?.result != null && occasion.result.id === incidentId;
   const voted = shown !== null && shown.voters.length > 0 ? shown : null;
   const onShow = (proposal: string): void => setParams({ proposal });
   const onEvidence = (): void => {
@@ -156,24 +185,24 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
     <Page label="Proposals">
       <div
         className="decisions-frame"
-        data-cured={conflict?.isCure}
-        data-conflict={conflict !== null}
+        data-conflict={conflict !== null && findings === null}
+        data-compact={findings !== null || Boolean(shown?.reasons)}
         style={frameStyle(conflict)}
       >
         <Intro {...{ data, onShow, onEvidence }} chosen={params["proposal"]} />
         <PageTopic
           of={(input) => whileReplaying(duringIncident(topicOf(input, carryOut), input), input)}
           page={props}
-          incident={<IncidentLine omit={["nodes"]} proposal={shown?.number} />}
+          incident={tellsIncident ? null : <IncidentLine omit={["nodes"]} proposal={shown?.number} />}
         />
         {conflict && <RecountRow {...{ data, onShow }} />}
       </div>
       <Evidence {...{ data, act, searchRef }} />
       <Details title="Votes and recent proposals">
-        {conflict && voted && (
+        {(conflict || findings || shown?.reasons) && voted && (
           <div className="decisions-count">
             <VotePicture
-              data={{ ...data, activity: null, conflict: null }}
+              data={{ ...data, activity: null, conflict: null, findings: null, occasion: null }}
               onExperiment={(experiment) => {
                 setParams({});
                 carryOut(experiment);
@@ -209,7 +238,7 @@ interface EvidenceProps extends Pick<PageProps<"coordination">, "act"> {
 }
 
 /** What the proposal in view rests on. It begins just below the first screen. */
-function Evidence({ data: { shown, trials }, act, searchRef }: EvidenceProps): ReactNode {
+function Evidence({ data: { shown, trials, hasOwnTeam }, act, searchRef }: EvidenceProps): ReactNode {
   return (
     <>
       {shown?.search && (
@@ -223,7 +252,7 @@ function Evidence({ data: { shown, trials }, act, searchRef }: EvidenceProps): R
           onCancel={() => act({ kind: "cancel_decision", target: shown.variable })}
         />
       )}
-      <TrialsCard trials={trials} />
+      {hasOwnTeam && !trials?.length ? null : <TrialsCard trials={trials} />}
     </>
   );
 }

@@ -61,6 +61,7 @@ export function suggestionFor(
     // A setting, whose name is a path, has no objective that a value could improve.
     variables.find(({ spec }) => spec.metric && "min" in spec && !spec.name.includes(".")) ??
     variables.find((one) => one.spec.name === LEARNING_RATE) ??
+    variables.find(({ spec }) => "min" in spec && !spec.name.includes(".")) ??
     {};
   if (spec === undefined || !("min" in spec))
     return { target: LEARNING_RATE, value: aim === "better" ? 0.03 : 0.000_1 };

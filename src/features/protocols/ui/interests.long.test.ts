@@ -38,9 +38,9 @@ test("a veto is told with its reason, and the weights are not drawn as if they h
   const { run, data, text, story } = vote("weighted", [8, 1]);
   expect(text).toBe("Changing batch size from 8 to 1 was rejected: a veto overrules any majority.");
   expect(data.shown.byInterest.sides[1].reason).toMatch(
-    /^headroom falls from \S+× to \S+×, below the minimum of 3×$/,
+    /^headroom falls from \S+× to \S+×, below the limit of 3×$/,
   );
-  expect(data.shown.recount).toBeNull();
+  expect([data.shown.recount, data.findings]).toEqual([null, null]);
   expect([weightsOf(data.shown), ruleText(data.shown, data)]).toEqual([
     undefined,
     "a veto overrules any majority",
@@ -88,16 +88,19 @@ test("a forced value keeps the interests in view, and is told with its author an
 
 test("a change that restores a limit passes against the majority, and no bid is said to have won", () => {
   const { run, data, text, story } = vote("auction", [1, 8]);
-  expect(text).toMatch(/was accepted: keeping to the minimum comes before any majority\.$/);
+  expect(text).toMatch(/was accepted: keeping to a limit comes before any majority\.$/);
   const news = createNews()(run, "operator")
     .map((line) => line.text)
     .join(" ");
   expect(news).toMatch(/is accepted: a batch size of 8, because keeping to the minimum/);
   expect(news).toContain("back above the minimum of 3×");
   expect(news).not.toMatch(/\d against|limit of/);
-  expect(data.shown.byInterest.sides.map(({ limitName }) => limitName)).toEqual(["objective", "minimum"]);
+  expect(data.shown.byInterest.sides.map(({ narrated }) => narrated.limitName)).toEqual([
+    "objective",
+    "minimum",
+  ]);
   expect(bidsOf(data.shown)).toBeUndefined();
-  expect(story).toContain("The agents accepted it. The headroom minimum required it.");
+  expect(story).toContain("The agents accepted it. The headroom limit required it.");
   expect(story).not.toContain("against");
   // The plot has the figures of the ballots.
   const [speed, headroom] = data.shown.byInterest.sides.map(({ ballot }) => ballot);
@@ -127,9 +130,7 @@ test("false ballots are shown as they were counted", () => {
   const liars = ["agent_01", "agent_03"].map((agent) => `at 1 s: make ${agent} forging`);
   const { data, text } = vote("majority", [8, 3], ...liars);
   expect([data.shown.for, data.shown.against]).toEqual([4, 6]);
-  expect(text).toMatch(
-    /was accepted: 6 for, 4 against\..* 2 missing or false ballots counted as the evidence says/,
-  );
+  expect(text).toMatch(/was accepted: 6 for, 4 against\..* 2 missing or false ballots were replaced/);
   expect(data.shown.explanation.rows[0]).toEqual([
     "agent_01",
     "against",
@@ -151,7 +152,7 @@ test.each([
   for (const [, shown] of votes) expect(shown.recount.verdicts).toEqual(decided);
 });
 
-test("a cure leads the page, although a minimum is not reached, until the user acts again", () => {
+test("a cure leads the page, with its surge and the tried values, although a limit is passed, until the user acts again", () => {
   const { run } = playFeatures(
     { ...SERVICE, tuning: "on", trialEveryTasks: 4, maxBatchSize: 2 },
     "at 4 s: generate 1000 inference requests per second",
@@ -162,13 +163,47 @@ test("a cure leads the page, although a minimum is not reached, until the user a
   expect(outcomeOf(data)).toEqual({
     tone: "good",
     text: expect.stringMatching(
-      /^The objectives are met again\. .* accepted: a missed objective comes before any interest\.$/,
+      /^Traffic rose to 1\s000 requests a second\. The agents raised the batch size to \d+\. Fixed in \d s\.$/,
     ),
   });
+  const { rows } = data.findings;
+  const plotted = data.shown.search.points.filter(({ isEarlier }) => !isEarlier);
+  expect(rows.length).toBeGreaterThan(3);
+  expect(new Set(rows.map(({ mean }) => mean))).toEqual(new Set(plotted.map(({ mean }) => mean)));
+  expect(rows[0]).toMatchObject({ place: [2], role: "base", isFailing: true });
+  expect(rows.find(({ role }) => role === "candidate").isFailing).toBe(false);
   run.world.schedule({
     atUs: run.world.nowUs + 1,
     action: { kind: "set_limit", target: "network", interest: "headroom", limit: 9 },
   });
   run.advance(22_500_000, Number.POSITIVE_INFINITY);
-  expect(render(run).conflict).toMatchObject({ isCure: false, hasVote: false });
+  expect(render(run)).toMatchObject({ findings: null, conflict: { isCure: false, hasVote: false } });
+});
+
+test("an action during the overload does not take the surge's place", () => {
+  const { run } = playFeatures(
+    { ...SERVICE, tuning: "on", trialEveryTasks: 4, maxBatchSize: 2 },
+    "at 4 s: generate 1000 inference requests per second\nat 5 s: stop agent_03\nat 12 s: generate 100 inference requests per second",
+  );
+  run.advance(13_000_000, Number.POSITIVE_INFINITY);
+  const cure = readTeam(run.world.nodes).proposals.find(({ stakes }) => stakes?.priority === "slo");
+  expect(outcomeOf(render(run, { proposal: cure.id })).text).toMatch(
+    /^Traffic rose .* raised the batch size to \d+\. Fixed in \d s\. Traffic returned to 100 requests a second\.$/,
+  );
+});
+
+test("a harmful proposal is told with its harm, and a liar's ballot brings the ballots back", () => {
+  const { data, text } = vote("majority", [8, 1], "at 1 s: generate 600 inference requests per second");
+  expect(text).toMatch(
+    /The agents rejected your proposal of a batch size of 1\. It .* missed the objective/,
+  );
+  expect(data.findings.rows).toMatchObject([{ role: "candidate", isFailing: true }, { role: "base" }]);
+  const lied = vote(
+    "majority",
+    [8, 1],
+    "at 1 s: generate 600 inference requests per second",
+    "at 1 s: make agent_01 forging",
+  );
+  expect(lied.data).toMatchObject({ findings: null, conflict: { hasVote: true } });
+  expect(lied.text).toMatch(/was rejected: it did harm in its trial\.$/);
 });

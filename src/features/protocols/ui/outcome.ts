@@ -8,6 +8,7 @@ import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import type { CoordinationData, ShownProposal } from "../view/assigns.ts";
 import { activityOutcome, changingText, forcedText } from "./activity-text.ts";
+import { causeText, findingsOutcome } from "./findings-text.ts";
 import { lieOutcome } from "./lie-text.ts";
 import { namesText, PROTOCOL_TEXT, proposerText } from "./protocol-text.ts";
 import {
@@ -33,11 +34,13 @@ export function outcomeOf(data: CoordinationData): TopicOutcome {
 function proposalOutcome(data: CoordinationData): TopicOutcome {
   const { unopened, protocol, conflict } = data;
   const shown =
-    data.shown && conflict ? { ...data.shown, change: changingText(data, data.shown.changes) } : data.shown;
+    data.shown && (conflict || data.shown.reasons)
+      ? { ...data.shown, change: changingText(data, data.shown.changes) }
+      : data.shown;
   if (unopened?.refusal) return { tone: "warning", text: `Your proposal was refused: ${unopened.refusal}.` };
   if (unopened !== null)
     return { tone: "pending", text: "Your proposal is waiting for the Raft log to commit it." };
-  const activity = activityOutcome(data);
+  const activity = findingsOutcome(data) ?? activityOutcome(data);
   if (activity !== undefined) return activity;
   if (shown === null) return { tone: "neutral", text: `No proposals yet. ${PROTOCOL_TEXT[protocol].rule}` };
   const forced = forcedText(data);
@@ -45,6 +48,8 @@ function proposalOutcome(data: CoordinationData): TopicOutcome {
     return { tone: shown.probation === "failed" ? "warning" : "neutral", text: sentenceOf(forced) };
   if (shown.withoutVote !== null && shown.state !== "rolled_back")
     return { tone: "neutral", text: `Set by ${proposerText(shown.by)} without a vote. ${shown.withoutVote}` };
+  if (shown.reasons && shown.state === "open" && shown.lie === null)
+    return { tone: "pending", text: `${shown.change} is being voted on.` };
   const unusual = lieOutcome(shown) ?? unusualEnd(shown);
   if (unusual !== undefined) return unusual;
   const weights = weightsOf(shown);
@@ -103,11 +108,12 @@ function ofInterests(shown: ShownProposal, data: CoordinationData): TopicOutcome
   const [verdict, corrected] = [verdictOf(shown), voters.filter(({ isCorrected }) => isCorrected).length];
   const isCountedByHeads = data.protocol === "majority" || decidingRule(byInterest, state) !== undefined;
   const sentences = [
-    data.conflict?.isCure && "The objectives are met again.",
+    causeText(data.occasion?.cause),
     `${change} was ${verdict}: ${groundsText(shown)}${isCountedByHeads ? "" : `, and ${ruleText(shown, data)}`}.`,
     // The picture of a conflict has each side's reason.
     data.conflict === null && reasonText(byInterest),
-    corrected > 0 && `${pluralize(corrected, "missing or false ballot")} counted as the evidence says.`,
+    corrected > 0 &&
+      `${pluralize(corrected, "missing or false ballot was", "missing or false ballots were")} replaced by the vote that the measurements support.`,
   ];
   return { tone: verdict === "accepted" ? "good" : "neutral", text: sentences.filter(Boolean).join(" ") };
 }

@@ -171,7 +171,10 @@ export function OwnExperiments({ data, act }: FormProps): ReactNode {
   ];
   return (
     <Grid>
-      <Card title="Propose a value" hint="The agents measure it and vote">
+      <Card
+        title="Propose a value"
+        hint={data.hasOwnTeam ? "The agents vote on it" : "The agents measure it and vote"}
+      >
         <ProposalForm data={data} act={act} />
       </Card>
       <Card

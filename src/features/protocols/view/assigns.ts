@@ -1,8 +1,10 @@
 /** What the proposals tab of the Decisions page draws. */
 
+import type { Change, Decision, Incident } from "../../../analysis/incident/incident.ts";
 import type { Place, SearchData } from "../../../analysis/tuning/search-data.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type {
+  Evidence,
   InterestRow,
   Levels,
   Outage,
@@ -137,6 +139,8 @@ export interface ShownProposal
   readonly metricName: string;
   /** Empty for a change that needs no vote. */
   readonly voters: readonly Voter[];
+  /** Each voter's reason, where a user's own agents vote by their code and measure nothing. Otherwise null. */
+  readonly reasons: Readonly<Record<string, string | null>> | null;
   /** The PBFT coordinator's newest lie about it. */
   readonly lie: ShownLie | null;
   /** Empty unless the agents vote in clusters. */
@@ -192,8 +196,42 @@ export interface Conflict extends Pick<TradeOff, "outdatedBy"> {
   readonly isOrderPending: boolean;
 }
 
+/** The change of the traffic that a vote answers. */
+export interface Occasion {
+  readonly cause: Incident;
+  /** The record that tells how its harm has ended, or that it goes on. Null without harm, and if another vote has ended it. */
+  readonly result: Incident | null;
+  /** The decision that had ended the harm, where the vote only refines it. */
+  readonly earlierCure: Decision | null;
+  /** The newest change of the traffic since the vote. */
+  readonly later: Incident | null;
+}
+
+export interface TriedRow {
+  readonly place: Place;
+  /** Infinite if failed requests left no figure. */
+  readonly mean: number;
+  /** `base` is the value that was in force, and `candidate` the one that was voted on. */
+  readonly role: "base" | "candidate" | "other";
+  /** It missed an objective or broke a constraint. */
+  readonly isFailing: boolean;
+}
+
+/** The measurements that have decided an uncontested vote. `quantity` and `pooled` are those of the candidate's own trial. */
+export interface Findings extends Pick<Evidence, "quantity" | "pooled"> {
+  readonly rows: readonly TriedRow[];
+  readonly changes: readonly Change[];
+  readonly isReturn: boolean;
+  /** The candidate improves a missed objective. */
+  readonly isCure: boolean;
+  /** What has decided that trial in the place of its metric, as the rest of a sentence. */
+  readonly finding: string | null;
+}
+
 export interface CoordinationData {
   readonly outage: Outage | null;
+  /** The agents are a user's own, and do not train. */
+  readonly hasOwnTeam: boolean;
   readonly protocol: ProtocolName;
   readonly protocols: readonly ProtocolName[];
   readonly weightCapPercent: number;
@@ -229,6 +267,10 @@ export interface CoordinationData {
   readonly activity: Activity | null;
   readonly interests: readonly InterestRow[];
   readonly conflict: Conflict | null;
+  /** Of `shown`. */
+  readonly occasion: Occasion | null;
+  /** Present while the page opens on the tried values, in the place of the ballots. */
+  readonly findings: Findings | null;
   /** The user's newest proposal, if it has not been opened. Without a refusal, it is on its way into the Raft log. */
   readonly unopened: { readonly refusal: string | null } | null;
   /** The user's inputs, in a form that means the same under another protocol. */

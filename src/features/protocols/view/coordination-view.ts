@@ -15,6 +15,7 @@ import {
   costsOf,
   hasLoop,
   isReturn,
+  ownTeamOf,
   type PlatformParameters,
   readInterests,
   readLiveStudy,
@@ -36,8 +37,10 @@ import { clusterRowsOf } from "./cluster-rows.ts";
 import { readConflict } from "./conflict.ts";
 import { readLie, withRealBallots } from "./coordinator-lie.ts";
 import { explain } from "./explain.ts";
+import { readFindings } from "./findings.ts";
 import { highlightsOf } from "./highlights.ts";
 import { lanesOf } from "./lanes.ts";
+import { readOccasion } from "./occasion.ts";
 import { phasesOf } from "./phases.ts";
 import { recount } from "./recount.ts";
 import { trialRowsOf } from "./trial-rows.ts";
@@ -73,11 +76,14 @@ const OUTCOMES: Readonly<Record<SessionReading["state"], string>> = {
 export function createCoordinationView(): LiveView<"coordination"> {
   return {
     name: "coordination",
-    render: (run, _driving, params) => ({ data: readCoordination(run, params["proposal"]) }),
+    render(run, _driving, params) {
+      const data = readCoordination(run, params["proposal"]);
+      return { data: data && { ...data, findings: readFindings(run, data) } };
+    },
   };
 }
 
-function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
+function readCoordination(run: Run, wanted: unknown): Omit<CoordinationData, "findings"> | null {
   const { nodes, scenario, inputs, nowUs } = run.world;
   const parameters: PlatformParameters = run.world.parameters;
   const protocol = PROTOCOLS.find((name) => name === parameters.protocol);
@@ -106,6 +112,7 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
   const electorate = members.map(({ agent, home }) => ({ agent, node: home, incarnation: 0, weight: 1 }));
   return {
     outage: readOutage(run.world),
+    hasOwnTeam: ownTeamOf(nodes[0]) !== undefined,
     protocol,
     protocols: PROTOCOLS,
     weightCapPercent: Number(parameters.weightCapPercent),
@@ -138,6 +145,7 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
       isChosen: chosen !== undefined,
       isCure: cure !== undefined && shown?.id === cure.id,
     }),
+    occasion: readOccasion(run, shown),
     unopened: wanted === undefined && isRecent ? unopened : null,
     inputs: portableInputs(run),
   };
@@ -153,7 +161,8 @@ function followedProposal(
   proposals: readonly SessionReading[],
   newest: SessionReading | undefined,
 ): SessionReading | undefined {
-  if (readInterests(run.world.nodes).length < 2) return newest ?? readOlder(run, olderRows(run)[0]?.id);
+  if (readInterests(run.world.nodes).length < 2)
+    return answerToSurge(run, proposals, newest) ?? newest ?? readOlder(run, olderRows(run)[0]?.id);
   const inPlay = readInPlay(run);
   const cued =
     inPlay?.cueUs != null && inPlay.isRecent
@@ -167,6 +176,19 @@ function followedProposal(
         (isForced && changes.some(({ variable }) => readLiveStudy(run.world.nodes, variable))),
     ) ?? {};
   return proposals.find((one) => one.id === id) ?? readOlder(run, id);
+}
+
+/** While a surge lasts, the agents' votes on their training do not take the page from their answer to it. */
+function answerToSurge(
+  run: Run,
+  proposals: readonly SessionReading[],
+  newest: SessionReading | undefined,
+): SessionReading | undefined {
+  const live = proposals.find(({ source }) => source === "live");
+  const occasion = live === newest ? null : readOccasion(run, live);
+  return occasion?.result && occasion.later === null && occasion.cause.cause.kind === "action"
+    ? live
+    : undefined;
 }
 
 /** A later vote on a live variable has made the user's own one history. */
@@ -271,9 +293,11 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
   const lanes = lanesOf(proposal, voters);
   const logged = readTeam(nodes).proposals.find((one) => one.id === id);
   const electorate = logged?.electorate ?? [];
-  const found =
-    logged && readSearch(run, { variable: changes[0]?.variable ?? "", proposal: logged, trial: undefined });
-  const search = found ?? null;
+  const isUnmeasured = ownTeamOf(nodes[0]) !== undefined && source === undefined;
+  const search =
+    logged && !isUnmeasured
+      ? readSearch(run, { variable: changes[0]?.variable ?? "", proposal: logged, trial: undefined })
+      : null;
   return {
     ...rowOf(run, proposal),
     by: proposal.by === "user" && !isYourProposal(run, id) ? "script" : proposal.by,
@@ -281,6 +305,10 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
     ...(source && { source }),
     ...(probation && { probation }),
     ...(byInterest && { byInterest }),
+    reasons:
+      isUnmeasured && voters.length > 0
+        ? Object.fromEntries(proposal.votes.map(({ agent, reason }) => [agent, reason]))
+        : null,
     isOnProbation,
     decidedUs: proposal.decidedUs,
     recount: logged && decidingRule(byInterest, state) === undefined ? recount(logged) : null,

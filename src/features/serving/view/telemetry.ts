@@ -55,7 +55,7 @@ function headroomRow(limit: number | null): RowSpec {
       limit: {
         value: limit,
         isMinimum: true,
-        label: `minimum ${limit}×`,
+        label: `limit ${limit}×`,
       },
     }),
     read(moment) {

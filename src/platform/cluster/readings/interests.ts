@@ -108,7 +108,7 @@ export function objectiveOf({ studies }: Loop, { goal }: Interest): number | nul
   );
 }
 
-/** What the pages call a limit. One that equals the metric's objective has no second name. */
+/** What the narration calls a limit. One that equals the metric's objective has no second name. */
 export function limitNameOf(
   { isMaximized, objective }: { readonly isMaximized: boolean; readonly objective: number | null },
   limit: number | null,
@@ -130,9 +130,10 @@ export function readInterestMetric(nodes: readonly Node[], id: string): Variable
 /** One interest's side of a vote, as the pages show it. */
 export interface InterestSide {
   readonly ballot: BallotRow;
-  /** The ballot's reason, with its limit called by `limitName`. */
+  /** The ballot's reason, with the titles of its metrics. */
   readonly reason: string;
-  readonly limitName: LimitName;
+  /** The narration keeps its sentences, which teachers' chapters quote. They call the limit by `limitName`. */
+  readonly narrated: { readonly reason: string; readonly limitName: LimitName };
   readonly title: string;
   readonly agents: readonly string[];
   /** The ballots as they count, with the corrected ones. */
@@ -183,9 +184,12 @@ export function interestVoteOn(nodes: readonly Node[], proposal: Proposal): Inte
       { isMaximized: own?.goal.isMaximized ?? false, objective: own ? objectiveOf(loop, own) : null },
       limit,
     );
+    const reasonWith = (name: string): string =>
+      own === undefined ? cause : withRatioTitle(nodes, own.goal, stanceText(own, stance, name));
     return {
-      ...{ ballot, title: own?.title ?? interest, agents, limitName },
-      reason: own === undefined ? cause : withRatioTitle(nodes, own.goal, stanceText(own, stance, limitName)),
+      ...{ ballot, title: own?.title ?? interest, agents },
+      reason: reasonWith("limit"),
+      narrated: { reason: reasonWith(limitName), limitName },
       counts: { accept: countOf("accept"), reject: countOf("reject"), abstain: countOf("abstain") },
       levels: { current: textOf(current), candidate: textOf(candidate), limit: textOf(limit) },
     };

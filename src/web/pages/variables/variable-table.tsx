@@ -41,7 +41,7 @@ export function VariableTable({ assigns, shown, onShow, onPropose }: VariableTab
         <tr>
           <th scope="col">Variable</th>
           <th scope="col">Value</th>
-          {(assigns.tuning ? ["Goal", "Last trial"] : ["Initial", "Allowed"]).map((title) => (
+          {(assigns.tuning ? ["Judged by", "Last trial"] : ["Initial", "Allowed"]).map((title) => (
             <th key={title} scope="col">
               {title}
             </th>
@@ -144,7 +144,7 @@ function VariableLine({ row, tuning, shown, open, onShow, onToggle }: LineProps)
 function TuningCells({ objectives, trial }: VariableTuning) {
   return (
     <>
-      <td data-title="goal" className="variable-tuning">
+      <td data-title="judged by" className="variable-tuning">
         {objectives.length === 0 ? "–" : null}
         {objectives.map(({ name, isMaximized, description }) => (
           <div

@@ -104,14 +104,17 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
   );
 });
 
-/** The agents' goals decide routine votes, so they give way to a fault or a loss of accuracy, in the drawing and its legend alike. */
+/** The agents' interests decide routine votes, so they give way to a fault or a loss of accuracy, in the drawing and its legend alike. */
 function useShownMarks({ data: { nodes, cuts }, marks, isCompact }: ClusterPictureProps): NodeProps["marks"] {
-  const showsGoals =
+  const showsInterests =
     !isCompact &&
     cuts.length === 0 &&
     nodes.every(({ status }) => status === "up") &&
     marks?.lowScore === null;
-  return useMemo(() => (showsGoals ? marks : marks && { ...marks, interests: [] }), [showsGoals, marks]);
+  return useMemo(
+    () => (showsInterests ? marks : marks && { ...marks, interests: [] }),
+    [showsInterests, marks],
+  );
 }
 
 function trialNotesOn(marks: NodeProps["marks"], index: number): readonly Note[] {
@@ -164,7 +167,7 @@ function agentEntries(marks: NodeProps["marks"]): readonly LegendEntry[] {
       </InterestColour>
     );
   return [
-    { text: "Agents’ goals:", mark: null },
+    { text: "Agents’ interests:", mark: null },
     ...interests.map(({ title }, index) => ({ text: title, mark: markOf(index) })),
   ];
 }

@@ -1,4 +1,8 @@
-/** What the cluster picture marks of the tuning loop at one moment. */
+/**
+ * What the cluster picture marks of the tuning loop at one moment.
+ *
+ * Invariant: while the cards tell of a vote, a trial or a change, the picture has no ballots of another vote.
+ */
 
 import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
 import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
@@ -20,15 +24,14 @@ export function marksOf(
   loop: TuningData,
   named?: string,
 ): TuningMarks {
-  const vote = loop.vote ?? loop.lastVote;
+  const vote = loop.told ? loop.told.vote : (loop.vote ?? loop.lastVote);
   const ageUs = nowUs - (vote?.decidedUs ?? nowUs);
   // After a change of the data, the result comes from training and not from a vote.
-  const isRequested = vote?.isRequested === true && loop.dip === null;
-  // The ballots on the user's action stay with its result, unless a fault has followed or a rule has overruled them.
+  const isTold = loop.told !== null && loop.dip === null;
+  // The ballots stay with the cards, unless a fault has followed or a rule has overruled them.
   const isCalm = nodes.every(({ status, isCutOff }) => status === "up" && !isCutOff);
-  const isKept = isRequested && isCalm && !vote?.byInterest?.isOverruled && vote.state !== "rolled_back";
-  const votes =
-    vote !== null && (isCalm || isRequested) && (isKept || ageUs < SHOWN_US.ballots) ? vote.votes : [];
+  const isKept = isTold && isCalm && !vote?.byInterest?.isOverruled && vote?.state !== "rolled_back";
+  const votes = vote !== null && (isCalm || isTold) && (isKept || ageUs < SHOWN_US.ballots) ? vote.votes : [];
   const noteOf = (
     verb: string,
     { variable, words }: ChangeData,
@@ -42,7 +45,7 @@ export function marksOf(
   const tried = loop.agentTrial;
   const notesOn = (node: number): readonly Note[] => {
     if (vote !== null && votes.length > 0)
-      return node === leader && !isRequested ? [noteOf("vote:", vote, vote.candidate, true)] : [];
+      return node === leader && !isTold ? [noteOf("vote:", vote, vote.candidate, true)] : [];
     if (tried?.node !== node) return [];
     const short = `${tried.title} ${shortened(tried.value, VALUE_LENGTH_MAX)}`;
     return [{ tone: "vote", text: `tried ${short}`, short }];

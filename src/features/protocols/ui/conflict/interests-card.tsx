@@ -79,7 +79,7 @@ function InterestForm({
     <form className="interest-form" aria-label={title} onSubmit={submit}>
       <span>
         <b>{title}</b>: {direction} the {metric} ({bound}), {counted(agents.length, "agent")}{" "}
-        {isPastLimit ? <b>({direction === "maximize" ? "below its minimum" : "above its maximum"})</b> : null}
+        {isPastLimit ? <b>({direction === "maximize" ? "below" : "above"} its limit)</b> : null}
         <br />
         <small role="status">
           {isWaiting

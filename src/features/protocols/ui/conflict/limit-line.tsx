@@ -1,7 +1,6 @@
 /** An interest's limit in the trade-off plot: a line with a handle for pointer and keys. */
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useState } from "react";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
-import { limitNameOf } from "../../../../platform/cluster/index.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { textWidth } from "../../../../web/picture/search/scales.ts";
 import { Box, Label } from "../../../../web/picture/shapes.tsx";
@@ -90,7 +89,7 @@ export function handleOf({
   onChange,
 }: LimitProps): Area & { readonly text: string } {
   const [place, right] = [axis.placeOf(limit), frame.x + frame.width];
-  const text = `${limitNameOf(quantity, limit)} ${figureText(limit, quantity.unit)} ${onChange ? (along === "x" ? "↔" : "↕") : "then"}`;
+  const text = `limit ${figureText(limit, quantity.unit)} ${onChange ? (along === "x" ? "↔" : "↕") : "then"}`;
   const size = { width: textWidth(text, 13) + 26, height: 22 };
   return along === "x"
     ? {

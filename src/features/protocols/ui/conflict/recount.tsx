@@ -6,7 +6,7 @@ import { Button } from "../../../../web/widgets/button.tsx";
 import type { CoordinationData, Recount } from "../../view/assigns.ts";
 import { replayWith } from "../current-run.ts";
 import { PROTOCOL_TEXT } from "../protocol-text.ts";
-import { percent, verdictOf } from "../tally.ts";
+import { percent } from "../tally.ts";
 
 /** The protocols that differ most in how they settle a conflict. */
 export const CONTRASTED = ["majority", "negotiation", "auction"] as const;
@@ -36,11 +36,6 @@ export function RecountRow({ data, onShow }: RecountRowProps): ReactNode {
   if (!recount)
     return (
       <p className="decisions-recount">
-        <span>
-          {vote?.byInterest && verdictOf(vote) !== "undecided"
-            ? "This rule holds under every voting protocol."
-            : ""}
-        </span>
         {contested !== null && <Button onPress={() => onShow(contested)}>Recount a contested vote</Button>}
       </p>
     );

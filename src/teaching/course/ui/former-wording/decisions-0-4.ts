@@ -13,10 +13,10 @@ import { valueText } from "../../../../web/pages/variables/variable-values.ts";
 import type { FormerInput, FormerWords } from "./releases.ts";
 import { fullTallyText, reasonText } from "./votes-0-4.ts";
 
-type Data = NonNullable<FormerInput<"coordination">["assigns"]["data"]>;
-type Proposal = NonNullable<Data["shown"]>;
+export type Data = NonNullable<FormerInput<"coordination">["assigns"]["data"]>;
+export type Proposal = NonNullable<Data["shown"]>;
 
-const RULES: Partial<Record<Data["protocol"], string>> = {
+export const RULES: Partial<Record<Data["protocol"], string>> = {
   weighted: "the larger weight wins",
   hierarchical: "clusters vote as blocks",
   negotiation: "any objection blocks it",
@@ -33,7 +33,7 @@ export function formerWords({ assigns: { data } }: FormerInput<"coordination">):
   };
 }
 
-function changeText({ conflict, variables }: Data, { change, changes }: Proposal): string {
+export function changeText({ conflict, variables }: Data, { change, changes }: Proposal): string {
   const texts = changes.map(({ variable, baseValue, value }) => {
     const title = variables.find(({ spec }) => spec.name === variable)?.title ?? variable;
     return `${title} from ${valueText(baseValue)} to ${valueText(value)}`;

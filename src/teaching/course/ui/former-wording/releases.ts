@@ -37,7 +37,10 @@ const RELEASES: readonly Release[] = [
   {
     release: "0.5.0",
     edition: 4,
-    pages: {},
+    pages: {
+      coordination: () => loadCode(() => import("./decisions-0-5.ts")),
+      overview: () => loadCode(() => import("./overview-0-5.ts")),
+    },
   },
 ];
 

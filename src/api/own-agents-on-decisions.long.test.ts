@@ -1,0 +1,35 @@
+// @vitest-environment happy-dom
+// A vote of a user's own agents, on Decisions and its Trials tab.
+
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { Run } from "../analysis/run/run.ts";
+import { textsOf } from "../dev/testkit/picture-texts.tsx";
+import { createSearchView } from "../features/dashboard/view/search-view.ts";
+import { topicOf } from "../features/protocols/ui/decisions-page.tsx";
+import { createCoordinationView } from "../features/protocols/view/coordination-view.ts";
+import { loadCode } from "../user-code/load.ts";
+import { settingsOf } from "./options.ts";
+
+test("a vote by the agents' own code is told with their reasons, and without trials or training", () => {
+  const traders = loadCode({
+    fileName: "traders.ts",
+    text: readFileSync("examples/agents/traders.ts", "utf8"),
+  });
+  const run = new Run({ ...settingsOf(traders, { faults: "at 2 s: propose tax = 0.5" }), isLean: false });
+  run.advance(3_000_000, Number.POSITIVE_INFINITY);
+  const assigns = createCoordinationView().render(run, { playing: false }, {});
+  const topic = topicOf({ assigns, params: {}, run: { nowUs: run.world.nowUs } });
+  const texts = textsOf(topic);
+  const { voters, reasons, search } = assigns.data.shown;
+  expect(topic.outcome.text).toMatch(/^Changing tax from 0 to 0.5 was (accepted|rejected): \d+ of 10/);
+  expect(texts).toContain("Proposed by you");
+  for (const { agent, decision } of voters) {
+    expect(Number(reasons[agent].match(/\d+/)[0]) <= 5).toBe(decision === "accept");
+    expect(texts.join("\n")).toContain(reasons[agent]);
+  }
+  expect(topic.action.label).toMatch(/^Propose tax = /);
+  expect([topic.outcome.text, ...texts].join(" ")).not.toMatch(/measur|loss|train|trial/i);
+  expect(search).toBeNull();
+  expect(createSearchView().render(run, { playing: false }, {})).toEqual({ data: null, hasOwnTeam: true });
+});
