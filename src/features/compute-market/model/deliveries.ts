@@ -50,8 +50,7 @@ export function takeStatement(ctx: Context, agent: AgentState, statement: Statem
 
 export function deliver(ctx: Context, agent: AgentState, { tester, contract, model }: Fetch): AgentState {
   const models = tradingOf(agent).snapshots.find(({ id }) => id === model)?.models ?? null;
-  if (models !== null)
-    observeAgentStep(ctx, agent, { kind: "sent", peer: String(tester), what: "its model" });
+  if (models !== null) observeAgentStep(ctx, agent, { kind: "sent", peer: String(tester), what: "a model" });
   ctx.send(tester, [ECONOMY, DELIVERED, { contract, models }]);
   return agent;
 }

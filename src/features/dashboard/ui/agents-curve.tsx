@@ -21,10 +21,12 @@ type Marks = NonNullable<NonNullable<AgentsAdditions["curve"]>["marks"]>;
 export const AgentsCurve = memo(function AgentsCurve({ curve, metric, added }: AgentsCurveProps): ReactNode {
   const { points, spanS, changesS } = curve;
   const { name, text } = METRICS[metric];
-  const linear = useBaselines()?.linear.value;
+  const baselines = useBaselines();
   const endS = points.at(-1)?.[0] ?? spanS[0];
+  const level = (score: number): PlotLine["points"] => [spanS[0], endS].map((atS) => [atS, score]);
   const references = {
-    ...(linear !== undefined && { linear: [spanS[0], endS].map((atS) => [atS, linear] as const) }),
+    ...(baselines && { linear: level(baselines.linear.value) }),
+    ...(baselines && metric === "accuracy" && { majority: level(baselines.dummy.value) }),
     ...added?.references,
   };
   const lineOf = (label: string, own: PlotLine["points"], isDashed: boolean): PlotLine => ({

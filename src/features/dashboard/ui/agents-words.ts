@@ -37,7 +37,7 @@ function learningCard({ sharing, team }: AgentsData): StoryCard {
     sent === null
       ? `It gets ${received} from ${server}.`
       : `It sends ${sent} to ${server}${received === null ? "" : `, and gets ${received}`}.`;
-  return { tone: "neutral", title, detail };
+  return { tone: "neutral", title: "Each agent trains a model locally.", detail };
 }
 
 function decisionCard({ proposal, isTuning }: AgentsData): StoryCard {

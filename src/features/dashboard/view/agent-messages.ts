@@ -48,7 +48,7 @@ export function agentMessages(run: Run, agent: string, pid: Pid, team: readonly 
       to: to ? lane : SELF,
       kind: meaning ? "message" : kind,
       text: meaning?.text ?? valueText(content, TEXT_LENGTH_MAX, run.world.scenario.messages),
-      ...(peer !== undefined && { peer }),
+      ...(peer !== undefined && { peer: `${from ? "from" : "to"} ${peer}` }),
     };
   });
   const dropped = new Set(
@@ -78,6 +78,7 @@ function meaningOf(run: Run, record: TraceRecord, message: Term): Meaning | unde
   if (isTagged(value, MODELS)) return { peer: String(value[1]), text: "its model, to average with" };
   if (isTagged(message, VARIABLES) && message[1] === "evaluate") return { text: "a proposal to vote on" };
   if (isTagged(message, VARIABLES) && message[1] === "apply") return { text: "the agreed settings" };
+  if (isTagged(message, "store")) return { text: "events to store" };
   if (!holdsWeights(message, 6)) return undefined;
   if (isTagged(message, "save")) return { text: "this agent's checkpoint" };
   if (isTagged(message, "put")) return { text: "a copy of this agent's checkpoint" };

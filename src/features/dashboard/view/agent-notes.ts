@@ -109,11 +109,11 @@ export function noteOf(
     return { text: restart.from === null ? "restarted" : `moved from ${restart.from}`, tone: "good" };
   const [proposal] = proposals;
   if (proposal && (proposal.state === "open" || nowUs - (proposal.decidedUs ?? 0) < SHOWN_US.vote)) {
-    if (proposal.by === agent) return { text: `proposed ${shortText(run, proposal.changes)}`, tone: "vote" };
+    if (proposal.by === agent) return { text: "made the proposal", tone: "vote" };
     const vote = proposal.votes.find((one) => one.agent === agent);
     if (vote?.stage === "late") return { text: "voted late", tone: "neutral" };
     if (vote?.decision) return { text: BALLOTS[vote.decision], tone: "neutral" };
-    if (vote?.stage === "evaluating") return { text: "voting…", tone: "neutral" };
+    if (vote?.stage === "evaluating") return { text: "voting…", tone: "quiet" };
   }
   const trial = trialsIn(run, steps).at(-1);
   if (trial && nowUs - trial.atUs < SHOWN_US.trial)

@@ -54,8 +54,8 @@ describe("a team of the first edition", () => {
     const { arrows } = createInspectorExtension()(run, params, { driving, timeline: undefined }).messages;
     expect(JSON.stringify(arrows)).not.toMatch(/Array|slice_over/);
     const peersOf = (text: string) => arrows.filter((one) => one.text === text).map(({ peer }) => peer);
-    expect(peersOf("its model, to average with")).toContain(tracedSenders(run, "agent_01").at(-1));
-    const asker = peersOf("this agent's model").at(-1);
+    expect(peersOf("its model, to average with")).toContain(`from ${tracedSenders(run, "agent_01").at(-1)}`);
+    const asker = peersOf("this agent's model").at(-1).replace("to ", "");
     expect(tracedSenders(at(run, 4), asker)).toContain("agent_01");
   });
 
@@ -107,4 +107,14 @@ test("federated learning is drawn with its server, and without averaging between
   for (const { from, to } of arrows) expect([from, to]).toContain(servers[0]);
   expect(rows[0].recall).toHaveLength(10);
   expect(stepsOf(run)).toContain("Sent its update to the federation server.");
+});
+
+test.each(["edge", "compute-market"])("%s is drawn with its own exchanges between agents", (feature) => {
+  const run = open({ with: feature });
+  const hasArrow = () =>
+    show(run, "agent_06").team.arrows.some(({ from, to }) => [from, to].includes("agent_06"));
+  for (let second = 2; second <= 12 && !hasArrow(); second++) at(run, second);
+  expect(hasArrow()).toBe(true);
+  expect(show(run).team.servers).toEqual([]);
+  expect(stepsOf(run, "agent_06").join()).toMatch(/model (to|with|from) agent_0[1-5]/);
 });

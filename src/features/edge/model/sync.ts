@@ -117,7 +117,7 @@ export function syncIfDue(ctx: Context, agent: AgentState, device: Device): Agen
   const weights = mayShareModel(ctx, agent) ? weightsOf(agent) : null;
   ctx.send({ name: peer.agent, node: peer.node }, [SYNC, weights, sentUs, ctx.self]);
   if (weights === null) return withDevice(agent, { sentUs });
-  observeAgentStep(ctx, agent, { kind: "sent", peer: peer.agent, what: "its model" });
+  observeAgentStep(ctx, agent, { kind: "sent", peer: peer.agent, what: "a model" });
   const syncBytes = device.syncBytes + syncBytesOf(agent);
   return withDevice(spend(ctx, agent, "sync"), {
     sentUs,

@@ -15,7 +15,7 @@ import { MEMBERS_MAX } from "./roster.ts";
 
 /**
  * A `peer` is an agent's name or pid, or else a server in words, such as "the federation server". `what` is a noun phrase
- * from the agent's point of view, such as "its update".
+ * that follows "Sent" or "Received". Between two agents it must suit both, as "a model" does.
  */
 export type AgentStep =
   /** `tasks` is null without a checkpoint. */

@@ -4,7 +4,7 @@
  */
 import { type KeyboardEvent, type ReactNode, useId } from "react";
 import { type Canvas, type LegendEntry, Picture } from "../picture.tsx";
-import { fitted } from "../search/scales.ts";
+import { fitted, textWidth } from "../search/scales.ts";
 import { AgentShape, Box, type Fill, Label } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
 import { Arrows, type RowArrow } from "./row-arrows.tsx";
@@ -54,9 +54,11 @@ const [WIDE, NARROW] = [
   { width: 720, height: 380 },
   { width: 340, height: 480 },
 ];
-/** Below this width a note goes under its row's body. */
-const NARROW_BELOW = 560;
+/** In an upright picture below this width, a note goes under its row's body. */
+const NARROW_BELOW = 480;
 const [HEADING_HEIGHT, NOTE_HEIGHT, ROW_MAX] = [28, 15, 56];
+/** The texts of a thin last row reach below it. */
+const BOTTOM = 5;
 const NOTE_ORDER: readonly Tone[] = ["bad", "warning", "good", "accent"];
 
 export function AgentRows<Row extends AgentRow>(props: AgentRowsProps<Row>): ReactNode {
@@ -76,11 +78,17 @@ interface Columns {
   readonly width: number;
 }
 
-function columnsOf({ width }: Canvas, noteWidth = 190): Columns {
-  const isNarrow = width < NARROW_BELOW;
-  const badgeX = isNarrow ? 54 : 104;
+function columnsOf({ width, height }: Canvas, noteWidth = 190): Columns {
+  const isNarrow = width < NARROW_BELOW && width < height;
+  const badgeX = isNarrow ? 54 : width < 560 ? 72 : 104;
   const bodyX = badgeX + (isNarrow ? 20 : 24);
-  return { isNarrow, badgeX, bodyX, bodyWidth: width - bodyX - (isNarrow ? 4 : noteWidth), width };
+  return {
+    isNarrow,
+    badgeX,
+    bodyX,
+    bodyWidth: width - bodyX - (isNarrow ? 4 : Math.min(noteWidth, 0.35 * width)),
+    width,
+  };
 }
 
 function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly canvas: Canvas }): ReactNode {
@@ -89,7 +97,7 @@ function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly can
   const columns = columnsOf(canvas, props.noteWidth);
   const chosen = rows.findIndex((row) => row.id === selected);
   const isFull = rows.map(({ kind }, index) => index === chosen || kind === "server");
-  const places = placeRows(isFull, HEADING_HEIGHT, canvas.height - HEADING_HEIGHT, ROW_MAX);
+  const places = placeRows(isFull, HEADING_HEIGHT, canvas.height - HEADING_HEIGHT - BOTTOM, ROW_MAX);
   const indexes = [...rows.keys()];
   const urgencyOf = (index: number): number => {
     const urgency = NOTE_ORDER.indexOf(rows[index]?.note?.tone ?? "quiet");
@@ -118,9 +126,9 @@ function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly can
   };
   return (
     <g className="agent-rows">
-      {title === undefined || columns.isNarrow ? null : (
+      {title === undefined || textWidth(title, 13) > columns.bodyX + 4 ? null : (
         <Label at={{ x: 0, y: HEADING_HEIGHT / 2 - 2 }} anchor="start" size={14} isBold>
-          {fitted(title, columns.bodyX - 4, 14)}
+          {title}
         </Label>
       )}
       <g transform={`translate(${columns.bodyX} 0)`}>

@@ -121,7 +121,12 @@ function Heading({ team, answers, width, height }: TeamPictureProps & BodySize):
     <>
       {hasNames ? (
         [...team.classes.entries()].map(([label, name]) => (
-          <Label key={label} at={{ x: step * (label + 0.5) - 1, y }} size={isDigits ? 18 : 13} isBold>
+          <Label
+            key={label}
+            at={{ x: step * (label + 0.5) - 1, y }}
+            size={isDigits && step >= 18 ? 18 : 13}
+            isBold
+          >
             {isDigits ? name : fitted(name, step - 4, 14)}
           </Label>
         ))
