@@ -4,6 +4,7 @@ import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/re
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { entryOf } from "../model/contents.ts";
 import { chapterOf } from "../testkit/chapters.ts";
+import { downloadChapter } from "./chapter-files.tsx";
 import { ChapterPage } from "./chapter-page.tsx";
 import { changeChapter, courseStore, keepChapters } from "./chapter-progress.ts";
 
@@ -100,4 +101,11 @@ test("printing without answers leaves out the reader's guess, the verdict and th
   expect(shown()).toEqual([false, false, false]);
   fireEvent(window, new Event("afterprint"));
   expect(shown()).toEqual([true, true, true]);
+});
+
+test("Download records the edition in which a teacher's chapter runs", async () => {
+  const save = vi.spyOn(URL, "createObjectURL");
+  vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(() => undefined);
+  await downloadChapter({ ...entryOf(chapterOf(TEXT)), source: { file: "example.md", text: TEXT } });
+  expect(await save.mock.calls[0][0].text()).toContain("\nmabeam_edition: 4\n---\n");
 });
