@@ -675,5 +675,6 @@ test.each([
     runStore.setState({ connection: { kind: "live" }, assigns: { timeline: { branchOrder } } });
     show({ ...LANDING_RUN, playing: true, nowUs: 90_000_000, ...run });
     expect(session.resumePoint().hash.includes("&t=")).toBe(returns);
+    expect(session.resumePoint().isPlaying).toBe(run?.playing ?? true);
   },
 );
