@@ -15,6 +15,7 @@ export function chainRoles(given: readonly AgentRole[]): AgentRole | undefined {
     onOtherMessage: (ctx, message, first) =>
       fold(first, (role, agent) => role.onOtherMessage?.(ctx, message, agent)),
     afterTask: (ctx, first) => fold(first, (role, agent) => role.afterTask?.(ctx, agent)),
+    afterValidation: (ctx, first) => fold(first, (role, agent) => role.afterValidation?.(ctx, agent)),
     afterTrial: (ctx, first, result) => fold(first, (role, agent) => role.afterTrial?.(ctx, agent, result)),
     afterRestore: (ctx, first, proposal) =>
       fold(first, (role, agent) => role.afterRestore?.(ctx, agent, proposal)),

@@ -42,6 +42,8 @@ export interface AgentRole {
   /** True makes the task after the one that is starting train on the same examples (data echoing). */
   echoesNext?(ctx: Context, agent: AgentState): boolean;
   afterTask?(ctx: Context, agent: AgentState): AgentState;
+  /** The agent's present model is the one that it has just validated. */
+  afterValidation?(ctx: Context, agent: AgentState): AgentState;
   /** False forbids averaging the agent's model with its peers', by the platform and by other roles. */
   mayShare?(ctx: Context, agent: AgentState): boolean;
   /** False skips only the platform's exchange of models after a task, for a role that has its own. */

@@ -148,5 +148,6 @@ export function validate(ctx: Context, state: AgentState): AgentState {
   };
   const report = { accuracy, loss, controlAccuracy, tasks, ...(heldOut.targets && { metric: "r2" }) };
   const flops = flopsOfForward(learnt.model.shape, rows) + flopsOfForward(learnt.control.model.shape, rows);
-  return queueJob(ctx, next, flops, { kind: "validation", report });
+  const queued = queueJob(ctx, next, flops, { kind: "validation", report });
+  return roleOf(ctx).afterValidation?.(ctx, queued) ?? queued;
 }
