@@ -103,7 +103,11 @@ function findDip({ world }: Run, actions: readonly ActionEffects[], atUs: number
   if (drift?.dip == null) return {};
   const { dip, note } = drift;
   const isOpen = drift === actions.at(-1) || (dip.fell !== null && (dip.recovered?.atUs ?? Infinity) > atUs);
-  return isOpen ? { dip: { ...dip, metric: readMetric(world.nodes), sinceUs: note.record.atUs } } : {};
+  if (!isOpen) return {};
+  const reason = world.actions.find(note.record.action.kind)?.whyScoreFalls;
+  return {
+    dip: { ...dip, metric: readMetric(world.nodes), sinceUs: note.record.atUs, ...(reason && { reason }) },
+  };
 }
 
 /** The fault to which the harm is put down. Harm can also show only when its fault ends, as that of a suspended server does. */

@@ -105,7 +105,8 @@ function problemCard(incident: Incident): IncidentCard {
         role === "fault" || (role === "order" && isHarmed) || dip?.fell ? "problem" : "neutral",
         `${text}.`,
         origin && `Earlier, at ${Math.round(origin.atUs / SECOND_US)} s, ${inLowerCase(origin.text)}.`,
-        retunes === "training" && dipSentence(incident),
+        (retunes === "training" || (dip?.reason !== undefined && dip.sinceUs === atUs)) &&
+          dipSentence(incident),
         retunes === "live" && role === "fault" && capacity,
         others || (isEarlier && `The trouble began at ${Math.round(sinceUs / SECOND_US)} s.`),
         !others && agentsLost > 0 && `${pluralize(agentsLost, "agent")} ran there.`,
@@ -165,7 +166,7 @@ function responseCard(incident: Incident): IncidentCard {
   };
   const training =
     dip?.fell && (responses.length === 0 || (cause.kind === "action" && cause.retunes === "training"))
-      ? [`The models ${dip.recovered ? "were" : "are being"} retrained on the new data.`]
+      ? [dip.reason ?? `The models ${dip.recovered ? "were" : "are being"} retrained on the new data.`]
       : [];
   const whole = [...training, ...told.responses.flatMap((one) => responseSentences(one, told))];
   if (whole.length === 0) return card("neutral", idleSentence(incident));

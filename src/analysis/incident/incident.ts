@@ -18,8 +18,13 @@ export interface Incident {
   readonly responses: readonly Response[];
   /** Null in a run without clients. */
   readonly impact: Impact | null;
-  /** Present after a change of the data. */
-  readonly dip?: Dip & { readonly metric: string; readonly sinceUs: number };
+  /** Present after an action that may lower the score, such as a change of the data. */
+  readonly dip?: Dip & {
+    readonly metric: string;
+    readonly sinceUs: number;
+    /** Present if the data have not changed: the sentence of the action that explains the fall. */
+    readonly reason?: string;
+  };
   /** Present at the end of a fault that tuning answers, such as a surge: the failed requests and the agents' last change during it. */
   readonly ended?: { readonly failed: number; readonly decision: Decision | null };
   /** Present if the action is a cure and clients are harmed: the fault's input number, time and sentence. */

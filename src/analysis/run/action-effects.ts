@@ -22,7 +22,7 @@ export interface ActionEffects {
   readonly nodesBefore: TelemetrySample["nodes"];
   /** Up to the next action. */
   readonly events: readonly DomainEvent[];
-  /** Present for a change of the data, and null until an agent has been validated. */
+  /** Present for an action that may lower the score, such as a change of the data, and null until an agent has been validated. */
   readonly dip?: Dip | null;
 }
 
@@ -54,7 +54,8 @@ export function withAction(
   const { scenario, actions } = world;
   const spec = actions.find(note.record.action.kind);
   if (scenario.features === undefined || spec === undefined || spec.isOrdinaryUse) return all;
-  const dip = spec.retunes === "training" && { dip: startDip(scoreboard, note.record.atUs) };
+  const mayLowerScore = spec.retunes === "training" || spec.whyScoreFalls !== undefined;
+  const dip = mayLowerScore && { dip: startDip(scoreboard, note.record.atUs) };
   const sample = tryReading(world, () => scenario.sampleTelemetry?.(world) as TelemetrySample | undefined);
   return [
     ...all.slice(1 - INCIDENT_ACTIONS_MAX),

@@ -81,6 +81,8 @@ export interface ActionSpec<A = Action> {
   readonly keywords?: readonly string[];
   /** For an action that makes the agents retune: how its incident names it. `sent` is the clients' rate just before. */
   opening?(action: A, parameters: World["parameters"], sent: number): IncidentOpening;
+  /** It may lower the agents' score without a change of the data. Its incident then follows the score, and explains a fall with this sentence in the past tense. */
+  readonly whyScoreFalls?: string;
   /** It uses the system as a client does, so it begins no incident. */
   readonly isOrdinaryUse?: boolean;
   readonly target: TargetKind;

@@ -200,7 +200,7 @@ function stepsAfter(
   const parts: readonly Mechanism[] = [
     lostNodes(aftermath, first),
     forcedValue(run, aftermath),
-    changedData(incident),
+    fallenScore(incident),
     ...responseParts(run, incident, responses),
     ...features.flatMap((declare) => declare(run).explain?.(aftermath) ?? []),
   ];
@@ -242,9 +242,10 @@ function forcedValue({ world }: Run, { action, before, events }: Aftermath): Mec
   };
 }
 
-function changedData(incident: Incident): Mechanism {
+function fallenScore(incident: Incident): Mechanism {
   if (incident.dip === undefined) return {};
   const effect = dipSentence(incident);
+  if (incident.dip.reason !== undefined) return { cause: effect && incident.dip.reason, effect };
   return {
     cause: "The models were trained on the earlier data, and are now validated on the changed data.",
     effect,
