@@ -47,6 +47,8 @@ export interface AgentsAdditions {
   readonly served?: { readonly source: string | null };
   /** By agent, the labels of the classes that it trains on, where those are not all. */
   readonly trainsOn?: Readonly<Record<string, readonly number[]>>;
+  /** The agents have exchanged nothing yet, so a right answer on another class is a guess. */
+  readonly hasNeverShared?: boolean;
   readonly curve?: {
     /** In place of "agents". */
     readonly label?: string;

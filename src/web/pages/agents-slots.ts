@@ -1,9 +1,16 @@
 /** Lets a feature put its own parts on the platform's Agents page, without either importing the other. */
 import { createContext, type ReactNode } from "react";
+import type { Action } from "../../host/protocol.ts";
+import type { StoryCard } from "../parts/story-cards.tsx";
 
 export interface AgentsSlots {
-  /** In place of the page's introduction, buttons and three cards. */
-  readonly top?: ReactNode;
+  /** In place of the page's introduction, primary button and three cards. `buttons` stand before the primary one. */
+  readonly story?: {
+    readonly question: string;
+    readonly primary: { readonly title: string; readonly description: string; readonly action: Action };
+    readonly buttons?: ReactNode;
+    readonly cards: readonly StoryCard[];
+  };
   /** A card in place of the selected agent's. */
   readonly side?: ReactNode;
   /** By agent, a short text in place of its row's score, and the heading of that column. */

@@ -4,10 +4,12 @@ import { type ReactNode, use, useCallback, useState } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { AgentsSlots } from "../../../web/pages/agents-slots.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
-import { PageIntro, StoryCards } from "../../../web/parts/story-cards.tsx";
+import { PageIntro, type StoryCard, StoryCards } from "../../../web/parts/story-cards.tsx";
 import { TeamPicture } from "../../../web/picture/agents/team-picture.tsx";
 import { IncidentLine } from "../../../web/shell/incident-line.tsx";
+import { useSession } from "../../../web/shell/session-context.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
+import type { AgentsData } from "../view/assigns.ts";
 import { capitalised, METRICS } from "../view/messages.ts";
 import { AgentCard, type Section } from "./agent-card.tsx";
 import { AgentPredictions, AgentVotes } from "./agent-details.tsx";
@@ -19,8 +21,8 @@ import "./agents-page.css";
 
 export function PageComponent(props: PageProps<"agents">): ReactNode {
   const { assigns, act, selection, select } = props;
-  const { data, served, trainsOn } = assigns;
-  const { top, side, answers } = use(AgentsSlots);
+  const { data, served, trainsOn, hasNeverShared } = assigns;
+  const { story, side, answers } = use(AgentsSlots);
   const [section, setSection] = useState<Section | null>(null);
   const push = usePush(props);
   const onSelect = useCallback((agent: string) => push({ agent }), [push]);
@@ -35,18 +37,19 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
     <Page label="Agents">
       <div className="agents">
         <div className="agents-top">
-          {top ?? (
-            <>
-              <PageIntro text={agentsIntroduction(data)}>
-                <FaultButtons {...{ offers, act }} />
-              </PageIntro>
-              <StoryCards label="Who does what" cards={agentsCards(data, served)} isCounting />
-            </>
-          )}
+          <PageIntro text={story?.question ?? agentsIntroduction(data)}>
+            {story?.buttons}
+            <FaultButtons {...{ offers, act }} lead={story?.primary} />
+          </PageIntro>
+          <StoryCards
+            label={story ? "What sharing does" : "Who does what"}
+            cards={story?.cards ?? withTogetherLink(agentsCards(data, served), data)}
+            isCounting
+          />
           <IncidentLine />
         </div>
         <div className="part-card agents-team">
-          <TeamPicture {...{ team, served, trainsOn, answers, onSelect }} />
+          <TeamPicture {...{ team, served, trainsOn, hasNeverShared, answers, onSelect }} />
           <div className="page-intro-actions">
             <button
               type="button"
@@ -77,6 +80,28 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
         </div>
       )}
     </Page>
+  );
+}
+
+/** Here all agents learn every digit, so the card on sharing leads to the run in which it matters. */
+function withTogetherLink(
+  cards: readonly StoryCard[],
+  { showsModel, team }: AgentsData,
+): readonly StoryCard[] {
+  const hasLink = showsModel && team.target === null;
+  return cards.map((card, place) => (hasLink && place === 0 ? { ...card, actions: <TogetherLink /> } : card));
+}
+
+function TogetherLink(): ReactNode {
+  const session = useSession();
+  return (
+    <button
+      type="button"
+      title="Starts another run, in which each agent trains on only three digits"
+      onClick={() => void session.openRun({ scenario: "learning-together" })}
+    >
+      Try Learning together
+    </button>
   );
 }
 

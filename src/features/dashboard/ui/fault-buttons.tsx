@@ -17,27 +17,31 @@ const Menu = lazyComponent(async () => (await import("../../../web/aria/menu.tsx
 interface FaultButtonsProps {
   readonly offers: Offers;
   readonly act: (action: Action) => void;
+  /** A page's own primary button. The changes of load and the crash then move into the menu. */
+  readonly lead?: Offer | undefined;
   /** On a page that slows time after an action, the menu has the switch for that. */
   readonly slowMotion?:
     | { readonly isWanted: boolean; readonly setWanted: (isWanted: boolean) => void }
     | undefined;
 }
 
-/** Exactly one button is primary: the one that undoes a fault, or else the first. */
+/** Exactly one button is primary: the page's own, the one that undoes a fault, or else the first. */
 export const FaultButtons = memo(function FaultButtons({
   offers,
   act,
+  lead,
   slowMotion,
 }: FaultButtonsProps): ReactNode {
   const { traffic, handwriting, kill, crash, isStarting } = offers;
-  const change = traffic ?? handwriting;
-  const second = traffic && handwriting ? [handwriting] : [];
+  const change = lead ?? traffic ?? handwriting;
+  const toggles = [traffic, handwriting, lead ? crash : null].filter((one) => one !== null);
+  const second = toggles.filter((one) => one !== change);
   const [cure, ...repairs] = [...offers.cures, ...second.filter(({ isReverse }) => isReverse)];
   const faults = [...second.filter(({ isReverse }) => !isReverse), ...offers.faults];
-  const primary = cure ?? (crash.isReverse ? crash : (change ?? crash));
+  const primary = lead ?? cure ?? (crash.isReverse ? crash : (change ?? crash));
   return (
     <div className="cluster-buttons">
-      {Object.entries({ cure, change, kill, crash }).map(
+      {Object.entries({ cure, change, kill, crash: lead ? undefined : crash }).map(
         ([place, offer]) =>
           offer && <OfferButton key={place} isPrimary={offer === primary} {...{ offer, act, isStarting }} />,
       )}

@@ -14,6 +14,7 @@ export interface TeamPictureProps extends Pick<AgentsSlots, "answers"> {
   readonly team: TeamData;
   readonly served?: AgentsAdditions["served"];
   readonly trainsOn?: AgentsAdditions["trainsOn"];
+  readonly hasNeverShared?: AgentsAdditions["hasNeverShared"];
   readonly onSelect: (agent: string) => void;
 }
 
@@ -94,14 +95,17 @@ function describe({ rows, arrows, sendsModels }: TeamData): string {
   return `${working} of ${rows.length} agents are working.${exchange}`;
 }
 
-function legendOf({ team, trainsOn }: TeamPictureProps): readonly LegendEntry[] {
+function legendOf({ team, trainsOn, hasNeverShared }: TeamPictureProps): readonly LegendEntry[] {
   if (team.shows === "interests") return [];
   const cell = (kind: string, text: string): LegendEntry => ({
     text,
     mark: <rect className={`agent-cells-${kind}`} x={-8} y={-8} width={16} height={16} rx={3} />,
   });
   const cells = trainsOn
-    ? [cell("trained", "trains on it"), cell("learnt", "learnt from others")]
+    ? [
+        cell("trained", "trains on it"),
+        hasNeverShared ? cell("empty", "has never seen it") : cell("learnt", "learnt from others"),
+      ]
     : [cell("known", team.shows === "r2" ? "1 is a perfect fit" : "share that it gets right")];
   return [
     { mark: ARROW_MARK, text: `${team.sendsModels ? "model" : "message"} sent (a sample)` },
@@ -172,7 +176,9 @@ function Body(props: TeamPictureProps & BodySize & { readonly member: TeamRow })
         ? "known"
         : own.includes(label)
           ? "trained"
-          : "learnt";
+          : props.hasNeverShared
+            ? "idle"
+            : "learnt";
     const share = percent / 100;
     if (isBar || height < TEXT_HEIGHT_MIN) add(kind, cellPath(label * step, 0, share * cellWidth, height));
     else add(kind, cellPath(label * step, (1 - share) * height, cellWidth, share * height));
