@@ -1,8 +1,10 @@
 /** The Trials tab of Decisions: the values that the agents have tried, and a handle for the user's own. */
 import type { ReactNode } from "react";
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";
+import { useRun } from "../../../web/state/hooks.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { SearchCard } from "./search-card.tsx";
@@ -11,6 +13,7 @@ import "./search-page.css";
 export function PageComponent(props: PageProps<"search">): ReactNode {
   const { assigns, act, select, playing, params } = props;
   const push = usePush(props);
+  const isTuning = useRun(({ parameters }) => (parameters as PlatformParameters).tuning) !== "off";
   if (assigns.data === null && assigns.hasOwnTeam)
     return (
       <EmptyState
@@ -28,7 +31,13 @@ export function PageComponent(props: PageProps<"search">): ReactNode {
   return (
     <Page label="Trials">
       <div className="search-page">
-        <PageIntro text="The agents try values of each setting, and propose the best. You can propose one too." />
+        <PageIntro
+          text={
+            isTuning
+              ? "The agents try values of each setting, and propose the best. You can propose one too."
+              : "You can propose a value for each setting."
+          }
+        />
         <SearchCard
           tuning={assigns.data}
           {...{ act, select, playing, push }}
