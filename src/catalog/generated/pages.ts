@@ -18,6 +18,7 @@ import { PAGES as of_federated } from "../../features/federated/ui/index.ts";
 import { PAGES as of_flaky_tests } from "../../scenarios/otp/flaky-tests/ui/index.ts";
 import { PAGES as of_kubernetes } from "../../features/kubernetes/ui/index.ts";
 import { PAGES as of_learning } from "../../scenarios/ml/learning/ui/index.ts";
+import { PAGES as of_learning_together } from "../../features/learning-together/ui/index.ts";
 import { PAGES as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/ui/index.ts";
 import { PAGES as of_lost_messages } from "../../scenarios/distributed/lost-messages/ui/index.ts";
 import { PAGES as of_ml_sessions } from "../../features/ml-sessions/ui/index.ts";
@@ -58,6 +59,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "flaky-tests": of_flaky_tests,
   "kubernetes": of_kubernetes,
   "learning": of_learning,
+  "learning-together": of_learning_together,
   "logical-clocks": of_logical_clocks,
   "lost-messages": of_lost_messages,
   "ml-sessions": of_ml_sessions,

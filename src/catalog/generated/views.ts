@@ -19,6 +19,7 @@ import { VIEWS as of_federated } from "../../features/federated/view/index.ts";
 import { VIEWS as of_flaky_tests } from "../../scenarios/otp/flaky-tests/view/index.ts";
 import { VIEWS as of_kubernetes } from "../../features/kubernetes/view/index.ts";
 import { VIEWS as of_learning } from "../../scenarios/ml/learning/view/index.ts";
+import { VIEWS as of_learning_together } from "../../features/learning-together/view/index.ts";
 import { VIEWS as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/view/index.ts";
 import { VIEWS as of_lost_messages } from "../../scenarios/distributed/lost-messages/view/index.ts";
 import { VIEWS as of_ml_sessions } from "../../features/ml-sessions/view/index.ts";
@@ -60,6 +61,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "flaky-tests": of_flaky_tests,
   "kubernetes": of_kubernetes,
   "learning": of_learning,
+  "learning-together": of_learning_together,
   "logical-clocks": of_logical_clocks,
   "lost-messages": of_lost_messages,
   "ml-sessions": of_ml_sessions,

@@ -19,7 +19,6 @@ function switching(isOn: boolean, already: string) {
     role: "order",
     target: "world",
     fields: [],
-    isOrdinaryUse: true,
     whySkipped: (world: Affected) => (isAlready(world) ? already : undefined),
     apply({ nodes }: Affected, _action: unknown, inputSeq: number): void {
       for (const node of nodes)
@@ -42,6 +41,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "stop_sharing",
     title: "Stop sharing",
     what: "Each agent goes on training alone, on its own rows.",
+    whyScoreFalls: "While they trained alone, the agents forgot what they had learnt from each other.",
     phrases: [{ words: "stop sharing models" }],
     narration: { en: (_, who) => `${who} stopped the sharing of models` },
   }),

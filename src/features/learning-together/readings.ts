@@ -2,8 +2,7 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { readAccuracy, readAgentStates, readTeam, taskOf } from "../../platform/cluster/index.ts";
-import { getDataset } from "../../platform/mabeam/agents/index.ts";
-import { evaluate } from "../../platform/mabeam/learning/index.ts";
+import { applyLayers, layersOf, PIXEL_MAX } from "../../platform/mabeam/learning/index.ts";
 import { SHARING } from "./model/names.ts";
 import { SPECIALIST } from "./model/role.ts";
 import { classesIn, specialitiesOf } from "./model/specialities.ts";
@@ -34,13 +33,27 @@ export interface TogetherSample {
 }
 
 export function takeTogetherSample(nodes: readonly Node[]): TogetherSample {
-  const scores = [...readAgentStates(nodes).values()].flatMap(({ learnt, spec }) => {
-    const model = SPECIALIST.saved(learnt)?.alone.model;
-    return model ? evaluate(model, getDataset(nodes[0] as Node, spec.config.heldOut)).accuracy : [];
-  });
+  const scores = [...readAgentStates(nodes).values()].flatMap(
+    (agent) => SPECIALIST.live(agent)?.aloneAccuracy ?? [],
+  );
   return {
     sharing: readSharing(nodes),
     accuracy: readAccuracy(nodes).accuracy?.mean ?? null,
     aloneAccuracy: scores.length === 0 ? null : scores.reduce((sum, score) => sum + score, 0) / scores.length,
   };
+}
+
+/** By name, the digit that each running agent reads in these pixels, with the model that it validated last. */
+export function readAnswers(
+  nodes: readonly Node[],
+  pixels: readonly number[],
+): Readonly<Record<string, number>> {
+  const features = pixels.map((ink) => ink / PIXEL_MAX);
+  const answers = [...readAgentStates(nodes)].flatMap(([name, agent]) => {
+    const model = SPECIALIST.live(agent)?.model;
+    if (model?.shape.inputs !== features.length) return [];
+    const scores = applyLayers(layersOf(model.shape, model.weights), features);
+    return [[name, scores.indexOf(Math.max(...scores))] as const];
+  });
+  return Object.fromEntries(answers);
 }

@@ -12,6 +12,7 @@ import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { getDataset, initialModelOf, optionsOf, type Plain } from "../../../platform/mabeam/agents/index.ts";
 import {
   type BatchCursor,
+  evaluate,
   type PackedModel,
   startBatches,
   trainSteps,
@@ -26,7 +27,14 @@ type Specialist = {
   readonly isSharing: boolean;
 };
 
-export const SPECIALIST = roleState<never, Specialist>("specialist");
+/** Of the agent's last validation. */
+type Validated = {
+  /** Between validations, a model leans towards the agent's own classes after each task and back after each averaging. */
+  readonly model: Plain<PackedModel>;
+  readonly aloneAccuracy: number;
+};
+
+export const SPECIALIST = roleState<Validated, Specialist>("specialist");
 
 function isSharing(ctx: Context): boolean {
   const condition = ctx.condition(SHARING);
@@ -37,6 +45,13 @@ export function specialistRole(specialityCount: number): AgentRole {
   return {
     onStart: (ctx, agent) => specialise(ctx, agent, specialityName(agent.spec.index % specialityCount)),
     mayShare: isSharing,
+    afterValidation(ctx, agent) {
+      const { learnt, spec } = agent;
+      const alone = SPECIALIST.saved(learnt)?.alone.model;
+      if (alone === undefined) return agent;
+      const aloneAccuracy = evaluate(alone, getDataset(ctx, spec.config.heldOut)).accuracy;
+      return SPECIALIST.withLive(agent, { model: learnt.model, aloneAccuracy });
+    },
     afterTask(ctx, agent) {
       const before = SPECIALIST.saved(agent.learnt);
       if (before === undefined) return agent;

@@ -1,0 +1,50 @@
+/** The user draws a digit, and every agent's row shows what it reads. The view computes that, so the run does not change. */
+
+import { type ReactNode, useRef, useState } from "react";
+import { pixelsOf, type Stroke } from "../../../platform/drawing.ts";
+import { Card } from "../../../web/parts/page.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
+import { DrawingPad } from "../../../web/widgets/drawing-pad.tsx";
+import { answersText } from "./story.ts";
+import "./drawing-card.css";
+
+interface DrawingCardProps {
+  /** Null until a drawing is finished. */
+  readonly answers: readonly number[] | null;
+  readonly onDrawing: (pixels: readonly number[] | null) => void;
+}
+
+/** On a phone the card is below the picture, so this also scrolls to it. */
+function focusPad(card: HTMLElement | null): void {
+  card?.querySelector<HTMLElement>("[role=application]")?.focus();
+}
+
+export function DrawingCard({ answers, onDrawing }: DrawingCardProps): ReactNode {
+  const [strokes, setStrokes] = useState<readonly Stroke[]>([]);
+  // The pad finishes a drawing from a timer, which would see the strokes of an earlier render.
+  const latest = useRef(strokes);
+  const onDraw = (next: readonly Stroke[]): void => {
+    latest.current = next;
+    setStrokes(next);
+    onDrawing(null);
+  };
+  const onFinish = (): void => onDrawing(latest.current.length === 0 ? null : pixelsOf(latest.current));
+  return (
+    <Card title="Your digit">
+      <div className="together-drawing" ref={focusPad}>
+        <DrawingPad {...{ strokes, onDraw, onFinish }} pixels={null} isFinished={answers !== null} />
+        <div>
+          <strong role="status" aria-label="Answers">
+            {answers && answersText(answers)}
+          </strong>
+          <p>
+            {answers
+              ? "Each row shows its agent's answer."
+              : "Draw one large digit, and every agent reads it."}
+          </p>
+          <Button onPress={() => onDraw([])}>Clear</Button>
+        </div>
+      </div>
+    </Card>
+  );
+}

@@ -1,0 +1,122 @@
+/** What the Agents page says in this feature: its question, its button, and the three cards. */
+
+import { FIGURES } from "../../../analysis/figures/named-figures.ts";
+import { pluralize } from "../../../engine/base/index.ts";
+import type { TeamData } from "../../../host/assigns/agents.ts";
+import type { AgentsSlots } from "../../../web/pages/agents-slots.ts";
+import type { StoryCard } from "../../../web/parts/story-cards.tsx";
+import type { TogetherData } from "../view/agents-extension.ts";
+
+type Team = Pick<TeamData, "shows" | "target" | "rows">;
+
+interface Card extends StoryCard {
+  readonly title: string;
+  readonly detail?: string;
+}
+
+/** The mean score moves by a few points from one validation to the next. */
+const NOISE = 0.05;
+
+/** A table of two classes cannot be divided, so only the digits are said to be. */
+export function questionOf({ target }: Team): string {
+  return target === null
+    ? "Each agent trains on only three digits. Can they learn the others from each other?"
+    : `Do the agents predict ${target} better when they share their models?`;
+}
+
+export function switchOf({ sharing }: TogetherData): NonNullable<AgentsSlots["story"]>["primary"] {
+  return sharing === "on"
+    ? {
+        title: "Stop sharing",
+        description: "Each agent goes on training alone",
+        action: { kind: "stop_sharing", target: "network" },
+      }
+    : {
+        title: "Start sharing",
+        description: "The agents average their models",
+        action: { kind: "start_sharing", target: "network" },
+      };
+}
+
+function scoreText({ shows }: Team, score: number): string {
+  return shows === "r2" ? score.toFixed(3) : FIGURES.accuracy.format(score);
+}
+
+/** "reads 30% of the digits". */
+function achieves(team: Team, score: number): string {
+  const text = scoreText(team, score);
+  if (team.shows === "r2") return `has an R² of ${text}`;
+  return team.target === null ? `reads ${text} of the digits` : `gets ${text} of the rows right`;
+}
+
+function aloneCard({ sharing, accuracy, aloneAccuracy }: TogetherData, team: Team): Card {
+  const score = sharing === "not_started" && aloneAccuracy !== null ? accuracy : aloneAccuracy;
+  if (score === null) return { tone: "neutral", title: "No agent has a tested model." };
+  // After a stop the agents are alone too, but keep some of what they have learnt.
+  const subject = sharing === "stopped" ? "Without ever sharing, one" : "Alone, an agent";
+  return {
+    tone: "problem",
+    title: `${subject} ${achieves(team, score)}.`,
+    ...(team.target === null && { detail: "It trains on three, and never sees the other seven." }),
+  };
+}
+
+function sharingCard({ sharing, resumed }: TogetherData, { rows }: Team): Card {
+  if (resumed !== null)
+    return {
+      tone: "response",
+      title: `${resumed.agent} resumed from its checkpoint.`,
+      detail: `Its new process has the model that was saved after ${pluralize(resumed.tasks, "training task")}.`,
+    };
+  if (sharing === "not_started")
+    return {
+      tone: "prompt",
+      title: "The agents do not share their models yet.",
+      detail: "Press “Start sharing”, and watch the empty cells.",
+    };
+  if (sharing === "stopped")
+    return { tone: "response", title: "Sharing has stopped.", detail: "Each agent trains alone again." };
+  if (rows.filter(({ isWorking }) => isWorking).length < 2)
+    return { tone: "warning", title: "Sharing is on, but it needs two working agents." };
+  return {
+    tone: "response",
+    title: "The agents now share their models.",
+    detail: "Each trains a little, then averages its model with a random peer's.",
+  };
+}
+
+function resultCard(
+  { sharing, accuracy, aloneAccuracy, accuracyAtStop }: TogetherData,
+  team: Team,
+): Card | [] {
+  if (sharing === "not_started" || accuracy === null || aloneAccuracy === null) return [];
+  const isDigits = team.target === null;
+  if (accuracyAtStop !== null && accuracy < accuracyAtStop - NOISE)
+    return {
+      tone: "warning",
+      title: `${team.shows === "r2" ? "R²" : "Accuracy"} fell from ${scoreText(team, accuracyAtStop)} to ${scoreText(team, accuracy)}.`,
+      detail: `Training on only its own ${isDigits ? "digits" : "rows"} makes an agent forget the others.`,
+    };
+  const title = `Now an agent ${achieves(team, accuracy)}.`;
+  if (sharing === "stopped") return { tone: "neutral", title, detail: "That is the mean of all agents." };
+  if (accuracy < aloneAccuracy + NOISE)
+    return { tone: "neutral", title, detail: "So far, it has gained little or nothing by sharing." };
+  return {
+    tone: "good",
+    title,
+    detail: `It learns ${isDigits ? "other digits " : ""}from its peers' models. No example is sent.`,
+  };
+}
+
+export function cardsOf(together: TogetherData, team: Team): readonly Card[] {
+  return [aloneCard(together, team), sharingCard(together, team), resultCard(together, team)].flat();
+}
+
+/** The commonest answer to a drawing; of equally common ones, the lowest digit. */
+export function answersText(answers: readonly number[]): string {
+  const countOf = (digit: number): number => answers.filter((one) => one === digit).length;
+  const [top] = answers.toSorted((a, b) => countOf(b) - countOf(a) || a - b);
+  if (top === undefined) return "No agent has a model.";
+  const count = countOf(top);
+  return `${count} of ${pluralize(answers.length, "agent")} ${count === 1 ? "reads" : "read"} ${top === 8 ? "an" : "a"} ${top}.`;
+}

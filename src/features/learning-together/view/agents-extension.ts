@@ -1,0 +1,95 @@
+/** Adds to the Agents view what each agent trains on, the baseline of learning alone, and the answers to a drawing. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
+import type { ViewExtension } from "../../../host/live-view.ts";
+import { featureSample, readAgentSteps, readAgents } from "../../../platform/cluster/index.ts";
+import { manifest } from "../manifest.ts";
+import { readAnswers, readTrainedClasses, type TogetherSample, takeTogetherSample } from "../readings.ts";
+
+export interface TogetherData extends TogetherSample {
+  /** In the last whole second before sharing stopped; null unless it has. */
+  readonly accuracyAtStop: number | null;
+  /** The agent that has just started again from a checkpoint, and the tasks that were in it. */
+  readonly resumed: { readonly agent: string; readonly tasks: number } | null;
+  /** By agent, for the pixels in the parameter `drawing`; null without those. */
+  readonly answers: Readonly<Record<string, number>> | null;
+}
+
+declare module "../../../host/assigns/agents.ts" {
+  interface AgentsAdditions {
+    readonly together?: TogetherData;
+  }
+}
+
+const RESUMED_SHOWN_US = 6_000_000;
+
+type Point = TogetherSample & { readonly atS: number };
+
+export function createAgentsExtension(): ViewExtension<"agents"> {
+  return (run, { drawing }) => {
+    const { nodes, nowUs } = run.world;
+    const now = takeTogetherSample(nodes);
+    const points = run.samples.map(({ custom, atUs }): Point => {
+      return { ...featureSample<TogetherSample>(custom, manifest.id), atS: atUs / SECOND_US };
+    });
+    const switches = readSwitches(run);
+    const stopS = now.sharing === "stopped" ? switches.at(-1)?.atS : undefined;
+    const isDrawing = Array.isArray(drawing) && drawing.every(Number.isFinite);
+    return {
+      trainsOn: readTrainedClasses(nodes),
+      hasNeverShared: now.sharing === "not_started",
+      curve: curveOf([...points, { ...now, atS: nowUs / SECOND_US }], switches),
+      together: {
+        ...now,
+        accuracyAtStop: points.findLast(({ atS }) => stopS !== undefined && atS <= stopS)?.accuracy ?? null,
+        resumed: readResumed(nodes, nowUs),
+        answers: isDrawing ? readAnswers(nodes, drawing) : null,
+      },
+    };
+  };
+}
+
+interface Switch {
+  readonly atS: number;
+  readonly isOn: boolean;
+}
+
+/** Without the inputs that changed nothing. */
+function readSwitches({ notes }: Run): readonly Switch[] {
+  return notes
+    .filter(({ record: { action } }) => action.kind === "start_sharing" || action.kind === "stop_sharing")
+    .map(({ record }) => ({ atS: record.atUs / SECOND_US, isOn: record.action.kind === "start_sharing" }))
+    .filter(({ isOn }, at, all) => isOn !== (all[at - 1]?.isOn ?? false));
+}
+
+function curveOf(
+  points: readonly Point[],
+  switches: readonly Switch[],
+): NonNullable<AgentsAdditions["curve"]> {
+  const [first, last] = [switches[0], switches.at(-1)];
+  if (first === undefined || last === undefined) return { label: "alone" };
+  const baseline = points
+    .filter(({ atS }, at) => atS >= Math.floor(first.atS) && atS !== points[at + 1]?.atS)
+    .flatMap(({ atS, aloneAccuracy }) => (aloneAccuracy === null ? [] : [[atS, aloneAccuracy] as const]));
+  return {
+    // After a stop the agents are alone too, so the baseline needs another name.
+    label: last.isOn ? "together" : "stopped",
+    references: { [last.isOn ? "alone" : "never shared"]: baseline },
+    marks: switches.map(({ atS, isOn }) => ({ atS, label: isOn ? "sharing starts" : "sharing stops" })),
+  };
+}
+
+function readResumed(nodes: readonly Node[], nowUs: number): TogetherData["resumed"] {
+  const running = readAgents(nodes).filter(({ status, restarts }) => status === "running" && restarts > 0);
+  const starts = [...readAgentSteps(nodes, running)].flatMap(([agent, steps]) => {
+    const start = steps.findLast((step) => step.kind === "started");
+    return start?.tasks && nowUs - start.atUs < RESUMED_SHOWN_US
+      ? { ...start, agent, tasks: start.tasks }
+      : [];
+  });
+  const [newest] = starts.sort((a, b) => b.atUs - a.atUs);
+  return newest === undefined ? null : { agent: newest.agent, tasks: newest.tasks };
+}
