@@ -2,7 +2,7 @@
 
 import { editDistance } from "../../engine/base/index.ts";
 import type { Definition, ElixirModule, Program } from "../runtime/modules.ts";
-import { type Ast, atomIn } from "../syntax/ast.ts";
+import { type Ast, atomIn, type Call, isCall } from "../syntax/ast.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import { moduleText } from "../terms/kinds.ts";
 
@@ -45,13 +45,26 @@ export function refuseAt(
   throw new CompileError("ArgumentError", [{ file, line, message: `${moduleText(name)}: ${message}` }]);
 }
 
-/** Every name in the bodies of the program's functions, other than that of the function itself. */
+const isModule = (ast: Ast): boolean =>
+  isCall(ast, "__aliases__") || (ast.kind === "variable" && ast.name === "__MODULE__");
+
+/** The functions that one call names. A variable, an atom or a field of the same name, such as `state.vote`, names none. */
+function namesIn({ target, args, meta }: Call): (string | undefined)[] {
+  const [left, right] = args.map((one) => (one.kind === "variable" ? one.name : undefined));
+  if (typeof target !== "string") return meta?.["no_parens"] === true ? [] : atomsIn(target);
+  const bare = target === "/" ? left : target === "|>" ? right : undefined;
+  // `Module.name`, `apply(Module, :name, …)` and `{Module, :name, …}` have an atom beside a module.
+  return [target, bare, ...(args.some(isModule) ? args.map(atomIn) : [])];
+}
+
+const atomsIn = (ast: Ast): (string | undefined)[] => (ast.kind === "call" ? ast.args.map(atomIn) : []);
+
+/** The names of the functions that the program calls or captures, other than from within themselves. */
 export function namesUsedIn({ modules }: Program): ReadonlySet<string> {
   const used = new Set<string>();
   const visit = (ast: Ast | string, own: string): void => {
-    const name = typeof ast === "string" ? ast : ast.kind === "variable" ? ast.name : atomIn(ast);
-    if (name !== undefined && name !== own) used.add(name);
     if (typeof ast === "string") return;
+    if (ast.kind === "call") for (const name of namesIn(ast)) if (name && name !== own) used.add(name);
     const parts = ast.kind === "call" ? [ast.target, ...ast.args] : ast.kind === "list" ? ast.items : [];
     for (const part of parts) visit(part, own);
   };

@@ -187,6 +187,10 @@ describe("a mistake in a module is named before the run", () => {
     ],
     [agent("def handle_info(_, state), do: state"), /^team.ex:4: .*did you mean handle_message/],
     [agent("def setp(state, _), do: state"), /^team.ex:4: .*did you mean step\(state, agent\)/],
+    [
+      agent("def vote(_, _, _), do: :accept\n def step(%{vote: vote} = s, _), do: {:vote, vote, s.vote}"),
+      /^team.ex:4: .*did you mean handle_vote/,
+    ],
     [agent("def step(state), do: state"), /^team.ex:4: .*Bee: step\/1 must be def step\(state, agent\)/],
     [agent("defp step(state, _), do: state"), /^team.ex:4: .*step\/2 must be def step/],
     [agent("def invariant_x, do: :ok"), /^team.ex:4: .*must be either def invariant_x\(states\)/],
@@ -203,17 +207,19 @@ describe("a mistake in a module is named before the run", () => {
       `${agent("")}defmodule S do\n  use MABEAM.Simulation\nend`,
       /^team.ex:6: .*without use MABEAM.Simulation/,
     ],
-  ])("%#", async (text, message) => {
+  ])("%j", async (text, message) => {
     await expect(load(text)).rejects.toThrow(message);
   });
 
   it("accepts helpers that look like callbacks, and warns of a function that nothing calls", async () => {
-    const text = agent(`def step(state, _), do: stop(propose(state, 1))
-      def stop(state), do: state
+    const text = agent(`def step(state, _), do: state |> propose(1) |> then(&stop/1) |> Bee.start()
+      def stop(state), do: apply(__MODULE__, :vote, [state])
+      def vote(state), do: state
+      def start(state), do: state
       def propose(state, _), do: state
       def tick(state, _), do: state`);
     expect((await load(text)).loadNotes).toEqual([
-      expect.stringMatching(/^team.ex:7: tick\/2 is no callback/),
+      expect.stringMatching(/^team.ex:9: tick\/2 is no callback/),
     ]);
   });
 });
