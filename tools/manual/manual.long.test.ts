@@ -11,8 +11,8 @@ import { docsPages } from "./site.mjs";
 
 const PAGES = [
   "README.md",
-  // src/cli/tutorial.long.test.ts writes the tutorial's files and runs its commands.
-  ...docsPages(".").filter((page) => page !== "docs/tutorial.md"),
+  // src/cli/tutorial.long.test.ts and tutorial-agents.long.test.ts write these tutorials' files and run their commands.
+  ...docsPages(".").filter((page) => page !== "docs/tutorial.md" && page !== "docs/tutorial-agents.md"),
 ];
 const COMMAND = /^(?:npx mabeam|mabeam) ([^#>|]*)(.*)$/;
 const OPTIONS_ONLY = ["bench", "speed", "travel", "workers", "engines", "experiments", "serve", "roadmap"];
