@@ -1,7 +1,7 @@
 /** The functions that `use MABEAM.Agent` imports. They act through the host of the callback or invariant that is running. */
 
 /**
- * None of these functions waits. A function of your own with the same name hides the imported one, which is then
+ * `use MABEAM.Agent` imports the following functions, none of which waits. A function of your own with the same name hides the imported one, which is then
  * `MABEAM.Agent.propose/2`, for example.
  *
  * | imported function | meaning | where |
