@@ -42,7 +42,6 @@ test("a dropped table is corrected, learnt, compared and asked for by its link",
 
   await pressToPlay(page.getByRole("button", { name: "Use in the open run" }));
   expect((await seek(page, 2.5)).parameters).toMatchObject({ edition: NEWEST_EDITION });
-  await page.getByRole("button", { name: "Predictions" }).click();
   await expect(page.getByRole("region", { name: "Predictions" })).toContainText("<b>Gentoo</b>");
 
   await expect(page.getByText(/linear\s[\d.]+%; majority\s43\.5%/).first()).toBeVisible();
@@ -63,6 +62,5 @@ test("a dropped table is corrected, learnt, compared and asked for by its link",
   const chooser = other.waitForEvent("filechooser");
   await other.getByRole("button", { name: "Choose birds.csv…" }).click();
   await (await chooser).setFiles({ name: "renamed.csv", mimeType: "text/csv", buffer: Buffer.from(CSV) });
-  await other.getByRole("button", { name: "Predictions" }).click();
   await expect(other.getByRole("region", { name: "Predictions" })).toContainText("Adelie");
 });
