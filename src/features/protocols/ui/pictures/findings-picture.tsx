@@ -21,7 +21,7 @@ interface FindingsProps {
 
 const SIZES = { wide: { width: 720, height: 300 }, narrow: { width: 360, height: 340 } };
 const FAILING = "misses an objective or a constraint";
-const ROWS = { top: 52, pitchMax: 64 } as const;
+const ROWS = { top: 52, pitchMax: 96 } as const;
 /** The room beside the longest bar, for its sign and its figure. */
 const FIGURE_WIDTH = 100;
 
