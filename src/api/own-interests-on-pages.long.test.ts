@@ -90,7 +90,7 @@ test("of three interests, Decisions lists all and plots the first against the on
   });
   run.advance(26_000_000, Number.POSITIVE_INFINITY);
   const blocked = topicOf({ assigns: render({}), params: {}, playing: false, drawTimeUs: () => 0 });
-  expect(blocked.outcome.text).toContain("Cost is now 10, above its maximum of 5.");
+  expect(blocked.outcome.text).toContain("Cost is now 10, above its limit of 5.");
   expect(blocked.outcome.text).toContain("No tried value keeps every limit");
 });
 
