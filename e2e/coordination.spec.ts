@@ -9,6 +9,17 @@ import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
+test("the same ballots give three results, and the button replays the run under the next protocol", async ({
+  page,
+}) => {
+  await tryTopic(page, "voting-protocols");
+  const picture = page.getByRole("figure", { name: "The same ballots under three protocols" });
+  await expect(picture.getByText("Auction, in use")).toBeVisible();
+  await expect(page.locator(".topic-outcome")).toContainText("both proposals, and the batch size is 6");
+  await page.getByRole("button", { name: "Replay under negotiation" }).press("Enter");
+  await expect(page.locator(".topic-outcome")).toContainText("neither proposal, and the batch size is 16");
+});
+
 test("the cap stops liars, and the run is switched to PBFT and compared", async ({ page }) => {
   await tryTopic(page, "weighted-voting");
 

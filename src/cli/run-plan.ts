@@ -35,7 +35,7 @@ import {
   parseJournal,
   parseSeed,
 } from "../engine/world/journal.ts";
-import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { type Parameters, type Scenario, settled } from "../engine/world/scenario.ts";
 import { prepareInputs } from "../host/load-console.ts";
 import { readBytes } from "../host/node/files.ts";
 import { startProgress } from "../host/node/progress.ts";
@@ -210,7 +210,7 @@ export function impossibleInputs(plan: RunPlan): readonly Skipped[] {
 
 /** The ways in which a finished run differs from what its files asked for, and its scenario's warnings. */
 export function notesOf(
-  { engineNote, inputs, untilUs, scenario, parameters }: RunPlan,
+  { engineNote, inputs, untilUs, scenario, seed, parameters }: RunPlan,
   outcomes: readonly (InputRecord & Outcome & { readonly number?: number })[],
   run?: Run,
 ): readonly string[] {
@@ -218,7 +218,8 @@ export function notesOf(
   const others = outcomes.filter(({ status }) => status !== "done");
   for (const input of others.slice(0, OUTCOMES_SHOWN)) {
     const reason = "reason" in input ? input.reason : "it had no answer yet when the run ended";
-    const isScripted = (input.number ?? Number.POSITIVE_INFINITY) <= (scenario.script?.length ?? 0);
+    const { script = [] } = settled(scenario, seed, parameters);
+    const isScripted = (input.number ?? Number.POSITIVE_INFINITY) <= script.length;
     notes.push(
       `${input.status} ${inputText(input)}${isScripted ? " (the scenario's script)" : ""}: ${reason}`,
     );

@@ -39,6 +39,7 @@ export const SCENARIO_FOLDERS: ReadonlyMap<string, string> = new Map([
   ["eight-agents", "parallel-search"],
   ["pbft", "pbft"],
   ["primitives", "primitives"],
+  ["voting-protocols", "protocols"],
   ["weighted-voting", "protocols"],
   ["iterative-refinement", "protocols"],
   ["hierarchical-consensus", "protocols"],

@@ -13,41 +13,74 @@ const shared = {
 /** Agents make no proposals of their own, which would push the scenario's vote out of the picture. */
 const SCRIPT_ONLY = { ...shared.preset, trialEveryTasks: 0 } as const;
 
+/** A model is served within two seconds and under a steady load, so that a vote on the batch size soon has its measurements. */
+export const SERVED_VOTE = {
+  tuning: "off",
+  trafficPattern: "steady",
+  warmUpTasks: 2,
+  canaryRequests: 30,
+  learningRate: 0.1,
+  momentum: 0.7,
+  batchSize: 16,
+} as const;
+
 export const manifest = {
   id: "protocols",
   title: "Coordination protocols",
   scenarios: [
     {
       ...shared,
-      id: "weighted-voting",
-      title: "Weighted voting",
+      id: "voting-protocols",
+      title: "Voting protocols compared",
       chapter: "agents",
       summary:
-        "Votes are weighted by measured expertise. When two new agents join, a fairness cap limits the three experienced ones.",
+        "Ten honest agents want different batch sizes. Majority, negotiation and auction turn the same ballots into different decisions.",
+      keywords: ["coordination protocols", "majority vote", "unanimity", "utilitarian", "social choice"],
+      position: 11,
+      provides: ["dashboard", "serving"],
+      defaultSpeed: 2,
+      preset: SCRIPT_ONLY,
+    },
+    {
+      ...shared,
+      id: "weighted-voting",
+      title: "Weighted voting",
+      variantOf: "voting-protocols",
+      summary:
+        "Votes are weighted by measured expertise, so three experienced agents can outvote four new ones. A cap keeps two liars from winning.",
       keywords: ["expertise", "Gini", "entropy"],
       position: 13,
-      preset: SCRIPT_ONLY,
+      defaultSpeed: 2,
+      preset: {
+        ...SCRIPT_ONLY,
+        ...SERVED_VOTE,
+        with: "serving",
+        taskEveryMs: 250,
+        requestsPerSecond: 60,
+        maxBatchSize: 2,
+      },
     },
     {
       ...shared,
       id: "iterative-refinement",
       title: "Iterative refinement",
-      variantOf: "weighted-voting",
+      variantOf: "voting-protocols",
       summary:
         "Agents improve a proposed value in rounds of suggestions and feedback, until a stop rule holds.",
       keywords: ["convergence", "stop rule", "negotiation"],
       position: 14,
-      // A round takes more than a second.
+      defaultSpeed: 2,
+      // A round takes up to four seconds.
       preset: { ...SCRIPT_ONLY, protocolRounds: 3 },
     },
     {
       ...shared,
       id: "hierarchical-consensus",
       title: "Hierarchical consensus",
-      variantOf: "weighted-voting",
+      variantOf: "voting-protocols",
       summary:
-        "Nine agents vote in three clusters. Two representatives stop during a vote, and their clusters get new ones.",
-      keywords: ["representative", "delegation"],
+        "Nine agents vote in three clusters, so that no process has to receive all ballots. A representative that stops is replaced.",
+      keywords: ["representative", "delegation", "hierarchy"],
       position: 15,
       preset: SCRIPT_ONLY,
     },

@@ -103,11 +103,15 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
     label: /^Corrupt one more/,
     effect: ({ run }) => expect(run.checks.firstViolation?.checker).toBe("pbft_agreement"),
   },
+  "voting-protocols": {
+    label: /^Replay under an auction$/,
+    effect: ({ run }) => expect(run.world.parameters["protocol"]).toBe("auction"),
+  },
   "weighted-voting": {
     label: /^Let 2 agents overstate/,
     effect: logs(
       /^variables.vote_cast .*decision=accept .*forged measurement/,
-      /^variables.proposal_decided .*value=0.0001 .*rejected .*rejects=3 /,
+      /^variables.proposal_decided .*value=1 .*rejected /,
     ),
     takesS: 1.5,
   },

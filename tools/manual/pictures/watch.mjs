@@ -63,7 +63,7 @@ export const RECIPES = {
   },
   "features.svg": { command: "mabeam list --features", lines: 21 },
   "topics.png": { scenario: "federated" },
-  "topics-coordination.png": { scenario: "weighted-voting" },
+  "topics-coordination.png": { scenario: "voting-protocols" },
   "topics-ml.png": { scenario: "serving" },
   "topics-operations.png": { scenario: "kubernetes" },
   "roadmap.png": {

@@ -23,6 +23,7 @@ import { type Experiment, primaryExperiment, schedule, suggestionFor } from "./e
 import { outcomeOf } from "./outcome.ts";
 import { FindingsPicture } from "./pictures/findings-picture.tsx";
 import { ReasonsPicture } from "./pictures/reasons-picture.tsx";
+import { RecountPicture } from "./pictures/recount-picture.tsx";
 import { VotePicture } from "./pictures/vote-picture.tsx";
 import {
   ExplanationCard,
@@ -81,7 +82,9 @@ function pictureOf(
   onExperiment: (experiment: Experiment) => void,
 ): ReactNode {
   const { params, playing, drawTimeUs } = input;
-  const { shown, findings, conflict } = data;
+  const { shown, findings, conflict, focus } = data;
+  if (focus?.kind === "recount")
+    return <RecountPicture {...{ data, playing, drawTimeUs }} votes={focus.votes} />;
   if (findings && shown?.search && params["picture"] !== "vote")
     return <FindingsPicture {...{ data, shown, findings }} search={shown.search} />;
   if (conflict) return <ConflictPicture {...input} {...{ data, conflict }} />;

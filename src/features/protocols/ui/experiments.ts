@@ -5,6 +5,7 @@ import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { CoordinationData, ShownLie } from "../view/assigns.ts";
 import { titleOf } from "./activity-text.ts";
 import { namesText } from "./protocol-text.ts";
+import { comparedFrom, protocolPhrase } from "./recount-text.ts";
 import { isSwayed, liarsIn, verdictOf } from "./tally.ts";
 
 interface Step {
@@ -29,6 +30,8 @@ const EXPERIMENT_US = FAULT_US + 500_000;
 const STOP_AFTER_US = 30_000;
 /** A cap leaves the liars together at most this share. */
 const LIARS_PERCENT = 46;
+/** As many liars as the cap of `weighted-voting` can stop. */
+const LIARS_WITHIN_CAP = 2;
 const LEARNING_RATE = "learning_rate";
 
 /** The steps at the first time from now on at which no other input changes the team under the vote. */
@@ -85,7 +88,9 @@ export function suggestionFor(
 }
 
 function propose(data: CoordinationData, aim: "better" | "worse", afterUs = 0): Step {
-  return { afterUs, action: { kind: "propose", ...suggestionFor(data, aim) } };
+  // On a live variable the Raft log corrects a false ballot, so lying about one's weight would gain nothing.
+  const variables = data.variables.filter(({ isLive }) => !isLive || data.focus?.kind !== "weights");
+  return { afterUs, action: { kind: "propose", ...suggestionFor({ ...data, variables }, aim) } };
 }
 
 /** The liars vote for a value that honest agents measure to be worse. */
@@ -113,6 +118,10 @@ function stoppedIn({ shown }: CoordinationData): readonly string[] {
 }
 
 export function primaryExperiment(data: CoordinationData): Experiment {
+  if (data.focus?.kind === "recount") {
+    const [, protocol] = comparedFrom(data);
+    return { label: `Replay under ${protocolPhrase(protocol)}`, parameters: { protocol } };
+  }
   if (data.protocol === "weighted" && data.agents.length + data.joining > 2) return onWeights(data);
   if (data.clusters.length > 0) return onClusters(data);
   const { shown, hasSafeguards, protocol } = data;
@@ -141,7 +150,10 @@ function onWeights(data: CoordinationData): Experiment {
   const { shown, agents, joining, weightCapPercent } = data;
   const liars = shown === null ? [] : liarsIn(shown);
   if (shown === null || liars.length === 0) {
-    const minority = agents.slice(0, Math.floor((agents.length + joining - 1) / 2)).map(({ agent }) => agent);
+    const most = Math.floor((agents.length + joining - 1) / 2);
+    const minority = agents
+      .slice(0, data.focus ? Math.min(most, LIARS_WITHIN_CAP) : most)
+      .map(({ agent }) => agent);
     const who =
       minority.length === 1 ? `${minority[0]} overstate its` : `${minority.length} agents overstate their`;
     return { label: `Let ${who} expertise`, steps: withLiars(data, minority) };

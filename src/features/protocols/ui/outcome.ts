@@ -11,12 +11,14 @@ import { activityOutcome, changingText, forcedText } from "./activity-text.ts";
 import { causeText, findingsOutcome } from "./findings-text.ts";
 import { lieOutcome } from "./lie-text.ts";
 import { namesText, PROTOCOL_TEXT, proposerText } from "./protocol-text.ts";
+import { recountOutcome } from "./recount-text.ts";
 import {
   bidsOf,
   budgetsOf,
   budgetText,
   isLiar,
   isSwayed,
+  isTurnedByWeights,
   liarsIn,
   percent,
   shareFor,
@@ -40,6 +42,8 @@ function proposalOutcome(data: CoordinationData): TopicOutcome {
   if (unopened?.refusal) return { tone: "warning", text: `Your proposal was refused: ${unopened.refusal}.` };
   if (unopened !== null)
     return { tone: "pending", text: "Your proposal is waiting for the Raft log to commit it." };
+  const recounted = data.focus?.kind === "recount" ? recountOutcome(data, data.focus.votes) : undefined;
+  if (recounted !== undefined) return recounted;
   const activity = findingsOutcome(data) ?? activityOutcome(data);
   if (activity !== undefined) return activity;
   if (shown === null) return { tone: "neutral", text: `No proposals yet. ${PROTOCOL_TEXT[protocol].rule}` };
@@ -50,17 +54,28 @@ function proposalOutcome(data: CoordinationData): TopicOutcome {
     return { tone: "neutral", text: `Set by ${proposerText(shown.by)} without a vote. ${shown.withoutVote}` };
   if (shown.reasons && shown.state === "open" && shown.lie === null)
     return { tone: "pending", text: `${shown.change} is being voted on.` };
-  const unusual = lieOutcome(shown) ?? unusualEnd(shown);
+  const unusual = lieOutcome(shown) ?? ofRefinement(shown) ?? unusualEnd(shown);
   if (unusual !== undefined) return unusual;
   const weights = weightsOf(shown);
   return (
+    (weights && data.focus && ofExpertise(shown, weights)) ??
     ofInterests(shown, data) ??
     (weights && ofLiarsWeight(shown, weights, data.weightCapPercent)) ??
     ofLiarsBudget(shown) ??
     ofCappedBids(shown) ??
     ofHandover(shown) ??
+    ofSavedMessages(shown) ??
     ofTally(shown, data)
   );
+}
+
+function ofRefinement({ refinement, change }: ShownProposal): TopicOutcome | undefined {
+  if (refinement === null) return undefined;
+  const { rounds, isVoting } = refinement;
+  const best = rounds.at(-1)?.values.join(", ");
+  const step = isVoting ? "the agents are voting" : `round ${rounds.length + 1} is under way`;
+  const text = `${change} is being refined: ${step}${best === undefined ? "" : `, and the best value so far is ${best}`}.`;
+  return { tone: "pending", text };
 }
 
 function unusualEnd({
@@ -142,6 +157,17 @@ export function ruleText(shown: ShownProposal, data: CoordinationData): string {
   const { length } = shown.byInterest?.concerned ?? shown.voters;
   const among = length < shown.voters.length ? `${length} affected` : length;
   return otherRuleOf(shown, data) ?? `${neededIn(shown, data)} of ${among} needed`;
+}
+
+function ofExpertise(shown: ShownProposal, { capped }: Weights): TopicOutcome | undefined {
+  if (!isTurnedByWeights(shown) || liarsIn(shown).length > 0) return undefined;
+  const verdict = verdictOf(shown);
+  const [few, little] = verdict === "accepted" ? ["only ", ""] : ["", "only "];
+  const heads = `${few}${shown.for} of ${shown.voters.length} agents voted for it`;
+  return {
+    tone: "neutral",
+    text: `${shown.change} was ${verdict}, although ${heads}: their expertise gives them ${little}${percent(shareFor(capped))} of the weight.`,
+  };
 }
 
 function ofLiarsWeight(shown: ShownProposal, weights: Weights, capPercent: number): TopicOutcome | undefined {
@@ -230,6 +256,19 @@ function ofHandover(shown: ShownProposal): TopicOutcome | undefined {
   if (stopped.length === 0) return undefined;
   const text = `${namesText(stopped)} stopped, but the other clusters were enough: ${end}, with no handover.`;
   return { tone: "good", text };
+}
+
+/** What clusters have saved in a vote without faults, in which most agents got their way. */
+function ofSavedMessages(shown: ShownProposal): TopicOutcome | undefined {
+  const { change, clusters, voters, fanIn } = shown;
+  const verdict = verdictOf(shown);
+  const outvoted = verdict === "accepted" ? shown.against : shown.for;
+  const isPlain = voters.every(({ fault }) => fault === null) && 2 * outvoted <= voters.length;
+  if (clusters.length === 0 || !isPlain || fanIn === 0 || fanIn >= voters.length) return undefined;
+  return {
+    tone: verdict === "accepted" ? "good" : "neutral",
+    text: `${change} was ${verdict} with at most ${pluralize(fanIn, "message")} to any one process; without clusters, one would get up to ${voters.length} ballots.`,
+  };
 }
 
 function ofTally(shown: ShownProposal, data: CoordinationData): TopicOutcome {

@@ -36,6 +36,17 @@ export const PROTOCOL_TEXT: Readonly<
   },
 };
 
+/** How each protocol settles a conflict of interests. */
+export const SHORT_RULES: Readonly<Record<CoordinationData["protocol"], string>> = {
+  majority: "counts heads",
+  negotiation: "needs everyone's consent",
+  auction: "weighs gains and losses",
+  weighted: "counts weights",
+  pbft: "needs two thirds",
+  hierarchical: "counts clusters",
+  refinement: "counts heads",
+};
+
 export function scoreLabel(metric: CoordinationData["metric"]): string {
   return metric === "r2" ? "Validation R²" : "Validation accuracy";
 }

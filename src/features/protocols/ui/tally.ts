@@ -103,6 +103,12 @@ export function weightsOf(shown: ShownProposal): Weights | undefined {
   };
 }
 
+/** Whether the weights have decided a conflict of interests otherwise than one vote for each agent would. */
+export function isTurnedByWeights(shown: ShownProposal): boolean {
+  if (shown.byInterest === undefined || weightsOf(shown) === undefined) return false;
+  return verdictByShares(sharesOf(shown.voters)) !== verdictOf(shown);
+}
+
 /** Shares of the sum of all bids; undefined unless bids have decided. */
 export function bidsOf({ result, voters, byInterest }: ShownProposal): readonly Share[] | undefined {
   if (result?.protocol !== "auction" || byInterest?.isOverruled || byInterest?.concerned.length === 0)

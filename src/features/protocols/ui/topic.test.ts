@@ -4,7 +4,6 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
-import { manifest } from "../manifest.ts";
 import { createCoordinationView } from "../view/coordination-view.ts";
 import {
   experimentOn,
@@ -17,7 +16,8 @@ import { outcomeOf } from "./outcome.ts";
 import { liarsIn, shareFor, verdictByShares, weightsOf, wholePercents } from "./tally.ts";
 
 function open(id, seed, parameters = {}, inputs = []) {
-  const preset = manifest.scenarios.find((one) => one.id === id)?.preset;
+  // Without `serving`, which is costly. entries.long.test.ts has the gallery's own presets.
+  const preset = id === "platform" ? {} : { edition: NEWEST_EDITION, trialEveryTasks: 0 };
   const run = new Run({ ...optionsFor(id, seed, { ...preset, ...parameters }), inputs, isLean: true });
   const at = (seconds, params = {}) => {
     run.advance(Math.round(seconds * 1_000_000), Number.POSITIVE_INFINITY);
@@ -73,7 +73,7 @@ test.each(PRESSES)("hierarchy, seed %i, pressed at %f s: successors take over", 
 });
 
 test("one stopped representative of three needs no handover, and stays marked after its return", () => {
-  const { at, press } = open("hierarchical-consensus", 1);
+  const { at, press } = open("hierarchical-consensus", 1, { edition: 4 });
   const { shown } = press(0.5, (data) => experimentOn(data, "agent_01"));
   const later = at(5.5);
   expect(later.proposals[0].id).not.toBe(shown.id);

@@ -16,7 +16,12 @@ import type {
 } from "../../../platform/cluster/index.ts";
 import type { TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import type { Behaviour, ProtocolName, TallyFact } from "../../../platform/mabeam/protocols/index.ts";
+import type {
+  Behaviour,
+  ProtocolName,
+  RefinementProgress,
+  TallyFact,
+} from "../../../platform/mabeam/protocols/index.ts";
 import type { VariableSpec, VariableValue } from "../../../platform/mabeam/variables/index.ts";
 import type { Trial } from "../../../platform/tuning/model/index.ts";
 
@@ -112,6 +117,23 @@ export interface Recount {
   readonly bidShareFor: number | null;
 }
 
+/** A vote between interests that is recounted under each protocol. */
+export interface ComparedVote extends Pick<SessionReading, "id" | "changes"> {
+  /** Empty while it is open. */
+  readonly sides: readonly {
+    readonly title: string;
+    readonly agents: readonly string[];
+    readonly decision: NonNullable<VoteReading["decision"]>;
+  }[];
+  /** Null while it is open. */
+  readonly recount: Recount | null;
+}
+
+/** What a gallery entry draws in place of the conflict: the weights of a vote, or up to two votes recounted, oldest first. */
+export type Focus =
+  | { readonly kind: "weights" }
+  | { readonly kind: "recount"; readonly votes: readonly ComparedVote[] };
+
 export interface ShownProposal
   extends ProposalRow,
     Pick<
@@ -128,6 +150,7 @@ export interface ShownProposal
       | "isOnProbation"
       | "byInterest"
       | "decidedUs"
+      | "fanIn"
     > {
   /** An agent, "user" or "script". */
   readonly by: string;
@@ -135,6 +158,8 @@ export interface ShownProposal
   readonly isOwn: boolean;
   /** Null where a rule decided. */
   readonly recount: Recount | null;
+  /** Null unless it is open, and its value is being refined. */
+  readonly refinement: RefinementProgress | null;
   /** What the voters measure. */
   readonly metricName: string;
   /** Empty for a change that needs no vote. */
@@ -240,7 +265,7 @@ export interface CoordinationData {
   readonly agents: readonly { readonly agent: string; readonly behaviour: Behaviour }[];
   /** How many agents the script and the plan are still going to add. */
   readonly joining: number;
-  /** When inputs, past or planned, add, stop or start an agent or change its behaviour. Ascending. */
+  /** When inputs, past or planned, add, stop or start an agent or change its behaviour, and the hierarchy's opening vote. Ascending. */
   readonly teamChangesUs: readonly number[];
   /** The proposals that are open, or that the script or the plan is still going to make. */
   readonly undecided: readonly { readonly variable: string; readonly fromUs: number }[];
@@ -271,6 +296,8 @@ export interface CoordinationData {
   readonly occasion: Occasion | null;
   /** Present while the page opens on the tried values, in the place of the ballots. */
   readonly findings: Findings | null;
+  /** With it, `activity`, `conflict` and `findings` are null. */
+  readonly focus: Focus | null;
   /** The user's newest proposal, if it has not been opened. Without a refusal, it is on its way into the Raft log. */
   readonly unopened: { readonly refusal: string | null } | null;
   /** The user's inputs, in a form that means the same under another protocol. */

@@ -29,8 +29,14 @@ import {
   type SessionReading,
 } from "../../../platform/cluster/index.ts";
 import { SESSIONS_TRACED, TRACED_MESSAGES_MAX } from "../../../platform/mabeam/coordination/index.ts";
-import { AGENT_BEHAVIOURS, PROTOCOLS, readBehaviour } from "../../../platform/mabeam/protocols/index.ts";
+import {
+  AGENT_BEHAVIOURS,
+  PROTOCOLS,
+  readBehaviour,
+  readRefinementProgress,
+} from "../../../platform/mabeam/protocols/index.ts";
 import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
+import { opensHealthy } from "../scenarios/scripts.ts";
 import { readActivity, readCure } from "./activity.ts";
 import type { CoordinationData, ProposalRow, ShownProposal } from "./assigns.ts";
 import { clusterRowsOf } from "./cluster-rows.ts";
@@ -38,6 +44,7 @@ import { readConflict } from "./conflict.ts";
 import { readLie, withRealBallots } from "./coordinator-lie.ts";
 import { explain } from "./explain.ts";
 import { readFindings } from "./findings.ts";
+import { readFocus } from "./focus.ts";
 import { highlightsOf } from "./highlights.ts";
 import { lanesOf } from "./lanes.ts";
 import { readOccasion } from "./occasion.ts";
@@ -100,12 +107,14 @@ function readCoordination(run: Run, wanted: unknown): Omit<CoordinationData, "fi
   const [chosen, cure] = [wanted, readCure(run)].map(
     (id) => proposals.find((one) => one.id === id || one.number === id) ?? readOlder(run, id),
   );
-  const followed =
-    cure ??
-    followedProposal(run, proposals, wanted === "newest" ? proposals[0] : (sessions[0] ?? proposals[0]));
+  const focus = readFocus(run, proposals, chosen !== undefined);
+  const followed = focus
+    ? proposals[0]
+    : (cure ??
+      followedProposal(run, proposals, wanted === "newest" ? proposals[0] : (sessions[0] ?? proposals[0])));
   const held = wanted !== "newest" && isRecent && !isOvertaken(own, followed) ? own : undefined;
   const shown = chosen ?? held ?? followed;
-  const latest = chosen ? null : readActivity(run, shown);
+  const latest = chosen || focus ? null : readActivity(run, shown);
   const activity = held === undefined || latest?.isUrgent || held.byInterest ? latest : null;
   const { roster, variables } = readTeam(nodes);
   const members = roster.filter(({ desired }) => desired !== "retired");
@@ -120,9 +129,7 @@ function readCoordination(run: Run, wanted: unknown): Omit<CoordinationData, "fi
     behaviours: AGENT_BEHAVIOURS,
     agents: members.map(({ agent }) => ({ agent, behaviour: readBehaviour(nodes, agent) })),
     joining: inputs.filter(({ atUs, action }) => atUs > nowUs && action.kind === "add_agent").length,
-    teamChangesUs: inputs
-      .flatMap(({ atUs, action }) => (TEAM_CHANGES.includes(action.kind) ? atUs : []))
-      .sort((a, b) => a - b),
+    teamChangesUs: teamChangesIn(run),
     undecided: undecidedIn(run, proposals),
     clusters: clusterRowsOf(parameters, electorate),
     variables: [...Object.values(variables), ...readProposableSettings(nodes)].map(({ spec, value }) => ({
@@ -141,14 +148,25 @@ function readCoordination(run: Run, wanted: unknown): Omit<CoordinationData, "fi
     shown: shown === undefined ? null : showProposal(run, shown, shown === own),
     activity,
     interests: readInterests(nodes),
-    conflict: readConflict(run, shown, activity, {
-      isChosen: chosen !== undefined,
-      isCure: cure !== undefined && shown?.id === cure.id,
-    }),
+    focus,
+    conflict: focus
+      ? null
+      : readConflict(run, shown, activity, {
+          isChosen: chosen !== undefined,
+          isCure: cure !== undefined && shown?.id === cure.id,
+        }),
     occasion: readOccasion(run, shown),
     unopened: wanted === undefined && isRecent ? unopened : null,
     inputs: portableInputs(run),
   };
+}
+
+function teamChangesIn({ world: { inputs, scenario, parameters } }: Run): readonly number[] {
+  // The hierarchy's opening vote changes how the team trains, which would void the measurements of another vote.
+  const opening = scenario.id === "hierarchical-consensus" && opensHealthy(parameters) ? scenario.script : [];
+  return [...inputs.filter(({ action }) => TEAM_CHANGES.includes(action.kind)), ...(opening ?? [])]
+    .map(({ atUs }) => atUs)
+    .sort((a, b) => a - b);
 }
 
 function isContested(proposal: Proposal): boolean {
@@ -311,6 +329,9 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
         : null,
     isOnProbation,
     decidedUs: proposal.decidedUs,
+    fanIn: proposal.fanIn,
+    refinement:
+      (state === "open" && source !== "live" && readRefinementProgress(nodes, proposal.number)) || null,
     recount: logged && decidingRule(byInterest, state) === undefined ? recount(logged) : null,
     metricName: (source === "live" ? search?.quantity.name : undefined) ?? metric?.name ?? "validation loss",
     clusters: clusterRowsOf(parameters, electorate, proposal),

@@ -13,7 +13,10 @@ import type { CoordinationData, Findings, ShownProposal, TriedRow } from "./assi
 
 const ROWS_MAX = 8;
 
-type Page = Pick<CoordinationData, "shown" | "activity" | "conflict" | "occasion" | "interests" | "unopened">;
+type Page = Pick<
+  CoordinationData,
+  "focus" | "shown" | "activity" | "conflict" | "occasion" | "interests" | "unopened"
+>;
 
 function isUncontested({ byInterest, voters, lie, state }: ShownProposal): boolean {
   const hasLiar = lie !== null || voters.some(({ fault }) => fault === "forging" || fault === "colluding");
@@ -34,7 +37,7 @@ function isCurrent({ activity, conflict, occasion, interests, unopened }: Page, 
 export function readFindings(run: Run, page: Page): Findings | null {
   const { nodes } = run.world;
   const { shown } = page;
-  if (shown?.source !== "live" || shown.search === null || !isUncontested(shown)) return null;
+  if (page.focus || shown?.source !== "live" || shown.search === null || !isUncontested(shown)) return null;
   const trial = readTrialsOf(nodes, shown.id).findLast(
     ({ purpose }) => purpose === "search" || purpose === "vote",
   );

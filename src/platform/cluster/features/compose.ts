@@ -2,7 +2,6 @@
 
 import { assert, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
 import { EDITION_PARAMETER, type EditionChoice, editionSpec } from "../../../engine/world/edition.ts";
-import type { InputRecord } from "../../../engine/world/input.ts";
 import {
   type Parameters,
   type Resources,
@@ -23,7 +22,7 @@ import { inOrder } from "./layout.ts";
 import { composeParameters, mergeNeeds } from "./parameters.ts";
 import { composeReaders } from "./readers.ts";
 import { featureIdsIn, WITH_PARAMETER, whyInConflict } from "./summary.ts";
-import { composeTopology } from "./topology.ts";
+import { composeTopology, type PresetScript } from "./topology.ts";
 
 declare module "../../../engine/world/scenario.ts" {
   interface Scenario {
@@ -50,7 +49,7 @@ export interface Preset {
   /** Further initial values, which hold only while no feature is added, because they would keep others from working. */
   readonly defaultsAlone?: Parameters;
   readonly campaignParameters?: Parameters;
-  readonly script?: readonly InputRecord[];
+  readonly script?: PresetScript;
   /** The fields of this section stand at the top level of its summary. */
   readonly inlinedSection?: string;
 }
@@ -100,7 +99,7 @@ function compose(platform: Scenario, preset: Preset, given: readonly PlatformFea
       ...composeReaders(base, features, preset.inlinedSection),
       ...composeChecks(base, features),
     }),
-    ...(preset.script && { script: preset.script }),
+    ...(typeof preset.script === "object" && { script: preset.script }),
     ...(preset.edition !== undefined && { namedEdition: preset.edition }),
     parameters,
     variables: [

@@ -13,6 +13,11 @@ import { withMonitor } from "./extra-node-monitor.ts";
 import type { FeatureLayout, PlatformFeature } from "./feature.ts";
 import { addedOutsideNode, layoutOf, monitorsExtraNodes, withExtraNode } from "./layout.ts";
 
+/** A scenario's own inputs. As a function, they can depend on the edition. */
+export type PresetScript =
+  | readonly InputRecord[]
+  | ((parameters: PlatformParameters) => readonly InputRecord[]);
+
 type Topology = Pick<Scenario, "nodes" | "link" | "boot" | "withParameters">;
 
 /** The defaults of `specs` stand in for parameters that a caller leaves out. */
@@ -20,7 +25,7 @@ export function composeTopology(
   base: Scenario,
   features: readonly PlatformFeature[],
   specs: readonly ParameterSpec[],
-  presetScript: readonly InputRecord[],
+  presetScript: PresetScript,
 ): Topology {
   const unhashed = features.flatMap(({ parameters = [], unhashedParameters = [] }) => [
     ...parameters.flatMap(({ name, file }) => (file === undefined ? [] : name)),
@@ -53,7 +58,7 @@ export function composeTopology(
       );
     },
   };
-  if (isFixed) return topology;
+  if (isFixed && typeof presetScript !== "function") return topology;
   return {
     ...topology,
     withParameters(given) {
@@ -62,11 +67,12 @@ export function composeTopology(
       const links = networks.flatMap(({ linkBetween }) => linkBetween ?? []);
       const domains = networks.flatMap(({ failureDomains = [] }) => [...failureDomains]);
       const scripts = each(parameters, ({ script }, layout) => script?.(layout));
+      const own = typeof presetScript === "function" ? presetScript(parameters) : presetScript;
       const outside = addedOutsideNode(features, parameters);
       return {
         nodes: countNodes(features, parameters),
         ...(outside && { outsideNode: outside.node }),
-        script: [presetScript, ...scripts].flat().sort((a, b) => a.atUs - b.atUs),
+        script: [own, ...scripts].flat().sort((a, b) => a.atUs - b.atUs),
         ...(links.length > 0 && { linkBetween: mergeLinks(links) }),
         ...(domains.length > 0 && { failureDomains: new Map(domains) }),
       };

@@ -50,6 +50,8 @@ interface Edition {
   readonly behaviours: "with_tasks" | "replicated";
   /** Whether a figure's button ends a surge with steady traffic, or brings back the varying pattern as the dashboard's does. */
   readonly surgeEndInFigures: "steady" | "pattern";
+  /** Whether the voting scenarios open on a unanimous weighted vote and on failing clusters, or on honest votes that show each protocol's use. */
+  readonly votingScripts: "original" | "honest";
   /** Whether an agent's fencing tokens are a part of its checkpoint, or have a record that is synced before a save counts. */
   readonly fencing: "in_checkpoint" | "durable";
   /** Whether every ballot on a live change follows its trial's one verdict, or each agent votes for an interest. */
@@ -86,6 +88,7 @@ const EDITION_1: Edition = {
   rescueWaves: "same_variable",
   behaviours: "with_tasks",
   surgeEndInFigures: "steady",
+  votingScripts: "original",
   fencing: "in_checkpoint",
   votes: "by_verdict",
   failedRequests: "penalty",
@@ -147,6 +150,7 @@ const EDITION_5: Edition = {
   rescueWaves: "next_variable",
   behaviours: "replicated",
   surgeEndInFigures: "pattern",
+  votingScripts: "honest",
 };
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {

@@ -35,6 +35,7 @@ export {
   onProtocolMessage,
 } from "./participant.ts";
 export { verdictByQuorum } from "./pbft-tally.ts";
+export { type RefinementProgress, readRefinementProgress } from "./refinement-progress.ts";
 export { KEEP_ALIVE } from "./representative.ts";
 export { reviewConclusion } from "./review.ts";
 export type { ProtocolResult } from "./run-session.ts";

@@ -10,6 +10,7 @@ import { valuesAt } from "./amendment.ts";
 import { FORGETS_ROUNDS } from "./bugs.ts";
 import { keyOfValues, type Values, valuesOf } from "./messages.ts";
 import { ballotsOf, isCutShort, poll, vote } from "./poll.ts";
+import { observeProgress } from "./refinement-progress.ts";
 import type { Conclusion, Session } from "./session.ts";
 import { type Round, type StopRule, type StopSettings, stopRuleOf } from "./stop-rules.ts";
 
@@ -36,6 +37,7 @@ export function* refinement(ctx: Context, session: Session): Blocking<Conclusion
   let stoppedBy: StopRule | undefined;
   while (stoppedBy === undefined) {
     const startUs = ctx.now();
+    observeProgress(ctx, session.proposal.number, { rounds, isVoting: false });
     const played: Played | undefined = yield* playRound(ctx, session, rounds.length + 1, { best, step });
     if (played === undefined) break;
     const { winner, ...round }: Played = played;
@@ -47,6 +49,7 @@ export function* refinement(ctx: Context, session: Session): Blocking<Conclusion
     stoppedBy =
       stopRuleOf(isForgotten ? rounds.slice(-1) : rounds, settings) ?? (isLate ? "deadline" : undefined);
   }
+  observeProgress(ctx, session.proposal.number, { rounds, isVoting: true });
   const outcome = yield* vote(ctx, session, best.values);
   return {
     ...outcome,

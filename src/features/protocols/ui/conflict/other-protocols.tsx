@@ -9,23 +9,13 @@ import type { ComparisonRow } from "../../compare.ts";
 import type { Conflict, CoordinationData } from "../../view/assigns.ts";
 import { CompareButton, useIsMeasured } from "../comparison-card.tsx";
 import { batch, subjectStore } from "../comparison-store.ts";
-import { PROTOCOL_TEXT } from "../protocol-text.ts";
+import { PROTOCOL_TEXT, SHORT_RULES } from "../protocol-text.ts";
 import { CONTRASTED } from "./recount.tsx";
 
 interface Props {
   readonly data: CoordinationData;
   readonly conflict: Conflict;
 }
-
-const RULES: Readonly<Record<CoordinationData["protocol"], string>> = {
-  majority: "counts heads",
-  negotiation: "needs everyone's consent",
-  auction: "weighs gains and losses",
-  weighted: "counts weights",
-  pbft: "needs two thirds",
-  hierarchical: "counts clusters",
-  refinement: "counts heads",
-};
 
 function figuresOf(
   { data, conflict }: Props,
@@ -72,7 +62,7 @@ export function OtherProtocols(props: Props): ReactNode {
           return (
             <li key={protocol} aria-current={isInUse}>
               <p>
-                <b>{name}</b> <span className="decisions-note">{RULES[protocol]}</span>
+                <b>{name}</b> <span className="decisions-note">{SHORT_RULES[protocol]}</span>
               </p>
               {row ? (
                 <dl>

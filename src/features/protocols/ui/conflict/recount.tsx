@@ -11,7 +11,7 @@ import { percent } from "../tally.ts";
 /** The protocols that differ most in how they settle a conflict. */
 export const CONTRASTED = ["majority", "negotiation", "auction"] as const;
 
-function reasonUnder(
+export function reasonUnder(
   protocol: keyof Recount["verdicts"],
   { verdicts, objections, bidShareFor }: Recount,
 ): string {

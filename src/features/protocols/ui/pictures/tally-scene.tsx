@@ -116,12 +116,6 @@ function TopRow(props: SceneProps): ReactNode {
   if (shown === null) return null;
   if (isByInterest(shown.byInterest)) return <InterestTitles {...props} sides={shown.byInterest.sides} />;
   if (shown.byInterest !== undefined) return null;
-  if (protocol === "refinement" && shown.state === "open" && shown.source !== "live")
-    return (
-      <Label at={{ x: props.canvas.width / 2, y: 80 }} tone="neutral">
-        Round by round, the agents try it and amend it
-      </Label>
-    );
   const budgets = budgetsOf(shown);
   return budgets ? <BudgetRow {...props} budgets={budgets} /> : <Rounds {...props} shown={shown} />;
 }
@@ -179,7 +173,9 @@ function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: num
         {rule}
       </Label>
       <Label at={{ x: canvas.width / 2, y: bottom + 46 }} size={canvas.isNarrow ? 13 : 18} tone={tone} isBold>
-        {`${outcome}${durationUs === null || (late > 0 && canvas.isNarrow) ? "" : ` after ${formatDuration(durationUs)}`}: ${tally}${late > 0 ? `, ${late} came later` : ""}`}
+        {shown.refinement?.isVoting === false
+          ? "The vote follows the last round"
+          : `${outcome}${durationUs === null || (late > 0 && canvas.isNarrow) ? "" : ` after ${formatDuration(durationUs)}`}: ${tally}${late > 0 ? `, ${late} came later` : ""}`}
       </Label>
     </>
   );
@@ -188,16 +184,18 @@ function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: num
 interface Round {
   readonly values: readonly unknown[];
   readonly note: string;
-  readonly isBlocked: boolean;
+  readonly isBlocked?: boolean;
+  /** It has not ended, and has no values yet. */
+  readonly isRunning?: boolean;
 }
 
-function roundsIn(result: ShownProposal["result"]): readonly Round[] {
-  if (result?.protocol === "refinement")
-    return result.rounds.map(({ values, quality }) => ({
-      values,
-      note: `gain ${percent(quality)}`,
-      isBlocked: false,
-    }));
+function roundsIn({ result, refinement }: ShownProposal): readonly Round[] {
+  const ended = result?.protocol === "refinement" ? result.rounds : refinement?.rounds;
+  if (ended !== undefined)
+    return [
+      ...ended.map(({ values, quality }) => ({ values, note: `gain ${percent(quality)}` })),
+      ...(refinement?.isVoting === false ? [{ values: ["…"], note: "measuring", isRunning: true }] : []),
+    ];
   if (result?.protocol !== "negotiation") return [];
   return result.offers.map(({ values, accepts, objectors: { length } }) => ({
     values,
@@ -206,12 +204,10 @@ function roundsIn(result: ShownProposal["result"]): readonly Round[] {
   }));
 }
 
-/** The values that refinement or negotiation went through before the vote; otherwise what the agents measure. */
-function Rounds({
-  canvas: { width, isNarrow },
-  shown: { result, metricName, voters, source, changes },
-}: ShownProps): ReactNode {
-  const all = roundsIn(result);
+/** The values that refinement or negotiation has gone through before the vote; otherwise what the agents measure. */
+function Rounds({ canvas: { width, isNarrow }, shown }: ShownProps): ReactNode {
+  const { result, metricName, voters, source, changes } = shown;
+  const all = roundsIn(shown);
   if (all.length === 0)
     return voters.every(({ measured }) => measured === null) ? null : (
       <Label at={{ x: width / 2, y: isNarrow ? 100 : 80 }} tone="neutral" size={isNarrow ? 12 : 14}>
@@ -227,32 +223,27 @@ function Rounds({
   const steps = all.map((step, at) => ({ ...step, number: at + 1 })).slice(isNarrow ? -3 : -7);
   const pitch = isNarrow ? 116 : 134;
   const left = (width - pitch * steps.length + 20) / 2;
-  const asked = changes[0]?.proposedValue;
-  const boxes = steps.map(({ values, note, isBlocked, number }, at) => (
+  const asked = result === null ? changes[0]?.value : changes[0]?.proposedValue;
+  const isOffer = result?.protocol === "negotiation";
+  const newest = all.findLastIndex(({ isRunning }) => !isRunning) + 1;
+  const boxes = steps.map(({ values, note, isBlocked, isRunning, number }, at) => (
     <Box
       key={number}
       at={{ x: left + pitch * at, y: 47 }}
       width={pitch - 20}
       height={52}
-      tone={isBlocked ? "warning" : number === all.length ? "accent" : "neutral"}
-      fill={isBlocked || number === all.length ? "tint" : "plain"}
+      tone={isBlocked ? "warning" : number === newest ? "accent" : "neutral"}
+      fill={isRunning ? "dashed" : isBlocked || number === newest ? "tint" : "plain"}
     >
       {at === 0 ? null : <Link from={{ x: -19, y: 26 }} to={{ x: -2, y: 26 }} tone="neutral" hasArrow />}
-      {[`${result?.protocol === "refinement" ? "round" : "offer"} ${number}`, values.join(", "), note].map(
-        (line, row) => (
-          <Label
-            key={line}
-            at={{ x: pitch / 2 - 10, y: 11 + 15 * row }}
-            size={row === 1 ? 13 : 11}
-            isBold={row === 1}
-          >
-            {fitted(line, pitch - 24, 12)}
-          </Label>
-        ),
-      )}
+      {[`${isOffer ? "offer" : "round"} ${number}`, values.join(", "), note].map((line, row) => (
+        <Label key={line} at={{ x: pitch / 2 - 10, y: 11 + 15 * row }} isBold={row === 1}>
+          {fitted(line, pitch - 24, 12)}
+        </Label>
+      ))}
     </Box>
   ));
-  if (left < 200 || result?.protocol !== "refinement") return boxes;
+  if (left < 200 || isOffer) return boxes;
   const lines = [
     asked === undefined ? "In each round," : `Proposed: ${asked}. In each round,`,
     "the agents try it and amend it",

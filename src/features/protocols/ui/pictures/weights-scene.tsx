@@ -1,5 +1,6 @@
 /** Weighted voting: the same ballots as two stacked bars, without and with the cap, against the 50% line. */
 import type { ReactNode } from "react";
+import { pluralize } from "../../../../engine/base/index.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { Label } from "../../../../web/picture/shapes.tsx";
 import type { ShownProposal, Voter } from "../../view/assigns.ts";
@@ -7,6 +8,7 @@ import { shortName } from "../protocol-text.ts";
 import {
   isLiar,
   isSwayed,
+  isTurnedByWeights,
   percent,
   type Share,
   shareFor,
@@ -50,13 +52,22 @@ function linesOf(
 }
 
 /** What the agents on the left, who are in favour, and those on the right have to go on. */
-function sideText(voters: readonly Voter[], decision: Voter["decision"], isNarrow: boolean): string {
+function sideText(
+  { voters, byInterest }: ShownProposal,
+  decision: Voter["decision"],
+  isNarrow: boolean,
+): string {
   const side = voters.filter((voter) => voter.decision === decision);
   const liars = side.filter(isLiar).length;
   const lie = side.some(({ fault }) => fault === "equivocating") ? "false votes" : "false expertise";
   if (liars > 0)
     return `${liars} lying: ${lie}${isNarrow || lie === "false votes" ? "" : " and false votes"}`;
   if (side.length === 0) return "";
+  const interests = byInterest?.sides.flatMap(({ ballot, title }) =>
+    ballot.decision === decision ? title : [],
+  );
+  if (interests?.length === 1)
+    return isNarrow ? `${interests[0]}` : `${interests[0]}: ${pluralize(side.length, "honest agent")}`;
   return `${side.length} ${isNarrow ? "see" : "honest, measured"} ${decision === "accept" ? "a gain" : "no gain"}`;
 }
 
@@ -81,10 +92,14 @@ function titlesOf({ capped, isCapped }: Weights, cap: number, isNarrow: boolean)
 export function WeightsScene({ canvas, data, shown, weights, controlOf }: WeightsProps): ReactNode {
   const { width, isNarrow } = canvas;
   const { capped, uncapped, isCapped } = weights;
-  const baseline = isCapped ? uncapped : sharesOf(shown.voters);
+  const isTurned = isTurnedByWeights(shown);
+  const baseline = isCapped && !isTurned ? uncapped : sharesOf(shown.voters);
   const [upper, lower] = [segmentsOf(baseline, canvas), segmentsOf(capped, canvas)];
   const [upperY, lowerY] = isNarrow ? [122, 268] : [96, 238];
-  const titles = titlesOf(weights, data.weightCapPercent, isNarrow);
+  const titles =
+    isTurned && isCapped
+      ? ["With one vote each", `By expertise, capped at ${data.weightCapPercent}%`]
+      : titlesOf(weights, data.weightCapPercent, isNarrow);
   const noteOf = (voter: Voter, at: number, isLower: boolean): string | undefined => {
     if (isLower && isCapped && (capped[at]?.share ?? 0) < (uncapped[at]?.share ?? 0)) return "capped";
     return isLiar(voter) ? "lying" : undefined;
@@ -138,25 +153,25 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
       })}
       <Threshold x={lineX} top={isNarrow ? upperY - 5 : 70} bottom={upperY + HEIGHT + 5} />
       <Threshold x={lineX} top={isNarrow ? lowerY - 5 : upperY + HEIGHT} bottom={below + 5} />
-      <Sides canvas={canvas} voters={shown.voters} y={below + 18} />
+      <Sides {...{ canvas, shown }} y={below + 18} />
     </>
   );
 }
 
 function Sides({
   canvas: { width, isNarrow },
-  voters,
+  shown,
   y,
-}: Pick<SceneProps, "canvas" | "voters"> & { readonly y: number }): ReactNode {
+}: Pick<WeightsProps, "canvas" | "shown"> & { readonly y: number }): ReactNode {
   return (["accept", "reject"] as const).map((decision) => (
     <Label
       key={decision}
       at={{ x: decision === "accept" ? MARGIN : width - MARGIN, y }}
       anchor={decision === "accept" ? "start" : "end"}
-      tone={voters.some((voter) => voter.decision === decision && isLiar(voter)) ? "bad" : "neutral"}
+      tone={shown.voters.some((voter) => voter.decision === decision && isLiar(voter)) ? "bad" : "neutral"}
       isBold
     >
-      {sideText(voters, decision, isNarrow)}
+      {sideText(shown, decision, isNarrow)}
     </Label>
   ));
 }

@@ -24,7 +24,7 @@ interface Release extends Pick<FormerWording, "release" | "edition"> {
   readonly pages: { readonly [V in ViewName]?: Loader<V> };
 }
 
-/** Oldest first. Each has the pages that the next release reworded. */
+/** Oldest first. Each has pages that the next release reworded. A release has a second entry where two files share a page. */
 const RELEASES: readonly Release[] = [
   {
     release: "0.4.0",
@@ -32,6 +32,13 @@ const RELEASES: readonly Release[] = [
     pages: {
       coordination: () => loadCode(() => import("./decisions-0-4.ts")),
       overview: () => loadCode(() => import("./overview-0-4.ts")),
+    },
+  },
+  {
+    release: "0.5.0",
+    edition: 4,
+    pages: {
+      coordination: () => loadCode(() => import("./tallies-0-5.ts")),
     },
   },
   {

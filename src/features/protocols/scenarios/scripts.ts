@@ -1,0 +1,51 @@
+/** The scripts of the voting scenarios, as plans. */
+
+import { editionOf, featureIdsIn, type PlatformParameters } from "../../../platform/cluster/index.ts";
+
+/** Whether the agents serve a model, and speak for fast answers or for headroom. */
+function hasInterests(parameters: PlatformParameters): boolean {
+  return editionOf(parameters).votes === "by_interest";
+}
+
+/**
+ * From a batch size of 16, each protocol ends at another value: majority at 2, negotiation at 16, and an auction at 6.
+ * A live trial takes just over 4 s.
+ */
+export function comparisonScript(parameters: PlatformParameters): string {
+  if (!hasInterests(parameters)) return "";
+  return `at 2.5 s: propose inference_batch_size = 2
+          at 7.5 s: propose inference_batch_size = 6`;
+}
+
+/** Whether the script of `weighted-voting` sets the experienced agents against the new ones. That takes `serving`. */
+export function hasContestedWeights(parameters: PlatformParameters): boolean {
+  return (
+    editionOf(parameters).votingScripts === "honest" && featureIdsIn(parameters.with).includes("serving")
+  );
+}
+
+export function weightedScript(parameters: PlatformParameters): string {
+  if (!hasContestedWeights(parameters))
+    return `at 3.5 s: add an agent
+            at 3.6 s: add an agent
+            at 4.2 s: propose momentum = 0.7`;
+  // The vote follows the joins closely, because the new agents soon gain expertise.
+  return [
+    ...[1, 2, 3].map((number) => `at 1.5 s: let agent_0${number} speak for headroom`),
+    ...[0, 1, 2, 3].map((number) => `at 2.0${number} s: add an agent`),
+    ...[4, 5, 6, 7].map((number) => `at 2.3 s: let agent_0${number} speak for speed`),
+    "at 2.5 s: propose inference_batch_size = 6",
+  ].join("\n");
+}
+
+/** Whether the script of `hierarchical-consensus` is one vote without failures. */
+export function opensHealthy(parameters: PlatformParameters): boolean {
+  return editionOf(parameters).votingScripts === "honest";
+}
+
+export function hierarchyScript(parameters: PlatformParameters): string {
+  if (opensHealthy(parameters)) return "at 1.5 s: propose batch_size = 8";
+  return `at 4 s: propose batch_size = 8
+          at 4.05 s: stop agent_04 for 3 s
+          at 4.05 s: stop agent_07 for 3 s`;
+}
