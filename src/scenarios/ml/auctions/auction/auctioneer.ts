@@ -27,6 +27,7 @@ import {
 import type { MarketCall } from "./bidder.ts";
 import type { Accounts } from "./book.ts";
 import { turn } from "./clock.ts";
+import { observeClosed } from "./history.ts";
 import { VALUE_MAX } from "./jobs.ts";
 import type { Booked } from "./ledger.ts";
 import { AUCTIONEER, LEDGER } from "./names.ts";
@@ -136,8 +137,11 @@ function* end(ctx: Context, state: AuctioneerState, open: OpenRound): Blocking<N
   if ("refused" in settled) {
     const reason = settled.refused;
     emit(ctx, "market.round_void", { round, reason });
-    return noreply(changed(state, { open: null, closed: { ...closed, voidReason: reason } }));
+    const voided = { ...closed, voidReason: reason };
+    observeClosed(ctx, voided);
+    return noreply(changed(state, { open: null, closed: voided }));
   }
+  observeClosed(ctx, closed);
   if (settled.receipt !== null) tell(ctx, state.seats, settled.receipt);
   const sold = unitsWon(closed).reduce((sum, units) => sum + units, 0);
   const revenue = awards.reduce((sum, { payment }) => sum + payment, 0);

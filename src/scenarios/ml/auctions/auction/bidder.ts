@@ -22,6 +22,7 @@ import {
   serverStateOf,
   started,
 } from "../../../../engine/otp/index.ts";
+import { observeJobs, observeShader } from "./history.ts";
 import { drawJobs, drawPackages, shade } from "./jobs.ts";
 import { type Bid, type Demand, worthOf } from "./mechanism.ts";
 import { BIDDER } from "./names.ts";
@@ -116,6 +117,8 @@ function answer(
   const rule = call[0] === "call_bids" ? call[2] : undefined;
   const draw = rule === undefined ? drawJobs : drawPackages;
   const open = state.open?.round === round ? state.open : { round, jobs: draw(ctx, name) };
+  if (open !== state.open && shadePercent > 0)
+    observeShader(ctx, round, { agent: name, percent: shadePercent });
   const said = shade(open.jobs, shadePercent);
   if (call[0] === "call_bids")
     ctx.cast(market, ["bid", round, name, rule === "hour_by_hour" ? hourByHour(said as PackageBid) : said]);
@@ -144,6 +147,7 @@ function finish(
   const { name, market, shadePercent, open, gains } = state;
   if (round <= gains.round) return state;
   const jobs = open?.round === round ? open.jobs : [];
+  observeJobs(ctx, round, { agent: name, jobs });
   const next: Gains = {
     round,
     units: gains.units + units,

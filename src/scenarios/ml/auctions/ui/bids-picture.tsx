@@ -15,9 +15,9 @@ import { Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
-import type { MarketAssigns, MarketRound, UnitBid } from "../view/market-assigns.ts";
+import type { MarketAssigns, MarketRound, RoundTotal, UnitBid } from "../view/market-assigns.ts";
+import { passedOver } from "../view/round-figures.ts";
 import { ruleWords } from "./market-messages.ts";
-import { passedOver } from "./outcome.ts";
 
 const swatch = (tone: Tone, opacity = 1): ReactNode => (
   <rect className="picture-arrow" data-tone={tone} x={-4} y={-8} width={8} height={16} opacity={opacity} />
@@ -65,7 +65,7 @@ export function BidsPicture({ market, ...frame }: Props): ReactNode {
 function Bids({ market: { round, rule, order, agents }, ...area }: Area): ReactNode {
   const shader = round?.shading?.agent ?? "";
   const words = ruleWords(round?.rule ?? rule ?? "");
-  const isWasteful = round !== null && passedOver(round) > 0;
+  const isWasteful = round !== null && passedOver(round.bids) > 0;
   const text = round?.efficiency == null ? "" : `efficiency ${percentText(round.efficiency)}`;
   return (
     <Panel
@@ -115,7 +115,7 @@ function Columns({ round, shader, shadePercent, width, height }: ColumnsProps): 
     });
     return <path className="picture-arrow" data-tone={tone} opacity={opacity} d={d.join("")} />;
   };
-  const [supplyX, skipped] = [left + supply * step, passedOver(round)];
+  const [supplyX, skipped] = [left + supply * step, passedOver(round.bids)];
   return (
     <>
       {columns("accent", 1, ({ won, agent, credits }) => won && agent !== shader && [0, credits])}
@@ -160,13 +160,13 @@ function Columns({ round, shader, shadePercent, width, height }: ColumnsProps): 
   );
 }
 
-function Surplus({ market: { agents, order, round }, ...area }: Area): ReactNode {
+function Surplus({ market: { agents, order, round, total }, ...area }: Area): ReactNode {
   const { width, height } = area;
   const rows = order.flatMap((name) => agents[name] ?? []);
   const most = Math.max(1, ...rows.map(({ surplus }) => surplus ?? 0));
   const isLow = height < 250;
   const rowHeight = (isLow ? 102 : 168) / Math.max(1, rows.length);
-  const lines = round === null ? [] : shadingLines(round);
+  const lines = round?.shading && total ? shadingLines(total) : [];
   return (
     <Panel {...area} title="Surplus so far" verdict={{ text: "", tone: "neutral" }}>
       <Label
@@ -225,14 +225,19 @@ function Surplus({ market: { agents, order, round }, ...area }: Area): ReactNode
   );
 }
 
-function shadingLines({ shading, number }: MarketRound): readonly (readonly [text: string, tone: Tone])[] {
-  if (shading === null) return [];
-  const gain = shading.surplus - shading.truthfulSurplus;
+function shadingLines({
+  shader,
+  rounds,
+  surplus,
+  truthfulSurplus,
+}: RoundTotal): readonly (readonly [text: string, tone: Tone])[] {
+  if (shader === null) return [];
+  const gain = surplus - truthfulSurplus;
   const effect =
     gain === 0 ? "changed nothing" : `${gain > 0 ? "gained" : "cost"} it ${formatCount(Math.abs(gain))}`;
   return [
-    [`${shading.agent} in round ${number}: ${formatCount(shading.surplus)}`, "second"],
-    [`with truthful bids: ${formatCount(shading.truthfulSurplus)}`, "neutral"],
+    [`${shader.agent} in ${counted(rounds, "round")}: ${formatCount(surplus)}`, "second"],
+    [`with truthful bids: ${formatCount(truthfulSurplus)}`, "neutral"],
     [`Bidding less ${effect}`, gain > 0 ? "warning" : gain < 0 ? "good" : "neutral"],
   ];
 }

@@ -14,7 +14,7 @@ import { counted } from "../../../../web/widgets/words.ts";
 import { HOURS } from "../auction/package.ts";
 import { PACKAGE_RULES } from "../auction/rule-names.ts";
 import type { HoursRow, HoursSale, MarketAssigns } from "../view/market-assigns.ts";
-import { isWasted, worthOfSale } from "./outcome.ts";
+import { isWasted, worthOfSale } from "../view/round-figures.ts";
 
 const SWATCH = { at: { x: -8, y: -6 }, width: 16, height: 12, radius: 2 };
 const LEGEND: readonly LegendEntry[] = [

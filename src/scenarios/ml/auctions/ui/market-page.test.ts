@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
-import { isWasted, passedOver, recentGap } from "./outcome.ts";
+import { isWasted, passedOver, worthOfSale } from "../view/round-figures.ts";
+import { recentGap } from "./outcome.ts";
 
 test("equal shares pass jobs over, an auction does not, shading pays until the prices are those of VCG", async () => {
   const parameters = { mechanism: "equal_share" };
@@ -13,7 +14,7 @@ test("equal shares pass jobs over, an auction does not, shading pays until the p
   });
   expect(figure.read().outcome.text).toMatch(/^Equal share: \d+ jobs had to give way/);
   const auction = await figure.press();
-  expect([passedOver(auction.assigns.round), auction.assigns.round.efficiency]).toEqual([0, 1]);
+  expect([passedOver(auction.assigns.round.bids), auction.assigns.round.efficiency]).toEqual([0, 1]);
   const before = auction.assigns.agents.agent_1.surplus;
   const { assigns, outcome } = await figure.press();
   const gained = assigns.agents.agent_1.surplus - before;
@@ -26,6 +27,43 @@ test("equal shares pass jobs over, an auction does not, shading pays until the p
   });
   expect(Math.max(...gains)).toBeLessThanOrEqual(0);
   expect(Math.min(...gains)).toBeLessThan(0);
+});
+
+test("the total is what the agent has gained since the press, also after a rewind, and restarts with the next press", async () => {
+  const figure = await openFigure({ scenario: "who-gets-the-gpu", startUs: 2_500_000 });
+  const before = figure.read().assigns.agents.agent_1.surplus;
+  const { assigns, outcome } = await figure.press(4_000_000);
+  const gained = assigns.agents.agent_1.surplus - before;
+  expect(outcome.text).toBe(
+    `Pay as bid: in the last 4 rounds, agent_1 bid 30% below its values, which gained it ${gained} credits.`,
+  );
+  expect(figure.seek(3_500_000).assigns.total.rounds).toBe(1);
+  expect(figure.seek(6_500_000).outcome).toEqual(outcome);
+  const priced = await figure.press(2_000_000);
+  expect(priced.outcome.text).toMatch(/^VCG: in the last 2 rounds/);
+  expect(priced.assigns.total.surplus).toBe(priced.assigns.agents.agent_1.surplus - before - gained);
+});
+
+test("a round whose jobs an agent lost in a crash counts as paid in vain", async () => {
+  const kill = { atUs: 2_050_000, action: { kind: "kill_process", target: "n2:agent_1", reason: "kill" } };
+  const options = {
+    scenario: "who-gets-the-gpu",
+    parameters: { lie: 30 },
+    inputs: [kill],
+    startUs: 5_500_000,
+  };
+  const { total, agents } = (await openFigure(options)).read().assigns;
+  expect([total.rounds, total.surplus]).toEqual([5, agents.agent_1.surplus]);
+});
+
+test("the bundles' total is the sum of the rounds that were drawn since the press", async () => {
+  const figure = await openFigure({ scenario: "all-or-nothing", startUs: 2_500_000 });
+  const { total } = (await figure.press(3_000_000)).assigns;
+  const rounds = [3.5, 4.5, 5.5].map((atS) =>
+    figure.seek(atS * 1_000_000).assigns.round.sales.map(worthOfSale),
+  );
+  const sums = [0, 1].map((rule) => rounds.reduce((sum, worths) => sum + worths[rule], 0));
+  expect([total.rounds, total.hourByHour, total.bundled]).toEqual([3, ...sums]);
 });
 
 test("the sale that is drawn for comparison is the one that a run under that rule makes", async () => {

@@ -1,89 +1,68 @@
-/** What the last round or the latest trades came to, in one sentence, and what to try next. */
+/** What the rounds since the last change, or the latest trades, came to, in one sentence, and what to try next. */
 
-import { listed, percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../engine/base/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
-import type {
-  ExchangeAssigns,
-  HoursRow,
-  HoursSale,
-  MarketAssigns,
-  MarketRound,
-} from "../view/market-assigns.ts";
+import { isPackageRule } from "../auction/rule-names.ts";
+import type { ExchangeAssigns, MarketAssigns, MarketRound, RoundTotal } from "../view/market-assigns.ts";
 import { roundSentence, ruleWords } from "./market-messages.ts";
 
 const SHADE_PERCENT = 30;
 
-export function outcomeOf({ exchange, round, rule, agents }: MarketAssigns): TopicOutcome {
+export function outcomeOf({ exchange, round, total, rule }: MarketAssigns): TopicOutcome {
   if (exchange !== null) return exchangeOutcome(exchange);
   if (rule === null) return { tone: "bad", text: "The auctioneer is down, so nothing is sold." };
-  if (round === null)
+  if (round === null || total === null)
     return { tone: "pending", text: "The agents bid for GPU time. A round closes every second." };
   if (round.voidReason !== null) return { tone: "warning", text: roundSentence(round) };
-  if (round.sales !== null) return hoursOutcome(round, round.sales);
-  if (round.shading === null || round.revenue === 0) return allocationOutcome(round);
-  const { agent, surplus, truthfulSurplus } = round.shading;
-  const gain = surplus - truthfulSurplus;
+  if (isPackageRule(round.rule)) return hoursOutcome(round, total);
+  if (total.shader === null || round.shading === null || round.revenue === 0)
+    return allocationOutcome(round, total);
+  const gain = total.surplus - total.truthfulSurplus;
   const effect =
     gain === 0
       ? "changed nothing for it"
       : `${gain > 0 ? "gained" : "cost"} it ${counted(Math.abs(gain), "credit")}`;
   return {
     tone: gain > 0 ? "warning" : gain < 0 ? "good" : "neutral",
-    text: `${ruleWords(round.rule).name}: ${agent} bid ${agents[agent]?.shadePercent}% below its values, which ${effect} in round ${round.number}.`,
+    text: `${ruleWords(round.rule).name}: in ${spanText(total)}, ${total.shader.agent} bid ${total.shader.percent}% below its values, which ${effect}.`,
   };
 }
 
-/** The jobs that did not run although a less valuable one did. */
-export function passedOver({ bids }: MarketRound): number {
-  const lowest = bids.findLast(({ won }) => won)?.credits ?? Number.POSITIVE_INFINITY;
-  return bids.filter(({ won, credits }) => !won && credits > lowest).length;
+function spanText({ rounds }: RoundTotal): string {
+  return rounds === 1 ? "the last round" : `the last ${rounds} rounds`;
 }
 
-function allocationOutcome(round: MarketRound): TopicOutcome {
-  const { name } = ruleWords(round.rule);
-  const value = `${percentText(round.efficiency)} of the possible value`;
-  const skipped = passedOver(round);
-  return skipped > 0
-    ? {
-        tone: "warning",
-        text: `${name}: ${counted(skipped, "job")} had to give way to less valuable ones, so round ${round.number} made ${value}.`,
-      }
-    : {
-        tone: "neutral",
-        text: `${name}: the ${counted(round.sold, "highest bid")} won, so round ${round.number} made ${value}.`,
-      };
+function allocationOutcome({ rule }: MarketRound, total: RoundTotal): TopicOutcome {
+  const { worth, optimum, passedOver } = total;
+  const cause =
+    passedOver > 0
+      ? `${counted(passedOver, "job")} had to give way to less valuable ones`
+      : "the highest bids won";
+  return {
+    tone: passedOver > 0 ? "warning" : "neutral",
+    text: `${ruleWords(rule).name}: ${cause}, so ${spanText(total)} made ${percentText(optimum === 0 ? 1 : worth / optimum)} of the possible value.`,
+  };
 }
 
-export function isWasted({ places, worth }: HoursRow): boolean {
-  return places.length > 0 && worth === 0;
-}
-
-export function worthOfSale({ rows }: HoursSale): number {
-  return rows.reduce((sum, { worth }) => sum + worth, 0);
-}
-
-function hoursOutcome({ rule, number }: MarketRound, sales: readonly HoursSale[]): TopicOutcome {
-  const [separate, bundled] = sales as readonly [HoursSale, HoursSale];
-  const values = `${counted(worthOfSale(bundled), "credit")}`;
-  if (rule === bundled.rule)
+function hoursOutcome({ rule }: MarketRound, total: RoundTotal): TopicOutcome {
+  const { hourByHour, bundled, wasted } = total;
+  const [separate, together] = [formatCount(hourByHour), counted(bundled, "credit")];
+  if (rule === "together")
     return {
-      tone: worthOfSale(bundled) > worthOfSale(separate) ? "good" : "neutral",
-      text: `With whole bundles every winner can run its job: round ${number} is worth ${values}, against ${formatCount(worthOfSale(separate))} hour by hour.`,
+      tone: bundled > hourByHour ? "good" : "neutral",
+      text: `With whole bundles every winner can run its job: ${spanText(total)} made ${together}, against ${separate} hour by hour.`,
     };
-  const wasted = separate.rows.filter(isWasted).map(({ agent }) => agent);
-  const worth = `${formatCount(worthOfSale(separate))} of a possible ${values}`;
-  return wasted.length === 0
-    ? {
-        tone: "neutral",
-        text: `Hour by hour, each winner of round ${number} happened to get all its hours: ${worth}.`,
-      }
-    : {
-        tone: "warning",
-        text: `Hour by hour, ${listed(wasted)} won too few hours to run a job: round ${number} is worth ${worth}.`,
-      };
+  const cause =
+    wasted === 0
+      ? "each winner happened to get all its hours"
+      : `${counted(wasted, "job")} won too few hours to run`;
+  return {
+    tone: wasted === 0 ? "neutral" : "warning",
+    text: `Hour by hour, ${cause}: ${spanText(total)} made ${separate} of a possible ${together}.`,
+  };
 }
 
 const RECENT_TRADES = 10;

@@ -1,6 +1,7 @@
 /** Assigns of the market page. Conventions: host/assigns/views.ts. */
 
 import type { MetricSeries } from "../../../../host/assigns/platform.ts";
+import type { Shader } from "../auction/index.ts";
 
 /** An auction's rule, bids, allocation and efficiency, or else the state of an exchange. */
 export interface MarketAssigns {
@@ -13,6 +14,8 @@ export interface MarketAssigns {
   readonly agents: Readonly<Record<string, MarketAgentRow>>;
   /** The latest finished round; null before there is one. */
   readonly round: MarketRound | null;
+  /** Null whenever `round` is. */
+  readonly total: RoundTotal | null;
   /** Prices as they are, or were, called; empty under rules with sealed bids. */
   readonly path: MarketPath;
   /** Shared time axis of all series, in virtual seconds. */
@@ -59,6 +62,22 @@ export interface MarketRound {
   readonly shading: Shading | null;
   /** In a package auction, hour by hour and then in bundles; otherwise null. */
   readonly sales: readonly HoursSale[] | null;
+}
+
+/** Sums over the newest rounds that had the same rule and the same shading. Amounts are in credits, and 0 where they do not apply. */
+export interface RoundTotal extends Pick<Shading, "surplus" | "truthfulSurplus"> {
+  readonly rounds: number;
+  /** The first agent that shaded its bids. The surpluses are its own. */
+  readonly shader: Shader | null;
+  /** The value of the jobs that ran, and the most that any allocation would have made. */
+  readonly worth: number;
+  readonly optimum: number;
+  readonly passedOver: number;
+  /** In a package auction, the value of the jobs that run under each rule. */
+  readonly hourByHour: number;
+  readonly bundled: number;
+  /** How often an agent that buys hour by hour wins too few hours for its job. */
+  readonly wasted: number;
 }
 
 /** What an agent that bid below its values got of the round, and what truthful bids against the same rivals would have. */

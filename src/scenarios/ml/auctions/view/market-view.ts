@@ -13,19 +13,31 @@ import { hoursWanted, isPackageRule, isPackages, rulesLike, unitsWon } from "../
 import { figuresOf, type MarketReading, pricePath, readMarket } from "../readings/market.ts";
 import { exchangeViewer } from "./exchange-view.ts";
 import type { MarketAgentRow, MarketAssigns, MarketPath, MarketRound, UnitBid } from "./market-assigns.ts";
-import { bidsOf, salesOf, shadingOf } from "./round-rows.ts";
+import { bidsOf, salesOf, shaderIn, shadingOf, trueValues } from "./round-rows.ts";
+import { type KnownRounds, totalOf } from "./round-total.ts";
 
 type Curves = Pick<MarketAssigns, "timeS" | "series">;
 type Closed = MarketReading["closed"];
 
 const NO_PATH: MarketPath = { timeS: [], prices: [], wanted: [] };
-const NO_ROUNDS = { rule: null, rules: [], target: "", order: [], agents: {}, round: null, path: NO_PATH };
+const NO_ROUNDS = {
+  rule: null,
+  rules: [],
+  target: "",
+  order: [],
+  agents: {},
+  round: null,
+  total: null,
+  path: NO_PATH,
+};
 
 export function createMarketView(): LiveView<"market"> {
   let sampled: Sample | undefined;
   let curves: Curves = { timeS: [], series: {} };
   let closed: Closed = null;
   let bids: readonly UnitBid[] = [];
+  let total: MarketAssigns["total"] = null;
+  const known: KnownRounds = new WeakMap();
   const viewExchange = exchangeViewer();
   return {
     name: "market",
@@ -40,7 +52,8 @@ export function createMarketView(): LiveView<"market"> {
       const order = market.seats.map(({ name }) => name);
       if (market.closed !== closed) {
         closed = market.closed;
-        bids = closed === null ? [] : bidsOf(market, closed, order);
+        bids = closed === null ? [] : bidsOf(trueValues(market, closed), closed, order);
+        total = totalOf(run.world.nodes, market, known);
       }
       return {
         rule: market.rule,
@@ -49,6 +62,7 @@ export function createMarketView(): LiveView<"market"> {
         order,
         agents: Object.fromEntries(order.map((name) => [name, agentOf(market, name)])),
         round: closed === null ? null : roundOf(market, closed, bids),
+        total,
         path: pathOf(market),
         ...curves,
         exchange,
@@ -85,6 +99,7 @@ function agentOf({ agents, seats, closed, ledger }: MarketReading, name: string)
 function roundOf(market: MarketReading, closed: NonNullable<Closed>, bids: readonly UnitBid[]): MarketRound {
   const { round, rule, supply, awards, price, voidReason } = closed;
   const figures = figuresOf(market);
+  const values = trueValues(market, closed);
   const isVoid = voidReason !== null;
   return {
     number: round,
@@ -97,10 +112,10 @@ function roundOf(market: MarketReading, closed: NonNullable<Closed>, bids: reado
     efficiency: figures?.efficiency ?? null,
     jainIndex: figures?.jainIndex ?? null,
     bids,
-    shading: shadingOf(market, closed),
+    shading: shadingOf(values, closed, shaderIn(market, values, closed)),
     sales: isPackageRule(rule)
       ? salesOf(
-          market,
+          values,
           closed,
           market.seats.map(({ name }) => name),
         )

@@ -22,7 +22,7 @@ import type { HoursSale, Shading, UnitBid } from "./market-assigns.ts";
 const NO_AWARD: Award = { units: 0, payment: 0 };
 
 /** By bidder. An agent that has crashed since has lost its jobs. */
-function trueValues({ agents }: MarketReading, { bidders, round }: ClosedRound): readonly Bid[] {
+export function trueValues({ agents }: MarketReading, { bidders, round }: ClosedRound): readonly Bid[] {
   return bidders.map((name) => {
     const agent = agents.find((one) => one.name === name);
     return (agent && jobsOf(agent, round)) ?? [];
@@ -35,11 +35,10 @@ function awardOf({ awards, voidReason }: ClosedRound, bidder: number): Award {
 
 /** An agent's winning units are its highest-valued ones. */
 export function bidsOf(
-  market: MarketReading,
+  values: readonly Bid[],
   closed: ClosedRound,
   order: readonly string[],
 ): readonly UnitBid[] {
-  const values = trueValues(market, closed);
   const bids = closed.demands.flatMap((demand, bidder) => {
     if (isPackages(demand)) return [];
     const agent = order.indexOf(closed.bidders[bidder] ?? "");
@@ -56,23 +55,34 @@ export function bidsOf(
   return bids.sort((a, b) => b.credits - a.credits || Number(b.won) - Number(a.won) || a.agent - b.agent);
 }
 
-/** Of the first agent that bid below its values. A clock auction reveals too little of the others' demand to repeat it. */
-export function shadingOf(market: MarketReading, closed: ClosedRound): Shading | null {
+/** The first agent that bid below its values. */
+export function shaderIn(
+  { agents }: MarketReading,
+  values: readonly Bid[],
+  closed: ClosedRound,
+): string | undefined {
+  const highest = (bids: readonly Bid[], at: number): number => (bids[at] as Demand | undefined)?.[0] ?? 0;
+  return agents.find(({ name, shadePercent }) => {
+    const at = closed.bidders.indexOf(name);
+    return shadePercent > 0 && highest(closed.demands, at) < highest(values, at);
+  })?.name;
+}
+
+/** A clock auction reveals too little of the others' demand to repeat it. */
+export function shadingOf(
+  values: readonly Bid[],
+  closed: ClosedRound,
+  agent: string | undefined,
+): Shading | null {
   const { rule, supply, reserve, bidders, voidReason } = closed;
-  if (isPackageRule(rule) || isClock(rule) || voidReason !== null) return null;
-  const [values, demands] = [trueValues(market, closed), closed.demands] as (readonly Demand[])[];
-  const shader = market.agents.find(({ name, shadePercent }) => {
-    const at = bidders.indexOf(name);
-    return shadePercent > 0 && (demands?.[at]?.[0] ?? 0) < (values?.[at]?.[0] ?? 0);
-  });
-  if (shader === undefined || values === undefined || demands === undefined) return null;
-  const at = bidders.indexOf(shader.name);
-  const jobs = values[at] ?? [];
+  if (agent === undefined || isPackageRule(rule) || isClock(rule) || voidReason !== null) return null;
+  const [at, demands] = [bidders.indexOf(agent), closed.demands as readonly Demand[]];
+  const jobs = (values[at] ?? []) as Demand;
   const truthful =
     mechanismOf(rule)({ supply, reserve, demands: demands.with(at, jobs) }).awards[at] ?? NO_AWARD;
   const surplusOf = ({ units, payment }: Award): number => worthOf(jobs, units) - payment;
   return {
-    agent: shader.name,
+    agent,
     surplus: surplusOf(awardOf(closed, at)),
     truthfulSurplus: surplusOf(truthful),
   };
@@ -80,11 +90,11 @@ export function shadingOf(market: MarketReading, closed: ClosedRound): Shading |
 
 /** The round as it was sold, and the same jobs under the other rule with truthful bids. */
 export function salesOf(
-  market: MarketReading,
+  trueBids: readonly Bid[],
   closed: ClosedRound,
   order: readonly string[],
 ): readonly HoursSale[] {
-  const values = trueValues(market, closed) as readonly PackageBid[];
+  const values = trueBids as readonly PackageBid[];
   return PACKAGE_RULES.map((rule) => {
     const awards =
       rule === closed.rule

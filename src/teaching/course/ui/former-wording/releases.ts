@@ -39,6 +39,7 @@ const RELEASES: readonly Release[] = [
     edition: 4,
     pages: {
       coordination: () => loadCode(() => import("./tallies-0-5.ts")),
+      market: () => loadCode(() => import("./market-0-5.ts")),
     },
   },
   {
