@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
-import { readTeam, type SessionReading } from "../../../platform/cluster/index.ts";
+import { type PlatformParameters, readTeam, type SessionReading } from "../../../platform/cluster/index.ts";
 import { COUNTING_RULES } from "../../../platform/mabeam/protocols/index.ts";
 import { hasContestedWeights } from "../scenarios/scripts.ts";
 import type { ComparedVote, Focus } from "./assigns.ts";
@@ -13,9 +13,10 @@ const VOTES_COMPARED = 2;
 
 /** `proposals` are newest first. Null wherever the usual picture is right, as for a vote that a veto has decided. */
 export function readFocus(run: Run, proposals: readonly SessionReading[], isChosen: boolean): Focus | null {
-  const { scenario, parameters } = run.world;
+  const { scenario } = run.world;
+  const parameters: PlatformParameters = run.world.parameters;
   if (scenario.id === "weighted-voting" && hasContestedWeights(parameters)) return { kind: "weights" };
-  const isCompared = scenario.id === "voting-protocols" && String(parameters["protocol"]) in COUNTING_RULES;
+  const isCompared = scenario.id === "voting-protocols" && String(parameters.protocol) in COUNTING_RULES;
   if (!isCompared || isChosen) return null;
   const votes = proposals.map((one) => comparedVote(run, one));
   if (votes[0] === null) return null;
