@@ -43,7 +43,7 @@ export function AgentCard(props: AgentCardProps): ReactNode {
   return (
     <Card title={agent} hint={`on ${nodeName(node)}${interest ? `, interest: ${interest}` : ""}`}>
       <ul className="agent-steps" aria-label="Last steps">
-        {detail.steps.length === 0 && <li>It has no step to tell yet.</li>}
+        {detail.steps.length === 0 && <li>No recent steps.</li>}
         {[...detail.steps.entries()].map(([place, { kind, text, atUs }]) => (
           <li key={place} data-kind={atUs === null ? kind : "event"}>
             {text} {atUs !== null && <small>at {secondsText(atUs)}</small>}

@@ -5,8 +5,9 @@ import type { StoryCard } from "../../../web/parts/story-cards.tsx";
 import type { AgentsData } from "../view/assigns.ts";
 import { STATE_WORDS } from "../view/messages.ts";
 
-export function agentsIntroduction({ showsModel, team: { rows, target } }: AgentsData): string {
-  if (!showsModel) return "The agents look for better settings for your service.";
+export function agentsIntroduction({ showsModel, isTuning, team: { rows, target } }: AgentsData): string {
+  if (!showsModel)
+    return `The agents ${isTuning ? "look for better" : "vote on the"} settings for your service.`;
   const task = target === null ? "read handwritten digits" : `predict ${target}`;
   if (rows.length === 0) return `Agents learn to ${task}.`;
   return rows.length === 1 ? `One agent learns to ${task}.` : `${rows.length} agents learn to ${task}.`;

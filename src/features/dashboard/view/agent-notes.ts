@@ -111,7 +111,7 @@ export function noteOf(
   if (proposal && (proposal.state === "open" || nowUs - (proposal.decidedUs ?? 0) < SHOWN_US.vote)) {
     if (proposal.by === agent) return { text: "made the proposal", tone: "vote" };
     const vote = proposal.votes.find((one) => one.agent === agent);
-    if (vote?.stage === "late") return { text: "voted late", tone: "neutral" };
+    if (vote?.stage === "late") return { text: "voted after the decision", tone: "neutral" };
     if (vote?.decision) return { text: BALLOTS[vote.decision], tone: "neutral" };
     if (vote?.stage === "evaluating") return { text: "voting…", tone: "quiet" };
   }
@@ -167,6 +167,11 @@ export function rareSentences(
   }
   const trial = trialsIn(run, steps).at(-1);
   if (trial) found.push([trial.atUs, `Tried ${settingsText(run, [trial])}: ${VERDICTS[trial.verdict]}.`]);
+  const live = readTuning(run.world.nodes).trials.findLast(
+    ({ by, source, proposal }) => by === agent && source === "live" && proposal === null,
+  );
+  if (live?.startedUs != null)
+    found.push([live.startedUs, `Asked for a live trial of ${settingsText(run, live.changes)}.`]);
   const own = proposals.find(({ by }) => by === agent);
   if (own?.openedUs != null) found.push([own.openedUs, `Proposed ${settingsText(run, own.changes)}.`]);
   const [ballot] = proposals.flatMap(({ votes, changes, openedUs, decidedUs }) => {

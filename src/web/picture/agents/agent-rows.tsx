@@ -221,7 +221,12 @@ function RowShape<Row extends AgentRow>(props: RowShapeProps<Row>): ReactNode {
       </g>
       {showsNote && row.note && (
         <g className="agent-row-note" data-covers={isNarrow && !hasNoteLine}>
-          <Label at={noteAt} anchor="start" tone={row.note.tone} isBold={row.note.tone !== "neutral"}>
+          <Label
+            at={noteAt}
+            anchor="start"
+            tone={row.note.tone}
+            isBold={row.note.tone !== "neutral" && row.note.tone !== "quiet"}
+          >
             {fitted(row.note.text, width - noteAt.x, 12.5)}
           </Label>
         </g>

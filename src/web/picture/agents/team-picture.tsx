@@ -6,7 +6,7 @@ import type { AgentsAdditions, RowNote, TeamData, TeamRow } from "../../../host/
 import type { AgentsSlots } from "../../pages/agents-slots.ts";
 import type { LegendEntry } from "../picture.tsx";
 import { fitted } from "../search/scales.ts";
-import { Label } from "../shapes.tsx";
+import { AgentShape, Label } from "../shapes.tsx";
 import { type AgentRow, AgentRows, type BodySize } from "./agent-rows.tsx";
 import { ARROW_MARK } from "./row-arrows.tsx";
 
@@ -32,7 +32,7 @@ export const TeamPicture = memo(function TeamPicture(props: TeamPictureProps): R
   const { team, onSelect } = props;
   const servers = team.servers.map((id): Row => ({ id, badge: "S", label: id, kind: "server" }));
   const title = {
-    classes: team.target === null ? "Digits it reads" : "Classes it gets",
+    classes: team.target === null ? "Digits it reads" : "By class",
     r2: "R²",
     interests: "Its interest",
   };
@@ -95,7 +95,7 @@ function describe({ rows, arrows, sendsModels }: TeamData): string {
   return `${working} of ${rows.length} agents are working.${exchange}`;
 }
 
-function legendOf({ team, trainsOn, hasNeverShared }: TeamPictureProps): readonly LegendEntry[] {
+function legendOf({ team, served, trainsOn, hasNeverShared }: TeamPictureProps): readonly LegendEntry[] {
   if (team.shows === "interests") return [];
   const cell = (kind: string, text: string): LegendEntry => ({
     text,
@@ -110,6 +110,9 @@ function legendOf({ team, trainsOn, hasNeverShared }: TeamPictureProps): readonl
   return [
     { mark: ARROW_MARK, text: `${team.sendsModels ? "model" : "message"} sent (a sample)` },
     ...cells,
+    ...(team.rows.some(({ agent }) => agent === served?.source)
+      ? [{ mark: <AgentShape at={{ x: 0, y: 0 }} radius={9} fill="solid" />, text: "its snapshot is served" }]
+      : []),
     ...(team.shows === "classes" ? [{ mark: null, text: "mean of up to three validations" }] : []),
   ];
 }
