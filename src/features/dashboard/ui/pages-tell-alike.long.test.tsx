@@ -114,7 +114,7 @@ test("a partition and a lost quorum read alike on every page", async () => {
   await seek(6_600_000);
   await open("agents");
   expect(textOf(".incident-line")).toContain("no quorum");
-  expect(screen.getAllByRole("option", { name: /on n3, down$/ })).not.toHaveLength(0);
+  expect(textOf(".agent-rows")).toContain("on n3, down");
   await open("coordination");
   expect(banner()).toEqual({
     tone: "bad",
