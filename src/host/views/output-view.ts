@@ -9,12 +9,11 @@ import type { LiveView } from "../live-view.ts";
 const OUTPUT_EVENT = "elixir.output";
 const CHARACTERS_MAX = 20_000;
 
-/** Its data is a device and a binary, which has a character for each byte. */
+/** Its data is a device and a binary, which has a character for each byte. Colours, such as those of `dbg`, are dropped. */
 function textOf({ data }: DomainEvent<typeof OUTPUT_EVENT>): string {
   const [, { bytes }] = data;
-  return new TextDecoder().decode(
-    Uint8Array.from(bytes.slice(-CHARACTERS_MAX), (byte) => byte.charCodeAt(0)),
-  );
+  const newest = Uint8Array.from(bytes.slice(-CHARACTERS_MAX), (byte) => byte.charCodeAt(0));
+  return new TextDecoder().decode(newest).replace(/\p{Cc}(?<!\s)\[[\d;]*m/gu, "");
 }
 
 /** In a cluster each line begins with its node. */

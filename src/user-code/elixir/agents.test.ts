@@ -1,6 +1,7 @@
 /** Agents in Elixir: what their callbacks can do, and how each mistake is named. */
 
 import { describe, expect, it } from "vitest";
+import { createOutputView } from "../../host/views/output-view.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 import { playTeam } from "./testkit/play-team.ts";
 
@@ -68,6 +69,15 @@ describe("a team", () => {
     );
     expect(team.agentsAt(2)).toMatchObject([{ restarts: 1, fields: { n: 3 } }]);
     expect([team.output, team.violation()]).toEqual([[":trial", ":trial", ":validate"], undefined]);
+  });
+
+  it("prints to the page, without the colours of dbg", async () => {
+    const team = await playTeam(
+      agent("def handle_start(state, _agent), do: dbg(state)", "count: 1, nodes: 1"),
+    );
+    team.agentsAt(1);
+    const { text } = createOutputView().render(team.run, {});
+    expect(text.trim()).toBe("[team.ex:4: Bee.handle_start/2]\nstate #=> %{n: 0}");
   });
 
   it("proposes, votes with a reason and reads the variable", async () => {

@@ -21,9 +21,10 @@ import type { ScenarioChart } from "../../engine/world/scenario.ts";
 const LINES_MAX = 8;
 const STATE_LENGTH_MAX = 200;
 
-/** Without the logger's time, which every view of events has already. */
+/** Without the logger's time, which every view of events has already, and without colours. */
 const lineOf = ({ data }: DomainEvent): string =>
   outputTextOf(data)
+    .replace(/\p{Cc}(?<!\s)\[[\d;]*m/gu, "")
     .trim()
     .replace(/^\d\d:\d\d:\d\d\.\d{3} /, "");
 
