@@ -2,7 +2,8 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { runSeed } from "../analysis/campaign/seed-run.ts";
 import { Run } from "../analysis/run/run.ts";
-import { defineChecker, defineFeature, exit, isTagged } from "../index.ts";
+import { runText } from "../cli/run-text.ts";
+import { defineChecker, defineFeature, exit, isTagged, runScenario } from "../index.ts";
 import { readMessageCounts, readRecentMessages } from "../platform/cluster/own-agents/message-log.ts";
 import { readOwnAgents } from "../platform/cluster/own-agents/readings.ts";
 import { loadCode } from "../user-code/load.ts";
@@ -58,7 +59,7 @@ describe("a team of one's own", () => {
     const greeter = {
       count: "greeters",
       init(ctx, { peers }) {
-        for (const peer of peers) sendToAgent(ctx, peer, "validate");
+        sendToAgent(ctx, peers, "validate");
         return [];
       },
       onMessage: (_ctx, message, heard, { from }) =>
@@ -274,7 +275,39 @@ describe("a mistake", () => {
   });
 });
 
+it("gives a checker the agents' present states after every event, through a kill, a partition and a rewind", async () => {
+  let run: Run;
+  const answers = new Set();
+  const check = (cluster) => {
+    const states = cluster.agentStates("team");
+    answers.add(states);
+    return JSON.stringify(states) === JSON.stringify(statesOf(run)) ? undefined : "stale";
+  };
+  const walker = { count: 3, state: 0, step: (_ctx, steps) => steps + 1 };
+  const faults = ["at 1500 ms: kill n1:agent_01", "at 2 s: cut off n2 for 3500 ms", "at 6500 ms: crash n3"];
+  run = await start(teamOf({ walker }, { checkers: [defineChecker({ id: "fresh", check })] }), {
+    faults,
+    until: "7s",
+  });
+  const early = advance(run, 1.2).capture();
+  expect(advance(run, 7).checks.firstViolation).toBeUndefined();
+  expect(answers.size).toBeLessThan(80);
+  run.restore(early);
+  expect(advance(run, 2).checks.firstViolation).toBeUndefined();
+});
+
 describe("a checker that waits", () => {
+  it("is named in the verdict of a run that ends before its time", async () => {
+    const checkers = [defineChecker({ id: "late", fromMs: 5_000, check: () => "never right" })];
+    const report = await runScenario(teamOf({ idle: {} }, { checkers }), {
+      until: "1s",
+      parameters: { nodes: 1 },
+    });
+    expect(runText({ report, name: "platform", wallMs: 0, isHashWrong: false })).toContain(
+      "finished without checking late\n  not checked  late: it is checked only from 5 s on",
+    );
+  });
+
   const seedOf = async (checker, seed) => {
     const scenario = teamOf(
       { counter: { ...counter, everyMs: 1_000 } },

@@ -39,23 +39,25 @@ export function listAgents(ctx: Context, kind?: string): readonly string[] {
 }
 
 /**
- * Sends a message to the `onMessage` of an agent, wherever that runs. From an agent's callback, it leaves when the callback
+ * Sends a message to the `onMessage` of an agent, or of each in a list, wherever that runs. From an agent's callback, it leaves when the callback
  * has returned. It arrives at most once, and [a fault can lose it](docs/agents.md#guarantees).
  *
  * @example
  * // In a process on the platform:
  * sendToAgent(ctx, "agent_01", ["coins", 1]); // => undefined
  */
-export function sendToAgent(ctx: Context, name: string, message: Term): void {
+export function sendToAgent(ctx: Context, to: string | readonly string[], message: Term): void {
   requirePlatform(ctx, "sendToAgent");
-  const names = listAgents(ctx);
-  if (!names.includes(name) && !isOnRoster(ctx, name)) {
-    const given = typeof name === "string" ? `"${name}"` : JSON.stringify(name);
-    throw new Error(`there is no agent ${given}; the agents are ${names[0]} to ${names.at(-1)}`);
-  }
   if (message === undefined) throw new Error("sendToAgent takes ctx, an agent's name and a message");
-  if (isInCallback()) queueMessage(ctx, name, message);
-  else sendFromProcess(ctx, name, message);
+  const names = listAgents(ctx);
+  for (const name of [to].flat()) {
+    if (!names.includes(name) && !isOnRoster(ctx, name))
+      throw new Error(
+        `there is no agent ${JSON.stringify(name)}; the agents are ${names[0]} to ${names.at(-1)}`,
+      );
+    if (isInCallback()) queueMessage(ctx, name, message);
+    else sendFromProcess(ctx, name, message);
+  }
 }
 
 function sendFromProcess(ctx: Context, name: string, message: Term): void {

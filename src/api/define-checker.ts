@@ -11,7 +11,7 @@ import { Cell } from "../engine/world/checkers/memory/memory.ts";
 import { watch } from "../engine/world/checkers/watch.ts";
 import type { DomainEvent } from "../engine/world/domain-log.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
-import { agentStatesOf } from "./features/agent-states.ts";
+import { AgentStatesCache, agentStatesOf } from "./features/agent-states.ts";
 import { CheckerGate } from "./features/checker-gate.ts";
 import type { Pid, Term } from "./processes.ts";
 
@@ -146,6 +146,7 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
   const { id, check, fromMs, healthyForMs } = definition;
   const gate = (fromMs ?? healthyForMs) === undefined ? undefined : new CheckerGate(world, definition);
   const memory = new Cell(definition.memory as Memory);
+  const agentStates = new AgentStatesCache();
   const hasReadWorld = new Cell(false);
   const hasFoundServer = new Cell(false);
   const absent = new Cell<readonly string[]>([]);
@@ -176,8 +177,8 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
       );
     },
     agentStates<State extends Term>(featureId: string, kind?: string) {
-      const states = agentStatesOf<State>(world.nodes, featureId, kind);
-      return asked(featureId, Object.keys(states).length > 0, states);
+      const { states, count } = agentStates.read(world.nodes, featureId, kind);
+      return asked(featureId, count > 0, states as Readonly<Record<string, State>>);
     },
     processes<State extends Term>(module?: string) {
       const found = processesOf<State>(world.nodes, module);
@@ -187,7 +188,15 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
     events: () => read((world.emitted?.since(eventsMet.value) ?? []).map(eventFactsOf)),
   };
   return watch({
-    memory: [memory, hasReadWorld, hasFoundServer, absent, eventsMet, ...(gate?.memory ?? [])],
+    memory: [
+      memory,
+      hasReadWorld,
+      hasFoundServer,
+      absent,
+      eventsMet,
+      agentStates.memory,
+      ...(gate?.memory ?? []),
+    ],
     isUndecided: () => gate?.whyWaiting() !== undefined,
     whyIdle() {
       const waiting = gate?.whyWaiting();
@@ -198,7 +207,8 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
       // The clock, nodes and events alone are enough only for a check that has never asked for a server.
       return hasReadWorld.value ? undefined : "its check read neither statesOf nor nowUs";
     },
-    look(_node, compared) {
+    look(node, compared) {
+      agentStates.afterEvent(node);
       if (gate?.isOpen() === false) return undefined;
       hasFound = undefined;
       const problem = check(cluster, memory);

@@ -18,6 +18,7 @@ export function reportOf(
 ): RunReport {
   const { world, checks, skipped } = run;
   const outcomes = outcomesOf(run);
+  const waiting = world.scenario.checkers.filter(({ waitsFor }) => waitsFor).map(({ id }) => id);
   return {
     scenario: world.scenario.id,
     seed: world.seed,
@@ -30,14 +31,17 @@ export function reportOf(
       one.status === "refused" ? { atUs: one.atUs, action: one.action, reason: one.reason } : [],
     ),
     pending: outcomes.flatMap(({ atUs, action, status }) => (status === "pending" ? { atUs, action } : [])),
-    invariants: checks.states().map(({ id, checked, violation, expectedFailure, isApplicable, warning }) => ({
-      id,
-      checked,
-      violation: violation?.text ?? null,
-      ...(expectedFailure && { expectedFailure: describeExpectedFailure(expectedFailure) }),
-      ...(!isApplicable && { applicable: false as const }),
-      ...(warning && { warning }),
-    })),
+    invariants: checks
+      .states()
+      .map(({ id, checked, violation, expectedFailure, isApplicable, warning, whyIdle }) => ({
+        id,
+        checked,
+        violation: violation?.text ?? null,
+        ...(expectedFailure && { expectedFailure: describeExpectedFailure(expectedFailure) }),
+        ...(!isApplicable && { applicable: false as const }),
+        ...(whyIdle !== undefined && waiting.includes(id) && { notChecked: whyIdle }),
+        ...(warning && { warning }),
+      })),
     hash: world.hash(),
   };
 }

@@ -67,6 +67,8 @@ export interface RunReport {
     readonly expectedFailure?: string;
     /** Present, and false, if the run gave the invariant nothing to compare: it neither held nor failed. */
     readonly applicable?: false;
+    /** Why one that waits, by `fromMs` or `healthyForMs`, has not been checked since the last fault. */
+    readonly notChecked?: string;
     /** What fails no run but deserves a look, such as crashes of an Elixir application that no fault caused. */
     readonly warning?: { readonly summary: string; readonly details: readonly string[] };
   }[];

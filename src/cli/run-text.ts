@@ -29,6 +29,7 @@ export function runText(text: RunText): string {
   const lines = [
     `${text.name}, seed ${seed}: ${verdictOf(text)}`,
     ...invariants.filter(isFinding).map(invariantLine),
+    ...invariants.flatMap(({ id, notChecked }) => (notChecked ? `  not checked  ${id}: ${notChecked}` : [])),
     ...invariants.flatMap(({ warning }) => warning?.details ?? []).map((detail) => `  warning  ${detail}`),
     ...(results === undefined ? [] : ["", ...results, ""]),
     ...(statuses.length === 0
@@ -49,6 +50,8 @@ function verdictOf({ report: { invariants, virtualUs }, isHashWrong }: RunText):
   const broken = invariants.filter(({ violation }) => violation !== null).map(({ id }) => id);
   if (broken.length > 0) return `FAILED, ${broken.join(", ")} violated at ${virtualUs / 1e6} s`;
   if (isHashWrong) return "FAILED, the run differs from the journal's";
+  const waiting = invariants.filter(({ notChecked }) => notChecked).map(({ id }) => id);
+  if (waiting.length > 0) return `finished without checking ${waiting.join(", ")}`;
   const warnings = invariants.flatMap(({ warning }) => warning?.summary ?? []);
   if (warnings.length > 0) return `passed, with ${warnings.join(" and ")}`;
   return invariants.some((one) => stateOf(one) === "hold") ? "passed" : "finished, no invariants checked";

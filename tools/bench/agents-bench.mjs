@@ -55,11 +55,17 @@ const landing = await timerOf("platform", SUMMARIES.find(({ id }) => id === "pla
 const cases = [{ name: "landing run", goal: 1, time: landing }];
 for (const file of ["traders.ex", "traders.ts"])
   for (const { agents, nodes, goal } of TEAMS)
-    cases.push({ name: `${file}, ${agents} agents`, goal, time: await timerOf(await tradersOf(file, agents), { nodes }) });
+    cases.push({
+      name: `${file}, ${agents} agents`,
+      goal,
+      time: await timerOf(await tradersOf(file, agents), { nodes }),
+    });
 
 // The cases take turns, so that a slow minute affects them all. The first pass warms the code up.
 const passes = Array.from({ length: PASSES + 1 }, () => cases.map(({ time }) => time())).slice(1);
-const medians = cases.map((_, at) => passes.map((pass) => pass[at] ?? 0).sort((a, b) => a - b)[PASSES >> 1] ?? 0);
+const medians = cases.map(
+  (_, at) => passes.map((pass) => pass[at] ?? 0).sort((a, b) => a - b)[PASSES >> 1] ?? 0,
+);
 const rows = cases.map(({ name, goal }, at) => {
   const ms = medians[at] ?? 0;
   const ratio = ms / (medians[0] ?? 1);

@@ -2,6 +2,7 @@
 
 import { writeFileSync } from "node:fs";
 import { describeIdle, IdleCheckers } from "../../analysis/campaign/idle-checkers.ts";
+import { providedScenario } from "../../catalog/load-scenario.ts";
 import { pluralize } from "../../engine/base/index.ts";
 import { natsUsage } from "../../host/node/nats-options.ts";
 import { startProgress } from "../../host/node/progress.ts";
@@ -121,6 +122,7 @@ async function campaign(plan: Plan): Promise<number> {
     process.stdout.write(warned.text());
     for (const checker of idle) process.stdout.write(`FAILED: ${describeIdle(checker)}\n`);
     if (plan.editionNote !== undefined) process.stdout.write(`${plan.editionNote}\n`);
+    if (failures === 0 && seeds > 0) process.stdout.write(comparedText(plan));
     const unproven = idle.length === 0 ? "" : `, but ${idle.map(({ id }) => id).join(", ")} compared nothing`;
     const verdict = verdictOf(plan, failures, isFound) + warned.verdict() + unproven;
     process.stdout.write(
@@ -159,6 +161,13 @@ function* blocksOf(plan: Plan): Iterable<Block> {
       };
     }
   }
+}
+
+/** A seed fails unless each invariant that waits was compared, so a campaign without failures can confirm them. */
+function comparedText({ file, scenarios: [id = ""] }: Plan): string {
+  const checkers = file === undefined ? [] : (providedScenario(id)?.checkers ?? []);
+  const ids = checkers.filter(({ waitsFor }) => waitsFor).map((checker) => checker.id);
+  return ids.length === 0 ? "" : `compared in every seed: ${ids.join(", ")}\n`;
 }
 
 function verdictOf({ plant }: Plan, failures: number, isFound: boolean): string {

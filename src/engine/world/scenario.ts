@@ -5,6 +5,7 @@
  * Invariants: `code` and `boot` are pure functions of the parameters and resources; a scenario holds no state.
  */
 
+import { editDistance, nearestName } from "../base/index.ts";
 import type { Mfa, Module, Node, Pid, Process, Term } from "../kernel/index.ts";
 import type { Checker } from "./checkers/checker.ts";
 import type { Distribution } from "./distribution.ts";
@@ -289,6 +290,9 @@ export function nodeCountOf(
   return withParameters?.(parameters).nodes ?? Number(given ?? nodes);
 }
 
+/** Among more parameters, a misspelt name gets the nearest one instead of the list. */
+const NAMES_LISTED_MAX = 20;
+
 /** Parameters with defaults filled in, or a sentence that says what is wrong. */
 export function resolveParameters(
   scenario: Scenario,
@@ -298,7 +302,11 @@ export function resolveParameters(
   for (const name of Object.keys(given)) {
     if (!known.has(name)) {
       const names = Array.from(known.keys()).join(", ") || "none";
-      return { ok: false, error: `${scenario.id} has no parameter "${name}"; it has: ${names}` };
+      const nearest = nearestName(name, known.keys());
+      const isTypo =
+        nearest !== undefined && known.size > NAMES_LISTED_MAX && editDistance(name, nearest) <= 2;
+      const hint = isTypo ? `did you mean ${nearest}?` : `it has: ${names}`;
+      return { ok: false, error: `${scenario.id} has no parameter "${name}"; ${hint}` };
     }
   }
   const edition = editionIn(scenario.parameters, given);

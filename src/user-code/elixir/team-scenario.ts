@@ -105,10 +105,8 @@ type Evaluation = {
 const nowMsOf = ({ nowUs }: Cluster): number => Math.floor(nowUs / 1_000);
 
 function isCurrent({ states, nowMs }: Evaluation, cluster: Cluster): boolean {
-  const isSame = ([kind, before]: readonly [string, States]): boolean => {
-    const now = Object.entries(cluster.agentStates(FEATURE, kind));
-    return now.length === Object.keys(before).length && now.every(([name, state]) => before[name] === state);
-  };
+  const isSame = ([kind, before]: readonly [string, States]): boolean =>
+    cluster.agentStates(FEATURE, kind) === before;
   return (nowMs === null || nowMs === nowMsOf(cluster)) && Object.entries(states).every(isSame);
 }
 

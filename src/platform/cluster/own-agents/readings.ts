@@ -71,7 +71,21 @@ function isRecord(value: Term): value is Readonly<Record<string, Term>> {
 
 function shown(value: Term): Fields[string] {
   if (typeof value === "boolean" || Number.isFinite(value)) return value as number | boolean;
-  return typeof value === "string" ? value.slice(0, TEXT_LENGTH_MAX) : formatTerm(value, TEXT_LENGTH_MAX);
+  return (typeof value === "string" ? value : textOf(value, TEXT_LENGTH_MAX)).slice(0, TEXT_LENGTH_MAX);
+}
+
+/** As TypeScript writes it, up to about `room` characters. The texts of Elixir's terms come from the kind's own functions. */
+function textOf(value: Term, room: number): string {
+  if (typeof value === "string") return JSON.stringify(value);
+  if (!Array.isArray(value) && !isRecord(value))
+    return value === null ? "null" : formatTerm(value, TEXT_LENGTH_MAX);
+  let text = "";
+  for (const [key, item] of Object.entries(value)) {
+    if (text.length >= room) break;
+    const label = Array.isArray(value) ? "" : `${key}: `;
+    text += `${text && ", "}${label}${textOf(item as Term, room - text.length - 2)}`;
+  }
+  return Array.isArray(value) ? `[${text}]` : `{${text}}`;
 }
 
 function fieldsOf({ fields }: AgentKind, state: Term): Fields {
