@@ -1,17 +1,24 @@
-# Sensors agree on the average of their readings by gossip (the push-sum algorithm).
-# Try it: split the network in the first seconds. Each side drifts to its own average, and lost messages spoil the result.
+# Sensors agree on the average of their readings by gossip
+# (the push-sum algorithm).
+# Try it: split the network in the first seconds. Each side
+# drifts to its own average, and lost messages spoil it.
 defmodule Sensor do
-  use MABEAM.Agent, title: "Agreeing on an average", count: 10, every_ms: 500
+  use MABEAM.Agent,
+    title: "Agreeing on an average",
+    count: 10,
+    every_ms: 500
 
   def init(agent) do
     reading = 10.0 * agent.index + Enum.random(0..9)
     %{reading: reading, sum: reading, weight: 1.0}
   end
 
-  # A sensor that hears from nobody stops, before its weight becomes too small for a float.
+  # A sensor that hears from nobody stops, before its
+  # weight becomes too small for a float.
   def step(state, _agent) when state.weight < 1.0e-12, do: state
 
-  # Half of the sum and of the weight go to a random peer, so the team's totals never change.
+  # Half of the sum and of the weight go to a random peer,
+  # so the team's totals never change.
   def step(state, agent) do
     half = %{state | sum: state.sum / 2, weight: state.weight / 2}
     send_to(Enum.random(agent.peers), {:share, half.sum, half.weight})

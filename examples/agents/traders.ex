@@ -1,5 +1,6 @@
-# Ten traders give coins to each other at random for 20 seconds. A trader without coins proposes a tax on the rich.
-# Try it: crash a node while they trade, and watch the sum of the coins.
+# Ten traders give coins to each other at random for 20 s.
+# A trader without coins proposes a tax on the rich.
+# Try it: crash a node while they trade, and watch the sum.
 defmodule Trader do
   use MABEAM.Agent,
     title: "Traders",
@@ -13,17 +14,20 @@ defmodule Trader do
     if state.coins > 0 and now_ms() < 20_000 do
       given = max(1, floor(state.coins * variable(:tax)))
       send_to(Enum.random(agent.peers), {:coins, given})
-      if given == state.coins and variable(:tax) == 0, do: propose(:tax, 0.25)
+      if given == state.coins and variable(:tax) == 0,
+        do: propose(:tax, 0.25)
       %{state | coins: state.coins - given}
     else
       state
     end
   end
 
-  def handle_message({:coins, given}, state, _agent), do: %{state | coins: state.coins + given}
+  def handle_message({:coins, given}, state, _agent),
+    do: %{state | coins: state.coins + given}
 
   def handle_message({:decided, outcome}, state, agent) do
-    if outcome.accepted?, do: IO.puts("#{agent.name} has won the vote: the tax is #{outcome.value}")
+    if outcome.accepted?,
+      do: IO.puts("#{agent.name} has won the vote: the tax is #{outcome.value}")
     state
   end
 

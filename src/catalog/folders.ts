@@ -5,10 +5,15 @@ import { PLATFORM_FEATURE_FOLDERS, SCENARIO_FOLDERS } from "./generated/folders.
 export interface RunOutline {
   readonly scenario: string;
   /** Its platform features; undefined unless it is built on the platform. */
-  readonly features?: readonly { readonly id: string }[] | undefined;
+  readonly features?: readonly { readonly id: string; readonly ownTeam?: unknown }[] | undefined;
   /** It runs a solution of a lab. */
   readonly isLab?: boolean;
   readonly parameters?: Readonly<Record<string, unknown>> | undefined;
+}
+
+/** Whether a user's own agents replace the learning ones. */
+export function hasOwnTeam(run: Pick<RunOutline, "features"> | undefined): boolean {
+  return run?.features?.some(({ ownTeam }) => ownTeam) === true;
 }
 
 /** The folder that has this scenario. */

@@ -2,7 +2,7 @@
 
 import { ensure } from "../engine/base/index.ts";
 import { ELIXIR_APPLICATION, isProjectScenario } from "../host/user-code.ts";
-import { foldersOf, type RunOutline } from "./folders.ts";
+import { foldersOf, hasOwnTeam, type RunOutline } from "./folders.ts";
 import { FEATURE_OUTLINES, SCENARIO_OUTLINES, type ScenarioOutline } from "./outlines.ts";
 
 /** What the page opens when the link names nothing. */
@@ -14,6 +14,7 @@ export function providedBy(run: RunOutline): ReadonlySet<string> {
   // For a feature that a user's file brings, and that is therefore in no manifest.
   const ofFeatures = run.features?.map(({ id }) => `feature:${id}`) ?? [];
   const provided = new Set([...foldersOf(run), ...ofScenario, ...ofFeatures]);
+  if (provided.has("dashboard")) provided.add(hasOwnTeam(run) ? "own-team" : "learning-team");
   if (run.isLab === true) provided.add("lab");
   if (isProjectScenario(run.scenario)) provided.add("project");
   const { peers } = run.parameters ?? {};

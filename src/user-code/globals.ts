@@ -13,6 +13,7 @@
  */
 
 import type { Context } from "../engine/kernel/index.ts";
+import { ownTeamOf, recordPrinted } from "../platform/cluster/index.ts";
 import type { Guard } from "./guard.ts";
 import { POW, RELEASE, TICK, WATCH } from "./instrument.ts";
 import { PORTABLE_MATH, pow } from "./math.ts";
@@ -49,6 +50,12 @@ export function globalsFor(guard: Guard): Readonly<Record<string, unknown>> {
       `${name} works only in a callback of a process, which has virtual time and seeded randomness`,
     );
   };
+  // Standard output belongs to the command's own report.
+  const log = (...values: readonly unknown[]): void => {
+    if (guard.context && ownTeamOf(guard.context))
+      recordPrinted(guard.context, values.map(printed).join(" "));
+    console.warn(...values);
+  };
   const hostMath = Object.getOwnPropertyNames(Math).map((name) => [name, Math[name as keyof Math]]);
   return {
     ...Object.fromEntries(Object.entries(UNAVAILABLE).map(([name, hint]) => [name, unavailable(name, hint)])),
@@ -63,13 +70,20 @@ export function globalsFor(guard: Guard): Readonly<Record<string, unknown>> {
     performance: unavailable("performance", "use ctx.now() or performance.now()", {
       now: () => contextFor("performance.now()").now() / 1_000,
     }),
-    // Standard output belongs to the command's own report.
-    console: { ...console, log: console.warn, info: console.warn, debug: console.warn },
+    console: { ...console, log, info: log, debug: log },
     [TICK]: guard.tick,
     [WATCH]: guard.watchCall,
     [RELEASE]: guard.releaseCall,
     [POW]: (...operands: number[]) => operands.reduceRight((exponent, base) => pow(base, exponent)),
   };
+}
+
+function printed(value: unknown): string {
+  try {
+    return typeof value === "object" ? JSON.stringify(value) : String(value);
+  } catch {
+    return "[a value that JSON cannot write]";
+  }
 }
 
 export function unavailable(

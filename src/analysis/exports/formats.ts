@@ -20,6 +20,8 @@ export interface FeatureFormat extends FormatFacts {
   readonly position: number;
   /** Whether the Share menu also lists it with the other model formats, in runs that use the feature. */
   readonly isModel?: boolean;
+  /** Whether the Share menu lists it in a run of a user's own agents. */
+  readonly isOfOwnTeam?: boolean;
 }
 
 const JSON_TYPE = "application/json";

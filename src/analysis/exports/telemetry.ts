@@ -1,6 +1,7 @@
 /** Telemetry as tables and as one JSON document: samples at whole virtual seconds, and the metrics as they stand. */
 
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
+import { ownTeamOf } from "../../platform/cluster/index.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";
 import { csvTable } from "./csv.ts";
@@ -17,11 +18,12 @@ export function writeSamplesCsv(run: Run): string {
     "messages_sent",
     "messages_lost",
     "commit_index",
-    "accuracy_mean",
-    "accuracy_low",
-    "accuracy_high",
+    ...(ownTeamOf(run.world.nodes[0]) ? [] : ["accuracy_mean", "accuracy_low", "accuracy_high"]),
   ];
-  return csvTable(header, run.samples.map(sampleRow));
+  return csvTable(
+    header,
+    run.samples.map((sample) => sampleRow(sample).slice(0, header.length)),
+  );
 }
 
 function sampleRow(sample: Sample): (number | undefined)[] {
@@ -67,7 +69,9 @@ export function writeTelemetryJson(run: Run): string {
         ...sample
       }) => ({
         ...sample,
-        accuracy: accuracy ?? null,
+        ...(ownTeamOf(world.nodes[0])
+          ? { custom: { ...(sample.custom as object), accuracy: undefined, baseline: undefined } }
+          : { accuracy: accuracy ?? null }),
       }),
     ),
     metrics: metricsTogether(run).map(metricObject),

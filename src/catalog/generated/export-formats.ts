@@ -2,10 +2,12 @@
 import type { FeatureFormat } from "../../analysis/exports/formats.ts";
 import { FORMATS as of_agent_memory } from "../../features/agent-memory/exports/formats.ts";
 import { FORMATS as of_boosting } from "../../features/boosting/exports/formats.ts";
+import { FORMATS as of_dashboard } from "../../features/dashboard/exports/formats.ts";
 import { FORMATS as of_studies } from "../../scenarios/ml/studies/exports/formats.ts";
 
 export const FEATURE_FORMATS: Readonly<Record<string, readonly FeatureFormat[]>> = {
   "agent-memory": of_agent_memory,
   "boosting": of_boosting,
+  "dashboard": of_dashboard,
   "studies": of_studies,
 };

@@ -45,6 +45,7 @@ export const manifest = {
     {
       id: "overview",
       title: "Overview",
+      needs: ["learning-team"],
       hint: "Agent coordination, variable optimisation and telemetry on one screen",
       keywords: ["batch_size", "dashboard", "propose", "momentum", "home"],
       page: "Overview",
@@ -53,14 +54,25 @@ export const manifest = {
     {
       id: "agents",
       title: "Agents",
+      needs: ["learning-team"],
       hint: "What each agent knows and gets from the others, and your own data",
       keywords: ["lifecycle", "predictions", "accuracy"],
       page: "Agents",
       position: 1,
     },
     {
+      id: "team",
+      title: "Your agents",
+      needs: ["own-team"],
+      hint: "The state and the messages of your own agents, beside their code",
+      page: "Agents",
+      position: 1,
+      linkedParams: ["field", "chart", "agent"],
+    },
+    {
       id: "search",
       title: "Trials",
+      needs: ["learning-team"],
       hint: "The values that the agents have tried, and a handle to propose or force your own",
       keywords: ["search", "propose", "force", "freeze", "suggest a value"],
       page: "Decisions",
@@ -70,6 +82,7 @@ export const manifest = {
     {
       id: "data",
       title: "Data",
+      needs: ["learning-team"],
       hint: "Train a model on your CSV file, and predict",
       keywords: [
         "CSV",

@@ -10,7 +10,7 @@ export const manifest = {
     {
       id: "roadmap",
       title: "Before and after",
-      needs: ["dashboard"],
+      needs: ["learning-team"],
       hint: "The same crash before and after the roadmap, its success criteria, and the running stage",
       keywords: ["roadmap", "stage", "phase", "feature flags", "rollback", "technical debt", "tour"],
       page: "Roadmap",
@@ -19,7 +19,7 @@ export const manifest = {
     {
       id: "registry",
       title: "Registry debt",
-      needs: ["dashboard"],
+      needs: ["learning-team"],
       hint: "A registry that ignores its backends: drills, and a switch under load",
       keywords: ["ProcessRegistry", "lookup", "test bench"],
       page: "Roadmap",
@@ -28,7 +28,7 @@ export const manifest = {
     {
       id: "tests",
       title: "Supervision debt",
-      needs: ["dashboard"],
+      needs: ["learning-team"],
       hint: "Unsupervised processes, and test suites on the running system",
       keywords: ["tests", "benchmark", "flaky", "leak", "p99", "regression"],
       page: "Roadmap",
@@ -37,7 +37,7 @@ export const manifest = {
     {
       id: "bottlenecks",
       title: "Blocking-call debt",
-      needs: ["dashboard"],
+      needs: ["learning-team"],
       hint: "How long hot calls take until their result; Comms; the data service",
       keywords: ["bottlenecks", "mailbox"],
       page: "Roadmap",

@@ -154,6 +154,8 @@ export interface FaultSpan {
 export interface ActiveFeature extends FeatureSummary {
   /** Part of the scenario itself, so it cannot be switched off. */
   readonly isFixed: boolean;
+  /** Present if a user's own agents replace the learning ones. */
+  readonly ownTeam?: true;
 }
 
 /** One sentence of the narration, at the level of expertise that the view's `level` parameter selects. */

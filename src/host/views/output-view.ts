@@ -1,8 +1,9 @@
-/** What a run's Elixir code has printed up to the moment shown. It needs no Elixir. */
+/** What a run's Elixir code or a user's own agents have printed up to the moment shown. It needs no Elixir. */
 
 import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { readPrinted } from "../../platform/cluster/index.ts";
 import type { LiveView } from "../live-view.ts";
 
 /** As in elixir/runtime/output.ts, which cannot be imported without the runtime. */
@@ -50,7 +51,7 @@ export function createOutputView(): LiveView<"output"> {
     render(run) {
       const [newest] = run.domain.since(run.domain.count - 1);
       if (newest !== last.newest) last = { newest, text: outputOf(run) };
-      return { text: last.text };
+      return { text: last.text || readPrinted(run.world.nodes).join("\n") };
     },
   };
 }

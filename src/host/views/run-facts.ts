@@ -22,8 +22,9 @@ export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
     ...(world.scenario.trainedModel && { trainsModel: true }),
     ...(baselines && { baselines }),
     ...(features && {
-      features: features.map(({ id, title, summary, exclusive = [] }) => {
-        return { id, title, summary, exclusive, isFixed: presetFeatures.some((one) => one.id === id) };
+      features: features.map(({ id, title, summary, exclusive = [], ownTeam }) => {
+        const isFixed = presetFeatures.some((one) => one.id === id);
+        return { id, title, summary, exclusive, isFixed, ...(ownTeam && { ownTeam: true as const }) };
       }),
     }),
     ...(world.distribution && { needsOneWorker: true }),

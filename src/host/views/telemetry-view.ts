@@ -9,8 +9,8 @@ import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
 import { metricDescription } from "../../analysis/tuning/wording.ts";
 import { labelOf } from "../../engine/world/messages.ts";
+import { shownMetrics } from "../../platform/cluster/index.ts";
 import {
-  definedMetrics,
   type MetricDefinition,
   type MetricReading,
   quantilesOf,
@@ -75,7 +75,7 @@ export function createTelemetryView(): LiveView<"telemetry"> {
 /** They are the same on all nodes; one that has not started yet knows none. */
 function definitionsOf({ world }: Run): readonly MetricDefinition[] {
   for (const node of world.nodes) {
-    const defined = definedMetrics(node);
+    const defined = shownMetrics(node);
     if (defined.length > 0) return defined;
   }
   return [];

@@ -94,7 +94,15 @@ export { MODELS, mergeModels, modelsOf } from "./model/training.ts";
 export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
 export { castDeferredVotes } from "./model/votes.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
-export { recordDelivered, recordSent } from "./own-agents/message-log.ts";
+export {
+  type AgentMessage,
+  type MessageCounts,
+  readExchanges,
+  readMessageCounts,
+  readRecentMessages,
+  recordDelivered,
+  recordSent,
+} from "./own-agents/message-log.ts";
 export { messageSlot, type Outbox } from "./own-agents/message-state.ts";
 export {
   type Envelope,
@@ -106,10 +114,19 @@ export {
   sendEnvelope,
   teamNames,
 } from "./own-agents/messages.ts";
-export { crashWith } from "./own-agents/mistakes.ts";
-export { TEAM_RESULTS, type TeamSummary } from "./own-agents/results.ts";
+export { crashWith, type Mistake, readMistake } from "./own-agents/mistakes.ts";
+export { shownMetrics } from "./own-agents/no-training.ts";
+export { readPrinted, recordPrinted } from "./own-agents/printed.ts";
+export { messageText, type OwnAgentReading, readOwnAgents } from "./own-agents/readings.ts";
+export {
+  CATEGORIES_MAX,
+  CATEGORY_LENGTH_MAX,
+  ownAgentsIn,
+  TEAM_RESULTS,
+  type TeamSummary,
+} from "./own-agents/results.ts";
 export { whyNotWithOwnTeam } from "./own-agents/scenario.ts";
-export { kindAt, type OwnTeamIn, ownTeamOf, sizeOf } from "./own-agents/team.ts";
+export { type Fields, kindAt, type OwnTeamIn, ownTeamOf, sizeOf } from "./own-agents/team.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { readAgentSteps, readClasses } from "./readings/agent-steps.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";

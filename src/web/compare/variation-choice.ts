@@ -1,5 +1,6 @@
 /** The changes that the compare form offers for run B, and the parsing of a choice and its value. */
 
+import { hasOwnTeam } from "../../catalog/folders.ts";
 import { defaultsOf, EDITION_PARAMETER, meansLatest, NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { ActiveFeature, TimelineAssigns } from "../../host/assigns/views.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
@@ -31,7 +32,8 @@ export function choiceGroups(
   branches: readonly OtherBranch[] = [],
   features: readonly ActiveFeature[] | null = null,
 ): readonly ChoiceGroup[] {
-  const switches = features === null ? [] : featureChoices(features, addedFeatures(features));
+  const switches =
+    features === null || hasOwnTeam({ features }) ? [] : featureChoices(features, addedFeatures(features));
   const groups: ChoiceGroup[] = [
     {
       title: "Scenario parameter",

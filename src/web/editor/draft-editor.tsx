@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
+import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { contentHashOf, fileNameOf } from "../../engine/world/attachments.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import type { UserCode } from "../../host/user-code.ts";
@@ -15,7 +16,7 @@ import { DraftToolbar } from "./draft-toolbar.tsx";
 import { draftStore, importDraft, requestRun, saveDraft, UNSAVED, useIsUnsaved } from "./drafts.ts";
 import { ElixirBar } from "./elixir-bar.tsx";
 import { elixirSteps, type Runner } from "./elixir-steps.ts";
-import { errorLinesOf, whyOnlyTreeRuns } from "./error-places.ts";
+import { errorLinesOf, type Mark, whyOnlyTreeRuns } from "./error-places.ts";
 import { ErrorText } from "./error-text.tsx";
 import { EXTENSIONS, type Language, languageOf, otherLanguageOf } from "./languages.ts";
 import { Remedy } from "./remedy.tsx";
@@ -26,6 +27,8 @@ import { useLanguage } from "./use-language.ts";
 
 interface DraftProps extends UserCode {
   readonly onStarted: () => void;
+  /** Beside its page, a draft has one bar above the code, with these menus and Run. */
+  readonly menus?: ReactNode;
 }
 
 const STARTING: Readonly<Record<Language, string>> = {
@@ -53,11 +56,10 @@ function moveToItsLanguage(fileName: string, text: string): string | undefined {
   return name;
 }
 
-function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
+export function Draft({ fileName, text, onStarted, menus }: DraftProps): ReactNode {
   const { language, languageStatus } = useLanguage(fileName);
-  const { run, error, status, isShown } = useDraftRun({ fileName, text, onStarted });
+  const { run, error, isStarting, isShown } = useDraftRun({ fileName, text, onStarted });
   const isElixir = languageOf(fileName) === "Elixir";
-  const session = useSession();
   const finding = useStore(draftStore, (drafts) =>
     drafts.finding?.text === text ? drafts.finding : undefined,
   );
@@ -65,14 +67,26 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
   const [place, setPlace] = useState<Place>();
   const goTo = (line: number): void => setPlace({ line });
   const { lines, lack } = useProblems({ fileName, text }, error, isShown);
-  const marks = useMemo(
-    () => (finding ? [finding] : lines.flatMap((line) => line.place ?? [])),
-    [lines, finding],
-  );
+  const found = useMistake({ fileName, text }, isShown) ?? finding;
+  const marks = useMemo(() => (found ? [found] : lines.flatMap((line) => line.place ?? [])), [lines, found]);
   useEffect(() => finding && setPlace(finding), [finding]);
+  const runButton = (
+    <Button variant="primary" hint="Ctrl+Enter" onPress={() => void run()}>
+      Run
+    </Button>
+  );
+  const progress = isStarting ? STARTING[languageOf(fileName)] : isShown || error ? "" : "Not run yet.";
+  const status = isShown && !error ? "This is the code of the open run." : progress;
   return (
     <>
-      {isElixir && <ElixirBar fileName={fileName} text={text} goTo={goTo} />}
+      {menus && (
+        <div className="editor-bar">
+          {menus}
+          <span role="status">{isUnsaved ? UNSAVED : progress || (isElixir ? "" : languageStatus)}</span>
+          {runButton}
+        </div>
+      )}
+      {isElixir && !menus && <ElixirBar fileName={fileName} text={text} goTo={goTo} />}
       <CodeView
         text={text}
         label={`Code of ${fileName}`}
@@ -83,27 +97,46 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
         onPaste={(pasted) => moveToItsLanguage(fileName, pasted) !== undefined}
         onRun={() => void run()}
       />
-      {isElixir && isShown && <RunOutput isOpen={lack === undefined} />}
+      {(isElixir || menus) && isShown && <RunOutput isOpen={lack === undefined} />}
       {lines.length === 0 ? null : <ErrorText lines={lines} goTo={goTo} />}
       {lack === undefined ? null : (
         <Remedy draft={{ fileName, text }} lack={lack} isAlert={lines.length === 0} />
       )}
-      <footer className="editor-bar">
-        <Button variant="primary" hint="Ctrl+Enter" onPress={() => void run()}>
-          Run
-        </Button>
-        {isElixir && (
-          <MenuButton
-            label="More"
-            groups={() => [{ title: "More", entries: elixirSteps(session, { fileName, text }, run) }]}
-          />
-        )}
-        <span role="status">
-          {error === undefined ? status : ""} {isUnsaved ? UNSAVED : languageStatus}
-        </span>
-      </footer>
+      {!menus && (
+        <footer className="editor-bar">
+          {runButton}
+          {isElixir && <ElixirSteps draft={{ fileName, text }} run={run} />}
+          <span role="status">
+            {status} {isUnsaved ? UNSAVED : languageStatus}
+          </span>
+        </footer>
+      )}
     </>
   );
+}
+
+function ElixirSteps({
+  draft,
+  run,
+}: {
+  readonly draft: UserCode;
+  readonly run: (runner: Runner) => unknown;
+}): ReactNode {
+  const session = useSession();
+  return (
+    <MenuButton label="More" groups={() => [{ title: "More", entries: elixirSteps(session, draft, run) }]} />
+  );
+}
+
+/** The line at which a callback of the open run's agents has failed. */
+function useMistake({ fileName, text }: UserCode, isShown: boolean): Mark | undefined {
+  const mistake = useRunState(({ assigns }) => (isShown ? assigns.team?.data?.mistake : undefined));
+  const { file, line, reason: note = "" } = mistake ?? {};
+  return useMemo(() => {
+    if (file == null || line == null) return undefined;
+    const offset = languageOf(fileName) === "Elixir" ? fileOffsetsOf(fileName, text).get(file) : 0;
+    return offset === undefined ? undefined : { line: offset + line, note };
+  }, [fileName, text, file, line, note]);
 }
 
 /** The lines of the error, or else of the open run's failed test and warnings, and the code that the draft lacks. */
@@ -150,22 +183,22 @@ function useDraftRun({ fileName, text, onStarted }: DraftProps) {
     const moved = moveToItsLanguage(fileName, text);
     if (moved !== undefined) return requestRun(moved);
     setResult("starting");
-    draftStore.setState({ finding: undefined });
+    const { reference } = attachmentOf(fileName, text);
+    draftStore.setState({ finding: undefined, lastRun: `${fileName} ${reference}` });
     // A diagnosis needs the room. The editor stays only for someone who is working through its findings.
     const staysOpen =
       runner !== diagnoseDraft || (uiStore.getState().lens === "diagnosis" && shownName === fileName);
     const outcome = await runner(session, { fileName, text });
-    setResult({ ...outcome, reference: attachmentOf(fileName, text).reference });
+    setResult({ ...outcome, reference });
     if (outcome.error !== undefined) return;
     if (staysOpen) onStarted();
     else uiStore.setState({ editorOpen: false });
   };
   useRunRequest(fileName, run);
-  if (result === "starting")
-    return { run, isShown: false, error: undefined, status: STARTING[languageOf(fileName)] };
+  if (result === "starting") return { run, isShown: false, error: undefined, isStarting: true };
   const failed = contentHashOf(result?.reference ?? "") === hash ? result?.error : undefined;
   const error = failed ?? (isShown ? trouble?.replace(/^Error: /, "") : undefined);
-  return { run, isShown, error, status: isShown ? "This is the code of the open run." : "Not run yet." };
+  return { run, isShown, error, isStarting: false };
 }
 
 function useRunRequest(fileName: string, run: () => Promise<void>): void {

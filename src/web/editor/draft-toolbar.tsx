@@ -63,35 +63,39 @@ function DraftChoice(): ReactNode {
   );
 }
 
+export function downloadDraft(name: string): void {
+  noteDeliberateSave();
+  saveFile(name, new Blob([draftStore.getState().files[name] ?? ""], { type: "text/plain" }));
+}
+
+/** Resets a template, and deletes any other draft. */
+export function discardDraft(name: string): void {
+  const [text = "", template] = [draftStore.getState().files[name], templateOf(name)];
+  if (template === undefined) deleteDraft(name);
+  else saveDraft(name, template);
+  const press = (): void => {
+    saveDraft(name, text);
+    openDraft(name);
+  };
+  addNotice(uiStore, "info", `${name} was ${template === undefined ? "deleted" : "reset"}.`, {
+    label: "Undo",
+    press,
+  });
+}
+
 export function DraftToolbar(): ReactNode {
   const { open, files } = useStore(draftStore);
   const picker = useRef<HTMLInputElement>(null);
   const text = files[open] ?? "";
   const template = templateOf(open);
-  const download = (): void => {
-    noteDeliberateSave();
-    saveFile(open, new Blob([text], { type: "text/plain" }));
-  };
-  const discard = (): void => {
-    if (template === undefined) deleteDraft(open);
-    else saveDraft(open, template);
-    const press = (): void => {
-      saveDraft(open, text);
-      openDraft(open);
-    };
-    addNotice(uiStore, "info", `${open} was ${template === undefined ? "deleted" : "reset"}.`, {
-      label: "Undo",
-      press,
-    });
-  };
   return (
     <div className="editor-bar">
       <DraftChoice />
-      <Button disabled={text === template} onPress={discard}>
+      <Button disabled={text === template} onPress={() => discardDraft(open)}>
         {template === undefined ? "Delete" : "Reset"}
       </Button>
       <Button onPress={() => picker.current?.click()}>Open…</Button>
-      <Button onPress={download}>Download</Button>
+      <Button onPress={() => downloadDraft(open)}>Download</Button>
       <input
         ref={picker}
         type="file"

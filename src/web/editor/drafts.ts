@@ -23,18 +23,22 @@ import {
 import type { Mark } from "./error-places.ts";
 import { EXTENSIONS, type Language, languageOf } from "./languages.ts";
 
-const SOURCES = import.meta.glob<string>("../../../examples/*.{ts,py,ex,exs}", {
-  query: "?raw",
-  import: "default",
-  eager: true,
-});
+const SOURCES = import.meta.glob<string>(
+  ["../../../examples/*.{ts,py,ex,exs}", "../../../examples/agents/*.{ts,ex}", "!**/agents/*-repaired.*"],
+  {
+    query: "?raw",
+    import: "default",
+    eager: true,
+  },
+);
 
 export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "gen-server.ts": "GenServer",
   "supervision-tree.ts": "Supervision tree",
   "voting-policy.ts": "Agent with a voting policy",
   "own-variable.ts": "Agents tune a variable (cache TTL)",
-  "own-agent.ts": "Your own agent behaviour",
+  "traders.ts": "Your own agents: traders",
+  "own-agent.ts": "A behaviour for the learning agents",
   "own-service.ts": "Your own service",
   "request-service.ts": "A service under a surge",
   "own-interests.ts": "Agents with two interests",
@@ -47,6 +51,9 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "example-singleton.ex": "Cluster singleton with a bug",
   "example-singleton-repaired.ex": "The same singleton, repaired",
   "replicated-app.ex": "Replicated counter with a bug",
+  "traders.ex": "Your own agents: traders, in Elixir",
+  "average.ex": "Your own agents: an average",
+  "contract-net.ex": "Your own agents: contract net",
   "tuned-cache.ex": "Agents tune a GenServer",
   "request-service.ex": "A service under a surge, in Elixir",
   "voting-policy.ex": "Voting policy in Elixir",
@@ -69,6 +76,8 @@ interface Drafts {
   readonly files: Readonly<Record<string, string>>;
   /** Set until the editor has started the open draft. */
   readonly isRunRequested?: boolean;
+  /** The name and the reference of the draft that was run last. */
+  readonly lastRun?: string;
   /** A line to show and mark, while the draft has this text. */
   readonly finding?: (Mark & { readonly text: string }) | undefined;
 }
@@ -77,7 +86,11 @@ const PROJECTS = EXAMPLE_PROJECTS.map(exampleProject);
 
 export function templateOf(fileName: string): string | undefined {
   if (!Object.hasOwn(TEMPLATE_TITLES, fileName)) return undefined;
-  return SOURCES[`../../../examples/${fileName}`] ?? PROJECTS.find((one) => one.fileName === fileName)?.text;
+  return (
+    SOURCES[`../../../examples/${fileName}`] ??
+    SOURCES[`../../../examples/agents/${fileName}`] ??
+    PROJECTS.find((one) => one.fileName === fileName)?.text
+  );
 }
 
 /** The caller must put these texts into the store, because they count as seen. */

@@ -1,6 +1,7 @@
 /** Runs a draft in place of the open run. */
 
-import { featureOf } from "../../catalog/folders.ts";
+import { featureOf, hasOwnTeam } from "../../catalog/folders.ts";
+import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { definesAgents, isElixirFile, runsOnPlatform } from "../../elixir/project/files.ts";
 import { ok, type Result } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
@@ -46,7 +47,14 @@ const FIRST_PAGES: ReadonlyMap<string, PageId> = new Map([
   [TESTS_SCENARIO, "events"],
 ]);
 
+/** A guess from the text, which spares the user a moment on another page. The run's first frame decides. */
+function seemsToHaveTeam({ fileName, text }: UserCode): boolean {
+  if (isElixirFile(fileName)) return definesAgents([{ text }]);
+  return /\bdefineFeature\(\{[\s\S]*\bagents: /.test(text.replace(/\/\/.*|\/\*[\s\S]*?\*\//g, ""));
+}
+
 function firstPageOfCode(scenario: string, code: UserCode): PageId {
+  if (scenario === DEFAULT_SCENARIO.id && seemsToHaveTeam(code)) return "team";
   if (scenario === ELIXIR_APPLICATION && isMixProject(code)) return "distribution";
   // Any other Elixir runs on the platform, as a feature, a team of agents or a voting policy.
   const isPolicy = isElixirFile(code.fileName) && !runsOnPlatform([code]);
@@ -95,12 +103,17 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const lens = shown !== "diagnosis" && pages.includes(shown) && pages.includes(first) ? shown : first;
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
-  const kept = inheritedBy(text, (isBuiltOn && specOfHash(session.linkHash(), runStore)?.parameters) || {});
+  // The data and the edition of the learning agents do not suit a user's own.
+  const inherits = isBuiltOn && (first !== "team" || hasOwnTeam(run));
+  const kept = inheritedBy(text, (inherits && specOfHash(session.linkHash(), runStore)?.parameters) || {});
+  const isSameFile = fileNameOf(runStore.getState().code ?? "") === fileName;
+  const choices = lens === "team" &&
+    isSameFile && { viewParams: uiStore.getState().params.team as Parameters };
   const edition = FIRST_PAGES.has(scenario) ? { [EDITION_PARAMETER]: NEWEST_EDITION } : {};
   const newest = scenario === ELIXIR_APPLICATION ? NEW_APPLICATION_RUN : edition;
   const open = (given: Parameters): Promise<boolean> => {
     const parameters = { ...newest, ...given, ...lab.value, [CODE_PARAMETER]: reference };
-    return session.openLink({ ...fresh, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
+    return session.openLink({ ...fresh, ...choices, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
   };
   // Only the files and the edition stay if the open run has no code, because a preset's features would change the user's design.
   // The same holds if an edit has removed a feature, whose parameters are then refused.

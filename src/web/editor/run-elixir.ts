@@ -1,6 +1,7 @@
 /** Runs an Elixir draft as `iex -S mix` would. The shell shows such a run in the Playground. */
 
 import { readPastedTranscript } from "../../analysis/console/pasted-transcript.ts";
+import { definesAgents } from "../../elixir/project/files.ts";
 import { ok, type Result } from "../../engine/base/index.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
@@ -51,7 +52,8 @@ export async function runBesideEditor(session: Session, draft: UserCode): Promis
   const result = await runDraft(session, draft);
   if (result.error === undefined && !wasBeside) {
     openDraft(draft.fileName);
-    uiStore.setState({ editorOpen: true });
+    // The page of a user's own agents has their code itself.
+    if (uiStore.getState().lens !== "team") uiStore.setState({ editorOpen: true });
   }
   return result;
 }
@@ -64,7 +66,7 @@ export async function runElixir(
   const reference = attach(draft.fileName, draft.text);
   if (isLocked(uiStore, "scenario")) return { reference, error: LOCKED };
   const { fileName, text } = sessionCodeOf(draft);
-  if (text === draft.text && (labIdIn(text) !== undefined || isVotingPolicy(text)))
+  if (text === draft.text && (labIdIn(text) !== undefined || isVotingPolicy(text) || definesAgents([draft])))
     return runBesideEditor(session, draft);
   const code = attach(fileName, text);
   approveCode(code);

@@ -1,4 +1,4 @@
-/** Below the Elixir code of the open run: what it has printed. */
+/** Below the code of the open run: what it has printed. */
 
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from "react";
 import { useSession } from "../shell/session-context.tsx";

@@ -14,8 +14,13 @@ it("the editor offers every template, finds no type error in any, and knows the 
   const projects = readdirSync("examples").flatMap((name) =>
     existsSync(`examples/${name}/mix.exs`) ? `example-${name}.ex` : [],
   );
-  expect(Object.keys(TEMPLATE_TITLES).sort()).toEqual([...names, ...projects].sort());
-  for (const name of [...names, ...others].filter((one) => one.endsWith(".ts")))
+  const agents = readdirSync("examples/agents");
+  // The tutorial leads to the repaired ones.
+  const offered = agents.filter((name) => !name.includes("-repaired"));
+  expect(Object.keys(TEMPLATE_TITLES).sort()).toEqual([...names, ...projects, ...offered].sort());
+  for (const name of [...names, ...others, ...agents.map((one) => `agents/${one}`)].filter((one) =>
+    one.endsWith(".ts"),
+  ))
     expect(service.problems(readFileSync(`examples/${name}`, "utf8")), name).toEqual([]);
   const text = 'import type { Context } from "mabeam-live";\n(ctx: Context) => [ctx.spend("x"), fetch];';
   expect(service.problems(text).map(({ from, to }) => text.slice(from, to))).toEqual(['"x"', "fetch"]);

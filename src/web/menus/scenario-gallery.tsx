@@ -20,7 +20,7 @@ import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { counted } from "../widgets/words.ts";
 import { SEARCHABLE_EXAMPLES } from "./example-projects.ts";
-import { isServiceTemplate, openServiceTemplate, SERVICE_TEMPLATES } from "./service-templates.ts";
+import { isTemplate, openTemplate, TEMPLATES } from "./templates.ts";
 import "./scenario-gallery.css";
 
 const MOMENTS = "Moments worth seeing";
@@ -42,12 +42,15 @@ function choiceOf({
 }
 
 function findChoices(filter: string): readonly Choice[] {
-  const examples = [...matching(SEARCHABLE_EXAMPLES, filter), ...matching(SERVICE_TEMPLATES, filter)];
-  return [...findScenarios(filter), ...examples.map(choiceOf)];
+  const examples = [...matching(SEARCHABLE_EXAMPLES, filter), ...matching(TEMPLATES, filter)].map(choiceOf);
+  // Someone who asks for their own agents or service wants a template before any scenario that mentions them.
+  return /\bown\b/i.test(filter)
+    ? [...examples, ...findScenarios(filter)]
+    : [...findScenarios(filter), ...examples];
 }
 
 function entriesIn({ id, entries }: GallerySection): EntriesProps["entries"] {
-  return id === "own" ? [...entriesOf(SERVICE_TEMPLATES.map(choiceOf)), ...entries] : entries;
+  return id === "own" ? [...entriesOf(TEMPLATES.map(choiceOf)), ...entries] : entries;
 }
 
 /** Only the chapters list variants. */
@@ -65,7 +68,7 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
   const section = GALLERY.find(({ title }) => title === shown);
   const open = (scenario: string): void => {
     close();
-    void (isServiceTemplate(scenario) ? openServiceTemplate(scenario) : session.openRun({ scenario }));
+    void (isTemplate(scenario) ? openTemplate(scenario) : session.openRun({ scenario }));
   };
   const choose = (title: string): void => {
     setTab(title);
@@ -201,7 +204,7 @@ function Entries({ entries, current, open }: EntriesProps): ReactNode {
             aria-current={id === current}
             onClick={() => open(id)}
           >
-            {isExampleProject(id) || isServiceTemplate(id) ? null : (
+            {isExampleProject(id) || isTemplate(id) ? null : (
               <img className="scenario-thumbnail" src={`./thumbnails/${id}.webp`} alt="" loading="lazy" />
             )}
             <span className="scenario-name">{title}</span>

@@ -2,6 +2,7 @@
 
 import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/exports/formats.ts";
 import { OF_FEATURES } from "../../catalog/export-formats.ts";
+import { hasOwnTeam } from "../../catalog/folders.ts";
 import { loadCode } from "../../host/load-code.ts";
 import { afterPaint } from "../app/after-paint.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
@@ -100,6 +101,7 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
     {
       title: "Export the run so far",
       entries: [
+        ...OF_FEATURES.filter(({ isOfOwnTeam }) => isOfOwnTeam && hasOwnTeam(run)).map(exporting),
         saving("Printable summary", "One page with image, interventions, outcome, link and QR code", () =>
           print(session),
         ),

@@ -1,5 +1,6 @@
 /** The entries of the Tools menu, and the course's for a narrow window. Search offers them too. */
 
+import { hasOwnTeam } from "../../catalog/folders.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { toggleEditor } from "../shell/editor-slot.tsx";
@@ -34,7 +35,9 @@ function runEntries(): readonly MenuEntry[] {
   const off = partsOff(uiStore.getState().display);
   const unless = (parts: readonly string[], entry: MenuEntry): readonly MenuEntry[] =>
     parts.some((part) => off.includes(part)) ? [] : [entry];
-  const features = runStore.getState().assigns.run?.features?.map(({ title }) => title);
+  const { run } = runStore.getState().assigns;
+  // The built-in features build on the learning agents.
+  const features = hasOwnTeam(run) ? undefined : run?.features?.map(({ title }) => title);
   const active = features?.length
     ? `On: ${features.join(", ")}`
     : "Add serving, security, Kubernetes and more";
@@ -55,6 +58,11 @@ function runEntries(): readonly MenuEntry[] {
 }
 
 function changeEntries(session: Session): readonly MenuEntry[] {
+  const ownData = {
+    title: "Use your own data",
+    description: "Train a model on a table, and predict with it",
+    run: () => openDataDialog(session),
+  };
   return [
     {
       title: "Inject fault",
@@ -62,11 +70,7 @@ function changeEntries(session: Session): readonly MenuEntry[] {
       shortcut: "D",
       run: () => toggleBreak(uiStore),
     },
-    {
-      title: "Use your own data",
-      description: "Train a model on a table, and predict with it",
-      run: () => openDataDialog(session),
-    },
+    ...(hasOwnTeam(runStore.getState().assigns.run) ? [] : [ownData]),
     {
       title: "Edit code",
       description: "Write and run your own Elixir, TypeScript or Python",

@@ -1,7 +1,7 @@
 /** The pages: the generic ones and those that the features' manifests declare. */
 
 import type { PageEntry } from "../../analysis/catalog.ts";
-import type { RunOutline } from "../../catalog/folders.ts";
+import { hasOwnTeam, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_OUTLINES, SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { providedBy } from "../../catalog/provided.ts";
 import type { ViewName } from "../../host/assigns/views.ts";
@@ -93,7 +93,7 @@ const SHARED_PAGES: readonly PageEntry[] = [
     id: "variables",
     title: "Variables",
     needs: ["variables"],
-    hint: "Universal variables with their versions, and the accuracy over time",
+    hint: "Universal variables with their versions and proposals",
     keywords: ["learning_rate", "proposals", "votes", "rollback"],
     key: "4",
     page: "Decisions",
@@ -150,10 +150,15 @@ export function firstPageOf(scenario: string): PageId {
   return PAGE_IDS.find((id) => id === opensWith) ?? "stage";
 }
 
+/** Whether a run has a user's own agents is known only once its code has loaded. */
+export function firstPageOfRun(run: RunOutline): PageId {
+  return hasOwnTeam(run) ? "team" : firstPageOf(run.scenario);
+}
+
 /** The pages that have something to show in a run. A link or a key opens the others too. */
 export function pagesOf(run: RunOutline = { scenario: "" }): readonly PageId[] {
   const provided = providedBy(run);
-  const first = firstPageOf(run.scenario);
+  const first = firstPageOfRun(run);
   return PAGE_IDS.filter(
     (id) => id === first || (PAGE_ENTRIES[id].needs ?? []).every((need) => provided.has(need)),
   );

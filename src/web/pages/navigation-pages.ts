@@ -4,7 +4,7 @@ import type { PageEntry } from "../../analysis/catalog.ts";
 import type { RunOutline } from "../../catalog/folders.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { CODE_PARAMETER } from "../../host/user-code.ts";
-import { firstPageOf, PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
+import { firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
 
 export interface NavigationPage {
   readonly title: string;
@@ -63,9 +63,9 @@ export function navigationOf(
   const isUseful = ({ id, isDialog, replacedBy = "", processesMin = 0 }: PageEntry): boolean =>
     applicable.includes(id) && !isDialog && !applicable.includes(replacedBy) && processes >= processesMin;
   const listed = PAGE_IDS.filter(
-    (id) => id === open || id === firstPageOf(run.scenario) || isUseful(PAGE_ENTRIES[id]),
+    (id) => id === open || id === firstPageOfRun(run) || isUseful(PAGE_ENTRIES[id]),
   );
-  const own = pageTitleOf(firstPageOf(run.scenario));
+  const own = pageTitleOf(firstPageOfRun(run));
   // Without the platform's overview, the scenario's own page is its overview.
   const overview = listed.includes("overview") || STANDARD.has(own) ? "Overview" : own;
   const titleOf = (id: PageId): string => {
@@ -73,7 +73,8 @@ export function navigationOf(
     if (title === overview) return "Overview";
     return title === "Cluster" && applicable.includes("agents") ? "Agents" : title;
   };
-  return [...new Set([...STANDARD.keys(), ...listed.map(titleOf)])].flatMap((title) => {
+  const leading = applicable.includes("team") ? ["Agents", "Decisions"] : [];
+  return [...new Set([...leading, ...STANDARD.keys(), ...listed.map(titleOf)])].flatMap((title) => {
     const pageIds = listed.filter((id) => titleOf(id) === title);
     const icon = STANDARD.get(title) ?? (pageIds[0] && PAGE_ENTRIES[pageIds[0]].icon) ?? "";
     return pageIds.length === 0 ? [] : { title, icon, pageIds, isStandard: STANDARD.has(title) };

@@ -111,6 +111,7 @@ test("every page is listed in some scenario", () => {
     ofElixirPolicy,
     ofLab,
     { scenario: "elixir-application" },
+    { scenario: "platform", features: [{ id: "trade", ownTeam: true }] },
   ];
   expect(new Set(runs.flatMap((run) => pagesOf(run)))).toEqual(new Set(PAGE_IDS));
 });

@@ -13,8 +13,8 @@ import { SUMMARIES } from "../../catalog/summaries.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { SEARCHABLE_EXAMPLES } from "../menus/example-projects.ts";
-import { openServiceTemplate, SERVICE_TEMPLATES } from "../menus/service-templates.ts";
 import { shareGroups } from "../menus/share-entries.ts";
+import { openTemplate, TEMPLATES } from "../menus/templates.ts";
 import { COURSE, galleryEntries, toolGroups } from "../menus/tool-entries.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
 import type { ExcerptPart } from "../search/text-index.ts";
@@ -308,7 +308,7 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       ],
       run: () => openPlayground(),
     },
-    ...SERVICE_TEMPLATES.map((one): Command => ({ ...one, run: () => openServiceTemplate(one.id) })),
+    ...TEMPLATES.map((one): Command => ({ ...one, run: () => openTemplate(one.id) })),
     ...SEARCHABLE_EXAMPLES.map(
       (example): Command => ({ ...example, run: ({ session }) => session.openRun({ scenario: example.id }) }),
     ),

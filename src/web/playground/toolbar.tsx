@@ -9,7 +9,7 @@ import { elixirSteps } from "../editor/elixir-steps.ts";
 import { languageOf } from "../editor/languages.ts";
 import { chooseFiles, chooseFolder, runTemplate } from "../editor/open-files.ts";
 import { isPlainSource } from "../editor/session-code.ts";
-import { SERVICE_TEMPLATES } from "../menus/service-templates.ts";
+import { AGENT_TEMPLATES, SERVICE_TEMPLATES } from "../menus/templates.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useUi } from "../state/hooks.ts";
@@ -29,14 +29,12 @@ function exampleGroups(): readonly MenuGroup[] {
     ...example,
     run: () => openCode({ ...example, isTrusted: true }),
   }));
-  const services = SERVICE_TEMPLATES.map(({ id, text, description }) => ({
-    title: text,
-    description,
-    run: () => runTemplate(id),
-  }));
+  const templates = (some: typeof SERVICE_TEMPLATES): readonly MenuEntry[] =>
+    some.map(({ id, text, description }) => ({ title: text, description, run: () => runTemplate(id) }));
   return [
     { title: "Examples", entries },
-    { title: "Templates for the dashboard", entries: services },
+    { title: "Agents", entries: templates(AGENT_TEMPLATES) },
+    { title: "Templates for the dashboard", entries: templates(SERVICE_TEMPLATES) },
   ];
 }
 

@@ -1,7 +1,8 @@
 /** The help sheet: what this is, every shortcut from the one table, and the switch that turns single keys off. */
 import { useEffect, useId, useRef } from "react";
-import { PAGE_ENTRIES, PAGE_IDS, pathOf } from "../pages/index.ts";
-import { uiStore, useUi } from "../state/hooks.ts";
+import { hasOwnTeam } from "../../catalog/folders.ts";
+import { PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf, pathOf } from "../pages/index.ts";
+import { runStore, uiStore, useUi } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import type { GlyphKind, GlyphState } from "../widgets/glyph-shapes.ts";
 import { Icon } from "../widgets/icon.tsx";
@@ -33,11 +34,7 @@ export function HelpDialog() {
         <h2 id={titleId}>Help and keyboard</h2>
         <IconButton label="Close help" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
-      <p>
-        This is a deterministic simulation of an Elixir/OTP cluster: processes with mailboxes, a replicated
-        Raft log, and agents that train real models. The same scenario, seed and interventions give the same
-        run on every machine.
-      </p>
+      <Introduction />
       <p>
         There are three ways back: the browser’s Back undoes <em>navigation</em>, Ctrl/⌘ Z undoes{" "}
         <em>interventions</em>, ← rewinds <em>time</em>. Intervening in the past starts a new branch and keeps
@@ -63,12 +60,14 @@ export function HelpDialog() {
       <MarkKey className="help-shapes" />
       <h3>What the pages show</h3>
       <dl className="help-list">
-        {PAGE_IDS.toSorted((a, b) => pathOf(a).localeCompare(pathOf(b))).map((id) => (
-          <div key={id}>
-            <dt>{pathOf(id)}</dt>
-            <dd>{PAGE_ENTRIES[id].hint}</dd>
-          </div>
-        ))}
+        {describedPages()
+          .toSorted((a, b) => pathOf(a).localeCompare(pathOf(b)))
+          .map((id) => (
+            <div key={id}>
+              <dt>{pathOf(id)}</dt>
+              <dd>{PAGE_ENTRIES[id].hint}</dd>
+            </div>
+          ))}
       </dl>
       <h3>Third-party licences</h3>
       <ul className="help-licences">
@@ -126,4 +125,21 @@ function ShortcutGroup({ group }: { readonly group: Shortcut["group"] }) {
       </dl>
     </section>
   );
+}
+
+function Introduction() {
+  const isOwnTeam = hasOwnTeam(runStore.getState().assigns.run);
+  return (
+    <p>
+      This is a deterministic simulation of an Elixir/OTP cluster: processes with mailboxes, a replicated Raft
+      log, and {isOwnTeam ? "your own agents" : "agents that train real models"}. The same scenario, seed and
+      interventions give the same run on every machine.
+    </p>
+  );
+}
+
+/** The pages about training mean nothing beside a user's own agents. */
+function describedPages(): readonly PageId[] {
+  const { run } = runStore.getState().assigns;
+  return hasOwnTeam(run) ? pagesOf(run) : PAGE_IDS;
 }

@@ -13,7 +13,7 @@ import { PopoverButton } from "./popover-button.tsx";
 import { useNavigation } from "./use-navigation.ts";
 import "./navigation.css";
 
-/** The results, and the parts of the runtime. All other pages form a third group. */
+/** The results, which the first page always belongs to, and the parts of the runtime. All other pages form a third group. */
 const GROUPS: readonly (readonly string[])[] = [
   ["Overview", "Telemetry", "Decisions"],
   ["Agents", "Cluster", "Supervisors", "Registry", "Consensus"],
@@ -27,7 +27,9 @@ export function Navigation(): ReactNode {
   const isPhone = useMedia(PHONE);
   const isPlayground = useIsPlayground();
   const inGroup = (group: number): readonly NavigationPage[] =>
-    pages.filter(({ title }) => GROUPS.findIndex((titles) => titles.includes(title)) === group);
+    pages.filter(
+      ({ title }, at) => group === (at === 0 ? 0 : GROUPS.findIndex((titles) => titles.includes(title))),
+    );
   return (
     <nav className="navigation" aria-label="Pages">
       {isPhone ? (

@@ -34,6 +34,11 @@ const Playground = lazyComponent(async () => (await import("../playground/playgr
   close: () => uiStore.setState({ playground: null }),
 });
 
+const CodeBesidePage = lazyComponent(
+  async () => (await import("../editor/code-beside-page.tsx")).CodeBesidePage,
+  { subject: "The editor" },
+);
+
 interface OpenPageProps {
   /** Draws the page's view in place of the page's own component. */
   readonly replacement?: AnyPage | undefined;
@@ -48,8 +53,15 @@ function OpenPage({ replacement }: OpenPageProps) {
   const isTroubled = useRunState(({ connection: { kind } }) => kind !== "connecting" && kind !== "live");
   const awaited = useUi((state) => state.notices.find(({ coversPage }) => coversPage));
   const [attempt, setAttempt] = useState(0);
+  const hasCode = useHasCodeBeside();
   return (
-    <main className="page-area" id="page" tabIndex={-1} aria-labelledby="page-title">
+    <main
+      className="page-area"
+      id="page"
+      tabIndex={-1}
+      aria-labelledby="page-title"
+      data-code={hasCode || undefined}
+    >
       <h2 id="page-title" className="visually-hidden">
         {PAGE_ENTRIES[page].title} page
       </h2>
@@ -70,8 +82,24 @@ function OpenPage({ replacement }: OpenPageProps) {
           </ErrorBoundary>
         </div>
       </ShowsOpenRun>
+      {hasCode && <CodeBesidePage />}
       <ConnectionPanel />
     </main>
+  );
+}
+
+/** A user's own agents are shown beside their code, unless the editor has it or the link allows no edits. */
+function useHasCodeBeside(): boolean {
+  const hasCode = useRunState(({ code }) => code !== undefined);
+  return useUi(
+    ({ lens, editorOpen, playground, display: { frame, lock } }) =>
+      hasCode &&
+      lens === "team" &&
+      !editorOpen &&
+      playground === null &&
+      frame === "page" &&
+      !lock.includes("tools") &&
+      !lock.includes("scenario"),
   );
 }
 

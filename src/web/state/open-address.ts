@@ -1,5 +1,6 @@
 /** Opens the run that an address describes, with the views that are on the screen. */
 
+import { hasOwnTeam } from "../../catalog/folders.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { referencesIn } from "../../engine/world/attachments.ts";
@@ -10,10 +11,11 @@ import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, isExampleProject, programsIn } from "../../host/user-code.ts";
 import { noticeLoadFailure } from "../loading/retry.ts";
-import { firstPageOf, PAGE_ENTRIES, PAGE_IDS } from "../pages/index.ts";
+import { firstPageOf, firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
+import { untilState } from "./arrival.ts";
 import { BEHIND_SCREEN } from "./lab-place.ts";
-import { countOpenRequest, type RunStore } from "./run-store.ts";
+import { countOpenRequest, isSameRunAs, type RunStore } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
 import { setParams, showPlayground, type UiState, type UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
@@ -106,7 +108,22 @@ async function openRun(
   uiStore.setState((now) => ({ lens, selection, params: withoutQuestion(now.params, selection) }));
   // A change of the page closes the course, but a reader who has opened it during the wait stays there.
   if (course !== null) uiStore.setState({ course });
+  else if (code !== undefined) void followTeam(options, code);
   return true;
+}
+
+/** Only a run's first frame tells whether its code has agents of its own. Their page shows that code, so the editor closes. */
+async function followTeam({ runStore, uiStore }: SessionOptions, code: string): Promise<void> {
+  const before = runStore.getState();
+  const state = await untilState(
+    runStore,
+    (now) => !isSameRunAs(before, now) || codeIn(now.assigns.run?.parameters) === code,
+  ).catch(() => undefined);
+  const run = state && isSameRunAs(before, state) ? state.assigns.run : undefined;
+  const { lens, codeOffer } = uiStore.getState();
+  if (run === undefined || !(hasOwnTeam(run) || lens === "team")) return;
+  if (!pagesOf(run).includes(lens)) uiStore.setState({ lens: firstPageOfRun(run) });
+  if (uiStore.getState().lens === "team" && codeOffer === null) uiStore.setState({ editorOpen: false });
 }
 
 /** Whether the address adds anything to its scenario, which may then still open without it. */

@@ -74,6 +74,26 @@ export const RECIPES = {
     width: 1_366,
     height: 700,
   },
+  "own-agents.png": {
+    link: "#/run/supervision-basics?t=0.1",
+    async act(page) {
+      const seek = (/** @type {number} */ us) =>
+        page
+          .evaluate(
+            `mabeam.session.transport({ kind: "pause" }).then(() => mabeam.session.transport({ kind: "seek", us: ${us} }))`,
+          )
+          .then(() => page.waitForFunction(`mabeam.runStore.getState().assigns.run?.nowUs === ${us}`));
+      await page.getByRole("button", { name: /^Scenario:/ }).click();
+      await page.getByRole("searchbox").fill("own agent");
+      await page.getByRole("button", { name: /^Traders Your/ }).click();
+      await page.getByRole("listbox", { name: "Team" }).waitFor({ state: "attached" });
+      await seek(9_000_000);
+      await page.getByRole("button", { name: "Crash a node" }).click();
+      await seek(18_400_000);
+    },
+    width: 1_366,
+    height: 700,
+  },
   "elixir.svg": { command: "mabeam elixir examples/counter.exs" },
   "elixir-projects.svg": { command: "mabeam test examples/shop-repaired --seeds 5" },
   "elixir-applications.svg": {

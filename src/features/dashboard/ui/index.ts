@@ -7,6 +7,7 @@ export const PAGES: FeaturePages = {
     overview: () => import("./overview-page.tsx"),
     search: () => import("./search-page.tsx"),
     agents: () => import("./agents-page.tsx"),
+    team: () => import("./own-team/team-page.tsx"),
     data: () => import("./data-page.tsx"),
     services: async () => ({ PageComponent: (await import("./telemetry-tabs.ts")).ServicesPage }),
     alerts: async () => ({ PageComponent: (await import("./telemetry-tabs.ts")).AlertsPage }),

@@ -40,7 +40,7 @@ const VERDICTS = {
   no_difference: "no clear gain",
   unknown: "no result",
 } as const;
-const TROUBLE: Readonly<Partial<Record<AgentReading["status"], RowNote>>> = {
+export const TROUBLE: Readonly<Partial<Record<AgentReading["status"], RowNote>>> = {
   failed: { text: "down", tone: "bad" },
   paused: { text: "frozen with its node", tone: "warning" },
   suspended: { text: "suspended", tone: "warning" },

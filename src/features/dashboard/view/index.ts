@@ -6,6 +6,7 @@ export const VIEWS: FeatureViews = {
   views: {
     overview: async () => (await import("./overview-view.ts")).createOverviewView,
     agents: async () => (await import("./further-views.ts")).createAgentsView,
+    team: async () => (await import("./own-team/team-view.ts")).createTeamView,
     search: async () => (await import("./further-views.ts")).createSearchView,
     data: async () => (await import("./further-views.ts")).createDataView,
     services: async () => (await import("./further-views.ts")).createServicesView,

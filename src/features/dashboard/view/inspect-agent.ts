@@ -12,6 +12,7 @@ import { textParam, type ViewExtension } from "../../../host/live-view.ts";
 import { inspectProcess } from "../../../host/views/inspect-process.ts";
 import {
   type AgentReading,
+  ownTeamOf,
   readAgents,
   readInterests,
   readMetric,
@@ -59,7 +60,7 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
         ...(process?.facts.filter(({ isDetail }) => !isDetail) ?? []),
         ...factsOf(
           agent,
-          readOwnService(nodes) ? undefined : readMetric(nodes),
+          readOwnService(nodes) || ownTeamOf(nodes[0]) ? undefined : readMetric(nodes),
           readInterests(nodes).find(({ agents }) => agents.includes(agent.agent))?.title,
         ),
       ],

@@ -138,7 +138,7 @@ function crashToggle(picture: ClusterPictureData): Toggle {
     : { ...restart, description: "The machine starts again from its disk", isReverse: true };
 }
 
-function crashOfLeader({ nodes, leader }: ClusterPictureData): Action | null {
+export function crashOfLeader({ nodes, leader }: ClusterPictureData): Action | null {
   const target = nodes[leader ?? -1]?.name;
   return target === undefined ? null : { kind: "crash_node", target };
 }
@@ -161,7 +161,7 @@ function forcedExtreme({ nodes, parameters, scenario }: World): readonly Offer[]
   ];
 }
 
-function workingNodes({ nodes }: ClusterPictureData): readonly number[] {
+export function workingNodes({ nodes }: ClusterPictureData): readonly number[] {
   return nodes.flatMap(({ status, isExtra, isCutOff }, i) =>
     status === "up" && !isExtra && !isCutOff ? i : [],
   );
@@ -176,7 +176,7 @@ function healthyAgents(picture: ClusterPictureData): readonly PictureAgent[] {
 }
 
 /** A second press takes another agent, so that it shows in the picture too. */
-function killOffer(picture: ClusterPictureData): Offer {
+export function killOffer(picture: ClusterPictureData): Offer {
   const agents = healthyAgents(picture);
   const agent = agents.find(({ isRestarted }) => !isRestarted) ?? agents[0];
   return {
@@ -239,7 +239,7 @@ function otherFaults(picture: ClusterPictureData): readonly Offer[] {
 }
 
 /** One of each kind that applies. */
-function cures({ nodes: inside, outside, agents, cuts }: ClusterPictureData): readonly Offer[] {
+export function cures({ nodes: inside, outside, agents, cuts }: ClusterPictureData): readonly Offer[] {
   const nodes = outside === undefined ? inside : [...inside, outside];
   const [down, paused] = ["down", "paused"].map(
     (wanted) => nodes.find(({ status }) => status === wanted)?.name,

@@ -42,7 +42,7 @@ export function readMistake(nodes: readonly Node[]): Mistake | undefined {
   return readObservations<Mistake>(nodes, MISTAKES, 0).toSorted((a, b) => a.atUs - b.atUs)[0];
 }
 
-export function mistakeText({ agent, kind, callback, reason, file, line }: Mistake): string {
+function mistakeText({ agent, kind, callback, reason, file, line }: Mistake): string {
   const place = file === null ? "" : ` at ${file}${line === null ? "" : `:${line}`}`;
   return `${agent} (${kind}) failed in ${callback}${place}: ${reason}`;
 }

@@ -1,10 +1,13 @@
 /** The constants that stand in for a learning task and its parameters, for a team that does not train. */
 
+import type { Node } from "../../../engine/kernel/index.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
+import { definedMetrics, type MetricDefinition } from "../../foundation/telemetry/index.ts";
 import type { Dataset } from "../../mabeam/learning/index.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";
 import { DATA_PARAMETERS, type LearningTask } from "../setup/task.ts";
 import { TRAINING_PARAMETERS } from "../setup/training-parameters.ts";
+import { ownTeamOf } from "./team.ts";
 
 const ONE_ROW: Dataset = {
   rows: 1,
@@ -38,4 +41,14 @@ export const TRAINING_ONLY: readonly string[] = [
 export function withTrainingOff(parameters: Parameters): Parameters {
   const others = Object.entries(parameters).filter(([name]) => !TRAINING_ONLY.includes(name));
   return { ...Object.fromEntries(others), ...NO_TRAINING };
+}
+
+const TRAINING_METRICS = ["tasks", "task_interval_ms", "loss", "accuracy", "divergences"].map(
+  (name) => `agents.${name}`,
+);
+
+/** The node's metrics, without those that such a team never records. */
+export function shownMetrics(node: Node): readonly MetricDefinition[] {
+  const defined = definedMetrics(node);
+  return ownTeamOf(node) ? defined.filter(({ id }) => !TRAINING_METRICS.includes(id)) : defined;
 }

@@ -3,14 +3,15 @@
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { SummaryInput } from "../../../engine/world/scenario.ts";
 import type { PlatformFeature } from "../features/feature.ts";
+import { featureSample } from "../features/readers.ts";
 import { type MessageCounts, readMessageCounts } from "./message-log.ts";
 import { agentsRun } from "./mistakes.ts";
 import { type OwnAgentReading, readOwnAgents } from "./readings.ts";
 import type { Fields } from "./team.ts";
 
 /** A longer text is no category that a chart could count. */
-const CATEGORY_LENGTH_MAX = 24;
-const CATEGORIES_MAX = 8;
+export const CATEGORY_LENGTH_MAX = 24;
+export const CATEGORIES_MAX = 8;
 
 /** By agent: its numbers, booleans and short texts. An agent that has not begun is absent. */
 export type OwnAgentsSample = Readonly<Record<string, Fields>>;
@@ -34,6 +35,11 @@ export const TEAM_RESULTS: PlatformFeature = {
   sample: sampleOwnAgents,
   sampleTelemetry: readMessageCounts,
 };
+
+/** From the `custom` field of a sample of such a run. */
+export function ownAgentsIn(custom: unknown): OwnAgentsSample {
+  return featureSample(custom, TEAM_RESULTS.id);
+}
 
 /**
  * With [your own agents](docs/agents.md), the summary has the section `team`, and no accuracy.

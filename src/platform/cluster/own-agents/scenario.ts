@@ -5,25 +5,38 @@ import { DATA_ACTIONS } from "../calls/actions.ts";
 import { editionOf } from "../setup/editions.ts";
 import { HANDWRITING_ACTIONS } from "../setup/handwriting-actions.ts";
 import { INTEREST_ACTIONS } from "../tuning/actions.ts";
+import { restoresModel } from "../tuning/checkers/probation.ts";
 import { TRAINING_ONLY, withTrainingOff } from "./no-training.ts";
 import { summarizeTeam } from "./results.ts";
 import type { OwnTeamIn } from "./team.ts";
 
 const TRAINING_ACTIONS = [...DATA_ACTIONS, ...HANDWRITING_ACTIONS, ...INTEREST_ACTIONS];
 
+/** The descriptions of actions that mention training for the learning agents. */
+const EFFECTS: ReadonlyMap<string, string> = new Map([
+  ["suspend_agent", "The agent stays alive, but takes no steps and does not vote."],
+  ["resume_agent", "A suspended agent takes steps and votes again."],
+]);
+
 /** The platform without features, for such a team. */
 export function withoutTraining(platform: Scenario, teamIn: OwnTeamIn): Scenario {
   const { baselines: _baselines, trainedModel: _trainedModel, ...rest } = platform;
   return {
     ...rest,
-    opensWith: "agents",
+    opensWith: "team",
     parameters: platform.parameters.filter(({ name }) => !TRAINING_ONLY.includes(name)),
     campaignParameters: {},
+    checkers: platform.checkers.filter((checker) => checker !== restoresModel),
+    messages: {
+      ...platform.messages,
+      purposes: { ...platform.messages?.purposes, learner: "Runs the callbacks of one of your agents." },
+    },
     resources: [],
     variables: [],
     // A campaign draws none of the platform's requests, because adding or stopping an agent would change the user's model.
     actions: (platform.actions ?? [])
       .filter((spec) => !TRAINING_ACTIONS.includes(spec))
+      .map((spec) => ({ ...spec, what: EFFECTS.get(spec.kind) ?? spec.what }))
       .map((spec) => (spec.role === "order" ? { ...spec, samples: [] } : spec)),
     checkFiles: (parameters) => whyNoTeam(teamIn, parameters),
     summarize(nodes, given) {

@@ -5,6 +5,7 @@
 
 import { useCallback, useMemo } from "react";
 import { variableTitle } from "../../../analysis/tuning/variable-wording.ts";
+import { hasOwnTeam } from "../../../catalog/folders.ts";
 import type { VariableRow, VariablesAssigns } from "../../../host/assigns/views.ts";
 import type { RunCurves } from "../../../host/compare-protocol.ts";
 import { Chart } from "../../charts/chart.tsx";
@@ -16,6 +17,7 @@ import { baselinesText } from "../../picture/score.ts";
 import { Details } from "../../picture/topic.tsx";
 import { useBaselines } from "../../report/use-baselines.ts";
 import { IncidentLine } from "../../shell/incident-line.tsx";
+import { useRun } from "../../state/hooks.ts";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { formatNumber } from "../../widgets/format.ts";
 import { ProposalList } from "./proposal-list.tsx";
@@ -110,9 +112,15 @@ function NoVariables({ mayCome }: { readonly mayCome: boolean }) {
   const open = () => {
     location.hash = SCENARIO_WITH_VARIABLES;
   };
+  const isOwnTeam = useRun(hasOwnTeam);
   return (
     <section className="variables-page" aria-label="Variables">
-      {mayCome ? (
+      {isOwnTeam ? (
+        <EmptyState
+          title="No variables"
+          reason="Declare one in your code, and your agents can read it and vote on it."
+        />
+      ) : mayCome ? (
         <EmptyState
           title="No universal variables yet"
           reason="They are registered once the cluster has elected a leader."
@@ -140,24 +148,27 @@ function VariableCharts({ assigns, variable }: ChartsProps) {
   const accuracyChart = useMemo(() => accuracyData(assigns, variable), [accuracy, history, endUs, name]);
   const ghost = useGhost(accuracyGhost);
   const baselines = useBaselines();
+  const isOwnTeam = useRun(hasOwnTeam);
   const beside = baselines === undefined ? "" : ` · ${baselinesText(baselines)}`;
   return (
     <ChartGroup>
       <div className="variables-charts">
-        <Chart
-          ghost={ghost}
-          title={baselines?.metric === "r2" ? "Validation R²" : "Validation accuracy"}
-          unit="%"
-          hint={`mean, lowest to highest agent${beside}${name === null ? "" : ` · marks: versions of ${variable?.title ?? name}`}`}
-          data={accuracyChart}
-          height={180}
-          empty={{
-            title: "No accuracy measured yet",
-            reason:
-              "Each agent evaluates its model on validation data; the chart starts with the first evaluation.",
-          }}
-          format={(value) => (value === null ? formatNumber(null) : value.toFixed(1))}
-        />
+        {isOwnTeam ? null : (
+          <Chart
+            ghost={ghost}
+            title={baselines?.metric === "r2" ? "Validation R²" : "Validation accuracy"}
+            unit="%"
+            hint={`mean, lowest to highest agent${beside}${name === null ? "" : ` · marks: versions of ${variable?.title ?? name}`}`}
+            data={accuracyChart}
+            height={180}
+            empty={{
+              title: "No accuracy measured yet",
+              reason:
+                "Each agent evaluates its model on validation data; the chart starts with the first evaluation.",
+            }}
+            format={(value) => (value === null ? formatNumber(null) : value.toFixed(1))}
+          />
+        )}
         {variable === undefined ? null : <HistoryChart assigns={assigns} variable={variable} />}
       </div>
     </ChartGroup>

@@ -24,6 +24,8 @@ export interface AgentRow {
   readonly tone?: Tone | undefined;
   readonly fill?: Fill | undefined;
   readonly note?: { readonly text: string; readonly tone: Tone } | null | undefined;
+  /** Shown in place of a missing note, where the picture is wide and the row is high enough. */
+  readonly remark?: string;
 }
 
 /** The room for a row's body or for the heading, with the origin at its top left. In a large team a row may be 1 unit high. */
@@ -47,6 +49,8 @@ export interface AgentRowsProps<Row extends AgentRow> {
   readonly legend?: readonly LegendEntry[];
   /** The room for notes at the right, where the picture is wide. */
   readonly noteWidth?: number;
+  /** The room for arrows and their texts at the left, where the picture is wide. */
+  readonly arrowWidth?: number;
 }
 
 const STILL = { playing: false, drawTimeUs: (): number => 0 } as const;
@@ -78,9 +82,9 @@ interface Columns {
   readonly width: number;
 }
 
-function columnsOf({ width, height }: Canvas, noteWidth = 190): Columns {
+function columnsOf({ width, height }: Canvas, noteWidth = 190, arrowWidth = 89): Columns {
   const isNarrow = width < NARROW_BELOW && width < height;
-  const badgeX = isNarrow ? 54 : width < 560 ? 72 : 104;
+  const badgeX = isNarrow ? 54 : width < 560 ? 72 : arrowWidth + 15;
   const bodyX = badgeX + (isNarrow ? 20 : 24);
   return {
     isNarrow,
@@ -94,7 +98,7 @@ function columnsOf({ width, height }: Canvas, noteWidth = 190): Columns {
 function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly canvas: Canvas }): ReactNode {
   const { canvas, rows, arrows, selected, onSelect, label, title, heading, body } = props;
   const id = useId();
-  const columns = columnsOf(canvas, props.noteWidth);
+  const columns = columnsOf(canvas, props.noteWidth, props.arrowWidth);
   const chosen = rows.findIndex((row) => row.id === selected);
   const isFull = rows.map(({ kind }, index) => index === chosen || kind === "server");
   const places = placeRows(isFull, HEADING_HEIGHT, canvas.height - HEADING_HEIGHT - BOTTOM, ROW_MAX);
@@ -219,6 +223,11 @@ function RowShape<Row extends AgentRow>(props: RowShapeProps<Row>): ReactNode {
       <g transform={`translate(${bodyX} ${top.toFixed(2)})`}>
         {props.body(row, { width: bodyWidth, height: bodyHeight })}
       </g>
+      {!row.note && row.remark && !isNarrow && height >= READABLE_HEIGHT && (
+        <Label at={noteAt} anchor="start" tone="quiet">
+          {row.remark}
+        </Label>
+      )}
       {showsNote && row.note && (
         <g className="agent-row-note" data-covers={isNarrow && !hasNoteLine}>
           <Label

@@ -1,13 +1,13 @@
 /** The messages of a team's picture, as arcs at the left of its rows. */
 import type { ReactNode } from "react";
-import { fitted } from "../search/scales.ts";
+import { fitted, textWidth } from "../search/scales.ts";
 import { Label } from "../shapes.tsx";
 
 export interface RowArrow {
   /** The ids of two rows. An arrow with an unknown end is not drawn. */
   readonly from: string;
   readonly to: string;
-  /** Shown on the first of the selected row's arrows that has one. */
+  /** Shown on a few arrows: the selected row's first, and then in their order while there is room. Equal texts are shown once. */
   readonly text?: string | undefined;
   /** It ends in a cross, short of its receiver. */
   readonly isLost?: boolean | undefined;
@@ -24,17 +24,29 @@ interface ArrowsProps {
 
 /** An arc leaves a little beside the middle of its row, so that it does not hide the head of one that arrives there. */
 const APART = 5;
+const [TEXTS_MAX, TEXT_HEIGHT] = [3, 20];
+/** Arcs with texts keep to this reach, which leaves the rest of the room to the texts. With less room, there are no texts. */
+const [REACH_BESIDE_TEXT, TEXT_ROOM_MIN] = [62, 56];
 
 export function Arrows({ arrows, selected, right, heights }: ArrowsProps): ReactNode {
   const unique = new Map(arrows.map((arrow) => [`${arrow.from} ${arrow.to} ${arrow.isLost}`, arrow]));
+  const hasTexts = right >= TEXT_ROOM_MIN && arrows.some(({ text }) => text);
+  const reachMax = Math.min(right - 3, hasTexts ? REACH_BESIDE_TEXT : right);
   const arcs = [...unique].flatMap(([key, arrow]) => {
     const [fromY, toY] = [heights.get(arrow.from), heights.get(arrow.to)];
     if (fromY === undefined || toY === undefined) return [];
     const isOwn = arrow.from === selected || arrow.to === selected;
-    const reach = (right - 3) * (0.3 + 0.7 * Math.min(1, Math.abs(toY - fromY) / 300));
+    const reach = reachMax * (0.3 + 0.7 * Math.min(1, Math.abs(toY - fromY) / 300));
     return { ...arrow, key, isOwn, fromY: fromY + (toY > fromY ? APART : -APART), toY, reach };
   });
-  const titled = arcs.find(({ isOwn, text }) => isOwn && text);
+  const titled: ((typeof arcs)[number] & { readonly y: number })[] = [];
+  for (const arc of arcs.toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn))) {
+    const y = (arc.fromY + arc.toY) / 2;
+    const hasRoom =
+      titled.length < TEXTS_MAX && titled.every((other) => Math.abs(other.y - y) >= TEXT_HEIGHT);
+    const isNew = titled.every(({ text }) => text !== arc.text);
+    if (hasTexts && arc.text && hasRoom && isNew) titled.push({ ...arc, y });
+  }
   return (
     <g className="agent-arrows">
       {arcs
@@ -58,15 +70,16 @@ export function Arrows({ arrows, selected, right, heights }: ArrowsProps): React
             </g>
           );
         })}
-      {titled?.text && (
-        <Label
-          at={{ x: 0, y: (titled.fromY + titled.toY) / 2 }}
-          anchor="start"
-          tone={titled.isLost ? "bad" : "vote"}
-        >
-          {fitted(titled.text, right)}
-        </Label>
-      )}
+      {titled.map(({ key, text = "", y, reach, isOwn, isLost }) => {
+        // A text ends at the top of its arc, or lies across the arc where there is no room beside it.
+        const shown = fitted(text, right - 16);
+        const x = Math.min(right, Math.max(right - reach - 4, 0.82 * textWidth(shown)));
+        return (
+          <Label key={key} at={{ x, y }} anchor="end" tone={isLost ? "bad" : isOwn ? "vote" : "neutral"}>
+            {shown}
+          </Label>
+        );
+      })}
     </g>
   );
 }

@@ -12,6 +12,7 @@ import { linesOf, renderRow, sampledMoments } from "../../../../host/board/read-
 import type { ViewExtension, ViewParams } from "../../../../host/live-view.ts";
 import type { Moment, TelemetryDeclaration } from "../../../../host/telemetry-rows.ts";
 import {
+  ownTeamOf,
   readAccuracy,
   readOwnService,
   readPlacement,
@@ -21,8 +22,9 @@ import {
 import { variableOf } from "../../../../platform/mabeam/variables/index.ts";
 import { hasPlatform } from "../has-platform.ts";
 import { type Offers, readOffers } from "../offers.ts";
+import { teamOffers } from "../own-team/team-offers.ts";
 import { actionsOf, alertLanes, eventsOf, laneHappenings, nodeLanes } from "./lanes.ts";
-import { metricRows, platformRows, RUNTIME_COLUMNS } from "./metric-rows.ts";
+import { metricRows, platformRows, RUNTIME_COLUMNS, teamRow } from "./metric-rows.ts";
 import { decisionsOf, renderVariable, variableRowId, variableRows } from "./variable-rows.ts";
 
 declare module "../../../../host/assigns/platform.ts" {
@@ -39,7 +41,7 @@ export function createTelemetryExtension(): ViewExtension<"telemetry"> {
     if (!hasPlatform(run)) return {};
     const latestUs = Math.max(run.world.nowUs, timeline?.branch.frontier.nowUs ?? 0);
     return {
-      offers: readOffers(run),
+      offers: ownTeamOf(run.world.nodes[0]) ? teamOffers(run) : readOffers(run),
       board: readBoard(
         run,
         params,
@@ -128,7 +130,8 @@ function presentOf({ world }: Run, last: Moment): Moment {
 }
 
 /** The rows of the features, and those that the user's actions have made interesting. Training fills a page that has few. */
-function openingIds({ world, notes }: Run, declared: readonly TelemetryDeclaration[]): readonly string[] {
+function openingIds(run: Run, declared: readonly TelemetryDeclaration[]): readonly string[] {
+  const { world, notes } = run;
   const { charts = [], features = [] } = world.scenario;
   const [service, rows] = [readOwnService(world.nodes), declared.flatMap((one) => one.rows)];
   const metrics = charts.filter(({ id }) => !service?.metrics.includes(id));
@@ -153,7 +156,7 @@ function openingIds({ world, notes }: Run, declared: readonly TelemetryDeclarati
   ];
   return [
     ...own,
-    ...["accuracy", "agents", "commits"].slice(0, Math.max(0, 3 - own.length)),
+    ...[teamRow(run).id, "agents", "commits"].slice(0, Math.max(0, 3 - own.length)),
     ...(actions.some(({ spec }) => spec?.retunes === "training") ? ["accuracy"] : []),
     ...(variables.length > 0 || service ? variables : ["learning_rate"]).map(variableRowId),
   ];

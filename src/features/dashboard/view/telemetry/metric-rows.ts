@@ -12,8 +12,17 @@ import {
   type RowReading,
   type RowSpec,
 } from "../../../../host/telemetry-rows.ts";
-import { type PlatformSample, readMetric, type TelemetrySample } from "../../../../platform/cluster/index.ts";
-import { definedMetrics, type MetricDefinition } from "../../../../platform/foundation/telemetry/index.ts";
+import {
+  featureSample,
+  type MessageCounts,
+  ownTeamOf,
+  type PlatformSample,
+  readMetric,
+  shownMetrics,
+  TEAM_RESULTS,
+  type TelemetrySample,
+} from "../../../../platform/cluster/index.ts";
+import type { MetricDefinition } from "../../../../platform/foundation/telemetry/index.ts";
 import { METRICS } from "../messages.ts";
 
 interface Total {
@@ -122,7 +131,7 @@ function metricRow(metric: Metric): RowSpec {
 
 /** A metric with the title of another row is a different measure, so it gets its id too. */
 export function metricRows(run: Run, others: readonly Pick<RowSpec, "id" | "title">[]): readonly RowSpec[] {
-  const metrics: readonly Metric[] = [...run.world.nodes.flatMap(definedMetrics), ...run.metrics()];
+  const metrics: readonly Metric[] = [...run.world.nodes.flatMap(shownMetrics), ...run.metrics()];
   return [...new Map(metrics.map((one) => [one.id, one])).values()]
     .filter(({ id }) => !others.some((row) => row.id === id))
     .map(metricRow)
@@ -140,20 +149,36 @@ export const RUNTIME_COLUMNS: readonly ColumnSpec[] = [
   { title: "mailboxes", hint: "Messages waiting in mailboxes", unit: "count", read: mailboxes },
 ];
 
-export function platformRows({ world }: Run): readonly RowSpec[] {
+/** What the agents do: the messages of a user's own, or else how well they have learnt. */
+export function teamRow({ world }: Run): RowSpec {
+  if (ownTeamOf(world.nodes[0])) {
+    const rateOf = (moment: Moment, count: keyof MessageCounts): number | null =>
+      growthOf(moment, ({ telemetry }) => featureSample<MessageCounts>(telemetry, TEAM_RESULTS.id)[count]);
+    return {
+      id: "team-messages",
+      title: "Your agents' messages",
+      hint: "per second",
+      unit: "count",
+      read: (moment) => ({ sent: rateOf(moment, "sent"), lost: rateOf(moment, "lost") }),
+    };
+  }
   const metric = readMetric(world.nodes);
+  return {
+    id: "accuracy",
+    title: `Validation ${METRICS[metric].name}`,
+    hint: "of the running agents",
+    ...(metric === "accuracy" ? { unit: "%", figure: metric } : { unit: "" }),
+    read({ custom }) {
+      const [{ accuracy }, factor] = [custom as PlatformSample, metric === "accuracy" ? 100 : 1];
+      return { mean: accuracy && factor * accuracy.mean, lowest: accuracy && factor * accuracy.low };
+    },
+  };
+}
+
+export function platformRows(run: Run): readonly RowSpec[] {
   const rate = { hint: "per second", unit: "count" };
   return [
-    {
-      id: "accuracy",
-      title: `Validation ${METRICS[metric].name}`,
-      hint: "of the running agents",
-      ...(metric === "accuracy" ? { unit: "%", figure: metric } : { unit: "" }),
-      read({ custom }) {
-        const [{ accuracy }, factor] = [custom as PlatformSample, metric === "accuracy" ? 100 : 1];
-        return { mean: accuracy && factor * accuracy.mean, lowest: accuracy && factor * accuracy.low };
-      },
-    },
+    teamRow(run),
     {
       id: "commits",
       title: "Raft commits",

@@ -5,11 +5,11 @@ import { withOutage } from "../../../../web/picture/outage.ts";
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
 import type { ClusterAssigns, PlatformCluster } from "../view/cluster-assigns.ts";
 
-export function clusterOutcome(assigns: ClusterAssigns): TopicOutcome {
-  return assigns.platform ? agentsOutcome(assigns.platform) : servicesOutcome(assigns);
+export function clusterOutcome(assigns: ClusterAssigns, isOwnTeam = false): TopicOutcome {
+  return assigns.platform ? agentsOutcome(assigns.platform, isOwnTeam) : servicesOutcome(assigns);
 }
 
-function agentsOutcome({ placement, word, outage }: PlatformCluster): TopicOutcome {
+function agentsOutcome({ placement, word, outage }: PlatformCluster, isOwnTeam: boolean): TopicOutcome {
   const { instances, running, agents, stale, waiting } = placement;
   if (word === "Starting")
     return { tone: "pending", text: "The nodes are electing a leader and starting their agents." };
@@ -21,7 +21,7 @@ function agentsOutcome({ placement, word, outage }: PlatformCluster): TopicOutco
   const copies = stale === 1 ? "1 stale copy is" : `${stale} stale copies are`;
   const sentences = [
     `${[`${running} of ${agents} agents are running`, ...more].join(", ")}.`,
-    stale > 0 && `${copies} fenced: still training, but unable to vote or save.`,
+    stale > 0 && `${copies} fenced: still ${isOwnTeam ? "acting" : "training"}, but unable to vote or save.`,
   ];
   const tone = stale + waiting.length > 0 ? "warning" : "neutral";
   const text = sentences.filter((one) => one !== false).join(" ");

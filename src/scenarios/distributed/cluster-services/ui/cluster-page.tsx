@@ -17,9 +17,10 @@ import { ServicesPicture } from "./services-picture.tsx";
 export function topicOf(input: TopicInput<"cluster">): TopicParts | null {
   const { assigns, act } = input;
   if (!assigns.hasServices && !assigns.platform) return null;
+  const isOwnTeam = input.run.features?.some(({ ownTeam }) => ownTeam);
   const { label, action } = clusterAction(assigns);
   return {
-    outcome: clusterOutcome(assigns),
+    outcome: clusterOutcome(assigns, isOwnTeam),
     action: { label, onPress: () => act(action) },
     picture: assigns.platform ? (
       <PlacementPicture {...input} data={assigns.platform.picture} />

@@ -1,0 +1,137 @@
+/** A user's own agents run beside their code: examples, faults, edits, mistakes, exports and links. */
+
+import { readFileSync } from "node:fs";
+import { expect, type Page } from "playwright/test";
+import { axeFindingsInBothThemes } from "./axe.ts";
+import { chooseFromMenu } from "./frame.ts";
+import { goTo, inPage, readRun, waitForRun, withoutTypeChecker } from "./page.ts";
+import { test } from "./test.ts";
+import { advance, holdRuns, openPaused, seek } from "./virtual-time.ts";
+
+const rowsOf = (page: Page) => page.getByRole("listbox", { name: "Team" }).getByRole("option");
+const codeOf = (page: Page) => page.getByRole("region", { name: "Code", exact: true });
+
+async function openFromGallery(page: Page, title: RegExp): Promise<void> {
+  await openPaused(page, "#/run/supervision-basics?t=0.1");
+  await page.getByRole("button", { name: /^Scenario:/ }).click();
+  await page.getByRole("searchbox").pressSequentially("own agent");
+  await page.getByRole("button", { name: title }).click();
+  await expect(page.getByRole("main")).toContainText(/10 agents run trader on 5 nodes/i);
+}
+
+/** Finds a text with the editor's search, types over it, and runs the code. */
+async function typeOver(page: Page, old: string, text: string): Promise<void> {
+  const before = (await readRun(page))?.parameters["code"];
+  await codeOf(page).getByRole("textbox").press("Control+f");
+  await page.keyboard.type(old);
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Escape");
+  await page.keyboard.type(text);
+  await expect(codeOf(page).getByRole("status")).toHaveText("Not run yet.");
+  await page.keyboard.press("Control+Enter");
+  await waitForRun(page, ({ parameters }) => parameters["code"] !== before);
+}
+
+test("a crash lowers the traders' sum, which a rewind, a link and a journal show again", async ({
+  page,
+  browser,
+}) => {
+  await openFromGallery(page, /^Traders Your/);
+  const main = page.getByRole("main");
+  await expect(codeOf(page)).toContainText("defmodule Trader");
+  await expect(page.getByRole("navigation").getByRole("button").first()).toHaveText("Agents");
+  await seek(page, 3);
+  await expect(main).toContainText("none lost");
+  await page.getByRole("button", { name: "Crash a node" }).press("Enter");
+  await advance(page, 0.5);
+  await expect(rowsOf(page).filter({ hasText: "down" })).toHaveCount(2);
+  const { hash } = await seek(page, 8);
+  await expect(rowsOf(page).filter({ hasText: "moved from" })).toHaveCount(2);
+  await expect(main).toContainText(/\d+ of \d+ messages lost/);
+  await expect(page.getByRole("figure", { name: "Sum of coins over time" })).toContainText(
+    /now [34]\d; n\d down at 3 s/,
+  );
+
+  await page.getByRole("listbox", { name: "Team" }).press("ArrowDown");
+  await expect(page.getByRole("list", { name: "Last messages" })).toContainText(
+    /to agent_\d+ \{:coins, \d+\}/,
+  );
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+  const save = async (entry: RegExp): Promise<string> => {
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      chooseFromMenu(page, "Share", entry),
+    ]);
+    return download.path();
+  };
+  expect(readFileSync(await save(/^Your agents, CSV/), "utf8")).toMatch(
+    /^time_s,agent,kind,coins\r\n1,agent_01,Trader,\d+/,
+  );
+  const journal = await save(/^Journal/);
+
+  // A visitor has neither the draft nor the approval, and this link names no page.
+  const link = (await inPage<string>(page, "session.linkHash()")).replace(/&lens=[^&]*/, "");
+  const visitor = await browser.newPage({ viewport: { width: 1366, height: 650 } });
+  await holdRuns(visitor);
+  await visitor.goto(new URL(link, page.url()).href);
+  await visitor.getByRole("button", { name: "Run this code" }).click();
+  await waitForRun(visitor, (run) => run.hash === hash);
+  await expect(rowsOf(visitor)).toHaveCount(10);
+  await expect(codeOf(visitor)).toContainText("defmodule Trader");
+  await visitor.close();
+
+  await seek(page, 2);
+  await expect(main).toContainText("none lost");
+  await goTo(page, "Telemetry");
+  await expect(page.getByRole("figure", { name: "Your agents' messages" })).toBeVisible();
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    chooseFromMenu(page, "Share", /^Open a journal/),
+  ]);
+  await chooser.setFiles(journal);
+  await waitForRun(page, (run) => run.hash === hash);
+});
+
+test("an edit runs, a mistake is named and marked at its line, and both outlast a reload", async ({
+  page,
+}) => {
+  await openPaused(page, "#/playground");
+  await page.getByRole("button", { name: "Examples" }).click();
+  await page.getByRole("menuitem", { name: /^Contract net/ }).click();
+  await expect(page.getByRole("main")).toContainText("6 agents run on 5 nodes");
+  await seek(page, 3);
+  await expect(codeOf(page)).toContainText(/Task 1 goes to agent_\d+/);
+  await typeOver(page, "count: 5", "count: 3");
+  await expect(rowsOf(page)).toHaveCount(4);
+  await typeOver(page, "10..99", "state.cost");
+  await advance(page, 3);
+  const isNamed = async (): Promise<void> => {
+    await expect(page.getByRole("alert")).toContainText(
+      /agent_0\d \(Bidder\) failed in Bidder.handle_message\/3, line \d+: .*cost/,
+    );
+    await expect(codeOf(page).locator(".editor-error-line")).toContainText("state.cost");
+  };
+  await isNamed();
+  await page.waitForURL(/[?&]t=(?!0\.01\b)/);
+  await page.reload();
+  await isNamed();
+});
+
+test("TypeScript agents print, and an endless exchange stops with a mistake", async ({ page }) => {
+  await withoutTypeChecker(page);
+  await openFromGallery(page, /^Traders in TypeScript/);
+  await typeOver(page, "const tax =", 'console.log("I have", coins); const tax =');
+  await seek(page, 2);
+  await expect(codeOf(page)).toContainText("n1: I have 5");
+  await typeOver(
+    page,
+    "(_ctx, given, { coins }, { from }) =>",
+    "(ctx, given, { coins }, { from, peers }) => void peers.map(to => sendToAgent(ctx, to, 0)) ??",
+  );
+  await advance(page, 3);
+  await expect(page.getByRole("alert")).toContainText("answer each other without end");
+  await codeOf(page).getByRole("button", { name: "traders.ts" }).click();
+  await page.getByRole("menuitem", { name: /^Reset/ }).click();
+  await codeOf(page).getByRole("button", { name: "Run", exact: true }).click();
+  await expect(page.getByRole("main")).toContainText("No message yet");
+});

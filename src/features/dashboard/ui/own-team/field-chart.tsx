@@ -1,0 +1,126 @@
+/** The chosen field of a user's agents over time, with the faults marked. */
+
+import { memo, type ReactNode } from "react";
+import { SECOND_US } from "../../../../engine/base/index.ts";
+import { fitted, textWidth } from "../../../../web/picture/search/scales.ts";
+import { Label } from "../../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../../web/picture/tone.ts";
+import type { ChosenField, FieldLine, OwnTeamData } from "../../view/own-team/assigns.ts";
+import { LinePlot, type PlotLine, pathOf, type Scales } from "../charts/line-plot.tsx";
+import { valueText } from "./team-words.ts";
+
+type Charted = Exclude<ChosenField, { readonly type: "text" }>;
+
+interface FieldChartProps extends Pick<OwnTeamData, "spanS" | "faults"> {
+  readonly field: Charted;
+  /** Its line stands out from those of the other agents. */
+  readonly agent: string | undefined;
+}
+
+/** None of them means trouble. */
+const TONES: readonly Tone[] = ["accent", "second", "good", "vote", "neutral"];
+/** A sum spans at least this share of its level, so that a message under way is a small dip. */
+const SPAN_MIN_SHARE = 0.25;
+const LABEL_WIDTH_MAX = 110;
+
+/** The same for a category's line and for its agents' rows. False is grey. */
+export function categoryStyle(
+  lines: readonly FieldLine[],
+  name: string,
+): { readonly tone: Tone; readonly isDashed: boolean } {
+  const at = lines.findIndex((line) => line.name === name);
+  if (name === "false" && lines.length === 2) return { tone: "neutral", isDashed: true };
+  return { tone: TONES[at % TONES.length] ?? "neutral", isDashed: at >= TONES.length };
+}
+
+export function chartTitle(field: Charted): string {
+  if (field.type === "category") return `Agents by ${field.name}`;
+  const { name, statistic } = field;
+  return { sum: `Sum of ${name}`, mean: `Mean of ${name}`, each: `Each agent's ${name}` }[statistic];
+}
+
+function namedLines(field: Charted, agent: string | undefined): readonly PlotLine[] {
+  const endOf = ({ points }: FieldLine): string => valueText(points.at(-1)?.[1] ?? 0);
+  if (field.type === "category")
+    return field.lines.map((line) => ({
+      label: `${fitted(line.name, LABEL_WIDTH_MAX)} ${endOf(line)}`,
+      points: line.points,
+      ...categoryStyle(field.lines, line.name),
+    }));
+  if (field.statistic !== "each")
+    return field.lines.map((line) => ({ label: endOf(line), tone: "accent", points: line.points }));
+  return field.lines
+    .filter(({ name }) => name === agent)
+    .map(({ name, points }) => ({ label: name, tone: "vote", points }));
+}
+
+export const FieldChart = memo(function FieldChart(props: FieldChartProps): ReactNode {
+  const { field, spanS, faults, agent } = props;
+  const values = field.lines.flatMap(({ points }) => points.map(([, value]) => value));
+  const [first = 0] = values;
+  const [low, high] = [Math.min(first, ...values), Math.max(first, ...values)];
+  const isEach = field.type === "number" && field.statistic === "each";
+  const missing = Math.max(0, (SPAN_MIN_SHARE * Math.max(-low, high) || 1) - (high - low));
+  const range =
+    field.type === "category" ? [0, Math.max(1, high)] : [low - 0.7 * missing, high + 0.3 * missing];
+  const levels = field.type === "category" ? [high, 0] : isEach ? [high, low] : [first, high, low];
+  const lines = namedLines(field, agent);
+  const facts = [
+    isEach
+      ? `from ${valueText(low)} to ${valueText(high)}`
+      : `now ${lines.map(({ label }) => label).join(", ")}`,
+    ...faults.map(({ label, fromUs }) => `${label} at ${Math.round(fromUs / SECOND_US)} s`),
+  ];
+  return (
+    <LinePlot
+      label={`${chartTitle(field)} over time`}
+      description={values.length === 0 ? "Nothing has been sampled yet." : `${facts.join("; ")}.`}
+      range={range as [number, number]}
+      ticks={values.length === 0 ? [] : levels.map((level) => [level, valueText(level)])}
+      {...{ lines, spanS }}
+    >
+      {(scales) => (
+        <>
+          <FaultMarks {...{ faults, spanS, scales }} untilS={field.lines[0]?.points.at(-1)?.[0] ?? 0} />
+          {isEach && (
+            <path
+              className="team-lines"
+              d={field.lines.map(({ points }) => pathOf(points, scales)).join("")}
+            />
+          )}
+        </>
+      )}
+    </LinePlot>
+  );
+});
+
+/** A fault that lasts is a band. Where two labels would overlap, the newer one is shown. */
+function FaultMarks({
+  faults,
+  spanS,
+  scales: { xOf, yOf },
+  untilS,
+}: Pick<OwnTeamData, "faults" | "spanS"> & { readonly scales: Scales; readonly untilS: number }): ReactNode {
+  const [top, bottom] = [yOf(Infinity), yOf(-Infinity)];
+  let freeUntil = Infinity;
+  return [...faults.entries()].toReversed().map(([at, { label, fromUs, toUs }]) => {
+    const x = xOf(fromUs / SECOND_US);
+    const width = Math.max(0, xOf(toUs === null ? untilS : toUs / SECOND_US) - x);
+    // The labels share their line with the two ends of the time axis.
+    const half = textWidth(label) / 2;
+    const middle = Math.max(xOf(spanS[0]) + 28 + half, Math.min(x, xOf(spanS[1]) - 44 - half));
+    const hasLabel = middle + half < freeUntil;
+    if (hasLabel) freeUntil = middle - half;
+    return (
+      <g key={at} className="team-fault">
+        <rect x={x} y={top} width={width} height={bottom - top} />
+        <path d={`M${x} ${top}V${bottom + 4}`} />
+        {hasLabel && (
+          <Label at={{ x: middle, y: bottom + 13 }} tone="bad">
+            {label}
+          </Label>
+        )}
+      </g>
+    );
+  });
+}

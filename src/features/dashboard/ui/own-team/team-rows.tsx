@@ -1,0 +1,159 @@
+/** A user's agents as rows: the chosen field as a bar or a colour, the other fields as text, and arrows for their messages. */
+
+import type { ReactNode } from "react";
+import { type AgentRow, AgentRows, type BodySize } from "../../../../web/picture/agents/agent-rows.tsx";
+import { fitted, textWidth } from "../../../../web/picture/search/scales.ts";
+import { Label } from "../../../../web/picture/shapes.tsx";
+import type { ChosenField, OwnRow, OwnTeamData } from "../../view/own-team/assigns.ts";
+import { categoryStyle } from "./field-chart.tsx";
+import { fieldsText, valueText } from "./team-words.ts";
+import "./team-page.css";
+
+interface Row extends AgentRow {
+  readonly member: OwnRow;
+}
+
+/** A lower body has no room for text. */
+const TEXT_HEIGHT_MIN = 12;
+const [VALUE_WIDTH, KIND_WIDTH_MAX, SWATCH_WIDTH, BAR_HEIGHT_MAX] = [58, 84, 26, 24];
+/** In a narrower body or a larger team, the other fields are left to the selected agent's card. */
+const [OTHERS_FROM_WIDTH, OTHERS_UP_TO_ROWS] = [240, 24];
+
+interface TeamRowsProps {
+  readonly data: OwnTeamData;
+  readonly onSelect: (id: string) => void;
+  /** The page names the field in its menu. A figure has no menu. */
+  readonly namesField?: boolean;
+}
+
+export function TeamRows({ data, onSelect, namesField }: TeamRowsProps): ReactNode {
+  const { rows, arrows, selected, field } = data;
+  const working = rows.filter(({ isWorking, isCopy }) => isWorking && !isCopy).length;
+  const messages = arrows.map(
+    ({ from, to, text, isLost }) => ` ${from} sent ${text} to ${to}${isLost ? ", which was lost" : ""}.`,
+  );
+  return (
+    <AgentRows
+      label="Team"
+      description={`${working} of ${rows.filter(({ isCopy }) => !isCopy).length} agents are working.${messages.join("")}`}
+      rows={rows.map(rowOf)}
+      arrows={arrows}
+      selected={selected?.id ?? null}
+      arrowWidth={150}
+      noteWidth={126}
+      heading={({ height }) =>
+        namesField && (
+          <Label at={{ x: 0, y: height / 2 }} anchor="start" size={14} isBold>
+            {field?.name}
+          </Label>
+        )
+      }
+      body={({ member }, size) => <Body {...size} {...{ data, member }} />}
+      onSelect={onSelect}
+    />
+  );
+}
+
+function rowOf(member: OwnRow): Row {
+  const { id, agent, kind, node, isCopy, isWorking, fields, note } = member;
+  return {
+    id,
+    badge: agent.replace(/^agent_0?/, ""),
+    label: [`${agent} (${kind}) on ${node}`, fields && fieldsText(fields), note?.text]
+      .filter(Boolean)
+      .join(", "),
+    kind: isCopy ? "copy" : undefined,
+    tone: isWorking && !isCopy ? "accent" : note?.tone,
+    fill: isWorking && !isCopy ? "plain" : "dashed",
+    note,
+    remark: node,
+    member,
+  };
+}
+
+function Body({
+  data: { kinds, field, fields: names, rows },
+  member,
+  width,
+  height,
+}: BodySize & { readonly data: OwnTeamData; readonly member: OwnRow }): ReactNode {
+  const { kind, fields } = member;
+  const hasText = height >= TEXT_HEIGHT_MIN;
+  const kindWidth =
+    kinds.length > 1
+      ? Math.min(KIND_WIDTH_MAX, Math.max(...kinds.map(({ name }) => textWidth(name) + 8)))
+      : 0;
+  const value = field && fields && Object.hasOwn(fields, field.name) ? fields[field.name] : undefined;
+  const room = width - kindWidth;
+  const hasOthers = names.length > 1 && room >= OTHERS_FROM_WIDTH && rows.length <= OTHERS_UP_TO_ROWS;
+  const valueWidth =
+    value === undefined ? 0 : hasOthers ? Math.round((names.length > 2 ? 0.48 : 0.68) * room) : room;
+  const others = fields === null ? "has not begun" : fieldsText(fields, field?.name);
+  return (
+    <g className="team-row" data-idle={!member.isWorking} data-copy={member.isCopy}>
+      {hasText && kindWidth > 0 && (
+        <Label at={{ x: 0, y: height / 2 }} anchor="start">
+          {fitted(kind, kindWidth - 4)}
+        </Label>
+      )}
+      {field && value !== undefined && (
+        <g transform={`translate(${kindWidth} 0)`}>
+          <FieldValue {...{ field, value, height }} width={valueWidth} />
+        </g>
+      )}
+      {hasText && valueWidth < room && (
+        <Label at={{ x: kindWidth + valueWidth, y: height / 2 }} anchor="start" tone="neutral">
+          {fitted(others, room - valueWidth)}
+        </Label>
+      )}
+    </g>
+  );
+}
+
+function FieldValue(
+  props: BodySize & { readonly field: ChosenField; readonly value: string | number | boolean },
+): ReactNode {
+  const { field, value, width } = props;
+  const height = Math.min(BAR_HEIGHT_MAX, props.height);
+  const box = { y: (props.height - height) / 2, height, rx: Math.min(3, height / 4) };
+  const textAt = (x: number): ReactNode =>
+    height >= TEXT_HEIGHT_MIN && (
+      <Label at={{ x, y: props.height / 2 }} anchor="start" size={14}>
+        {fitted(valueText(value), Math.max(VALUE_WIDTH + 16, width - x - 6), 14)}
+      </Label>
+    );
+  if (field.type === "category") {
+    const { tone, isDashed } = categoryStyle(field.lines, String(value));
+    const swatchWidth = height >= TEXT_HEIGHT_MIN ? SWATCH_WIDTH : width - VALUE_WIDTH;
+    return (
+      <>
+        <rect
+          className="team-bar"
+          data-tone={tone}
+          data-pale={isDashed}
+          width={Math.max(0, swatchWidth)}
+          {...box}
+        />
+        {textAt(SWATCH_WIDTH + 6)}
+      </>
+    );
+  }
+  if (field.type === "text" || typeof value !== "number") return textAt(0);
+  const [low, high] = field.range;
+  const xOf = (level: number): number =>
+    (Math.max(0, width - VALUE_WIDTH) * (level - low)) / (high - low || 1);
+  const [from, to] = [xOf(Math.min(0, value)), xOf(Math.max(0, value))];
+  return (
+    <>
+      {low < 0 && <path className="team-zero" d={`M${xOf(0)} -3V${props.height + 3}`} />}
+      <rect
+        className="team-bar"
+        data-tone={value < 0 ? "second" : "accent"}
+        x={from}
+        width={to - from}
+        {...box}
+      />
+      {textAt(to + 6)}
+    </>
+  );
+}

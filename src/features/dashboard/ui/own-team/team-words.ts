@@ -1,0 +1,51 @@
+/** What the page of a user's own agents says about the team, its messages and its mistakes. */
+
+import { formatCount } from "../../../../analysis/figures/numbers.ts";
+import { pluralize } from "../../../../engine/base/index.ts";
+import type { RunAssigns } from "../../../../host/assigns/views.ts";
+import type { Fields, MessageCounts, Mistake } from "../../../../platform/cluster/index.ts";
+import { secondsText } from "../../../../web/widgets/words.ts";
+import type { OwnTeamData } from "../../view/own-team/assigns.ts";
+
+export function introduction({ kinds, nodeCount }: OwnTeamData): string {
+  const size = kinds.reduce((sum, { count }) => sum + count, 0);
+  // Several kinds are named in the rows.
+  const kind = kinds.length === 1 ? ` ${kinds[0]?.name}` : "";
+  return `${pluralize(size, "agent")} ${size === 1 ? "runs" : "run"}${kind} on ${pluralize(nodeCount, "node")}.`;
+}
+
+/** Whole numbers are exact, and others have four significant digits. */
+export function valueText(value: Fields[string]): string {
+  if (typeof value !== "number" || Number.isSafeInteger(value)) return String(value);
+  const rounded =
+    Math.abs(value) >= 1_000 && Math.abs(value) < 1e9 ? Math.round(value) : value.toPrecision(4);
+  return Math.abs(value) >= 1e9 || Math.abs(value) < 1e-3 ? value.toExponential(2) : String(Number(rounded));
+}
+
+export function fieldsText(fields: Fields, except?: string): string {
+  return Object.entries(fields)
+    .flatMap(([name, value]) => (name === except ? [] : `${name} ${valueText(value)}`))
+    .join(", ");
+}
+
+export function messagesText({ sent, lost }: MessageCounts): string {
+  if (sent === 0) return "No message yet";
+  const all = `${formatCount(sent)} ${sent === 1 ? "message" : "messages"}`;
+  return lost === 0 ? `${all}, none lost` : `${formatCount(lost)} of ${all} lost`;
+}
+
+function mistakeSentence({ agent, kind, callback, line, reason }: Mistake): string {
+  return `${agent} (${kind}) failed in ${callback}${line === null ? "" : `, line ${line}`}: ${reason}`;
+}
+
+/** A failed callback, or else the invariant that broke first. */
+export function failureText(
+  mistake: Mistake | null,
+  invariants: RunAssigns["invariants"],
+): string | undefined {
+  if (mistake !== null) return mistakeSentence(mistake);
+  const [first] = Object.entries(invariants)
+    .flatMap(([id, { violation }]) => (violation ? { id, ...violation } : []))
+    .sort((a, b) => a.atUs - b.atUs);
+  return first && `The invariant ${first.id} broke at ${secondsText(first.atUs)}: ${first.text}`;
+}

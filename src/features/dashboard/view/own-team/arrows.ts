@@ -1,0 +1,59 @@
+/**
+ * The recent messages of a user's agents that are drawn as arrows. A busy team gets a sample.
+ *
+ * Invariant: a message of the sample appears when it is sent, and stays for about a second, so the picture does not flicker.
+ */
+
+import { nodeName } from "../../../../engine/base/index.ts";
+import type { World } from "../../../../engine/world/world.ts";
+import { type AgentMessage, messageText, readRecentMessages } from "../../../../platform/cluster/index.ts";
+import type { OwnArrow, OwnRow } from "./assigns.ts";
+
+/** The sample has the first message of each period. */
+const PERIOD_US = 300_000;
+const PERIODS_SHOWN = 4;
+const LOST_SHOWN_US = 2_000_000;
+const [ALL_SHOWN_MAX, LOST_SHOWN_MAX] = [12, 3];
+
+export function copyId(agent: string, node: string): string {
+  return `${agent}@${node}`;
+}
+
+/** A message as its agents write it, with long fractions rounded to four digits. */
+export function shortText(...given: Parameters<typeof messageText>): string {
+  return messageText(...given).replace(/\d+\.\d{7,}/g, (digits) =>
+    String(Number(Number(digits).toPrecision(4))),
+  );
+}
+
+const periodOf = (atUs: number): number => Math.floor(atUs / PERIOD_US);
+
+function firstOfEachPeriod(messages: readonly AgentMessage[]): readonly AgentMessage[] {
+  return messages.filter(({ sentUs }, at) => periodOf(sentUs) !== periodOf(messages[at - 1]?.sentUs ?? -1));
+}
+
+/** Those of the selected row first, then lost ones, then the others from old to new. */
+export function readArrows(world: World, rows: readonly OwnRow[], selected?: string): readonly OwnArrow[] {
+  const ids = new Set(rows.map(({ id }) => id));
+  const rowOf = (agent: string | null, node: number | null): string => {
+    const copy = copyId(agent ?? "", nodeName(node ?? 0));
+    return node !== null && ids.has(copy) ? copy : (agent ?? "");
+  };
+  const endsOf = ({ from, fromNode, to, toNode }: AgentMessage) => ({
+    from: rowOf(from, fromNode),
+    to: rowOf(to, toNode),
+  });
+  const all = readRecentMessages(world, world.nowUs, LOST_SHOWN_US).filter(
+    ({ from, to }) => from !== null && from !== to,
+  );
+  const recent = all.filter(({ sentUs }) => periodOf(world.nowUs) - periodOf(sentUs) < PERIODS_SHOWN);
+  const shown = new Set([
+    recent.findLast((one) => endsOf(one).from === selected),
+    recent.findLast((one) => endsOf(one).to === selected),
+    ...firstOfEachPeriod(all.filter(({ state }) => state === "lost")).slice(-LOST_SHOWN_MAX),
+    ...(recent.length <= ALL_SHOWN_MAX ? recent : firstOfEachPeriod(recent)),
+  ]);
+  return [...shown]
+    .filter((one) => one !== undefined)
+    .map((one) => ({ ...endsOf(one), text: shortText(world.nodes, one), isLost: one.state === "lost" }));
+}

@@ -1,0 +1,139 @@
+/** One field of a user's agents: whether it is a number, a category or a text, and its values at each whole second. */
+
+import type { Sample } from "../../../../analysis/run/samples.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
+import { shownSamples } from "../../../../host/views/scenario-series.ts";
+import {
+  CATEGORIES_MAX,
+  CATEGORY_LENGTH_MAX,
+  type CurvePoint,
+  type Fields,
+  featureSample,
+  type MessageCounts,
+  ownAgentsIn,
+  TEAM_RESULTS,
+} from "../../../../platform/cluster/index.ts";
+import type { ChosenField, FieldLine, OwnRow, Statistic } from "./assigns.ts";
+
+type Value = Fields[string];
+
+/** The agents that had the field at one second, with their values. */
+interface Second {
+  readonly atS: number;
+  readonly hasMessagesUnderWay: boolean;
+  readonly values: readonly (readonly [agent: string, value: Value])[];
+}
+
+const STATISTICS: readonly Statistic[] = ["sum", "mean", "each"];
+/** Of all the lines of single agents together. */
+const POINTS_MAX = 4_000;
+const RANGE_SECONDS = 10;
+const DIP_MAX_S = 3;
+
+const isNumber = (value: Value | undefined): value is number => typeof value === "number";
+
+/** Those of the most numerous kind first. */
+export function fieldNamesOf(rows: readonly OwnRow[]): readonly string[] {
+  const sizes = new Map<string, number>();
+  for (const { kind, isCopy } of rows) sizes.set(kind, (sizes.get(kind) ?? 0) + Number(!isCopy));
+  const sorted = rows.toSorted((a, b) => (sizes.get(b.kind) ?? 0) - (sizes.get(a.kind) ?? 0));
+  return [...new Set(sorted.flatMap(({ fields }) => Object.keys(fields ?? {})))];
+}
+
+function valueIn(fields: Fields | null, name: string): readonly Value[] {
+  return fields !== null && Object.hasOwn(fields, name) ? [fields[name] as Value] : [];
+}
+
+function secondsOf(samples: readonly Sample[], name: string): readonly Second[] {
+  return samples
+    .map(({ atUs, custom, telemetry }) => ({
+      hasMessagesUnderWay: featureSample<MessageCounts>(telemetry, TEAM_RESULTS.id).underWay > 0,
+      atS: atUs / SECOND_US,
+      values: Object.entries(ownAgentsIn(custom)).flatMap(([agent, fields]) =>
+        valueIn(fields, name).map((value) => [agent, value] as const),
+      ),
+    }))
+    .filter(({ values }) => values.length > 0);
+}
+
+/** A list or a map is a text, so it is the default only if there is nothing else. */
+function defaultField(rows: readonly OwnRow[], names: readonly string[]): string | undefined {
+  const isPlain = (value: Value): boolean => typeof value !== "string" || /^:?[\w -]*$/.test(value);
+  return names.find((name) => rows.flatMap(({ fields }) => valueIn(fields, name)).every(isPlain)) ?? names[0];
+}
+
+/** An unknown field or statistic gives the default. */
+export function readField(
+  samples: readonly Sample[],
+  rows: readonly OwnRow[],
+  wanted: { readonly field: string; readonly statistic: string },
+): ChosenField | null {
+  const names = fieldNamesOf(rows);
+  const name = names.includes(wanted.field) ? wanted.field : defaultField(rows, names);
+  if (name === undefined) return null;
+  const current = rows.flatMap(({ fields }) => valueIn(fields, name));
+  const seconds = secondsOf(shownSamples(samples), name);
+  const valuesIn = (some: readonly Second[]): readonly Value[] => [
+    ...some.flatMap(({ values }) => values.map(([, value]) => value)),
+    ...current,
+  ];
+  const all = valuesIn(seconds);
+  if (!all.some(isNumber)) return categoryOf(name, seconds, all);
+  // Whole numbers usually count something that adds up. Others are usually each agent's estimate.
+  const usual = all.filter(isNumber).every(Number.isInteger) ? "sum" : "each";
+  const statistic = STATISTICS.find((one) => one === wanted.statistic) ?? usual;
+  const recent = valuesIn(seconds.slice(-RANGE_SECONDS)).filter(isNumber);
+  return {
+    name,
+    type: "number",
+    statistic,
+    range: [Math.min(0, ...recent), Math.max(0, ...recent)],
+    ...(statistic === "each"
+      ? { lines: linesOfAgents(seconds), mayDip: false }
+      : totalOf(statistic, seconds)),
+  };
+}
+
+function categoryOf(name: string, seconds: readonly Second[], all: readonly Value[]): ChosenField {
+  const words = all.every((value) => typeof value === "boolean")
+    ? ["true", "false"]
+    : [...new Set(all.map(String))];
+  if (words.length > CATEGORIES_MAX || words.some(({ length }) => length > CATEGORY_LENGTH_MAX))
+    return { name, type: "text" };
+  const countsOf = (word: string): readonly CurvePoint[] =>
+    seconds.map(({ atS, values }) => [atS, values.filter(([, value]) => String(value) === word).length]);
+  return { name, type: "category", lines: words.map((word) => ({ name: word, points: countsOf(word) })) };
+}
+
+/** What a message carries is in no agent's state. A short dip while messages are under way would pass for a loss, so it is left out. */
+function totalOf(
+  statistic: "sum" | "mean",
+  seconds: readonly Second[],
+): { readonly lines: readonly FieldLine[]; readonly mayDip: boolean } {
+  const points: CurvePoint[] = [];
+  for (const { atS, values, hasMessagesUnderWay } of seconds) {
+    const numbers = values.map(([, value]) => value).filter(isNumber);
+    if (numbers.length === 0) continue;
+    const level = numbers.reduce((sum, value) => sum + value, 0) / (statistic === "sum" ? 1 : numbers.length);
+    const [beforeS, before] = points.at(-1) ?? [atS, level];
+    const isDip = hasMessagesUnderWay && level < before;
+    if (isDip && atS - beforeS <= DIP_MAX_S) continue;
+    points.push([atS, level]);
+  }
+  const isBusy = seconds.slice(-DIP_MAX_S - 1).every(({ hasMessagesUnderWay }) => hasMessagesUnderWay);
+  return { lines: [{ name: statistic, points }], mayDip: statistic === "sum" && points.length > 0 && isBusy };
+}
+
+function linesOfAgents(seconds: readonly Second[]): readonly FieldLine[] {
+  const stride = Math.ceil(seconds.reduce((sum, { values }) => sum + values.length, 0) / POINTS_MAX);
+  const lines = new Map<string, CurvePoint[]>();
+  for (const [at, { atS, values }] of seconds.entries()) {
+    if (at % stride !== 0 && at !== seconds.length - 1) continue;
+    for (const [agent, value] of values) {
+      if (!isNumber(value)) continue;
+      if (!lines.has(agent)) lines.set(agent, []);
+      lines.get(agent)?.push([atS, value]);
+    }
+  }
+  return [...lines].map(([name, points]) => ({ name, points }));
+}

@@ -1,0 +1,64 @@
+/** The faults that the page of a user's own agents offers. They hit the selected agent or its node. */
+
+import { partitionOf } from "../../../../analysis/cluster/partition.ts";
+import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
+import type { Run } from "../../../../analysis/run/run.ts";
+import { listedUpTo, nodeName } from "../../../../engine/base/index.ts";
+import { readStatus } from "../../../../platform/cluster/index.ts";
+import { crashOfLeader, cures, killOffer, type Offer, type Offers, workingNodes } from "../offers.ts";
+import type { OwnRow } from "./assigns.ts";
+
+export function teamOffers(
+  run: Run,
+  selected?: OwnRow,
+  status = readStatus(run.world),
+  picture = readClusterPicture(run, status),
+): Offers {
+  const isStarting = status.word === "Starting";
+  const working = workingNodes(picture);
+  const followers = working.filter((node) => node !== picture.leader);
+  const hosts = working.filter((node) => picture.agents.some((agent) => agent.node === node));
+  const usual = hosts.findLast((node) => followers.includes(node)) ?? hosts[0];
+  const chosen = selected?.isWorking ? selected : undefined;
+  const target = chosen?.node ?? (usual === undefined || isStarting ? undefined : nodeName(usual));
+  const onNode = (verb: string, kind: "crash_node" | "pause_node", description: string): Offer => ({
+    title: `${verb} ${chosen?.node ?? "a node"}`,
+    description,
+    action: target === undefined ? null : { kind, target },
+  });
+  const crash = onNode("Crash", "crash_node", "Its agents stop, and messages to them are lost");
+  const repairs = cures(picture);
+  const restart = repairs.find(({ action }) => action?.kind === "restart_node");
+  const minority = followers.slice(-Math.max(1, Math.floor((working.length - 1) / 2)));
+  const kill = killOffer(picture);
+  return {
+    traffic: null,
+    handwriting: null,
+    kill: chosen
+      ? {
+          ...kill,
+          title: `Kill ${chosen.agent}`,
+          action: { kind: "kill_process", target: `${chosen.node}:${chosen.agent}`, reason: "kill" },
+        }
+      : kill,
+    crash: restart
+      ? { ...restart, description: "The machine starts again from its disk", isReverse: true }
+      : { ...crash, isReverse: false },
+    faults: [
+      ...(restart ? [crash] : []),
+      {
+        title: "Split the network",
+        description: `A partition cuts off ${listedUpTo(3, minority.map(nodeName)) || "a minority"}, whose agents run on`,
+        action: working.length < 2 ? null : partitionOf(minority),
+      },
+      onNode("Pause", "pause_node", "It freezes, as in a long garbage collection"),
+      {
+        title: "Crash the leader",
+        description: "The cluster has to elect another before it can move agents",
+        action: crashOfLeader(picture),
+      },
+    ],
+    cures: repairs.filter((one) => one !== restart),
+    isStarting,
+  };
+}

@@ -1,0 +1,35 @@
+/** What the TypeScript callbacks of a user's own agents have printed. It is outside the hash, and is rewound with the run. */
+
+import {
+  type Context,
+  type Node,
+  type ObservationLog,
+  readObservations,
+} from "../../../engine/kernel/index.ts";
+
+const [LINES_KEPT, LINE_LENGTH_MAX] = [100, 500];
+
+type Line = readonly [atUs: number, text: string];
+
+const PRINTED: ObservationLog = {
+  name: "agent_output",
+  keysKept: 1,
+  reduce: (lines, text, atUs) => [...((lines ?? []) as readonly Line[]).slice(1 - LINES_KEPT), [atUs, text]],
+};
+
+export function recordPrinted(ctx: Context, text: string): void {
+  ctx.observe(PRINTED, 0, text.slice(0, LINE_LENGTH_MAX));
+}
+
+/** The newest lines, oldest first. Each begins with its node, as those of Elixir do. */
+export function readPrinted(nodes: readonly Node[]): readonly string[] {
+  return nodes
+    .flatMap((node) =>
+      readObservations<readonly Line[]>([node], PRINTED, 0)
+        .flat()
+        .map(([atUs, text]): Line => [atUs, `${node.name}: ${text}`]),
+    )
+    .sort(([a], [b]) => a - b)
+    .slice(-LINES_KEPT)
+    .map(([, text]) => text);
+}

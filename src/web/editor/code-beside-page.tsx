@@ -1,0 +1,104 @@
+/**
+ * The code of a user's own agents, beside their page. It stays mounted while Run opens the next run, so the cursor and the undo history stay.
+ *
+ * Invariant: the code of a run that a link or a journal opens never replaces a draft.
+ */
+
+import { type ReactNode, useEffect, useLayoutEffect, useState } from "react";
+import { useStore } from "zustand";
+import { decodeBytes } from "../../engine/base/index.ts";
+import { fileNameOf } from "../../engine/world/attachments.ts";
+import { storedBytes } from "../../host/attachments/store.ts";
+import { keepParts } from "../../host/keep-offline.ts";
+import type { MenuGroup } from "../aria/menu.tsx";
+import { MenuButton } from "../aria/menu-button.tsx";
+import { AGENT_TEMPLATES } from "../menus/templates.ts";
+import { recall, remember } from "../saved/tab.ts";
+import { onFileDrag } from "../shell/file-drop.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { uiStore, useRunState } from "../state/hooks.ts";
+import { Draft } from "./draft-editor.tsx";
+import { discardDraft, downloadDraft } from "./draft-toolbar.tsx";
+import { draftStore, importDraft, openDraft, requestRun, templateOf } from "./drafts.ts";
+import "./editor.css";
+import "./code-beside-page.css";
+
+/** Under this name a tab remembers its draft and the code that runs, so that edits outlast a reload and a visit to another page. */
+const TAB_RUN = "agents.code";
+
+function openDraftOfRun(code: string): void {
+  const { open, files, isRunRequested, lastRun } = draftStore.getState();
+  if (isRunRequested) return;
+  const [fileName, text] = [fileNameOf(code), decodeBytes(storedBytes(code) ?? new Uint8Array())];
+  const names = [open, ...Object.keys(files)];
+  const known =
+    names.find((name) => [lastRun, recall(TAB_RUN)].includes(`${name} ${code}`)) ??
+    names.find((name) => files[name] === text);
+  if (known !== undefined) openDraft(known);
+  remember(TAB_RUN, `${known ?? importDraft(fileName, text)} ${code}`);
+}
+
+function exampleGroups(): readonly MenuGroup[] {
+  const entries = AGENT_TEMPLATES.map(({ id, text, description }) => ({
+    title: text,
+    description,
+    run: () => requestRun(id),
+  }));
+  return [{ title: "Examples", entries }];
+}
+
+function fileGroups(): readonly MenuGroup[] {
+  const { open, files } = draftStore.getState();
+  const template = templateOf(open);
+  const reset = {
+    title: "Reset",
+    description: "Go back to the example's code",
+    isDisabled: template === files[open],
+    run: () => discardDraft(open),
+  };
+  const entries = [
+    { title: "Download", description: "Save it on this computer", run: () => downloadDraft(open) },
+    ...(template === undefined ? [] : [reset]),
+    {
+      title: "Other files…",
+      description: "Your drafts and all templates, in the editor",
+      run: () => uiStore.setState({ editorOpen: true }),
+    },
+  ];
+  return [{ title: open, entries }];
+}
+
+/** Where the code is below the page, a new run brings the page into view. */
+function showPage(): void {
+  document.getElementById("page")?.scrollTo(0, 0);
+}
+
+export function CodeBesidePage(): ReactNode {
+  const session = useSession();
+  const code = useRunState((state) => state.code);
+  const { open, files } = useStore(draftStore);
+  const [hasDraft, setHasDraft] = useState(false);
+  useLayoutEffect(() => {
+    if (code !== undefined) openDraftOfRun(code);
+    setHasDraft(true);
+  }, [code]);
+  useEffect(() => keepParts("editor", "types", "sandbox"), []);
+  const menus = (
+    <>
+      <MenuButton label="Examples" groups={exampleGroups} />
+      <MenuButton label={open} groups={fileGroups} />
+    </>
+  );
+  return (
+    <section
+      className="code-beside-page"
+      aria-label="Code"
+      // Before CodeMirror, which would insert the files as text.
+      onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}
+    >
+      {hasDraft && (
+        <Draft key={open} fileName={open} text={files[open] ?? ""} onStarted={showPage} menus={menus} />
+      )}
+    </section>
+  );
+}
