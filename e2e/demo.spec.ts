@@ -51,6 +51,8 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await expectSubject(page, "answer", '[aria-label="Draw a digit"]');
   await expect(page.getByRole("status", { name: "Prediction" })).toHaveText("7");
   await pass(page, "answer");
+  await expectSubject(page, "team", ".agents-team");
+  await pass(page, "team");
   await expectSubject(page, "kill", ".cluster-card");
   await button(page, "Kill an agent").click();
   await expectSubject(page, "supervisor", ".supervisors-live > :first-child");
@@ -108,6 +110,8 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   for (const key of ["Space", "ArrowDown", "ArrowDown", "ArrowDown", "Enter"]) await pad.press(key);
   await expect(scene(page, "answer")).toBeVisible();
   await expect(page.getByRole("status", { name: "Prediction" })).toHaveText(/\d/);
+  await notes.keyboard.press("PageDown");
+  await expect(scene(page, "team")).toBeVisible();
   await notes.keyboard.press("PageDown");
   await expect(notes.getByRole("heading")).toHaveText("2/7 Kill an agent");
   await notes.close();
@@ -188,7 +192,8 @@ test.describe("on a phone", () => {
     await expect(page.locator(".pointer-ring")).toBeVisible();
     await page.locator(".demo").dispatchEvent("pointermove", { pointerType: "touch" });
     await expect(page.locator(".pointer-ring")).toBeHidden();
-    await pass(page, "draw", "answer", "kill", "supervisor", "registry", "propose", "weigh", "contest");
+    await pass(page, "draw", "answer", "team", "kill", "supervisor", "registry", "propose", "weigh");
+    await pass(page, "contest");
     await pass(page, "surge", "overload", "trial", "vote", "election", "log");
     await expect(scene(page, "recovery")).toBeVisible();
     await expect(cards(page).getByRole("listitem")).toHaveCount(3);

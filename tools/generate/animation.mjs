@@ -16,6 +16,7 @@ import { openGallery } from "./topics.mjs";
 const SCENES = [
   { id: "draw", frames: 0, until: /Draw one digit/ },
   { id: "answer", frames: 0 },
+  { id: "team", frames: 0 },
   { id: "kill", frames: 1, until: /Clients/ },
   { id: "supervisor", frames: 2, until: /distributed supervisor/i },
   { id: "registry", frames: 1, until: /Others find it again/ },

@@ -79,7 +79,7 @@ export const TASKS = {
     await tab.clickButton("Take over");
     await waitForScene(tab, "draw", /Draw one digit/);
     await tab.clickButton("Sample");
-    await passScenes(tab, "answer", "kill", "supervisor");
+    await passScenes(tab, "answer", "team", "kill", "supervisor");
     await tab.waitForText(".story-cards", /Others find it again/);
     await passScenes(tab, "registry", "propose", "weigh");
     await waitForScene(tab, "contest", /the agents disagree/);

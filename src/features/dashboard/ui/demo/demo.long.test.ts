@@ -100,9 +100,14 @@ function expectReadable(seen) {
   expect(script).not.toMatch(/\d/);
 }
 
-function expectQuietSteps({ answer, supervisor, registry, weigh, contest, surge }, digit) {
+function expectQuietSteps({ answer, team, supervisor, registry, weigh, contest, surge }, digit) {
   // The model misreads a few drawings. Teaching it, as the caption advises, must then help.
   expect.soft(readingIn((answer.hasTaught ? surge : answer).facts)).toBe(String(digit));
+
+  expect.soft(team.page.data.team.rows).toHaveLength(10);
+  expect
+    .soft(team.page.data.team)
+    .toMatchObject({ sendsModels: true, arrows: expect.arrayContaining([expect.anything()]) });
 
   const { restart, incident, figures } = supervisor.facts;
   expect.soft([restart.isAgent, incident.impact.failed, figures.running]).toEqual([true, 0, 10]);

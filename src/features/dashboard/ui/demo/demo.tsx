@@ -221,11 +221,17 @@ function WaysOn({ director }: { readonly director: Director }): ReactNode {
     end();
     void session.openRun(LANDING_RUN).then(open);
   };
+  const learnTogether = (): void => {
+    offerResume(undefined);
+    end();
+    void session.openRun({ scenario: "learning-together" });
+  };
   return (
     <div className="demo-ways">
       <Button variant="primary" onPress={afresh()}>
         Try it yourself
       </Button>
+      <Button onPress={learnTogether}>Try Learning together</Button>
       <Button onPress={() => endOnThisRun(director)}>Explore this run</Button>
       <Button onPress={afresh(() => toggleLessons(uiStore))}>Take a lesson</Button>
       <Button onPress={afresh(() => openDataDialog(session))}>Use your own data</Button>

@@ -12,6 +12,7 @@ export const SUBJECT_PAGES = {
   cluster: "overview",
   chart: "overview",
   comparison: "overview",
+  team: "agents",
   tree: "supervision",
   names: "ownership",
   ballots: "coordination",
@@ -106,6 +107,8 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     ...{ id: "answer", step: 0, subject: "digit", seconds: 7, speed: 1, endsOnResult: true },
     isOver: ({ clients }) => (clients.servedScore ?? 0) >= TRAINED_SCORE,
   },
+  // It is paused, because a proposal that comes a few seconds later can be vetoed instead of contested.
+  { id: "team", step: 0, subject: "team", seconds: 8, speed: 0 },
   {
     ...{ id: "kill", step: 1, subject: "cluster", seconds: 8, speed: 0 },
     ask: { label: "Kill an agent", action: ({ offers }) => offers.kill.action },

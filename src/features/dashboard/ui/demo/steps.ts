@@ -4,7 +4,7 @@ export const STEPS = [
   {
     title: "Draw a digit",
     notes:
-      "Ask someone to draw one large digit. Time and network are simulated; the training, the votes and the replicated log are real. The first models are barely trained, so an early answer may be wrong and correct itself. If it stays wrong, press “Wrong?” and the right digit: the agents then train on the drawing. Without a drawing, the demo uses a sample.",
+      "Ask someone to draw one large digit. Time and network are simulated; the training, the votes and the replicated log are real. The first models are barely trained, so an early answer may be wrong and correct itself. If it stays wrong, press “Wrong?” and the right digit: the agents then train on the drawing. Without a drawing, the demo uses a sample. Then point at the rows: a full cell is a digit that this agent reads well. The answers came from a snapshot of one agent's model.",
   },
   {
     title: "Kill an agent",
@@ -34,6 +34,6 @@ export const STEPS = [
   {
     title: "With and without tuning",
     notes:
-      "A run depends only on its seed and its inputs, so it can be repeated without tuning for a fair comparison. Point at the overload, which ends on one side only. Afterwards choose “Try it yourself”, and let the audience break something, or play against the agents with “Tune it yourself”.",
+      "A run depends only on its seed and its inputs, so it can be repeated without tuning for a fair comparison. Point at the overload, which ends on one side only. “Try Learning together” shows why there are ten agents: each trains on only three digits, and learns the others from its peers. Or choose “Try it yourself”, and let the audience break something, or play against the agents with “Tune it yourself”.",
   },
 ] as const;
