@@ -4,12 +4,11 @@ import { type ReactNode, use, useCallback, useState } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { AgentsSlots } from "../../../web/pages/agents-slots.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
-import { PageIntro, type StoryCard, StoryCards } from "../../../web/parts/story-cards.tsx";
+import { PageIntro, StoryCards } from "../../../web/parts/story-cards.tsx";
 import { TeamPicture } from "../../../web/picture/agents/team-picture.tsx";
 import { IncidentLine } from "../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
-import type { AgentsData } from "../view/assigns.ts";
 import { capitalised, METRICS } from "../view/messages.ts";
 import { AgentCard, type Section } from "./agent-card.tsx";
 import { AgentPredictions, AgentVotes } from "./agent-details.tsx";
@@ -38,12 +37,12 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
       <div className="agents">
         <div className="agents-top">
           <PageIntro text={story?.question ?? agentsIntroduction(data)}>
-            {story?.buttons}
+            {story ? story.buttons : data.showsModel && team.target === null && <TogetherLink />}
             <FaultButtons {...{ offers, act }} lead={story?.primary} />
           </PageIntro>
           <StoryCards
             label={story ? "What sharing does" : "Who does what"}
-            cards={story?.cards ?? withTogetherLink(agentsCards(data, served), data)}
+            cards={story?.cards ?? agentsCards(data, served)}
             isCounting
           />
           <IncidentLine />
@@ -83,20 +82,13 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
   );
 }
 
-/** Here all agents learn every digit, so the card on sharing leads to the run in which it matters. */
-function withTogetherLink(
-  cards: readonly StoryCard[],
-  { showsModel, team }: AgentsData,
-): readonly StoryCard[] {
-  const hasLink = showsModel && team.target === null;
-  return cards.map((card, place) => (hasLink && place === 0 ? { ...card, actions: <TogetherLink /> } : card));
-}
-
+/** Here all agents learn every digit, so it leads to the run in which sharing matters. */
 function TogetherLink(): ReactNode {
   const session = useSession();
   return (
     <button
       type="button"
+      className="button"
       title="Starts another run, in which each agent trains on only three digits"
       onClick={() => void session.openRun({ scenario: "learning-together" })}
     >

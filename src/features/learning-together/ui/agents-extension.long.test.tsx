@@ -50,7 +50,7 @@ test("the cards, the curve and the answers follow the run", { timeout: 600_000 }
 
   await press("Start sharing");
   expect((await at(3.2)).slice(1)).toEqual([
-    expect.stringMatching(/now share/),
+    expect.stringMatching(/agents share models/),
     expect.stringMatching(/little or nothing/),
   ]);
   const [alone, , together] = (await at(12)).map((card) => percentsIn(card)[0]);
@@ -63,7 +63,7 @@ test("the cards, the curve and the answers follow the run", { timeout: 600_000 }
 
   await press("Stop sharing");
   const stopped = await at(14);
-  expect(stopped[0]).toMatch(/^Without ever sharing/);
+  expect(stopped[0]).toMatch(/^An agent that never shares/);
   expect(percentsIn(stopped[2])).toEqual([together, expect.toSatisfy((now) => now < together - 10)]);
 
   await press("Start sharing");

@@ -53,11 +53,14 @@ function aloneCard({ sharing, accuracy, aloneAccuracy }: TogetherData, team: Tea
   const score = sharing === "not_started" && aloneAccuracy !== null ? accuracy : aloneAccuracy;
   if (score === null) return { tone: "neutral", title: "No agent has a tested model." };
   // After a stop the agents are alone too, but keep some of what they have learnt.
-  const subject = sharing === "stopped" ? "Without ever sharing, one" : "Alone, an agent";
+  const title =
+    sharing === "stopped"
+      ? `An agent that never shares reaches ${scoreText(team, score)}.`
+      : `Alone, an agent ${achieves(team, score)}.`;
   return {
     tone: "problem",
-    title: `${subject} ${achieves(team, score)}.`,
-    ...(team.target === null && { detail: "It trains on three, and never sees the other seven." }),
+    title,
+    ...(team.target === null && { detail: "It trains on three digits, and sees no others." }),
   };
 }
 
@@ -66,7 +69,7 @@ function sharingCard({ sharing, resumed }: TogetherData, { rows }: Team): Card {
     return {
       tone: "response",
       title: `${resumed.agent} resumed from its checkpoint.`,
-      detail: `Its new process has the model that was saved after ${pluralize(resumed.tasks, "training task")}.`,
+      detail: `It kept what it had learnt in ${pluralize(resumed.tasks, "training task")}.`,
     };
   if (sharing === "not_started")
     return {
@@ -80,8 +83,8 @@ function sharingCard({ sharing, resumed }: TogetherData, { rows }: Team): Card {
     return { tone: "warning", title: "Sharing is on, but it needs two working agents." };
   return {
     tone: "response",
-    title: "The agents now share their models.",
-    detail: "Each trains a little, then averages its model with a random peer's.",
+    title: "The agents share models, not examples.",
+    detail: "Each averages its model with a random peer's.",
   };
 }
 
@@ -95,7 +98,7 @@ function resultCard(
     return {
       tone: "warning",
       title: `${team.shows === "r2" ? "R²" : "Accuracy"} fell from ${scoreText(team, accuracyAtStop)} to ${scoreText(team, accuracy)}.`,
-      detail: `Training on only its own ${isDigits ? "digits" : "rows"} makes an agent forget the others.`,
+      detail: `On its own, an agent forgets the other ${isDigits ? "digits" : "rows"}.`,
     };
   const title = `Now an agent ${achieves(team, accuracy)}.`;
   if (sharing === "stopped") return { tone: "neutral", title, detail: "That is the mean of all agents." };
@@ -104,7 +107,7 @@ function resultCard(
   return {
     tone: "good",
     title,
-    detail: `It learns ${isDigits ? "other digits " : ""}from its peers' models. No example is sent.`,
+    detail: `It learns ${isDigits ? "other digits " : ""}from its peers' models.`,
   };
 }
 
