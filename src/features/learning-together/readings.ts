@@ -7,9 +7,9 @@ import { SHARING } from "./model/names.ts";
 import { SPECIALIST } from "./model/role.ts";
 import { classesIn, specialitiesOf } from "./model/specialities.ts";
 
-export type Sharing = "not_started" | "on" | "stopped";
+type Sharing = "not_started" | "on" | "stopped";
 
-export function readSharing([node]: readonly Node[]): Sharing {
+function readSharing([node]: readonly Node[]): Sharing {
   const condition = node?.condition(SHARING);
   return condition === undefined ? "not_started" : condition === true ? "on" : "stopped";
 }
