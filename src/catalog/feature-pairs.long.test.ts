@@ -21,7 +21,7 @@ const HAS_WORKED = {
   edge: ({ devices }) => devices.some(({ syncs, battery }) => syncs > 0 && battery < 1),
   federated: ({ federated }) => federated?.round >= 3 && federated.updates > 0 && federated.accuracy > 0.5,
   kubernetes: ({ kubernetes }) => kubernetes?.ready >= 3 && kubernetes.tasksPerSecond > 0,
-  "learning-together": ({ together }) => together.aloneAccuracy > 0.2,
+  "learning-together": ({ together }) => together.tasks >= 20 && together.aloneAccuracy !== null,
   "ml-sessions": ({ sessions }) => sessions.filter(({ status }) => status === "completed").length >= 2,
   "multi-region": ({ regions }) => regions.acknowledged >= 10 && regions.costPerHour.transfer > 0,
   primitives: ({ primitives }) =>

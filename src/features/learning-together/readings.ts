@@ -43,6 +43,12 @@ export function takeTogetherSample(nodes: readonly Node[]): TogetherSample {
   };
 }
 
+/** Its section of the summary. `tasks` counts those of the running agents, all on their own rows. */
+export function summarizeTogether(nodes: readonly Node[]): object {
+  const tasks = [...readAgentStates(nodes).values()].reduce((sum, { learnt }) => sum + learnt.tasks, 0);
+  return { ...takeTogetherSample(nodes), tasks, trainsOn: readTrainedClasses(nodes) };
+}
+
 /** By name, the digit that each running agent reads in these pixels, with the model that it validated last. */
 export function readAnswers(
   nodes: readonly Node[],
