@@ -31,12 +31,18 @@ export function watchTranslation(root: Node): void {
   }).observe(root, { childList: true, subtree: true });
 }
 
+/** Chromium also inserts a `<font>` when the user types over coloured text. The editor repairs that itself. */
+function isInEditor(node: Node): boolean {
+  return node instanceof Element && node.closest("[contenteditable]") !== null;
+}
+
 /** Undoes the records on a copy of each newly translated element's children. A translation may also join and reorder them. */
 function childrenBeforeTranslation(records: readonly MutationRecord[]): ReadonlyMap<Node, readonly Node[]> {
   const found = new Map<Node, Node[]>();
   for (const { target, addedNodes } of records)
     for (const { nodeName } of addedNodes)
-      if (nodeName === "FONT" && !originalChildren.has(target)) found.set(target, [...target.childNodes]);
+      if (nodeName === "FONT" && !originalChildren.has(target) && !isInEditor(target))
+        found.set(target, [...target.childNodes]);
   if (found.size === 0) return found;
   for (const { target, addedNodes, removedNodes, previousSibling } of [...records].reverse()) {
     const children = found.get(target);
