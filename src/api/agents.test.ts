@@ -156,6 +156,31 @@ describe("a team of one's own", () => {
     expect([advance(run, 4).world.hash(), readMessageCounts(run.world)]).toEqual(end);
   });
 
+  it("hands a fault's junk to no callback, and keeps its pace after a doubled timer", async () => {
+    const walker = {
+      count: 2,
+      everyMs: 100,
+      state: { steps: 0, got: 0 },
+      step: (_ctx, state) => ({ ...state, steps: state.steps + 1 }),
+      onMessage: (_ctx, _message, state) => ({ ...state, got: state.got + 1 }),
+    };
+    const faults = [
+      "at 1 s: double 3 messages to n1:agent_01",
+      "at 1500 ms: flood n1:agent_01 with 3 messages",
+      "at 1500 ms: send n1:agent_01 one message, unknown",
+    ];
+    const run = await runFor(2, teamOf({ walker }), { faults, parameters: { nodes: 1 } });
+    const { agent_01: disturbed, agent_02: other } = statesOf(run);
+    expect([disturbed.got, Math.abs(disturbed.steps - other.steps) <= 1]).toEqual([0, true]);
+  });
+
+  it("counts as lost the messages to an agent that was stopped before it joined", async () => {
+    const faults = ["at 0 s: crash n3", "at 700 ms: stop agent_03"];
+    const run = await runFor(6, teamOf({ counter: { ...counter, count: 3 } }), { faults });
+    expect(readMessageCounts(run.world)).toMatchObject({ lost: sumOf(run, "steps"), underWay: 0 });
+    expect(sumOf(run, "steps")).toBeGreaterThan(10);
+  });
+
   it("votes by the agents' own code, and tells the proposer the outcome", async () => {
     const mayor = {
       state: [],
@@ -200,6 +225,14 @@ describe("a behaviour of the learning agents", () => {
     });
     expect(statesOf(await runFor(6, inEdition(4), options))["agent_03"]).toBe(0);
   });
+
+  it("asks `only` once for each start, because a released run hashes its random draws", async () => {
+    const asked = [];
+    const agent = { state: 0, only: ({ name }) => asked.push(name) === 1, afterTask: (_ctx, n) => n + 1 };
+    const scenario = definePlatform({ features: [defineFeature({ id: "team", agent })] });
+    const run = await runFor(1, scenario, { parameters: { nodes: 1, trialEveryTasks: 0 } });
+    expect([asked.length, Object.keys(statesOf(run))]).toEqual([2, [asked[0]]]);
+  });
 });
 
 describe("a mistake", () => {
@@ -229,6 +262,11 @@ describe("a mistake", () => {
       /in onStart at model.ts:4: propose: there is no variable "tax"/,
     ],
     ['*step(ctx) { yield* call(ctx, "config_server", "get"); }', /in step.*: step must not wait/],
+    ["step: () => ({ seen: new Set() })", /in step: a Set cannot be part of a term/],
+    [
+      "step: (ctx, s, { peers }) => sendToAgent(ctx, peers[0], new Map())",
+      /in step at model.ts:4: .*a Map cannot be part of a term/,
+    ],
     ["step() { for (;;) {} }", /in step at model.ts:4: endless loop/],
     [
       "step: (ctx, s, { peers }) => sendToAgent(ctx, peers[0], 1)",

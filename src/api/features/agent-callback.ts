@@ -5,8 +5,15 @@
  * save of its state.
  */
 
-import { memoizeByObject } from "../../engine/base/index.ts";
-import { type Address, type Context, formatTerm, Raise, type Term } from "../../engine/kernel/index.ts";
+import { createLanes, memoizeByObject } from "../../engine/base/index.ts";
+import {
+  type Address,
+  type Context,
+  formatTerm,
+  mixTerm,
+  Raise,
+  type Term,
+} from "../../engine/kernel/index.ts";
 import {
   type AgentState,
   crashWith,
@@ -72,9 +79,15 @@ export function countTraffic(ctx: Context): void {
     );
 }
 
+/** Throws for a state or a message of a user's own agent that is not plain data, which would otherwise stop the run at its next hash. */
+export function requireTerm(value: Term): Term {
+  if (running?.agent.spec.kind !== undefined) mixTerm(createLanes(), value);
+  return value;
+}
+
 export function queueMessage(ctx: Context, to: string, body: Term): void {
   countTraffic(ctx);
-  running?.messages.push({ to, body });
+  running?.messages.push({ to, body: requireTerm(body) });
 }
 
 export interface Callback<T> {

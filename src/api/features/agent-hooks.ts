@@ -1,6 +1,7 @@
 /** Calls the hooks of one behaviour at the right moments, and keeps its state. A hook sees only that state and a few facts. */
 
 import { type Context, isTagged, type Ref, type Term } from "../../engine/kernel/index.ts";
+import { isJunk } from "../../engine/world/faults/process-actions.ts";
 import {
   type AgentRole,
   type AgentState,
@@ -19,7 +20,7 @@ import {
 import { saveAgent } from "../../platform/mabeam/agents/index.ts";
 import type { AgentFacts } from "../feature-options.ts";
 import { isActionRequest, requestIn, runAction } from "./actions.ts";
-import { countTraffic, RETRY, RETRY_US, runCallback, sendHeld } from "./agent-callback.ts";
+import { countTraffic, RETRY, RETRY_US, requireTerm, runCallback, sendHeld } from "./agent-callback.ts";
 import type { Behaviour } from "./agent-options.ts";
 import { behaviourField } from "./agent-states.ts";
 import { voteOf } from "./agent-vote.ts";
@@ -45,6 +46,8 @@ export class BehaviourHooks {
   /** Whether it has no state until the team has joined. */
   readonly #waitsForTeam: boolean;
   readonly #slot: ReturnType<typeof roleState<Term, Term>>;
+  /** Of a behaviour that waits for the team: null from the start of its process until it begins, and then the number of its steps. */
+  readonly #progress: ReturnType<typeof roleState<number | null>>;
   /** Begins the message of an error. A mistake of a user's own agent names the agent instead. */
   readonly #where: string;
 
@@ -55,6 +58,12 @@ export class BehaviourHooks {
     this.#isSaved = isKind || behaviour.keep === "checkpoint";
     this.#waitsForTeam = isKind || behaviour.init !== undefined || behaviour.step !== undefined;
     this.#slot = roleState(behaviourField(feature));
+    this.#progress = roleState(`steps:${feature}`);
+  }
+
+  /** Whether the behaviour was started in this agent, or has come with its checkpoint. */
+  runsIn(agent: AgentState): boolean {
+    return this.#read(agent) !== undefined || this.#progress.live(agent) !== undefined;
   }
 
   /** Undefined in an agent that has not begun. */
@@ -86,7 +95,7 @@ export class BehaviourHooks {
     return runCallback(ctx, agent, {
       name,
       feature: this.#feature,
-      run: (own) => nextState(this.#where + name, hook(own, state), state),
+      run: (own) => requireTerm(nextState(this.#where + name, hook(own, state), state)),
       commit: (next) => this.#store(ctx, agent, next),
     });
   }
@@ -100,7 +109,7 @@ export class BehaviourHooks {
   start(ctx: Context, agent: AgentState): AgentState {
     if (this.#waitsForTeam) {
       ctx.send(ctx.self, [BEGIN, this.#feature]);
-      return agent;
+      return this.#progress.withLive(agent, null);
     }
     const ready = this.#read(agent) === undefined ? this.#write(agent, this.#behaviour.state ?? null) : agent;
     return this.#call(ctx, "onStart", ready);
@@ -108,22 +117,22 @@ export class BehaviourHooks {
 
   /** Once in each process, before any other callback. */
   #begin(ctx: Context, agent: AgentState): AgentState {
-    const begun = roleState<true>(`begun:${this.#feature}`);
-    if (!this.#waitsForTeam || begun.live(agent) === true) return agent;
+    if (this.#progress.live(agent) !== null) return agent;
     const { init, state = null, step } = this.#behaviour;
-    const marked = begun.withLive(agent, true);
+    const marked = this.#progress.withLive(agent, 0);
     const ready =
       this.#read(agent) !== undefined
         ? marked
         : runCallback(ctx, marked, {
             name: "init",
             feature: this.#feature,
-            run: (own) => nextState(`${this.#where}init`, init?.(own, factsOf(ctx, agent)), state),
+            run: (own) =>
+              requireTerm(nextState(`${this.#where}init`, init?.(own, factsOf(ctx, agent)), state)),
             commit: (first) => this.#store(ctx, marked, first),
           });
     // The agents take their steps in a random order.
     if (step !== undefined)
-      this.#scheduleStep(ctx, ctx.drawBetween(`step:${agent.spec.id}`, 1, this.#everyUs));
+      this.#scheduleStep(ctx, ctx.drawBetween(`step:${agent.spec.id}`, 1, this.#everyUs), 0);
     return this.#call(ctx, "onStart", ready);
   }
 
@@ -131,8 +140,16 @@ export class BehaviourHooks {
     return Math.round(1_000 * (this.#behaviour.everyMs ?? DEFAULT_EVERY_MS));
   }
 
-  #scheduleStep(ctx: Context, afterUs: number): void {
-    ctx.sendAfter(afterUs, ctx.self, [STEP, this.#feature]);
+  #scheduleStep(ctx: Context, afterUs: number, steps: number): void {
+    ctx.sendAfter(afterUs, ctx.self, [STEP, this.#feature, steps]);
+  }
+
+  /** A timer that a fault has doubled must not start a second series of steps. */
+  #step(ctx: Context, steps: number, before: AgentState): AgentState {
+    if (steps !== this.#progress.live(before)) return before;
+    const agent = this.#progress.withLive(before, steps + 1);
+    this.#scheduleStep(ctx, this.#everyUs, steps + 1);
+    return agent.isSuspended ? agent : this.#call(ctx, "step", agent);
   }
 
   /** Undefined for a message that is neither a timer of this behaviour nor another agent's message to it. */
@@ -147,8 +164,7 @@ export class BehaviourHooks {
         ctx.sendAfter(RETRY_US, ctx.self, message);
         return agent;
       case STEP:
-        this.#scheduleStep(ctx, this.#everyUs);
-        return agent.isSuspended ? agent : this.#call(ctx, "step", agent);
+        return this.#step(ctx, message[2] as number, agent);
       case RETRY:
         return sendHeld(ctx, this.#feature, agent);
       default:
@@ -186,8 +202,8 @@ export class BehaviourHooks {
     if (envelope !== undefined)
       return envelope.feature === null ? this.#receive(ctx, envelope, agent) : agent;
     if (isTagged(message, FOR_BEHAVIOUR)) return this.#deliver(ctx, message[1], agent, null);
-    // The agent traps exits, and the platform links helpers to it.
-    if (agent.spec.kind !== undefined && isTagged(message, "EXIT")) return agent;
+    // The agent traps exits, and the platform links helpers to it. A fault's junk is no part of the user's model either.
+    if (agent.spec.kind !== undefined && (isTagged(message, "EXIT") || isJunk(message))) return agent;
     if (!isActionRequest(message)) return this.#deliver(ctx, message, agent, null);
     const { actions } = this.#behaviour;
     const request = requestIn(message, actions);

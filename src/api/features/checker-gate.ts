@@ -16,13 +16,18 @@ export interface CheckTimes {
   readonly healthyForMs?: number | undefined;
 }
 
-/** The pids of the platform's agents as one text, if each agent that should run does so exactly once. */
-function agentProcesses(nodes: readonly Node[]): string | undefined {
+/** The names of the platform's agents that should run. */
+export function wantedAgents(nodes: readonly Node[]): readonly string[] {
   const roster = nodes.flatMap(({ tables }) => [...(tables.get(ROSTER_TABLE)?.rows ?? [])]);
   const wanted = roster.flatMap(([name, desired]) =>
     desired === "stopped" || desired === "retired" ? [] : String(name),
   );
-  const copies = [...new Set(wanted)].sort().map((name) =>
+  return [...new Set(wanted)].sort();
+}
+
+/** The pids of the platform's agents as one text, if each agent that should run does so exactly once. */
+function agentProcesses(nodes: readonly Node[]): string | undefined {
+  const copies = wantedAgents(nodes).map((name) =>
     nodes.flatMap((node) => {
       const pid = node.names.get(name);
       const process = pid && node.find(pid);

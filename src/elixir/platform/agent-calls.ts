@@ -40,6 +40,8 @@ export interface TeamReader {
 
 /** The platform, as a callback sees it. Values of parameters and variables are plain data. */
 export interface AgentHost extends TeamReader {
+  /** Also true for an agent that `agents` does not list, because it has retired or has not joined yet. */
+  readonly isOnRoster: (name: string) => boolean;
   readonly send: (to: string, message: Term) => void;
   /** Returns the timer's reference. */
   readonly sendToSelf: (afterMs: number, message: Term) => Term;
@@ -102,7 +104,7 @@ function sendTo(to: Term, message: Term): Term {
   const names = host.agents();
   for (const one of itemsOf(to) ?? [to]) {
     const name = isBinary(one) ? nameOf(one) : one;
-    if (typeof name !== "string" || !names.includes(name)) {
+    if (typeof name !== "string" || !(names.includes(name) || host.isOnRoster(name))) {
       const [first, last] = [inspected(names[0]), inspected(names.at(-1))];
       const hint = one === null ? ", and agent.from is nil for a timer or an outcome" : "";
       return refuse(`there is no agent ${inspected(one)}; the names go from ${first} to ${last}${hint}`);

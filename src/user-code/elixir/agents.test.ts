@@ -80,6 +80,18 @@ describe("a team", () => {
     expect(text.trim()).toBe("[team.ex:4: Bee.handle_start/2]\nstate #=> %{n: 0}");
   });
 
+  it("goes on without a retired agent: a message to it is no mistake, and the invariant is checked", async () => {
+    const team = await playTeam(
+      agent(`def step(state, _), do: tap(state, fn _ -> send_to(:agent_02, 1) end)
+        def handle_message(1, state, _), do: state
+        @invariant from_ms: 2_000
+        def invariant_late(states), do: {:error, Map.keys(states)}`),
+      { plan: "at 1 s: retire agent_02" },
+    );
+    team.agentsAt(3);
+    expect(team.violation()).toBe("late: [:agent_01]");
+  });
+
   it("proposes, votes with a reason and reads the variable", async () => {
     const team = await playTeam(
       agent(

@@ -8,6 +8,7 @@ import { definePlatform } from "../../api/define-platform.ts";
 import type { AgentBehaviour, AgentFacts } from "../../api/feature-options.ts";
 import { AgentMistake } from "../../api/features/agent-callback.ts";
 import { startOwnTimer } from "../../api/features/agent-hooks.ts";
+import { wantedAgents } from "../../api/features/checker-gate.ts";
 import { RUN_PARAMETERS } from "../../api/features/values.ts";
 import { readVariable } from "../../api/read-variable.ts";
 import type { CompiledProject } from "../../elixir/index.ts";
@@ -30,7 +31,14 @@ import {
 } from "../../elixir/platform/index.ts";
 import type { Context, Node, Term } from "../../engine/kernel/index.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
-import { adaptScenario, agentName, kindAt, ownTeamOf, sizeOf } from "../../platform/cluster/index.ts";
+import {
+  adaptScenario,
+  agentName,
+  isOnRoster,
+  kindAt,
+  ownTeamOf,
+  sizeOf,
+} from "../../platform/cluster/index.ts";
 import { besideElixir, inElixirSpelling } from "./platform-scenario.ts";
 
 const FEATURE = "agents";
@@ -44,6 +52,7 @@ function hostOf(ctx: Context): AgentHost {
     agents: (kind) => listAgents(ctx, kind),
     parameter: (name) => readParameter(ctx, name),
     nowUs: () => ctx.now(),
+    isOnRoster: (name) => isOnRoster(ctx, name),
     send: (to, message) => sendToAgent(ctx, to, message),
     sendToSelf: (afterMs, message) => startOwnTimer(ctx, afterMs, message),
     variable: (name) => readVariable(ctx, name),
@@ -117,19 +126,25 @@ function namesOn(node: Node | undefined, kind?: string): string[] {
   return indexes.filter((index) => kind === undefined || kindAt(team, index).name === kind).map(agentName);
 }
 
+/** An agent that was stopped or retired is not waited for, or the invariant would never be checked. */
+function hasTeamBegun(cluster: Cluster, nodes: readonly Node[]): boolean {
+  const begun = Object.keys(cluster.agentStates(FEATURE)).length;
+  return begun > 0 && begun >= wantedAgents(nodes).length;
+}
+
 function checkerOf(team: Team, invariant: AgentInvariant): Checker {
   const { id, options } = invariant;
   const words = id.replaceAll("_", " ");
-  const on = (node?: Node): Checker =>
+  const on = (nodes: readonly Node[] = []): Checker =>
     defineChecker<Evaluation | null>({
       id,
       title: `${words.charAt(0).toUpperCase()}${words.slice(1)}.`,
       ...options,
       memory: null,
       check(cluster, last) {
-        const isStarting =
-          last.value === null && Object.keys(cluster.agentStates(FEATURE)).length < namesOn(node).length;
-        if (isStarting || (last.value !== null && isCurrent(last.value, cluster))) return undefined;
+        if (last.value === null ? !hasTeamBegun(cluster, nodes) : isCurrent(last.value, cluster))
+          return undefined;
+        const [node] = nodes;
         const states: Record<string, States> = {};
         let nowMs: number | null = null;
         const result = runInvariant(team, invariant, last.value?.memory ?? null, {
@@ -150,7 +165,7 @@ function checkerOf(team: Team, invariant: AgentInvariant): Checker {
       },
     });
   // Every node's code has the team and the parameters of its run.
-  return { ...on(), source: "MABEAM.Agent", create: (world) => on(world.nodes[0]).create(world) };
+  return { ...on(), source: "MABEAM.Agent", create: (world) => on(world.nodes).create(world) };
 }
 
 function variablesOf({ variables }: Team): NonNullable<Definition["variables"]> {

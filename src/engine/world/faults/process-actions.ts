@@ -9,6 +9,7 @@ import {
   failFromOutside,
   floodFromOutside,
   hangFromOutside,
+  isTagged,
   limitFromOutside,
   resumeFromOutside,
   suspendFromOutside,
@@ -50,6 +51,11 @@ const STRANGE: Readonly<Record<"unknown" | "malformed", Term>> = {
   unknown: ["unexpected_message", 0],
   malformed: ["$gen_cast", ["no_such_request", null]],
 };
+
+/** Whether it is one of the messages that `flood_process` and `send_message` put into a mailbox. */
+export function isJunk(message: Term): boolean {
+  return isTagged(message, "flood") || isTagged(message, "unexpected_message");
+}
 
 const ofProcess = { family: "process", target: "process", fields: [] } as const;
 

@@ -35,10 +35,10 @@ export function envelopeIn(message: Term): Envelope | undefined {
   return isTagged(message, TAG) ? (message[1] as Envelope) : undefined;
 }
 
-/** Sends the message, unless this node does not know yet where its recipient runs. */
+/** False if the message must wait, because this node does not know yet where its recipient runs. One to an agent that was stopped before it joined is lost. */
 export function sendEnvelope(ctx: Context, envelope: Envelope): boolean {
   const node = agentOf(localView(ctx), envelope.to)?.node;
-  if (node === undefined) return false;
+  if (node === undefined) return isDismissed(ctx, envelope.to);
   if (node === ctx.node) ctx.sendAfter(LOCAL_DELAY_US, envelope.to, [TAG, envelope]);
   else ctx.send({ name: envelope.to, node }, [TAG, envelope]);
   return true;
@@ -72,9 +72,13 @@ export function teamNames(ctx: Context, teamSize: number): readonly string[] {
 export function hasTeamJoined(ctx: Context, teamSize: number): boolean {
   const view = localView(ctx);
   return teamNames(ctx, teamSize).every(
-    (name) =>
-      agentOf(view, name) !== undefined || ["stopped", "retired"].includes(desiredStatus(ctx, name) ?? ""),
+    (name) => agentOf(view, name) !== undefined || isDismissed(ctx, name),
   );
+}
+
+function isDismissed(ctx: Context, name: string): boolean {
+  const desired = desiredStatus(ctx, name);
+  return desired === "stopped" || desired === "retired";
 }
 
 /** Also true for an agent that has retired, or that was added and has not joined yet. */
