@@ -225,14 +225,6 @@ describe("a behaviour of the learning agents", () => {
     });
     expect(statesOf(await runFor(6, inEdition(4), options))["agent_03"]).toBe(0);
   });
-
-  it("asks `only` once for each start, because a released run hashes its random draws", async () => {
-    const asked = [];
-    const agent = { state: 0, only: ({ name }) => asked.push(name) === 1, afterTask: (_ctx, n) => n + 1 };
-    const scenario = definePlatform({ features: [defineFeature({ id: "team", agent })] });
-    const run = await runFor(1, scenario, { parameters: { nodes: 1, trialEveryTasks: 0 } });
-    expect([asked.length, Object.keys(statesOf(run))]).toEqual([2, [asked[0]]]);
-  });
 });
 
 describe("a mistake", () => {

@@ -61,11 +61,6 @@ export class BehaviourHooks {
     this.#progress = roleState(`steps:${feature}`);
   }
 
-  /** Whether the behaviour was started in this agent, or has come with its checkpoint. */
-  runsIn(agent: AgentState): boolean {
-    return this.#read(agent) !== undefined || this.#progress.live(agent) !== undefined;
-  }
-
   /** Undefined in an agent that has not begun. */
   #read(agent: AgentState): Term {
     return this.#isSaved ? this.#slot.saved(agent.learnt) : this.#slot.live(agent);

@@ -7,14 +7,13 @@ import { requestIn } from "./actions.ts";
 import { BehaviourHooks } from "./agent-hooks.ts";
 import type { Behaviour } from "./agent-options.ts";
 
-/** `hooksOf` gives undefined for an agent that does not run the feature's behaviour. `startingHooks` is asked once for each process. */
+/** `hooksOf` gives undefined for an agent that does not run the feature's behaviour. */
 function roleOf(
   feature: string,
   behaviours: readonly Behaviour[],
   hooksOf: (
     agent: AgentState,
   ) => { readonly hooks: BehaviourHooks; readonly behaviour: Behaviour } | undefined,
-  startingHooks = hooksOf,
 ): AgentRole {
   const refuseForeign = (ctx: Context, message: Term, agent: AgentState): void => {
     const request = behaviours.map(({ actions }) => requestIn(message, actions)).find(Boolean);
@@ -27,7 +26,7 @@ function roleOf(
     }
   };
   return {
-    onStart: (ctx, agent) => startingHooks(agent)?.hooks.start(ctx, agent) ?? agent,
+    onStart: (ctx, agent) => hooksOf(agent)?.hooks.start(ctx, agent) ?? agent,
     onMessage: (ctx, message, agent) => hooksOf(agent)?.hooks.onOwnMessage(ctx, message, agent),
     onOtherMessage(ctx, message, agent) {
       refuseForeign(ctx, message, agent);
@@ -45,13 +44,7 @@ export function addedRole(where: string, feature: string, behaviour: Behaviour):
   const { only } = behaviour;
   const isChosen = ({ spec: { id: name, index } }: AgentState): boolean =>
     typeof only === "function" ? only({ name, index }) : (only?.includes(name) ?? true);
-  // `only` may draw a random number, so its answer at the start holds for the life of the process.
-  return roleOf(
-    feature,
-    [behaviour],
-    (agent) => (chosen.hooks.runsIn(agent) ? chosen : undefined),
-    (agent) => (isChosen(agent) ? chosen : undefined),
-  );
+  return roleOf(feature, [behaviour], (agent) => (isChosen(agent) ? chosen : undefined));
 }
 
 /** The role for a feature's `agents`. Each agent runs the behaviour of its kind. */
