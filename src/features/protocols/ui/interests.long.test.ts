@@ -10,6 +10,7 @@ import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { createNews } from "../../../host/views/news.ts";
 import { readTeam, readTradeOff, readTuning } from "../../../platform/cluster/index.ts";
 import { createCoordinationView } from "../view/coordination-view.ts";
+import { readFindings } from "../view/findings.ts";
 import { outcomeOf, ruleText } from "./outcome.ts";
 import { bidsOf, verdictOf, weightsOf } from "./tally.ts";
 
@@ -192,12 +193,37 @@ test("an action during the overload does not take the surge's place", () => {
   );
 });
 
-test("a harmful proposal is told with its harm, and a liar's ballot brings the ballots back", () => {
-  const { data, text } = vote("majority", [8, 1], "at 1 s: generate 600 inference requests per second");
-  expect(text).toMatch(
-    /The agents rejected your proposal of a batch size of 1\. It .* missed the objective/,
+test("without interests, a vote on training takes the page from the answer to a surge", () => {
+  const { run } = playFeatures(
+    { ...SERVICE, edition: 2, nodes: 3, agentsPerNode: 1, maxBatchSize: 2 },
+    `at 3 s: generate 400 inference requests per second
+     at 4 s: propose inference_batch_size = 8
+     at 10 s: propose learning_rate = 0.03`,
   );
+  const newestAt = (seconds) => {
+    run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
+    return render(run, { proposal: "newest" });
+  };
+  expect(outcomeOf(newestAt(9.9)).text).toMatch(/^Traffic rose to 400 .* a batch size of 8\./);
+  expect(newestAt(10.5).shown.variable).toBe("learning_rate");
+});
+
+test("a harmful proposal is told with its harm, and a liar's ballot brings the ballots back", () => {
+  const { run, data, text } = vote("majority", [8, 1], "at 1 s: generate 600 inference requests per second");
+  expect(text).toMatch(/The agents rejected your proposal of a batch size of 1\. It .* missed the objective/);
   expect(data.findings.rows).toMatchObject([{ role: "candidate", isFailing: true }, { role: "base" }]);
+  // A liar and a split each suffice.
+  const { shown } = data;
+  const findingsWith = (change) =>
+    readFindings(run, {
+      ...data,
+      shown: { ...shown, voters: shown.voters.with(0, { ...shown.voters[0], ...change }) },
+    });
+  expect([{}, { fault: "forging" }, { decision: "accept" }].map(findingsWith)).toEqual([
+    data.findings,
+    null,
+    null,
+  ]);
   const lied = vote(
     "majority",
     [8, 1],

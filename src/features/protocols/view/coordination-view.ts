@@ -179,8 +179,7 @@ function followedProposal(
   proposals: readonly SessionReading[],
   newest: SessionReading | undefined,
 ): SessionReading | undefined {
-  if (readInterests(run.world.nodes).length < 2)
-    return answerToSurge(run, proposals, newest) ?? newest ?? readOlder(run, olderRows(run)[0]?.id);
+  if (readInterests(run.world.nodes).length < 2) return newest ?? readOlder(run, olderRows(run)[0]?.id);
   const inPlay = readInPlay(run);
   const cued =
     inPlay?.cueUs != null && inPlay.isRecent
@@ -194,19 +193,6 @@ function followedProposal(
         (isForced && changes.some(({ variable }) => readLiveStudy(run.world.nodes, variable))),
     ) ?? {};
   return proposals.find((one) => one.id === id) ?? readOlder(run, id);
-}
-
-/** While a surge lasts, the agents' votes on their training do not take the page from their answer to it. */
-function answerToSurge(
-  run: Run,
-  proposals: readonly SessionReading[],
-  newest: SessionReading | undefined,
-): SessionReading | undefined {
-  const live = proposals.find(({ source }) => source === "live");
-  const occasion = live === newest ? null : readOccasion(run, live);
-  return occasion?.result && occasion.later === null && occasion.cause.cause.kind === "action"
-    ? live
-    : undefined;
 }
 
 /** A later vote on a live variable has made the user's own one history. */
