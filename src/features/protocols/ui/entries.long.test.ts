@@ -32,6 +32,10 @@ test.each(testSeeds([42]))(
       expect(agents.every(({ behaviour }) => behaviour === "correct")).toBe(true);
       ends[protocol] = batchSizeIn(assigns.data);
       expect(outcome.text).toContain(`the batch size is ${ends[protocol]};`);
+      if (protocol === "majority")
+        expect(outcome.text).toMatch(
+          /accepted only the first proposal, .* an auction would accept both, and negotiation neither\.$/,
+        );
       expect(action.label).toMatch(new RegExp(`^Replay under (an )?${next}$`));
       protocol = next;
     }
