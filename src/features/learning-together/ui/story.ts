@@ -64,7 +64,7 @@ function aloneCard({ sharing, accuracy, aloneAccuracy }: TogetherData, team: Tea
   };
 }
 
-function sharingCard({ sharing, resumed }: TogetherData, { rows }: Team): Card {
+function sharingCard({ sharing, resumed }: TogetherData, { rows, target }: Team): Card {
   if (resumed !== null)
     return {
       tone: "response",
@@ -75,7 +75,7 @@ function sharingCard({ sharing, resumed }: TogetherData, { rows }: Team): Card {
     return {
       tone: "prompt",
       title: "The agents do not share their models yet.",
-      detail: "Press “Start sharing”, and watch the empty cells.",
+      detail: `Press “Start sharing”, and watch the ${target === null ? "empty cells" : "curve"}.`,
     };
   if (sharing === "stopped")
     return { tone: "response", title: "Sharing has stopped.", detail: "Each agent trains alone again." };
@@ -89,7 +89,7 @@ function sharingCard({ sharing, resumed }: TogetherData, { rows }: Team): Card {
 }
 
 function resultCard(
-  { sharing, accuracy, aloneAccuracy, accuracyAtStop }: TogetherData,
+  { sharing, accuracy, aloneAccuracy, accuracyAtStop, hasHandwritingChanged }: TogetherData,
   team: Team,
 ): Card | [] {
   if (sharing === "not_started" || accuracy === null || aloneAccuracy === null) return [];
@@ -98,7 +98,9 @@ function resultCard(
     return {
       tone: "warning",
       title: `${team.shows === "r2" ? "R²" : "Accuracy"} fell from ${scoreText(team, accuracyAtStop)} to ${scoreText(team, accuracy)}.`,
-      detail: `On its own, an agent forgets the other ${isDigits ? "digits" : "rows"}.`,
+      detail: hasHandwritingChanged
+        ? "Sharing has stopped, and the handwriting has changed too."
+        : `On its own, an agent forgets the other ${isDigits ? "digits" : "rows"}.`,
     };
   const title = `Now an agent ${achieves(team, accuracy)}.`;
   if (sharing === "stopped") return { tone: "neutral", title, detail: "That is the mean of all agents." };

@@ -5,13 +5,15 @@ import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
-import { featureSample, readAgentSteps, readAgents } from "../../../platform/cluster/index.ts";
+import { featureSample, readAgentSteps, readAgents, readMetric } from "../../../platform/cluster/index.ts";
 import { manifest } from "../manifest.ts";
 import { readAnswers, readTrainedClasses, type TogetherSample, takeTogetherSample } from "../readings.ts";
 
 export interface TogetherData extends TogetherSample {
   /** In the last whole second before sharing stopped; null unless it has. */
   readonly accuracyAtStop: number | null;
+  /** Whether the handwriting has changed since that score was measured, which lowers the accuracy too. */
+  readonly hasHandwritingChanged: boolean;
   /** The agent that has just started again from a checkpoint, and the tasks that were in it. */
   readonly resumed: { readonly agent: string; readonly tasks: number } | null;
   /** By agent, for the pixels in the parameter `drawing`; null without those. */
@@ -25,6 +27,8 @@ declare module "../../../host/assigns/agents.ts" {
 }
 
 const RESUMED_SHOWN_US = 6_000_000;
+/** The score at a stop is that of the last whole second, and its validations are up to a second older. */
+const SCORE_AGE_MAX_S = 2;
 
 type Point = TogetherSample & { readonly atS: number };
 
@@ -39,12 +43,14 @@ export function createAgentsExtension(): ViewExtension<"agents"> {
     const stopS = now.sharing === "stopped" ? switches.at(-1)?.atS : undefined;
     const isDrawing = Array.isArray(drawing) && drawing.every(Number.isFinite);
     return {
-      trainsOn: readTrainedClasses(nodes),
+      // A regression has one bar for each agent, and no classes to tell apart.
+      ...(readMetric(nodes) !== "r2" && { trainsOn: readTrainedClasses(nodes) }),
       hasNeverShared: now.sharing === "not_started",
       curve: curveOf([...points, { ...now, atS: nowUs / SECOND_US }], switches),
       together: {
         ...now,
         accuracyAtStop: points.findLast(({ atS }) => stopS !== undefined && atS <= stopS)?.accuracy ?? null,
+        hasHandwritingChanged: stopS !== undefined && handwritingChangedAfter(run, stopS - SCORE_AGE_MAX_S),
         resumed: readResumed(nodes, nowUs),
         answers: isDrawing ? readAnswers(nodes, drawing) : null,
       },
@@ -57,12 +63,17 @@ interface Switch {
   readonly isOn: boolean;
 }
 
-/** Without the inputs that changed nothing. */
 function readSwitches({ notes }: Run): readonly Switch[] {
   return notes
     .filter(({ record: { action } }) => action.kind === "start_sharing" || action.kind === "stop_sharing")
-    .map(({ record }) => ({ atS: record.atUs / SECOND_US, isOn: record.action.kind === "start_sharing" }))
-    .filter(({ isOn }, at, all) => isOn !== (all[at - 1]?.isOn ?? false));
+    .map(({ record }) => ({ atS: record.atUs / SECOND_US, isOn: record.action.kind === "start_sharing" }));
+}
+
+function handwritingChangedAfter({ notes, world }: Run, atS: number): boolean {
+  return notes.some(
+    ({ record }) =>
+      record.atUs > atS * SECOND_US && world.actions.find(record.action.kind)?.retunes === "training",
+  );
 }
 
 function curveOf(
