@@ -165,7 +165,7 @@ describe("a team of one's own", () => {
       onMessage: (_ctx, _message, state) => ({ ...state, got: state.got + 1 }),
     };
     const faults = [
-      "at 1 s: double 3 messages to n1:agent_01",
+      ...[900, 1_100, 1_300].map((ms) => `at ${ms} ms: double 1 messages to n1:agent_01`),
       "at 1500 ms: flood n1:agent_01 with 3 messages",
       "at 1500 ms: send n1:agent_01 one message, unknown",
     ];
