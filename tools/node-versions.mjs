@@ -11,6 +11,7 @@ export function satisfies(version, range) {
   const [major = 0, minor = 0, patch = 0] = version.split(".").map((part) => Number.parseInt(part, 10));
   /** @type {(comparator: string) => boolean} */
   const holds = (comparator) => {
+    if (comparator === "*") return true;
     if (!/^(?:(?:>=|\^)[\d.x]+|\d+)$/.test(comparator)) throw new Error(`Cannot read the range "${range}".`);
     const [majorMin = 0, minorMin = 0, patchMin = 0] = (comparator.match(/\d+/g) ?? []).map(Number);
     const order = major - majorMin || minor - minorMin || patch - patchMin;

@@ -164,29 +164,7 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
     hasReadWorld.value = true;
     return answer;
   };
-  const cluster: Cluster = {
-    get nowUs() {
-      return read(world.nowUs);
-    },
-    statesOf<State extends Term>(name: string) {
-      const states = statesOf<State>(world.nodes, name);
-      return asked(
-        name,
-        states.some((state) => state !== undefined),
-        states,
-      );
-    },
-    agentStates<State extends Term>(featureId: string, kind?: string) {
-      const { states, count } = agentStates.read(world.nodes, featureId, kind);
-      return asked(featureId, count > 0, states as Readonly<Record<string, State>>);
-    },
-    processes<State extends Term>(module?: string) {
-      const found = processesOf<State>(world.nodes, module);
-      return module === undefined ? read(found) : asked(module, found.length > 0, found);
-    },
-    nodes: () => read(world.nodes.map(factsOf)),
-    events: () => read((world.emitted?.since(eventsMet.value) ?? []).map(eventFactsOf)),
-  };
+  const cluster = trackedCluster(world, { asked, read, agentStates, eventsMet });
   return watch({
     memory: [
       memory,
@@ -218,6 +196,42 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
       throw new Error(`the checker ${id} must return a message or undefined; got ${String(problem)}`);
     },
   });
+}
+
+interface Tracking {
+  /** Notes that a check asked for a server of this name, and passes the answer on. */
+  readonly asked: <T>(name: string, isPresent: boolean, answer: T) => T;
+  /** Notes that a check read something else of the world, and passes the answer on. */
+  readonly read: <T>(answer: T) => T;
+  readonly agentStates: AgentStatesCache;
+  readonly eventsMet: Cell<number>;
+}
+
+/** The cluster as a checker sees it. What the checker reads decides whether it has compared anything. */
+function trackedCluster(world: WorldView, { asked, read, agentStates, eventsMet }: Tracking): Cluster {
+  return {
+    get nowUs() {
+      return read(world.nowUs);
+    },
+    statesOf<State extends Term>(name: string) {
+      const states = statesOf<State>(world.nodes, name);
+      return asked(
+        name,
+        states.some((state) => state !== undefined),
+        states,
+      );
+    },
+    agentStates<State extends Term>(featureId: string, kind?: string) {
+      const { states, count } = agentStates.read(world.nodes, featureId, kind);
+      return asked(featureId, count > 0, states as Readonly<Record<string, State>>);
+    },
+    processes<State extends Term>(module?: string) {
+      const found = processesOf<State>(world.nodes, module);
+      return module === undefined ? read(found) : asked(module, found.length > 0, found);
+    },
+    nodes: () => read(world.nodes.map(factsOf)),
+    events: () => read((world.emitted?.since(eventsMet.value) ?? []).map(eventFactsOf)),
+  };
 }
 
 export function clusterOf({ nodes, nowUs }: WorldView, emitted: WorldView["emitted"]): Cluster {

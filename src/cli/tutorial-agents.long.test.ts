@@ -11,7 +11,7 @@ const blocksOf = (language: string): string[] =>
   [...page.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, "gs"))].map(([, text = ""]) => text);
 const [coins = "", invariant, ...repairs] = blocksOf("elixir");
 const [healthy = "", plan = "", crashed = "", broken = ""] = blocksOf("text");
-const [first = "", withCrash = "", breaking = "", repaired = ""] = blocksOf("sh");
+const [, first = "", withCrash = "", breaking = "", repaired = ""] = blocksOf("sh");
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-agents-"));
 cpSync("examples/agents", join(folder, "examples/agents"), { recursive: true });

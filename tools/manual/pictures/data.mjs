@@ -56,6 +56,11 @@ export const RECIPES = {
     from: /^incident at/,
     lines: 4,
   },
+  "tutorial-agents.svg": {
+    command: "mabeam campaign examples/agents/traders.ex --seeds 1 --kinds network,node,kill_process",
+    exitCode: 1,
+    lines: 7,
+  },
   "tutorial-protocol.svg": {
     command: "mabeam campaign examples/protocol-bug.ts --seeds 12",
     exitCode: 1,
