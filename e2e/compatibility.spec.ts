@@ -85,8 +85,7 @@ function readShown(page: Page): Promise<object> {
   });
 }
 
-const answersOf = (page: Page) =>
-  page.locator(".console [data-kind=result], .notebook-answer [data-kind=result]");
+const answersOf = (page: Page) => page.locator(".console [data-kind=result]");
 
 async function expectResults(page: Page, { answers, scores }: ReleasedLink): Promise<void> {
   if (answers !== undefined) await expect(answersOf(page)).toHaveText([...answers]);
