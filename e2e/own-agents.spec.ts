@@ -16,7 +16,7 @@ async function openFromGallery(page: Page, title: RegExp): Promise<void> {
   await page.getByRole("button", { name: /^Scenario:/ }).click();
   await page.getByRole("searchbox").pressSequentially("own agent");
   await page.getByRole("button", { name: title }).click();
-  await expect(page.getByRole("main")).toContainText(/10 agents run trader on 5 nodes/i);
+  await expect(page.getByRole("main")).toContainText(/10 agents (are starting|run trader on 5 nodes)/i);
 }
 
 /** Finds a text with the editor's search, types over it, and runs the code. */
@@ -45,6 +45,7 @@ test("a crash lowers the traders' sum, which a rewind, a link and a journal show
   await page.getByRole("button", { name: "Crash a node" }).press("Enter");
   await advance(page, 0.5);
   await expect(rowsOf(page).filter({ hasText: "down" })).toHaveCount(2);
+  await expect(main).toContainText("8 of 10 agents run Trader on 4 nodes");
   const { hash } = await seek(page, 8);
   await expect(rowsOf(page).filter({ hasText: "moved from" })).toHaveCount(2);
   await expect(main).toContainText(/\d+ of \d+ messages lost/);
@@ -98,8 +99,9 @@ test("an edit runs, a mistake is named and marked at its line, and both outlast 
   await openPaused(page, "#/playground");
   await page.getByRole("button", { name: "Examples" }).click();
   await page.getByRole("menuitem", { name: /^Contract net/ }).click();
-  await expect(page.getByRole("main")).toContainText("6 agents run on 5 nodes");
+  await expect(page.getByRole("main")).toContainText(/6 agents (are starting|run)/);
   await seek(page, 3);
+  await expect(page.getByRole("main")).toContainText("6 agents run on 5 nodes");
   await expect(codeOf(page)).toContainText(/Task 1 goes to agent_\d+/);
   await typeOver(page, "count: 5", "count: 3");
   await expect(rowsOf(page)).toHaveCount(4);

@@ -1,5 +1,5 @@
 # Contract net: a manager announces one task after another, and awards each to the cheapest bidder.
-# Try it: kill the bidder that is working. Its task is announced again when the deadline has passed.
+# Try it: kill the busy bidder. Its task is announced again when the deadline has passed.
 defmodule Manager do
   use MABEAM.Agent, title: "Contract net", count: 1, every_ms: 500
 
@@ -31,10 +31,10 @@ end
 defmodule Bidder do
   use MABEAM.Agent, count: 5
 
-  def init(_agent), do: %{done: 0, price: 0, working: false}
+  def init(_agent), do: %{busy: false, done: 0, price: 0}
 
   # The work is a timer, which is lost when the agent crashes.
-  def handle_start(state, _agent), do: %{state | working: false}
+  def handle_start(state, _agent), do: %{state | busy: false}
 
   def handle_message({:announce, task}, state, agent) do
     price = Enum.random(10..99)
@@ -44,11 +44,11 @@ defmodule Bidder do
 
   def handle_message({:award, task}, state, agent) do
     Process.send_after(self(), {:finished, task, agent.from}, 2_000)
-    %{state | working: true}
+    %{state | busy: true}
   end
 
   def handle_message({:finished, task, manager}, state, _agent) do
     send_to(manager, {:done, task})
-    %{state | done: state.done + 1, working: false}
+    %{state | done: state.done + 1, busy: false}
   end
 end

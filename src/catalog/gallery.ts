@@ -37,9 +37,13 @@ export const RECOMMENDED: readonly ScenarioEntry[] = PATH.map((id) =>
   ),
 );
 
+/** It says why a protocol matters, so it comes before the single protocols. */
+const PROTOCOLS_COMPARED = "voting-protocols";
+
 /** A chapter begins with its step of the newcomers' path, and has the small worlds before the whole platform. */
 function rankOf(scenario: ScenarioEntry): number {
-  return RECOMMENDED.includes(scenario) ? 0 : scenario.provides?.includes("dashboard") ? 2 : 1;
+  if (RECOMMENDED.includes(scenario) || scenario.id === PROTOCOLS_COMPARED) return 0;
+  return scenario.provides?.includes("dashboard") ? 2 : 1;
 }
 
 export const GALLERY: readonly GallerySection[] = Object.entries(GALLERY_SECTIONS).map(

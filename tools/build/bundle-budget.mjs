@@ -12,8 +12,13 @@ import { gzipSync } from "node:zlib";
  * @typedef {Budget & { bytes: number, files: { file: string, bytes: number }[] }} Download its largest file comes first
  */
 
-/** @type {Budget} */
-export const FIRST_PICTURE = { title: "Requested before the first picture", bytesMax: 290_000 };
+/**
+ * The landing page's own start needs a little more than the target of 290 kB: it takes files that are dropped early, shares its
+ * storage with other tabs, and decides whether a reload replays the run or starts afresh.
+ *
+ * @type {Budget}
+ */
+export const FIRST_PICTURE = { title: "Requested before the first picture", bytesMax: 294_000 };
 
 /** @type {Budget} */
 export const FIRST_LIVE_EVENT = { title: "Requested before the first live event", bytesMax: 800_000 };

@@ -74,7 +74,7 @@ describe("the contract net", () => {
 
   it("awards the task of a lost winner again, and it gets done", async () => {
     const team = await play("contract-net");
-    const winner = team.agentsAt(2.5).find(({ fields }) => fields?.["working"] === true);
+    const winner = team.agentsAt(2.5).find(({ fields }) => fields?.["busy"] === true);
     team.run.world.take({ kind: "kill_process", target: `n${(winner?.node ?? 0) + 1}:${winner?.agent}` });
     const bidders = team.agentsAt(9).slice(1);
     expect(team.output.map((line) => line.slice(0, 6))).toEqual(["Task 1", "Task 1", "Task 2"]);

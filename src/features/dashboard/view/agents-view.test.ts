@@ -39,6 +39,14 @@ describe("a team of the first edition", () => {
     run = at(open(), 3.1);
   });
 
+  test("the kill button hits the selected agent", () => {
+    expect(show(run, "agent_04").offers.kill).toMatchObject({
+      title: "Kill agent_04",
+      action: { kind: "kill_process", target: "n2:agent_04" },
+    });
+    expect(show(run, "").offers.kill.title).toBe("Kill an agent");
+  });
+
   test("every arrow and step is a traced message, and the sample holds for a second", () => {
     const { arrows } = show(run).team;
     expect(arrows.length).toBeGreaterThanOrEqual(3);

@@ -82,6 +82,7 @@ function readAgentsPage(run: Run, params: ViewParams): AgentsData {
   const [proposal] = sources.proposals;
   const status = readStatus(run.world);
   const team = teamOf(sources);
+  const offers = readOffers(run, status);
   return {
     showsModel,
     metric: readMetric(nodes),
@@ -92,10 +93,21 @@ function readAgentsPage(run: Run, params: ViewParams): AgentsData {
       ? { by: proposal.by, state: proposal.state, change: settingsText(run, proposal.changes) }
       : null,
     isTuning: (parameters as PlatformParameters).tuning !== "off",
-    offers: { ...readOffers(run, status), ...(showsModel && { traffic: null }) },
+    offers: {
+      ...offers,
+      ...(showsModel && { traffic: null }),
+      kill: chosen?.agent === textParam(params, "agent") ? killing(chosen, offers.kill) : offers.kill,
+    },
     nodesUp: status.nodes.flatMap((state, index) => (state === "up" ? nodeName(index) : [])),
     detail: chosen === undefined ? null : detailOf(chosen, sources),
   };
+}
+
+/** The button hits the agent that the user has selected, as long as it runs. */
+function killing({ agent, node, status }: AgentReading, usual: AgentsData["offers"]["kill"]): typeof usual {
+  if (status !== "running") return usual;
+  const action = { kind: "kill_process", target: `${nodeName(node)}:${agent}`, reason: "kill" } as const;
+  return { ...usual, title: `Kill ${agent}`, action };
 }
 
 function teamOf(sources: Sources): TeamData {

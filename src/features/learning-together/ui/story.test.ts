@@ -7,7 +7,7 @@ import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { manifest } from "../manifest.ts";
 import { createAgentsExtension } from "../view/agents-extension.ts";
-import { cardsOf } from "./story.ts";
+import { answersText, cardsOf } from "./story.ts";
 
 const [{ id, preset }] = manifest.scenarios;
 const SMALL = { ...preset, nodes: 1, agentsPerNode: 2 };
@@ -39,4 +39,11 @@ test("a regression has no classes that an agent trains on, and no cells to watch
   const { trainsOn, together } = at(openOnTable(id, { ...SMALL, target: "body_mass_g" }), 1);
   expect(trainsOn).toBeUndefined();
   expect(cardsOf(together, { shows: "r2", target: "body_mass_g", rows: [] })[1].detail).not.toMatch(/cells/);
+});
+
+test("a tie between two answers to a drawing names no winner", () => {
+  expect([answersText([7, 7, 1]), answersText([7, 1, 7, 1])]).toEqual([
+    "2 of 3 agents read a 7.",
+    "The agents disagree.",
+  ]);
 });

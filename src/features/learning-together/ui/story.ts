@@ -117,11 +117,12 @@ export function cardsOf(together: TogetherData, team: Team): readonly Card[] {
   return [aloneCard(together, team), sharingCard(together, team), resultCard(together, team)].flat();
 }
 
-/** The commonest answer to a drawing; of equally common ones, the lowest digit. */
+/** The commonest answer to a drawing, unless two are equally common. */
 export function answersText(answers: readonly number[]): string {
   const countOf = (digit: number): number => answers.filter((one) => one === digit).length;
   const [top] = answers.toSorted((a, b) => countOf(b) - countOf(a) || a - b);
   if (top === undefined) return "No agent has a model.";
   const count = countOf(top);
+  if (answers.some((digit) => digit !== top && countOf(digit) === count)) return "The agents disagree.";
   return `${count} of ${pluralize(answers.length, "agent")} ${count === 1 ? "reads" : "read"} ${top === 8 ? "an" : "a"} ${top}.`;
 }

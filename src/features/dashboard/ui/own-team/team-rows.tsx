@@ -86,8 +86,9 @@ function Body({
   const value = field && fields && Object.hasOwn(fields, field.name) ? fields[field.name] : undefined;
   const room = width - kindWidth;
   const hasOthers = names.length > 1 && room >= OTHERS_FROM_WIDTH && rows.length <= OTHERS_UP_TO_ROWS;
-  const valueWidth =
-    value === undefined ? 0 : hasOthers ? Math.round((names.length > 2 ? 0.48 : 0.68) * room) : room;
+  // A colour needs less room than a bar.
+  const share = field?.type === "category" ? 0.36 : names.length > 2 ? 0.48 : 0.68;
+  const valueWidth = value === undefined ? 0 : hasOthers ? Math.round(share * room) : room;
   const others = fields === null ? "has not begun" : fieldsText(fields, field?.name);
   return (
     <g className="team-row" data-idle={!member.isWorking} data-copy={member.isCopy}>

@@ -7,11 +7,17 @@ import type { Fields, MessageCounts, Mistake } from "../../../../platform/cluste
 import { secondsText } from "../../../../web/widgets/words.ts";
 import type { OwnTeamData } from "../../view/own-team/assigns.ts";
 
-export function introduction({ kinds, nodeCount }: OwnTeamData): string {
+export function introduction({ kinds, rows }: OwnTeamData): string {
   const size = kinds.reduce((sum, { count }) => sum + count, 0);
   // Several kinds are named in the rows.
   const kind = kinds.length === 1 ? ` ${kinds[0]?.name}` : "";
-  return `${pluralize(size, "agent")} ${size === 1 ? "runs" : "run"}${kind} on ${pluralize(nodeCount, "node")}.`;
+  const working = rows.filter(({ isWorking, isCopy }) => isWorking && !isCopy);
+  if (rows.every(({ fields }) => fields === null))
+    return `${pluralize(size, "agent")} ${size === 1 ? "is" : "are"} starting.`;
+  if (working.length === 0) return "No agent is running.";
+  const share = working.length < size ? `${working.length} of ` : "";
+  const nodes = pluralize(new Set(working.map(({ node }) => node)).size, "node");
+  return `${share}${pluralize(size, "agent")} ${working.length === 1 ? "runs" : "run"}${kind} on ${nodes}.`;
 }
 
 /** Whole numbers are exact, and others have four significant digits. */

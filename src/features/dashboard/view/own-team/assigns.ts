@@ -14,7 +14,6 @@ declare module "../../../../host/assigns/views.ts" {
 
 export interface OwnTeamData {
   readonly kinds: readonly { readonly name: string; readonly count: number }[];
-  readonly nodeCount: number;
   readonly rows: readonly OwnRow[];
   readonly arrows: readonly OwnArrow[];
   /** The names that can be chosen. */
@@ -63,7 +62,7 @@ export type ChosenField = { readonly name: string } & (
   | {
       readonly type: "number";
       readonly statistic: Statistic;
-      /** The chart has a sum, and messages were under way at each of the last few seconds. */
+      /** The chart has a sum, which has fallen at a second when messages were under way. */
       readonly mayDip: boolean;
       /** What the bars span. It includes 0 and the values of the last seconds, so that it seldom changes. */
       readonly range: readonly [low: number, high: number];

@@ -1,5 +1,6 @@
 /** One field of a user's agents: whether it is a number, a category or a text, and its values at each whole second. */
 
+import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import { shownSamples } from "../../../../host/views/scenario-series.ts";
@@ -28,7 +29,6 @@ const STATISTICS: readonly Statistic[] = ["sum", "mean", "each"];
 /** Of all the lines of single agents together. */
 const POINTS_MAX = 4_000;
 const RANGE_SECONDS = 10;
-const DIP_MAX_S = 3;
 
 const isNumber = (value: Value | undefined): value is number => typeof value === "number";
 
@@ -62,9 +62,9 @@ function defaultField(rows: readonly OwnRow[], names: readonly string[]): string
   return names.find((name) => rows.flatMap(({ fields }) => valueIn(fields, name)).every(isPlain)) ?? names[0];
 }
 
-/** An unknown field or statistic gives the default. */
+/** An unknown field or statistic gives the default. The lines end at the present, so they agree with the rows. */
 export function readField(
-  samples: readonly Sample[],
+  { samples, world }: Pick<Run, "samples" | "world">,
   rows: readonly OwnRow[],
   wanted: { readonly field: string; readonly statistic: string },
 ): ChosenField | null {
@@ -72,7 +72,16 @@ export function readField(
   const name = names.includes(wanted.field) ? wanted.field : defaultField(rows, names);
   if (name === undefined) return null;
   const current = rows.flatMap(({ fields }) => valueIn(fields, name));
-  const seconds = secondsOf(shownSamples(samples), name);
+  const past = secondsOf(shownSamples(samples), name).filter(({ atS }) => atS < world.nowUs / SECOND_US);
+  const present: Second = {
+    atS: world.nowUs / SECOND_US,
+    // Only whole seconds decide on the caption, so that it does not come and go.
+    hasMessagesUnderWay: false,
+    values: rows.flatMap(({ agent, isCopy, fields }) =>
+      isCopy ? [] : valueIn(fields, name).map((value) => [agent, value] as const),
+    ),
+  };
+  const seconds = present.values.length === 0 ? past : [...past, present];
   const valuesIn = (some: readonly Second[]): readonly Value[] => [
     ...some.flatMap(({ values }) => values.map(([, value]) => value)),
     ...current,
@@ -105,23 +114,22 @@ function categoryOf(name: string, seconds: readonly Second[], all: readonly Valu
   return { name, type: "category", lines: words.map((word) => ({ name: word, points: countsOf(word) })) };
 }
 
-/** What a message carries is in no agent's state. A short dip while messages are under way would pass for a loss, so it is left out. */
+/** What a message carries is in no agent's state, so a sum that falls while messages are under way needs a caption. */
 function totalOf(
   statistic: "sum" | "mean",
   seconds: readonly Second[],
 ): { readonly lines: readonly FieldLine[]; readonly mayDip: boolean } {
-  const points: CurvePoint[] = [];
-  for (const { atS, values, hasMessagesUnderWay } of seconds) {
+  const levels = seconds.flatMap(({ atS, values, hasMessagesUnderWay }) => {
     const numbers = values.map(([, value]) => value).filter(isNumber);
-    if (numbers.length === 0) continue;
-    const level = numbers.reduce((sum, value) => sum + value, 0) / (statistic === "sum" ? 1 : numbers.length);
-    const [beforeS, before] = points.at(-1) ?? [atS, level];
-    const isDip = hasMessagesUnderWay && level < before;
-    if (isDip && atS - beforeS <= DIP_MAX_S) continue;
-    points.push([atS, level]);
-  }
-  const isBusy = seconds.slice(-DIP_MAX_S - 1).every(({ hasMessagesUnderWay }) => hasMessagesUnderWay);
-  return { lines: [{ name: statistic, points }], mayDip: statistic === "sum" && points.length > 0 && isBusy };
+    const sum = numbers.reduce((total, value) => total + value, 0);
+    const level = statistic === "sum" ? sum : sum / numbers.length;
+    return numbers.length === 0 ? [] : { atS, level, hasMessagesUnderWay };
+  });
+  const hasDipped = levels.some(
+    ({ level, hasMessagesUnderWay }, at) => hasMessagesUnderWay && level < (levels[at - 1]?.level ?? level),
+  );
+  const points = levels.map(({ atS, level }): CurvePoint => [atS, level]);
+  return { lines: [{ name: statistic, points }], mayDip: statistic === "sum" && hasDipped };
 }
 
 function linesOfAgents(seconds: readonly Second[]): readonly FieldLine[] {

@@ -60,7 +60,11 @@ describe("traders in a partition", () => {
 
   test("losses are counted and drawn only once there is a fault, which the chart marks", () => {
     expect([before?.messages.lost, before?.arrows.some(({ isLost }) => isLost)]).toEqual([0, false]);
-    expect(before && endsOf(before)).toEqual({ sum: 50 });
+    for (const moment of [before, during]) {
+      const own = moment?.rows.filter(({ isCopy }) => !isCopy) ?? [];
+      const sum = own.reduce((total, { fields }) => total + Number(fields?.["coins"]), 0);
+      expect(moment && endsOf(moment)).toEqual({ sum });
+    }
     expect(before?.arrows[0]?.text).toMatch(/^\{:coins, \d+\}$/);
     expect(during?.messages.lost).toBeGreaterThan(0);
     expect(during?.arrows.some(({ isLost }) => isLost)).toBe(true);

@@ -47,11 +47,10 @@ function readTeamPage(run: Run, params: ViewParams): OwnTeamData {
   const fields = fieldNamesOf(rows);
   return {
     kinds: kinds.filter(({ count }) => count > 0),
-    nodeCount: world.nodes.length,
     rows,
     arrows: readArrows(world, rows, selected?.id),
     fields,
-    field: readField(run.samples, rows, {
+    field: readField(run, rows, {
       field: textParam(params, "field"),
       statistic: textParam(params, "chart"),
     }),
