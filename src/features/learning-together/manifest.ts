@@ -19,7 +19,7 @@ export const manifest = {
       chapter: "agents",
       summary:
         "Each of ten agents trains on only three digits. Let them share their models, and each learns to read all ten.",
-      keywords: ["gossip", "model averaging", "cooperation", "specialists", "non-IID", "decentralised"],
+      keywords: ["model averaging", "cooperation", "specialists", "non-IID", "decentralised"],
       position: 5.5,
       defaultSpeed: 1,
       opensWith: "agents",

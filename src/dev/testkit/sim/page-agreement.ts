@@ -2,13 +2,18 @@
 
 import { expect } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { createPrng, type Prng, SECOND_US } from "../../../engine/base/index.ts";
+import { createPrng, nodeName, type Prng, SECOND_US } from "../../../engine/base/index.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { createView, loadView } from "../../../host/views/index.ts";
-import { hasLoop, type ProposalReading, readProposals } from "../../../platform/cluster/index.ts";
+import {
+  type AgentReading,
+  hasLoop,
+  type ProposalReading,
+  readProposals,
+} from "../../../platform/cluster/index.ts";
 import { optionsFor } from "./open-run.ts";
 
 const VIEWS = [
@@ -61,7 +66,12 @@ export async function compareViews(run: Run, where: string): Promise<readonly st
     VIEWS.map((name) => [name, createView(name)?.render(run, RESTING, {})]),
   ) as Pages;
   compareQuorumAndHealth(pages, where);
-  compareAgents(pages, where, run.samples.at(-1)?.atUs === run.world.nowUs);
+  compareAgents(
+    pages,
+    selectedInTurn(run, pages, where),
+    where,
+    run.samples.at(-1)?.atUs === run.world.nowUs,
+  );
   return compareVotes(pages, readProposals(run.world.nodes), where);
 }
 
@@ -109,13 +119,30 @@ function compareQuorumAndHealth({ overview, services, consensus, run }: Pages, w
     expect(run.outcome?.tone, where).not.toBe("good");
 }
 
+/** Each agent as the Agents page tells it when its row is selected. The row itself must say the same. */
+function selectedInTurn(run: Run, { agents }: Pages, where: string): readonly AgentReading[] {
+  const view = createView("agents") ?? expect.unreachable();
+  return (agents.data?.team.rows ?? []).map((row) => {
+    const { data } = view.render(run, RESTING, { agent: row.agent }) as Pages["agents"];
+    const reading = data?.detail?.agent ?? expect.unreachable();
+    const { agent, node, status, accuracy } = reading;
+    expect(row, where).toMatchObject({
+      agent,
+      node: nodeName(node),
+      isWorking: status === "running",
+      score: accuracy,
+    });
+    return reading;
+  });
+}
+
 function compareAgents(
-  { overview, agents, cluster, variables, telemetry }: Pages,
+  { overview, cluster, variables, telemetry }: Pages,
+  rows: readonly AgentReading[],
   where: string,
   isSampled: boolean,
 ): void {
   const figures = overview.data?.figures ?? expect.unreachable();
-  const rows = agents.data?.agents ?? [];
   // An agent that is still starting has a pid already.
   const alive = rows.filter(({ pid, status }) => pid !== null && status === "running");
   const stale = rows.flatMap(({ staleCopies }) => staleCopies).length;
