@@ -22,7 +22,7 @@ defmodule Manager do
   end
 
   def handle_message({:bid, task, price}, %{task: task} = state, agent), do: put_in(state.bids[agent.from], price)
-  def handle_message({:done, task}, %{task: task} = state, _agent), do: %{state | task: task + 1, phase: :idle}
+  def handle_message({:done, task}, %{task: task} = state, _agent), do: %{state | task: task + 1, phase: :idle, winner: nil}
   def handle_message(_late, state, _agent), do: state
 
   def fields(state), do: [task: state.task, phase: state.phase, winner: state.winner]

@@ -103,6 +103,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
     label: /^Corrupt one more/,
     effect: ({ run }) => expect(run.checks.firstViolation?.checker).toBe("pbft_agreement"),
   },
+  "learning-together": says(/^Start sharing$/, /The agents share models/),
   "voting-protocols": {
     label: /^Replay under an auction$/,
     effect: ({ run }) => expect(run.world.parameters["protocol"]).toBe("auction"),
@@ -175,10 +176,10 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
 /** Their buttons start Python or further workers, which needs a browser. */
 const IN_BROWSER_ONLY = ["python-policy", "python-objective", "agent-memory"];
 
-/** The Overview has its sentence in the shell's headline. */
+/** The Overview has its sentence in the shell's headline, and Agents in its cards. */
+const SENTENCES = { overview: ".headline p", agents: ".story-cards" };
 const sentence = (): string =>
-  document.querySelector(uiStore.getState().lens === "overview" ? ".headline p" : ".topic-outcome")
-    ?.textContent ?? "";
+  document.querySelector(SENTENCES[uiStore.getState().lens] ?? ".topic-outcome")?.textContent ?? "";
 
 const picture = (): string | undefined => document.querySelector("main .picture-container > svg")?.innerHTML;
 
