@@ -1,15 +1,13 @@
-// `npm run bench:agents`: the processor time of the traders for each virtual second, as a ratio to the landing run's.
+// The processor time of the traders for each virtual second, as a ratio to that of the landing run.
 // The exit code is 1 when a ratio misses its goal.
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { Run } from "../../src/analysis/run/run.ts";
-import { openScenario, settingsOf } from "../../src/api/options.ts";
-import { SUMMARIES } from "../../src/catalog/summaries.ts";
-import { printTable } from "../../src/dev/commands/measuring/table.ts";
-import { loadSimd } from "../../src/host/load-simd.ts";
-import { scenarioOfElixir } from "../../src/user-code/elixir/load-elixir.ts";
-import { loadCode } from "../../src/user-code/load.ts";
-import { root } from "../project.mjs";
+import { Run } from "../../../src/analysis/run/run.ts";
+import { openScenario, settingsOf } from "../../../src/api/options.ts";
+import { SUMMARIES } from "../../../src/catalog/summaries.ts";
+import { printTable } from "../../../src/dev/commands/measuring/table.ts";
+import { loadSimd } from "../../../src/host/load-simd.ts";
+import { scenarioOfElixir } from "../../../src/user-code/elixir/load-elixir.ts";
+import { loadCode } from "../../../src/user-code/load.ts";
 
 /** The start is left out, and the traders trade throughout. */
 const [FROM_US, UNTIL_US] = [2_000_000, 18_000_000];
@@ -44,7 +42,7 @@ async function timerOf(scenario, parameters) {
  * @param {number} agents
  */
 async function tradersOf(fileName, agents) {
-  const example = readFileSync(join(root, "examples/agents", fileName), "utf8");
+  const example = readFileSync(`examples/agents/${fileName}`, "utf8");
   if (!example.includes("count: 10,")) throw new Error(`${fileName} no longer has "count: 10,"`);
   const code = { fileName, text: example.replace("count: 10,", `count: ${agents},`) };
   return fileName.endsWith(".ex") ? await scenarioOfElixir(code) : loadCode(code);
