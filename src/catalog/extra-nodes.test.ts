@@ -8,7 +8,10 @@ import { FEATURE_VIEWS } from "./generated/views.ts";
 import { FEATURE_SUMMARIES } from "./summaries.ts";
 
 test("no page takes an extra node for a member that is in trouble", async () => {
-  const features = FEATURE_SUMMARIES.map(({ id }) => id).filter((id) => id !== "edge");
+  // These two cannot run with all the others.
+  const features = FEATURE_SUMMARIES.map(({ id }) => id).filter(
+    (id) => !["edge", "learning-together"].includes(id),
+  );
   const parameters = { ...SMALL_SERVICE, edition: NEWEST_EDITION, with: features.join("+") };
   const { run, summaryAt } = playFeatures(parameters, "");
   summaryAt(4);

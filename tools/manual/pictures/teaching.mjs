@@ -82,7 +82,12 @@ export const RECIPES = {
           .evaluate(
             `mabeam.session.transport({ kind: "pause" }).then(() => mabeam.session.transport({ kind: "seek", us: ${us} }))`,
           )
-          .then(() => page.waitForFunction(`mabeam.runStore.getState().assigns.run?.nowUs === ${us}`));
+          .then(() =>
+            page.waitForFunction(
+              (goal) => Reflect.get(window, "mabeam").runStore.getState().assigns.run?.nowUs === goal,
+              us,
+            ),
+          );
       await page.getByRole("button", { name: /^Scenario:/ }).click();
       await page.getByRole("searchbox").fill("own agent");
       await page.getByRole("button", { name: /^Traders Your/ }).click();
