@@ -84,7 +84,7 @@ export const RECIPES = {
           )
           .then(() =>
             page.waitForFunction(
-              (goal) => Reflect.get(window, "mabeam").runStore.getState().assigns.run?.nowUs === goal,
+              (goal) => window.mabeam?.runStore.getState().assigns.run?.nowUs === goal,
               us,
             ),
           );
