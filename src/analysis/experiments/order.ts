@@ -6,6 +6,7 @@
 
 import type { FirstViolation } from "../../engine/world/checks.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
+import type { RunResult } from "../../engine/world/run-result.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 import type { IdleChecker } from "../campaign/idle-checkers.ts";
 import type { Figures } from "./metric-list.ts";
@@ -84,6 +85,8 @@ export interface TrialOutcome {
   /** Hash of the world at `reachedUs`. */
   readonly hash: string;
   readonly figures: Figures;
+  /** The scenario's own, at `reachedUs`. */
+  readonly results: readonly RunResult[];
   readonly violation: FoundViolation | null;
 }
 

@@ -5,6 +5,7 @@
 
 import { ok, type Result } from "../../engine/base/index.ts";
 import type { Resources, Scenario } from "../../engine/world/scenario.ts";
+import { readResults } from "../run/results.ts";
 import { retainRun } from "../run/retained-runs.ts";
 import { Run } from "../run/run.ts";
 import { MetricReader } from "./metrics.ts";
@@ -51,6 +52,7 @@ export function openTrial(scenario: Scenario, order: TrialOrder, resources: Reso
       events: world.events,
       hash: world.hash(),
       figures: reader.figures(),
+      results: readResults(world),
       violation: foundOf(run.checks.firstViolation),
     }),
   });

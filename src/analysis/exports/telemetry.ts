@@ -1,14 +1,16 @@
 /** Telemetry as tables and as one JSON document: samples at whole virtual seconds, and the metrics as they stand. */
 
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
+import { mergeResultSpecs, resultValue } from "../../engine/world/run-result.ts";
 import { ownTeamOf } from "../../platform/cluster/index.ts";
+import { resultsIn } from "../run/results.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";
 import { csvTable } from "./csv.ts";
 import { jsonFile } from "./export-format.ts";
 import { figuresOf, type MetricRow, metricsByNode, metricsTogether } from "./metric-rows.ts";
 
-/** One line per whole virtual second. */
+/** One line per whole virtual second. The run's results follow the fixed columns, as they stood at that second. */
 export function writeSamplesCsv(run: Run): string {
   const header = [
     "time_s",
@@ -20,9 +22,14 @@ export function writeSamplesCsv(run: Run): string {
     "commit_index",
     ...(ownTeamOf(run.world.nodes[0]) ? [] : ["accuracy_mean", "accuracy_low", "accuracy_high"]),
   ];
+  const results = run.samples.map((sample) => resultsIn(run.world, sample));
+  const specs = mergeResultSpecs(results.toReversed());
   return csvTable(
-    header,
-    run.samples.map((sample) => sampleRow(sample).slice(0, header.length)),
+    [...header, ...specs.map(({ id }) => id)],
+    run.samples.map((sample, i) => [
+      ...sampleRow(sample).slice(0, header.length),
+      ...specs.map((spec) => resultValue(results[i] ?? [], spec) ?? undefined),
+    ]),
   );
 }
 
@@ -66,6 +73,7 @@ export function writeTelemetryJson(run: Run): string {
         scrape: _scrape,
         telemetry: _telemetry,
         eventTotals: _totals,
+        results: _results,
         ...sample
       }) => ({
         ...sample,

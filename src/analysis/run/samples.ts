@@ -1,5 +1,6 @@
 /** Samples a run's metrics once per virtual second, for time series. */
 
+import type { RunResult } from "../../engine/world/run-result.ts";
 import type { EventTotalsByNode } from "../../engine/world/telemetry-totals.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
@@ -38,6 +39,8 @@ export interface Sample {
   readonly eventTotals?: EventTotalsByNode;
   /** The lines of the scenario's own charts, by chart. */
   readonly charts: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** What `Scenario.results` returned. */
+  readonly results?: readonly RunResult[];
 }
 
 export function takeSample(world: World, accuracy: Accuracy | undefined): Sample {
@@ -67,6 +70,7 @@ export function takeSample(world: World, accuracy: Accuracy | undefined): Sample
     metrics: metricTotals(world),
     custom: world.scenario.sample?.(world.nodes, world),
     charts,
+    ...(world.scenario.results && { results: world.scenario.results(world) }),
     ...(world.scenario.sampleTelemetry && { telemetry: world.scenario.sampleTelemetry(world) }),
     ...(world.scenario.eventTotals && { eventTotals: world.scenario.eventTotals(world) }),
     ...(world.scenario.scrape && { scrape: world.scenario.scrape(world) }),

@@ -13,7 +13,6 @@ import {
   quantileOfHistogram,
   recordValue,
   sum,
-  sumBy,
 } from "../../engine/numeric/index.ts";
 import type { World } from "../../engine/world/world.ts";
 import { type ClientSecond, memberNodes, type RequestFigures } from "../../platform/cluster/index.ts";
@@ -162,14 +161,22 @@ export function readRequests(
   };
 }
 
+function countsOfRun(nodes: readonly Node[]): Counts {
+  return readObservations<Ledger>(nodes, LEDGER, 0)
+    .flatMap(({ closed, current }) => [closed, current])
+    .reduce(added, NONE);
+}
+
+export function readLateOrFailed(roles: RequestRoles, nodes: readonly Node[]): number {
+  const { late, failed } = outcomesOf(roles, countsOfRun(nodes));
+  return (late ?? 0) + failed;
+}
+
 /** No more requests can end than were sent. Only a run can show that the roles break this. */
 export function doubleCountWarnings(roles: RequestRoles, nodes: readonly Node[]): readonly string[] {
-  const counts = readObservations<Ledger>(nodes, LEDGER, 0).flatMap(({ closed, current }) => [
-    closed,
-    current,
-  ]);
-  const { succeeded, failed } = outcomesOf(roles, counts.reduce(added, NONE));
-  if (succeeded + failed <= sumBy(counts, ({ sent }) => sent)) return [];
+  const counts = countsOfRun(nodes);
+  const { succeeded, failed } = outcomesOf(roles, counts);
+  if (succeeded + failed <= counts.sent) return [];
   const advice =
     failed === 0
       ? `Record ${roles.latency} once for each request.`

@@ -14,7 +14,13 @@ import type { VariableDefinition } from "../../platform/mabeam/variable-definiti
 import { refuseUnknown } from "../arguments.ts";
 import type { PartOptions, RequestRoles } from "../feature-options.ts";
 import { requireTypes } from "./options.ts";
-import { doubleCountWarnings, METRIC_ROLES, observeRequests, readRequests } from "./request-ledger.ts";
+import {
+  doubleCountWarnings,
+  METRIC_ROLES,
+  observeRequests,
+  readLateOrFailed,
+  readRequests,
+} from "./request-ledger.ts";
 import { settingSpecs } from "./values.ts";
 
 type Declared = Pick<PartOptions<unknown>, "metrics" | "settings" | "objectives">;
@@ -65,6 +71,7 @@ export function withRequestRoles(
     errorBudget: targets.length === 0 ? 0 : 1 - Math.max(...targets),
     secondIn: (telemetry) => featureSample(telemetry, feature.id),
     readNow: (world) => readRequests(roles, world),
+    readLateOrFailed: (nodes) => readLateOrFailed(roles, nodes),
     readSecond: (world) => readRequests(roles, world),
     ...(service.traffic && loadControls(service.traffic)),
     ...(tuned && {
@@ -74,6 +81,11 @@ export function withRequestRoles(
   return {
     ...feature,
     service,
+    charts: (feature.charts ?? []).map((chart) =>
+      chart.id === roles.latency || !service.metrics.includes(chart.id)
+        ? chart
+        : { ...chart, hasNoResults: true },
+    ),
     exclusive: ["whose requests the dashboard shows"],
     sampleTelemetry: figures.readNow,
     warnings: (nodes) => doubleCountWarnings(roles, nodes),

@@ -23,6 +23,7 @@ import type { InputRecord } from "./input.ts";
 import type { LinkBetween } from "./link-state.ts";
 import type { Messages } from "./messages.ts";
 import type { LinkModel } from "./network.ts";
+import type { ResultSpec, RunResult } from "./run-result.ts";
 import type { ScenarioSummary } from "./scenario-summary.ts";
 import type { World } from "./world.ts";
 
@@ -89,6 +90,10 @@ export interface ScenarioChart {
   readonly read: (nodes: readonly Node[]) => Readonly<Record<string, number>>;
   /** Those of its lines that are thresholds: drawn dashed, behind the others. */
   readonly limits?: readonly string[];
+  /** Each other line is also a result of the run, named `CHART/LINE`. This says which direction is better, if one is. */
+  readonly better?: ResultSpec["better"];
+  /** Set where the run's other results tell the same, so that Measure does not list it twice. */
+  readonly hasNoResults?: boolean;
 }
 
 /** An action whose target is a variable. */
@@ -170,6 +175,8 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
   readonly newRunParameters?: Parameters;
   readonly resources: readonly string[];
   readonly charts?: readonly ScenarioChart[];
+  /** Its results so far besides the lines of its charts, the most important first. Read every second; must not touch the world. */
+  readonly results?: (world: World) => readonly RunResult[];
   /** Sentences for its own events, and translations. */
   readonly messages?: Messages;
   readonly checkers: readonly Checker[];

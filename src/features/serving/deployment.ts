@@ -29,7 +29,7 @@ import { LATE_AFTER_US } from "./model/node-outcomes.ts";
 import { sampleServedAccuracy, servingObjectives } from "./model/objectives.ts";
 import { localRegistry } from "./model/registry-server.ts";
 import { failedValidOf, NO_TRAFFIC } from "./model/traffic.ts";
-import { clientNode, loadOn } from "./read-clients.ts";
+import { clientNode, loadOn, readClients } from "./read-clients.ts";
 import { readTraffic } from "./readings.ts";
 import { readRequestFigures } from "./request-figures.ts";
 
@@ -90,6 +90,10 @@ export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>
       secondIn: (telemetry) => featureSample(telemetry, "serving"),
       objectiveMs: Number(parameters.latencyObjectiveMs),
       readNow: readRequestFigures,
+      readLateOrFailed(nodes) {
+        const counts = readClients(nodes);
+        return counts && counts.late + counts.failed;
+      },
       tradeOff: TRADE_OFF,
       setLoad: (requests) => ({ kind: "set_inference_load", target: "network", requests }),
       ...(parameters.trafficPattern === "varying" &&

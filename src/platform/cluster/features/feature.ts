@@ -11,6 +11,7 @@ import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import type { ActionSpec } from "../../../engine/world/faults/action-spec.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { EventMessages, Messages } from "../../../engine/world/messages.ts";
+import type { RunResult } from "../../../engine/world/run-result.ts";
 import type {
   ParameterSpec,
   Parameters,
@@ -150,6 +151,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   readonly messages?: EventMessages;
   readonly purposes?: Messages["purposes"];
   readonly charts?: Scenario["charts"];
+  /** What Measure offers of it besides its charts, with ids that begin with its own. `given.measured` is its own measurement. */
+  readonly results?: (nodes: readonly Node[], given: SummaryInput) => readonly RunResult[];
   readonly outcome?: Messages["outcome"];
   /** Kept for every second; `featureSample` reads it. */
   readonly sample?: (nodes: readonly Node[]) => unknown;

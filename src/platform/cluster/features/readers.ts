@@ -1,7 +1,8 @@
-/** The samples, measurements and summary of the platform with its features. */
+/** The samples, measurements, results and summary of the platform with its features. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { Scenario, SummaryInput } from "../../../engine/world/scenario.ts";
+import { objectiveResults, requestResults } from "../readings/results.ts";
 import { memberNodes } from "./extra-nodes.ts";
 import type { PlatformFeature } from "./feature.ts";
 
@@ -19,7 +20,7 @@ export function featureMeasure<T>(measured: unknown, feature: string): T | undef
 
 type Readers = Pick<
   Scenario,
-  "sample" | "sampleTelemetry" | "summarize" | "measure" | "warnings" | "trainedModel"
+  "sample" | "sampleTelemetry" | "results" | "summarize" | "measure" | "warnings" | "trainedModel"
 >;
 
 function nodesFor({ extraNode, readsExtraNodes }: PlatformFeature, nodes: readonly Node[]): readonly Node[] {
@@ -43,6 +44,14 @@ export function composeReaders(
       ...(base.sampleTelemetry?.(world) as object),
       features: Object.fromEntries(features.map((one) => [one.id, one.sampleTelemetry?.(world)])),
     }),
+    results({ nodes, parameters, resources, network, nowUs, measured }) {
+      const given = { parameters, resources, network, nowUs };
+      const own = features.flatMap(
+        (one) =>
+          one.results?.(nodesFor(one, nodes), { ...given, measured: featureMeasure(measured, one.id) }) ?? [],
+      );
+      return [...requestResults(nodes), ...own, ...objectiveResults(nodes)];
+    },
     summarize(nodes, given) {
       const sections = featureSections(features, nodes, given).map(
         (section) => (inlinedSection && (section as ByFeature | undefined)?.[inlinedSection]) || section,

@@ -1,6 +1,7 @@
-/** What a run keeps of a user's own agents for every second, and their section of the summary. */
+/** What a run keeps of a user's own agents for every second, their results, and their section of the summary. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import type { RunResult } from "../../../engine/world/run-result.ts";
 import type { SummaryInput } from "../../../engine/world/scenario.ts";
 import type { PlatformFeature } from "../features/feature.ts";
 import { featureSample } from "../features/readers.ts";
@@ -34,6 +35,7 @@ export const TEAM_RESULTS: PlatformFeature = {
   checkers: [agentsRun],
   sample: sampleOwnAgents,
   sampleTelemetry: readMessageCounts,
+  results: fieldResults,
 };
 
 /** From the `custom` field of a sample of such a run. */
@@ -59,15 +61,42 @@ export interface TeamSummary {
 
 export function summarizeTeam(nodes: readonly Node[], { network }: SummaryInput): TeamSummary {
   const agents = readOwnAgents(nodes);
-  const names = new Set(agents.flatMap(({ fields }) => Object.keys(fields ?? {})));
   return {
     kinds: tally(agents.map(({ kind }) => kind)),
     messages: readMessageCounts({ nodes, network }),
-    fields: Object.fromEntries([...names].flatMap((name) => statisticsOf(agents, name))),
+    fields: Object.fromEntries(fieldNames(agents).flatMap((name) => statisticsOf(agents, name))),
     agents: Object.fromEntries(
       agents.flatMap(({ agent, fields }) => (fields === null ? [] : [[agent, fields]])),
     ),
   };
+}
+
+const STATISTIC_TITLES: Readonly<Record<string, string>> = {
+  sum: "Sum of",
+  mean: "Mean of",
+  min: "Lowest",
+  max: "Highest",
+};
+
+/** The figures of `TeamSummary.fields`, as `agents/FIELD/STATISTIC` or `agents/FIELD/VALUE`. */
+function fieldResults(nodes: readonly Node[]): readonly RunResult[] {
+  const agents = readOwnAgents(nodes);
+  return fieldNames(agents).flatMap((field) => {
+    const isNumeric = agents.some(({ fields }) => typeof fields?.[field] === "number");
+    const [[, figures = {}] = []] = statisticsOf(agents, field);
+    return Object.entries(figures).map(([key, value]) => ({
+      id: `agents/${field}/${key}`,
+      title: isNumeric ? `${STATISTIC_TITLES[key]} ${field}` : `Agents whose ${field} is ${key}`,
+      unit: "",
+      kind: "final",
+      ...(!isNumeric && { isZeroIfAbsent: true }),
+      value,
+    }));
+  });
+}
+
+function fieldNames(agents: readonly OwnAgentReading[]): readonly string[] {
+  return [...new Set(agents.flatMap(({ fields }) => Object.keys(fields ?? {})))];
 }
 
 function tally(words: readonly string[]): Readonly<Record<string, number>> {

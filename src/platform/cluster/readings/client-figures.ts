@@ -77,6 +77,8 @@ export interface ClientFigures {
   /** Reads the result of `Scenario.sampleTelemetry`. */
   readonly secondIn: (telemetry: unknown) => RequestFigures;
   readonly readNow: (world: Pick<World, "nodes" | "network" | "nowUs">) => RequestFigures;
+  /** Since the start of the run; undefined where the clients do not count. */
+  readonly readLateOrFailed: (nodes: readonly Node[]) => number | undefined;
   /** Of a user's service: the last whole second, which counts towards the cluster's health. */
   readonly readSecond?: (world: Pick<World, "nodes" | "nowUs">) => ClientSecond;
   /** The share of requests that may fail without counting as harm; none by default. */
