@@ -86,6 +86,7 @@ export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>
     ...(hasFailurePenalty(parameters) ? [PENALISES_FAILURES.add(true)] : []),
     CLIENT_FIGURES.add({
       metric: METRICS.responseMs.id,
+      failures: METRICS.failed.id,
       ...(hasFailurePenalty(parameters) && { penalised: METRICS.failed.id }),
       secondIn: (telemetry) => featureSample(telemetry, "serving"),
       objectiveMs: Number(parameters.latencyObjectiveMs),

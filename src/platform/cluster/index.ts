@@ -154,6 +154,14 @@ export {
   readEvidence,
 } from "./readings/evidence.ts";
 export {
+  type Breach,
+  type GoalLevel,
+  isBeyondLimit,
+  readCurrentGoals,
+  readGoalLevels,
+} from "./readings/goal-levels.ts";
+export { breachText, levelText, limitText } from "./readings/goal-wording.ts";
+export {
   type BallotRow,
   type InterestRow,
   type InterestSide,

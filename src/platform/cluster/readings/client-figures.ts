@@ -72,6 +72,8 @@ export interface ClientFigures {
   readonly service?: OwnService;
   /** The id of the nodes' metric of the same requests' response times. */
   readonly metric: string;
+  /** Of a built-in service: the id of the nodes' counter of the same requests' failures. */
+  readonly failures?: string;
   /** The id of the counter of failures, if each of them also enters `metric` as a fixed penalty. */
   readonly penalised?: string;
   /** Reads the result of `Scenario.sampleTelemetry`. */

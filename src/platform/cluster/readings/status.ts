@@ -3,8 +3,8 @@
  * current while the health monitors still wait for a report to expire.
  *
  * Invariants
- * - The word is "Healthy" only while every count is complete, every objective is met, no alert is firing, and a user's
- *   service answers its clients.
+ * - The word is "Healthy" only while every count is complete, every objective is met, no constraint is broken, no alert is
+ *   firing, and a user's service answers its clients.
  * - The score lies in the range of the word.
  */
 
@@ -18,6 +18,8 @@ import { objectivesIn } from "../slo/objective.ts";
 import { readObjectives, readTroubles, type Trouble } from "../slo/read-objectives.ts";
 import { ROLLED_BACK } from "../tuning/node/server.ts";
 import { readClientFigures } from "./client-figures.ts";
+import { readCurrentGoals } from "./goal-levels.ts";
+import { breachText } from "./goal-wording.ts";
 import { readPlacement } from "./placement.ts";
 
 /** `cut_off`: up, but without a working link to the leader, or while there is none to the voter that reaches most others. */
@@ -35,7 +37,8 @@ type CauseKind =
   | "model"
   | "rollback"
   | "alert"
-  | "clients";
+  | "clients"
+  | "constraint";
 
 export interface ClusterStatus {
   /** `Critical`: there is no quorum, or at most half of the service instances are healthy. */
@@ -93,7 +96,8 @@ export function readStatus(world: Observed): ClusterStatus {
   const missed = readObjectives(world.nodes, troubles).filter((one) => one.status !== "met").length;
   const score =
     Math.min(health.health, shareUp) -
-    COST_OF_MISSED_OBJECTIVE * (missed || Number(status.causeKind === "clients"));
+    COST_OF_MISSED_OBJECTIVE *
+      (missed || Number(status.causeKind === "clients" || status.causeKind === "constraint"));
   const [lowest, highest] = SCORE_RANGES[status.word];
   return { ...status, score: Math.min(highest, Math.max(lowest, score)) };
 }
@@ -142,6 +146,7 @@ function statusOf(
     ["nodes", extraNodesText(world.nodes)],
     [troubleKind(world.nodes, troubles[0]), troublesText(troubles)],
     ["clients", badRequestsText(world)],
+    ["constraint", brokenConstraintText(world.nodes)],
   ];
   const [causeKind = null, cause = null] = causes.find(([, text]) => text !== null) ?? [];
   if (cause === null) return { word: "Healthy", cause, causeKind, ...counts };
@@ -163,6 +168,11 @@ function badRequestsText(world: Observed): string | null {
   return bad >= BAD_REQUESTS.min && share > allowed
     ? `${percentText(share, 0)} of requests fail or come late`
     : null;
+}
+
+function brokenConstraintText(nodes: readonly Node[]): string | null {
+  const broken = readCurrentGoals(nodes).find(({ breaches }) => breaches.length > 0);
+  return broken ? `the ${broken.name} is ${breachText(broken, broken.level)}` : null;
 }
 
 function troubleKind([node]: readonly Node[], trouble: Trouble | undefined): CauseKind {

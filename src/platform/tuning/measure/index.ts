@@ -11,6 +11,7 @@ export {
   newest,
   typicalLevel,
 } from "./assessment.ts";
+export { type BreachRounds, findBreaches, type TalliedRound } from "./breaches.ts";
 export {
   compareLosses,
   contextAt,
@@ -79,6 +80,7 @@ export {
   settledRounds,
   steadyState,
 } from "./steady-state.ts";
+export { levelOfTallies, mergeTallies, type Tally, tallyIn } from "./tallies.ts";
 export {
   histogramsIn,
   NO_TOTAL,

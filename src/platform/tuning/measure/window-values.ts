@@ -18,8 +18,14 @@ export type Totals = { readonly [metric: string]: Total };
 
 export const NO_TOTAL: Total = { count: 0, value: 0, histogram: EMPTY_HISTOGRAM };
 
-function addedTo(metric: string, before: Totals, after: Totals): Histogram {
+export function addedTo(metric: string, before: Totals, after: Totals): Histogram {
   return subtractHistogram((after[metric] ?? NO_TOTAL).histogram, (before[metric] ?? NO_TOTAL).histogram);
+}
+
+/** What a counter has gained, or the events that a histogram has. */
+export function amountAdded(metric: string, before: Totals, after: Totals): number {
+  const [earlier, later] = [before[metric] ?? NO_TOTAL, after[metric] ?? NO_TOTAL];
+  return later.histogram.count > 0 ? later.count - earlier.count : later.value - earlier.value;
 }
 
 /** The events of one window, for each goal that is a quantile and has any. */
@@ -42,10 +48,7 @@ export function valueIn(
   after: Totals,
   seconds: number,
 ): number | undefined {
-  const amountOf = (id: string): number => {
-    const [earlier, later] = [before[id] ?? NO_TOTAL, after[id] ?? NO_TOTAL];
-    return later.histogram.count > 0 ? later.count - earlier.count : later.value - earlier.value;
-  };
+  const amountOf = (id: string): number => amountAdded(id, before, after);
   if (statistic === "rate") return amountOf(metric.id) / seconds;
   if (statistic === "ratio")
     return sumBy(per, amountOf) > 0 ? amountOf(metric.id) / sumBy(per, amountOf) : undefined;

@@ -20,6 +20,7 @@ import {
 } from "../../../tuning/model/index.ts";
 import { plannerOf } from "../agent/turns.ts";
 import { observeStep, WINDOW_LOG } from "../evidence-log.ts";
+import { observeGoals } from "../goal-log.ts";
 import {
   announce,
   type Coordinating,
@@ -54,9 +55,13 @@ function tick(ctx: Context, before: TuningServer): TuningServer {
   const { view, log } = state;
   let recorder = notePoint(ctx, loop, view, state.recorder);
   if (Math.floor(ticks / 2) > Math.floor(before.ticks / 2)) {
-    recorder = closeWindow(ctx, loop, recorder);
+    const open = recorder;
+    recorder = closeWindow(ctx, loop, open);
     const window = recorder.windows.at(-1);
-    if (loop.studies.length > 0 && window?.endUs === recorder.startUs) ctx.observe(WINDOW_LOG, "now", window);
+    if (loop.studies.length > 0 && window?.endUs === recorder.startUs) {
+      ctx.observe(WINDOW_LOG, "now", window);
+      observeGoals(ctx, loop, view, open, recorder);
+    }
     const isWanted =
       loop.studies.length > 0 || view[TUNING].trials.some((one) => isRunning(one) && one.source === "live");
     if (isWanted) tellCoordinator(ctx, view, ["windows", ctx.node, recorder.windows]);

@@ -1,0 +1,186 @@
+/**
+ * The observed level of each tuned metric and constraint, and the periods in which a constraint was broken. It needs only the
+ * nodes, so it suits a lean run and a run without tuning. Spans and breaches reach ten minutes back.
+ */
+
+import { type Node, readObservations } from "../../../engine/kernel/index.ts";
+import { ROUND_US } from "../../tuning/log/index.ts";
+import {
+  type BreachRounds,
+  findBreaches,
+  levelOfTallies,
+  type TalliedRound,
+  type Tally,
+} from "../../tuning/measure/index.ts";
+import { goalText, type Loop } from "../../tuning/model/index.ts";
+import { readFacts } from "../tuning/evidence-log.ts";
+import { GOAL_LOG, GOAL_TOTALS, type GoalFact, goalId, watchedGoals } from "../tuning/goal-log.ts";
+import { quantityOf } from "./evidence.ts";
+import { loopOn } from "./proposals.ts";
+
+/** A tuned metric or a constraint. Its limit and its levels are in `unit`, so a share is in per cent. */
+export interface NamedGoal {
+  readonly id: string;
+  /** For use within a sentence: "share of good answers". */
+  readonly name: string;
+  readonly unit: string;
+  readonly isMaximized: boolean;
+  /** Null for a tuned metric. */
+  readonly limit: number | null;
+  /** The names of the variables that it judges. */
+  readonly variables: readonly string[];
+}
+
+/** A period in which the nodes with the agreed values broke a constraint beyond chance. */
+export interface Breach {
+  readonly fromUs: number;
+  /** When there was enough evidence. */
+  readonly provedUs: number;
+  /** Null while it lasts. */
+  readonly toUs: number | null;
+  /** Over the period. */
+  readonly level: number;
+}
+
+export interface GoalLevel extends NamedGoal {
+  /** Null without events. It can be beyond the limit by chance, so only `breaches` says whether a constraint was broken. */
+  readonly level: number | null;
+  /** Those that overlap the span, oldest first. */
+  readonly breaches: readonly Breach[];
+}
+
+export interface GoalSpan {
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** The level includes the nodes that ran a trial's values, as a comparison of whole runs must. */
+  readonly hasTrials?: boolean;
+}
+
+interface Round {
+  readonly endUs: number;
+  readonly facts: readonly GoalFact[];
+  readonly hasNewValues: boolean;
+}
+
+interface Series {
+  readonly named: NamedGoal;
+  readonly breaches: readonly Breach[];
+  readonly levelOf: (tallies: readonly Tally[]) => number | null;
+  readonly levelIn: (span: GoalSpan) => number | null;
+}
+
+interface Reading {
+  readonly logs: readonly unknown[];
+  readonly rounds: readonly Round[];
+  readonly series: readonly Series[];
+  current?: readonly GoalLevel[];
+}
+
+/** The current level of a tuned metric is that of so long a time. */
+const RECENT_US = 5_000_000;
+
+/** Pages ask in every frame, and the nodes' logs change twice a second. A log that was read is never changed. */
+const newestReading = new WeakMap<Loop, Reading>();
+
+function roundsOf(nodes: readonly Node[]): readonly Round[] {
+  const byEnd = new Map<number, GoalFact[]>();
+  for (const [atUs, fact] of readFacts<GoalFact>(nodes, GOAL_LOG)) {
+    const endUs = Math.round(atUs / ROUND_US) * ROUND_US;
+    byEnd.set(endUs, [...(byEnd.get(endUs) ?? []), fact]);
+  }
+  let inForce: string | undefined;
+  return Array.from(byEnd, ([endUs, facts]) => {
+    const agreed = facts.flatMap(({ values }) => values ?? []);
+    const hasNewValues = agreed.length > 0 && !agreed.includes(inForce ?? "");
+    if (hasNewValues) inForce = agreed[0];
+    return { endUs, facts, hasNewValues };
+  });
+}
+
+function talliesOf({ facts }: Round, index: number, hasTrials = false): readonly Tally[] {
+  return facts.flatMap(({ tallies, values }) => (hasTrials || values !== null ? (tallies[index] ?? []) : []));
+}
+
+function seriesOf(nodes: readonly Node[], loop: Loop, rounds: readonly Round[]): readonly Series[] {
+  return watchedGoals(nodes[0] as Node, loop).map(({ study, goal }, index): Series => {
+    const { scale } = goalText(goal);
+    const label = goal.limit === null ? study.variables[0]?.spec.metric?.name : undefined;
+    const { name, unit, isMaximized } = quantityOf(nodes, goal, label);
+    const variables = study.variables.map(({ spec }) => spec.name);
+    const limit = goal.limit && Number((goal.limit * scale).toPrecision(12));
+    const levelOf = (tallies: readonly Tally[]): number | null => {
+      const level = levelOfTallies(goal, tallies);
+      return level && level * scale;
+    };
+    const levelIn = ({ fromUs, toUs, hasTrials }: GoalSpan): number | null =>
+      levelOf(
+        rounds.flatMap((one) =>
+          one.endUs > fromUs && one.endUs <= toUs ? talliesOf(one, index, hasTrials) : [],
+        ),
+      );
+    const endUsOf = (at: number): number => (rounds[at] as Round).endUs;
+    const timed = ({ first, proved, last, isOver }: BreachRounds): Breach => {
+      const [fromUs, toUs] = [endUsOf(first) - ROUND_US, endUsOf(last)];
+      const level = levelIn({ fromUs, toUs }) as number;
+      return { fromUs, provedUs: endUsOf(proved), toUs: isOver ? toUs : null, level };
+    };
+    const tallied = (limit === null ? [] : rounds).map(
+      (one): TalliedRound => ({ tallies: talliesOf(one, index), hasNewValues: one.hasNewValues }),
+    );
+    const named = { id: goalId(goal), name, unit, isMaximized, limit, variables };
+    return { named, breaches: findBreaches(goal, tallied).map(timed), levelOf, levelIn };
+  });
+}
+
+function read(nodes: readonly Node[]): Reading {
+  const loop = loopOn(nodes);
+  if (loop === undefined) return { logs: [], rounds: [], series: [] };
+  const logs = nodes.map(({ observations }) => observations.read()[GOAL_LOG.name]);
+  const known = newestReading.get(loop);
+  if (known?.logs.length === logs.length && logs.every((log, at) => log === known.logs[at])) return known;
+  const rounds = roundsOf(nodes);
+  const reading = { logs, rounds, series: seriesOf(nodes, loop, rounds) };
+  newestReading.set(loop, reading);
+  return reading;
+}
+
+/**
+ * Each tuned metric, followed by its constraints. Over a span, the levels are those of the nodes with the agreed values. Without
+ * one they are those of all nodes in the whole run.
+ */
+export function readGoalLevels(nodes: readonly Node[], span?: GoalSpan): readonly GoalLevel[] {
+  const totals = readObservations<readonly Tally[]>(nodes, GOAL_TOTALS, 0);
+  const overlaps = ({ fromUs, toUs }: Breach): boolean =>
+    span === undefined || (fromUs < span.toUs && (toUs ?? Infinity) > span.fromUs);
+  return read(nodes).series.map(({ named, breaches, levelOf, levelIn }, index) => ({
+    ...named,
+    level: span ? levelIn(span) : levelOf(totals.flatMap((tallies) => tallies[index] ?? [])),
+    breaches: breaches.filter(overlaps),
+  }));
+}
+
+/**
+ * The levels with the values that are in force: a tuned metric's in the last seconds, and a constraint's since those values or its
+ * verdict last changed. `breaches` has only the one that lasts, and then the level is beyond the limit.
+ */
+export function readCurrentGoals(nodes: readonly Node[]): readonly GoalLevel[] {
+  const reading = read(nodes);
+  const { rounds, series } = reading;
+  const changedUs = rounds.findLast(({ hasNewValues }) => hasNewValues)?.endUs ?? 0;
+  const nowUs = rounds.at(-1)?.endUs ?? 0;
+  reading.current ??= series.map(({ named, breaches, levelIn }) => {
+    const last = breaches.at(-1);
+    const lasting = last?.toUs === null ? last : undefined;
+    // New values need some seconds of events before their level means anything.
+    const settledUs = Math.min(nowUs - RECENT_US, named.limit === null ? Infinity : changedUs);
+    const level = levelIn({ fromUs: Math.max(settledUs, last?.toUs ?? last?.fromUs ?? 0), toUs: nowUs });
+    if (lasting === undefined) return { ...named, level, breaches: [] };
+    return { ...named, level: isBeyondLimit(named, level) ? level : lasting.level, breaches: [lasting] };
+  });
+  return reading.current;
+}
+
+/** Whether a level is on the wrong side of the limit, if only by chance. */
+export function isBeyondLimit({ limit, isMaximized }: NamedGoal, level: number | null): boolean {
+  return limit !== null && level !== null && (isMaximized ? level < limit : level > limit);
+}

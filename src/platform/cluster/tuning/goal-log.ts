@@ -1,0 +1,77 @@
+/** What each node has counted towards the tuned metrics and their constraints. Only observers read it. */
+
+import type { Context, ObservationLog } from "../../../engine/kernel/index.ts";
+import { mergeTallies, type Tally, tallyIn } from "../../tuning/measure/index.ts";
+import { type Goal, type LiveStudy, type Loop, type LoopView, TUNING } from "../../tuning/model/index.ts";
+import { CLIENT_FIGURES } from "../readings/client-figures.ts";
+import type { Recorder } from "./node/windows.ts";
+
+/** One window of one node. */
+export type GoalFact = {
+  /** In the order of `watchedGoals`. */
+  readonly tallies: readonly Tally[];
+  /** The values of the live variables, as JSON; null if the node ran a trial's values. */
+  readonly values: string | null;
+};
+
+/** The windows of ten minutes, by the time of their end. */
+export const GOAL_LOG: ObservationLog = { name: "goal_windows", keysKept: 1_200 };
+
+/** The tallies of the whole run. */
+export const GOAL_TOTALS: ObservationLog = {
+  name: "goal_totals",
+  keysKept: 1,
+  reduce: (totals, more) =>
+    (more as readonly Tally[]).map((tally, at) =>
+      mergeTallies([tally, (totals as readonly Tally[] | undefined)?.[at] ?? []].flat()),
+    ),
+};
+
+export interface WatchedGoal {
+  readonly study: LiveStudy;
+  readonly goal: Goal;
+}
+
+/**
+ * Each study's objective, and then its constraints. The latency and the failures of the built-in service are left out, because
+ * every page has the clients' own count of them.
+ */
+export function watchedGoals(where: Pick<Context, "code">, { studies }: Loop): readonly WatchedGoal[] {
+  const builtIn = CLIENT_FIGURES.valuesIn(where).filter(({ service }) => service === undefined);
+  const isCountedByClients = ({ metric: { id }, limit }: Goal): boolean =>
+    builtIn.some(({ metric, failures }) => id === (limit === null ? metric : failures));
+  const all = studies.flatMap((study) =>
+    [study.objective, ...study.constraints].flatMap((goal) =>
+      isCountedByClients(goal) ? [] : { study, goal },
+    ),
+  );
+  const ids = all.map(({ goal }) => goalId(goal));
+  return all.filter(({ goal }, at) => ids.indexOf(goalId(goal)) === at);
+}
+
+/** "app.good per app.calls at least 0.9". Several variables can declare the same constraint. */
+export function goalId({ key, limit, isMaximized }: Goal): string {
+  return limit === null ? key : `${key} at ${isMaximized ? "least" : "most"} ${limit}`;
+}
+
+/** Files the window that was closed between two states of a node's recorder. */
+export function observeGoals(
+  ctx: Context,
+  loop: Loop,
+  view: LoopView,
+  open: Recorder,
+  closed: Recorder,
+): void {
+  const [goals, before, after] = [watchedGoals(ctx, loop), open.totals, closed.totals];
+  if (goals.length === 0 || before === null || after === null) return;
+  const seconds = (closed.startUs - open.startUs) / 1_000_000;
+  const tallies = goals.map(({ goal }) => tallyIn(goal, before, after, seconds));
+  const isOnTrial = view[TUNING].trials.some(
+    ({ leased, startedUs, endedUs }) =>
+      leased.includes(ctx.node) && startedUs !== null && (endedUs ?? Infinity) > open.startUs,
+  );
+  const point = loop.studies.flatMap(({ variables }) => variables.map(({ spec }) => closed.point[spec.name]));
+  const fact: GoalFact = { tallies, values: isOnTrial ? null : JSON.stringify(point) };
+  ctx.observe(GOAL_LOG, "now", fact);
+  ctx.observe(GOAL_TOTALS, 0, tallies);
+}
