@@ -38,11 +38,11 @@ test("foretells who goes down with b, then it comes to pass: rings, budget, stor
   );
   await expect(row(page, "one_for_all")).toContainText("1 of 4 restarts used within 10 s");
   await expect(row(page, "one_for_all").locator(".budget-tick")).toHaveCount(1);
-  const story = part(page, "Last exit and restart");
-  await expect(story).toContainText(/You: kill .* cannot be trapped/);
-  await expect(story).toContainText("one_for_all decided: a permanent child is always restarted");
+  const story = part(page, "Last crash");
+  await expect(story).toContainText("Exit of b: killed from outside.");
+  await expect(story).toContainText("Restart of a, b and c: by one_for_all");
   await expect(part(page, "Incarnations of b")).toContainText("killed");
-  await story.getByRole("button", { name: /got {'EXIT'/ }).click();
+  await story.getByRole("button", { name: /^Exit of c and a/ }).click();
   await expect(page.getByRole("heading", { name: "Why?", level: 2 })).toBeVisible();
 });
 
@@ -63,12 +63,8 @@ test("a spent budget: the supervisor gives up with reason shutdown, and its own 
   await expect(row(page, "one_for_one")).toContainText("would be: giving up, and restarted");
   await exit.getByRole("button", { name: "Kill b" }).click();
   await advance(page, 0.1);
-  await expect(part(page, "Last exit and restart")).toContainText(
-    "one_for_one reached its restart intensity and gave up: it exits with reason shutdown",
-  );
-  await expect(part(page, "Last exit and restart")).toContainText(
-    "root decided: a permanent child is always restarted",
-  );
+  await expect(part(page, "Last crash")).toContainText("Exit of one_for_one: restart limit exceeded");
+  await expect(part(page, "Last crash")).toContainText("Restart of one_for_one: by root");
   await lookAt(page, "one_for_one");
   await expect(part(page, "Restart intensity of one_for_one")).toContainText("gave up at restart 5 in 10 s");
 });

@@ -18,6 +18,7 @@ import {
   type Exit,
   exitIn,
   FORECAST_US,
+  failedRestartIn,
   isTruncated,
   keyOf,
   liveProcess,
@@ -30,6 +31,7 @@ import {
   isOrderly,
   recentCauses,
 } from "./exit-cause.ts";
+import type { FailedRestart } from "./failed-restart.ts";
 import { addressOf, awaitSuccessor, followResponse } from "./successors.ts";
 
 export interface CrashLogCapture {
@@ -57,6 +59,16 @@ export class CrashLog {
 
   constructor(world: World) {
     this.#world = world;
+  }
+
+  /** The crashes that are kept, oldest first. */
+  get recent(): readonly Crash[] {
+    return this.#crashes;
+  }
+
+  /** Why a process of the crash that began at `atUs` could not be restarted, if it is still down and the crash is still kept. */
+  failedRestartAt(atUs: number): FailedRestart | undefined {
+    return failedRestartIn(this.#crashes.find(({ exits }) => exits[0].atUs === atUs)?.exits ?? []);
   }
 
   /** The name of a process that exited in a recent crash. */
@@ -224,6 +236,7 @@ export class CrashLog {
       cause: how.cause,
       by: how.by,
       budget: how.budget,
+      gaveUpUs: how.gaveUpUs,
       successor: undefined,
       name: processName(process, spec?.id),
       address: addressOf(process),

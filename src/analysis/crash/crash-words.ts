@@ -4,7 +4,8 @@ import { groupBy, listedUpTo, nodeName, pluralize } from "../../engine/base/inde
 import { formatTerm, type Pid, type Term } from "../../engine/kernel/index.ts";
 import { decideRestart } from "../../engine/otp/index.ts";
 import { formatCount, formatNumber } from "../figures/numbers.ts";
-import { type Budget, EXITS_MAX, type Exit, isTruncated } from "./crash.ts";
+import { type Budget, EXITS_MAX, type Exit, failedRestartIn, isTruncated } from "./crash.ts";
+import { failedRestartText } from "./failed-restart.ts";
 
 export interface Telling {
   /** At least one. */
@@ -31,6 +32,8 @@ const RULES: Readonly<Record<string, string>> = {
 
 const firstOf = ({ exits }: Telling): Exit => exits[0] as Exit;
 const isLost = ({ successor }: Exit): boolean => successor === undefined;
+const isRefilled = ({ successor }: Exit): boolean => successor?.isRefill === true;
+const capitalized = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
 /** Namesakes are counted. */
 function namesOf(exits: readonly Exit[]): string[] {
@@ -45,6 +48,20 @@ function inShort(exits: readonly Exit[]): string {
   if (namesOf(exits).length <= 2) return inFull(exits);
   const [module, ...others] = new Set(exits.map(({ name }) => name.split(" ", 1)[0]));
   return `${formatCount(exits.length)} ${others.length === 0 ? `${module} ` : ""}processes`;
+}
+
+/** The new workers of refilled pools, as in "3 new Worker processes were started". `verb` is for one process and for several. */
+function refillText(exits: readonly Exit[], verb: readonly [string, string]): string | undefined {
+  const refilled = exits.filter(isRefilled);
+  const [name, ...others] = new Set(refilled.map((exit) => exit.name));
+  if (name === undefined) return undefined;
+  if (refilled.length === 1) return `a new ${name} process ${verb[0]} started`;
+  return `${formatCount(refilled.length)} new ${others.length === 0 ? `${name} ` : ""}processes ${verb[1]} started`;
+}
+
+function failureText({ exits }: Telling): string | undefined {
+  const failure = failedRestartIn(exits);
+  return failure && failedRestartText(failure);
 }
 
 /** In few words, a Registry and the partition that stops with it are one process. */
@@ -95,12 +112,14 @@ export function causeText(telling: Telling, { cause, by, budget, reason, pid }: 
 }
 
 /** The other exits in a few words, with their cause if they share one. `verb` is for one process and for several. */
-function othersText(telling: Telling, verb: readonly [string, string]): string {
+function othersText(telling: Telling, verb: readonly [string, string], isOpening: boolean): string {
+  const opened = (text: string): string => (isOpening ? capitalized(text) : text);
   const [first, ...others] = telling.exits as readonly [Exit, ...Exit[]];
-  if (others.some(({ cause }) => cause === "node")) return `All of ${nodeName(first.pid.node)} ${verb[0]}.`;
-  if (isTruncated(telling)) return `At least ${formatCount(EXITS_MAX)} processes ${verb[1]} too.`;
+  if (others.some(({ cause }) => cause === "node"))
+    return opened(`all of ${nodeName(first.pid.node)} ${verb[0]}.`);
+  if (isTruncated(telling)) return opened(`at least ${formatCount(EXITS_MAX)} processes ${verb[1]} too.`);
   const [one] = others;
-  if (one === undefined) return `No other process ${verb[0]}.`;
+  if (one === undefined) return opened(`no other process ${verb[0]}.`);
   const isShared = others.every(({ cause, by }) => cause === one.cause && by === one.by);
   const nameOf: Telling["nameOf"] = (pid) => (pid === first.pid ? "it" : telling.nameOf(pid));
   const why =
@@ -112,16 +131,10 @@ function othersText(telling: Telling, verb: readonly [string, string]): string {
   return `${inShort(others)} ${verb[others.length === 1 ? 0 : 1]} too${why}.`;
 }
 
-export function whyLetGo(type: string, reason: Term): string {
+function whyLetGo(type: string, reason: Term): string {
   return type === "temporary"
     ? "a temporary child is never restarted"
     : `a ${type} child is not restarted after exit reason ${formatTerm(reason, 40)}`;
-}
-
-export function whyRestart(type: string, reason: Term): string {
-  return type === "permanent"
-    ? "a permanent child is always restarted"
-    : `a ${type} child is restarted after an abnormal exit such as ${formatTerm(reason, 40)}`;
 }
 
 function whyLost({ spec, reason, cause }: Exit, exited: ReadonlySet<Pid>): string {
@@ -132,24 +145,57 @@ function whyLost({ spec, reason, cause }: Exit, exited: ReadonlySet<Pid>): strin
   return decideRestart(spec.restart, reason) === "let_go" ? whyLetGo(spec.restart, reason) : PENDING;
 }
 
+export interface CrashLine {
+  readonly text: string;
+  readonly atUs: number;
+  /** The first of the exits that it tells. */
+  readonly exit?: Exit;
+}
+
 /** Everything that stopped and why, who started what again, and what is not back. */
-export function crashLines(telling: Telling): string[] {
+export function crashLines(telling: Telling): CrashLine[] {
   const { exits, nameOf } = telling;
   const exited = new Set(exits.map(({ pid }) => pid));
-  const lines = (heading: string, some: readonly Exit[], why: (exit: Exit) => string): string[] =>
+  const lastUs = (exits.at(-1) as Exit).atUs;
+  const lines = (heading: string, some: readonly Exit[], why: (exit: Exit) => string): [string, Exit][] =>
     [...groupBy(some, why)]
       .slice(0, LISTED_MAX)
-      .map(([text, group]) => `${heading} ${inFull(group)}: ${text}.`);
+      .map(([text, group]) => [`${heading} ${inFull(group)}: ${text}.`, group[0] as Exit]);
   const starter = ({ successor }: Exit): string =>
     `by ${nameOf(successor?.by)}${successor?.budget ? ` (${excessOf(successor.budget)})` : ""}`;
   const back = exits
     .filter((exit) => !isLost(exit))
     .sort((a, b) => (a.successor?.pid.serial ?? 0) - (b.successor?.pid.serial ?? 0));
+  const starts = [
+    ...lines(
+      "Restart of",
+      back.filter((exit) => !isRefilled(exit)),
+      starter,
+    ),
+    ...lines(
+      "Replacement of",
+      back.filter(isRefilled),
+      ({ successor }) => `newly started under ${nameOf(successor?.by)}`,
+    ),
+  ];
+  const failures = exits.flatMap(({ failedRestart }) => failedRestart ?? []).slice(0, LISTED_MAX);
+  const truncation = {
+    text: `Only the first ${formatCount(exits.length)} exits were recorded.`,
+    atUs: firstOf(telling).atUs,
+  };
   return [
-    ...(isTruncated(telling) ? [`Only the first ${formatCount(exits.length)} exits were recorded.`] : []),
-    ...lines("Exit of", exits, (exit) => causeText(telling, exit)),
-    ...lines("Restart of", back, starter),
-    ...lines("No restart of", exits.filter(isLost), (exit) => whyLost(exit, exited)),
+    ...(isTruncated(telling) ? [truncation] : []),
+    ...lines("Exit of", exits, (exit) => causeText(telling, exit)).map(([text, exit]) => ({
+      text,
+      exit,
+      atUs: exit.atUs,
+    })),
+    ...failures.map((failure) => ({ text: failedRestartText(failure), atUs: failure.atUs })),
+    ...starts.map(([text, { successor }]) => ({ text, atUs: successor?.atUs ?? lastUs })),
+    ...lines("No restart of", exits.filter(isLost), (exit) => whyLost(exit, exited)).map(([text]) => ({
+      text,
+      atUs: lastUs,
+    })),
   ];
 }
 
@@ -161,11 +207,11 @@ export function forecastText(telling: Telling): string {
 /** What would stop, and what would follow. */
 export function forecastHeadline(full: Telling, subject = firstOf(full).name): readonly [string, string] {
   const telling = withWholeRegistries(full);
-  const stops = othersText(telling, ["stops", "stop"]).replace(/^(No other|All of)/, (words) =>
-    words.toLowerCase(),
-  );
+  const stops = othersText(telling, ["stops", "stop"], false);
   const top = telling.exits.findLast(({ cause }) => cause === "gave_up");
-  const escalation = top === undefined ? "" : `${top.name} exceeds its restart limit. `;
+  const failure = failedRestartIn(telling.exits);
+  const why = failure?.holder?.isOld ? `, because the old ${failure.holder.name} still holds its name` : "";
+  const escalation = top === undefined ? "" : `${top.name} exceeds its restart limit${why}. `;
   return [`If ${subject} crashes, ${stops}`, `${escalation}${returnsText(telling)}`];
 }
 
@@ -177,6 +223,14 @@ function returnsText(telling: Telling): string {
   const exited = new Set(exits.map(({ pid }) => pid));
   if (lost.some((exit) => whyLost(exit, exited) === PENDING))
     return "The restart takes longer than the forecast covers.";
+  const refill = refillText(exits, ["is", "are"]);
+  if (refill !== undefined) {
+    const back = exits.filter((exit) => !isLost(exit) && !isRefilled(exit));
+    if (lost.length > 0)
+      return `${inShort(lost)} ${lost.length === 1 ? "stays" : "stay"} down, and ${refill}.`;
+    if (back.length === 0) return `${capitalized(refill)}.`;
+    return `${inShort(back)} ${back.length === 1 ? "comes" : "come"} back, and ${refill}.`;
+  }
   if (exits.length === 1)
     return first.successor ? `${nameOf(first.successor.by)} restarts it.` : "It stays down.";
   if (lost.length === 0 || lost.length === exits.length)
@@ -204,7 +258,7 @@ export function crashCards(full: Telling, { isByUser, isSettled }: Circumstances
   const detail =
     exits.length === 1 && reason !== "killed"
       ? `Reason: ${reasonText(reason)}`
-      : othersText(telling, ["stopped", "stopped"]);
+      : othersText(telling, ["stopped", "stopped"], true);
   const response = responseCard(telling, isSettled);
   const isOver = isSettled || !exits.some(isLost);
   return [
@@ -219,7 +273,9 @@ function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "to
   const { pid, name, spec, successor, reason } = firstOf(telling);
   const top = exits.findLast(({ cause }) => cause === "gave_up" || cause === "auto_shutdown");
   if (top !== undefined) {
-    const why = top.budget ? `${excessOf(top.budget)}.` : "A significant child had ended.";
+    const why = top.budget
+      ? (failureText(telling) ?? `${excessOf(top.budget)}.`)
+      : "A significant child had ended.";
     const then = top.successor ? ` ${nameOf(top.successor.by)} restarted the whole branch.` : "";
     return { title: `${top.name} ${top.budget ? "gave up" : "shut down"}.`, detail: `${why}${then}` };
   }
@@ -231,25 +287,37 @@ function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "to
       title: `${nameOf(successor.by)} restarted it.`,
       detail: RULES[spec?.strategy ?? ""] ?? alone,
     };
-  if (successor !== undefined) return { title: `${nameOf(successor.by)} started it again.` };
+  if (successor !== undefined && !successor.isRefill)
+    return { title: `${nameOf(successor.by)} started it again.` };
   if (spec === undefined) return { title: `${name} had no supervisor.` };
   const supervisor = nameOf(spec.supervisor);
-  if (decideRestart(spec.restart, reason) === "restart")
-    return { title: `${supervisor} ${isSettled ? "could not restart" : "is restarting"} it.` };
-  const detail = `A${whyLetGo(spec.restart, reason).slice(1)}.`;
-  return isSettled ? { title: `${supervisor} did not restart it.`, detail } : undefined;
+  if (decideRestart(spec.restart, reason) === "restart") {
+    const detail = failureText(telling);
+    return {
+      title: `${supervisor} ${isSettled ? "could not restart" : "is restarting"} it.`,
+      ...(detail && { detail }),
+    };
+  }
+  const detail = `${capitalized(whyLetGo(spec.restart, reason))}.`;
+  return isSettled || successor !== undefined
+    ? { title: `${supervisor} did not restart it.`, detail }
+    : undefined;
 }
 
 function resultCard(telling: Telling): CrashCard {
   const { exits } = telling;
   const first = firstOf(telling);
   const lost = exits.filter(isLost);
+  const refill = refillText(exits, ["was", "were"]);
   if (lost.length === 0) {
     const backUs =
       exits.reduce((last, { successor }) => Math.max(last, successor?.atUs ?? 0), 0) - first.atUs;
+    const when = backUs === 0 ? "at once" : `in ${formatNumber(backUs, "µs")}`;
+    if (refill !== undefined)
+      return { tone: "good", title: `${capitalized(refill)}.`, detail: `Recovered ${when}.` };
     return {
       tone: "good",
-      title: `${exits.length === 1 ? "Back" : "All back"} ${backUs === 0 ? "at once" : `in ${formatNumber(backUs, "µs")}`}.`,
+      title: `${exits.length === 1 ? "Back" : "All back"} ${when}.`,
       detail:
         first.address === undefined
           ? "The new process has another pid."
@@ -259,6 +327,7 @@ function resultCard(telling: Telling): CrashCard {
   const exited = new Set(exits.map(({ pid }) => pid));
   const [why = "", ...others] = new Set(lost.map((exit) => whyLost(exit, exited)));
   const title = `${exits.length === 1 ? "It" : inShort(lost)} did not come back.`;
-  const detail = `${why.charAt(0).toUpperCase()}${why.slice(1)}.`;
+  if (refill !== undefined) return { tone: "warning", title, detail: `${capitalized(refill)}.` };
+  const detail = `${capitalized(why)}.`;
   return { tone: "warning", title, ...(exits.length > 1 && others.length === 0 && { detail }) };
 }

@@ -4,6 +4,7 @@ import { SECOND_US } from "../../engine/base/index.ts";
 import type { Pid, Process, Term } from "../../engine/kernel/index.ts";
 import { isSupervisor, type SupervisedChild } from "../../engine/otp/index.ts";
 import type { World } from "../../engine/world/world.ts";
+import type { FailedRestart } from "./failed-restart.ts";
 
 /**
  * - `input`, `own`, `signal`: the first exit, by an action, by the process's own code, or by another's exit signal.
@@ -44,6 +45,8 @@ export interface Successor {
   readonly by: Pid | undefined;
   /** Present if the start counted towards a supervisor's restart intensity. */
   readonly budget?: Budget;
+  /** It refills a pool: it is a new dynamic child of the same kind, which the program started and no supervisor restarted. */
+  readonly isRefill?: boolean;
 }
 
 export interface Exit {
@@ -65,13 +68,17 @@ export interface Exit {
   readonly by?: Pid | undefined;
   /** The restart intensity that it exceeded. */
   readonly budget?: Budget | undefined;
+  /** When it gave up, which is before it stopped its children and exited. */
+  readonly gaveUpUs?: number | undefined;
   readonly successor?: Successor | undefined;
+  readonly failedRestart?: FailedRestart | undefined;
 }
 
 /** What a supervisor is doing about the exit of a child. */
 export interface Response {
   readonly kind: "told" | "stopping_siblings" | "gave_up" | "auto_shutdown";
   readonly budget?: Budget;
+  readonly gaveUpUs?: number;
 }
 
 /** The maps are keyed by `keyOf`, unless they say otherwise. */
@@ -84,7 +91,7 @@ export interface Crash {
   readonly exits: [Exit, ...Exit[]];
   /** The place in `exits` of each process that exited, and of each successor. */
   readonly places: Map<number, number>;
-  /** By `addressKey` or `childKey`, the place of an exit that such a new process would make up for. */
+  /** By `addressKey`, `childKey` or `poolKey`, the place of an exit that such a new process would make up for. */
   readonly awaited: Map<string, number>;
   /** Read once for each supervisor, because a child can outlive it. */
   readonly specs: Map<number, ChildSpec>;
@@ -114,6 +121,11 @@ export function keyOf({ node, serial }: Pick<Pid, "node" | "serial">): number {
 
 export function exitIn(crash: Crash, pid: Pick<Pid, "node" | "serial"> | undefined): Exit | undefined {
   return pid && crash.exits[crash.places.get(keyOf(pid)) ?? -1];
+}
+
+/** The failed restarts of the first process that they have left down. */
+export function failedRestartIn(exits: readonly Exit[]): FailedRestart | undefined {
+  return exits.find(({ failedRestart, successor }) => failedRestart && !successor)?.failedRestart;
 }
 
 export function copyCrash({

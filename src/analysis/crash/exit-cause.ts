@@ -26,7 +26,7 @@ export interface Ending {
   readonly causes: readonly TraceRecord[];
 }
 
-export type Attribution = Pick<Exit, "cause" | "by" | "budget">;
+export type Attribution = Pick<Exit, "cause" | "by" | "budget" | "gaveUpUs">;
 
 /** A younger process that is no server and exits normally is a task that has finished. */
 const TASK_US = SECOND_US / 2;
@@ -68,7 +68,7 @@ export function attribute(world: World, crash: Crash, ending: Ending): Attributi
   const { process, reason, causes } = ending;
   const response = crash.responses.get(keyOf(process.pid));
   if (response?.kind === "gave_up" || response?.kind === "auto_shutdown")
-    return { cause: response.kind, budget: response.budget };
+    return { cause: response.kind, budget: response.budget, gaveUpUs: response.gaveUpUs };
   if (
     (reason === "shutdown" || reason === "killed") &&
     isStopping(world, crash, liveProcess(world, process.parent))

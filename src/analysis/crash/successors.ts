@@ -1,7 +1,14 @@
 /** Follows what supervisors do about a crash, and matches the processes that they start with those that exited. */
 
 import { SECOND_US } from "../../engine/base/index.ts";
-import { formatTerm, Pid, type Process, type Term } from "../../engine/kernel/index.ts";
+import {
+  describeElixirCrash,
+  formatTerm,
+  isTagged,
+  Pid,
+  type Process,
+  type Term,
+} from "../../engine/kernel/index.ts";
 import { decideRestart, readSupervisor } from "../../engine/otp/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
@@ -21,16 +28,32 @@ function childKey(crash: Crash, supervisor: Pid, id: Term): string {
 
 /** A server that is started later than this is a new one, although it has the id of one that exited. */
 const REPLACED_US = 2 * SECOND_US;
+const REASON_LENGTH_MAX = 60;
 
 /** Dynamic children share their id. That of a task or of an Elixir module says nothing about whom the next child replaces. */
 function isKnownById({ spec, kind, name }: Exit): boolean {
   return spec !== undefined && (!spec.isDynamic || (kind !== "process" && spec.id === name));
 }
 
+/** Whether it is a nameless server among dynamic children, so that any new one of its kind can take its place. */
+function isOfPool(exit: Exit): boolean {
+  return (
+    exit.spec !== undefined && exit.kind !== "process" && exit.address === undefined && !isKnownById(exit)
+  );
+}
+
+function poolKey(crash: Crash, supervisor: Pid, name: string): string {
+  return `pool ${childKey(crash, supervisor, name)}`;
+}
+
 export function awaitSuccessor(world: World, crash: Crash, place: number): void {
   const exit = crash.exits[place] as Exit;
   const { pid, address, spec } = exit;
   if (address !== undefined) crash.awaited.set(addressKey(pid.node, address), place);
+  if (spec !== undefined && isOfPool(exit)) {
+    const key = poolKey(crash, spec.supervisor, exit.name);
+    crash.awaited.set(key, Math.min(place, crash.awaited.get(key) ?? place));
+  }
   if (spec === undefined || !isKnownById(exit)) return;
   crash.awaited.set(childKey(crash, spec.supervisor, spec.id), place);
   // A child that takes long to terminate can outlast the restart of its supervisor.
@@ -47,12 +70,14 @@ export function followResponse(world: World, crash: Crash, { name, data, atUs, n
       return childTerminated(crash, data);
     case "otp.restart_intensity_reached": {
       const budget = { used: data.restarts, max: data.intensity, periodS: data.period };
-      return respond(data.supervisor, { kind: "gave_up", budget });
+      return respond(data.supervisor, { kind: "gave_up", budget, gaveUpUs: atUs });
     }
     case "otp.auto_shutdown":
       return respond(data.supervisor, { kind: "auto_shutdown" });
     case "otp.child_started":
       return childStarted(world, crash, data);
+    case "otp.child_start_failed":
+      return responses.has(keyOf(data.supervisor)) && startFailed(world, crash, data);
     case "otp.child_restarted": {
       const { pid, previous, supervisor } = data;
       if (pid === undefined || !respond(supervisor, { kind: "told" })) return false;
@@ -94,6 +119,63 @@ function childTerminated(
   return true;
 }
 
+/** A supervisor that cannot start a child reports that child's error inside its own. */
+function innermostError(reason: Term): Term {
+  const inner = isTagged(reason, "shutdown") ? reason[1] : undefined;
+  return isTagged(inner, "failed_to_start_child") ? innermostError(inner[2]) : reason;
+}
+
+function startFailed(
+  world: World,
+  crash: Crash,
+  { supervisor, id, reason: outer }: DomainEvent<"otp.child_start_failed">["data"],
+): boolean {
+  const place = crash.awaited.get(childKey(crash, supervisor, id));
+  if (place === undefined) return false;
+  const exit = crash.exits[place] as Exit;
+  const error = innermostError(outer);
+  const held = isTagged(error, "already_started") && error[1] instanceof Pid ? error[1] : undefined;
+  const [gone, living] = [exitIn(crash, held), liveProcess(world, held)];
+  const holder = held && {
+    name: gone?.name ?? (living ? processName(living, crash.specs.get(keyOf(held))?.id) : String(held)),
+    isOld: gone !== undefined || exitIn(crash, living?.parent) !== undefined,
+  };
+  const reason = holder
+    ? "already_started"
+    : (describeElixirCrash(error) ?? formatTerm(error, REASON_LENGTH_MAX));
+  const last = exit.failedRestart;
+  const isMixed =
+    last !== undefined && (last.isMixed || last.reason !== reason || last.holder?.name !== holder?.name);
+  const attempts = (last?.attempts ?? 0) + 1;
+  crash.exits[place] = {
+    ...exit,
+    failedRestart: { child: exit.name, attempts, atUs: world.nowUs, reason, holder, isMixed },
+  };
+  return true;
+}
+
+/** Gives a new dynamic child the place of the first one of its kind that its supervisor will not restart. */
+function refillPool(
+  world: World,
+  crash: Crash,
+  supervisor: Pid,
+  { pid, name }: Pick<Exit, "pid" | "name">,
+): boolean {
+  const key = poolKey(crash, supervisor, name);
+  const isVacant = (exit: Exit): boolean =>
+    exit.successor === undefined &&
+    isOfPool(exit) &&
+    poolKey(crash, exit.spec?.supervisor as Pid, exit.name) === key;
+  let place = crash.awaited.get(key) ?? crash.exits.length;
+  while (place < crash.exits.length && !isVacant(crash.exits[place] as Exit)) place++;
+  const { spec, reason, atUs = 0 } = crash.exits[place] ?? {};
+  if (spec === undefined || world.nowUs - atUs > REPLACED_US) return false;
+  if (spec.supervisor === supervisor && decideRestart(spec.restart, reason) === "restart") return false;
+  crash.awaited.set(key, place + 1);
+  succeed(world, crash, place, { pid, atUs: world.nowUs, by: supervisor, isRefill: true });
+  return true;
+}
+
 function childStarted(
   world: World,
   crash: Crash,
@@ -105,7 +187,8 @@ function childStarted(
   const place =
     crash.awaited.get(addressKey(process.pid.node, addressOf(process))) ??
     crash.awaited.get(childKey(crash, supervisor, id));
-  if (place === undefined) return false;
+  if (place === undefined)
+    return refillPool(world, crash, supervisor, { pid: process.pid, name: processName(process, id) });
   const { spec, address, atUs } = crash.exits[place] as Exit;
   if (
     spec?.isDynamic &&

@@ -50,6 +50,8 @@ export interface ExitedRow
   extends Pick<SupervisionRow, "id" | "parent" | "label" | "kind" | "isPartition" | "isIncidental"> {
   readonly pid: string;
   readonly isBack: boolean;
+  /** A new worker has taken its place in a pool, and has its row. */
+  readonly isRefilled: boolean;
 }
 
 /** A link or monitor of the focused process. */
@@ -160,7 +162,7 @@ export interface RestartBudget {
   readonly restartsUs: readonly number[];
 }
 
-export type PreviewMark = "ends" | "stops" | "restarts" | "gives_up" | "gives_up_restarts";
+export type PreviewMark = "ends" | "stops" | "restarts" | "replaced" | "gives_up" | "gives_up_restarts";
 
 export interface ExitPreview {
   readonly row: string;
@@ -190,7 +192,7 @@ export interface SupervisionFocus {
   readonly relations?: readonly Relation[];
   /** The latest incarnations, newest first. */
   readonly incarnations: readonly Incarnation[];
-  /** The steps that followed the last exit in this row; empty if there was none. */
+  /** The latest crash in which this row or a child of it exited; empty if the run keeps none. */
   readonly last: readonly StoryStep[];
   /** When this supervisor, or the one of this child, gave up or shut down automatically, newest first. */
   readonly giveUps: readonly GiveUp[];
@@ -205,16 +207,15 @@ export interface Incarnation {
   /** The exit reason as OTP prints it; null while the process lives, and if no process observed the exit. */
   readonly reason: string | null;
   readonly explanation: string | null;
-  readonly ended: "itself" | "sibling" | "supervisor" | "node" | null;
+  /** Its supervisor `stopped` it, or it went down with its `supervisor` or its `node`. */
+  readonly ended: "itself" | "stopped" | "supervisor" | "node" | null;
   /** The event of its end, or of its start while it lives. */
   readonly event: string | null;
 }
 
 export interface StoryStep {
-  readonly id: string;
   readonly atUs: number;
   readonly text: string;
-  readonly detail: string | null;
   readonly event: string | null;
 }
 

@@ -15,10 +15,12 @@ import type {
   CrashStory,
   ExitedRow,
   Restart,
-  RestartStep,
+  StoryStep,
   SupervisionAssigns,
 } from "../assigns/supervision.ts";
+import { namesOf } from "./names.ts";
 import { type FactsInTree, factsInTree } from "./process-facts.ts";
+import { type DrawnExit, restartOf } from "./restart-steps.ts";
 
 type Rows = SupervisionAssigns["rows"];
 
@@ -54,30 +56,56 @@ export function tellingOf(world: World, exits: readonly Exit[], formerName?: (pi
   };
 }
 
-type Words = Pick<CrashStory, "cards" | "lines">;
-
-const lastWords = new WeakMap<
-  Crash,
-  { readonly exits: readonly Exit[]; readonly isSettled: boolean; readonly words: Words }
->();
-
-/** The words for thousands of exits take longer than a frame, so those of a large crash are kept until it changes. */
-function wordsOf(crash: Crash, telling: Telling, isByUser: boolean, isSettled: boolean): Words {
-  const { exits } = telling;
-  const last = lastWords.get(crash);
-  if (
-    last?.isSettled === isSettled &&
-    last.exits.length === exits.length &&
-    last.exits.every((exit, place) => isSameRestart(exit, exits[place] as Exit))
-  )
-    return last.words;
-  const words = { cards: crashCards(telling, { isByUser, isSettled }), lines: crashLines(telling) };
-  if (exits.length > DRAWN_MAX) lastWords.set(crash, { exits, isSettled, words });
-  return words;
+/** The words for thousands of exits take longer than a frame, so those of a large crash are kept until it or `key` changes. */
+function createWordCache<Words>(): (
+  crash: Crash,
+  exits: readonly Exit[],
+  write: () => Words,
+  key?: boolean,
+) => Words {
+  const kept = new WeakMap<
+    Crash,
+    { readonly exits: readonly Exit[]; readonly key: boolean; readonly words: Words }
+  >();
+  return (crash, exits, write, key = false) => {
+    const last = kept.get(crash);
+    if (
+      last?.key === key &&
+      last.exits.length === exits.length &&
+      last.exits.every((exit, place) => isSameRestart(exit, exits[place] as Exit))
+    )
+      return last.words;
+    const words = write();
+    if (exits.length > DRAWN_MAX) kept.set(crash, { exits, key, words });
+    return words;
+  };
 }
 
-function isSameRestart({ successor: a }: Exit, { successor: b }: Exit): boolean {
-  return a?.pid === b?.pid && a?.by === b?.by && a?.budget === b?.budget;
+function isSameRestart({ successor: a, failedRestart }: Exit, other: Exit): boolean {
+  const b = other.successor;
+  return (
+    a?.pid === b?.pid && a?.by === b?.by && a?.budget === b?.budget && failedRestart === other.failedRestart
+  );
+}
+
+const keptStories = createWordCache<Pick<CrashStory, "cards" | "lines">>();
+const keptSteps = createWordCache<readonly StoryStep[]>();
+
+/** The full account of the latest kept crash in which a process that `isOfRow` accepts, or a child of one, exited. */
+export function lastCrashOf(run: Run, isOfRow: (pid: Pid) => boolean): readonly StoryStep[] {
+  const isInvolved = ({ pid, spec }: Exit): boolean =>
+    isOfRow(pid) || (spec !== undefined && isOfRow(spec.supervisor));
+  const crash = run.crashes.recent.findLast(({ exits }) => exits.slice(0, DRAWN_MAX).some(isInvolved));
+  if (crash === undefined) return [];
+  const exits = exitsOf(run.world, crash);
+  return keptSteps(crash, exits, () =>
+    crashLines(tellingOf(run.world, exits, (pid) => namesOf(run).nameOf(pid))).map(
+      ({ text, atUs, exit }) => ({
+        ...{ text, atUs },
+        event: exit === undefined ? null : eventIdText(exit.pid.node, exit.seq),
+      }),
+    ),
+  );
 }
 
 /** Undefined before the first crash, and once its node has been crashed or restarted. */
@@ -123,14 +151,18 @@ export function readCrash(
   const isSettled =
     hasHalted || (world.nowUs - (exits.at(-1) as Exit).atUs >= SETTLED_US && !exits.some(isDue));
   const { successor } = exits[0] as Exit;
+  const write = (): Pick<CrashStory, "cards" | "lines"> => ({
+    cards: crashCards(telling, { isByUser, isSettled }),
+    lines: crashLines(telling).map(({ text }) => text),
+  });
   const crash = {
     ...{ atUs, isByUser, exited },
     isLatest: (notes.at(-1)?.record.atUs ?? 0) <= atUs,
     event: eventIdText(pid.node, seq),
     restarter: living.get(String(successor?.by)) ?? null,
-    ...wordsOf(crashes.shown, telling, isByUser, isSettled),
+    ...keptStories(crashes.shown, exits, write, isSettled),
   };
-  return { crash, restart: restartOf(telling, crash) };
+  return { crash, restart: restartOf(drawnExits(telling, exited)) };
 }
 
 /** An exit belongs to the row of its successor or of its child specification. Otherwise it gets a row below its supervisor's. */
@@ -158,38 +190,20 @@ function placeExits(exits: readonly Exit[], rows: Rows, living: ReturnType<typeo
       isPartition: exit.name.endsWith(".partition"),
       isIncidental: isRuntimeProcess({ name: exit.address, label: exit.label }),
       isBack: exit.successor !== undefined,
+      isRefilled: exit.successor?.isRefill === true,
     };
   });
 }
 
-function restartOf(telling: Telling, { exited, event, atUs }: CrashStory): Restart {
-  const timed = exited.flatMap(
-    ({ id: row }, place): (readonly [atUs: number, order: number, RestartStep])[] => {
-      const exit = telling.exits[place] as Exit;
-      const { cause, successor, budget = null } = exit;
-      const kind = place === 0 ? "exited" : cause === "gave_up" ? cause : "stopped";
-      const reason = telling.reasonText(exit.reason);
-      const end = [
-        exit.atUs,
-        0,
-        { row, kind, reason, budget, ...(place > 0 && { cause: causeText(telling, exit) }) },
-      ] as const;
-      if (successor === undefined) return [end];
-      return [
-        end,
-        [
-          successor.atUs,
-          successor.pid.serial,
-          { row, kind: "restarted", reason: null, budget: successor.budget ?? null },
-        ],
-      ];
-    },
-  );
-  timed.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
-  return {
-    id: event,
-    atUs,
-    tookUs: (timed.at(-1)?.[0] ?? atUs) - atUs,
-    steps: timed.map(([, , step]) => step),
-  };
+function drawnExits(telling: Telling, exited: readonly ExitedRow[]): DrawnExit[] {
+  return exited.map(({ id: row }, place) => {
+    const exit = telling.exits[place] as Exit;
+    const reason = telling.reasonText(exit.reason);
+    return [
+      exit,
+      place === 0
+        ? { row, reason, kind: "exited" }
+        : { row, reason, kind: "stopped", cause: causeText(telling, exit) },
+    ];
+  });
 }

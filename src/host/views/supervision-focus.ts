@@ -1,32 +1,32 @@
-/** Details of the focused row: its incarnations, its latest exit, and when it gave up. */
+/** Details of the focused row: its incarnations, its latest crash, and when it gave up. */
 
+import { eventIdText } from "../../analysis/narration/why.ts";
+import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { formatTerm } from "../../engine/kernel/index.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import type { GiveUp, Incarnation, SupervisionFocus, SupervisionRow } from "../assigns/supervision.ts";
 import { explainReason } from "./exit-reasons.ts";
-import type { SupervisionHistory } from "./supervision-history.ts";
-import type { Life } from "./supervision-lives.ts";
-import { lastStory } from "./supervision-story.ts";
+import { lastCrashOf } from "./supervision-crash.ts";
+import type { Life, Lives, RowLives } from "./supervision-lives.ts";
 
 const INCARNATIONS_MAX = 24;
 const GIVE_UPS_MAX = 5;
 
 export function focusOf(
   run: Run,
-  history: SupervisionHistory,
+  lives: Lives,
   { id: row, kind, parent }: Pick<SupervisionRow, "id" | "kind" | "parent">,
 ): Omit<SupervisionFocus, "exit"> {
   return {
     row,
-    incarnations: incarnationsOf(run, history, row),
-    last: lastStory(run, history, row),
-    giveUps: giveUpsOf(history, kind === "supervisor" ? row : (parent ?? row)),
+    incarnations: incarnationsOf(run, lives.of(row)),
+    last: lastCrashOf(run, (pid) => lives.rowOf(pid) === row),
+    giveUps: giveUpsOf(run, lives, kind === "supervisor" ? row : (parent ?? row)),
   };
 }
 
-function incarnationsOf(run: Run, history: SupervisionHistory, row: string): Incarnation[] {
-  const lives = history.lives.of(row);
+function incarnationsOf(run: Run, lives: RowLives | undefined): Incarnation[] {
   if (lives === undefined) return [];
   const before = lives.count - lives.kept.length;
   return lives.kept
@@ -50,19 +50,17 @@ function incarnationOf(run: Run, life: Life, number: number): Incarnation {
   };
 }
 
-function giveUpsOf({ episodes, lives }: SupervisionHistory, row: string): GiveUp[] {
-  const found = episodes.filter(
-    ({ supervisor, endEvent }) => endEvent !== undefined && lives.rowOf(supervisor) === row,
-  );
-  return found
+function giveUpsOf({ domain }: Run, lives: Lives, row: string): GiveUp[] {
+  return eventsOfNames(domain, "otp.restart_intensity_reached", "otp.auto_shutdown")
+    .filter(({ data }) => lives.rowOf(data.supervisor) === row)
     .slice(-GIVE_UPS_MAX)
     .reverse()
-    .map(({ outcome, budget, endEvent, child }) => ({
-      atUs: endEvent?.atUs ?? child.atUs,
-      event: endEvent?.event ?? null,
+    .map(({ name, data, atUs, node, seq }) => ({
+      atUs,
+      event: eventIdText(node, seq),
       text:
-        outcome === "auto_shutdown"
-          ? `shut down automatically after ${formatTerm(child.id, 40)}, with reason shutdown`
-          : `gave up at restart ${budget?.used} in ${budget?.periodS} s, ${budget?.max} allowed, with reason shutdown`,
+        name === "otp.auto_shutdown"
+          ? `shut down automatically after ${formatTerm(data.id, 40)}, with reason shutdown`
+          : `gave up at restart ${data.restarts} in ${data.period} s, ${data.intensity} allowed, with reason shutdown`,
     }));
 }

@@ -8,9 +8,14 @@
  * Invariants: reading changes nothing in the run; each row keeps its newest `LIVES_MAX` lives and counts all of them.
  */
 
+import { isOwnExit } from "../../analysis/crash/own-exit.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { EVENT_KIND, formatTerm, type Pid, type Term } from "../../engine/kernel/index.ts";
+import { EVENT_KIND, formatTerm, Pid, type Term } from "../../engine/kernel/index.ts";
+import { serverModuleOf } from "../../engine/otp/index.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { TreeRow } from "../../engine/world/read-tree.ts";
+import type { Family } from "./family.ts";
 
 export interface Life {
   readonly pid: Pid;
@@ -27,7 +32,7 @@ export interface Life {
   row: string | undefined;
   diedUs: number | undefined;
   reason: Term;
-  ended: "itself" | "sibling" | "supervisor" | "node" | undefined;
+  ended: "itself" | "stopped" | "supervisor" | "node" | undefined;
   endEvent: string | undefined;
 }
 
@@ -46,6 +51,8 @@ export class Lives {
   readonly #byRow = new Map<string, RowLives>();
   readonly #roots = new Map<string, string>();
   readonly #numbered = new Map<string, number>();
+  readonly #ofMany = new Set<string>();
+  #read = 0;
   #unplaced: Life[] = [];
   #living = new Set<Life>();
   readonly #ended = new Set<Life>();
@@ -72,19 +79,53 @@ export class Lives {
     return above === undefined ? undefined : `${above}/${life.name}`;
   }
 
-  /** Registers the root of a supervision tree. */
-  knowRoot(pid: Pid, row: string): void {
-    this.#roots.set(pid.toString(), row);
+  /** Whether this supervisor finds its children by pid. */
+  isOfMany(supervisor: Pid): boolean {
+    return this.#ofMany.has(supervisor.toString());
   }
 
-  born(
+  /** Notes the roots and the dynamic supervisors of a tree. Call it before `read`. */
+  learn(rows: readonly TreeRow[], family: Family): void {
+    for (const row of rows) {
+      const { process, path } = row;
+      if (process === undefined) continue;
+      if (family.parentOf(row) === undefined) this.#roots.set(process.pid.toString(), path);
+      if (findsByPid(row)) this.#ofMany.add(process.pid.toString());
+    }
+  }
+
+  /** Reads the domain events since the last call. */
+  read(run: Run): void {
+    for (const event of run.domain.since(this.#read)) this.#take(run, event);
+    this.#read = run.domain.count;
+    this.#settle(run);
+  }
+
+  #take(run: Run, event: DomainEvent): void {
+    if (event.name === "otp.child_started") this.#born(run, event);
+    else if (event.name === "otp.child_terminated" && event.data.pid instanceof Pid)
+      this.#died(event.data.pid, {
+        diedUs: event.atUs,
+        reason: event.data.reason,
+        ended: isOwnExit(run, event) ? "itself" : "stopped",
+        endEvent: eventIdText(event.node, event.seq),
+      });
+    else if (event.name === "otp.child_restarted") {
+      const { pid, previous, supervisor } = event.data;
+      if (pid instanceof Pid && previous instanceof Pid && this.isOfMany(supervisor))
+        this.#succeeded(previous, pid);
+    }
+  }
+
+  #born(
     run: Run,
-    facts: Pick<Life, "pid" | "supervisor" | "bornUs" | "bornEvent">,
-    id: Term,
-    isOfMany: boolean,
-  ) {
-    const incarnation = run.world.nodes[facts.pid.node]?.incarnation ?? 0;
-    const name = isOfMany ? this.#number(facts.supervisor, id) : formatTerm(id, 40);
+    { data: { pid, supervisor, id }, atUs, node, seq }: DomainEvent<"otp.child_started">,
+  ): void {
+    if (!(pid instanceof Pid)) return;
+    const facts = { pid, supervisor, bornUs: atUs, bornEvent: eventIdText(node, seq) };
+    const isOfMany = this.isOfMany(supervisor);
+    const incarnation = run.world.nodes[pid.node]?.incarnation ?? 0;
+    const name = isOfMany ? this.#number(supervisor, id) : formatTerm(id, 40);
     const end = {
       row: undefined,
       diedUs: undefined,
@@ -100,7 +141,7 @@ export class Lives {
   }
 
   /** Records the restart of a child that is identified by pid. It keeps its predecessor's number. */
-  succeeded(previous: Pid, next: Pid): void {
+  #succeeded(previous: Pid, next: Pid): void {
     const before = this.byPid(previous);
     const life = this.byPid(next);
     if (before === undefined || life === undefined || before.name === life.name) return;
@@ -110,7 +151,7 @@ export class Lives {
     life.isNew = false;
   }
 
-  died(
+  #died(
     pid: Pid,
     end: { diedUs: number; reason: Term; ended: Life["ended"]; endEvent: string | undefined },
   ): void {
@@ -122,7 +163,7 @@ export class Lives {
   }
 
   /** Assigns new lives to rows, and detects those that ended without a supervisor left to report it. */
-  settle(run: Run): void {
+  #settle(run: Run): void {
     const waiting: Life[] = [];
     for (const life of this.#unplaced) if (!this.#place(life)) waiting.push(life);
     this.#unplaced = waiting;
@@ -130,13 +171,13 @@ export class Lives {
       const node = run.world.nodes[life.pid.node];
       if (node === undefined || node.find(life.pid) !== undefined) continue;
       if (!node.up || node.incarnation !== life.incarnation)
-        this.died(life.pid, {
+        this.#died(life.pid, {
           diedUs: run.world.nowUs,
           reason: undefined,
           ended: "node",
           endEvent: undefined,
         });
-      else if (node.find(life.supervisor) === undefined) this.died(life.pid, foundDead(run, life));
+      else if (node.find(life.supervisor) === undefined) this.#died(life.pid, foundDead(run, life));
     }
     for (const life of this.#ended) {
       if (this.#ended.size <= ENDED_MAX) break;
@@ -168,6 +209,12 @@ export class Lives {
     this.#numbered.set(key, number);
     return `${formatTerm(id, 40)} ${number}`;
   }
+}
+
+/** The server's module gives the kind, since the supervisor's view names the callback module of an Elixir project. */
+function findsByPid({ process, supervisor }: TreeRow): boolean {
+  if (process === undefined || supervisor === undefined) return false;
+  return supervisor.strategy === "simple_one_for_one" || serverModuleOf(process) !== "supervisor";
 }
 
 const SEARCHED = 4_000;

@@ -151,7 +151,7 @@ function* answerOf(origin: Origin, { rows, process, reason }: Question): Generat
     summary: forecastText(telling),
     headline: forecastHeadline(telling),
     basis: `Tried on a copy at ${formatSeconds(nowUs / SECOND_US)}, for ${formatNumber(copy.nowUs - nowUs, "µs")}.`,
-    lines: crashLines(telling),
+    lines: crashLines(telling).map(({ text }) => text),
     marks: Object.fromEntries(marks),
     events: copy.events - events + living.size,
   };
@@ -159,6 +159,6 @@ function* answerOf(origin: Origin, { rows, process, reason }: Question): Generat
 
 function markOf({ cause, successor }: Exit, isFirst: boolean): PreviewMark {
   if (cause === "gave_up") return successor === undefined ? "gives_up" : "gives_up_restarts";
-  if (successor !== undefined) return "restarts";
+  if (successor !== undefined) return successor.isRefill ? "replaced" : "restarts";
   return isFirst ? "ends" : "stops";
 }

@@ -212,36 +212,27 @@ describe("what would follow", () => {
 });
 
 describe("what happened last", () => {
-  test("after a kill: who died of what, what the supervisor got, decided and did", () => {
+  test("after a kill: the crash that the cards tell, from any row that took part", () => {
     const { run, look } = watched(1);
-    const target = look().rows["n1/root/rest_for_one/b"]?.pid ?? "";
     kill(run, look(), "n1/root/rest_for_one/b");
-    const { last } = look({ at: "n1/root/rest_for_one/c" }).focus ?? { last: [] };
-    expect(last.map(({ text }) => text)).toEqual([
-      `b ${target} exited with reason killed`,
-      `rest_for_one <n1.11> got {'EXIT', ${target}, killed}`,
-      "rest_for_one decided: a permanent child is always restarted",
-      "c was stopped",
-      "b and c were started",
+    const { focus, crash } = look({ at: "n1/root/rest_for_one/c" });
+    expect(focus.last).toMatchObject([
+      { text: "Exit of b: killed from outside.", event: crash.event },
+      { text: "Exit of c: shut down by rest_for_one.", event: expect.stringMatching(/^n1#\d+$/) },
+      { text: "Restart of b and c: by rest_for_one (1 restart in 10 s, 4 allowed).", event: null },
     ]);
-    expect(last[0]?.detail).toMatch(/^You: kill .* cannot be trapped/);
-    expect(last[2]?.detail).toBe("Restart 1 in 10 s, 4 allowed.");
-    for (const { event } of last) expect(event).toMatch(/^n1#\d+$/);
+    expect(focus.last.map(({ text }) => text)).toEqual(crash.lines);
+    expect(look({ at: "n1/root/rest_for_one" }).focus.last).toEqual(focus.last);
+    expect(look({ at: "n1/root/rest_for_one/a" }).focus.last).toEqual([]);
   });
   test("when a supervisor gave up: from the child's crash to the restart by the one above", () => {
-    const { look } = watched(6);
-    const { last, giveUps } = look({ at: "n1/root/escalation/fragile" }).focus ?? { last: [], giveUps: [] };
-    const texts = last.map(({ text }) => text.replace(/<n1\.\d+>/g, "<pid>"));
-    expect(texts).toEqual([
-      "crash_loop <pid> exited with reason {no_connection, $stack}",
-      "fragile <pid> got {'EXIT', <pid>, {no_connection, $stack}}",
-      "fragile decided: a permanent child is always restarted, but the restart limit is reached",
-      "fragile reached its restart intensity and gave up: it exits with reason shutdown",
-      "bystander was stopped",
-      "fragile <pid> exited with reason shutdown",
-      "escalation <pid> got {'EXIT', <pid>, shutdown}",
-      "escalation decided: a permanent child is always restarted",
-      "fragile was started",
+    const { last, giveUps } = watched(6).look({ at: "n1/root/escalation/fragile" }).focus;
+    expect(last.map(({ text }) => text)).toEqual([
+      "Exit of crash_loop: exit reason {no_connection, $stack}.",
+      "Exit of bystander: shut down by fragile.",
+      "Exit of fragile: restart limit exceeded (3 restarts in 5 s, 2 allowed).",
+      "Restart of fragile: by escalation (1 restart in 60 s, 3 allowed).",
+      "Restart of crash_loop and bystander: by fragile.",
     ]);
     expect(giveUps).toMatchObject([
       {
@@ -253,12 +244,14 @@ describe("what happened last", () => {
   test("when the fifth kill of a person was one too many", () => {
     const { run, look } = watched(1);
     for (let kills = 0; kills < 5; kills++) kill(run, look(), "n1/root/one_for_one/b");
-    const { last, giveUps } = look({ at: "n1/root/one_for_one/b" }).focus ?? { last: [], giveUps: [] };
-    expect(last.map(({ text }) => text)).toContain(
-      "one_for_one reached its restart intensity and gave up: it exits with reason shutdown",
-    );
-    expect(last.at(-1)?.text).toBe("one_for_one was started");
-    expect(giveUps).toHaveLength(1);
+    const { focus, restart } = look({ at: "n1/root/one_for_one/b" });
+    expect(restart.steps.slice(0, 4).map(({ kind }) => kind)).toEqual([
+      "exited",
+      "gave_up",
+      "stopped",
+      "stopped",
+    ]);
+    expect(focus.giveUps).toHaveLength(1);
   });
   test("the end of a supervisor stands with its children too", () => {
     const { focus } = watched(6).look({ at: "n1/root/escalation/fragile/bystander" });
@@ -274,16 +267,8 @@ describe("what happened last", () => {
     expect(late.rows[row]).toEqual(watched(6).look().rows[row]);
   });
   test("after an automatic shutdown", () => {
-    const { look } = watched(7);
-    const { last } = look({ at: "n1/root/job" }).focus ?? { last: [] };
-    expect(last.map(({ text }) => text).slice(2, 5)).toEqual([
-      "job decided: a transient child is not restarted after exit reason normal, but it was significant",
-      "job shuts down automatically: it exits with reason shutdown",
-      "helper was stopped",
-    ]);
-    expect(last.at(-1)?.text).toBe(
-      "root decided: a transient child is not restarted after exit reason shutdown",
-    );
+    const { giveUps } = watched(7).look({ at: "n1/root/job" }).focus;
+    expect(giveUps).toMatchObject([{ text: "shut down automatically after task, with reason shutdown" }]);
   });
 });
 

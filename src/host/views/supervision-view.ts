@@ -6,7 +6,7 @@
 import { processName } from "../../analysis/narration/process-name.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
-import { formatTerm, type Node, type Pid, type Process } from "../../engine/kernel/index.ts";
+import type { Node, Process } from "../../engine/kernel/index.ts";
 import { findProcess } from "../../engine/world/find-process.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import { readTree, type Tree, type TreeRow } from "../../engine/world/read-tree.ts";
@@ -18,11 +18,11 @@ import { lanesFor } from "./name-lanes.ts";
 import { namesOf } from "./names.ts";
 import { kindOf } from "./process-facts.ts";
 import { purposeOf } from "./process-purpose.ts";
-import { type ChildRef, RestartLog } from "./restart-log.ts";
-import { readCrash, rowsByPid } from "./supervision-crash.ts";
+import { readCrash } from "./supervision-crash.ts";
 import { createDelayedExits } from "./supervision-delayed.ts";
+import { readFailover } from "./supervision-failover.ts";
 import { focusOf } from "./supervision-focus.ts";
-import { SupervisionHistory } from "./supervision-history.ts";
+import { Lives } from "./supervision-lives.ts";
 import {
   backlogOf,
   type IsListed,
@@ -45,8 +45,7 @@ const SMALL_NODE = 5_000;
 export function createSupervisionView(): LiveView<"supervision"> {
   const background = new Background();
   const known: Known = {
-    history: new SupervisionHistory(),
-    restarts: new RestartLog(),
+    lives: new Lives(),
     orphans: new Map(),
     previewOf: createPreviews(background),
     delayedExitsOf: createDelayedExits(background),
@@ -56,16 +55,15 @@ export function createSupervisionView(): LiveView<"supervision"> {
     background,
     render(run, driving, params, timeline) {
       const assigns = render(known, [run, driving, params, timeline]);
-      if (!known.history.lives.hasFalseRoot) return assigns;
-      known.history = new SupervisionHistory();
+      if (!known.lives.hasFalseRoot) return assigns;
+      known.lives = new Lives();
       return render(known, [run, driving, params, timeline]);
     },
   };
 }
 
 interface Known {
-  history: SupervisionHistory;
-  readonly restarts: RestartLog;
+  lives: Lives;
   readonly previewOf: ReturnType<typeof createPreviews>;
   readonly delayedExitsOf: ReturnType<typeof createDelayedExits>;
   /** Cached orphans of each large node, keyed by its spawn count and process count at the time of the scan. */
@@ -101,14 +99,12 @@ function render(
       ? known.previewOf(run, driving, { rows, row, process, reason })
       : null;
   const focus = row && {
-    ...focusOf(run, known.history, row),
+    ...focusOf(run, known.lives, row),
     exit: preview,
     purpose: process && purposeOf(world, process),
     relations: process ? relationsOf(world, process, row, rows) : [],
   };
-  // The supervisors' events also have the restarts after an orderly exit, which are no crash.
-  const logged = restartOf(run, known, rows);
-  const failover = known.restarts.failover(world.nowUs);
+  const failover = readFailover(run);
   const agents = Object.values(rows).filter(({ kind, parent }) => kind === "agent" && parent === row?.parent);
   const pids = [row, ...(story?.crash.exited ?? []), ...agents].flatMap((one) => one?.pid ?? []);
   const names = lanesFor(run, pids, LANES_MAX);
@@ -117,7 +113,7 @@ function render(
     names,
     preview,
     focus: focus ?? null,
-    restart: logged,
+    restart: null,
     ...story,
     ...(failover && { failover }),
   };
@@ -126,7 +122,7 @@ function render(
 type Forest = Pick<SupervisionAssigns, "order" | "rows" | "loose" | "unlisted" | "orphans" | "orphanNames">;
 
 function readForest(run: Run, known: Known, selected: Process | undefined): Forest {
-  const { history } = known;
+  const { lives } = known;
   const { nodes, nowUs } = run.world;
   const order: string[] = [];
   const loose: string[] = [];
@@ -137,10 +133,10 @@ function readForest(run: Run, known: Known, selected: Process | undefined): Fore
   const grown = nodes.map((node) => {
     const tree = readTree(node);
     const family = new Family(tree);
-    history.learn(tree.rows, family);
+    lives.learn(tree.rows, family);
     return { node, family, tree };
   });
-  history.read(run);
+  lives.read(run);
   const restarted =
     run.crashes.shown?.exits.slice(0, LISTED_MAX).map(({ successor }) => successor?.pid) ?? [];
   const isListed = listing(
@@ -152,14 +148,14 @@ function readForest(run: Run, known: Known, selected: Process | undefined): Fore
     const { pids, names } = orphansOf(node, tree, known);
     orphans.push(...pids);
     Object.assign(orphanNames, names);
-    const branch = { node, family, rows: tree.rows, ids: idsOf(tree.rows, family, history, isListed) };
+    const branch = { node, family, rows: tree.rows, ids: idsOf(tree.rows, family, lives, isListed) };
     const top = nodeRow(branch);
     const factsOf = programFacts(run, node);
     order.push(node.name);
     rows[node.name] = top;
     for (const [row, id] of branch.ids) {
       order.push(id);
-      rows[id] = { ...rowOf(run, history, branch, row), ...(row.process && factsOf(row.process)) };
+      rows[id] = { ...rowOf(run, lives, branch, row), ...(row.process && factsOf(row.process)) };
     }
     const outside = looseRows({ node, tree, nodeRow: top, factsOf }, nowUs, isListed);
     unlisted[node.name] = outside.unlisted;
@@ -169,23 +165,6 @@ function readForest(run: Run, known: Known, selected: Process | undefined): Fore
     }
   }
   return { order, rows, loose, unlisted, orphans, orphanNames };
-}
-
-function restartOf(run: Run, known: Known, rows: SupervisionAssigns["rows"]): SupervisionAssigns["restart"] {
-  const { history, restarts } = known;
-  const living = rowsByPid(rows);
-  const knownRow = (pid: Pid): string | undefined => living.get(pid.toString()) ?? history.lives.rowOf(pid);
-  const supervisorRow = (pid: Pid): string | undefined => {
-    const child = knownRow(pid) === undefined ? restarts.childOf(pid) : undefined;
-    return child === undefined ? knownRow(pid) : childRow(child);
-  };
-  const childRow = ({ pid, supervisor, id }: ChildRef): string | undefined => {
-    const above = supervisorRow(supervisor);
-    return (pid && knownRow(pid)) ?? (above && `${above}/${formatTerm(id, 40)}`);
-  };
-  return restarts.latest(run, (child, kind) =>
-    kind === "gave_up" ? supervisorRow(child.supervisor) : childRow(child),
-  );
 }
 
 function orphansOf(node: Node, tree: Tree, { orphans }: Known): Orphans {
@@ -209,7 +188,7 @@ function nameEntry(process: Process): [pid: string, name: string][] {
 function idsOf(
   rows: readonly TreeRow[],
   family: Family,
-  history: Known["history"],
+  lives: Lives,
   isListed: IsListed,
 ): Map<TreeRow, string> {
   const ids = new Map<TreeRow, string>();
@@ -226,20 +205,20 @@ function idsOf(
     const above = ids.get(parent);
     const chief = parent.process?.pid;
     if (above === undefined) continue;
-    const isOfMany = chief !== undefined && history?.isOfMany(chief) === true;
+    const isOfMany = chief !== undefined && lives.isOfMany(chief);
     const count = listed.get(parent) ?? 0;
     if (isOfMany && !isListed(row.process, count)) continue;
     listed.set(parent, count + 1);
-    const name = isOfMany ? nameOfMany(row, count, history) : row.label;
+    const name = isOfMany ? nameOfMany(row, count, lives) : row.label;
     ids.set(row, `${above}/${name}`);
   }
   return ids;
 }
 
 /** Children that share an id are told apart by a number each, or by pid where their start is no longer known. */
-function nameOfMany({ process, label }: TreeRow, place: number, history: Known["history"]): string {
+function nameOfMany({ process, label }: TreeRow, place: number, lives: Lives): string {
   if (process === undefined) return `${label} restarting ${place + 1}`;
-  return history?.lives.byPid(process.pid)?.name ?? `${label} ${process.pid.toString()}`;
+  return lives.byPid(process.pid)?.name ?? `${label} ${process.pid.toString()}`;
 }
 
 function nodeRow({ node, rows }: Branch): SupervisionRow {
@@ -267,16 +246,11 @@ function nodeRow({ node, rows }: Branch): SupervisionRow {
   };
 }
 
-function rowOf(
-  run: Run,
-  history: Known["history"],
-  { node, family, ids }: Branch,
-  row: TreeRow,
-): SupervisionRow {
+function rowOf(run: Run, lives: Lives, { node, family, ids }: Branch, row: TreeRow): SupervisionRow {
   const { child, supervisor, process } = row;
   const id = ids.get(row) as string;
   const parent = family.parentOf(row);
-  const lives = history?.lives.of(id);
+  const past = lives.of(id);
   const restarts = child?.restarts ?? 0;
   const children = family.childrenOf(row);
   return {
@@ -295,8 +269,8 @@ function rowOf(
     autoShutdown:
       supervisor === undefined || supervisor.autoShutdown === "never" ? null : supervisor.autoShutdown,
     restarts,
-    lives: Math.max(lives?.count ?? 1, restarts + 1),
-    rings: ringsOf(lives?.kept ?? []),
+    lives: Math.max(past?.count ?? 1, restarts + 1),
+    rings: ringsOf(past?.kept ?? []),
     dueUs: child?.restartDueUs ?? null,
     lastExit:
       child?.lastExit === undefined
@@ -306,7 +280,7 @@ function rowOf(
             reason: valueText(child.lastExit.reason, 80, run.world.scenario.messages),
           },
     budget: supervisor === undefined ? null : budgetOf(run.world.nowUs, supervisor),
-    isDynamic: process !== undefined && history.isOfMany(process.pid),
+    isDynamic: process !== undefined && lives.isOfMany(process.pid),
     childCount: children.length,
     hiddenCount: children.filter((one) => !ids.has(one)).length,
   };

@@ -55,6 +55,19 @@ start.(:reader, repeat.(fn -> :ets.lookup(:rows, 1) end))
 start.(:doomed, fn -> Process.sleep(1500); exit(:tired) end)
 for n <- 1..3, do: send(:linked, n)`;
 
+/** The foreman starts `size.()` nameless workers whenever it starts. */
+const crew = (size: string) => `defmodule Docker do
+  use Agent, restart: :temporary
+  def start_link(_), do: Agent.start_link(fn -> :idle end)
+end
+{:ok, starts} = Agent.start(fn -> 0 end)
+hire = fn ->
+  start = Agent.get_and_update(starts, &{&1, &1 + 1})
+  for _ <- 1..(${size}), do: DynamicSupervisor.start_child(:crew, Docker)
+end
+foreman = %{id: :foreman, start: {Agent, :start_link, [hire, [name: :foreman]]}}
+Supervisor.start_link([{DynamicSupervisor, name: :crew}, foreman], strategy: :one_for_all)`;
+
 async function open(text: string) {
   const scenario = await scenarioOfElixir({ fileName: "program.exs", text });
   const run = new Run({
@@ -126,6 +139,59 @@ test("rooms die with the Registry that they are linked to, under one name everyw
     expect.arrayContaining(['Chat.Room "lobby" stopped', "Chat.Rooms.partition restarted"]),
   );
   expect(restartToDraw(after).lanes.filter(({ caption }) => caption.includes("linked to"))).toHaveLength(2);
+});
+
+test("a pool that is refilled is told so, in the forecast and afterwards", async () => {
+  const { select, kill } = await open(crew("3 + 0 * start"));
+  const { preview } = select("foreman");
+  expect(preview.headline[1]).toBe("foreman and crew come back, and 3 new Docker processes are started.");
+  const after = kill("foreman");
+  expect(after.crash.cards[2]).toMatchObject({ tone: "good", title: "3 new Docker processes were started." });
+  expect(after.crash.lines).toEqual(preview.lines);
+  expect(drawn(after).filter((item) => item.startsWith("Docker"))).toEqual(Array(3).fill("Docker new"));
+  expect(kill("Docker").crash.cards[2].title).toBe("It did not come back.");
+});
+
+test("a pool that is refilled in part has its living workers before the dead one", async () => {
+  const after = (await open(crew("3 - start"))).kill("foreman");
+  expect(after.crash.cards[2]).toMatchObject({
+    tone: "warning",
+    detail: "2 new Docker processes were started.",
+  });
+  expect(drawn(after).filter((item) => item.startsWith("Docker"))).toEqual([
+    "Docker new",
+    "Docker new",
+    "Docker stopped",
+  ]);
+});
+
+test("one kill exhausts a supervisor while a child of the old branch still holds its name", async () => {
+  const { select, kill } = await open(`defmodule Slow do
+  use GenServer
+  def start_link(_), do: GenServer.start_link(__MODULE__, 0, name: :slow)
+  def init(_), do: {:ok, Process.flag(:trap_exit, true)}
+  def terminate(_, _), do: Process.sleep(50)
+end
+branch = %{id: :branch, type: :supervisor, start: {Supervisor, :start_link, [[Slow], [strategy: :one_for_one, name: :branch]]}}
+{:ok, top} = Supervisor.start_link([branch], strategy: :one_for_one, name: :top)
+Process.unlink(top)`);
+  expect(select("branch").preview.summary).toContain(
+    "top exceeds its restart limit, because the old slow still holds its name.",
+  );
+  expect(kill("branch").crash.cards[1]).toMatchObject({
+    title: "top gave up.",
+    detail: "3 restarts of branch failed, because the old slow still held its name (already_started).",
+  });
+});
+
+test("a restart that fails in init is told with its error", async () => {
+  const { kill } = await open(`{:ok, starts} = Agent.start(fn -> 1 end)
+init = fn -> 1 / Agent.get_and_update(starts, &{&1, 0}) end
+{:ok, top} = Supervisor.start_link([%{id: :a, start: {Agent, :start_link, [init, [name: :ratio]]}}], strategy: :one_for_one)
+Process.unlink(top)`);
+  expect(kill("ratio").crash.cards[1].detail).toMatch(
+    /^3 restarts of ratio failed with reason .*ArithmeticError/,
+  );
 });
 
 test("unsupervised processes are drawn, and each exit has its cause", async () => {

@@ -63,7 +63,7 @@ test("Topology draws a node's agents before its many services", () => {
 
 test("Supervisors, opened after a crash, tells it and draws that part of the tree", () => {
   const lastRestart = () => restartToDraw(show(createSupervisionView));
-  expect(lastRestart().lines).toEqual(["No recent restart."]);
+  expect(lastRestart().lines).toEqual(["No recent crash."]);
   after(1, { kind: "kill_process", target: "n1:process_registry", reason: "kill" });
   const { lanes, lines } = lastRestart();
   expect(lines.at(-1)).toMatch(/^Restart of process_registry and backend_monitor: by registry_sup/);

@@ -42,16 +42,14 @@ const focus: SupervisionFocus = {
       diedUs: 12_201_000,
       reason: "shutdown",
       explanation: "An orderly stop.",
-      ended: "sibling",
+      ended: "stopped",
       event: "n4#80",
     },
   ],
   last: [
     {
-      id: "1",
       atUs: 12_201_000,
       text: "agent_08 exited with reason killed",
-      detail: "You: kill.",
       event: "n4#77",
     },
   ],
@@ -138,11 +136,11 @@ describe("the past", () => {
     const lives = within(part("Incarnations of agent_07")).getAllByRole("listitem");
     expect(lives[0]?.textContent).toContain("alive");
     expect(lives[1]?.textContent).toContain("shutdown");
-    expect(lives[1]?.textContent).toMatch(/lived 799\sms, stopped after a sibling exited/);
+    expect(lives[1]?.textContent).toMatch(/lived 799\sms, stopped by its supervisor/);
   });
   test("says when there is none", () => {
     renderPage({ focus: { ...focus, last: [], incarnations: [] } });
-    expect(part("Last exit and restart").textContent).toContain("No exits under");
+    expect(part("Last crash").textContent).toContain("none of the recent crashes");
   });
 });
 

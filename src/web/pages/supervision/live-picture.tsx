@@ -15,8 +15,8 @@ import "./live-picture.css";
 type Headline = readonly [title: string, detail: string];
 
 function storyOf({ cards: [problem, ...later], exited }: CrashStory): Headline {
-  const isAllBack = exited.every(({ isBack }) => isBack);
-  // The picture marks what is back.
+  const isAllBack = exited.every(({ isBack, isRefilled }) => isBack && !isRefilled);
+  // The picture marks what is back, but new workers in a pool need a sentence.
   const told = later.filter(({ tone }) => !isAllBack || tone === "response").map(({ title }) => title);
   return [problem?.title ?? "", [problem?.detail?.replace(/[^.…]$/, "$&.") ?? [], told].flat().join(" ")];
 }

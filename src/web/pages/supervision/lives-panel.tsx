@@ -61,7 +61,7 @@ function Life({ life, select }: { readonly life: Incarnation; readonly select: L
 }
 
 const ENDED = {
-  sibling: "stopped after a sibling exited",
+  stopped: "stopped by its supervisor",
   supervisor: "stopped with its supervisor",
   node: "lost with its node",
 } as const;

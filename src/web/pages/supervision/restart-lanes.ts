@@ -22,6 +22,8 @@ export interface Lane extends TreeProcess {
   readonly end: { readonly step: number; readonly word: string; readonly isOwn: boolean } | null;
   readonly startStep: number | null;
   readonly caption: string;
+  /** The same for less room, longest first. */
+  readonly shorterCaptions?: readonly string[];
 }
 
 const RULES: Readonly<Record<string, string>> = {
@@ -29,8 +31,19 @@ const RULES: Readonly<Record<string, string>> = {
   rest_for_one: "restarts the crashed child and those started after it",
 };
 
-export function strategyText(strategy: string | null): string {
-  return `${strategy} ${RULES[strategy ?? ""] ?? "restarts only the crashed child"}`;
+/** A supervisor's rule, longest first. It loses its period, then its count of restarts, and then some words. */
+export function ruleCaptions(
+  strategy: string | null,
+  budget?: RestartStep["budget"],
+): readonly [string, ...string[]] {
+  const rule = `${strategy} ${RULES[strategy ?? ""] ?? "restarts only the crashed child"}`;
+  const bare =
+    strategy === "rest_for_one"
+      ? ([rule, `${strategy} restarts it and those started after it`] as const)
+      : ([rule] as const);
+  if (!budget) return bare;
+  const count = `restart ${budget.used} of ${budget.max}`;
+  return [`${rule} (${count} allowed in ${budget.periodS} s)`, `${rule} (${count})`, ...bare];
 }
 
 const isEnd = ({ kind }: RestartStep): boolean => kind !== "restarted" && kind !== "start_failed";
@@ -57,7 +70,11 @@ export function lanesOf(processes: readonly TreeProcess[], restart: Restart | nu
     const lane = { ...process, end, startStep };
     const children = processes.filter(({ parent }) => parent === process.id);
     const budget = children.flatMap(({ id }) => byRow.get(id)?.findLast(isRestart)?.budget ?? []).at(0);
-    lanes.set(process.id, { ...lane, caption: restart ? captionOf(lane, parent, own, budget) : "" });
+    const [caption, ...shorterCaptions] =
+      end === null && budget
+        ? ruleCaptions(process.strategy, budget)
+        : [restart ? captionOf(lane, parent, own) : ""];
+    lanes.set(process.id, { ...lane, caption, shorterCaptions });
   }
   return [...lanes.values()];
 }
@@ -73,13 +90,10 @@ function wordOf({ kind, reason }: RestartStep): string {
 }
 
 function captionOf(
-  { end, startStep, strategy, restart, isRunning }: Omit<Lane, "caption">,
+  { end, startStep, restart, isRunning }: Omit<Lane, "caption">,
   parent: Lane | undefined,
   own: readonly RestartStep[],
-  budget: RestartStep["budget"] | undefined,
 ): string {
-  if (end === null && budget)
-    return `${strategyText(strategy)} (restart ${budget.used} of ${budget.max} allowed in ${budget.periodS} s)`;
   if (end === null) return isRunning ? "" : "not running";
   const cause = causeOf(own, parent);
   if (startStep !== null) return cause;
@@ -128,11 +142,6 @@ export function restartOutcome(lanes: readonly Lane[], restart: Restart): TopicO
     return first.isRunning
       ? { tone: "pending", text: `${crash}, and ${chief} is starting it again.` }
       : { tone: "warning", text: `${crash}, and ${chief} has not restarted it.${loss}` };
-  if (restart.steps.findLast(isRestart)?.budget === null)
-    return {
-      tone: "good",
-      text: `${crash}. It is temporary, but another process had ${chief} start a new one, which ran ${formatDuration(restart.tookUs)} later.`,
-    };
   const back = others.filter(({ startStep }) => startStep !== null);
   const whom = back.length === 0 ? "only it" : `it together with ${namesOf(back)}`;
   return {

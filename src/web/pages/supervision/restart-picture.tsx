@@ -17,7 +17,7 @@ import { Box, Label } from "../../picture/shapes.tsx";
 import type { Tone } from "../../picture/tone.ts";
 import { formatDuration } from "../../widgets/format.ts";
 import { counted, shortened } from "../../widgets/words.ts";
-import { type Lane, strategyText } from "./restart-lanes.ts";
+import { type Lane, ruleCaptions } from "./restart-lanes.ts";
 
 interface RestartPictureProps extends Pick<PictureProps, "playing" | "drawTimeUs"> {
   readonly lanes: readonly Lane[];
@@ -189,19 +189,15 @@ function Name(props: {
   );
 }
 
-/** A supervisor's rule loses its period first, then its count of restarts, and then some words. */
-function shorterRule(caption: string, room: number): string {
-  const bare = caption.replace(/ \(restart .*/, "");
-  return (
-    [caption, caption.replace(/ allowed in .*/, ")"), bare].find(({ length }) => length <= room) ??
-    bare.replace("the crashed child and", "it and")
-  );
-}
-
-/** A lane's caption. Before a crash, the chosen process's supervisor explains the forecast by its strategy. */
-function captionOf({ id, strategy, caption }: Lane, { lanes, restart, chosen }: RestartPictureProps): string {
+/** A lane's longest caption that fits. Before a crash, the chosen process's supervisor explains the forecast by its strategy. */
+function captionOf(lane: Lane, { lanes, restart, chosen }: RestartPictureProps, room: number): string {
+  const { id, strategy, caption, shorterCaptions = [] } = lane;
   const isDeciding = restart === null && lanes.some((one) => one.id === chosen && one.parent === id);
-  return caption || (isDeciding && strategy !== null ? strategyText(strategy) : "");
+  const captions =
+    caption === "" && isDeciding && strategy !== null
+      ? ruleCaptions(strategy)
+      : [caption, ...shorterCaptions];
+  return captions.find(({ length }) => length <= room) ?? shortened(captions.at(-1) ?? "", room);
 }
 
 function Tree(
@@ -232,7 +228,7 @@ function Tree(
         const room = Math.floor((width - captionX) / 6.6);
         // Neighbours that share a cause say it once.
         const isRepeated = lane.caption !== "" && lane.caption === rows[index - 1]?.caption;
-        const caption = isRepeated ? "" : shortened(shorterRule(captionOf(lane, props), room), room);
+        const caption = isRepeated ? "" : captionOf(lane, props, room);
         return (
           <g key={lane.id}>
             {above && (

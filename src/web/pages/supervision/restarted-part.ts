@@ -3,7 +3,7 @@
 import { groupBy, listed } from "../../../engine/base/index.ts";
 import type { Failover, Restart } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
-import { type Lane, lanesOf, restartOutcome, type TreeProcess } from "./restart-lanes.ts";
+import { type Lane, lanesOf, type TreeProcess } from "./restart-lanes.ts";
 
 /** Siblings on each side of an affected process, to show that they kept running. */
 const NEIGHBOURS = 2;
@@ -66,15 +66,14 @@ interface DrawnRestart {
 
 /** The newer of the last restart and the last failover between nodes, or else what a crash of `subject` would do. */
 export function restartToDraw(assigns: SupervisionAssigns, subject?: string): DrawnRestart {
-  const { rows, failover, crash, preview } = assigns;
-  // A node that is down has no tree to draw a restart in.
-  const isDrawable =
-    crash !== undefined || rows[assigns.restart?.steps[0]?.row.split("/")[0] ?? ""]?.state !== "down";
-  const restart = isDrawable ? assigns.restart : null;
+  const { rows, failover, crash, restart, preview } = assigns;
+  // A failover that the crash itself has caused is a part of that crash.
+  const successors = new Set(crash?.exited.map(({ id }) => rows[id]?.pid));
   const isNewer =
     failover !== undefined &&
     (restart === null ||
-      (failover.atUs > restart.atUs && failover.moves.some(({ from, to }) => from !== to)));
+      (failover.atUs > restart.atUs &&
+        failover.moves.some(({ pid, from, to }) => from !== to && !successors.has(pid))));
   const moved = isNewer ? failoverToDraw(assigns, failover) : undefined;
   if (moved !== undefined) return moved;
   const affected =
@@ -86,9 +85,7 @@ export function restartToDraw(assigns: SupervisionAssigns, subject?: string): Dr
     return child !== undefined && others.length === 0 && !affected.includes(child.id);
   };
   const lanes = all.slice(all.findIndex((lane) => !isBystander(lane)));
-  const lines = crash?.lines ?? [
-    restart === null ? "No recent restart." : restartOutcome(lanes, restart).text,
-  ];
+  const lines = crash?.lines ?? ["No recent crash."];
   return { restart, lanes, lines, isFailover: false };
 }
 

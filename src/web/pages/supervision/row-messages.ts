@@ -123,6 +123,7 @@ export const MARK_WORDS: Readonly<Record<PreviewMark, MarkWords>> = {
   ends: { short: "would exit", full: "gone" },
   stops: { short: "would stop", full: "stopped" },
   restarts: { short: "would restart", full: "restarted" },
+  replaced: { short: "would be replaced", full: "replaced by a new process" },
   gives_up: { short: "would give up", full: "giving up" },
   gives_up_restarts: { short: "would give up", full: "giving up, and restarted" },
 };

@@ -1,4 +1,4 @@
-/** The steps that followed the last exit here, each linked to its event. */
+/** The latest crash in which a row exited, with each exit linked to its event. */
 import { useId } from "react";
 import type { StoryStep, SupervisionFocus } from "../../../host/assigns/views.ts";
 import { formatTime } from "../../widgets/format.ts";
@@ -14,13 +14,13 @@ export function StoryPanel({ label, focus, select }: StoryPanelProps) {
   const steps = focus?.last ?? [];
   return (
     <section className="detail-part" aria-labelledby={titleId}>
-      <h3 id={titleId}>Last exit and restart</h3>
+      <h3 id={titleId}>Last crash</h3>
       {steps.length === 0 ? (
-        <p className="detail-empty">No exits under {label} in the retained events.</p>
+        <p className="detail-empty">{label} was in none of the recent crashes.</p>
       ) : (
         <ol className="story">
           {steps.map((step) => (
-            <Step key={step.id} step={step} select={select} />
+            <Step key={step.text} step={step} select={select} />
           ))}
         </ol>
       )}
@@ -46,7 +46,6 @@ function Step({ step, select }: { readonly step: StoryStep; readonly select: Sto
             {step.text}
           </button>
         )}
-        {step.detail === null ? null : <span className="detail-note">{step.detail}</span>}
       </span>
     </li>
   );

@@ -105,7 +105,8 @@ function noteOf(
   }
   const move = failover?.moves.find(({ pid, from, to }) => pid === entry.pid && from !== to);
   if (move !== undefined) return { note: `from ${move.from}`, tone: "good" };
-  if (exit?.isBack) return { note: summary ? `restarted, ${summary}` : "restarted", tone: "good" };
+  const back = exit?.isRefilled ? "new" : "restarted";
+  if (exit?.isBack) return { note: summary ? `${back}, ${summary}` : back, tone: "good" };
   if (summary !== undefined || entry.label === EVALUATOR_LABEL) return { note: summary ?? "" };
   return { note: depth === 1 && kind !== "supervisor" && !isIncidental ? "no supervisor" : "" };
 }
@@ -139,9 +140,14 @@ export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): rea
     // One process takes no more room than "1 more".
     const isLastDrawn = count === 1 && rest.length === 1;
     const shown = all.filter((entry) => drawn.has(entry) || (isLastDrawn && entry === rest[0]));
-    // A dynamic child is listed last after its restart, but should keep its place.
+    // A dynamic child is listed last after its restart, but should keep its place. Those that are gone come last.
     if (byId.get(parent)?.isDynamic)
-      shown.sort((a, b) => NATURAL.compare(a.label, b.label) || NATURAL.compare(a.id, b.id));
+      shown.sort(
+        (a, b) =>
+          Number(a.state === undefined) - Number(b.state === undefined) ||
+          NATURAL.compare(a.label, b.label) ||
+          NATURAL.compare(a.id, b.id),
+      );
     const items = shown.map((entry) => itemOf(entry, itemsBelow(entry.id, drawn)));
     if (count === 0 || isLastDrawn) return items;
     return [...items, moreItem(parent, count, rest)];

@@ -1,12 +1,12 @@
 /** The three supervisors that differ only in their strategy, each with what its last restart did to its children. */
 
+import { isOwnExit } from "../../../../analysis/crash/own-exit.ts";
 import { eventsOfNames } from "../../../../analysis/run/event-index.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Process } from "../../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../../engine/otp/index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import { readTree, type TreeRow } from "../../../../engine/world/read-tree.ts";
-import { isOwnExit } from "../../../../host/views/supervision-history.ts";
 
 export interface StrategyChild {
   readonly id: string;

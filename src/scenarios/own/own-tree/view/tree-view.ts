@@ -1,11 +1,14 @@
 /** The tree with its measured crash impacts, which of its processes run now, and the last restart. */
 
+import type { Crash } from "../../../../analysis/crash/crash.ts";
+import type { Run } from "../../../../analysis/run/run.ts";
 import { enterRestart, readSupervisor } from "../../../../engine/otp/index.ts";
+import { valueText } from "../../../../engine/world/messages.ts";
 import { processAt } from "../../../../engine/world/process-at.ts";
 import type { World } from "../../../../engine/world/world.ts";
 import type { Restart } from "../../../../host/assigns/supervision.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
-import { RestartLog } from "../../../../host/views/restart-log.ts";
+import { type DrawnExit, restartOf } from "../../../../host/views/restart-steps.ts";
 import { type CrashImpact, measureImpacts } from "../model/crash-impact.ts";
 import { processesOf, type Tree } from "../model/tree.ts";
 import { ownTree, treeOf } from "../scenarios/index.ts";
@@ -72,8 +75,32 @@ function killsToGiveUp(
   return null;
 }
 
+const REASON_LENGTH_MAX = 80;
+/** Workers crash at random, so a kill or an escalation stays on show for this long. */
+const PINNED_US = 30_000_000;
+
+/** What the supervisors saw and did in the latest crash. A child that falls and rises with its supervisor shares that one's steps. */
+function lastRestart(
+  { crashes: { recent }, world }: Run,
+  parents: ReadonlyMap<string, unknown>,
+): Restart | null {
+  const isPinned = ({ isDeliberate, exits }: Crash): boolean =>
+    world.nowUs - exits[0].atUs < PINNED_US &&
+    (isDeliberate || exits.some(({ cause }) => cause === "gave_up"));
+  const shown = recent.findLast(isPinned) ?? recent.at(-1);
+  if (shown?.exits[0].spec === undefined) return null;
+  const drawn = shown.exits.flatMap((exit): DrawnExit[] => {
+    const { spec, address, cause, by, reason, successor } = exit;
+    const row = String(spec?.id ?? address);
+    if (!parents.has(row) || cause === "node" || (cause === "link" && by === spec?.supervisor)) return [];
+    const kind = cause === "supervisor" ? "stopped" : "exited";
+    const seen = successor?.budget ? exit : { ...exit, successor: undefined };
+    return [[seen, { row, kind, reason: valueText(reason, REASON_LENGTH_MAX, undefined) }]];
+  });
+  return drawn.length === 0 ? null : restartOf(drawn);
+}
+
 export function createTreeView(): LiveView<"tree-editor"> {
-  const restarts = new RestartLog();
   return {
     name: "tree-editor",
     render(run) {
@@ -81,10 +108,7 @@ export function createTreeView(): LiveView<"tree-editor"> {
       const [node] = run.world.nodes;
       const parents = new Map(processesOf(tree).map(({ spec, parent }) => [spec.id, parent?.id]));
       const running = [...parents.keys()].filter((id) => node?.up === true && node.names.has(id));
-      const restart = restarts.latest(run, ({ id }, kind) => {
-        if (typeof id !== "string" || !parents.has(id)) return undefined;
-        return kind === "gave_up" ? parents.get(id) : id;
-      });
+      const restart = lastRestart(run, parents);
       const killsToGiveUpUs = killsToGiveUp(run.world, restart, parents.get(restart?.steps[0]?.row ?? ""));
       return { tree, impacts, running, restart, killsToGiveUpUs };
     },
