@@ -1,5 +1,6 @@
 /** What a chapter's checks read from a run, apart from its picture. */
 
+import type { RunResult } from "../../engine/world/run-result.ts";
 import type { TuningRequest } from "../tuning/read-request.ts";
 
 export interface RunFacts {
@@ -11,6 +12,7 @@ export interface RunFacts {
   readonly isStoryCut: boolean;
   /** The last value of each line, by `CHART/LINE`. */
   readonly charts: Readonly<Record<string, number>>;
+  readonly results: readonly RunResult[];
   /** Present on the platform. */
   readonly request?: TuningRequest | null;
 }

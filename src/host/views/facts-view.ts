@@ -1,6 +1,7 @@
-/** The whole narration and the charts' last values. Each render reads every event, so only a paused run mounts this view. */
+/** The whole narration, the charts' last values and the results. Each render reads every event, so only a paused run mounts this view. */
 
 import { narrate } from "../../analysis/narration/narrate.ts";
+import { readResults } from "../../analysis/run/results.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { RunFacts } from "../../analysis/run/run-facts.ts";
 import type { LiveView } from "../live-view.ts";
@@ -19,6 +20,7 @@ function readFacts(run: Run): RunFacts {
     story: domain.withArchive().flatMap((event) => narrate(event, nameOf, "operator", messages)?.text ?? []),
     isStoryCut: domain.since(0).length < domain.count,
     charts: Object.fromEntries(lines),
+    results: readResults(world),
   };
 }
 

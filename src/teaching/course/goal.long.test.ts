@@ -53,6 +53,36 @@ test.each([
   expect(await mistakesIn(TEXT.replace(from, () => to))).toMatch(expected);
 });
 
+test("a goal can read a result by its id, whatever letters that has", async () => {
+  const lines: string[] = [];
+  const goal = `\`\`\`figure queue
+title: Keep the wait short
+scenario: bottleneck
+from: 0.5 s
+until: 3 s
+set: callsPerSecond = 700
+set: serviceMs = 2
+control: Calls a second: callsPerSecond = 200, 450, 700
+ends: shorter waits, more answers
+goal: Calls wait at most 0.1 s
+check: result: calls/wait
+goal: At least 1000 calls are answered
+check: result: calls/answered
+solution: callsPerSecond = 450
+\`\`\``;
+  const text = TEXT.replace(EXAMPLE, goal);
+  expect(await mistakesIn(text, { isBuiltIn: true, onAttempt: (line) => lines.push(line) })).toBe("");
+  expect(lines[2]).toMatch(/= 700: Missed. Measured: 0\.4\d+ s \| Met/);
+  expect(await mistakesIn(text.replace("calls/wait", "wait"))).toMatch(
+    /no “wait”; there are calls\/timed_out/,
+  );
+  const [figure] = figuresOf(chapterOf(text.replace("calls/answered", "fairness/Jain's index")));
+  const results = [{ id: "fairness/Jain's index", unit: "", value: 2_000 }];
+  expect(
+    judgeCondition(figure.goal.conditions[1], { outcome: "", shows: [], story: [], results }).isMet,
+  ).toBe(true);
+});
+
 test("the check warns of bad TeX in the name of a measurement", () => {
   const chapter = chapterOf(TEXT.replace("Failed runs", "Runs $\\oops$"));
   expect(renderingWarnings(chapter, () => undefined)).toEqual([expect.stringContaining("oops")]);

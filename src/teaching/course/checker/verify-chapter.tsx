@@ -49,7 +49,7 @@ function formerNote({ kind, text }: Claim["check"], release: string): string {
 export function describeFacts(
   { id }: FigureBlock,
   atUs: number,
-  { outcome, shows, story, charts, violated }: Facts,
+  { outcome, shows, story, charts, results, violated }: Facts,
 ): string {
   return [
     `figure ${id} at ${atUs / 1e6} s`,
@@ -58,6 +58,10 @@ export function describeFacts(
     ...(story.length > STORY_SHOWN_MAX ? [`  (${story.length - STORY_SHOWN_MAX} earlier sentences)`] : []),
     ...story.slice(-STORY_SHOWN_MAX).map((sentence) => `  story: ${sentence}`),
     `  chart: ${JSON.stringify(charts)}`,
+    ...results.map(({ id, title, unit, value }) => {
+      const text = value === null ? "no value" : `${Number(value.toPrecision(6))} ${unit}`.trim();
+      return `  result: ${id} = ${text} (${title})`;
+    }),
     `  invariants: ${violated.join(", ") || "hold"}\n`,
   ].join("\n");
 }

@@ -17,6 +17,10 @@ const FACTS: Facts = {
   ],
   story: ["Restarted b.", "Restarted b.", "Gave up after 3.5 s."],
   charts: { "queue/length": 40 },
+  results: [
+    { id: "calls/wait", title: "Wait", unit: "ms", kind: "mean", value: 1_500 },
+    { id: "price/price", title: "Price", unit: "", kind: "final", value: null },
+  ],
   invariants: ["one_leader", "durable"],
   violated: ["durable"],
 };
@@ -44,6 +48,8 @@ test.each([
   ["count: restarted b", ["twice", "2 restarts"], ["three restarts", "no restart"]],
   ["count: restarted a", ["no restart"], ["once"]],
   ["chart: queue/length", ["40 messages"], ["41 messages"]],
+  ["result: calls/wait", ["1500", "1500 ms", "at most 2 s"], ["at most 1 s", "at least 2 s", "2 ms"]],
+  ["result: price/price", [], ["0", "at most 5"]],
 ])("%s", (text, right, wrong) => {
   expect([...right, ...wrong].filter((words) => holds(words, text))).toEqual(right);
 });

@@ -3,7 +3,7 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { parseTime } from "../../../engine/world/faults/quantities.ts";
 
-const KINDS = ["outcome", "shows", "story", "count", "chart", "invariants"] as const;
+const KINDS = ["outcome", "shows", "story", "count", "chart", "result", "invariants"] as const;
 
 export interface Check {
   readonly kind: (typeof KINDS)[number];
@@ -24,6 +24,8 @@ const DIGITS = String.raw`(?<![\w.]|\d,)-?\d+(?:\.\d+)?(?![.,]?\d)`;
 export const NUMBER = String.raw`${DIGITS}|\b(?:${[...NUMBER_WORDS, ...Object.keys(OTHER_WORDS)].join("|")})\b`;
 const UNIT = String.raw` ?(%|(?:µs|ms|s|min|h)\b)`;
 const STATED = new RegExp(`(about |at least |at most |more than |less than )?(${NUMBER})(?:${UNIT})?`, "g");
+
+export const US_PER_UNIT: Readonly<Record<string, number>> = { µs: 1, ms: 1_000, s: 1_000_000 };
 
 export interface Stated {
   readonly text: string;
@@ -76,6 +78,7 @@ function statedIn(words: string): readonly Stated[] {
  * | `story: TEXT` | a sentence of the run's narration so far contains it |
  * | `count: TEXT` | the number in the words is the number of such sentences |
  * | `chart: CHART/LINE` | the number in the words is the last value of that line |
+ * | `result: ID` | the number in the words is that [result of the run](docs/measure.md#results), in the result's unit or, for a time, in µs, ms or s |
  * | `invariants: hold`, `invariants: ID` | no invariant is violated, or that one is |
  *
  * A check looks at `until`, or at the time in front of it, as in `at 2.5 s, shows: open`. `not` in front reverses it. In a
@@ -100,7 +103,7 @@ export function readCheck(given: string, words: string): Result<Check> {
 function whyUnbound({ kind, text }: Check, words: string, stated: readonly Stated[]): string | undefined {
   const quoted = [text, text.replaceAll(" ", "\u00a0")].flatMap(statedIn);
   const gaps = [...plain(text).matchAll(new RegExp(`#(?:${UNIT})?`, "g"))].map(([, unit]) => unit);
-  const units = kind === "count" || kind === "chart" ? [undefined] : gaps;
+  const units = kind === "count" || kind === "chart" || kind === "result" ? [undefined] : gaps;
   if (stated.length < units.length) return `the check reads more numbers than “${words}” has`;
   for (const [i, { text: number, unit }] of stated.entries()) {
     if (unit !== undefined && units[i] !== undefined && unit !== units[i])

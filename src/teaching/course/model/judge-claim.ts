@@ -1,6 +1,6 @@
 /** Whether what a figure says and shows bears out a claim. */
 
-import { type Check, NUMBER, numbersIn, plain, type Stated, toNumber } from "./check.ts";
+import { type Check, NUMBER, numbersIn, plain, type Stated, toNumber, US_PER_UNIT } from "./check.ts";
 import type { Facts, FormerWording } from "./facts.ts";
 
 /** How far off a number may be after "about". */
@@ -50,6 +50,14 @@ interface Comparison {
   readonly occurs: boolean;
 }
 
+/** A time is converted to the unit that the words give. */
+function resultIn({ results }: Facts, name: string, statedUnit = ""): number | undefined {
+  const { value = null, unit = "" } = results.find(({ id }) => id === name) ?? {};
+  const [from, to] = [US_PER_UNIT[unit], US_PER_UNIT[statedUnit]];
+  if (value === null) return undefined;
+  return from && to ? (value * from) / to : value;
+}
+
 export function compare({ kind, text }: Check, stated: readonly Stated[], facts: Facts): Comparison {
   const areStated = (values: readonly number[]): boolean =>
     values.every((value, i) => stated[i] !== undefined && fits(stated[i], value));
@@ -57,7 +65,7 @@ export function compare({ kind, text }: Check, stated: readonly Stated[], facts:
     isTrue: areStated([value]),
     found: `${verb} ${value}`,
     numbers: [value],
-    occurs: kind === "chart" || value > 0,
+    occurs: kind !== "count" || value > 0,
   });
   if (kind === "invariants") {
     const holds = text === "hold" ? facts.violated.length === 0 : facts.violated.includes(text);
@@ -69,6 +77,11 @@ export function compare({ kind, text }: Check, stated: readonly Stated[], facts:
     };
   }
   if (kind === "chart") return ofNumber(facts.charts[text] ?? Number.NaN, "it is");
+  if (kind === "result") {
+    const value = resultIn(facts, text, stated[0]?.unit);
+    if (value !== undefined) return ofNumber(value, "it is");
+    return { isTrue: false, found: "it has no value", numbers: [], occurs: false };
+  }
   const texts = { outcome: [facts.outcome], shows: facts.shows, story: facts.story, count: facts.story }[
     kind
   ];
@@ -112,6 +125,12 @@ export function formerMatch(
 export function whyUncheckable({ kind, text, isNegated }: Check, facts: Facts): string | undefined {
   if (facts.isStoryCut && (kind === "count" || (kind === "story" && isNegated)))
     return "the run has too many events to count; use “shows:”";
+  if (kind === "result") {
+    const ids = facts.results.map(({ id }) => id);
+    return ids.includes(text)
+      ? undefined
+      : `the run has no “${text}”; there are ${ids.join(", ") || "no results"}`;
+  }
   const names = kind === "chart" ? Object.keys(facts.charts) : ["hold", ...facts.invariants];
   if ((kind === "chart" || kind === "invariants") && !names.includes(text))
     return `the run has no “${text}”; there are ${names.join(", ") || "no charts"}`;

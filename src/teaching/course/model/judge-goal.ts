@@ -1,7 +1,7 @@
 /** Whether a run meets the conditions of a goal, and what it measured for each. */
 
 import type { Condition } from "./chapter.ts";
-import { numbersIn, plain } from "./check.ts";
+import { numbersIn, plain, US_PER_UNIT } from "./check.ts";
 import type { Facts } from "./facts.ts";
 import { wordsToCheck } from "./goal.ts";
 import { compare, inFormerWordings, whyUncheckable } from "./judge-claim.ts";
@@ -21,7 +21,6 @@ export interface Verdict {
   readonly mistake: string | undefined;
 }
 
-const US_PER_UNIT: Readonly<Record<string, number>> = { µs: 1, ms: 1_000, s: 1_000_000 };
 const TIME = /(\d+(?:\.\d+)?)\s(µs|ms|s)\b/g;
 
 const rounded = (value: number): number => Number(value.toPrecision(6));
@@ -45,8 +44,9 @@ export function judgeCondition(condition: Condition, facts: Facts, edition: numb
   const { check, words, measure = "Measured" } = condition;
   const stated = numbersIn(wordsToCheck(words), check);
   const normalise = normaliserFor(check.text);
+  const isName = check.kind === "chart" || check.kind === "result";
   const read = (worded: Facts) =>
-    compare({ ...check, text: normalise(check.text) }, stated, {
+    compare(isName ? check : { ...check, text: normalise(check.text) }, stated, {
       ...worded,
       outcome: normalise(worded.outcome),
       shows: worded.shows.map(normalise),
@@ -57,7 +57,7 @@ export function judgeCondition(condition: Condition, facts: Facts, edition: numb
   const { isTrue, found, numbers, occurs } = former ? read(former) : today;
   const formerRelease = today.occurs && today.numbers.join() === numbers.join() ? undefined : former?.release;
   const values = numbers.map((value, i) => `${rounded(value)} ${stated[i]?.unit ?? ""}`.trim());
-  const lacking = check.text.includes("#") ? "It did not happen." : undefined;
+  const lacking = check.kind === "result" || check.text.includes("#") ? "It did not happen." : undefined;
   const measured = values.length > 0 ? `${measure}: ${values.join(", ").replaceAll(" %", "%")}` : lacking;
   const mistake = whyUncheckable(check, facts);
   const isMet = mistake === undefined && isTrue !== check.isNegated;
