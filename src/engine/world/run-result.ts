@@ -28,13 +28,16 @@ export interface ResultSpec {
 export interface RunResult extends ResultSpec {
   /** Null while the run has none. */
   readonly value: number | null;
+  /** A constraint was broken for some time, beyond chance. Its value over the whole run may still be within the limit. */
+  readonly wasBreached?: boolean;
 }
 
 /** Runs of one scenario may list different results, because a chart gets its lines as the run goes on. */
 export function mergeResultSpecs(runs: Iterable<readonly RunResult[]>): readonly ResultSpec[] {
   const specs = new Map<string, ResultSpec>();
   for (const results of runs)
-    for (const { value: _, ...spec } of results) if (!specs.has(spec.id)) specs.set(spec.id, spec);
+    for (const { value: _value, wasBreached: _wasBreached, ...spec } of results)
+      if (!specs.has(spec.id)) specs.set(spec.id, spec);
   return [...specs.values()];
 }
 

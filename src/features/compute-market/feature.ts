@@ -24,7 +24,7 @@ import {
   REPUTATION,
 } from "./names.ts";
 import { type ComputeMarketParameters, PARAMETERS, roundUsOf, settingsOf } from "./parameters.ts";
-import { summarizeEconomy, takeEconomySample } from "./readings/summary.ts";
+import { economyResults, summarizeEconomy, takeEconomySample } from "./readings/summary.ts";
 import { createEconomyMachine } from "./rules/machine.ts";
 import { en } from "./text/en.ts";
 
@@ -73,6 +73,7 @@ export const FEATURE: PlatformFeature<ComputeMarketParameters> = {
   actions: ACTIONS,
   messages: en,
   sample: takeEconomySample,
+  results: economyResults,
   keyResults: ["rounds", "auctionPrice", "resalePrice", "efficiency", "modelsSold", "rules"],
   summarize: (nodes) => ({ economy: summarizeEconomy(nodes) }),
 };

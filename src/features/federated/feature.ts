@@ -24,7 +24,7 @@ import { whyTooMany } from "./model/team-size.ts";
 import { compareByTrial } from "./model/trial-client.ts";
 import { WORKLOAD } from "./model/workload.ts";
 import { EDITION_1_WORKLOAD } from "./model/workload-edition-1.ts";
-import { summarizeFederation } from "./readings.ts";
+import { federationResults, summarizeFederation } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { globalModelSource, readGlobalModel } from "./trained-model.ts";
 import { krumWarnings } from "./warnings.ts";
@@ -109,6 +109,7 @@ export const FEATURE: PlatformFeature<FederatedParameters> = {
   messages: en,
   trainedModel: readGlobalModel,
   sample: summarizeFederation,
+  results: federationResults,
   summarize(nodes, { parameters }) {
     const summary = summarizeFederation(nodes);
     return { federated: summary && { ...summary, warnings: krumWarnings(nodes, parameters) } };

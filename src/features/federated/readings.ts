@@ -1,6 +1,8 @@
 /** The federation as the page, the samples and `--summary` show it. Reading never changes a run. */
 
 import type { Node } from "../../engine/kernel/index.ts";
+import type { RunResult } from "../../engine/world/run-result.ts";
+import { scoreResult } from "../../platform/cluster/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
 import { countAttackers, type GlobalModel, namedSettings, type Settings } from "./model/federation.ts";
 import { FEDERATION } from "./model/names.ts";
@@ -37,4 +39,22 @@ export function summarizeFederation(nodes: readonly Node[]): FederationSummary |
     coordinator,
     isStalled,
   };
+}
+
+export function federationResults(nodes: readonly Node[]): readonly RunResult[] {
+  const { accuracy = null, baselineAccuracy, round = null } = summarizeFederation(nodes) ?? {};
+  return [
+    scoreResult(nodes, "federated/accuracy", "of the global model", accuracy),
+    ...(baselineAccuracy === undefined
+      ? []
+      : [scoreResult(nodes, "federated/baseline_accuracy", "with the plain mean", baselineAccuracy)]),
+    {
+      id: "federated/rounds",
+      title: "Rounds finished",
+      unit: "",
+      kind: "total",
+      better: "higher",
+      value: round,
+    },
+  ];
 }

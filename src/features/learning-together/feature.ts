@@ -8,7 +8,7 @@ import { manifest } from "./manifest.ts";
 import { SPECIALIST_EVENTS } from "./model/events.ts";
 import { specialistRole } from "./model/role.ts";
 import { specialitiesOf, specialityName } from "./model/specialities.ts";
-import { summarizeTogether, takeTogetherSample } from "./readings.ts";
+import { summarizeTogether, takeTogetherSample, togetherResults } from "./readings.ts";
 import { en } from "./text/en.ts";
 
 export const FEATURE: PlatformFeature = {
@@ -29,6 +29,7 @@ export const FEATURE: PlatformFeature = {
   actions: ACTIONS,
   messages: en,
   sample: takeTogetherSample,
+  results: togetherResults,
   summarize: (nodes) => ({ together: summarizeTogether(nodes) }),
   keyResults: ["sharing", "accuracy", ["aloneAccuracy", "accuracy alone"]],
 };

@@ -1,7 +1,14 @@
 /** Whether the agents share, what each trains on, and how well they do together and alone. */
 
 import type { Node } from "../../engine/kernel/index.ts";
-import { readAccuracy, readAgentStates, readTeam, taskOf } from "../../platform/cluster/index.ts";
+import type { RunResult } from "../../engine/world/run-result.ts";
+import {
+  readAccuracy,
+  readAgentStates,
+  readTeam,
+  scoreResult,
+  taskOf,
+} from "../../platform/cluster/index.ts";
 import { applyLayers, layersOf, PIXEL_MAX } from "../../platform/mabeam/learning/index.ts";
 import { SHARING } from "./model/names.ts";
 import { SPECIALIST } from "./model/role.ts";
@@ -41,6 +48,14 @@ export function takeTogetherSample(nodes: readonly Node[]): TogetherSample {
     accuracy: readAccuracy(nodes).accuracy?.mean ?? null,
     aloneAccuracy: scores.length === 0 ? null : scores.reduce((sum, score) => sum + score, 0) / scores.length,
   };
+}
+
+export function togetherResults(nodes: readonly Node[]): readonly RunResult[] {
+  const { accuracy, aloneAccuracy } = takeTogetherSample(nodes);
+  return [
+    scoreResult(nodes, "together/accuracy", "of the agents", accuracy),
+    scoreResult(nodes, "together/alone_accuracy", "without sharing", aloneAccuracy),
+  ];
 }
 
 /** Its section of the summary. `tasks` counts those of the running agents, all on their own rows. */

@@ -192,6 +192,7 @@ export {
   type VoteReading,
 } from "./readings/proposals.ts";
 export { replayEqualsLive } from "./readings/replay-checker.ts";
+export { scoreResult } from "./readings/results.ts";
 export { isReturn } from "./readings/returns.ts";
 export {
   type PlatformSample,

@@ -1,7 +1,8 @@
-/** The economy's figures for each second of a run, and for `run --summary`. The summary's field names are a public format. */
+/** The economy's figures for each second of a run, for Measure, and for `run --summary`. The summary's field names are a public format. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { sum } from "../../../engine/numeric/index.ts";
+import type { RunResult } from "../../../engine/world/run-result.ts";
 import { totalOf } from "../../../scenarios/ml/auctions/index.ts";
 import { balanceOf, ENDOWMENT, FEES, MARKET_MAKER } from "../rules/ledger.ts";
 import { forecastOf, poolOf } from "../rules/predictions.ts";
@@ -22,6 +23,35 @@ export function takeEconomySample(nodes: readonly Node[]): EconomySample | null 
   ]);
   const { round, auction } = economy;
   return { ...pricesOf(economy), round, auction, agents: Object.fromEntries(agents) };
+}
+
+export function economyResults(nodes: readonly Node[]): readonly RunResult[] {
+  const economy = readEconomy(nodes);
+  const { auctionPrice = null, efficiency = null } = economy ? pricesOf(economy) : {};
+  return [
+    {
+      id: "economy/price",
+      title: "Auction price per slot",
+      unit: "credits",
+      kind: "final",
+      value: auctionPrice,
+    },
+    {
+      id: "economy/efficiency",
+      title: "Efficiency of the auction",
+      unit: "%",
+      kind: "final",
+      better: "higher",
+      value: efficiency === null ? null : 100 * efficiency,
+    },
+    {
+      id: "economy/models_sold",
+      title: "Models sold",
+      unit: "",
+      kind: "total",
+      value: economy?.sales ?? null,
+    },
+  ];
 }
 
 export interface PredictionReading {

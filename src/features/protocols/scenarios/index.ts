@@ -7,6 +7,7 @@ import type { PlatformParameters, Preset } from "../../../platform/cluster/index
 import { platform, platformPreset } from "../../dashboard/index.ts";
 import { SERVING } from "../../serving/index.ts";
 import { manifest, SERVED_VOTE } from "../manifest.ts";
+import { voteResults } from "./results.ts";
 import { comparisonScript, hierarchyScript, weightedScript } from "./scripts.ts";
 
 function configure(
@@ -19,6 +20,7 @@ function configure(
     summary: summaryIn(manifest, id),
     features,
     defaults,
+    results: voteResults,
     // Long enough for several rounds, and for replacing a representative.
     campaignParameters: { deadlineMs: 4_000, agentsPerNode: defaults["agentsPerNode"] ?? 1 },
     script: (parameters) => scriptOf(planOf(parameters), platform.actions),

@@ -1,7 +1,9 @@
 /** Makes one scenario of the platform and a list of features. */
 
 import { assert, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
 import { EDITION_PARAMETER, type EditionChoice, editionSpec } from "../../../engine/world/edition.ts";
+import type { RunResult } from "../../../engine/world/run-result.ts";
 import {
   type Parameters,
   type Resources,
@@ -20,7 +22,7 @@ import { hasLoop, hasTuningParameter } from "../tuning/wiring.ts";
 import type { PlatformFeature } from "./feature.ts";
 import { inOrder } from "./layout.ts";
 import { composeParameters, mergeNeeds } from "./parameters.ts";
-import { composeReaders } from "./readers.ts";
+import { composeReaders, composeResults } from "./readers.ts";
 import { featureIdsIn, WITH_PARAMETER, whyInConflict } from "./summary.ts";
 import { composeTopology, type PresetScript } from "./topology.ts";
 
@@ -52,6 +54,8 @@ export interface Preset {
   readonly script?: PresetScript;
   /** The fields of this section stand at the top level of its summary. */
   readonly inlinedSection?: string;
+  /** The results that it is about. They come before those of its features. */
+  readonly results?: (nodes: readonly Node[]) => readonly RunResult[];
 }
 
 /** `base` is the platform without features. Throws if the preset's own features cannot run together. */
@@ -102,6 +106,7 @@ function compose(platform: Scenario, preset: Preset, given: readonly PlatformFea
     ...(typeof preset.script === "object" && { script: preset.script }),
     ...(preset.edition !== undefined && { namedEdition: preset.edition }),
     parameters,
+    results: composeResults(features, preset.results),
     variables: [
       ...variables.value.map((one) => labelled(targetOf(one), features)),
       ...(base.variables ?? []),

@@ -1,8 +1,9 @@
 /** The samples, measurements, results and summary of the platform with its features. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import type { RunResult } from "../../../engine/world/run-result.ts";
 import type { Scenario, SummaryInput } from "../../../engine/world/scenario.ts";
-import { objectiveResults, requestResults } from "../readings/results.ts";
+import { goalResults, objectiveResults, requestResults } from "../readings/results.ts";
 import { memberNodes } from "./extra-nodes.ts";
 import type { PlatformFeature } from "./feature.ts";
 
@@ -20,7 +21,7 @@ export function featureMeasure<T>(measured: unknown, feature: string): T | undef
 
 type Readers = Pick<
   Scenario,
-  "sample" | "sampleTelemetry" | "results" | "summarize" | "measure" | "warnings" | "trainedModel"
+  "sample" | "sampleTelemetry" | "summarize" | "measure" | "warnings" | "trainedModel"
 >;
 
 function nodesFor({ extraNode, readsExtraNodes }: PlatformFeature, nodes: readonly Node[]): readonly Node[] {
@@ -44,14 +45,6 @@ export function composeReaders(
       ...(base.sampleTelemetry?.(world) as object),
       features: Object.fromEntries(features.map((one) => [one.id, one.sampleTelemetry?.(world)])),
     }),
-    results({ nodes, parameters, resources, network, nowUs, measured }) {
-      const given = { parameters, resources, network, nowUs };
-      const own = features.flatMap(
-        (one) =>
-          one.results?.(nodesFor(one, nodes), { ...given, measured: featureMeasure(measured, one.id) }) ?? [],
-      );
-      return [...requestResults(nodes), ...own, ...objectiveResults(nodes)];
-    },
     summarize(nodes, given) {
       const sections = featureSections(features, nodes, given).map(
         (section) => (inlinedSection && (section as ByFeature | undefined)?.[inlinedSection]) || section,
@@ -77,6 +70,22 @@ export function composeReaders(
       },
     }),
   };
+}
+
+export function composeResults(
+  features: readonly PlatformFeature[],
+  ofPreset?: (nodes: readonly Node[]) => readonly RunResult[],
+): NonNullable<Scenario["results"]> {
+  return ({ nodes, parameters, resources, network, nowUs, measured }) => [
+    ...(ofPreset?.(memberNodes(nodes)) ?? []),
+    ...requestResults(nodes),
+    ...goalResults(nodes),
+    ...features.flatMap((one) => {
+      const given = { parameters, resources, network, nowUs, measured: featureMeasure(measured, one.id) };
+      return one.results?.(nodesFor(one, nodes), given) ?? [];
+    }),
+    ...objectiveResults(nodes),
+  ];
 }
 
 /** What each feature adds to the summary, in the features' order. */

@@ -12,7 +12,7 @@ import {
   type TalliedRound,
   type Tally,
 } from "../../tuning/measure/index.ts";
-import { goalText, type Loop } from "../../tuning/model/index.ts";
+import { type Goal, goalText, type Loop } from "../../tuning/model/index.ts";
 import { readFacts } from "../tuning/evidence-log.ts";
 import { GOAL_LOG, GOAL_TOTALS, type GoalFact, goalId, watchedGoals } from "../tuning/goal-log.ts";
 import { quantityOf } from "./evidence.ts";
@@ -21,6 +21,9 @@ import { loopOn } from "./proposals.ts";
 /** A tuned metric or a constraint. Its limit and its levels are in `unit`, so a share is in per cent. */
 export interface NamedGoal {
   readonly id: string;
+  /** The id of the metric that it reads, and what it takes of that. */
+  readonly metric: string;
+  readonly statistic: Goal["statistic"];
   /** For use within a sentence: "share of good answers". */
   readonly name: string;
   readonly unit: string;
@@ -127,7 +130,17 @@ function seriesOf(nodes: readonly Node[], loop: Loop, rounds: readonly Round[]):
     const tallied = (limit === null ? [] : rounds).map(
       (one): TalliedRound => ({ tallies: talliesOf(one, index), hasNewValues: one.hasNewValues }),
     );
-    const named = { id: goalId(goal), name, unit, isMaximized, limit, variables };
+    const { metric, statistic } = goal;
+    const named = {
+      id: goalId(goal),
+      metric: metric.id,
+      statistic,
+      name,
+      unit,
+      isMaximized,
+      limit,
+      variables,
+    };
     return { named, breaches: findBreaches(goal, tallied).map(timed), levelOf, levelIn };
   });
 }

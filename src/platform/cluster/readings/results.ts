@@ -1,4 +1,4 @@
-/** The results of a run on the platform that belong to no one feature: what its clients got, and its objectives. */
+/** The results of a run on the platform that belong to no one feature: what its clients got, what is tuned, and its objectives. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { RunResult } from "../../../engine/world/run-result.ts";
@@ -6,6 +6,11 @@ import { objectivesIn } from "../slo/objective.ts";
 import { readOutcomeTotals } from "../slo/totals.ts";
 import { TRAINING_OBJECTIVES } from "../slo/training.ts";
 import { readClientFigures } from "./client-figures.ts";
+import { readGoalLevels } from "./goal-levels.ts";
+import { readMetric } from "./sample.ts";
+
+/** A quantile of the whole run is no mean, so it counts as a final value. */
+const QUANTILES: readonly string[] = ["p50", "p90", "p95", "p99"];
 
 export function requestResults(nodes: readonly Node[]): readonly RunResult[] {
   const value = readClientFigures(nodes)?.readLateOrFailed(nodes);
@@ -20,6 +25,27 @@ export function requestResults(nodes: readonly Node[]): readonly RunResult[] {
       value,
     },
   ];
+}
+
+/** The tuned metrics and the constraints, over all nodes and the whole run. A further one of the same metric gets a number. */
+export function goalResults(nodes: readonly Node[]): readonly RunResult[] {
+  const goals = readGoalLevels(nodes);
+  const ids = goals.map(({ metric, limit }) => `${limit === null ? "tuned" : "constraint"}/${metric}`);
+  return goals.map(({ name, statistic, unit, isMaximized, limit, level, breaches }, at) => {
+    const count = ids.slice(0, at + 1).filter((id) => id === ids[at]).length;
+    return {
+      id: `${ids[at]}${count > 1 ? `/${count}` : ""}`,
+      title: name.replace(/^[a-z]+ /, (word) => word.charAt(0).toUpperCase() + word.slice(1)),
+      unit,
+      kind: QUANTILES.includes(statistic) ? "final" : "mean",
+      better: isMaximized ? "higher" : "lower",
+      ...(limit === null
+        ? { isTuned: true }
+        : { limit: isMaximized ? { atLeast: limit } : { atMost: limit } }),
+      ...(breaches.length > 0 && { wasBreached: true }),
+      value: level,
+    };
+  });
 }
 
 /** The share of good events of each objective that a feature has added. Every run has those of training, so they tell none apart. */
@@ -41,6 +67,19 @@ export function objectiveResults(nodes: readonly Node[]): readonly RunResult[] {
         value: good + bad === 0 ? null : percentOf(good / (good + bad)),
       };
     });
+}
+
+/** A model's validation score, from 0 to 1: an accuracy in %, or R² for a regression. */
+export function scoreResult(
+  nodes: readonly Node[],
+  id: string,
+  whose: string,
+  score: number | null,
+): RunResult {
+  const shared = { id, kind: "final", better: "higher" } as const;
+  return readMetric(nodes) === "r2"
+    ? { ...shared, title: `R² ${whose}`, unit: "", value: score }
+    : { ...shared, title: `Accuracy ${whose}`, unit: "%", value: score === null ? null : percentOf(score) };
 }
 
 /** Rounded far below what is shown, so that 0.57 gives 57 and a share that equals its target meets it. */

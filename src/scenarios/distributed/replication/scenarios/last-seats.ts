@@ -59,6 +59,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Customers who timed out",
     unit: "customers",
     kind: "level",
+    better: "lower",
     read: eachProtocol(({ left }) => left),
   },
   {

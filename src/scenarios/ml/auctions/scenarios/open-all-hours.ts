@@ -65,6 +65,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Efficiency (share of the possible gains from trade)",
     unit: "",
     kind: "level",
+    better: "higher",
     read: gainLine,
   },
 ];

@@ -69,6 +69,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Efficiency (share of the optimal welfare)",
     unit: "",
     kind: "level",
+    better: "higher",
     read: ofRound("welfare ÷ optimum", (round) => round.efficiency),
   },
   {
@@ -76,6 +77,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Fairness (Jain's index)",
     unit: "",
     kind: "level",
+    better: "higher",
     read: ofRound("Jain's index", (round) => round.jainIndex),
   },
   {

@@ -70,6 +70,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Validation loss",
     unit: "nats",
     kind: "level",
+    better: "lower",
     read: eachWay((one) => one.loss),
   },
   {
@@ -77,6 +78,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Model updates",
     unit: "per s",
     kind: "count",
+    better: "higher",
     read: eachWay((one) => one.updates),
   },
   {

@@ -48,6 +48,7 @@ export const STUDY_CHARTS: readonly ScenarioChart[] = [
     title: "Best validation error",
     unit: "%",
     kind: "level",
+    better: "lower",
     read(nodes): Readonly<Record<string, number>> {
       const best = bestTrial(readStudy(nodes)?.trials ?? [])?.value;
       return typeof best === "number" ? { "best so far": 100 * best } : {};

@@ -127,6 +127,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Spurious failure rate",
     unit: "%",
     kind: "level",
+    better: "lower",
     read: eachWay(({ tests, failed }) => (100 * failed) / tests),
   },
   {
@@ -134,6 +135,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: `Test duration, mean of the last ${FEW}`,
     unit: "ms",
     kind: "level",
+    better: "lower",
     read: eachWay(meanOfLast(FEW)),
   },
   {
@@ -141,9 +143,17 @@ const CHARTS: readonly ScenarioChart[] = [
     title: `Test duration, mean of the last ${MANY}`,
     unit: "ms",
     kind: "level",
+    better: "lower",
     read: eachWay(meanOfLast(MANY)),
   },
-  { id: "left", title: "Leaked processes", unit: "", kind: "level", read: eachWay(({ left }) => left) },
+  {
+    id: "left",
+    title: "Leaked processes",
+    unit: "",
+    kind: "level",
+    better: "lower",
+    read: eachWay(({ left }) => left),
+  },
 ];
 
 const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, testsRoot, tester, service];

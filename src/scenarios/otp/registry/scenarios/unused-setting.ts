@@ -51,6 +51,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "p99 lookup latency since the configuration change",
     unit: "ms",
     kind: "level",
+    better: "lower",
     read: eachNode(({ took }) =>
       took.count === 0 ? null : Math.round(quantileOfHistogram(took, 0.99)) / 1_000,
     ),
@@ -74,6 +75,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Failed lookups",
     unit: "per s",
     kind: "count",
+    better: "lower",
     read: eachNode(({ failed }) => failed),
   },
 ];

@@ -95,6 +95,7 @@ export function studyOf(problem: Problem): Scenario<StudyParameters> {
         title: "Best value so far",
         unit: "",
         kind: "level",
+        better: signOf(problem) > 0 ? "lower" : "higher",
         read(nodes): Readonly<Record<string, number>> {
           const best = readBest(problem, nodes)?.value;
           return typeof best === "number" ? { best } : {};

@@ -161,10 +161,19 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "p99 latency",
     unit: "ms",
     kind: "level",
+    better: "lower",
     read: slowest,
     limits: SLEEPERS,
   },
-  { id: "mean", title: "Mean latency", unit: "ms", kind: "level", read: means, limits: [MEAN] },
+  {
+    id: "mean",
+    title: "Mean latency",
+    unit: "ms",
+    kind: "level",
+    better: "lower",
+    read: means,
+    limits: [MEAN],
+  },
   {
     id: "servers",
     title: "p99 latency by server",
@@ -178,6 +187,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Incidents detected",
     unit: "",
     kind: "level",
+    better: "higher",
     read: ofScore(({ found }) => found),
   },
   {
@@ -185,6 +195,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Mean time to detect",
     unit: "s",
     kind: "level",
+    better: "lower",
     read: ofScore(({ found, delayUs }) => (found === 0 ? undefined : delayUs / found / SECOND_US)),
   },
   {
@@ -192,6 +203,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "False alarms",
     unit: "",
     kind: "level",
+    better: "lower",
     read: ofScore(({ falseCalls }) => falseCalls),
   },
 ];

@@ -41,6 +41,12 @@ function readingOf(node: Node, lane: Lane): LaneReading {
   return { ...lane, node: node.name, pid: pid?.toString(), waiting, oldestUs, abandoned };
 }
 
+/** The lane itself notices a dropped message only when it serves a later one, a whole wait afterwards. */
+export function lostIn({ plan, sent, served, waiting, lost }: LaneReading): number {
+  const isShedding = plan.policy === "drop" || plan.policy === "drop_oldest";
+  return isShedding ? Math.max(lost, sent - served - waiting) : lost;
+}
+
 /** The theoretical queue length and wait of an unbounded lane, `atUs` after its first call. */
 export function expectedLane(
   { ratePerSecond, serviceUs, byChance }: LanePlan,

@@ -7,6 +7,7 @@ import { summaryIn } from "../../../../analysis/catalog.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
+import { bottleneckResults } from "../readings/results.ts";
 import { bootLanes, LANES_NODE } from "./lanes.ts";
 
 const PARAMETERS = [
@@ -24,6 +25,7 @@ export const bottleneck: Scenario<BottleneckParameters> = {
   parameters: PARAMETERS,
   campaignParameters: { callsPerSecond: 300, timeoutMs: 200 },
   checkers: SUPERVISION_CHECKERS,
+  results: bottleneckResults,
   boot: (_node, { callsPerSecond, serviceMs, timeoutMs, byChance }) =>
     bootLanes([
       {

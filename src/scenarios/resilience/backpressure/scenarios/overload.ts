@@ -8,6 +8,7 @@ import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervis
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import type { LanePolicy } from "../model/lane.ts";
+import { overloadResults } from "../readings/results.ts";
 import { bootLanes, LANES_NODE } from "./lanes.ts";
 
 const POLICIES: readonly (readonly [name: string, policy: LanePolicy])[] = [
@@ -51,6 +52,7 @@ export const overload: Scenario<OverloadParameters> = {
   parameters: PARAMETERS,
   campaignParameters: { callsPerSecond: 60, serviceMs: 20, waitingMax: 10 },
   checkers: SUPERVISION_CHECKERS,
+  results: overloadResults,
   boot: (_node, { callsPerSecond, serviceMs, waitingMax, byChance }) =>
     bootLanes(
       POLICIES.map(([name, policy]) => ({

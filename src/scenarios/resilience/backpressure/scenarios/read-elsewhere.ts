@@ -120,6 +120,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "p99 read latency, cumulative",
     unit: "ms",
     kind: "level",
+    better: "lower",
     read: eachBuild(({ took }) => p99Ms(took)),
   },
   {
@@ -127,6 +128,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "p99 staleness, cumulative",
     unit: "ms",
     kind: "level",
+    better: "lower",
     read: eachBuild(({ ages }) => p99Ms(ages)),
   },
   {
@@ -134,6 +136,7 @@ const CHARTS: readonly ScenarioChart[] = [
     title: "Read-your-writes violations",
     unit: "per s",
     kind: "count",
+    better: "lower",
     read: eachBuild(({ misled }) => misled),
   },
 ];

@@ -9,7 +9,7 @@ import { SECOND_US } from "../../../../engine/base/index.ts";
 import { processAt } from "../../../../engine/world/process-at.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { manifest } from "../manifest.ts";
-import { expectedLane, type LaneReading, readLanes } from "../readings/lanes.ts";
+import { expectedLane, type LaneReading, lostIn, readLanes } from "../readings/lanes.ts";
 import { readPriceFigures } from "../readings/prices.ts";
 import type { QueueLane, QueueSeries, QueuesAssigns } from "./queues-assigns.ts";
 
@@ -38,12 +38,6 @@ export function createQueuesView(): LiveView<"queues"> {
       };
     },
   };
-}
-
-/** The lane itself notices a dropped message only when it serves a later one, a whole wait afterwards. */
-function lostIn({ plan, sent, served, waiting, lost }: LaneReading): number {
-  const isShedding = plan.policy === "drop" || plan.policy === "drop_oldest";
-  return isShedding ? Math.max(lost, sent - served - waiting) : lost;
 }
 
 function laneOf(lane: LaneReading, run: Run): QueueLane {

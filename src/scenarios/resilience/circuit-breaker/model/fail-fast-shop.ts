@@ -48,6 +48,7 @@ export const SHOP_CHARTS: readonly ScenarioChart[] = [
     title: "Successful stock calls",
     unit: "per s",
     kind: "count",
+    better: "higher",
     read: meterOf("stock"),
   },
   {
@@ -55,6 +56,7 @@ export const SHOP_CHARTS: readonly ScenarioChart[] = [
     title: "Pages with reviews, fresh or cached",
     unit: "per s",
     kind: "count",
+    better: "higher",
     read: meterOf("reviews"),
   },
   { id: "connections", title: "Connections in use", unit: "", kind: "level", read: meterOf("connections") },
@@ -65,7 +67,14 @@ export const SHOP_CHARTS: readonly ScenarioChart[] = [
     kind: "count",
     read: meterOf("asked"),
   },
-  { id: "age", title: "Age of the reviews shown", unit: "s", kind: "level", read: meterOf("age") },
+  {
+    id: "age",
+    title: "Age of the reviews shown",
+    unit: "s",
+    kind: "level",
+    better: "lower",
+    read: meterOf("age"),
+  },
 ];
 
 const FOR_EVER = [0, Number.MAX_SAFE_INTEGER] as const;

@@ -1,0 +1,47 @@
+/** What Measure offers of the queueing scenarios. */
+
+import type { RunResult } from "../../../../engine/world/run-result.ts";
+import type { World } from "../../../../engine/world/world.ts";
+import { type LaneReading, lostIn, readLanes } from "./lanes.ts";
+
+const COUNT = { unit: "", kind: "total" } as const;
+const WAIT = { unit: "ms", kind: "mean", better: "lower" } as const;
+
+/** Of the messages whose service has begun. */
+function meanWaitMs(lane: LaneReading | undefined): number | null {
+  return lane?.waits.count ? lane.waits.sum / lane.waits.count / 1_000 : null;
+}
+
+export function bottleneckResults({ nodes }: World): readonly RunResult[] {
+  const [lane] = readLanes(nodes);
+  const { timedOut = null, answered = null } = lane ?? {};
+  return [
+    { id: "calls/timed_out", title: "Calls that timed out", ...COUNT, better: "lower", value: timedOut },
+    { id: "calls/wait", title: "Wait in the mailbox", ...WAIT, value: meanWaitMs(lane) },
+    { id: "calls/answered", title: "Calls answered in time", ...COUNT, better: "higher", value: answered },
+  ];
+}
+
+/** What a bounded mailbox saves, and what that costs. */
+export function overloadResults({ nodes }: World): readonly RunResult[] {
+  const lanes = readLanes(nodes);
+  const [open, shedding] = ["unbounded", "drop"].map((policy) =>
+    lanes.find(({ plan }) => plan.policy === policy),
+  );
+  return [
+    {
+      id: "wait/drop_newest",
+      title: "Wait when the newest are dropped",
+      ...WAIT,
+      value: meanWaitMs(shedding),
+    },
+    {
+      id: "dropped/drop_newest",
+      title: "Newest messages dropped",
+      ...COUNT,
+      better: "lower",
+      value: shedding ? lostIn(shedding) : null,
+    },
+    { id: "wait/keep_all", title: "Wait without a limit", ...WAIT, value: meanWaitMs(open) },
+  ];
+}
