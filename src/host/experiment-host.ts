@@ -3,14 +3,20 @@
  * and code, so any worker can take any request, and a dead worker loses only its own.
  */
 
+import { readFactors } from "../analysis/experiments/factors.ts";
 import type { ExperimentOrder, ExperimentOutcome, JobOrder } from "../analysis/experiments/order.ts";
 import { searchSeed } from "../analysis/experiments/seed-search.ts";
 import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
 import { JOB_RUNNER_LOADERS } from "../catalog/generated/job-runners.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
-import { err, type Result } from "../engine/base/index.ts";
+import { err, ok, type Result } from "../engine/base/index.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
-import type { Resources, Scenario } from "../engine/world/scenario.ts";
+import {
+  type Parameters,
+  type Resources,
+  resolveParameters,
+  type Scenario,
+} from "../engine/world/scenario.ts";
 import { loadCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
 import { bugProblem } from "./variations.ts";
@@ -90,14 +96,26 @@ async function compute(
     const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters ?? {}));
     return runFeatureJob(order, scenario.value, resources, options);
   }
+  const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters));
+  if (order.kind === "factors") {
+    const factors = readFactors(scenario.value, order.parameters, resources);
+    return factors.ok ? ok({ kind: "factors", factors: factors.value }) : factors;
+  }
   const unknown = bugProblem(order.defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
-  const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters));
   const prepared = await prepareInputs(order.kind === "seed" ? (order.faults ?? []) : order.inputs);
   if (!prepared.ok) return prepared;
   if (order.kind === "seed") return searchSeed(scenario.value, order, resources);
+  const problem = whyNotOpenable(scenario.value, order.parameters, resources);
+  if (problem !== undefined) return err(problem);
   const trial = openTrial(scenario.value, order, resources);
   return trial.ok ? runTrial(trial.value, options) : trial;
+}
+
+/** A sweep can combine values that are valid one by one, but that the page would refuse together. */
+function whyNotOpenable(scenario: Scenario, given: Parameters, resources: Resources): string | undefined {
+  const parameters = resolveParameters(scenario, given);
+  return parameters.ok ? scenario.checkFiles?.(parameters.value, resources) : parameters.error;
 }
 
 async function runFeatureJob(

@@ -3,12 +3,13 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { summarise } from "../analysis/experiments/summary.ts";
+import { planSeeds } from "../analysis/experiments/sweep.ts";
 import { fakeWorker } from "../dev/testkit/fake-worker.ts";
 import { SECOND_US } from "../engine/base/index.ts";
 import { attachmentOf } from "./attachments/reference.ts";
 import { createExperimentHost } from "./experiment-host.ts";
 import { createExperimentPool, type ExperimentWorker, poolSizeFor } from "./experiment-pool.ts";
-import { measureSeeds, searchSeeds, shrinkFound } from "./experiments.ts";
+import { runSweep, searchSeeds, shrinkFound } from "./experiments.ts";
 import { CANCELLED } from "./worker-pool.ts";
 
 async function loadResource(): Promise<Uint8Array> {
@@ -73,22 +74,22 @@ const late = (id: number): number => ((id * 7) % 5) * 40;
 describe("many seeds", () => {
   it.each([1, 2, 3])("give the same outcomes and summary with %i workers", async (size) => {
     const alone = createExperimentPool(workshop().start, 1);
-    const expected = await measureSeeds(alone, plan, () => undefined);
+    const expected = await runSweep(alone, planSeeds(plan), () => undefined);
     const shares: number[] = [];
     const pool = createExperimentPool(workshop(late).start, size);
-    const reply = await measureSeeds(pool, plan, ({ share }) => shares.push(share));
+    const reply = await runSweep(pool, planSeeds(plan), ({ share }) => shares.push(share));
     expect(reply).toEqual(expected);
-    if (!reply.ok) throw new Error(reply.error);
-    expect(reply.value.map(({ seed }) => seed)).toEqual(plan.seeds);
-    expect(summarise("restarts", reply.value).interval?.count).toBe(7);
+    expect(reply.map(({ seed }) => seed)).toEqual(plan.seeds);
+    expect(summarise(reply).find(({ spec }) => spec.id === "restarts")?.interval.count).toBe(7);
     expect(shares).toEqual(shares.toSorted((a, b) => a - b));
     expect(shares.at(-1)).toBe(1);
   });
 
-  it("end with the sentence of the worker when there is no such run", async () => {
+  it("each have the sentence of the worker when there is no such run", async () => {
     const pool = createExperimentPool(workshop().start, 2);
-    const reply = await measureSeeds(pool, { ...plan, scenario: "nowhere" }, () => undefined);
-    expect(reply).toMatchObject({ ok: false, error: expect.stringContaining('no scenario "nowhere"') });
+    const reply = await runSweep(pool, planSeeds({ ...plan, scenario: "nowhere" }), () => undefined);
+    const error = expect.stringContaining('no scenario "nowhere"');
+    expect(reply).toEqual(plan.seeds.map((seed) => ({ values: [], seed, outcome: null, error })));
   });
 });
 
@@ -98,8 +99,8 @@ describe("a worker that dies", () => {
       () => 0,
       (seed, worker) => seed === 13 && worker === 1,
     );
-    const alone = await measureSeeds(createExperimentPool(workshop().start, 1), plan, () => undefined);
-    expect(await measureSeeds(createExperimentPool(start, 1), plan, () => undefined)).toEqual(alone);
+    const alone = await runSweep(createExperimentPool(workshop().start, 1), planSeeds(plan), () => undefined);
+    expect(await runSweep(createExperimentPool(start, 1), planSeeds(plan), () => undefined)).toEqual(alone);
     expect(counts).toEqual({ started: 2, ended: 1 });
   });
 
@@ -136,11 +137,11 @@ describe("cancelling", () => {
   it("ends the workers and answers every order; the pool can be used again", async () => {
     const { start, counts } = workshop(() => 1_000);
     const pool = createExperimentPool(start, 2);
-    const running = measureSeeds(pool, plan, () => undefined);
+    const running = runSweep(pool, planSeeds(plan), () => undefined);
     pool.cancel();
-    expect(await running).toEqual({ ok: false, error: CANCELLED });
+    expect((await running).map(({ error }) => error)).toEqual(plan.seeds.map(() => CANCELLED));
     expect(counts).toEqual({ started: 2, ended: 2 });
-    expect((await measureSeeds(pool, { ...plan, seeds: [1] }, () => undefined)).ok).toBe(true);
+    expect((await runSweep(pool, planSeeds({ ...plan, seeds: [1] }), () => undefined))[0]?.error).toBeNull();
     pool.cancel();
     expect(counts).toEqual({ started: 3, ended: 2 });
     pool.rest();

@@ -1,7 +1,7 @@
 /**
- * Experiments on a worker pool: one scenario over many seeds, a seed search, and shrinking of its failure.
+ * Experiments on a worker pool: a sweep over values and seeds, a seed search, and shrinking of its failure.
  *
- * Invariant: the result depends only on the plan. Outcomes are in seed order, a search returns the lowest failing seed, and
+ * Invariant: the result depends only on the plan. Runs are in the order of their jobs, a search returns the lowest failing seed, and
  * shrinking reads each step's results in order.
  */
 
@@ -20,60 +20,46 @@ import {
   shrinkHorizonUs,
   startShrink,
 } from "../analysis/experiments/shrink-steps.ts";
+import type { SweepPlan } from "../analysis/experiments/sweep.ts";
+import type { SweepRun } from "../analysis/experiments/sweep-runs.ts";
 import { sum } from "../engine/numeric/index.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import type { ExperimentPool } from "./experiment-pool.ts";
 import type { Reply } from "./protocol.ts";
 
-export interface MeasurePlan extends Omit<RunOrder, "seed"> {
-  readonly seeds: readonly number[];
-  readonly inputs: readonly InputRecord[];
-  readonly untilUs: number;
-}
-
-export interface MeasureProgress {
+export interface SweepProgress {
   /** How much of all runs together is done, 0 to 1. */
   readonly share: number;
   readonly events: number;
-  /** The runs that are done, in the order of the seeds. */
-  readonly outcomes: readonly TrialOutcome[];
+  /** The runs that are done, in the order of the jobs. It is a new array only when another has finished. */
+  readonly runs: readonly SweepRun[];
 }
 
-/** Runs every seed, stopping at the first refusal. */
-export async function measureSeeds(
-  pool: ExperimentPool,
-  plan: MeasurePlan,
-  onProgress: (progress: MeasureProgress) => void,
-): Promise<Reply<readonly TrialOutcome[]>> {
-  const { seeds, ...rest } = plan;
-  const outcomes: (TrialOutcome | undefined)[] = seeds.map(() => undefined);
-  const shares = seeds.map(() => 0);
-  const events = seeds.map(() => 0);
-  const say = (): void =>
-    onProgress({
-      share: sum(shares) / seeds.length,
-      events: sum(events),
-      outcomes: outcomes.filter((outcome) => outcome !== undefined),
-    });
-  const problems = await Promise.all(
-    seeds.map(async (seed, i): Promise<string | null> => {
-      const reply = await pool.run({ ...rest, kind: "trial", seed }, (progress) => {
-        shares[i] = progress.share;
-        events[i] = progress.events;
-        say();
-      });
-      if (!reply.ok) return reply.error;
-      const outcome = reply.value as TrialOutcome;
-      outcomes[i] = outcome;
-      shares[i] = 1;
-      events[i] = outcome.events;
-      say();
-      return null;
+/** Runs every job. One that fails gives a run with its error, and the others go on. */
+export async function runSweep(
+  pool: Pick<ExperimentPool, "run">,
+  { jobs }: SweepPlan,
+  onProgress: (progress: SweepProgress) => void,
+): Promise<readonly SweepRun[]> {
+  const byJob: (SweepRun | undefined)[] = jobs.map(() => undefined);
+  const shares = jobs.map(() => 0);
+  const events = jobs.map(() => 0);
+  let runs: readonly SweepRun[] = [];
+  const report = (at: number, share: number, handled: number): void => {
+    shares[at] = share;
+    events[at] = handled;
+    onProgress({ share: sum(shares) / jobs.length, events: sum(events), runs });
+  };
+  await Promise.all(
+    jobs.map(async ({ values, order }, at) => {
+      const reply = await pool.run(order, (progress) => report(at, progress.share, progress.events));
+      const outcome = reply.ok ? (reply.value as TrialOutcome) : null;
+      byJob[at] = { values, seed: order.seed, outcome, error: reply.ok ? null : reply.error };
+      runs = byJob.filter((run) => run !== undefined);
+      report(at, 1, outcome?.events ?? 0);
     }),
   );
-  const error = problems.find((problem) => problem !== null);
-  if (error !== undefined && error !== null) return { ok: false, error };
-  return { ok: true, value: outcomes.filter((outcome) => outcome !== undefined) };
+  return runs;
 }
 
 export interface SeedSearchProgress {

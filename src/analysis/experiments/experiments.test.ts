@@ -106,10 +106,13 @@ describe("a summary", () => {
     );
     const violation = { checker: "no_orphan", atUs: 5, text: "", isOfCampaign: false };
     const outcomes = [...seeds, { ...(seeds[0] as TrialOutcome), seed: 5, violation }];
-    const summary = summarise("events", outcomes);
-    expect(summarise("events", outcomes.toReversed())).toEqual(summary);
-    expect(summary.values.map(({ seed }) => seed)).toEqual([1, 2, 3, 4]);
-    expect(summary.missing).toBe(1);
+    const runs = outcomes.map((outcome) => ({ values: [], seed: outcome.seed, outcome, error: null }));
+    const summaries = summarise(runs);
+    expect(summarise(runs.toReversed())).toEqual(summaries);
+    const summary = summaries.find(({ spec }) => spec.id === "events");
+    expect(summary?.values.map(({ seed }) => seed)).toEqual([1, 2, 3, 4]);
+    expect(summary?.missing).toBe(1);
+    expect(summaries.map(({ spec }) => spec.id)).not.toContain("accuracy");
   });
 });
 

@@ -43,7 +43,7 @@ export class MetricReader {
     const { accuracy } = sample;
     const count = (name: EventName): number => this.#counts.get(name) ?? 0;
     const ofLog = (value: number): number | null => (this.#hasLog ? value : null);
-    const hasAgents = count("agent.started") > 0;
+    const isTraining = count("agent.started") > 0 && !world.scenario.features?.some(({ ownTeam }) => ownTeam);
     return {
       accuracy: accuracy === undefined ? null : Math.round(accuracy.mean * SHARE_STEPS) / 100,
       committed: ofLog(sample.committed),
@@ -52,7 +52,7 @@ export class MetricReader {
       elections: ofLog(count("raft.election_started")),
       leaders: ofLog(count("raft.leader_elected")),
       restarts: count("otp.child_restarted"),
-      tasks: hasAgents ? count("agent.task_finished") : null,
+      tasks: isTraining ? count("agent.task_finished") : null,
       sent: world.nodes.length > 1 ? sample.messagesSent : null,
       lost: world.nodes.length > 1 ? sample.messagesLost : null,
       waiting: sample.mailboxTotal,

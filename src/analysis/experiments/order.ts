@@ -7,9 +7,10 @@
 import type { FirstViolation } from "../../engine/world/checks.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { RunResult } from "../../engine/world/run-result.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
+import type { Parameters, ParameterValue } from "../../engine/world/scenario.ts";
 import type { IdleChecker } from "../campaign/idle-checkers.ts";
 import type { Figures } from "./metric-list.ts";
+import type { Factor } from "./sweep.ts";
 
 /** Identifies a reproducible run, without a point in time. */
 export interface RunOrder {
@@ -27,6 +28,30 @@ export interface TrialOrder extends RunOrder {
   readonly kind: "trial";
   readonly inputs: readonly InputRecord[];
   readonly untilUs: number;
+  /** What the inputs and parameters are meant to keep fixed. The trial only observes whether they do. */
+  readonly held?: readonly HeldValue[];
+}
+
+export interface HeldValue {
+  readonly kind: "setting" | "variable";
+  readonly name: string;
+  readonly value: ParameterValue;
+}
+
+/** A held value that was not in force at some moment. */
+export interface LostValue {
+  readonly name: string;
+  readonly atUs: number;
+  readonly found: ParameterValue;
+}
+
+/** An input that had no effect. */
+export interface MissedInput {
+  readonly atUs: number;
+  /** As a plan writes it. */
+  readonly action: string;
+  readonly status: "skipped" | "refused";
+  readonly reason: string;
 }
 
 /** How often random faults occur: a few times a second, once every few seconds, or never. */
@@ -66,7 +91,17 @@ export interface JobOrder {
   readonly job: unknown;
 }
 
-export type ExperimentOrder = TrialOrder | SeedOrder | LessonOrder | JobOrder;
+/** Requests what a sweep can vary in a run. */
+export interface FactorsOrder extends Pick<RunOrder, "scenario" | "parameters"> {
+  readonly kind: "factors";
+}
+
+export interface FactorsOutcome {
+  readonly kind: "factors";
+  readonly factors: readonly Factor[];
+}
+
+export type ExperimentOrder = FactorsOrder | TrialOrder | SeedOrder | LessonOrder | JobOrder;
 
 export interface FoundViolation {
   readonly checker: string;
@@ -85,9 +120,14 @@ export interface TrialOutcome {
   /** Hash of the world at `reachedUs`. */
   readonly hash: string;
   readonly figures: Figures;
+  /** Present if the figure `accuracy` is an R². */
+  readonly isRegression?: true;
   /** The scenario's own, at `reachedUs`. */
   readonly results: readonly RunResult[];
   readonly violation: FoundViolation | null;
+  /** The first few. */
+  readonly missedInputs: readonly MissedInput[];
+  readonly lost: readonly LostValue[];
 }
 
 export interface SeedResult {
@@ -125,7 +165,7 @@ export interface JobOutcome {
   readonly ms: number;
 }
 
-export type ExperimentOutcome = TrialOutcome | SeedResult | LessonOutcome | JobOutcome;
+export type ExperimentOutcome = FactorsOutcome | TrialOutcome | SeedResult | LessonOutcome | JobOutcome;
 
 export function foundOf(violation: FirstViolation | undefined): FoundViolation | null {
   if (violation === undefined) return null;

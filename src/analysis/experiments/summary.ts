@@ -1,31 +1,39 @@
-/** Summarises one metric over many seeds. Values are in seed order, whichever finished first. */
+/** Summarises each result over many seeds. Values are in seed order, whichever finished first. */
 
+import {
+  mergeResultSpecs,
+  type ResultSpec,
+  type RunResult,
+  resultValue,
+} from "../../engine/world/run-result.ts";
 import { type MedianInterval, medianInterval } from "./median.ts";
-import type { MetricId } from "./metric-list.ts";
-import type { TrialOutcome } from "./order.ts";
-
-export interface SeedValue {
-  readonly seed: number;
-  readonly value: number;
-}
+import { isComparable, marksOf, resultsOf, type SweepRun } from "./sweep-runs.ts";
 
 export interface MetricSummary {
-  readonly figure: MetricId;
-  /** Over the seeds that have a value; null when none has. */
-  readonly interval: MedianInterval | null;
-  readonly values: readonly SeedValue[];
+  readonly spec: ResultSpec;
+  /** Over the seeds that have a value. */
+  readonly interval: MedianInterval;
+  readonly values: readonly { readonly seed: number; readonly value: number }[];
   /** Seeds without a value. */
   readonly missing: number;
 }
 
-/** A run stopped by a violation contributes no values, because it is not comparable with complete runs. */
-export function summarise(figure: MetricId, outcomes: readonly TrialOutcome[]): MetricSummary {
-  const values = outcomes
-    .flatMap(({ seed, figures, violation }) => {
-      const value = violation === null ? figures[figure] : null;
-      return value === null ? [] : [{ seed, value }];
-    })
-    .sort((a, b) => a.seed - b.seed);
-  const interval = values.length === 0 ? null : medianInterval(values.map(({ value }) => value));
-  return { figure, interval, values, missing: outcomes.length - values.length };
+/**
+ * The results that some run has a value for, the scenario's own first. A run that is not comparable with complete ones,
+ * such as one that a violation stopped, contributes no values.
+ */
+export function summarise(runs: readonly SweepRun[]): readonly MetricSummary[] {
+  const measured = runs
+    .flatMap((run) => (run.outcome !== null && isComparable(marksOf(run)) ? run.outcome : []))
+    .toSorted((a, b) => a.seed - b.seed);
+  const lists: readonly (readonly RunResult[])[] = measured.map(resultsOf);
+  return mergeResultSpecs([...measured.map(({ results }) => results), ...lists]).flatMap((spec) => {
+    const values = measured.flatMap(({ seed }, at) => {
+      const value = resultValue(lists[at] ?? [], spec);
+      return value === null ? [] : { seed, value };
+    });
+    if (values.length === 0) return [];
+    const interval = medianInterval(values.map(({ value }) => value));
+    return { spec, interval, values, missing: runs.length - values.length };
+  });
 }

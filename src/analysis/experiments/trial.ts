@@ -1,18 +1,22 @@
 /**
- * One trial: runs given inputs up to a time and measures the result. It runs in slices to report progress; slicing never changes
- * the result.
+ * One trial: runs given inputs up to a time and measures the result. It is the one run loop of Measure, of sweeps and of
+ * `measureScenario`. It runs in slices to report progress; slicing never changes the result.
  */
 
 import { ok, type Result } from "../../engine/base/index.ts";
+import { describeAction } from "../../engine/world/input.ts";
 import type { Resources, Scenario } from "../../engine/world/scenario.ts";
+import { outcomesOf } from "../run/input-outcomes.ts";
 import { readResults } from "../run/results.ts";
 import { retainRun } from "../run/retained-runs.ts";
-import { Run } from "../run/run.ts";
+import { Run, type RunOptions } from "../run/run.ts";
+import { HeldValues } from "./held-values.ts";
 import { MetricReader } from "./metrics.ts";
 import { runOptionsOf } from "./open-order.ts";
-import { foundOf, type TrialOrder, type TrialOutcome } from "./order.ts";
+import { foundOf, type MissedInput, type TrialOrder, type TrialOutcome } from "./order.ts";
 
 export interface Trial {
+  readonly run: Run;
   /** How much of the virtual time has been run, 0 to 1. */
   readonly share: number;
   readonly events: number;
@@ -25,15 +29,27 @@ export interface Trial {
 /** Limits of one slice. Events are limited as well as virtual time, because a storm has very many at one instant. */
 const SLICE_US = 100_000;
 const SLICE_EVENTS = 20_000;
+/** An outcome stays small, however many inputs have no effect. */
+const MISSED_INPUTS_MAX = 10;
 
-export function openTrial(scenario: Scenario, order: TrialOrder, resources: Resources): Result<Trial> {
+/** `knownActions` are those that the inputs may use besides the scenario's own. */
+export function openTrial(
+  scenario: Scenario,
+  order: TrialOrder,
+  resources: Resources,
+  { knownActions }: Pick<RunOptions, "knownActions"> = {},
+): Result<Trial> {
   const options = runOptionsOf(scenario, order, resources);
   if (!options.ok) return options;
-  const { untilUs, inputs, seed } = order;
-  const run = retainRun(new Run({ ...options.value, inputs, isLean: true }));
+  const { untilUs, inputs, seed, held = [] } = order;
+  const run = retainRun(
+    new Run({ ...options.value, ...(knownActions && { knownActions }), inputs, isLean: true }),
+  );
   const reader = new MetricReader(run);
   const { world } = run;
+  const heldValues = new HeldValues(world, held);
   return ok({
+    run,
     get share() {
       return untilUs === 0 || run.stopped ? 1 : world.nowUs / untilUs;
     },
@@ -41,8 +57,10 @@ export function openTrial(scenario: Scenario, order: TrialOrder, resources: Reso
       return world.events;
     },
     advance() {
-      run.advance(Math.min(untilUs, world.nowUs + SLICE_US), SLICE_EVENTS);
+      const handled = run.advance(Math.min(untilUs, world.nowUs + SLICE_US), SLICE_EVENTS);
+      if (handled === SLICE_EVENTS && world.nowUs === untilUs) run.finishInstant();
       reader.look();
+      heldValues.look();
       return world.nowUs < untilUs && !run.stopped;
     },
     outcome: () => ({
@@ -52,8 +70,23 @@ export function openTrial(scenario: Scenario, order: TrialOrder, resources: Reso
       events: world.events,
       hash: world.hash(),
       figures: reader.figures(),
+      ...(scenario.baselines?.(world.nodes)?.metric === "r2" && { isRegression: true }),
       results: readResults(world),
       violation: foundOf(run.checks.firstViolation),
+      missedInputs: missedInputsOf(run),
+      lost: heldValues.lost(),
     }),
   });
+}
+
+function missedInputsOf(run: Run): readonly MissedInput[] {
+  return outcomesOf(run)
+    .flatMap((one) => ("reason" in one ? one : []))
+    .slice(0, MISSED_INPUTS_MAX)
+    .map(({ atUs, action, status, reason }) => ({
+      atUs,
+      action: describeAction(action, run.world.actions),
+      status,
+      reason,
+    }));
 }

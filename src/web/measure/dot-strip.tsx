@@ -30,7 +30,7 @@ export function DotStrip({ summary: { values, interval }, onOpen }: DotStripProp
   };
   return (
     <svg className="dot-strip" width={WIDTH} height={HEIGHT} aria-hidden="true" onClick={onClick}>
-      {interval === null || interval.low === null || interval.high === null ? null : (
+      {interval.low === null || interval.high === null ? null : (
         <rect
           className="dot-strip-band"
           x={x(interval.low) - 1}
@@ -39,15 +39,13 @@ export function DotStrip({ summary: { values, interval }, onOpen }: DotStripProp
           height={HEIGHT - 4}
         />
       )}
-      {interval === null ? null : (
-        <line
-          className="dot-strip-median"
-          x1={x(interval.median)}
-          x2={x(interval.median)}
-          y1="1"
-          y2={HEIGHT - 1}
-        />
-      )}
+      <line
+        className="dot-strip-median"
+        x1={x(interval.median)}
+        x2={x(interval.median)}
+        y1="1"
+        y2={HEIGHT - 1}
+      />
       {placed(values).map(({ seed, value, nth }) => (
         <circle
           key={seed}

@@ -1,60 +1,51 @@
 /** Metrics across seeds: median, its 95 % confidence interval, the number of seeds, and a dot plot. */
 
-import { useStore } from "zustand";
-import type { MetricFacts } from "../../analysis/experiments/metric-list.ts";
-import type { TrialOutcome } from "../../analysis/experiments/order.ts";
-import type { MetricSummary } from "../../analysis/experiments/summary.ts";
+import { useMemo } from "react";
+import { METRICS } from "../../analysis/experiments/metric-list.ts";
+import { type MetricSummary, summarise } from "../../analysis/experiments/summary.ts";
+import type { SweepRun } from "../../analysis/experiments/sweep-runs.ts";
+import { resultText } from "../../analysis/experiments/sweep-text.ts";
 import { type PlainColumn, PlainTable } from "../parts/plain-table.tsx";
 import { baselinesText } from "../picture/score.ts";
 import { useBaselines } from "../report/use-baselines.ts";
-import { experimentStore } from "../state/experiment-store.ts";
 import { DotStrip } from "./dot-strip.tsx";
-import { writeValue } from "./messages.ts";
-import { useFigures } from "./use-figures.ts";
 
-export interface OutcomesProps {
-  readonly outcomes: readonly TrialOutcome[];
-  /** Id of the one figure to show; null for all. */
-  readonly figure: string | null;
+export interface RunsProps {
+  readonly runs: readonly SweepRun[];
   readonly onOpen: (seed: number) => void;
 }
 
-interface Row extends MetricFacts {
-  readonly summary: MetricSummary;
-  readonly interval: NonNullable<MetricSummary["interval"]>;
-}
-
+const KINDS = {
+  total: "Total over the run.",
+  mean: "Mean over the run.",
+  final: "At the end of the run.",
+} as const;
 const NUMBER = { className: "measure-number", cellClassName: "number" };
 
-const COLUMNS: readonly PlainColumn<Row>[] = [
-  { title: "Metric", cell: ({ title, hint }) => <span title={hint}>{title}</span> },
-  { ...NUMBER, title: "Median", cell: ({ interval, unit }) => writeValue(interval.median, unit) },
+const COLUMNS: readonly PlainColumn<MetricSummary>[] = [
+  {
+    title: "Metric",
+    cell: ({ spec }) => (
+      <span title={METRICS.find(({ id }) => id === spec.id)?.hint ?? KINDS[spec.kind]}>{spec.title}</span>
+    ),
+  },
+  { ...NUMBER, title: "Median", cell: ({ interval, spec }) => resultText(spec, interval.median) },
   {
     ...NUMBER,
     title: "Confidence interval",
-    cell: ({ interval: { low, high }, unit }) =>
-      low === null || high === null ? "–" : `${writeValue(low, unit)} to ${writeValue(high, unit)}`,
+    cell: ({ interval: { low, high }, spec }) =>
+      low === null || high === null ? "–" : `${resultText(spec, low)} to ${resultText(spec, high)}`,
   },
   {
     ...NUMBER,
     title: "N",
-    cell: ({ interval: { count }, summary: { missing } }) =>
-      missing === 0 ? count : `${count} of ${count + missing}`,
+    cell: ({ interval: { count }, missing }) => (missing === 0 ? count : `${count} of ${count + missing}`),
   },
 ];
 
-export function MetricsTable({ outcomes, figure, onOpen }: OutcomesProps) {
-  const facade = useStore(experimentStore, (state) => state.facade);
-  const figures = useFigures();
+export function MetricsTable({ runs, onOpen }: RunsProps) {
   const baselines = useBaselines();
-  if (facade === null) return null;
-  const rows = figures
-    .filter(({ id }) => figure === null || id === figure)
-    .map((facts) => ({ facts, summary: facade.summarise(facts.id, outcomes) }));
-  const shown = rows.flatMap(({ facts, summary }): Row[] =>
-    summary.interval === null ? [] : [{ ...facts, summary, interval: summary.interval }],
-  );
-  const without = rows.filter(({ summary }) => summary.interval === null);
+  const rows = useMemo(() => summarise(runs), [runs]);
   return (
     <>
       <PlainTable
@@ -63,16 +54,13 @@ export function MetricsTable({ outcomes, figure, onOpen }: OutcomesProps) {
         hidesCaption
         columns={[
           ...COLUMNS,
-          { title: "Per seed", cell: ({ summary }) => <DotStrip summary={summary} onOpen={onOpen} /> },
+          { title: "Per seed", cell: (row) => <DotStrip summary={row} onOpen={onOpen} /> },
         ]}
-        rows={shown}
-        rowId={({ id }) => id}
+        rows={rows}
+        rowId={({ spec }) => spec.id}
       />
       {baselines === undefined ? null : (
         <p className="measure-hint">Baselines of the validation score: {baselinesText(baselines)}.</p>
-      )}
-      {without.length === 0 ? null : (
-        <p className="measure-hint">No data for: {without.map(({ facts }) => facts.title).join(", ")}.</p>
       )}
       <p className="measure-hint">
         95&nbsp;% distribution-free confidence interval of the median. It needs at least six seeds.

@@ -1,52 +1,47 @@
 /** Every single run of a measurement, each with the button that opens it: the keyboard's way to the dots. */
 
-import type { MetricFacts } from "../../analysis/experiments/metric-list.ts";
-import type { TrialOutcome } from "../../analysis/experiments/order.ts";
+import { summarise } from "../../analysis/experiments/summary.ts";
+import { marksOf, markText } from "../../analysis/experiments/sweep-runs.ts";
+import { resultText } from "../../analysis/experiments/sweep-text.ts";
 import { PlainTable } from "../parts/plain-table.tsx";
-import { formatNumber, formatTime } from "../widgets/format.ts";
-import { writeValue } from "./messages.ts";
-import type { OutcomesProps } from "./metrics-table.tsx";
-import { useFigures } from "./use-figures.ts";
+import type { RunsProps } from "./metrics-table.tsx";
 
-export function RunsTable({ outcomes, figure, onOpen }: OutcomesProps) {
-  const facts = useFigures().find(({ id }) => id === figure);
+export function RunsTable({ runs, onOpen }: RunsProps) {
+  const [first] = summarise(runs);
+  const textAt = (seed: number): string =>
+    first ? resultText(first.spec, first.values.find((one) => one.seed === seed)?.value ?? null) : "–";
   return (
     <details className="measure-runs">
-      <summary>All runs ({outcomes.length})</summary>
+      <summary>All runs ({runs.length})</summary>
       <PlainTable
         className="measure-table"
         caption="All runs of this experiment"
         hidesCaption
-        rows={outcomes}
+        rows={runs}
         rowId={({ seed }) => seed}
         columns={[
           {
             title: "Run",
-            cell: ({ seed }) => (
-              <button type="button" className="button" onClick={() => onOpen(seed)}>
+            cell: ({ seed, outcome }) => (
+              <button
+                type="button"
+                className="button"
+                disabled={outcome === null}
+                onClick={() => onOpen(seed)}
+              >
                 Open seed {seed}
               </button>
             ),
           },
           {
-            title: facts?.title ?? "Events",
+            title: first?.spec.title ?? "Result",
             className: "measure-number",
             cellClassName: "number",
-            cell: (outcome) => writeFigure(outcome, facts),
+            cell: ({ seed }) => textAt(seed),
           },
-          { title: "Invariants", cell: verdictOf },
+          { title: "Problems", cell: (run) => marksOf(run).map(markText).join("; ") || "none" },
         ]}
       />
     </details>
   );
-}
-
-function writeFigure({ figures, events }: TrialOutcome, facts: MetricFacts | undefined): string {
-  if (facts === undefined) return formatNumber(events);
-  const value = figures[facts.id];
-  return value === null ? "–" : writeValue(value, facts.unit);
-}
-
-function verdictOf({ violation }: TrialOutcome): string {
-  return violation === null ? "all hold" : `${violation.checker} at ${formatTime(violation.atUs)}`;
 }

@@ -14,33 +14,24 @@ import { closeOnPhone, writeInputs } from "./messages.ts";
 import { MetricsTable } from "./metrics-table.tsx";
 import { ProgressRow } from "./progress-row.tsx";
 import { RunsTable } from "./runs-table.tsx";
-import { useFigures } from "./use-figures.ts";
 
 const COUNTS = [10, 30, 100] as const;
-const EVERY = "every";
 /** The shortest default horizon: by then agents have reported their first accuracy. */
 const HORIZON_MIN_US = 10_000_000;
 
 export function SeedsTab() {
   const run = useStore(experimentStore, (state) => state.measure);
-  const [figure, setFigure] = useState(EVERY);
   return (
     <>
-      <SeedsForm figure={figure} setFigure={setFigure} />
-      {run === null ? null : <MeasureResult run={run} figure={figure === EVERY ? null : figure} />}
+      <SeedsForm />
+      {run === null ? null : <MeasureResult run={run} />}
     </>
   );
 }
 
-interface SeedsFormProps {
-  readonly figure: string;
-  readonly setFigure: (figure: string) => void;
-}
-
-function SeedsForm({ figure, setFigure }: SeedsFormProps) {
+function SeedsForm() {
   const id = useId();
   const facade = useStore(experimentStore, (state) => state.facade);
-  const figures = useFigures();
   const isRunning = useStore(experimentStore, (state) => state.measure?.status === "running");
   const title = useRun((open) => open.scenarioTitle);
   const inputs = useRunState((state) => state.assigns.timeline?.inputs.length ?? 0);
@@ -83,15 +74,6 @@ function SeedsForm({ figure, setFigure }: SeedsFormProps) {
         aria-describedby={problem === null ? undefined : `${id}-problem`}
         onChange={(event) => setUntil(event.currentTarget.value)}
       />
-      <label htmlFor={`${id}-figure`}>Metric</label>
-      <select id={`${id}-figure`} value={figure} onChange={(event) => setFigure(event.currentTarget.value)}>
-        <option value={EVERY}>All metrics</option>
-        {figures.map((entry) => (
-          <option key={entry.id} value={entry.id}>
-            {entry.title}
-          </option>
-        ))}
-      </select>
       <button type="submit" className="button button-primary" disabled={facade === null || isRunning}>
         Run {pluralize(count, "seed")}
       </button>
@@ -110,12 +92,13 @@ function defaultHorizon(): string {
   return writeSeconds(Math.max(HORIZON_MIN_US, Math.floor(nowUs / 1000) * 1000));
 }
 
-function MeasureResult({ run, figure }: { readonly run: MeasureRun; readonly figure: string | null }) {
-  const { plan, outcomes, share, events, status } = run;
-  const total = plan.seeds.length;
+function MeasureResult({ run }: { readonly run: MeasureRun }) {
+  const { runs, share, events, status } = run;
+  const plan = run.plan.sweep;
   const ending = { running: "", done: ", done", stopped: ", stopped" }[status];
-  const text = `${outcomes.length} of ${pluralize(total, "seed")}, ${formatNumber(events, "events")}${ending}`;
-  const broken = outcomes.filter(({ violation }) => violation !== null).length;
+  const text = `${runs.length} of ${pluralize(plan.seeds.length, "seed")}, ${formatNumber(events, "events")}${ending}`;
+  const broken = runs.filter(({ outcome }) => outcome?.violation).length;
+  const failed = runs.filter(({ error }) => error !== null);
   const open = (seed: number) => {
     void experimentStore.getState().verbs?.openSeed(seed);
     closeOnPhone();
@@ -123,7 +106,7 @@ function MeasureResult({ run, figure }: { readonly run: MeasureRun; readonly fig
   return (
     <>
       <ProgressRow label="Seeds" share={share} text={text} isRunning={status === "running"} />
-      {outcomes.length === 0 ? null : (
+      {runs.length === 0 ? null : (
         <>
           <p role={broken === 0 ? undefined : "status"} className="measure-hint">
             {plan.scenario}, {writeInputs(plan.inputs.length)}, measured at t {writeSeconds(plan.untilUs)} s.{" "}
@@ -131,11 +114,16 @@ function MeasureResult({ run, figure }: { readonly run: MeasureRun; readonly fig
               ? "No invariant was violated."
               : `An invariant was violated in ${formatCount(broken)} of them; those runs stopped early and are excluded from the statistics.`}
           </p>
-          <MetricsTable outcomes={outcomes} figure={figure} onOpen={open} />
-          <RunsTable outcomes={outcomes} figure={figure} onOpen={open} />
+          {failed.length === 0 ? null : (
+            <p className="measure-problem" role="alert">
+              {pluralize(failed.length, "run")} failed: {failed[0]?.error}
+            </p>
+          )}
+          <MetricsTable runs={runs} onOpen={open} />
+          <RunsTable runs={runs} onOpen={open} />
         </>
       )}
-      {status === "stopped" && outcomes.length === 0 ? (
+      {status === "stopped" && runs.length === 0 ? (
         <Button onPress={() => experimentStore.setState({ measure: null })}>Clear</Button>
       ) : null}
     </>

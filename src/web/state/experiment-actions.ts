@@ -7,6 +7,7 @@
  */
 
 import type { SeedResult } from "../../analysis/experiments/order.ts";
+import { planSeeds } from "../../analysis/experiments/sweep.ts";
 import type { Client } from "../../host/client.ts";
 import type { SeedSearchProgress } from "../../host/experiments.ts";
 import { naming } from "../../host/load-code.ts";
@@ -129,16 +130,12 @@ async function measure(
   const inputs = client.inputs().filter(({ atUs }) => atUs <= untilUs);
   const { scenario } = run;
   const { parameters = {}, defects = [] } = client.settings();
-  const plan = { scenario, seeds, inputs, untilUs, defects, parameters };
-  const shown = { status: "running", plan, share: 0, events: 0, outcomes: [] } as const;
-  store.setState({ measure: shown });
-  const reply = await facade.measureSeeds(facade.pool, plan, (progress) => {
-    if (isCurrent()) store.setState({ measure: { status: "running", plan, ...progress } });
+  const plan = planSeeds({ scenario, seeds, inputs, untilUs, defects, parameters });
+  store.setState({ measure: { status: "running", plan, share: 0, events: 0, runs: [] } });
+  await facade.runSweep(facade.pool, plan, (progress) => {
+    const status = progress.runs.length === plan.jobs.length ? "done" : "running";
+    if (isCurrent()) store.setState({ measure: { status, plan, ...progress } });
   });
-  if (!isCurrent()) return;
-  const last = store.getState().measure ?? shown;
-  store.setState({ measure: { ...last, status: reply.ok ? "done" : "stopped" }, ...problemOf(reply) });
-  if (!reply.ok) facade.pool.cancel();
 }
 
 async function hunt(
@@ -211,9 +208,9 @@ async function compareModes(
 
 async function openSeed(options: ExperimentOptions, seed: number): Promise<void> {
   const { measure: measured } = options.store.getState();
-  const outcome = measured?.outcomes.find((one) => one.seed === seed);
-  if (measured === null || outcome === undefined) return;
-  const { seeds: _all, untilUs: _end, ...run } = measured.plan;
+  const outcome = measured?.runs.find((one) => one.seed === seed)?.outcome;
+  if (measured === null || !outcome) return;
+  const run = measured.plan.sweep;
   const { reachedUs: atUs, hash } = outcome;
   await open(options, { ...run, seed, atUs, hash });
 }

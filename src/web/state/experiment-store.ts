@@ -7,8 +7,9 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { FaultRate, SeedResult, TrialOutcome } from "../../analysis/experiments/order.ts";
-import type { MeasurePlan, SeedSearchProgress, ShrinkProgress } from "../../host/experiments.ts";
+import type { FaultRate, SeedResult } from "../../analysis/experiments/order.ts";
+import type { SweepPlan } from "../../analysis/experiments/sweep.ts";
+import type { SeedSearchProgress, ShrinkProgress, SweepProgress } from "../../host/experiments.ts";
 import type { ModeMetrics } from "../../host/mode-choice.ts";
 import type { Experiments } from "../../host/open-experiments.ts";
 import type { Arrival } from "./open-moment.ts";
@@ -16,13 +17,9 @@ import type { Arrival } from "./open-moment.ts";
 export type Progressing = "running" | "done" | "stopped";
 
 /** The same run with many seeds. */
-export interface MeasureRun {
+export interface MeasureRun extends SweepProgress {
   readonly status: Progressing;
-  readonly plan: MeasurePlan;
-  readonly share: number;
-  readonly events: number;
-  /** In the order of the seeds. */
-  readonly outcomes: readonly TrialOutcome[];
+  readonly plan: SweepPlan;
 }
 
 export interface SeedSearchRequest {

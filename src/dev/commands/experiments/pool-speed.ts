@@ -3,13 +3,14 @@
  * affects both. Workers are reused, as in the page; start-up time is reported separately.
  */
 
+import { planSeeds } from "../../../analysis/experiments/sweep.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import {
   createExperimentPool,
   type ExperimentPool,
   type StartExperimentWorker,
 } from "../../../host/experiment-pool.ts";
-import { measureSeeds, searchSeeds } from "../../../host/experiments.ts";
+import { runSweep, searchSeeds } from "../../../host/experiments.ts";
 import { measurePairs, undisturbed } from "../measuring/pairs.ts";
 import { quartilesOf } from "../measuring/statistics.ts";
 
@@ -89,7 +90,7 @@ function work(pool: ExperimentPool, plan: PoolPlan): Promise<unknown> {
   const ignore = (): void => undefined;
   if (isHunt) return searchSeeds(pool, { ...run, first: 1, count: seeds, checker: null }, ignore);
   const all = Array.from({ length: seeds }, (_, i) => i + 1);
-  return measureSeeds(pool, { ...run, inputs: [], untilUs, seeds: all }, ignore);
+  return runSweep(pool, planSeeds({ ...run, inputs: [], untilUs, seeds: all }), ignore);
 }
 
 function summaryOf(rounds: readonly PoolRound[]): Omit<PoolSpeed, "firstRatio" | "isEqual"> {

@@ -1,0 +1,130 @@
+/** What a sweep can vary in a run: its variables, settings and parameters. A factor is plain data, so a worker can list them for a page. */
+
+import { err, ok, type Result, SECOND_US } from "../../engine/base/index.ts";
+import { defaultOf, editionIn, isTooNew } from "../../engine/world/edition.ts";
+import {
+  belongsToFile,
+  type ParameterSpec,
+  type Parameters,
+  type Resources,
+  resolveParameters,
+  type Scenario,
+} from "../../engine/world/scenario.ts";
+import { World } from "../../engine/world/world.ts";
+import { hasLoop, readClientFigures, readConfig } from "../../platform/cluster/index.ts";
+import type { SettingSpec } from "../../platform/foundation/config/index.ts";
+import { FEATURE_VARIABLES, type FeatureVariable } from "../../platform/tuning/model/index.ts";
+import { variableWords } from "../tuning/variable-wording.ts";
+import { SUGGESTED_MAX, suggestedValues } from "./suggested-values.ts";
+import { type Factor, HOLD_AT_US, type SweepValue } from "./sweep.ts";
+
+type Domain = Pick<Factor, "current" | "min" | "max" | "isWhole" | "choices">;
+
+/** The variables of the agents' training, each with the parameter that gives its first value. */
+const TRAINING_VARIABLES = [
+  ["learning_rate", "learningRate"],
+  ["momentum", "momentum"],
+  ["batch_size", "batchSize"],
+] as const;
+const BOOT_STEP_US = SECOND_US / 100;
+
+/** The most likely choice comes first: the variables of a service, then the scenario's own parameters. */
+export function readFactors(
+  scenario: Scenario,
+  given: Parameters,
+  resources: Resources,
+): Result<readonly Factor[]> {
+  const resolved = resolveParameters(scenario, given);
+  if (!resolved.ok) return resolved;
+  const parameters = resolved.value;
+  const problem = scenario.checkFiles?.(parameters, resources);
+  if (problem !== undefined) return err(problem);
+  const edition = editionIn(scenario.parameters, parameters);
+  const specs = scenario.parameters.filter(
+    (spec) => !belongsToFile(spec) && !spec.isEdition && !spec.isSet && !isTooNew(spec, edition),
+  );
+  const ofParameters = specs.map((spec) =>
+    parameterFactor(spec, parameters[spec.name] ?? defaultOf(spec, edition)),
+  );
+  if (!scenario.actions?.some(({ kind }) => kind === "set_config")) return ok(ofParameters);
+  const world = bootedWorld(scenario, parameters, resources);
+  const canTurnOff = scenario.features?.every(({ parameters: own = [] }) =>
+    own.every(({ name }) => name !== "tuning"),
+  );
+  const turnsTuningOff = canTurnOff === true && specs.some(({ name }) => name === "tuning");
+  const settings = readConfig(world.nodes).settings.filter(({ isReadOnly }) => !isReadOnly);
+  const training = turnsTuningOff ? trainingFactors(scenario, ofParameters) : [];
+  const variables = [...featureFactors(world), ...training].map((one) => ({ ...one, turnsTuningOff }));
+  return ok([
+    ...variables,
+    ...ofParameters.filter(({ name }) => variables.every((one) => one.name !== name)),
+    ...settings.filter(({ path }) => variables.every(({ setting }) => setting !== path)).map(settingFactor),
+  ]);
+}
+
+/** Only a running config server knows all settings. */
+function bootedWorld(scenario: Scenario, parameters: Parameters, resources: Resources): World {
+  const world = new World({ scenario, parameters, resources, seed: 1, isLean: true });
+  while (world.nowUs < HOLD_AT_US && readConfig(world.nodes).settings.length === 0)
+    world.runUntil(world.nowUs + BOOT_STEP_US, Number.POSITIVE_INFINITY);
+  return world;
+}
+
+function withSuggestions(domain: Domain, isSearchRange = false): Domain & Pick<Factor, "suggested"> {
+  const { current, choices = typeof current === "boolean" ? [false, true] : undefined } = domain;
+  if (choices !== undefined) return { current, choices, suggested: choices.slice(0, SUGGESTED_MAX) };
+  const suggested =
+    typeof current === "number" ? suggestedValues({ ...domain, current }, isSearchRange) : [current];
+  return { ...domain, suggested };
+}
+
+function parameterFactor(
+  { name, title, min, max, isWhole, choices }: ParameterSpec,
+  current: SweepValue,
+): Factor {
+  const domain = withSuggestions({ current, min, max, isWhole, choices });
+  return { kind: "parameter", name, title, isLabel: true, parameter: name, ...domain };
+}
+
+function settingFactor(spec: SettingSpec): Factor {
+  const { path, title } = spec;
+  return {
+    kind: "setting",
+    name: path,
+    title,
+    isLabel: true,
+    setting: path,
+    ...withSuggestions(domainOf(spec)),
+  };
+}
+
+function domainOf(spec: SettingSpec | FeatureVariable["spec"]): Domain {
+  const current = spec.initial;
+  if ("min" in spec) return { current, min: spec.min, max: spec.max, isWhole: spec.type === "integer" };
+  return "choices" in spec ? { current, choices: spec.choices } : { current };
+}
+
+/** A variable without a setting is held by `force`, which edition 1 lacks. */
+function featureFactors({ nodes, scenario, parameters }: World): readonly Factor[] {
+  const leading = readClientFigures(nodes)?.tradeOff?.variable;
+  return nodes
+    .slice(0, 1)
+    .flatMap((node) => FEATURE_VARIABLES.valuesIn(node))
+    .filter(({ definition }) => definition.setting !== undefined || hasLoop(parameters))
+    .toSorted((a, b) => Number(b.spec.name === leading) - Number(a.spec.name === leading))
+    .map(({ spec, definition: { setting }, validate }): Factor => {
+      const domain = withSuggestions(domainOf(spec), true);
+      const suggested = domain.suggested.filter((value) => validate?.(value) === undefined);
+      return { kind: "variable", ...variableWords(scenario, spec.name), setting, ...domain, suggested };
+    });
+}
+
+function trainingFactors(scenario: Scenario, parameters: readonly Factor[]): readonly Factor[] {
+  return TRAINING_VARIABLES.flatMap(([name, parameter]) =>
+    parameters
+      .filter((one) => one.name === parameter)
+      .map(({ title: _title, isLabel: _isLabel, ...factor }): Factor => {
+        return { ...factor, ...variableWords(scenario, name), kind: "variable" };
+      }),
+  );
+}

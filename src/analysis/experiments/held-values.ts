@@ -1,0 +1,47 @@
+/**
+ * Observes whether the values that a sweep holds fixed stay in force. The plan removes the inputs that name them, but a crash,
+ * a console line, a rollback or a user's code can still change one.
+ */
+
+import type { World } from "../../engine/world/world.ts";
+import { readConfig, readTeam } from "../../platform/cluster/index.ts";
+import { variableOf } from "../../platform/mabeam/variables/index.ts";
+import type { HeldValue, LostValue } from "./order.ts";
+import { HOLD_AT_US } from "./sweep.ts";
+
+/** A value that is set on a healthy cluster is in force after this long. */
+const ARRIVAL_US = 1_000_000;
+
+export class HeldValues {
+  readonly #world: World;
+  readonly #held: readonly HeldValue[];
+  readonly #lost = new Map<string, LostValue>();
+
+  constructor(world: World, held: readonly HeldValue[]) {
+    this.#world = world;
+    this.#held = held;
+  }
+
+  look(): void {
+    const { nowUs: atUs } = this.#world;
+    if (atUs < HOLD_AT_US + ARRIVAL_US) return;
+    for (const one of this.#held) {
+      const found = this.#lost.has(one.name) ? undefined : this.#valueOf(one);
+      if (found !== undefined && found !== one.value)
+        this.#lost.set(one.name, { name: one.name, atUs, found });
+    }
+  }
+
+  /** For each value that did not stay, the first moment at which another was seen. */
+  lost(): readonly LostValue[] {
+    return [...this.#lost.values()];
+  }
+
+  /** Undefined while no server that knows it is running. */
+  #valueOf({ kind, name }: HeldValue): HeldValue["value"] | undefined {
+    const { nodes } = this.#world;
+    return kind === "setting"
+      ? readConfig(nodes).settings.find(({ path }) => path === name)?.value
+      : variableOf(readTeam(nodes), name)?.value;
+  }
+}

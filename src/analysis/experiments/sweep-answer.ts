@@ -1,0 +1,166 @@
+/**
+ * The answer of a sweep, as data: which values met the limits, and which did best.
+ *
+ * Invariants
+ * - A point meets the limits only if a comparable run of every seed did.
+ * - A point is the best only if no rival beat it on any seed, and only once all runs have finished.
+ * - Every finished run is in the answer, with its marks.
+ */
+
+import {
+  mergeResultSpecs,
+  type ResultSpec,
+  type RunResult,
+  resultValue,
+} from "../../engine/world/run-result.ts";
+import type { Factor, SweepPlan, SweepPoint } from "./sweep.ts";
+import { isComparable, marksOf, type RunMark, resultsOf, type SweepRun } from "./sweep-runs.ts";
+
+export interface AnsweredRun {
+  readonly seed: number;
+  /** Of the answer's result; null if the run has none. */
+  readonly value: number | null;
+  /** The objectives and constraints that it missed, with their values. */
+  readonly missed: readonly { readonly id: string; readonly value: number | null }[];
+  readonly marks: readonly RunMark[];
+}
+
+export interface AnsweredPoint {
+  readonly values: SweepPoint;
+  /** The finished ones, in the order of the seeds. */
+  readonly runs: readonly AnsweredRun[];
+  /** On how many seeds it kept all limits. `unknown`: some seed has no comparable run. Without limits, it keeps them. */
+  readonly verdict: "every_seed" | "some_seeds" | "no_seed" | "unknown";
+  /** Several points are the best if they tie on every seed. */
+  readonly isBest: boolean;
+}
+
+export interface SweepAnswer {
+  readonly factors: readonly Factor[];
+  readonly seeds: readonly number[];
+  readonly isComplete: boolean;
+  /** Those that some run has a value for, the scenario's own first. */
+  readonly results: readonly ResultSpec[];
+  /** The one that points are compared by; null while no run has any. */
+  readonly result: ResultSpec | null;
+  /** The objectives and constraints. */
+  readonly limits: readonly ResultSpec[];
+  readonly points: readonly AnsweredPoint[];
+  /** The points in which the agents chose the variables. */
+  readonly agents: readonly AnsweredPoint[];
+  /** For each seed, the indexes of the points that did best on it. Empty if nothing can be ranked. */
+  readonly bestBySeed: readonly (readonly number[])[];
+  /** How many of the run's own inputs were left out, because they change what is varied. */
+  readonly inputsLeftOut: number;
+}
+
+interface Measured {
+  readonly seed: number;
+  readonly results: readonly RunResult[];
+  readonly marks: readonly RunMark[];
+}
+
+interface Judged extends Pick<AnsweredPoint, "values" | "verdict"> {
+  readonly runs: readonly (Measured & Pick<AnsweredRun, "missed">)[];
+}
+
+/** Without `resultId`, or if no run has that result, it compares by the first result that tells the candidates apart. */
+export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId?: string): SweepAnswer {
+  const { seeds } = plan.sweep;
+  const byPoint = groupByPoint(plan, runs);
+  const lists = byPoint.flatMap((point) => point.runs.map(({ results }) => results));
+  const ownIds = new Set(runs.flatMap(({ outcome }) => outcome?.results.map(({ id }) => id) ?? []));
+  const results = mergeResultSpecs(lists)
+    .filter((spec) => lists.some((list) => list.some(({ id, value }) => id === spec.id && value !== null)))
+    .toSorted((a, b) => Number(ownIds.has(b.id)) - Number(ownIds.has(a.id)));
+  const limits = results.filter(({ limit }) => limit !== undefined);
+  const judged = byPoint.map((point) => judge(point, limits, seeds.length));
+  const fixed = judged.filter(({ values }) => !values.includes(null));
+  const meeting = fixed.filter(({ verdict }) => verdict === "every_seed");
+  const known = fixed.filter(({ verdict }) => verdict !== "unknown");
+  const rivals = meeting.length > 0 ? meeting : known;
+  const own = results.filter(({ id }) => ownIds.has(id));
+  const result =
+    results.find(({ id }) => id === resultId) ??
+    tellingResult(own.length > 0 ? own : results, rivals.length > 1 ? rivals : known);
+  const isComplete = runs.length === plan.jobs.length;
+  const winners = isComplete && result !== null && known.length > 1 ? winnersBySeed(rivals, result) : [];
+  const answered = (point: Judged): AnsweredPoint => ({
+    values: point.values,
+    verdict: point.verdict,
+    isBest: winners.length > 0 && winners.every((best) => best.includes(point)),
+    runs: point.runs.map(({ seed, missed, marks, results: all }) => {
+      return { seed, value: result && resultValue(all, result), missed, marks };
+    }),
+  });
+  return {
+    ...{ factors: plan.varied.map(({ factor }) => factor), seeds, isComplete, results, result, limits },
+    points: fixed.map(answered),
+    agents: judged.filter((point) => !fixed.includes(point)).map(answered),
+    bestBySeed: winners.map((best) => best.map((point) => fixed.indexOf(point))),
+    inputsLeftOut: plan.leftOut.length,
+  };
+}
+
+function groupByPoint(
+  { jobs }: SweepPlan,
+  runs: readonly SweepRun[],
+): readonly { readonly values: SweepPoint; readonly runs: readonly Measured[] }[] {
+  const finished = new Map(runs.map((run) => [JSON.stringify([run.values, run.seed]), run]));
+  const points = new Map<string, { values: SweepPoint; runs: Measured[] }>();
+  for (const { values, order } of jobs) {
+    const point = points.get(JSON.stringify(values)) ?? { values, runs: [] };
+    points.set(JSON.stringify(values), point);
+    const run = finished.get(JSON.stringify([values, order.seed]));
+    if (run === undefined) continue;
+    point.runs.push({
+      seed: run.seed,
+      results: run.outcome ? resultsOf(run.outcome) : [],
+      marks: marksOf(run),
+    });
+  }
+  return [...points.values()];
+}
+
+function judge(
+  point: { readonly values: SweepPoint; readonly runs: readonly Measured[] },
+  limits: readonly ResultSpec[],
+  seeds: number,
+): Judged {
+  const runs = point.runs.map((run) => ({
+    ...run,
+    missed: isComparable(run.marks) ? limits.flatMap((spec) => missOf(run.results, spec)) : [],
+  }));
+  const comparable = runs.filter(({ marks }) => isComparable(marks));
+  const kept = comparable.filter(({ missed }) => missed.length === 0).length;
+  const verdict = kept === seeds ? "every_seed" : kept > 0 ? "some_seeds" : "no_seed";
+  return { values: point.values, runs, verdict: comparable.length < seeds ? "unknown" : verdict };
+}
+
+/** A limit can depend on what is varied, so each run is held to its own. A run without a value has not shown that it keeps it. */
+function missOf(results: readonly RunResult[], { id }: ResultSpec): AnsweredRun["missed"] {
+  const own = results.find((one) => one.id === id);
+  if (own === undefined) return [];
+  const { value, limit: { atLeast = -Infinity, atMost = Infinity } = {} } = own;
+  return value !== null && value >= atLeast && value <= atMost ? [] : [{ id, value }];
+}
+
+/** A result that can be ranked comes before one that cannot. */
+function tellingResult(results: readonly ResultSpec[], points: readonly Judged[]): ResultSpec | null {
+  const differing = results.filter(
+    (spec) =>
+      new Set(points.map(({ runs }) => runs.map((run) => resultValue(run.results, spec)).join())).size > 1,
+  );
+  return differing.find(({ better }) => better !== undefined) ?? differing[0] ?? results[0] ?? null;
+}
+
+/** Runs are compared seed by seed, because a seed that is hard for one value is usually hard for all. */
+function winnersBySeed(rivals: readonly Judged[], result: ResultSpec): readonly (readonly Judged[])[] {
+  const columns = rivals.map(({ runs }) => runs.map(({ results }) => resultValue(results, result)));
+  if (result.better === undefined || columns.some((values) => values.includes(null))) return [];
+  const pick = result.better === "lower" ? Math.min : Math.max;
+  return (columns[0] ?? []).map((_, seedAt) => {
+    const values = columns.map((column) => column[seedAt] as number);
+    return rivals.filter((_rival, at) => values[at] === pick(...values));
+  });
+}

@@ -1,0 +1,230 @@
+/** The answer of a sweep in words. It names only values that were run, and never a range between them. */
+
+import { listed, listedUpTo, pluralize } from "../../engine/base/index.ts";
+import type { ResultSpec } from "../../engine/world/run-result.ts";
+import { formatCount, formatNumber } from "../figures/numbers.ts";
+import { settingText, variableTitle } from "../tuning/variable-wording.ts";
+import type { Factor, SweepPoint } from "./sweep.ts";
+import type { AnsweredPoint, SweepAnswer } from "./sweep-answer.ts";
+import { isComparable } from "./sweep-runs.ts";
+
+export interface AnswerText {
+  /** One sentence. */
+  readonly headline: string;
+  /** The agents' result, the values that missed a limit, and the marked runs. It may be empty. */
+  readonly detail: string;
+}
+
+const NAMED_MAX = 8;
+/** More seeds than this give a range instead of each value. */
+const VALUES_LISTED_MAX = 3;
+
+export function answerText(answer: SweepAnswer): AnswerText {
+  const detail = [agentsText(answer), ...missesText(answer), ...marksText(answer)];
+  return { headline: headlineOf(answer), detail: detail.filter((text) => text !== "").join(" ") };
+}
+
+/** A count is written in full. */
+export function resultText({ kind, unit }: ResultSpec, value: number | null): string {
+  return kind === "total" && Number.isInteger(value) && isCounted(unit)
+    ? formatCount(value)
+    : formatNumber(value, unit);
+}
+
+/** "a batch size of 12", or "the agents". */
+export function pointText(factors: readonly Factor[], values: SweepPoint): string {
+  const parts = factors.flatMap((factor, at) =>
+    values[at] === null ? [] : settingText(factor, String(values[at])),
+  );
+  return [...(values.includes(null) ? ["the agents"] : []), ...parts].join(" with ") || "the run";
+}
+
+/** A unit such as "requests" repeats the title, unlike "ms" or "%". */
+function isCounted(unit: string): boolean {
+  return unit === "" || /^[a-z]{3,}s$/.test(unit);
+}
+
+function headlineOf(answer: SweepAnswer): string {
+  const { points, limits, isComplete, result } = answer;
+  const known = points.filter(({ verdict }) => verdict !== "unknown");
+  if (known.length === 0 || result === null)
+    return isComplete
+      ? "No value has a usable run on every seed."
+      : "No value has been run on every seed yet.";
+  const meeting = points.filter(({ verdict }) => verdict === "every_seed");
+  if (limits.length === 0)
+    return sentence(answer, rankingText(answer, true) ?? rangeText(answer, known, result));
+  const met = `met ${limitsText(limits)} ${seedsText(answer)}`;
+  const ranking = rankingText(answer, meeting.length === 0);
+  if (meeting.length === 0) {
+    const none = points.length === 1 ? `${subject(answer, points)} has not` : "none of these values";
+    return sentence(answer, `${none} ${met}${ranking === undefined ? "" : `; ${ranking}`}`);
+  }
+  const [only] = meeting;
+  if (only !== undefined && meeting.length === 1) {
+    const who = `${known.length > 1 ? "of these values, only " : ""}${subject(answer, meeting)}`;
+    return sentence(answer, `${who} ${met} (${lowerFirst(result.title)}: ${valuesText(result, [only])})`);
+  }
+  return sentence(answer, `${subject(answer, meeting)} ${met}${ranking === undefined ? "" : `; ${ranking}`}`);
+}
+
+/** A name without a title keeps its case. */
+function sentence({ isComplete, factors }: SweepAnswer, text: string): string {
+  if (!isComplete) return `So far, ${text}.`;
+  const startsWithName = factors.some(({ name }) => text.startsWith(`${name} = `));
+  return `${startsWithName ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`;
+}
+
+/** Undefined if the points cannot be ranked. With `isFirstMention`, it names the factor and the seeds. */
+function rankingText(answer: SweepAnswer, isFirstMention: boolean): string | undefined {
+  const { points, bestBySeed, result, limits } = answer;
+  if (bestBySeed.length === 0 || result === null) return undefined;
+  const name = (some: readonly AnsweredPoint[]): string =>
+    isFirstMention ? subject(answer, some) : shortNames(answer, some);
+  const best = points.filter(({ isBest }) => isBest);
+  if (best.length === 0) {
+    const leaders = points.filter((_, at) => bestBySeed.some((indexes) => indexes.includes(at)));
+    return `the seeds disagree on which has ${superlative(result)}, with ${name(leaders)} each ahead on some`;
+  }
+  const seeds = limits.length === 0 ? seedsText(answer) : answer.seeds.length > 1 ? "on each" : "";
+  const verb = best.length > 1 ? "tied for" : "had";
+  return `${[name(best), verb, superlative(result), seeds].join(" ").trim()}: ${valuesText(result, best.slice(0, 1))}`;
+}
+
+function rangeText(answer: SweepAnswer, points: readonly AnsweredPoint[], result: ResultSpec): string {
+  const values = points.flatMap(comparableValues);
+  const title = lowerFirst(result.title);
+  if (points.length === 1 || values.length === 0)
+    return `${subject(answer, points)} gave ${title}: ${valuesText(result, points)}`;
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  if (low === high) return `every run gave the same ${title}: ${resultText(result, low)}`;
+  const end = (value: number): string => {
+    const reaching = points.filter((point) => comparableValues(point).includes(value));
+    return `${resultText(result, value)} (${subject(answer, reaching)})`;
+  };
+  return `${title} ranged from ${end(low)} to ${end(high)}`;
+}
+
+function agentsText(answer: SweepAnswer): string {
+  const { agents, result, limits, factors } = answer;
+  const [point] = agents;
+  if (point === undefined || agents.length > 1 || point.verdict === "unknown" || result === null) return "";
+  const starts = factors.filter(({ kind }) => kind === "variable").map(({ current }) => String(current));
+  const verdict = limits.length === 0 ? "" : `, and ${verdictText(answer, point)}`;
+  return `The agents, who started from ${listed(starts)}, had ${valuesText(result, agents)}${verdict}.`;
+}
+
+function verdictText(answer: SweepAnswer, point: AnsweredPoint): string {
+  if (point.verdict === "every_seed") return `met ${limitsText(answer.limits)} ${seedsText(answer)}`;
+  const count = point.runs.filter(({ missed }) => missed.length > 0).length;
+  const seeds =
+    point.verdict === "no_seed" ? seedsText(answer) : `on ${count} of ${answer.seeds.length} seeds`;
+  return `missed ${missedText(answer, [point])} ${seeds}`;
+}
+
+function missesText(answer: SweepAnswer): readonly string[] {
+  const withVerdict = (wanted: AnsweredPoint["verdict"]) =>
+    answer.points.filter(({ verdict }) => verdict === wanted);
+  const [never, sometimes] = [withVerdict("no_seed"), withVerdict("some_seeds")];
+  const byLimits = new Map<string, AnsweredPoint[]>();
+  for (const point of never) {
+    const missed = missedText(answer, [point]);
+    byLimits.set(missed, [...(byLimits.get(missed) ?? []), point]);
+  }
+  const groups = Array.from(
+    byLimits,
+    ([missed, some]) => `at ${shortNames(answer, some)}, every run missed ${missed}`,
+  );
+  const disagreement = `At ${shortNames(answer, sometimes)} the seeds disagree: only some missed ${missedText(answer, sometimes)}.`;
+  return [sometimes.length > 0 ? disagreement : "", ...groups.map((text) => `A${text.slice(1)}.`)];
+}
+
+/** The limits that all of the failing runs missed, or else those that any of them did. */
+function missedText({ limits }: SweepAnswer, points: readonly AnsweredPoint[]): string {
+  const failing = points.flatMap(({ runs }) => runs).filter(({ missed }) => missed.length > 0);
+  const countOf = (spec: ResultSpec): number =>
+    failing.filter(({ missed }) => missed.some(({ id }) => id === spec.id)).length;
+  const always = limits.filter((spec) => countOf(spec) === failing.length);
+  const named = always.length > 0 ? always.slice(0, 1) : limits.filter((spec) => countOf(spec) > 0);
+  return listed(named.map(limitText), "or");
+}
+
+function limitText(spec: ResultSpec): string {
+  const { atLeast, atMost = null } = spec.limit ?? {};
+  const bound =
+    atLeast === undefined ? `at most ${resultText(spec, atMost)}` : `at least ${resultText(spec, atLeast)}`;
+  return `“${spec.title}” (${bound})`;
+}
+
+function marksText({ points, agents, inputsLeftOut, factors }: SweepAnswer): readonly string[] {
+  const marks = [...points, ...agents].flatMap(({ runs }) => runs.map((run) => run.marks));
+  const unusable = marks.filter((own) => !isComparable(own));
+  const count = (kind: string): number => unusable.filter(([first]) => first?.kind === kind).length;
+  const reasons = [
+    [count("failed"), "failed"],
+    [count("violation"), "violated an invariant"],
+    [count("not_held"), "did not keep the fixed value"],
+  ] as const;
+  const causes = reasons
+    .filter(([runs]) => runs > 0)
+    .map(([runs, what]) => `${pluralize(runs, "run")} ${what}`);
+  const incomplete = marks.filter((own) => own.length > 0 && isComparable(own)).length;
+  const names = listed(factors.filter(({ kind }) => kind !== "parameter").map(variableTitle), "or");
+  return [
+    causes.length > 0 ? `${listed(causes)}; such a run supports no value.` : "",
+    incomplete > 0 ? `In ${pluralize(incomplete, "run")}, an action was skipped or refused.` : "",
+    inputsLeftOut > 0 ? `Left out: ${pluralize(inputsLeftOut, "input")} that would change “${names}”.` : "",
+  ];
+}
+
+/** "batch sizes of 8 and 12". */
+function subject(answer: SweepAnswer, points: readonly AnsweredPoint[]): string {
+  const [factor, ...others] = answer.factors;
+  if (factor !== undefined && others.length === 0 && points.length <= NAMED_MAX)
+    return settingText(factor, ...points.map(({ values }) => String(values[0])));
+  const texts = points.map(({ values }) => pointText(answer.factors, values));
+  return listedUpTo(VALUES_LISTED_MAX, texts);
+}
+
+/** "8 and 12", once the factor has been named. */
+function shortNames(answer: SweepAnswer, points: readonly AnsweredPoint[]): string {
+  if (answer.factors.length !== 1) return subject(answer, points);
+  return listedUpTo(
+    NAMED_MAX,
+    points.map(({ values }) => String(values[0])),
+  );
+}
+
+function comparableValues({ runs }: AnsweredPoint): readonly number[] {
+  return runs.flatMap(({ value, marks }) => (value !== null && isComparable(marks) ? value : []));
+}
+
+function valuesText(result: ResultSpec, points: readonly AnsweredPoint[]): string {
+  const values = points.flatMap(comparableValues).toSorted((a, b) => a - b);
+  const texts = [...new Set(values.map((value) => resultText(result, value)))];
+  if (texts.length === 0) return "no value";
+  return values.length > VALUES_LISTED_MAX && texts.length > 1
+    ? `${texts[0]} to ${texts.at(-1)}`
+    : listed(texts);
+}
+
+function seedsText({ seeds }: SweepAnswer): string {
+  if (seeds.length === 1) return `on seed ${seeds[0]}`;
+  return seeds.length === 2 ? "on both seeds" : `on all ${seeds.length} seeds`;
+}
+
+function limitsText(limits: readonly ResultSpec[]): string {
+  const [only] = limits;
+  return only !== undefined && limits.length === 1 ? limitText(only) : "every objective and constraint";
+}
+
+function superlative({ title, kind, unit, better }: ResultSpec): string {
+  const isCount = kind === "total" && isCounted(unit) && /^[^:]*s$/.test(title);
+  const [lower, higher] = isCount ? ["fewest", "most"] : ["lowest", "highest"];
+  return `the ${better === "lower" ? lower : higher} ${lowerFirst(title)}`;
+}
+
+/** An abbreviation, such as "GPU time", keeps its case. */
+function lowerFirst(title: string): string {
+  return title.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase());
+}
