@@ -307,6 +307,37 @@ test("repeated kills keep their distance, so the supervisor does not give up", a
   );
 });
 
+test("recompile keeps each entry's node and an interrupt, also after a rewind and a reload", async ({
+  page,
+}) => {
+  const box = "defmodule Box do\n  def start, do: Agent.start(fn -> node() end, name: Box)\nend\n";
+  const transcript = page.getByRole("region", { name: "Transcript" });
+  await openExample(page);
+  await code(page).fill(box);
+  await choose(page, "More", /^Use 3 nodes/);
+  await expect(transcript).toContainText("Loaded Box");
+  await inPage(page, 'session.act({ kind: "console", target: "n2", text: "Box.start()" })');
+  await advance(page, 2);
+  await enter(page, "Box.start(); receive do x -> x end");
+  await page.getByRole("button", { name: /^Interrupt/ }).click();
+  await expect(transcript).toContainText("interrupted");
+  await enter(page, "{Agent.get({Box, :n2}, & &1), System.monotonic_time()}");
+  await expect(transcript).toContainText("{:n2, ");
+  const before = await answer(page).innerText();
+  await seek(page, 1);
+  for (const comment of ["# once", "# twice"]) {
+    await code(page).fill(box + comment);
+    await enter(page, "recompile");
+    await expect(page.getByText("Edited, not run")).toBeHidden();
+    await expect(prompt(page)).toBeFocused();
+    await expect(answer(page)).toHaveText(before);
+    await expect(page).toHaveURL(/do=|x=/);
+    await advance(page, 1);
+    await page.reload();
+    await expect(answer(page)).toHaveText(before);
+  }
+});
+
 test("an entry takes one request, and does not restyle the whole page", async ({ page, browser }) => {
   await openExample(page);
   await inPage(page, `session.act({ kind: "console", target: "n1", text: 'Chat.Room.say("lobby", "hi")' })`);

@@ -58,7 +58,7 @@ export interface Client {
   changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>>;
   completeEntry(node: string, text: string): Promise<Reply<Completions>>;
   stepToAnswer(node: string): Promise<Reply<boolean>>;
-  skipUntil: WorkerApi["skipUntil"];
+  repeatInputs: WorkerApi["repeatInputs"];
   /** Inputs of the open branch, oldest first, those still to come included. */
   inputs(): readonly InputRecord[];
   /** What the open run was given beside scenario, seed and inputs: parameters and seeded bugs, where there are any. */

@@ -83,7 +83,7 @@ export function createClient(options: ClientOptions): Client {
     completeEntry: (node, text) =>
       askLink(memory, (api) => api.completeEntry(node, text), { deadlineMs: FETCH_DEADLINE_MS }),
     stepToAnswer: (node) => ask((api) => api.stepToAnswer(node)),
-    skipUntil: (...args) => ask((api) => api.skipUntil(...args)),
+    repeatInputs: (...args) => ask((api) => api.repeatInputs(...args)),
     inputs: () => memory.inputs,
     settings: () => settingsOf(memory.opened),
     reopen: (untilUs) => reopen(memory, options, untilUs),

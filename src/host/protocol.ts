@@ -10,7 +10,7 @@
  * - `protocolVersion` is checked in `hello`; a mismatch is refused before anything runs.
  */
 
-import type { ProcessPlace } from "../analysis/console/process-place.ts";
+import type { InputInContext } from "../analysis/console/input-context.ts";
 import type { ExportFile } from "../analysis/exports/export-format.ts";
 import type { BranchPlan } from "../analysis/timeline/regrow.ts";
 import type { Completions } from "../engine/world/console.ts";
@@ -29,11 +29,10 @@ export type Reply<T = null> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: string };
 
-export interface Skipped {
-  readonly isThere: boolean;
-  readonly nowUs: number;
-  /** Of the process that is now at the place which the request has named. */
-  readonly pid: string | null;
+export interface RepeatedInput {
+  readonly atUs: number;
+  /** Present if the run could not take the input. */
+  readonly whyMissed?: string;
 }
 
 export interface Hello {
@@ -148,8 +147,8 @@ export interface WorkerApi {
   completeEntry(node: string, text: string): Promise<Reply<Completions>>;
   /** Moves a paused run on a little, for the answer of a console. True if the run must play for it. */
   stepToAnswer(node: string): Promise<Reply<boolean>>;
-  /** Skips a session's time until its console has answered and `us` is reached. A long way takes several requests. */
-  skipUntil(node: string, us: number, place?: ProcessPlace): Promise<Reply<Skipped>>;
+  /** Gives a paused session the inputs of an earlier run, as many as one slice allows. */
+  repeatInputs(inputs: readonly InputInContext[], delayUs: number): Promise<Reply<readonly RepeatedInput[]>>;
   /** The port on which frames are posted and acknowledged (`{ack: frameId}`). */
   connect(port: MessagePort): Promise<Reply>;
   ping(): Promise<Reply<number>>;

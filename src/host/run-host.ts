@@ -10,7 +10,7 @@
  * - A programmer error inside the run stops that run and is reported with seed, time and last events; the host lives.
  */
 
-import type { ProcessPlace } from "../analysis/console/process-place.ts";
+import type { InputInContext } from "../analysis/console/input-context.ts";
 import { roleOf } from "../analysis/run/action-role.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { consoleSessionOf, needsConsole } from "../engine/world/console.ts";
@@ -41,8 +41,8 @@ import type {
   Journal,
   MountRequest,
   OpenRequest,
+  RepeatedInput,
   Reply,
-  Skipped,
   Transport,
   WorkerApi,
 } from "./protocol.ts";
@@ -216,9 +216,12 @@ export class RunHost implements WorkerApi {
     return this.#withDriver((driver) => stepToAnswer(driver, node));
   }
 
-  async skipUntil(node: string, us: number, place?: ProcessPlace): Promise<Reply<Skipped>> {
-    const { skipUntil } = await loadCode(() => import("./console/requests.ts"));
-    return this.#withDriver((driver) => skipUntil(driver, node, us, place));
+  async repeatInputs(
+    inputs: readonly InputInContext[],
+    delayUs: number,
+  ): Promise<Reply<readonly RepeatedInput[]>> {
+    const { repeatInputs } = await loadCode(() => import("./console/repeat.ts"));
+    return this.#withInputs(inputs, (driver) => repeatInputs(driver, inputs, delayUs));
   }
 
   async ping(): Promise<Reply<number>> {

@@ -1,6 +1,7 @@
 /** The state at the moment an input took effect, recorded to describe its outcome later. */
 
 import type { Process } from "../../engine/kernel/index.ts";
+import { consoleSessionOf } from "../../engine/world/console.ts";
 import { findProcess } from "../../engine/world/find-process.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
@@ -15,6 +16,7 @@ import {
   readServer,
 } from "../../platform/foundation/consensus/index.ts";
 import { readPlacedNodes } from "../../platform/foundation/distributed-supervision/index.ts";
+import { contextOf, type InputContext } from "../console/input-context.ts";
 import { processName } from "../narration/process-name.ts";
 
 export interface KillNote {
@@ -49,6 +51,8 @@ export interface InputNote {
   readonly isLeaderProcess: boolean;
   /** Of a process that is killed. */
   readonly killed?: KillNote;
+  /** In a session. */
+  readonly context?: InputContext;
   /** Number of the first domain event after it. */
   readonly domainFrom: number;
 }
@@ -84,6 +88,7 @@ export function noteInput(world: World, record: InputRecord, number: number, dom
     isLeaderProcess: process !== undefined && process === leader?.process,
     ...(process !== undefined &&
       record.action.kind === "kill_process" && { killed: noteKill(world, process) }),
+    ...(world.nodes.some(consoleSessionOf) && { context: contextOf(world.nodes, record.action) }),
     domainFrom,
   };
 }

@@ -4,7 +4,6 @@
  */
 
 import type { Node } from "../../engine/kernel/index.ts";
-import type { ProcessPlace } from "../console/process-place.ts";
 import type { Sequence } from "../console/sequence.ts";
 import type { TranscriptLine } from "../console/transcript.ts";
 import type { Timeline } from "./timeline.ts";
@@ -18,7 +17,6 @@ export interface EntrySequence extends Sequence {
 /** In a session, the kill of a process has an exchange, as an entry has. */
 export interface Kill extends Pick<TranscriptLine, "id" | "atUs" | "node"> {
   readonly name: string;
-  readonly place: ProcessPlace;
   /** It happens after the moment shown. */
   readonly isLater: boolean;
 }

@@ -94,8 +94,7 @@ export function recordingClient(
     completeEntry: (...args) =>
       answer("completeEntry", args, { ok: true, value: { prefix: "", choices: [] } }),
     stepToAnswer: (node) => answer("stepToAnswer", [node], { ok: true, value: false }),
-    skipUntil: (...args) =>
-      answer("skipUntil", args, { ok: true, value: { isThere: true, nowUs: 0, pid: null } }),
+    repeatInputs: (...args) => answer("repeatInputs", args, { ok: true, value: args[0] }),
     inputs: () => inputs,
     settings: () => ({}),
     reopen: (untilUs) => answer("reopen", [untilUs], DONE),

@@ -65,7 +65,7 @@ export interface Exchange extends EventId {
   /** The process that evaluates the entry, or the one that was killed. */
   readonly evaluator: Pid;
   /** Present if the exchange begins with a kill from outside instead of an entry. */
-  readonly kill: Pick<Kill, "atUs" | "place"> | undefined;
+  readonly kill: Pick<Kill, "atUs"> | undefined;
   readonly steps: Step[];
   /** By pid, oldest first. A process may get its name after its first message. */
   readonly identities: Map<string, readonly Identity[]>;

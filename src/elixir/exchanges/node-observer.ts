@@ -5,7 +5,6 @@
  * Invariant: it only reads the world, and sees each event of a branch once. A replay is ignored.
  */
 
-import { placeOf } from "../../analysis/console/process-place.ts";
 import { unwrap } from "../../analysis/console/sequence.ts";
 import { readTranscript } from "../../analysis/console/transcript.ts";
 import {
@@ -169,7 +168,7 @@ export class NodeObserver implements SignalObserver {
     const [log, now] = [this.#log(), this.#now()];
     if (now.seq <= log.on(now.node).readSeq) return undefined;
     this.#readUpTo(now.seq - 1);
-    const kill = { atUs: this.#node.nowUs, place: placeOf(this.#node, process) };
+    const kill = { atUs: this.#node.nowUs };
     const exchange = log.begin(`kill ${process.pid}`, process.pid, now, kill);
     log.attribute(now, exchange, 0);
     return exchange;

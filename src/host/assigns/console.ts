@@ -1,7 +1,7 @@
 /** The console of one node. Parameters: `node`, and `examples` (true to list them although the console is not empty). */
 
+import type { InputInContext } from "../../analysis/console/input-context.ts";
 import type { TranscriptLine } from "../../analysis/console/transcript.ts";
-import type { Kill } from "../../analysis/timeline/exchanges.ts";
 
 export interface ConsoleAssigns {
   readonly node: string;
@@ -10,8 +10,8 @@ export interface ConsoleAssigns {
   readonly lines: readonly ConsoleLine[];
   /** After a rewind, the lines that follow the moment shown. */
   readonly laterLines?: readonly ConsoleLine[];
-  /** In a session, the kills that the run has got to, also those after the moment shown. */
-  readonly kills?: readonly Pick<Kill, "atUs" | "place">[];
+  /** In a session, the inputs that have taken effect up to the moment shown. */
+  readonly reachedInputs?: readonly InputInContext[];
   readonly hasEarlierLines: boolean;
   /** The number in the prompt. */
   readonly nextNumber: number;

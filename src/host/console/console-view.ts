@@ -55,7 +55,9 @@ export function createConsoleView(): LiveView<"console"> {
         })),
         lines: present(lines, false),
         ...(later.length > 0 && { laterLines: later }),
-        ...(kills.length > 0 && { kills: kills.map(({ atUs, place }) => ({ atUs, place })) }),
+        ...(consoleSessionOf(node) && {
+          reachedInputs: run.notes.map(({ record, context }) => ({ ...record, ...context })),
+        }),
         hasEarlierLines: lines.length < transcript.lines.length,
         nextNumber: nextEntryNumber(node),
         isWaiting: isWaiting(run, node, transcript),

@@ -1,6 +1,5 @@
 /** What the page asks of a console besides its entries. */
 
-import { type ProcessPlace, processAt } from "../../analysis/console/process-place.ts";
 import { readTranscript, type Transcript } from "../../analysis/console/transcript.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { err, ok } from "../../engine/base/index.ts";
@@ -8,7 +7,7 @@ import type { Node } from "../../engine/kernel/index.ts";
 import { type Completions, consoleSessionOf } from "../../engine/world/console.ts";
 import type { Driver } from "../driver.ts";
 import { loadConsole } from "../load-console.ts";
-import type { Reply, Skipped } from "../protocol.ts";
+import type { Reply } from "../protocol.ts";
 
 /** Most entries answer within the first step, and a call to another node within the last. */
 const STEPS_US = [100, 900, 4_000, 15_000, 80_000] as const;
@@ -35,7 +34,7 @@ const SKIP_STEP_US = 1_000;
 const PROMPT_ANSWER_US = 50_000;
 
 /** The times to go to, one after another, until the console has answered all its entries or can get no further. */
-function* timesToAnswer(run: Run, node: Node, untilUs = Number.POSITIVE_INFINITY): Generator<number> {
+export function* timesToAnswer(run: Run, node: Node, untilUs = Number.POSITIVE_INFINITY): Generator<number> {
   const { world } = run;
   yield Math.max(world.nowUs + SKIP_STEP_US, START_US);
   for (;;) {
@@ -75,29 +74,6 @@ export function stepToAnswer(driver: Driver, nodeName: string): Reply<boolean> {
 /** Skips only a short wait of a session's console, because further entries may be on their way into its queue. */
 export function stepToPromptAnswer(driver: Driver, node: Node): void {
   driver.fastForward(timesToAnswer(driver.run, node, driver.run.world.nowUs + PROMPT_ANSWER_US));
-}
-
-/** Goes as far as one slice allows. An entry that waits for longer than a session skips counts as answered. */
-export function skipUntil(
-  driver: Driver,
-  nodeName: string,
-  us: number,
-  place?: ProcessPlace,
-): Reply<Skipped> {
-  const { run } = driver;
-  const { world } = run;
-  const node = world.nodes.find(({ name }) => name === nodeName);
-  if (node === undefined) return err(`there is no node ${nodeName}`);
-  let isThere = false;
-  function* times(shell: Node): Generator<number> {
-    yield* timesToAnswer(run, shell);
-    if (us > world.nowUs) yield us;
-    isThere = true;
-  }
-  driver.fastForward(times(node));
-  isThere ||= run.stopped;
-  const process = isThere && place !== undefined ? processAt(world.nodes, place) : undefined;
-  return ok({ isThere, nowUs: world.nowUs, pid: process?.pid.toString() ?? null });
 }
 
 /** Fetches Elixir first. The result does the work, which must not wait, on the run that is open by then. */

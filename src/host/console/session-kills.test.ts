@@ -1,12 +1,12 @@
 /** Kills in a session: who is said to have killed, how another run finds the process, and how the pages write its pid. */
 
 import { expect, it } from "vitest";
+import { processAt } from "../../analysis/console/process-place.ts";
 import { type IexSession, openIexSession } from "../../dev/testkit/iex-session.ts";
 import { createEventsView } from "../views/events-view.ts";
 import { createInspectorView } from "../views/inspector-view.ts";
 import { createOwnershipView } from "../views/ownership-view.ts";
 import { createSupervisionView } from "../views/supervision-view.ts";
-import { skipUntil } from "./requests.ts";
 
 const PROGRAM = `sleeper = fn -> spawn(fn -> Process.sleep(:infinity) end) end
 {:ok, named} = Agent.start(fn -> 0 end, name: Named)
@@ -27,9 +27,9 @@ it("finds a killed process in an edited program by its name, or by its place amo
   const variables = ["named", "twin", "loose"];
   const first = await openIexSession(PROGRAM);
   const targets = variables.map((variable) => kill(first, variable));
-  const places = first.driver.timeline.exchanges.kills().map(({ place }) => place);
+  const places = first.view().reachedInputs.flatMap(({ place }) => place ?? []);
   const found = ({ driver }: IexSession) =>
-    places.map((place) => skipUntil(driver, "n1", 0, place).value.pid);
+    places.map((place) => processAt(driver.run.world.nodes, place)?.pid.toString() ?? null);
 
   const edited = await openIexSession(`Agent.start(fn -> 0 end, name: Early)\n${PROGRAM}`);
   const expected = variables.map((variable) => targetOf(edited, variable));
@@ -37,18 +37,6 @@ it("finds a killed process in an edited program by its name, or by its place amo
   expect(found(edited)).toEqual(expected);
   edited.enter("Agent.stop(named)", "DynamicSupervisor.stop(top)");
   expect(found(edited)).toEqual([null, null, expected[2]]);
-});
-
-it("looks for the process when the entries have their answers and the time has come", async () => {
-  const { driver, enter } = await openIexSession("");
-  driver.act({
-    kind: "console",
-    target: "n1",
-    text: "Process.sleep(3000); Agent.start(fn -> 0 end, name: Late)",
-  });
-  const { pid } = skipUntil(driver, "n1", 0, { node: "n1", name: "Late" }).value;
-  expect(pid).toBe(targetOf({ enter } as IexSession, "Process.whereis(Late)"));
-  expect(skipUntil(driver, "n1", 9_000_000).value).toEqual({ isThere: true, nowUs: 9_000_000, pid: null });
 });
 
 it("says that you killed a process only if it was not the program", async () => {

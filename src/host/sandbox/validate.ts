@@ -116,7 +116,7 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
   changeFeatures: v.object({ parameters, resets: v.array(text) }),
   completeEntry: v.object({ prefix: text, choices: v.array(text) }),
   stepToAnswer: v.boolean(),
-  skipUntil: v.object({ isThere: v.boolean(), nowUs: time, pid: v.nullable(text) }),
+  repeatInputs: v.array(v.object({ atUs: time, whyMissed: v.optional(text) })),
   variations: v.object({ parameters: parameterSpecs, defects: v.array(v.object({ id: text })) }),
   advance: v.object(progress),
   facts: v.object({ ...progress, rows: v.array(v.object({})), a: curves, b: curves }),

@@ -91,13 +91,18 @@ function useDelayed(isOn: boolean): boolean {
 
 /**
  * The answer to the user's own entry, or to the last of several. What playback or a rewind shows is not spoken.
- * `listen` is called before the entries are given.
+ * `listen` is called before the entries are given, unless they are a repetition.
  */
-export function useSpokenAnswer({ lines, isWaiting }: ConsoleAssigns, isMoreToCome = false) {
+export function useSpokenAnswer(
+  { lines, isWaiting }: ConsoleAssigns,
+  isMoreToCome = false,
+  isRepeating = false,
+) {
   const at = lines.findLastIndex(({ kind }) => kind === "entry");
   const entry = lines[at]?.id ?? "";
   const [state, setState] = useState<{ readonly after?: string; readonly spoken: string }>({ spoken: "" });
-  if (state.after !== undefined && state.after !== entry && !isWaiting && !isMoreToCome) {
+  if (isRepeating && state.after === undefined) setState({ after: "", spoken: "" });
+  if (!isRepeating && state.after !== undefined && state.after !== entry && !isWaiting && !isMoreToCome) {
     const answer = lines.slice(at + 1).map(({ text }) => text);
     setState({ spoken: answer.join("\n").slice(0, SPOKEN_LENGTH_MAX) || "Done" });
   }

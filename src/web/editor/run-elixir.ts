@@ -32,11 +32,17 @@ interface ElixirRun {
   /** In place of those that the draft has itself. They count as approved. */
   readonly entries?: readonly string[] | undefined;
   readonly nodes?: number | undefined;
+  /** The run waits at its start, for inputs that the caller gives. */
+  readonly isPaused?: boolean;
   /** Called once the code has compiled. The run does not open if it answers false. */
   readonly beforeOpening?: (code: string, entries: readonly string[]) => boolean;
 }
 
 export const FIRST_NODE = "n1";
+
+/** The inputs that put these entries into the first console's queue. */
+export const queuedAtStart = (entries: readonly string[]): readonly TimedAction[] =>
+  entries.map((text, index) => ({ atUs: index + 1, action: { kind: "console", target: FIRST_NODE, text } }));
 
 /** A notebook's cells, or a transcript's entries. */
 async function entriesIn({ fileName, text }: UserCode): Promise<Result<readonly string[]>> {
@@ -78,25 +84,16 @@ export async function runElixir(
   // On a first visit, the run behind the Playground may still be opening.
   await untilState(runStore, ({ opened }) => opened !== undefined).catch(() => undefined);
   if (options.beforeOpening?.(code, entries.value) === false) return { reference };
-  return (await openSession(session, code, entries.value, options.nodes))
-    ? { reference }
-    : refusal(reference);
+  return (await openSession(session, code, entries.value, options)) ? { reference } : refusal(reference);
 }
 
 async function openSession(
   session: Session,
   code: string,
   entries: readonly string[],
-  nodes: number | undefined,
+  { nodes, isPaused = false }: ElixirRun,
 ): Promise<boolean> {
   approveLines(entries);
-  // The console queues them.
-  const inputs = entries.map(
-    (text, index): TimedAction => ({
-      atUs: index + 1,
-      action: { kind: "console", target: FIRST_NODE, text },
-    }),
-  );
   const { run } = runStore.getState().assigns;
   const { lens, playground } = uiStore.getState();
   const isRepeated = run !== undefined && playground === null && isSessionRun(run.parameters);
@@ -104,15 +101,15 @@ async function openSession(
     ...defaultAddress([ELIXIR_APPLICATION]),
     ...(isRepeated ? { seed: run.seed, lens } : { lens: "supervision" as const }),
     parameters: { ...NEW_APPLICATION_RUN, ...(nodes !== undefined && { nodes }), [CODE_PARAMETER]: code },
-    inputs,
+    inputs: queuedAtStart(entries),
   };
-  if (!(await session.openLink(address, true))) return false;
+  if (!(await session.openLink(address, !isPaused))) return false;
   // The page reports a worker that fails meanwhile.
   await untilState(
     runStore,
     ({ assigns, opened }) => assigns.timeline?.runId === opened?.id && assigns.run?.seekPercent === null,
   ).then(
-    () => session.console.stepToAnswer(FIRST_NODE),
+    () => (isPaused ? undefined : session.console.stepToAnswer(FIRST_NODE)),
     () => undefined,
   );
   return true;

@@ -14,6 +14,7 @@ import { errorLinesOf, type Mark, whyOnlyTreeRuns } from "../editor/error-places
 import { ErrorText } from "../editor/error-text.tsx";
 import { FILE_LINE_NUMBERS } from "../editor/file-line-numbers.ts";
 import { Remedy } from "../editor/remedy.tsx";
+import { queuedAtStart } from "../editor/run-elixir.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { useSession } from "../shell/session-context.tsx";
@@ -48,7 +49,9 @@ export function CodeCard({ runs, groups, selected, select }: CodeCardProps): Rea
   const isNotebook = NOTEBOOK_ENDING.test(fileName);
   const runEntries = async (entries: readonly string[]): Promise<void> => {
     const node = runStore.getState().assigns.console?.node;
-    await (runs.isLive && node ? evaluateAtEnd(session, node, entries) : runOpenFile(session, { entries }));
+    await (runs.isLive && node
+      ? evaluateAtEnd(session, node, entries)
+      : runOpenFile(session, { inputs: queuedAtStart(entries) }));
   };
   const status = runs.isLive ? (isEdited ? "Edited, not run" : "") : fileName;
   return (

@@ -4,7 +4,6 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef }
 import { useStore } from "zustand";
 import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
 import type { ConsoleAssigns } from "../../host/assigns/console.ts";
-import type { Action } from "../../host/protocol.ts";
 import { handleConsoleKey } from "../console/console-keys.ts";
 import { consoleStore } from "../console/console-store.ts";
 import { evaluateAtEnd, returnToEnd } from "../console/give-input.ts";
@@ -20,9 +19,9 @@ import { setPage } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { type EntryGroup, sinceClear } from "./entry-groups.ts";
 import { playgroundStore, withdrawEarlier } from "./playground-store.ts";
-import { inputsOf, repeatEarlier, repeatStore } from "./repeat-steps.ts";
-import { isKill, killedName, repeatLabel } from "./steps.ts";
-import { asksToRecompile, recompile, untilConsoleIsReady } from "./use-runs.ts";
+import { previewOf, type RecordedInput, repeatLabel } from "./recorded-inputs.ts";
+import { inputsOf, repeatStore } from "./repeat-inputs.ts";
+import { asksToRecompile, recompile, runAgain, untilConsoleIsReady } from "./use-runs.ts";
 
 const PROMPT = "iex>";
 
@@ -42,7 +41,7 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
   const repeating = useStore(repeatStore, (state) => state.opened);
   const isRepeating = useRunState(({ opened }) => opened === repeating);
   const isBehind = useRunState((state) => (inputsOf(state)?.length ?? 0) < session.client.inputs().length);
-  const { spoken, listen } = useSpokenAnswer(assigns, isRepeating || isBehind);
+  const { spoken, listen } = useSpokenAnswer(assigns, isBehind, isRepeating);
   // The console's key, its menu entry and the approval of a link lead here.
   useEffect(() => {
     if (!isAskedFor) return;
@@ -59,7 +58,7 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
     return isGiven;
   };
   const onKeyDown = (event: KeyboardEvent): void => handleConsoleKey(event, session, assigns, field.current);
-  if (offer !== null) return <WaitingEntries steps={[]} />;
+  if (offer !== null) return <WaitingEntries inputs={[]} />;
   return (
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: it only sees the keys of the controls inside
     <aside className="console playground-card" tabIndex={-1} aria-label="Console" onKeyDown={onKeyDown}>
@@ -72,7 +71,7 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
       ) : (
         <Status assigns={assigns} elixirNote="" field={field} />
       )}
-      {!isRepeating && <Suggestions {...{ assigns, field, listen }} />}
+      {!isRepeating && <Suggestions {...{ assigns, field }} />}
       <Prompt
         field={field}
         node={assigns.node}
@@ -131,20 +130,13 @@ function Entries({ assigns: { node }, groups, selected, select }: ConsoleCardPro
 interface SuggestionsProps {
   readonly assigns: ConsoleAssigns;
   readonly field: RefObject<HTMLTextAreaElement | null>;
-  /** Has the next answer read aloud. */
-  readonly listen: () => void;
 }
 
 /** A suggestion may have placeholders for arguments, so it goes into the prompt. */
-function Suggestions({ assigns: { node, suggestions = [] }, field, listen }: SuggestionsProps): ReactNode {
+function Suggestions({ assigns: { suggestions = [] }, field }: SuggestionsProps): ReactNode {
   const session = useSession();
   const earlier = useStore(playgroundStore, (state) => state.lastRun.earlier);
   const isTyping = useStore(consoleStore, (state) => state.draft !== "");
-  const runAgain = (): void => {
-    field.current?.closest("aside")?.focus();
-    listen();
-    void repeatEarlier(session, node);
-  };
   const suggest = (draft: string): void => {
     consoleStore.setState({ draft });
     field.current?.focus();
@@ -153,10 +145,7 @@ function Suggestions({ assigns: { node, suggestions = [] }, field, listen }: Sug
   return (
     <section className="playground-suggestions" aria-label="Suggestions">
       {earlier.length > 0 && (
-        <Button
-          hint={earlier.map((step) => (isKill(step) ? `Kill ${killedName(step)}` : step)).join("\n")}
-          onPress={runAgain}
-        >
+        <Button hint={earlier.map(previewOf).join("\n")} onPress={() => void runAgain(session, earlier)}>
           {repeatLabel(earlier)}
         </Button>
       )}
@@ -169,21 +158,16 @@ function Suggestions({ assigns: { node, suggestions = [] }, field, listen }: Sug
   );
 }
 
-/** A link names a process only by its pid. */
-function previewOf(step: string | Action): string {
-  if (typeof step === "string") return `${PROMPT} ${step}`;
-  return step.kind === "console"
-    ? previewOf(step.text)
-    : `# ${step.kind.replaceAll("_", " ")} ${step.target}`;
-}
-
 /** The console before its run: the entries and faults that will follow the code, or lines that need an approval of their own. */
-export function WaitingEntries({ steps }: { readonly steps: readonly (string | Action)[] }): ReactNode {
+export function WaitingEntries({ inputs }: { readonly inputs: readonly RecordedInput[] }): ReactNode {
+  const lines = inputs.map(
+    (input) => (input.action.kind === "console" ? `${PROMPT} ` : "") + previewOf(input),
+  );
   const offer = useUi((state) => state.lineOffer);
   return (
     <aside className="console playground-card" aria-label="Console" data-review={offer !== null}>
       {offer !== null && <LineReview offer={offer} />}
-      {offer === null && steps.length > 0 && (
+      {offer === null && inputs.length > 0 && (
         <section
           className="console-scroll playground-waiting"
           // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
@@ -191,7 +175,7 @@ export function WaitingEntries({ steps }: { readonly steps: readonly (string | A
           aria-label="Entries that will run"
         >
           <p className="console-hint">These steps run after the code:</p>
-          <pre>{visible(steps.map(previewOf).join("\n"))}</pre>
+          <pre>{visible(lines.join("\n"))}</pre>
         </section>
       )}
     </aside>

@@ -1,7 +1,7 @@
 /** Groups a console's lines under the entries that they follow. */
 
 import type { ConsoleLine } from "../../host/assigns/console.ts";
-import { isKill, killedName, type Step } from "./steps.ts";
+import { missedNotice, type RecordedInput } from "./recorded-inputs.ts";
 
 export interface EntryGroup {
   readonly id: string;
@@ -29,20 +29,21 @@ export function groupByEntry(
   return groups;
 }
 
-/** Adds a notice for each kill that could not be repeated, after the lines of the group before it. */
-export function withMissedKills(
+/** Adds a notice for each input that could not be repeated, after the lines of the group before it. */
+export function withMissedInputs(
   groups: readonly EntryGroup[],
-  steps: readonly Step[],
+  inputs: readonly RecordedInput[],
 ): readonly EntryGroup[] {
   const all = [...groups];
-  for (const kill of steps.filter(isKill).filter(({ isMissed }) => isMissed)) {
-    const { atUs } = kill;
+  for (const [number, input] of inputs.entries()) {
+    if (input.whyMissed === undefined) continue;
+    const { atUs } = input;
     const index = all.findLastIndex(({ entry, lines }) => ((entry ?? lines[0])?.atUs ?? 0) <= atUs);
     const group = all[index];
     if (group === undefined) continue;
-    const text = `The kill of ${killedName(kill)} was skipped: this run has no such process.`;
+    const text = missedNotice(input);
     const node = (group.entry ?? group.lines[0])?.node ?? "";
-    const notice: ConsoleLine = { id: `missed ${atUs}`, atUs, node, kind: "notice", number: 0, text };
+    const notice: ConsoleLine = { id: `missed ${number}`, atUs, node, kind: "notice", number: 0, text };
     all[index] = { ...group, lines: [...group.lines, notice] };
   }
   return all;

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { attach } from "../../host/attachments/attach.ts";
 import { draftStore, saveDraft } from "../editor/drafts.ts";
+import { queuedAtStart } from "../editor/run-elixir.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
 import {
   deleteFile,
@@ -18,17 +19,19 @@ import {
   withdrawEarlier,
 } from "./playground-store.ts";
 
+const given = (...texts: string[]) => queuedAtStart(texts);
+
 test("neither an example nor a link replaces the user's code, or its entries", () => {
   openFirstExample();
   saveDraft("chat.exs", "mine");
-  remember({ entries: ["my entry"] });
+  remember({ entries: given("my entry") });
   openFirstExample();
   expect(openDraftOf()).toEqual({ fileName: "chat-2.exs", text: FIRST_EXAMPLE.text });
   followRun(attach("chat.iex.exs", "theirs"));
   expect(openDraftOf()).toEqual({ fileName: "chat-3.exs", text: "theirs" });
   openFile("chat.exs");
   expect(openDraftOf()?.text).toBe("mine");
-  expect(playgroundStore.getState().lastRun.entries).toEqual(["my entry"]);
+  expect(playgroundStore.getState().lastRun.entries).toEqual(given("my entry"));
 });
 
 test("a draft that another tab has written is not replaced either", () => {
@@ -64,38 +67,39 @@ test("only a trusted or already run text starts by itself, and never with foreig
   expect(startsByItself()).toBe(false);
 });
 
-test("the entries to run again outlast a Run without any, and leave out those that ran", () => {
-  const run = { code: "", textHash: "", entries: ["a", "b"], earlier: ["old"] };
-  expect(entriesLeftOut(run, [])).toEqual(["a", "b"]);
-  expect(entriesLeftOut(run, ["a"])).toEqual(["b"]);
-  expect(entriesLeftOut({ ...run, entries: [] }, [])).toEqual(["old"]);
+test("the entries to run again outlast a Run without any, and a repetition that was cut short", () => {
+  const run = { code: "", textHash: "", entries: given("a", "b"), earlier: given("old") };
+  expect(entriesLeftOut(run, [])).toEqual(given("a", "b"));
+  expect(entriesLeftOut(run, given("a"))).toEqual(given("a", "b"));
+  expect(entriesLeftOut({ ...run, earlier: given("a", "b", "c") }, [])).toEqual(given("a", "b", "c"));
+  expect(entriesLeftOut({ ...run, entries: [] }, [])).toEqual(given("old"));
 });
 
 test("the user's entries outlast a link with the same code, and dropping the file twice", () => {
   const code = attach("same.iex.exs", "1");
   followRun(code);
-  rememberEntries(["start"]);
-  rememberEntries(["start", "mine"]);
+  rememberEntries(given("start"));
+  rememberEntries(given("start", "mine"));
   expect(playgroundStore.getState().lastRun.earlier).toEqual([]);
   followRun(code);
   rememberEntries([]);
-  expect(playgroundStore.getState().lastRun.earlier).toEqual(["start", "mine"]);
+  expect(playgroundStore.getState().lastRun.earlier).toEqual(given("start", "mine"));
   openCode({ fileName: "same.exs", text: "1" });
   openCode({ fileName: "same.exs", text: "1" });
-  expect(playgroundStore.getState().lastRun.earlier).toEqual(["start", "mine"]);
+  expect(playgroundStore.getState().lastRun.earlier).toEqual(given("start", "mine"));
 });
 
 test("a new entry ends the offer that it was given under, but not a later link's", () => {
   const offered = () => playgroundStore.getState().lastRun.earlier;
   followRun(attach("offer.iex.exs", "1"));
-  rememberEntries(["first"]);
-  rememberEntries(["of a link"]);
+  rememberEntries(given("first"));
+  rememberEntries(given("of a link"));
   const before = offered();
-  rememberEntries(["of another link"]);
+  rememberEntries(given("of another link"));
   withdrawEarlier(before);
-  expect(offered()).toEqual(["of a link"]);
+  expect(offered()).toEqual(given("of a link"));
   withdrawEarlier(offered());
-  rememberEntries(["of another link", "new"]);
+  rememberEntries(given("of another link", "new"));
   expect(offered()).toEqual([]);
 });
 
@@ -107,5 +111,5 @@ test("Delete leaves nothing of a file in the storage, and Undo restores its entr
   const undo = deleteFile(file);
   expect(keys()).toEqual([]);
   undo();
-  expect([openDraftOf(), playgroundStore.getState().lastRun.entries]).toEqual([file, ["mine"]]);
+  expect([openDraftOf(), playgroundStore.getState().lastRun.entries]).toEqual([file, given("mine")]);
 });

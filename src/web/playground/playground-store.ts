@@ -10,18 +10,22 @@ import { createStore } from "zustand/vanilla";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { deleteDraft, draftStore, keepDraft } from "../editor/drafts.ts";
+import { queuedAtStart } from "../editor/run-elixir.ts";
 import { draftOfSession } from "../editor/session-code.ts";
 import { recall, remember as rememberInTab } from "../saved/tab.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice, showPlayground } from "../state/ui-store.ts";
-import { fieldsOf, isText, storedRecord, validItems } from "../storage/stored-record.ts";
+import { fieldsOf, isText, storedRecord } from "../storage/stored-record.ts";
 import { readText, writeText } from "../storage/stored-text.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
-import { isSameStep, isStoredStep, type Step } from "./steps.ts";
+import { type RecordedInput, readInputs, startsWith } from "./recorded-inputs.ts";
 
 export interface PlaygroundCode extends UserCode {
   /** Console entries, which run in order once the code has loaded. */
   readonly entries?: readonly string[];
+  /** In place of `entries`, those of a link's run, with its faults and its number of nodes. */
+  readonly inputs?: readonly RecordedInput[];
+  readonly nodes?: number | undefined;
   /** The app's own code runs at once. Any other is shown with its entries, and waits for Run. */
   readonly isTrusted?: boolean;
 }
@@ -31,9 +35,11 @@ export interface LastRun {
   readonly code: string;
   /** The hash of the draft's text at that time. Empty while the file waits for its first Run. */
   readonly textHash: string;
-  readonly entries: readonly Step[];
-  /** Entries and kills of the run before, which the console offers to run again until the user gives a new entry. */
-  readonly earlier: readonly Step[];
+  readonly nodes?: number | undefined;
+  /** The run's inputs: its entries, and the actions between them. */
+  readonly entries: readonly RecordedInput[];
+  /** The inputs of the run before, which the console offers to run again until the user gives a new entry. */
+  readonly earlier: readonly RecordedInput[];
 }
 
 interface PlaygroundState {
@@ -51,13 +57,16 @@ const TAB_RUN = "playground";
 const NOT_RUN: LastRun = { code: "", textHash: "", entries: [], earlier: [] };
 
 function salvage(json: unknown): LastRun | undefined {
-  const { code, textHash, entries, earlier } = fieldsOf(json);
+  const { code, textHash, nodes, entries, earlier } = fieldsOf(json);
   if (!isText(code) || !isText(textHash)) return undefined;
+  const [own = [], before = []] = [entries, earlier].map((items) => (Array.isArray(items) ? items : []));
   return {
     code,
     textHash,
-    entries: validItems(entries, isStoredStep),
-    earlier: validItems(earlier, isStoredStep),
+    ...(typeof nodes === "number" && { nodes }),
+    entries: readInputs(own),
+    // Release 0.5.0 stored texts, and offered them on top of the run's own.
+    earlier: readInputs(before.some(isText) ? [...own, ...before] : before),
   };
 }
 
@@ -85,12 +94,12 @@ export function remember(change: Partial<LastRun>): void {
 }
 
 /** A link with the same code may bring other entries. The user's own are then offered to run again. */
-export function rememberEntries(entries: readonly Step[]): void {
-  remember({ entries, earlier: entriesLeftOut(playgroundStore.getState().lastRun, entries) });
+export function rememberEntries(entries: readonly RecordedInput[], nodes?: number): void {
+  remember({ entries, nodes, earlier: entriesLeftOut(playgroundStore.getState().lastRun, entries) });
 }
 
 /** Ends the offer to run `earlier` again. The offer of a newer run stays. */
-export function withdrawEarlier(earlier: readonly Step[]): void {
+export function withdrawEarlier(earlier: readonly RecordedInput[]): void {
   if (earlier.length > 0 && playgroundStore.getState().lastRun.earlier === earlier) remember({ earlier: [] });
 }
 
@@ -106,13 +115,14 @@ export function openFile(name: string): void {
   showPlayground(uiStore, "draft");
 }
 
-export function openCode({ fileName, text, entries = [], isTrusted = false }: PlaygroundCode): void {
+export function openCode({ fileName, text, nodes, isTrusted = false, ...given }: PlaygroundCode): void {
+  const entries = given.inputs ?? queuedAtStart(given.entries ?? []);
   openFile(keepDraft(fileName, text));
   const textHash = hashOfText(text);
   const { lastRun } = playgroundStore.getState();
   // Entries that still wait for their first Run may be a link's, so they are never offered as the user's.
   const earlier = lastRun.textHash === textHash ? entriesLeftOut(lastRun, entries) : lastRun.earlier;
-  remember({ code: "", textHash: isTrusted ? textHash : "", entries, earlier });
+  remember({ code: "", textHash: isTrusted ? textHash : "", nodes, entries, earlier });
 }
 
 export function openFirstExample(): void {
@@ -143,9 +153,10 @@ export function renameOpenFile({ fileName, text }: UserCode, name: string): void
 }
 
 /** What there is to run again after a new run that begins with `entries`. */
-export function entriesLeftOut(before: LastRun, entries: readonly Step[]): readonly Step[] {
-  const firstOther = before.entries.findIndex((step, index) => !isSameStep(step, entries[index]));
-  return firstOther < 0 ? before.earlier : before.entries.slice(firstOther);
+export function entriesLeftOut(before: LastRun, entries: readonly RecordedInput[]): readonly RecordedInput[] {
+  // A repetition that was cut short has given only a part of `earlier`.
+  const isLeftOut = !startsWith(entries, before.entries) && !startsWith(before.earlier, before.entries);
+  return isLeftOut ? before.entries : before.earlier;
 }
 
 /**

@@ -15,10 +15,9 @@ import { onFileDrag } from "../shell/file-drop.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { usePausedRun } from "../shell/use-paused-run.ts";
 import { useUi } from "../state/hooks.ts";
-import { isText } from "../storage/stored-record.ts";
 import { CodeCard } from "./code-card.tsx";
 import { ConsoleCard, WaitingEntries } from "./console-card.tsx";
-import { type EntryGroup, groupByEntry, withMissedKills } from "./entry-groups.ts";
+import { type EntryGroup, groupByEntry, withMissedInputs } from "./entry-groups.ts";
 import { playgroundStore } from "./playground-store.ts";
 import { Review } from "./review.tsx";
 import { useLaterEntries } from "./use-later-entries.ts";
@@ -65,9 +64,7 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
         {!isLinkOpening && <CodeCard {...{ runs, groups, selected, select }} />}
         {assigns === undefined ? (
           <WaitingEntries
-            steps={
-              offer?.actions ?? (isLinkOpening || lastRun.code !== "" ? [] : lastRun.entries.filter(isText))
-            }
+            inputs={offer?.inputs ?? (isLinkOpening || lastRun.code !== "" ? [] : lastRun.entries)}
           />
         ) : (
           <ConsoleCard {...{ assigns, groups, selected, select }} />
@@ -87,10 +84,10 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
 /** The newest entry is selected, until the user chooses another. The next entry ends that choice. */
 function useEntries(assigns: ConsoleAssigns | undefined) {
   const { lines, laterLines } = assigns ?? {};
-  const steps = useStore(playgroundStore, (state) => state.lastRun.entries);
+  const inputs = useStore(playgroundStore, (state) => state.lastRun.entries);
   const groups = useMemo(
-    () => withMissedKills(groupByEntry(lines ?? [], laterLines ?? []), steps),
-    [lines, laterLines, steps],
+    () => withMissedInputs(groupByEntry(lines ?? [], laterLines ?? []), inputs),
+    [lines, laterLines, inputs],
   );
   const newest = groups.findLast(({ entry }) => entry?.status !== "queued");
   const [choice, setChoice] = useState<{ readonly id: string; readonly newest: string | undefined }>();

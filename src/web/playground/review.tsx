@@ -10,18 +10,22 @@ import { uiStore } from "../state/hooks.ts";
 import type { CodeOffer } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { openCode } from "./playground-store.ts";
+import { entryTextsOf } from "./recorded-inputs.ts";
 
-export function Review({ offer: { reference, actions, decide } }: { readonly offer: CodeOffer }): ReactNode {
+export function Review({
+  offer: { reference, inputs, nodes, decide },
+}: {
+  readonly offer: CodeOffer;
+}): ReactNode {
   const draft = useMemo(() => draftOfSession(reference), [reference]);
-  const entries = actions.flatMap((action) => (action.kind === "console" ? String(action.text) : []));
   // Both buttons go when they are pressed, so each passes the focus on.
   const approve = (): void => {
-    approveLines(entries);
+    approveLines(entryTextsOf(inputs));
     decide(true);
     uiStore.setState({ consoleOpen: true });
   };
   const edit = (): void => {
-    flushSync(() => openCode({ ...draft, entries }));
+    flushSync(() => openCode({ ...draft, inputs, nodes }));
     document.querySelector<HTMLElement>(".playground-code [role=textbox]")?.focus();
   };
   return (

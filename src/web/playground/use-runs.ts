@@ -8,7 +8,7 @@ import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, type UserCode } from "../../host/user-code.ts";
 import { consoleStore } from "../console/console-store.ts";
 import type { Runner } from "../editor/elixir-steps.ts";
-import { FIRST_NODE, runElixir } from "../editor/run-elixir.ts";
+import { queuedAtStart, runElixir } from "../editor/run-elixir.ts";
 import { draftOfSession, isPlainSource } from "../editor/session-code.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useRunState, useUi } from "../state/hooks.ts";
@@ -26,8 +26,8 @@ import {
   renameOpenFile,
   startsByItself,
 } from "./playground-store.ts";
-import { inputsOf, rememberSteps, repeatEarlier } from "./repeat-steps.ts";
-import { type Step, splitAtKill } from "./steps.ts";
+import { areQueuedAtStart, entryTextsOf, type RecordedInput } from "./recorded-inputs.ts";
+import { inputsOf, nodeCountOf, rememberInputs, repeatEarlier, repeatStore } from "./repeat-inputs.ts";
 import { markOpenRunAsOwn } from "./use-later-entries.ts";
 
 interface Attempt {
@@ -70,7 +70,7 @@ function suitsEarlierEntries(draft: UserCode, earlierCode: string): boolean {
 }
 
 interface RunOptions {
-  readonly entries?: readonly Step[];
+  readonly inputs?: readonly RecordedInput[];
   readonly nodes?: number;
 }
 
@@ -79,7 +79,6 @@ export async function runOpenFile(session: Session, options: RunOptions = {}): P
   const { lastRun, openings } = playgroundStore.getState();
   const { playground } = uiStore.getState();
   const { code: shownCode } = runStore.getState();
-  const { nodes } = (playground === null && session.client.settings().parameters) || {};
   // An example's entries do not suit code that was pasted over it while it started.
   const hasWaitingEntries =
     lastRun.code === "" && lastRun.entries.length > 0 && (lastRun.textHash === "" || startsByItself());
@@ -91,30 +90,41 @@ export async function runOpenFile(session: Session, options: RunOptions = {}): P
   const open = openDraftOf();
   const newName = open && newNameOf(open, lastRun);
   if (open && newName) renameOpenFile(open, newName);
-  const steps = options.entries ?? (hasWaitingEntries ? lastRun.entries : undefined);
-  const [first, rest] = splitAtKill(steps ?? []);
+  const inputs = options.inputs ?? (hasWaitingEntries ? lastRun.entries : undefined);
+  const repeated = inputs === undefined || areQueuedAtStart(inputs) ? undefined : inputs;
+  const nodes = options.nodes ?? (playground === null ? nodeCountOf(session) : inputs && lastRun.nodes);
   let opening: string | undefined;
   await attempt(session, (_, draft) =>
     runElixir(session, draft, {
-      entries: steps && first,
-      nodes: options.nodes ?? (nodes === undefined ? undefined : Number(nodes)),
-      beforeOpening(code, entries) {
+      entries: repeated ? [] : inputs && entryTextsOf(inputs),
+      nodes,
+      isPaused: repeated !== undefined,
+      beforeOpening(code, texts) {
         if (!isStillWanted()) return false;
+        const entries = queuedAtStart(texts);
         const leftOut = suitsEarlierEntries(draft, lastRun.code) ? entriesLeftOut(lastRun, entries) : [];
-        remember({
-          code,
-          textHash: hashOfText(draft.text),
-          entries,
-          earlier: rest.length > 0 ? rest : leftOut,
-        });
+        const earlier = repeated ?? (leftOut === inputs ? [] : leftOut);
+        remember({ code, textHash: hashOfText(draft.text), nodes, entries, earlier });
         consoleStore.setState({ node: "" });
         opening = code;
         return true;
       },
     }),
   );
-  const isOpen = runStore.getState().code === opening && playgroundStore.getState().lastRun.earlier === rest;
-  if (isOpen) await repeatEarlier(session, FIRST_NODE);
+  const isOpen =
+    runStore.getState().code === opening && playgroundStore.getState().lastRun.earlier === repeated;
+  if (isOpen) await repeatEarlier(session);
+}
+
+/** Gives the focus to the new run's prompt. */
+function focusPrompt(session: Session): void {
+  if (isSessionRun(session.client.settings().parameters)) uiStore.setState({ consoleOpen: true });
+}
+
+/** Starts a new run, because the open one has gone past the inputs' times. */
+export async function runAgain(session: Session, inputs: readonly RecordedInput[]): Promise<void> {
+  await runOpenFile(session, { inputs });
+  focusPrompt(session);
 }
 
 const RECOMPILING =
@@ -125,15 +135,15 @@ export function asksToRecompile(entry: string): boolean {
   return RECOMPILING.test(entry.trim()) && !startsByItself();
 }
 
-/** A run's source is fixed, so a new run repeats the entries and kills to bring back their processes and variables. */
+/** A run's source is fixed, so a new run repeats the inputs to bring back their processes and variables. */
 export async function recompile(session: Session): Promise<true> {
-  const [draft, { code, entries }] = [openDraftOf(), playgroundStore.getState().lastRun];
-  const repeats = draft !== undefined && entries.length > 0 && suitsEarlierEntries(draft, code);
-  await runOpenFile(session, repeats ? { entries } : {});
+  const [draft, { code, entries, earlier }] = [openDraftOf(), playgroundStore.getState().lastRun];
+  const inputs = repeatStore.getState().opened === runStore.getState().opened ? earlier : entries;
+  const repeats = draft !== undefined && inputs.length > 0 && suitsEarlierEntries(draft, code);
+  await runOpenFile(session, repeats ? { inputs } : {});
   if (playgroundStore.getState().lastRun.code === code) return true;
   if (repeats) addNotice(uiStore, "info", "Recompiled. Your entries ran again on a new node.");
-  // This gives the focus to the new run's prompt.
-  if (isSessionRun(session.client.settings().parameters)) uiStore.setState({ consoleOpen: true });
+  focusPrompt(session);
   return true;
 }
 
@@ -155,22 +165,22 @@ export function useRuns(): Runs {
   const place = useUi((state) => state.playground);
   const code = useRunState((state) => state.code);
   const inputs = useRunState(inputsOf);
-  const kills = useRunState(({ assigns }) => assigns.console?.kills);
+  const reached = useRunState(({ assigns }) => assigns.console?.reachedInputs);
   const hasFrame = useRunState(({ assigns }) => codeIn(assigns.run?.parameters) === code);
   const openings = useStore(playgroundStore, (state) => state.openings);
   const begin = useEffectEvent((_opening: number): void => {
     const { entries } = playgroundStore.getState().lastRun;
     if (openDraftOf() === undefined) openFirstExample();
-    else if (startsByItself()) void runOpenFile(session, entries.length > 0 ? { entries } : {});
+    else if (startsByItself()) void runOpenFile(session, entries.length > 0 ? { inputs: entries } : {});
   });
   useEffect(() => {
     if (place === "draft") begin(openings);
   }, [place, openings]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the steps are made of the inputs and the kills.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the record is made of the inputs and their contexts.
   useEffect(() => {
     if (place !== null || code === undefined) return;
     followRun(code);
-    rememberSteps();
-  }, [place, code, inputs, kills]);
+    rememberInputs(session);
+  }, [session, place, code, inputs, reached]);
   return { ...useStore(attemptStore), isLive: place === null && hasFrame };
 }

@@ -212,8 +212,8 @@ async function approveIfKnown(lab: string): Promise<boolean> {
 }
 
 /** Shows the code in the editor or the Playground, and waits for the user's decision. */
-function askToRun(uiStore: UiStore, reference: string, { inputs }: Address): Promise<boolean> {
-  const actions = inputs.map(({ action }) => action);
+function askToRun(uiStore: UiStore, reference: string, { inputs, parameters }: Address): Promise<boolean> {
+  const nodes = Number(parameters?.["nodes"]) || undefined;
   return new Promise((resolve) => {
     const decide = (isWanted: boolean): void => {
       if (isWanted) approveCode(reference);
@@ -222,7 +222,7 @@ function askToRun(uiStore: UiStore, reference: string, { inputs }: Address): Pro
     };
     uiStore.setState({
       editorOpen: !isSessionRun({ code: reference }),
-      codeOffer: { reference, actions, decide },
+      codeOffer: { reference, inputs, nodes, decide },
     });
   });
 }

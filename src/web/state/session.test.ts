@@ -648,7 +648,7 @@ describe("the Playground", () => {
     expect(uiStore.getState()).toMatchObject({
       playground: "opening",
       editorOpen: false,
-      codeOffer: { actions: [{ text: "1 + 1" }] },
+      codeOffer: { inputs: [{ action: { text: "1 + 1" } }] },
     });
     expect(named(calls, "open")).toMatchObject([{ scenario: "supervision-basics", inputs: [] }]);
     uiStore.getState().codeOffer?.decide(true);

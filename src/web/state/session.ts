@@ -101,7 +101,7 @@ export interface Session {
   /** For callers that handle refusals themselves, such as a live class, which tells the student whose input it was. */
   readonly client: Pick<
     Client,
-    "act" | "plan" | "inputs" | "settings" | "journal" | "mount" | "unmount" | "transport" | "skipUntil"
+    "act" | "plan" | "inputs" | "settings" | "journal" | "mount" | "unmount" | "transport" | "repeatInputs"
   >;
   end(): void;
 }

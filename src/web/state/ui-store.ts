@@ -9,7 +9,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Language } from "../../analysis/narration/language.ts";
 import type { Level, ViewName } from "../../host/assigns/views.ts";
-import type { Action } from "../../host/protocol.ts";
+import type { InputRecord } from "../../host/protocol.ts";
 import { type Carried, NOTHING_CARRIED } from "./carried.ts";
 import type { CoursePlace } from "./course-place.ts";
 import { type Display, type Lock, lockSentence, WHOLE_PAGE } from "./display.ts";
@@ -51,7 +51,9 @@ export interface Explained {
 export interface CodeOffer {
   readonly reference: string;
   /** The run's console entries and faults, which the Playground offers together with the code. */
-  readonly actions: readonly Action[];
+  readonly inputs: readonly InputRecord[];
+  /** Undefined if the run names no number. */
+  readonly nodes: number | undefined;
   readonly decide: (isApproved: boolean) => void;
 }
 

@@ -1,0 +1,103 @@
+/** The inputs of a file's last run, as the browser keeps them and as the console describes them. */
+
+import type { InputInContext } from "../../analysis/console/input-context.ts";
+import type { Action, InputRecord } from "../../host/protocol.ts";
+import { FIRST_NODE, queuedAtStart } from "../editor/run-elixir.ts";
+import { fieldsOf, isText } from "../storage/stored-record.ts";
+
+export interface RecordedInput extends InputInContext {
+  /** It was to be repeated, but the run could not take it. It is kept for the next repetition. */
+  readonly whyMissed?: string;
+}
+
+const isEntry = ({ action }: InputRecord): boolean => action.kind === "console";
+const isKill = ({ action: { kind } }: InputRecord): boolean =>
+  kind === "kill_process" || kind === "exit_process";
+const isSameAction = (a: InputRecord, b: InputRecord | undefined): boolean =>
+  JSON.stringify(a.action) === JSON.stringify(b?.action);
+
+export const entryTextsOf = (inputs: readonly InputRecord[]): readonly string[] =>
+  inputs.flatMap(({ action }) => (action.kind === "console" ? action.text : []));
+
+export const startsWith = (inputs: readonly InputRecord[], start: readonly InputRecord[]): boolean =>
+  start.every((input, index) => isSameAction(input, inputs[index]));
+
+/** Whether they are only entries that came with the code, as those of an example or a notebook do. */
+export const areQueuedAtStart = (inputs: readonly InputRecord[]): boolean =>
+  startsWith(queuedAtStart(entryTextsOf(inputs)), inputs) &&
+  inputs.every(({ atUs }, index) => atUs === index + 1);
+
+function isInput(json: unknown): json is RecordedInput {
+  const { atUs, action, place } = fieldsOf(json);
+  const { kind, target, text } = fieldsOf(action);
+  const isAction = isText(kind) && isText(target) && (kind !== "console" || isText(text));
+  return Number.isInteger(atUs) && isAction && (place === undefined || isText(fieldsOf(place)["name"]));
+}
+
+/** Leaves out damaged items. Release 0.5.0 stored an entry as its text alone, and a kill with the time until the next input. */
+export function readInputs(items: readonly unknown[]): readonly RecordedInput[] {
+  let nextUs = 1;
+  return items.flatMap((item): readonly RecordedInput[] => {
+    if (isText(item))
+      return [{ atUs: nextUs++, action: { kind: "console", target: FIRST_NODE, text: item } }];
+    if (!isInput(item)) return [];
+    const { untilNextUs, isMissed } = fieldsOf(item);
+    nextUs = item.atUs + (typeof untilNextUs === "number" ? untilNextUs : 1);
+    if (!items.some(isText)) return [item];
+    const { atUs, action, place } = item;
+    const missed = isMissed === true && { whyMissed: "this run has no such process" };
+    return [{ atUs, action, unanswered: 0, ...(place && { place }), ...missed }];
+  });
+}
+
+/**
+ * A run's inputs with their contexts. `before` is the record so far: it has the contexts that a rewound run has not got
+ * to, and the missed inputs, which are none of the run's.
+ */
+export function recordOf(
+  inputs: readonly InputRecord[],
+  reached: readonly InputInContext[],
+  before: readonly RecordedInput[],
+): readonly RecordedInput[] {
+  const known = [...reached, ...before.filter(({ whyMissed }) => whyMissed === undefined)];
+  const record: RecordedInput[] = inputs.map(
+    (input) => known.find((one) => one.atUs === input.atUs && isSameAction(one, input)) ?? input,
+  );
+  for (const [index, input] of before.entries()) {
+    if (input.whyMissed !== undefined) record.splice(index, 0, input);
+    else if (!isSameAction(input, record[index])) break;
+  }
+  return record;
+}
+
+function targetName({ place, action }: RecordedInput): string {
+  if (place === undefined) return action.target;
+  return (place.name || "an unnamed process") + (place.node === FIRST_NODE ? "" : ` on ${place.node}`);
+}
+
+const wordsOf = ({ kind }: Action): string => kind.replaceAll("_", " ");
+
+/** An entry's text, or a comment for another action. */
+export function previewOf(input: RecordedInput): string {
+  const { action } = input;
+  if (action.kind !== "console") return `# ${wordsOf(action)} ${targetName(input)}`;
+  return action.target === FIRST_NODE ? action.text : `${action.text} # on ${action.target}`;
+}
+
+export function missedNotice(input: RecordedInput): string {
+  const { action, whyMissed } = input;
+  const text = action.kind === "console" ? action.text : `${wordsOf(action)} ${targetName(input)}`;
+  return `${isKill(input) ? `The kill of ${targetName(input)}` : `“${text}”`} was skipped: ${whyMissed}.`;
+}
+
+/** The label of the button that repeats them. An interrupt counts as a part of its entry. */
+export function repeatLabel(inputs: readonly InputRecord[]): string {
+  const counted = ({ length }: readonly InputRecord[], one: string, many: string): readonly string[] =>
+    length === 0 ? [] : [length === 1 ? `the ${one}` : `the ${length} ${many}`];
+  const actions = inputs.filter((input) => !isEntry(input) && input.action.kind !== "interrupt_console");
+  const parts = [
+    ...counted(inputs.filter(isEntry), "entry", "entries"),
+    ...(actions.every(isKill) ? counted(actions, "kill", "kills") : counted(actions, "action", "actions")),
+  ];
+  return `Run ${parts.join(" and ")} again`;
+}
