@@ -1,5 +1,6 @@
 /** Resolves the run that a command refers to: scenario, seed, parameters and inputs, from its options or from a journal. */
 
+import { existsSync } from "node:fs";
 import type { Outcome } from "../analysis/run/input-outcomes.ts";
 import { Run, type RunOptions } from "../analysis/run/run.ts";
 import {
@@ -37,7 +38,7 @@ import {
 } from "../engine/world/journal.ts";
 import { type Parameters, type Scenario, settled } from "../engine/world/scenario.ts";
 import { prepareInputs } from "../host/load-console.ts";
-import { readBytes } from "../host/node/files.ts";
+import { readBytes, userPath } from "../host/node/files.ts";
 import { startProgress } from "../host/node/progress.ts";
 import { readResources } from "../host/node/resources.ts";
 import type { Configured, RunPlan } from "../host/node/run-options.ts";
@@ -75,6 +76,13 @@ export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSp
     takesScenario: true,
     takesSeveral: isProjectPath,
   };
+}
+
+/** As `test` and `diagnose` do, it takes the Mix project of the current folder when nothing else is named. */
+export function withProjectHere(options: ParsedOptions): ParsedOptions {
+  const { positional, values } = withTreePaths(options);
+  const isNamed = positional.length > 0 || values.has("input") || impliedScenario(values) !== undefined;
+  return isNamed || !existsSync(userPath("mix.exs")) ? options : { ...options, positional: ["."] };
 }
 
 /** Virtual time between two progress updates. */

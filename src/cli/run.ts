@@ -1,6 +1,5 @@
 /** `run SCENARIO`: one run at full speed; prints its result, as text or JSON. */
 
-import { existsSync } from "node:fs";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { reportOf } from "../api/run-report.ts";
@@ -9,7 +8,6 @@ import { err, ok, pluralize, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
 import { settled } from "../engine/world/scenario.ts";
-import { userPath } from "../host/node/files.ts";
 import { withElapsedTime } from "../host/node/progress.ts";
 import { readResources } from "../host/node/resources.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
@@ -36,12 +34,12 @@ import {
   planOf as planOfRun,
   planOptions,
   runPlan,
+  withProjectHere,
 } from "./run-plan.ts";
 import { runText } from "./run-text.ts";
-import { impliedScenario, runName } from "./settings.ts";
+import { runName } from "./settings.ts";
 import { briefLines, incidentLines } from "./summary-brief.ts";
 import { summaryLines, tableResultLines } from "./summary-text.ts";
-import { withTreePaths } from "./tree-option.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
 const USAGE = `usage: mabeam run SCENARIO [options]
@@ -92,13 +90,6 @@ interface Plan extends RunPlan {
   /** How the command has named the scenario. */
   readonly paths: string;
   readonly workers: number | "auto";
-}
-
-/** As `test` and `diagnose` do, it takes the Mix project of the current folder when nothing else is named. */
-function withProjectHere(options: ParsedOptions): ParsedOptions {
-  const { positional, values } = withTreePaths(options);
-  const isNamed = positional.length > 0 || values.has("input") || impliedScenario(values) !== undefined;
-  return isNamed || !existsSync(userPath("mix.exs")) ? options : { ...options, positional: ["."] };
 }
 
 async function planOf(options: ParsedOptions): Promise<Result<Plan>> {

@@ -16,6 +16,11 @@ const OWN: readonly Subcommand[] = [
     load: async () => (await import("./run.ts")).runCommand,
   },
   {
+    name: "measure",
+    summary: "repeat a run over seeds and values, to find which value to set",
+    load: async () => (await import("./measure/measure-command.ts")).measureCommand,
+  },
+  {
     name: "iex",
     summary: "open an Elixir console on a node of a running scenario",
     load: async () => (await import("./iex/iex.ts")).iexCommand,
@@ -67,7 +72,7 @@ const OWN: readonly Subcommand[] = [
   },
   {
     name: "worker",
-    summary: "take jobs of campaign, optimise and roadmap from a NATS server",
+    summary: "take jobs of campaign, measure, optimise and roadmap from a NATS server",
     load: async () => (await import("./nats/worker-command.ts")).workerCommand,
   },
   {

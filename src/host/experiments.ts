@@ -21,7 +21,7 @@ import {
   startShrink,
 } from "../analysis/experiments/shrink-steps.ts";
 import type { SweepPlan } from "../analysis/experiments/sweep.ts";
-import type { SweepRun } from "../analysis/experiments/sweep-runs.ts";
+import { type SweepRun, sweepRunOf } from "../analysis/experiments/sweep-runs.ts";
 import { sum } from "../engine/numeric/index.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import type { ExperimentPool } from "./experiment-pool.ts";
@@ -51,12 +51,12 @@ export async function runSweep(
     onProgress({ share: sum(shares) / jobs.length, events: sum(events), runs });
   };
   await Promise.all(
-    jobs.map(async ({ values, order }, at) => {
-      const reply = await pool.run(order, (progress) => report(at, progress.share, progress.events));
-      const outcome = reply.ok ? (reply.value as TrialOutcome) : null;
-      byJob[at] = { values, seed: order.seed, outcome, error: reply.ok ? null : reply.error };
+    jobs.map(async (job, at) => {
+      const reply = await pool.run(job.order, (progress) => report(at, progress.share, progress.events));
+      const finished = sweepRunOf(job, reply);
+      byJob[at] = finished;
       runs = byJob.filter((run) => run !== undefined);
-      report(at, 1, outcome?.events ?? 0);
+      report(at, 1, finished.outcome?.events ?? 0);
     }),
   );
   return runs;

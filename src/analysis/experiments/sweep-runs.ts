@@ -1,10 +1,11 @@
 /** A finished run of a sweep: its results, and the marks of what went wrong in it. */
 
+import type { Result } from "../../engine/base/index.ts";
 import type { RunResult } from "../../engine/world/run-result.ts";
 import { formatSeconds } from "../figures/numbers.ts";
 import { METRICS } from "./metric-list.ts";
-import type { FoundViolation, LostValue, MissedInput, TrialOutcome } from "./order.ts";
-import type { SweepPoint } from "./sweep.ts";
+import type { ExperimentOutcome, FoundViolation, LostValue, MissedInput, TrialOutcome } from "./order.ts";
+import type { SweepJob, SweepPoint } from "./sweep.ts";
 
 export interface SweepRun {
   readonly values: SweepPoint;
@@ -19,6 +20,11 @@ export type RunMark =
   | ({ readonly kind: "violation" } & FoundViolation)
   | ({ readonly kind: "not_held" } & LostValue)
   | ({ readonly kind: "missed_input" } & MissedInput);
+
+export function sweepRunOf({ values, order }: SweepJob, reply: Result<ExperimentOutcome>): SweepRun {
+  const outcome = reply.ok ? (reply.value as TrialOutcome) : null;
+  return { values, seed: order.seed, outcome, error: reply.ok ? null : reply.error };
+}
 
 export function marksOf({ outcome, error }: SweepRun): readonly RunMark[] {
   if (outcome === null) return [{ kind: "failed", error: error ?? "" }];

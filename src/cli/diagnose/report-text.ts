@@ -8,6 +8,7 @@ import {
 } from "../../elixir/diagnosis/report.ts";
 import { shortList } from "../../elixir/diagnosis/wording.ts";
 import { percentText, pluralize } from "../../engine/base/index.ts";
+import { alignedLines } from "../columns.ts";
 import type { Comparison } from "./baseline.ts";
 import type { ReportedFinding } from "./journals.ts";
 
@@ -50,17 +51,9 @@ const METRICS: readonly (readonly [title: string, text: (figures: Figures) => st
   ],
 ];
 
-function table(rows: readonly (readonly string[])[]): string[] {
-  const width = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  const widths = rows[0]?.map((_, column) => width(column)) ?? [];
-  return rows.map((row) =>
-    `  ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ")}`.trimEnd(),
-  );
-}
-
 function head({ metrics, findings }: Diagnosis, comparison: Comparison | undefined): string[] {
   const sides = [...(comparison ? [comparison.before] : []), { metrics, findings }];
-  return table([
+  return alignedLines([
     ...(comparison ? [["", "before", "after"]] : []),
     ...METRICS.map(([title, text]) => [title, ...sides.map((side) => text(side.metrics))]),
     ["Findings", ...sides.map((side) => String(side.findings.length))],
@@ -96,7 +89,7 @@ function serverLines({ servers }: Diagnosis): string[] {
     "reads",
   ];
   return [
-    ...table([["server", ...titles, "in all", "place"], ...rows]),
+    ...alignedLines([["server", ...titles, "in all", "place"], ...rows]),
     `  A row is a module's worst or busiest process in one run. "in all" is the module's calls : casts in all runs.`,
     `  "blocking" counts the calls whose handler waited for 1 ms or more, and "reads" those that changed nothing.`,
   ];
@@ -119,7 +112,7 @@ function handlerLines({ handlers }: Diagnosis): string[] {
 }
 
 function spawnLines({ spawns }: Diagnosis): string[] {
-  return table(
+  return alignedLines(
     spawns.map(({ file, line, call, observed, isFinding, reason }) => [
       `${file}:${line}`,
       call,

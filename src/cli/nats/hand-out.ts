@@ -37,6 +37,8 @@ export interface Work<J, R> {
   readonly scope?: unknown;
   readonly toRemote: (job: J) => RemoteJob;
   readonly files: JobFiles;
+  /** The jobs' inputs hold Elixir code, so they need the same workers as files of code do. */
+  readonly hasConsoleEntries?: boolean;
   /** Answers false when the rest is not needed. */
   readonly hear: (result: R, job: J) => boolean;
   /** Only workers that give this as their version get the jobs. */
@@ -92,8 +94,9 @@ class Dispatcher<J, R> {
     const { version = VERSION, files } = work;
     this.connection = connection;
     this.work = work;
-    this.workers = new WorkerList(version, files.code !== undefined);
-    this.queue = queueSubject(version, files.code === undefined ? "builtin" : "code");
+    const needsCode = files.code !== undefined || work.hasConsoleEntries === true;
+    this.workers = new WorkerList(version, needsCode);
+    this.queue = queueSubject(version, needsCode ? "code" : "builtin");
     this.filesKey = hashOf(files);
     this.upcoming = work.jobs[Symbol.iterator]();
     this.next = this.upcoming.next();

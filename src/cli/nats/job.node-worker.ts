@@ -2,12 +2,11 @@
 
 import { workerData } from "node:worker_threads";
 import { err, ok, type Result } from "../../engine/base/index.ts";
-import { createExperimentHost } from "../../host/experiment-host.ts";
 import { loadSimd } from "../../host/load-simd.ts";
-import { readResource } from "../../host/node/resources.ts";
 import { messageOf } from "../../host/node/subcommand.ts";
 import { carryOut } from "../campaign/block.ts";
 import { adoptCode } from "../code-file.ts";
+import { createNodeHost } from "../experiments/node-host.ts";
 import { attachEmbedded } from "../file-parameters.ts";
 import { objectiveOfScenario } from "../optimise-file.ts";
 import { runSearch } from "../optimise-search.ts";
@@ -20,14 +19,12 @@ await loadSimd();
 attachEmbedded(attachments);
 const scenario = code === undefined ? undefined : await adoptCode(code);
 
-const experiments = createExperimentHost({
-  report: () => undefined,
-  loadResource: (name) => Promise.resolve(readResource(name)),
-  nowMs: () => performance.now(),
-});
+const experiments = createNodeHost(() => undefined);
 
 async function runJob(job: RemoteJob): Promise<Result<unknown>> {
   if (job.kind === "block") return ok(carryOut(job.block));
+  // A run that fails is a result of its sweep, which goes on.
+  if (job.kind === "trial") return ok(await experiments.run(job.order));
   if (job.kind !== "experiment") return ok(runSearch(job.search, scenario && objectiveOfScenario(scenario)));
   return experiments.run(job.order);
 }

@@ -1,6 +1,6 @@
 /** What a command hands to a worker. A job is plain data, and its result depends on nothing but the job and its files. */
 
-import type { JobOrder } from "../../analysis/experiments/order.ts";
+import type { JobOrder, TrialOrder } from "../../analysis/experiments/order.ts";
 import type { Attachments } from "../../engine/world/attachments.ts";
 import type { Block } from "../campaign/block.ts";
 import type { SearchJob } from "../optimise-search.ts";
@@ -13,6 +13,7 @@ export const VERSION: string = typeof MABEAM_VERSION === "string" ? MABEAM_VERSI
 export type RemoteJob =
   | { readonly kind: "block"; readonly block: Block }
   | { readonly kind: "search"; readonly search: SearchJob }
+  | { readonly kind: "trial"; readonly order: TrialOrder }
   | { readonly kind: "experiment"; readonly order: JobOrder };
 
 /** The user's files that all jobs of a command share. */

@@ -53,7 +53,7 @@ async function finished(line: string, env = {}) {
 /** The same command without a server. `roadmap` always starts threads, which only the bundle has. */
 function runLocally(line: string) {
   if (line.startsWith("roadmap")) return runBinary(line);
-  return runCommand(".", (line.startsWith("campaign") ? `${line} --threads 1` : line).split(" "));
+  return runCommand(".", (/^(campaign|measure)/.test(line) ? `${line} --threads 1` : line).split(" "));
 }
 
 async function startServer(args = ["-js"], port = "-1") {
@@ -116,6 +116,29 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
       expect([line, local.exitCode, remote.status], remote.stderr).toEqual([line, status, status]);
       expect(withoutTimings(remote.stdout)).toBe(withoutTimings(local.stdout));
     }
+  });
+
+  it("gives the sweeps of a local run, and keeps code and console entries from workers that refuse them", async () => {
+    const { nats } = await startServer();
+    const careful = await startWorker(nats);
+    const expectLocal = async (line: string, remote, status: number) => {
+      const local = await runLocally(line);
+      expect([line, local.exitCode, await remote.ended], remote.stderr).toEqual([line, status, status]);
+      expect(remote.stdout).toBe(local.stdout);
+    };
+    const queue = "measure bottleneck --until 1s --set byChance=true --vary serviceMs=1,4 --seeds 2 --json";
+    await expectLocal(queue, mabeam(`${queue} ${nats}`), 0);
+    writeFileSync(join(folder, "kill.txt"), "at 1 s: kill n1:dispenser");
+    writeFileSync(join(folder, "console.txt"), "at 0.5 s: evaluate 1 + 1 on n1");
+    const withCode = [
+      [`measure examples/invariant.ts --vary durable --until 3s --faults ${folder}/kill.txt --json`, 1],
+      ["measure examples/agents/traders.ex --until 2s --seeds 1 --json", 0],
+      [`measure supervision-basics --until 1s --seeds 1 --faults ${folder}/console.txt --json`, 0],
+    ].map(([line, status]) => ({ line, status, command: mabeam(`${line} ${nats}`) }));
+    for (const { command } of withCode) await command.says(/refused worker .*without --allow-code/);
+    await startWorker(`${nats} --allow-code`);
+    for (const { line, status, command } of withCode) await expectLocal(line, command, status);
+    expect(careful.stdout.match(/(?<=done in \d+ ms: measure )[\w-]+/g)).toEqual(Array(4).fill("bottleneck"));
   });
 
   it.each(["SIGKILL", "SIGINT"])(

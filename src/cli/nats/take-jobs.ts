@@ -8,6 +8,7 @@ import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Consumer, JsMsg } from "@nats-io/jetstream";
 import { err, type Result } from "../../engine/base/index.ts";
+import { needsConsole } from "../../engine/world/console.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
 import { messageOf, note } from "../../host/node/subcommand.ts";
 import { type Connection, connectTo } from "./connect.ts";
@@ -178,6 +179,8 @@ async function runJob(
   const subject = dataSubject(message.run, message.id);
   if (delivery.redelivered && (await persist(shared, () => isStored(connection, subject))))
     return delivery.ack();
+  const { job } = message;
+  if (job.kind === "trial" && needsConsole(job.order.inputs) && !options.allowsCode) return delivery.term();
   if (!thread.hasFiles(message.files)) {
     const filesSubject = dataSubject(message.run, message.files);
     const files = (await persist(shared, () => load(connection, filesSubject))) as JobFiles | undefined;
@@ -190,7 +193,7 @@ async function runJob(
   const result =
     delivery.info.deliveryCount > DELIVERIES_MAX
       ? err(`a job was handed out ${DELIVERIES_MAX} times, and no worker finished it`)
-      : await thread.run(message.job);
+      : await thread.run(job);
   if (shared.isStopping) return;
   const ms = performance.now() - startedMs;
   await persist(shared, () => store(connection, subject, result));

@@ -1,4 +1,4 @@
-/** `worker`: takes the jobs of `campaign`, `optimise` and `roadmap` from a NATS server. */
+/** `worker`: takes the jobs of `campaign`, `measure`, `optimise` and `roadmap` from a NATS server. */
 
 import { availableParallelism } from "node:os";
 import { pluralize, type Result } from "../../engine/base/index.ts";
@@ -19,7 +19,7 @@ const USAGE = `usage: mabeam worker --nats URL [options]
 
 A password or token goes in NATS_USER and NATS_PASSWORD, or NATS_TOKEN. The URL can hold them too
 (nats://USER:PASSWORD@HOST), but other users of the machine can see a command line.
-campaign, optimise and roadmap take the same --nats options. Ctrl+C hands unfinished jobs back.
+campaign, measure, optimise and roadmap take the same --nats options. Ctrl+C hands unfinished jobs back.
 Exit code 0 when stopped, 1 when the server cannot be used, 2 for a usage error.`;
 
 export const workerCommand: CommandBody = {
@@ -70,5 +70,6 @@ function describe(job: RemoteJob): string {
     return `campaign ${job.block.scenario}, ${pluralize(job.block.count, "seed")} from ${job.block.first}`;
   if (job.kind === "search")
     return `optimise ${job.search.objective} with ${job.search.sampler}, seed ${job.search.seed}`;
+  if (job.kind === "trial") return `measure ${job.order.scenario}, seed ${job.order.seed}`;
   return `${job.order.feature} experiment`;
 }

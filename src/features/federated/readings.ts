@@ -50,7 +50,7 @@ export function federationResults(nodes: readonly Node[]): readonly RunResult[] 
       : [scoreResult(nodes, "federated/baseline_accuracy", "with the plain mean", baselineAccuracy)]),
     {
       id: "federated/rounds",
-      title: "Rounds finished",
+      title: "Finished rounds",
       unit: "",
       kind: "total",
       better: "higher",

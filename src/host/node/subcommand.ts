@@ -28,6 +28,8 @@ export interface OptionSpec {
   readonly values: readonly string[];
   /** Options that take comma-separated values and may be repeated; the repeats are joined with commas. */
   readonly lists?: readonly string[];
+  /** Options that may be repeated, and whose one value may have commas; the repeats are joined with line breaks. */
+  readonly repeated?: readonly string[];
   readonly flags: readonly string[];
   /** Whether one positional argument, the scenario, is allowed. */
   readonly takesScenario?: boolean;
@@ -40,12 +42,12 @@ const SWITCHES: readonly string[] = ["header"];
 
 /** Reads `--name value`, `--name=value` and `--flag`. Every argument is either used or refused by name. */
 export function parseOptions(args: readonly string[], spec: OptionSpec): Result<ParsedOptions> {
-  const { lists = [], takesScenario = false, takesSeveral } = spec;
+  const { lists = [], repeated = [], takesScenario = false, takesSeveral } = spec;
   const switches = SWITCHES.filter((name) => spec.values.includes(name)).flatMap((name) => [
     name,
     `no-${name}`,
   ]);
-  const valued = [...spec.values, ...lists].filter((name) => !switches.includes(name));
+  const valued = [...spec.values, ...lists, ...repeated].filter((name) => !switches.includes(name));
   const known = [...valued, ...spec.flags, ...switches];
   const options = Object.fromEntries(valued.map((name) => [name, { type: "string" as const }]));
   // Not strict: the tokens are checked below, with messages that name the nearest option.
@@ -74,6 +76,7 @@ export function parseOptions(args: readonly string[], spec: OptionSpec): Result<
     const earlier = values.get(name);
     if (earlier === undefined || earlier === value) values.set(name, value);
     else if (lists.includes(name)) values.set(name, `${earlier},${value}`);
+    else if (repeated.includes(name)) values.set(name, `${earlier}\n${value}`);
     else return err(`--${name} is given twice, as "${earlier}" and "${value}"; it takes one value`);
   }
   for (const name of SWITCHES.filter((one) => switches.includes(one))) {

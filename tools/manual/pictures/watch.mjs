@@ -78,6 +78,10 @@ export const RECIPES = {
   },
   "editions.svg": { command: "mabeam run serving --until 2s" },
   "campaign.svg": { command: "mabeam campaign --plant raft_small_quorum" },
+  "measure.svg": {
+    command:
+      "mabeam measure examples/request-service.ts --faults examples/surge.txt --until 25s --vary workers=3,8,16,64 --seeds 2",
+  },
   "distributed.svg": { command: "mabeam worker --help", lines: 12 },
   "alert-rules.svg": {
     command: "mabeam alerts platform --set edition=latest --faults plan.txt --until 15s",

@@ -59,7 +59,7 @@ export function objectiveResults(nodes: readonly Node[]): readonly RunResult[] {
       const { good = 0, bad = 0 } = totals[id] ?? {};
       return {
         id: `objective/${id}`,
-        title: `${title}, share met`,
+        title: `SLO attainment: ${title}`,
         unit: "%",
         kind: "mean",
         better: "higher",

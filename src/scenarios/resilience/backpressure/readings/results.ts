@@ -16,9 +16,9 @@ export function bottleneckResults({ nodes }: World): readonly RunResult[] {
   const [lane] = readLanes(nodes);
   const { timedOut = null, answered = null } = lane ?? {};
   return [
-    { id: "calls/timed_out", title: "Calls that timed out", ...COUNT, better: "lower", value: timedOut },
+    { id: "calls/timed_out", title: "Timed-out calls", ...COUNT, better: "lower", value: timedOut },
     { id: "calls/wait", title: "Wait in the mailbox", ...WAIT, value: meanWaitMs(lane) },
-    { id: "calls/answered", title: "Calls answered in time", ...COUNT, better: "higher", value: answered },
+    { id: "calls/answered", title: "Timely answers", ...COUNT, better: "higher", value: answered },
   ];
 }
 
@@ -37,7 +37,7 @@ export function overloadResults({ nodes }: World): readonly RunResult[] {
     },
     {
       id: "dropped/drop_newest",
-      title: "Newest messages dropped",
+      title: "Dropped new messages",
       ...COUNT,
       better: "lower",
       value: shedding ? lostIn(shedding) : null,

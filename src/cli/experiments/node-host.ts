@@ -1,0 +1,12 @@
+/** The page's experiment host, with Node's files and clock. */
+
+import { createExperimentHost, type ExperimentHost, type Progress } from "../../host/experiment-host.ts";
+import { readResource } from "../../host/node/resources.ts";
+
+export function createNodeHost(report: (progress: Progress) => void): ExperimentHost {
+  return createExperimentHost({
+    report,
+    loadResource: (name) => Promise.resolve(readResource(name)),
+    nowMs: () => performance.now(),
+  });
+}

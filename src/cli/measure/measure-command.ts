@@ -1,0 +1,59 @@
+/** `measure SCENARIO`: repeats a run over seeds and values, and says which value to set. */
+
+import { writeFileSync } from "node:fs";
+import { SWEEP_RUNS_MAX } from "../../analysis/experiments/sweep.ts";
+import { answerSweep } from "../../analysis/experiments/sweep-answer.ts";
+import { isComparable, marksOf } from "../../analysis/experiments/sweep-runs.ts";
+import { sweepCsv } from "../../analysis/experiments/sweep-table.ts";
+import { natsUsage } from "../../host/node/nats-options.ts";
+import { PLAN_USAGE } from "../../host/node/run-options.ts";
+import { type CommandBody, fail, note, noteUnused, parseOptions } from "../../host/node/subcommand.ts";
+import { tableNotesField } from "../../host/node/table-text.ts";
+import { notesOf } from "../run-plan.ts";
+import { measureJson } from "./measure-json.ts";
+import { DEFAULT_SEEDS, measurePlanOf, OPTIONS } from "./measure-plan.ts";
+import { measureText } from "./measure-text.ts";
+import { runJobs } from "./run-jobs.ts";
+
+const USAGE = `usage: mabeam measure SCENARIO [--vary NAME=A,B,C] [--seeds N] [options]
+
+Repeats a run on several seeds, with each value of a parameter, a setting or a variable (docs/measure.md).
+SCENARIO is as for run: a built-in id, your own FILE.ts or FILE.py, or Elixir files or a project folder.
+The first line of the output is the answer, and a table follows. Without --vary, the table has every result of the run.
+
+  --vary NAME=A,B,C the values to try; --vary NAME chooses them. Repeat the option for all combinations. A variable is
+                    held fixed, and the agents' own result on the same seeds stands beside it
+  --seeds N         how many seeds for each value (default ${DEFAULT_SEEDS}). All runs together may be at most ${SWEEP_RUNS_MAX}
+  --result ID       the result to compare the values by (default: the first that tells them apart)
+  --csv FILE        write one row for each run, with all its results
+  --json            print one JSON object (docs/reference/formats.md#measurement)
+  --threads N       runs in parallel (default: one per CPU core). The results do not depend on it
+${natsUsage(20)}
+${PLAN_USAGE.replace(/(?<=--seed N +)\S.*/, "the first seed (default 1)")}
+
+Exit code 0 when every run reached its end, whether or not a value meets the objectives; 1 when a run failed, violated
+an invariant or lost its fixed value; 2 for a usage error, before any run.`;
+
+export const measureCommand: CommandBody = {
+  usage: USAGE,
+  async run(args) {
+    const parsed = parseOptions(args, OPTIONS);
+    if (!parsed.ok) return fail(parsed.error);
+    const planned = await measurePlanOf(parsed.value);
+    if (!planned.ok) return fail(planned.error);
+    const { run, sweep, where, resultId, csvPath } = planned.value;
+    if (typeof where !== "number") noteUnused(parsed.value, ["threads"], "with --nats");
+    for (const text of notesOf(run, [])) note(text);
+    const runs = await runJobs(sweep, where);
+    const answer = answerSweep(sweep, runs, resultId);
+    if (resultId !== undefined && answer.result?.id !== resultId)
+      note(`no run has a value for ${resultId}, so --result has no effect`);
+    process.stdout.write(
+      parsed.value.flags.has("json")
+        ? `${JSON.stringify({ ...measureJson(sweep, runs, answer), ...tableNotesField(run.parameters) })}\n`
+        : measureText(run, runs, answer),
+    );
+    if (csvPath !== undefined) writeFileSync(csvPath, sweepCsv(answer, runs));
+    return runs.every((one) => isComparable(marksOf(one))) ? 0 : 1;
+  },
+};

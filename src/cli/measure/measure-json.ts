@@ -1,0 +1,54 @@
+/** The output of `measure --json`. Its field names are a public format. */
+
+import type { SweepPlan, SweepPoint } from "../../analysis/experiments/sweep.ts";
+import type { SweepAnswer } from "../../analysis/experiments/sweep-answer.ts";
+import { isComparable, markText, type SweepRun } from "../../analysis/experiments/sweep-runs.ts";
+import { sweepRows } from "../../analysis/experiments/sweep-table.ts";
+import { answerText } from "../../analysis/experiments/sweep-text.ts";
+
+/**
+ * `measure --json` prints one object. In it, `values` gives each varied name its value, which is null where the agents chose it.
+ *
+ * | field | contents |
+ * |---|---|
+ * | `scenario`, `untilUs`, `seeds` | what was run |
+ * | `vary` | `[{ name, kind, values }]`, where `kind` is `parameter`, `setting` or `variable` |
+ * | `answer` | `{ headline, detail }`, in words that may change |
+ * | `results` | `[{ id, title, unit, kind, better, limit }]` for each [result](docs/measure.md#results) that some run has. `kind` is `total`, `mean` or `final`. `better` is `lower` or `higher`, and `limit` is `{ atLeast }` or `{ atMost }`; both are null where there is none. |
+ * | `comparedBy` | the id of the result that `isBest` is about |
+ * | `points` | `[{ values, verdict, isBest }]`. `verdict` says on how many seeds all limits were met: `every_seed`, `some_seeds` or `no_seed`, and `unknown` if a run is not comparable. |
+ * | `runs` | `[{ values, seed, results, meetsLimits, isComparable, marks, hash }]`. `results` has a number or null for each id. A mark is `{ kind, text }`, of the kind `failed`, `violation`, `not_held` or `missed_input`. Only the last leaves a run comparable. |
+ *
+ * @format Measurement
+ */
+export function measureJson(
+  { sweep, varied }: SweepPlan,
+  runs: readonly SweepRun[],
+  answer: SweepAnswer,
+): object {
+  const named = (values: SweepPoint): object =>
+    Object.fromEntries(answer.factors.map(({ name }, at) => [name, values[at]]));
+  return {
+    scenario: sweep.scenario,
+    untilUs: sweep.untilUs,
+    seeds: sweep.seeds,
+    vary: varied.map(({ factor: { name, kind }, values }) => ({ name, kind, values })),
+    answer: answerText(answer),
+    results: answer.results.map(({ id, title, unit, kind, better = null, limit = null }) => {
+      return { id, title, unit, kind, better, limit };
+    }),
+    comparedBy: answer.result?.id ?? null,
+    points: [...answer.points, ...answer.agents].map(({ values, verdict, isBest }) => {
+      return { values: named(values), verdict, isBest };
+    }),
+    runs: sweepRows(answer, runs).map(({ values, seed, results, meetsLimits, marks, hash }) => ({
+      values: named(values),
+      seed,
+      results: Object.fromEntries(answer.results.map(({ id }, at) => [id, results[at]])),
+      meetsLimits,
+      isComparable: isComparable(marks),
+      marks: marks.map((mark) => ({ kind: mark.kind, text: markText(mark) })),
+      hash,
+    })),
+  };
+}

@@ -1,0 +1,102 @@
+/** Turns the options of `measure` into a sweep. Every refusal of the command comes from here, before any run. */
+
+import { availableParallelism } from "node:os";
+import { readFactors } from "../../analysis/experiments/factors.ts";
+import { METRICS } from "../../analysis/experiments/metric-list.ts";
+import { planSweep, SWEEP_RUNS_MAX, type Sweep, type SweepPlan } from "../../analysis/experiments/sweep.ts";
+import { pointText } from "../../analysis/experiments/sweep-text.ts";
+import { readResults } from "../../analysis/run/results.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
+import { SEED_MAX } from "../../engine/world/journal.ts";
+import { outputPath } from "../../host/node/files.ts";
+import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nats-options.ts";
+import { readResources } from "../../host/node/resources.ts";
+import type { RunPlan } from "../../host/node/run-options.ts";
+import { type OptionSpec, type ParsedOptions, wholeNumbers } from "../../host/node/subcommand.ts";
+import { ownTeamOf } from "../../platform/cluster/index.ts";
+import { openPlan, planOf, planOptions, withProjectHere } from "../run-plan.ts";
+import { checkParameters } from "../settings.ts";
+
+export const DEFAULT_SEEDS = 3;
+const THREADS_MAX = 1_024;
+
+export const OPTIONS: OptionSpec = {
+  ...planOptions({ values: ["seeds", "result", "csv", "threads", ...NATS_OPTIONS], flags: ["json"] }),
+  repeated: ["vary"],
+};
+
+export interface MeasurePlan {
+  /** The run that is repeated, on the first seed. */
+  readonly run: RunPlan;
+  readonly sweep: SweepPlan;
+  /** A number of threads, or the server of the workers. */
+  readonly where: number | NatsServer;
+  readonly resultId: string | undefined;
+  readonly csvPath: string | undefined;
+}
+
+export async function measurePlanOf(options: ParsedOptions): Promise<Result<MeasurePlan>> {
+  const { values } = options;
+  const numbers = wholeNumbers(values, {
+    seeds: { initial: DEFAULT_SEEDS, min: 1, max: SWEEP_RUNS_MAX },
+    threads: { initial: availableParallelism(), min: 1, max: THREADS_MAX },
+  });
+  if (!numbers.ok) return numbers;
+  const vary = parseVary(values.get("vary"));
+  if (!vary.ok) return vary;
+  const server = natsServerOf(values);
+  if (!server.ok) return server;
+  const csvPath = outputPath("csv", values.get("csv"));
+  if (!csvPath.ok) return csvPath;
+  const run = await planOf(withProjectHere({ ...options, values: new Map([["seed", "1"], ...values]) }));
+  if (!run.ok) return run;
+  const sweep = sweepOf(run.value, vary.value, numbers.value.seeds);
+  if (!sweep.ok) return sweep;
+  const resultId = values.get("result");
+  const problem = resultId === undefined ? undefined : whyNoResult(run.value, resultId);
+  if (problem !== undefined) return err(problem);
+  const where = server.value ?? numbers.value.threads;
+  return ok({ run: run.value, sweep: sweep.value, where, resultId, csvPath: csvPath.value });
+}
+
+function parseVary(text: string | undefined): Result<Sweep["vary"]> {
+  const vary: Sweep["vary"][number][] = [];
+  for (const option of text?.split("\n") ?? []) {
+    const [, name, list] = /^([^=,]+)(?:=(.+))?$/.exec(option.trim()) ?? [];
+    if (name === undefined) return err(`--vary takes NAME=A,B,C, as in batchSize=8,16,32; got "${option}"`);
+    vary.push({ name: name.trim(), values: list?.split(",") });
+  }
+  return ok(vary);
+}
+
+function sweepOf(run: RunPlan, vary: Sweep["vary"], count: number): Result<SweepPlan> {
+  const { scenario, parameters, defects, inputs, untilUs, seed } = run;
+  if (seed + count - 1 > SEED_MAX)
+    return err(`${count} seeds from ${seed} go beyond the last seed, ${SEED_MAX}`);
+  const factors =
+    vary.length === 0 ? ok([]) : readFactors(scenario, parameters, readResources(scenario, parameters));
+  if (!factors.ok) return factors;
+  const seeds = Array.from({ length: count }, (_, at) => seed + at);
+  const sweep = { scenario: scenario.id, parameters, defects, inputs, untilUs, seeds, vary };
+  const plan = planSweep(sweep, factors.value);
+  if (!plan.ok) return plan;
+  // Values that are each in range may still not go together, such as more attackers than agents.
+  for (const { values, order } of plan.value.jobs.filter((job) => job.order.seed === seed)) {
+    const checked = checkParameters(scenario, order.parameters);
+    const varied = plan.value.varied.map(({ factor }) => factor);
+    if (!checked.ok) return err(`with ${pointText(varied, values)}: ${checked.error}`);
+  }
+  return plan;
+}
+
+/** A chart gets its lines, and an agent its fields, only as the run goes on. So of those, only the first word can be checked. */
+function whyNoResult(run: RunPlan, wanted: string): string | undefined {
+  const { world } = openPlan(run, { checks: false, isLean: true });
+  const charts = (world.scenario.charts ?? []).filter(({ hasNoResults }) => !hasNoResults);
+  const families = [...charts.map(({ id }) => id), ...(ownTeamOf(world.nodes[0]) ? ["agents"] : [])];
+  const isInFamily = (id: string): boolean => families.some((family) => id.startsWith(`${family}/`));
+  const ids = [...readResults(world), ...METRICS].map(({ id }) => id).filter((id) => !isInFamily(id));
+  if (ids.includes(wanted) || isInFamily(wanted)) return undefined;
+  const known = [...families.map((family) => `${family}/…`), ...ids];
+  return `--result: the run has no result "${wanted}"; it has: ${known.join(", ")}`;
+}

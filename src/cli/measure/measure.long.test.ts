@@ -1,0 +1,46 @@
+// `measure` as a process with threads, on users' code.
+
+import { expect, test } from "vitest";
+import { runBinary } from "../../dev/testkit/binary.ts";
+import { runCommand } from "../../dev/testkit/released.ts";
+
+async function onThreads(line: string) {
+  const { exitCode, stdout, stderr } = await runBinary(`measure ${line} --json --threads 2`);
+  expect(exitCode, stderr).toBe(0);
+  return JSON.parse(stdout);
+}
+
+const inProcess = async (line: string) => JSON.parse((await runCommand(".", line.split(" "))).stdout);
+
+test("a service's late or failed requests are the misses of its objective, beside the agents' result", async () => {
+  const run = "examples/request-service.ts --faults examples/surge.txt --until 19s";
+  const { runs, points, results } = await onThreads(`${run} --vary app.workers=3,16 --seeds 1`);
+  expect(results.slice(0, 3).map(({ id, kind, limit }) => [id, kind, limit])).toEqual([
+    ["late_or_failed", "total", null],
+    ["tuned/app.latency_ms", "mean", null],
+    ["objective/in_time", "mean", { atLeast: 95 }],
+  ]);
+  expect(points.slice(0, 2)).toEqual([
+    { values: { workers: 3 }, verdict: "no_seed", isBest: false },
+    { values: { workers: 16 }, verdict: "every_seed", isBest: true },
+  ]);
+  const { hash, comparison } = await inProcess(`run ${run} --seed 1 --compare-untuned --json`);
+  const { tuned, untuned } = comparison.find(({ id }) => id === "in_time");
+  expect(runs[2]).toMatchObject({ values: { workers: null }, hash, results: { late_or_failed: tuned.bad } });
+  expect(runs[0].results["late_or_failed"]).toBe(untuned.bad);
+  expect(runs[0].results["objective/in_time"]).toBeCloseTo(
+    (100 * untuned.good) / (untuned.good + untuned.bad),
+  );
+});
+
+test("threads give the results of one thread for Elixir agents, and their fields are those of the summary", async () => {
+  const run = "examples/agents/traders.ex --until 3s";
+  const measured = await onThreads(`${run} --seeds 2`);
+  expect(measured).toEqual(await inProcess(`measure ${run} --seeds 2 --json --threads 1`));
+  const { coins } = (await inProcess(`run ${run} --seed 2 --summary --json`)).summary.team.fields;
+  expect(measured.runs[1].results).toMatchObject({
+    "agents/coins/sum": coins.sum,
+    "agents/coins/max": coins.max,
+  });
+  expect(coins.max).toBeGreaterThan(coins.min);
+});

@@ -1,0 +1,78 @@
+/**
+ * Runs the jobs of a sweep: on this thread, on a thread pool, or on workers of other machines.
+ *
+ * Invariant: the runs are the same wherever they were computed, and in the order of the jobs.
+ */
+
+import type { ExperimentOutcome } from "../../analysis/experiments/order.ts";
+import type { SweepPlan } from "../../analysis/experiments/sweep.ts";
+import { type SweepRun, sweepRunOf } from "../../analysis/experiments/sweep-runs.ts";
+import type { Result } from "../../engine/base/index.ts";
+import { needsConsole } from "../../engine/world/console.ts";
+import { createExperimentPool } from "../../host/experiment-pool.ts";
+import { runSweep } from "../../host/experiments.ts";
+import type { NatsServer } from "../../host/node/nats-options.ts";
+import { startProgress } from "../../host/node/progress.ts";
+import { createNodeHost } from "../experiments/node-host.ts";
+import { startExperimentThread } from "../experiments/threads.ts";
+import { runOnWorkers } from "../nats/remote.ts";
+
+/** Takes the number of finished runs, with the finished share of those under way. */
+type OnProgress = (done: number) => void;
+
+export async function runJobs(plan: SweepPlan, where: number | NatsServer): Promise<readonly SweepRun[]> {
+  const { update, clear } = startProgress(plan.jobs.length, "runs");
+  try {
+    if (typeof where !== "number") return await runOnServer(plan, where, update);
+    const threads = Math.min(where, plan.jobs.length);
+    return await (threads > 1 ? runOnThreads(plan, threads, update) : runHere(plan, update));
+  } finally {
+    clear();
+  }
+}
+
+async function runHere({ jobs }: SweepPlan, onProgress: OnProgress): Promise<readonly SweepRun[]> {
+  const runs: SweepRun[] = [];
+  const host = createNodeHost(({ share }) => onProgress(runs.length + share));
+  for (const job of jobs) {
+    runs.push(sweepRunOf(job, await host.run(job.order)));
+    onProgress(runs.length);
+  }
+  return runs;
+}
+
+async function runOnThreads(
+  plan: SweepPlan,
+  threads: number,
+  onProgress: OnProgress,
+): Promise<readonly SweepRun[]> {
+  const pool = createExperimentPool(startExperimentThread, threads);
+  try {
+    return await runSweep(pool, plan, ({ share }) => onProgress(share * plan.jobs.length));
+  } finally {
+    pool.rest();
+  }
+}
+
+async function runOnServer(
+  { jobs, sweep }: SweepPlan,
+  server: NatsServer,
+  onProgress: OnProgress,
+): Promise<readonly SweepRun[]> {
+  const runs: SweepRun[] = [];
+  await runOnWorkers(
+    server,
+    {
+      jobs,
+      hasConsoleEntries: needsConsole(sweep.inputs),
+      toRemote: ({ order }) => ({ kind: "trial", order }),
+      hear(reply: Result<ExperimentOutcome>, job) {
+        runs.push(sweepRunOf(job, reply));
+        onProgress(runs.length);
+        return true;
+      },
+    },
+    sweep.parameters,
+  );
+  return runs;
+}

@@ -1,0 +1,86 @@
+// `npm run bench:measure -- [SECONDS]`: one `mabeam measure` against the same 16 runs as `mabeam run` commands in turn, and its
+// peak memory as the number of runs grows. SECONDS shortens the runs, to try the benchmark. Exit code 1 if a goal is missed.
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { availableParallelism, tmpdir } from "node:os";
+import { join } from "node:path";
+import { printTable } from "../../src/dev/commands/measuring/table.ts";
+import { cachedCliBundle } from "../build/node-bundle.mjs";
+import { root } from "../project.mjs";
+
+const goals = { timeRatio: 0.7, memoryRatio: 1.15 };
+const seconds = Number(process.argv[2] ?? 20);
+const SIZES = [2, 4, 8, 12, 16, 24, 32];
+const SEEDS = [1, 2];
+/** The heaps have reached their working size by the smaller number of runs. */
+const MEMORY_SEEDS = [8, 32];
+const MEMORY_UNTIL = "2s";
+const SURGE = "at 10 s: generate 1000 inference requests per second\n";
+const PRINT_PEAK = `import { isMainThread } from "node:worker_threads";
+if (isMainThread) process.on("exit", () => console.error("peak", process.resourceUsage().maxRSS));`;
+
+const folder = mkdtempSync(join(tmpdir(), "mabeam-measure-"));
+// With the bundle named, no command hashes the sources, as in an installed package.
+const env = { ...process.env, MABEAM_BUNDLE: await cachedCliBundle() };
+
+/**
+ * Runs a subcommand on the landing preset.
+ *
+ * @param {string} command
+ * @param {string} plan
+ * @param {string} options
+ */
+function mabeam(command, plan, options) {
+  writeFileSync(join(folder, "plan.txt"), plan);
+  const line = `${command} platform --preset --set edition=4 --faults plan.txt --json ${options}`;
+  const preload = `data:text/javascript,${encodeURIComponent(PRINT_PEAK)}`;
+  const args = ["--import", preload, join(root, "tools/cli.mjs"), ...line.split(" ")];
+  const startedMs = performance.now();
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    cwd: folder,
+    env,
+    encoding: "utf8",
+  });
+  const wallS = (performance.now() - startedMs) / 1_000;
+  if (status !== 0) throw new Error(`mabeam ${line} ended with ${status}: ${stderr}`);
+  return { wallS, peakMb: Number(/^peak (\d+)$/m.exec(stderr)?.[1]) / 1_024, output: JSON.parse(stdout) };
+}
+
+try {
+  const vary = `--vary serving.batch_size=${SIZES.join()}`;
+  const sweep = mabeam("measure", SURGE, `${vary} --seeds ${SEEDS.length} --until ${seconds}s`);
+  const singles = [...SIZES, null].flatMap((size) =>
+    SEEDS.map((seed) => {
+      const hold = size === null ? "" : `at 1 s: configure serving.batch_size = ${size}\n`;
+      const tuning = size === null ? "on" : "off";
+      return mabeam("run", hold + SURGE, `--set tuning=${tuning} --seed ${seed} --until ${seconds}s`);
+    }),
+  );
+  if (singles.some(({ output }, at) => output.hash !== sweep.output.runs[at].hash))
+    throw new Error("the runs of measure and of run have different hashes");
+  const inTurnS = singles.reduce((sum, { wallS }) => sum + wallS, 0);
+  const [few, many] = MEMORY_SEEDS.map((seeds) =>
+    mabeam("measure", "", `${vary} --seeds ${seeds} --until ${MEMORY_UNTIL}`),
+  );
+  if (few === undefined || many === undefined) throw new Error("the memory needs two sweeps");
+  const ratios = { timeRatio: sweep.wallS / inTurnS, memoryRatio: many.peakMb / few.peakMb };
+  printTable([
+    {
+      figure: `${singles.length} runs of ${seconds} s on ${availableParallelism()} cores`,
+      measure: `${sweep.wallS.toFixed(1)} s`,
+      against: `${inTurnS.toFixed(1)} s as commands in turn`,
+      ratio: ratios.timeRatio.toFixed(2),
+      goal: goals.timeRatio,
+    },
+    {
+      figure: `peak memory with ${many.output.runs.length} runs of ${MEMORY_UNTIL}`,
+      measure: `${many.peakMb.toFixed(0)} MB`,
+      against: `${few.peakMb.toFixed(0)} MB with ${few.output.runs.length} runs`,
+      ratio: ratios.memoryRatio.toFixed(2),
+      goal: goals.memoryRatio,
+    },
+  ]);
+  process.exitCode = ratios.timeRatio <= goals.timeRatio && ratios.memoryRatio <= goals.memoryRatio ? 0 : 1;
+} finally {
+  rmSync(folder, { recursive: true, force: true });
+}
