@@ -1,11 +1,11 @@
-/** A dropped Livebook notebook: its text, its cells one at a time and all, and Kino's pictures. */
+/** A dropped Livebook notebook: its text, its cells one at a time and all, Kino's pictures, and edits. */
 
-import { writeFileSync } from "node:fs";
-import { expect } from "playwright/test";
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { dropPath } from "./drop.ts";
 import { test } from "./test.ts";
-import { openPaused } from "./virtual-time.ts";
+import { advance, holdRuns, openPaused } from "./virtual-time.ts";
 
 const CELLS = [
   'Mix.install([:kino, {:req, "~> 0.5"}])',
@@ -66,4 +66,84 @@ test("a dropped notebook shows text as text, and runs one cell or all with their
   await drop("large.livemd", "x".repeat(5_000_000));
   await expect(page.getByText("large.livemd is too large")).toBeVisible();
   await expect(answer(5)).toContainText("jar");
+});
+
+const exercise = (price: string, answer: string): string =>
+  `\uFEFF# Prices\n\n${[price, "price = price * 2", answer].map((cell) => `\`\`\`elixir\n${cell}\n\`\`\`\n`).join("\n")}`.replaceAll(
+    "\n",
+    "\r\n",
+  );
+
+test("edited cells run from their predecessors, and outlast a reload, a second tab, a link and a download", async ({
+  page,
+  context,
+  browser,
+}, info) => {
+  const cell = (number: number, tab: Page = page) => tab.getByRole("article", { name: `Cell ${number}` });
+  const editor = (number: number, tab: Page = page) => cell(number, tab).getByRole("textbox");
+  const answer = (number: number, tab: Page = page) => cell(number, tab).locator(".notebook-answer");
+  const downloaded = async (tab: Page): Promise<string> => {
+    await tab.getByRole("button", { name: "More", exact: true }).click();
+    const [download] = await Promise.all([
+      tab.waitForEvent("download"),
+      tab.getByRole("menuitem", { name: /^Download/ }).click(),
+    ]);
+    return readFileSync(await download.path(), "utf8");
+  };
+  const follow = async (link: string): Promise<Page> => {
+    const other = await browser.newPage();
+    await holdRuns(other);
+    await other.goto(link);
+    await other.getByRole("button", { name: "Run this code" }).click();
+    return other;
+  };
+  writeFileSync(info.outputPath("prices.livemd"), exercise("price = 100", ""));
+  await openPaused(page, "#/run/supervision-basics?t=0.1");
+  await dropPath(page, info.outputPath("prices.livemd"), { x: 400, y: 300 });
+  await page.getByRole("button", { name: "Run cell 2" }).click();
+  await expect(answer(2)).toHaveText("200");
+
+  await page.getByRole("button", { name: "Run cell 3" }).press("Tab");
+  await page.keyboard.type("price + 1");
+  await page.keyboard.press("ControlOrMeta+Enter");
+  await expect(answer(3)).toHaveText("201");
+  await expect(editor(3)).toBeFocused();
+  await editor(1).click();
+  await page.keyboard.type("0");
+  await expect(cell(1)).toContainText("Edited, not run");
+  await page.keyboard.press("ControlOrMeta+Enter");
+  await expect(answer(1)).toHaveText("1000");
+  await expect(cell(3)).toContainText("Stale");
+  expect(await axeFindings(page, ".playground")).toEqual([]);
+  await page.getByRole("button", { name: "Run cell 3" }).click();
+  await expect(answer(3)).toHaveText("2001");
+  await expect(page.getByText("Stale")).toHaveCount(0);
+  await advance(page, 1);
+
+  await editor(3).fill("price + 2");
+  await page.reload();
+  await expect(answer(3)).toHaveText("2001");
+  await expect(cell(3)).toContainText("Edited, not run");
+  expect(await downloaded(page)).toBe(exercise("price = 1000", "price + 2"));
+
+  const fromBar = await follow(page.url());
+  await expect(answer(3, fromBar)).toHaveText("2001");
+  expect(await downloaded(fromBar)).toBe(exercise("price = 1000", "price + 1"));
+  await fromBar.close();
+
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.getByRole("button", { name: "Share" }).click();
+  await page.getByRole("menuitem", { name: /^Copy link/ }).click();
+  await expect(page.getByText("Link copied").first()).toBeVisible();
+  const shared = await follow(await page.evaluate(() => navigator.clipboard.readText()));
+  await expect(answer(3, shared)).toHaveText("2001");
+  await expect(editor(3, shared)).toHaveText("price + 2");
+  await shared.close();
+
+  const second = await context.newPage();
+  await openPaused(second, "#/playground");
+  await expect(editor(3, second)).toHaveText("price + 2");
+  await editor(2, second).fill("price = 5");
+  await second.close();
+  await expect(editor(2)).toHaveText("price = 5");
 });

@@ -2,6 +2,8 @@
 
 import type { Node, ObservationLog } from "../../engine/kernel/index.ts";
 import {
+  CELL_LOG,
+  type CellDependencies,
   CONSOLE_SERVER,
   CONSOLE_TABLE,
   type ConsoleFact,
@@ -24,6 +26,8 @@ export interface TranscriptLine {
   /** Output is as it was written, with its line ends. */
   readonly text: string;
   readonly figure?: ConsoleFigure;
+  /** Of a notebook's cell that has compiled. */
+  readonly dependencies?: CellDependencies;
   /** Of an entry. `lost`: its console or node ended first. */
   readonly status?: "queued" | "running" | "done" | "lost";
 }
@@ -88,7 +92,7 @@ function factsFor(nodes: readonly Node[], own: Node): Placed[] {
     });
 }
 
-const keyOf = ({ writer, number }: ConsoleFact): string => `${writer} ${number}`;
+const keyOf = ({ writer, number }: Pick<ConsoleFact, "writer" | "number">): string => `${writer} ${number}`;
 const isAnswer = ({ kind }: ConsoleFact): boolean => kind === "result" || kind === "error";
 
 /** Moves an entry that had to wait below the answer to the one before it, where its own output begins. */
@@ -126,11 +130,15 @@ export function nextEntryNumber(node: Node): number {
   return Number(count ?? 0) + 1;
 }
 
+type CellFact = { readonly writer: number; readonly number: number; readonly dependencies: CellDependencies };
+
 export function readTranscript(nodes: readonly Node[], own: Node): Transcript {
   const placed = factsFor(nodes, own);
   const ended = new Set(placed.flatMap(({ fact }) => (isAnswer(fact) ? keyOf(fact) : [])));
   const server = own.names.get(CONSOLE_SERVER)?.serial;
   const isLost = (fact: ConsoleFact): boolean => !ended.has(keyOf(fact)) && fact.writer !== server;
+  const cellFacts = [...(own.observations.read()[CELL_LOG.name]?.values() ?? [])].flat() as CellFact[];
+  const cells = new Map(cellFacts.map((fact) => [keyOf(fact), { dependencies: fact.dependencies }]));
   let unfinished = 0;
   const statusOf = (fact: ConsoleFact): NonNullable<TranscriptLine["status"]> => {
     if (ended.has(keyOf(fact))) return "done";
@@ -143,7 +151,7 @@ export function readTranscript(nodes: readonly Node[], own: Node): Transcript {
       const { kind, number, text, order, figure } = fact;
       const line = { id: `${node.name} ${atUs} ${order}`, atUs, node: node.name, kind, number, text };
       if (figure !== undefined) return { ...line, figure };
-      return kind === "entry" ? { ...line, status: statusOf(fact) } : line;
+      return kind === "entry" ? { ...line, status: statusOf(fact), ...cells.get(keyOf(fact)) } : line;
     });
   return { lines: newestOfEachKind(lines, (some) => some.slice(-LINES_MAX)), unfinished };
 }

@@ -73,7 +73,9 @@ function withSuggestion(call: Reference, claim: string): Problem | undefined {
 
 /** A test may call a module that it defines while it runs, such as a mock. */
 function mayBeDefinedLater({ module, file }: Reference): boolean {
-  const isUnknown = findModule(module) === undefined && !isPartOfElixir(module);
+  // Runs before edition 5 had no Kino.Input, and so no warning of a function that it lacks.
+  const isUnknown =
+    module === "Elixir.Kino.Input" || (findModule(module) === undefined && !isPartOfElixir(module));
   return isUnknown && activeProgram().mayChange === true && !file.endsWith(".ex");
 }
 

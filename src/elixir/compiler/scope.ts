@@ -42,6 +42,8 @@ export interface Unit {
   origin?: Term;
   /** Set for an entry or a script of a session: the modules that there were before it. */
   modulesBefore?: ReadonlyMap<string, ElixirModule>;
+  /** Set for a notebook's cell: the variables that its code reads, as they were bound. */
+  variablesRead?: Set<Variable>;
   /** Its code compiles in Elixir, so any error is the simulator's, and makes only that module unsupported. */
   isDependency?: boolean;
 }
@@ -184,6 +186,7 @@ export class Scope {
     let binding = this.bindings;
     while (binding !== undefined && binding.key !== key) binding = binding.next;
     if (binding === undefined) this.fail(`undefined variable "${variable.name}"`, variable.line);
+    this.unit.variablesRead?.add(binding.variable);
     if (binding.builder !== undefined) return operandIn(this.builder, binding);
     const value = binding.early?.();
     if (value !== undefined) return this.builder.constant(value);

@@ -26,6 +26,7 @@ import { CompileError } from "../syntax/compile-error.ts";
 import type { SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import type { Tuple } from "../terms/kinds.ts";
+import { type CellNames, isDependentCell, namesOfCell } from "./cell-dependencies.ts";
 
 /** The modules that every console imports. An extension may define the second. */
 const CONSOLE_IMPORTS = ["Elixir.IEx.Helpers", "Elixir.IEx.ExtraHelpers"];
@@ -82,10 +83,14 @@ export interface Entry extends Compiled {
   readonly directives: Directives;
   /** The modules that it defines. */
   readonly modules: readonly string[];
-  /** Those among them that existed before. */
+  /** Those among them that it redefines. */
   readonly replaced: readonly string[];
   /** The atoms that it is the first to name. */
   readonly atoms: readonly string[];
+  /** Whether it changes aliases, imports or requires. */
+  readonly isRedirected: boolean;
+  /** Of a notebook's cell. */
+  readonly cell: CellNames | undefined;
   /** Whether later entries depend on it. */
   readonly isKept: boolean;
   /** Its warnings before edition 4, if it calls a function that came with that. Stored runs have printed them. */
@@ -163,11 +168,16 @@ function compileEntry(
   const source = sourceOf(number, text, isSession);
   let earlierWarnings: Entry["earlierWarnings"];
   let [variables, directives] = [given, before];
+  let cell: Entry["cell"];
   const result = compileSource(source, parse, base, (scope, ast) => {
     Object.assign(scope, before);
     scope.unit.origin = history;
     if (before.requires.includes(SESSION_HELPERS)) scope.unit.modulesBefore = base.modules;
-    variables = compileBody(scope, ast, tuple(...given.map(variableNamed)));
+    const names = { scope, given: given.map(variableNamed), read: new Set<Variable>() };
+    const isCell = isSession && isDependentCell(text);
+    if (isCell) scope.unit.variablesRead = names.read;
+    variables = compileBody(scope, ast, tuple(...names.given));
+    if (isCell) cell = namesOfCell(ast, { ...names, before, initial: SESSION_DIRECTIVES });
     directives = { aliases: scope.aliases, imports: scope.imports, requires: scope.requires };
     if (scope.unit.references.some(isAddedInEdition4)) earlierWarnings = check(scope.unit, isAddedInEdition4);
   });
@@ -183,7 +193,12 @@ function compileEntry(
     variables,
     directives,
     modules,
-    replaced: modules.filter((name) => base.modules.has(name)),
+    // As in Livebook, a cell that runs again replaces its own modules without a warning.
+    replaced: modules.filter(
+      (name) => base.modules.has(name) && !(cell && base.modules.get(name)?.file === source.file),
+    ),
+    isRedirected,
+    cell,
     atoms: [...result.program.atoms].slice(base.atoms.size),
     isKept: modules.length > 0 || isRedirected,
   };

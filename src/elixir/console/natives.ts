@@ -9,7 +9,9 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import {
+  CELL_LOG,
   CONSOLE_EVENT,
+  CONSOLE_SERVER,
   CONSOLE_TABLE,
   type ConsoleFact,
   ENTRY_COUNT_ROW,
@@ -28,6 +30,7 @@ import type { Parse } from "../syntax/syntax-node.ts";
 import { stringOf, textOf } from "../terms/binaries.ts";
 import { type Binary, moduleText, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
+import { dependenciesOf } from "./cell-dependencies.ts";
 import {
   afterScript,
   compileHistory,
@@ -105,6 +108,19 @@ function modulesOfFile({ code }: Context, baseName: string): Term {
   return listOf(modules.flatMap(({ name, file }) => (`/${file}`.endsWith(`/${baseName}`) ? name : [])));
 }
 
+/** Tells `:elixir_notebook` what a cell will have changed, and the page what it depends on. */
+function noteCell(ctx: Context, number: number, entry: Entry): void {
+  const { cell, isRedirected } = entry;
+  if (cell === undefined) return;
+  ctx.tablePut(CONSOLE_TABLE, ROW.cell, [listOf(cell.bound), isRedirected]);
+  const writer = ctx.whereis(CONSOLE_SERVER)?.serial ?? 0;
+  ctx.observe(CELL_LOG, "now", {
+    writer,
+    number,
+    dependencies: dependenciesOf(cell, entry, `${writer} ${number}`),
+  });
+}
+
 /** `{:ok, fun, names, warnings}` or `{:error, text}`. The entry's modules are the node's from here on. */
 function compile(ctx: Context, source: EntrySource, parse: Parse): Term {
   const history = [...((ctx.tableGet(CONSOLE_TABLE, ROW.history) ?? []) as readonly EntrySource[]), source];
@@ -127,6 +143,7 @@ function compile(ctx: Context, source: EntrySource, parse: Parse): Term {
     activate(program);
     if (SESSION_SCRIPTS.has(scenarioProgram(ctx.code))) keepCodeChanges(ctx, entry);
   }
+  noteCell(ctx, source[0], entry);
   const names: Names = [entry.variables, isKept ? history.length - 1 : source[3]];
   return ["ok", entry.main, names, warningsOf(entry)];
 }
@@ -171,6 +188,8 @@ export function consoleNatives(parse: Parse): NativeModule {
         context().tableDelete(CONSOLE_TABLE, ROW.progress);
         return progress;
       },
+      /** `{variables, redirected?}` of the cell that was compiled last. */
+      "cell_changes/0": () => context().tableGet(CONSOLE_TABLE, ROW.cell) ?? [EMPTY, false],
       "mark_process/1": (pid) => {
         markConsoleProcess(pid as Pid);
         return "ok";

@@ -7,6 +7,7 @@ import { CONVERSION_MODULES } from "./conversions.ts";
 import { DATA_MODULES } from "./data/all.ts";
 import { DISK_MODULE } from "./disk.ts";
 import { EDITION_4_MODULES } from "./edition-4.ts";
+import { EDITION_5_MODULES } from "./edition-5.ts";
 import { EVALUATION_MODULES } from "./evaluation.ts";
 import { EX_UNIT_MODULES } from "./ex-unit.ts";
 import { FILE_MODULES } from "./files.ts";
@@ -39,6 +40,7 @@ export const NATIVE_MODULES: readonly NativeModule[] = [
   ...CONVERSION_MODULES,
   ...DATA_MODULES,
   ...EDITION_4_MODULES,
+  ...EDITION_5_MODULES,
   ...EVALUATION_MODULES,
   ...EX_UNIT_MODULES,
   ...FILE_MODULES,

@@ -28,7 +28,8 @@ function figureOf([kind, ...parts]: Tuple): ConsoleFigure {
 
 /** Code that looks for Kino at compile time, or in a run of an older edition, must not find the stand-ins. */
 export function isKinoAbsent(module: string): boolean {
-  return module.startsWith("Elixir.Kino.") && !sinceEdition(4) && !activeProgram().modules.has(module);
+  const edition = module === "Elixir.Kino.Input" ? 5 : 4;
+  return module.startsWith("Elixir.Kino.") && !sinceEdition(edition) && !activeProgram().modules.has(module);
 }
 
 export const KINO_MODULE: NativeModule = {

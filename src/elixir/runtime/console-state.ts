@@ -25,6 +25,7 @@ export const ROW = {
   pids: "pids",
   progress: "progress",
   facts: "facts",
+  cell: "cell",
 } as const;
 
 /**

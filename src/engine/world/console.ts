@@ -80,6 +80,14 @@ export const OUTPUT_LOG: ObservationLog = { name: "console output", keysKept: 30
 /** The texts of notices that are no part of the run, so that a stored run can get them and keep its hash. Filed by time. */
 export const REMARK_LOG: ObservationLog = { name: "console remarks", keysKept: 100 };
 
+/** What a notebook's cell takes from earlier cells, and gives to later ones: variables, modules, and aliases and imports. */
+export type CellDependencies = {
+  readonly uses: readonly string[];
+  readonly defines: readonly (readonly [name: string, version: string])[];
+};
+/** Its facts are `{number, dependencies}`, for each entry that is a cell and has compiled. Filed by time. */
+export const CELL_LOG: ObservationLog = { name: "console cells", keysKept: 500 };
+
 export interface Completions {
   /** The end of the text, which a choice replaces. */
   readonly prefix: string;

@@ -58,9 +58,12 @@ async function readCode(items: readonly Item[]): Promise<Result<UserCode>> {
   if ((file?.size ?? 0) > INPUT_LIMITS.bytes) return err(`it is larger than ${INPUT_LIMITS.bytes / 1e6} MB`);
   const bytes = await file?.arrayBuffer().catch(() => undefined);
   if (bytes === undefined) return err("it cannot be read");
+  const hasMark =
+    NOTEBOOK_ENDING.test(item.name) && String(new Uint8Array(bytes.slice(0, 3))) === "239,187,191";
   return ok({
     fileName: item.name.replace(NOTEBOOK_ENDING, ".livemd"),
-    text: decodeBytes(new Uint8Array(bytes)),
+    // A notebook is downloaded as it came, with its UTF-8 byte order mark.
+    text: (hasMark ? "\uFEFF" : "") + decodeBytes(new Uint8Array(bytes)),
   });
 }
 

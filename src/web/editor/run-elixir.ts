@@ -2,9 +2,7 @@
 
 import { readPastedTranscript } from "../../analysis/console/pasted-transcript.ts";
 import { definesAgents } from "../../elixir/project/files.ts";
-import { ok, type Result } from "../../engine/base/index.ts";
 import { attach } from "../../host/attachments/attach.ts";
-import { tryLoadCode } from "../../host/load-code.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
 import { isSessionRun } from "../../host/session-file.ts";
@@ -15,6 +13,7 @@ import {
   type UserCode,
 } from "../../host/user-code.ts";
 import { labIdIn } from "../../teaching/labs/host/lab-files.ts";
+import { entriesOfNotebook } from "../notebook/cell-entries.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { approveLines } from "../state/approved-lines.ts";
 import { untilState } from "../state/arrival.ts";
@@ -45,11 +44,9 @@ export const queuedAtStart = (entries: readonly string[]): readonly TimedAction[
   entries.map((text, index) => ({ atUs: index + 1, action: { kind: "console", target: FIRST_NODE, text } }));
 
 /** A notebook's cells, or a transcript's entries. */
-async function entriesIn({ fileName, text }: UserCode): Promise<Result<readonly string[]>> {
-  if (!NOTEBOOK_ENDING.test(fileName))
-    return ok(readPastedTranscript(text)?.entries.map((entry) => entry.text) ?? []);
-  const cells = await tryLoadCode(() => import("../notebook/cell-entries.ts"));
-  return cells.ok ? ok(cells.value.entriesOfNotebook(text)) : cells;
+function entriesIn({ fileName, text }: UserCode): readonly string[] {
+  if (NOTEBOOK_ENDING.test(fileName)) return entriesOfNotebook(text);
+  return readPastedTranscript(text)?.entries.map((entry) => entry.text) ?? [];
 }
 
 /** For tests, a cluster and other runs that the Playground does not show. The editor has their output and warnings. */
@@ -79,12 +76,11 @@ export async function runElixir(
   const loaded = await prepareSandbox({ [CODE_PARAMETER]: code });
   if (!loaded.ok) return { reference, error: loaded.error };
   if (loaded.value !== ELIXIR_APPLICATION) return runBesideEditor(session, draft);
-  const entries = options.entries ? ok(options.entries) : await entriesIn(draft);
-  if (!entries.ok) return { reference, error: entries.error };
+  const entries = options.entries ?? entriesIn(draft);
   // On a first visit, the run behind the Playground may still be opening.
   await untilState(runStore, ({ opened }) => opened !== undefined).catch(() => undefined);
-  if (options.beforeOpening?.(code, entries.value) === false) return { reference };
-  return (await openSession(session, code, entries.value, options)) ? { reference } : refusal(reference);
+  if (options.beforeOpening?.(code, entries) === false) return { reference };
+  return (await openSession(session, code, entries, options)) ? { reference } : refusal(reference);
 }
 
 async function openSession(

@@ -19,10 +19,13 @@ import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 
 const TRANSCRIPT_HEADING = "\n# Made from this transcript:\n";
 const QUOTE = "#|";
+/** Ends the code of a notebook that has the edits of that many inputs already, and later ones. */
+const EDITED_AFTER = /\n# Edited after (\d+) inputs\.$/;
 
 /** Elixir refuses the characters that change the direction of text, even in a comment. */
 const quoted = (text: string): string =>
-  QUOTE + text.replace(/[\u202a-\u202e\u2066-\u2069]/g, "").replace(/\r\n?|[\n\u2028\u2029]/g, `\n${QUOTE}`);
+  QUOTE +
+  text.replace(/[\u202a-\u202e\u2066-\u2069]/g, "").replace(/\r(?!\n)|[\n\u2028\u2029]/g, `\n${QUOTE}`);
 
 export function sessionCodeOf({ fileName, text }: UserCode): UserCode {
   const name = sessionFileName(fileName.replace(NOTEBOOK_ENDING, ".exs"));
@@ -35,6 +38,18 @@ export function sessionCodeOf({ fileName, text }: UserCode): UserCode {
   };
 }
 
+/** The code for a link to a notebook that was edited after the run's last input. */
+export function editedNotebookCode(notebook: UserCode, inputCount: number): UserCode {
+  const { fileName, text } = sessionCodeOf(notebook);
+  return { fileName, text: `${text}\n# Edited after ${inputCount} inputs.` };
+}
+
+const storedText = (reference: string): string => decodeBytes(storedBytes(reference) ?? new Uint8Array());
+
+/** How many of the run's inputs are older than its notebook's text. */
+export const countOlderInputs = (reference: string): number =>
+  Number(EDITED_AFTER.exec(storedText(reference))?.[1] ?? 0);
+
 /** Whether the draft is neither a notebook nor a transcript. */
 export function isPlainSource({ fileName, text }: UserCode): boolean {
   return !NOTEBOOK_ENDING.test(fileName) && readPastedTranscript(text) === undefined;
@@ -43,12 +58,13 @@ export function isPlainSource({ fileName, text }: UserCode): boolean {
 /** The user approves the draft, so a comment counts only if it gives exactly the code that would run. */
 export function draftOfSession(reference: string): UserCode {
   const fileName = sourceFileName(fileNameOf(reference));
-  const text = decodeBytes(storedBytes(reference) ?? new Uint8Array());
-  const isNotebook = text.startsWith(NOTEBOOK_HEADING);
+  const stored = storedText(reference);
+  const isNotebook = stored.startsWith(NOTEBOOK_HEADING);
+  const text = isNotebook ? stored.replace(EDITED_AFTER, "") : stored;
   const comment = text.split(isNotebook ? NOTEBOOK_HEADING : TRANSCRIPT_HEADING).at(-1) ?? "";
   const draft = {
     fileName: isNotebook ? notebookFileName(fileName) : fileName,
     text: comment.slice(QUOTE.length).replaceAll(`\n${QUOTE}`, "\n"),
   };
-  return comment !== text && sessionCodeOf(draft).text === text ? draft : { fileName, text };
+  return comment !== text && sessionCodeOf(draft).text === text ? draft : { fileName, text: stored };
 }

@@ -1,6 +1,7 @@
 /** Copies a link to the current moment of the run. */
 import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
+import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn } from "../../host/user-code.ts";
 import { type CoursePlace, writeCoursePlace } from "../state/course-place.ts";
 import { runStore } from "../state/hooks.ts";
@@ -17,10 +18,18 @@ const TOO_LONG =
   "This run has too many interventions for a link: mail and chat apps may truncate it. Download the journal instead.";
 
 export async function copyLink(session: Session, uiStore: UiStore): Promise<void> {
-  const hash = await withProject(session, session.linkHash());
+  const hash = await withProject(session, await withCellEdits(session.linkHash()));
   const atUs = runStore.getState().scrub?.us ?? session.drawTimeUs();
   if (withoutCode(hash).length > LINK_LENGTH_MAX) return addNotice(uiStore, "problem", TOO_LONG);
   await copy(hash, `It opens this run at ${formatTime(atUs)}, paused.${fileNote(hash)}`, uiStore);
+}
+
+/** The address bar has a notebook's cells only as they were last run. */
+async function withCellEdits(hash: string): Promise<string> {
+  const { address } = parseAddress(hash, [], defaultAddress([]));
+  if (!isSessionRun(address.parameters)) return hash;
+  const linker = await tryLoadCode(() => import("../notebook/notebook-link.ts"));
+  return linker.ok ? linker.value.withUnrunEdits(hash, codeIn(address.parameters) ?? "", address) : hash;
 }
 
 /** The address bar leaves a project out, because the folder may have secrets that the run has never read. */

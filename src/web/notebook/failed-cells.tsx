@@ -1,19 +1,18 @@
 /** Lists the cells that failed below the notebook, because the later cells go on and push their errors out of view. */
 
 import type { ReactNode } from "react";
-import type { EntryGroup } from "../playground/entry-groups.ts";
-import { entryOf } from "./cell-entries.ts";
+import type { CellState } from "./cell-states.ts";
 import type { Cell } from "./read-notebook.ts";
 
 interface FailedCellsProps {
   readonly cells: readonly Cell[];
-  readonly evaluations: ReadonlyMap<string | undefined, EntryGroup>;
+  readonly states: readonly CellState[];
   readonly showError: (cell: Cell) => void;
 }
 
-export function FailedCells({ cells, evaluations, showError }: FailedCellsProps): ReactNode {
+export function FailedCells({ cells, states, showError }: FailedCellsProps): ReactNode {
   const rows = cells.flatMap((cell) => {
-    const evaluation = evaluations.get(entryOf(cell));
+    const evaluation = states[cell.number - 1]?.evaluation;
     const error = evaluation?.lines.find(({ kind }) => kind === "error");
     if (error === undefined || evaluation?.isLater) return [];
     return (

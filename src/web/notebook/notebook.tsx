@@ -1,14 +1,25 @@
-/** A Livebook notebook: its text, and its cells with the console's answers to them. */
+/** A Livebook notebook: its text, and its cells, whose edits go into the draft. */
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the blocks of one text have no other identity
 import { memo, type ReactNode, useMemo, useRef } from "react";
+import { useStore } from "zustand";
+import { editionNamedIn } from "../../engine/world/edition.ts";
 import { ElixirCode } from "../../teaching/course/ui/elixir-code.tsx";
 import { ProseView, Words } from "../../teaching/course/ui/prose-view.tsx";
+import { evaluateAtEnd } from "../console/give-input.ts";
+import { draftStore, saveDraft } from "../editor/drafts.ts";
+import { queuedAtStart } from "../editor/run-elixir.ts";
 import { useMessageCounts } from "../messages/use-exchanges.ts";
 import type { EntryGroup } from "../playground/entry-groups.ts";
-import { Button } from "../widgets/button.tsx";
-import { entriesThrough, entryOf, evaluationsIn } from "./cell-entries.ts";
-import { CellFigure } from "./cell-figure.tsx";
+import { playgroundStore } from "../playground/playground-store.ts";
+import { entryTextsOf } from "../playground/recorded-inputs.ts";
+import { runOpenFile } from "../playground/use-runs.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { useRunState } from "../state/hooks.ts";
+import { isEarlierEntry } from "./cell-entries.ts";
+import { type CellState, entriesThrough, statesOf } from "./cell-states.ts";
+import { CellView } from "./cell-view.tsx";
+import { withCellCode } from "./edit-cell.ts";
 import { FailedCells } from "./failed-cells.tsx";
 import { notebookProse, notebookTitle } from "./notebook-prose.ts";
 import { type Cell, type NotebookBlock, readNotebook } from "./read-notebook.ts";
@@ -22,12 +33,40 @@ interface NotebookProps {
   /** The entry whose messages the Playground draws. */
   readonly selected: EntryGroup | undefined;
   readonly select: (group: EntryGroup) => void;
-  readonly runEntries: (texts: readonly string[]) => Promise<unknown>;
+  /** Whether the open run is this notebook's. */
+  readonly isLive: boolean;
 }
 
-export function Notebook({ fileName, text, groups, selected, select, runEntries }: NotebookProps): ReactNode {
+/** Cells have their own variables from this edition on. */
+const CELLS_EDITION = 5;
+
+/** The texts of all the entries that the console has been given, and the function that runs a cell. */
+function useConsole(isLive: boolean) {
+  const session = useSession();
+  const inputs = useStore(playgroundStore, (state) => state.lastRun.entries);
+  const node = useRunState(({ assigns }) => (isLive ? assigns.console?.node : undefined));
+  const given = useMemo(
+    () => entryTextsOf(inputs.filter(({ action }) => action.target === node)),
+    [inputs, node],
+  );
+  const run = (cell: Cell, cells: readonly Cell[], states: readonly CellState[]): void => {
+    const isOld =
+      editionNamedIn(session.client.settings().parameters ?? {}) < CELLS_EDITION ||
+      given.some(isEarlierEntry);
+    if (node !== undefined && !isOld) void evaluateAtEnd(session, node, entriesThrough(cell, cells, states));
+    else void runOpenFile(session, { inputs: queuedAtStart(entriesThrough(cell, cells, [])) });
+  };
+  return { given, run };
+}
+
+export function Notebook({ fileName, text, groups, selected, select, isLive }: NotebookProps): ReactNode {
+  const { given, run } = useConsole(isLive);
   const blocks = useMemo(() => readNotebook(fileName, text), [fileName, text]);
-  const evaluations = useMemo(() => evaluationsIn(groups), [groups]);
+  const cells = useMemo(
+    () => (blocks.ok ? blocks.value.filter((block) => block.kind === "cell") : []),
+    [blocks],
+  );
+  const states = useMemo(() => statesOf(cells, given, groups), [cells, given, groups]);
   const counts = useMessageCounts();
   const box = useRef<HTMLElement>(null);
   if (!blocks.ok)
@@ -36,7 +75,13 @@ export function Notebook({ fileName, text, groups, selected, select, runEntries 
         {blocks.error}
       </p>
     );
-  const cells = blocks.value.filter((block) => block.kind === "cell");
+  // An editor may report a change before React has rendered the one before it.
+  const savedText = (): string => draftStore.getState().files[fileName] ?? text;
+  const edit = ({ number }: Cell, code: string): string | undefined => {
+    const edited = withCellCode(savedText(), number, code);
+    if (edited.ok) saveDraft(fileName, edited.value);
+    return edited.ok ? undefined : edited.error;
+  };
   const showError = ({ number }: Cell): void =>
     box.current
       ?.querySelector(`[aria-label="Cell ${number}"] [data-kind=error]`)
@@ -51,22 +96,24 @@ export function Notebook({ fileName, text, groups, selected, select, runEntries 
               key={index}
               cell={block}
               {...{ counts, selected, select }}
-              evaluation={evaluations.get(entryOf(block))}
-              onRun={() => void runEntries(entriesThrough(block, cells, evaluations))}
+              {...(states[block.number - 1] as CellState)}
+              onEdit={(code) => edit(block, code)}
+              onRun={() => run(block, cells, states)}
             />
           ) : (
             <Text key={index} block={block} />
           ),
         )}
       </section>
-      <FailedCells {...{ cells, evaluations, showError }} />
+      <FailedCells {...{ cells, states, showError }} />
     </>
   );
 }
 
-const Code = memo(ElixirCode);
+/** Each key in a cell gives new blocks, whose Markdown must not be parsed again. */
+const Text = memo(TextBlock, (a, b) => JSON.stringify(a.block) === JSON.stringify(b.block));
 
-const Text = memo(function TextBlock({ block }: { readonly block: NotebookBlock }): ReactNode {
+function TextBlock({ block }: { readonly block: NotebookBlock }): ReactNode {
   switch (block.kind) {
     case "text":
       return notebookProse(block.markdown).map((prose, index) => <ProseView key={index} block={prose} />);
@@ -95,7 +142,7 @@ const Text = memo(function TextBlock({ block }: { readonly block: NotebookBlock 
     case "cell":
       return null;
   }
-});
+}
 
 /** The other languages in which Livebook has cells. */
 const CELL_LANGUAGES: ReadonlyMap<string, string> = new Map([
@@ -104,7 +151,7 @@ const CELL_LANGUAGES: ReadonlyMap<string, string> = new Map([
 ]);
 
 function Listing({ language, code }: { readonly language: string; readonly code: string }): ReactNode {
-  const listing = <pre translate="no">{language === "elixir" ? <Code code={code} /> : code}</pre>;
+  const listing = <pre translate="no">{language === "elixir" ? <ElixirCode code={code} /> : code}</pre>;
   if (language === "mermaid")
     return (
       <details>
@@ -117,47 +164,5 @@ function Listing({ language, code }: { readonly language: string; readonly code:
       {CELL_LANGUAGES.has(language) && <small>{CELL_LANGUAGES.get(language)} cells are not run.</small>}
       {listing}
     </>
-  );
-}
-
-interface CellProps extends Pick<NotebookProps, "selected" | "select"> {
-  readonly counts: ReturnType<typeof useMessageCounts>;
-  readonly cell: Cell;
-  readonly evaluation: EntryGroup | undefined;
-  readonly onRun: () => void;
-}
-
-const STATUS_WORDS = { queued: "Queued", running: "Running", lost: "No result", done: "" } as const;
-
-function CellView({ cell, evaluation, counts, selected, select, onRun }: CellProps): ReactNode {
-  const status = evaluation?.isLater ? undefined : evaluation?.entry?.status;
-  return (
-    <article className="notebook-cell" aria-label={`Cell ${cell.number}`} data-later={evaluation?.isLater}>
-      <div className="notebook-run">
-        <small>{status && STATUS_WORDS[status]}</small>
-        {evaluation && counts[evaluation.id] && (
-          <Button pressed={evaluation === selected} onPress={() => select(evaluation)}>
-            {counts[evaluation.id]}
-          </Button>
-        )}
-        <Button onPress={onRun}>Run cell {cell.number}</Button>
-      </div>
-      <pre translate="no">
-        <Code code={cell.code} />
-      </pre>
-      {evaluation !== undefined && evaluation.lines.length > 0 && (
-        <div className="notebook-answer" translate="no">
-          {evaluation.lines.map((line) =>
-            line.figure ? (
-              <CellFigure key={line.id} figure={line.figure} entry={evaluation.id} />
-            ) : (
-              <pre key={line.id} data-kind={line.kind}>
-                {line.text.replace(/^\n+/, "").trimEnd()}
-              </pre>
-            ),
-          )}
-        </div>
-      )}
-    </article>
   );
 }

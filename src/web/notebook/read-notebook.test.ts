@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { entriesOfNotebook, entriesThrough, entryOf, evaluationsIn } from "./cell-entries.ts";
+import { entriesOfNotebook, entryOf, withEditsOf } from "./cell-entries.ts";
+import { entriesThrough, statesOf } from "./cell-states.ts";
+import { withCellCode } from "./edit-cell.ts";
 import { whyNotebookTooLarge } from "./notebook-file.ts";
 import { notebookProse } from "./notebook-prose.ts";
 import { readNotebook } from "./read-notebook.ts";
@@ -20,7 +22,6 @@ describe("a notebook's cells", () => {
     ["a quote", fenced("no").replace(/^/gm, "> ")],
     ["a comment", `<!--\n${fenced("no")}\n-->`],
     ["a longer fence", `\`\`\`\`markdown\n${fenced("no")}\n\`\`\`\``],
-    ["an empty cell", fenced("")],
     ["a damaged annotation", "<!-- livebook:{ -->"],
     ["a smart cell's settings", annotated({ attrs: { source: "a --> b" }, livebook_object: "smart_cell" })],
   ])("do not include %s", (_what, text) => {
@@ -37,7 +38,7 @@ describe("a notebook's cells", () => {
       "End",
       annotated({ stamp: {} }),
     ];
-    expect(blocksOf(`\uFEFF${parts.join("\n\n").replaceAll("\n", "\r\n")}`)).toEqual([
+    expect(blocksOf(`\uFEFF${parts.join("\n\n").replaceAll("\n", "\r\n")}`)).toMatchObject([
       { kind: "heading", depth: 1, markdown: "Jar" },
       { kind: "cell", number: 1, code: "a\n## b", after: 0 },
       { kind: "text", markdown: "End" },
@@ -47,21 +48,66 @@ describe("a notebook's cells", () => {
   const x = fenced("x");
   const BRANCHED = ["## A", x, "## B", x, annotated({ branch_parent_index: 0 }), "## C", x, x, "## D", x];
 
-  it("name their branch in their entries", () => {
-    expect(entriesOfNotebook(BRANCHED.join("\n")).slice(3)).toEqual([
-      "# Cell 4, in branch 2 from cell 1\nx",
-      "# Cell 5\nx",
+  it("name their parents and their branch in their entries, and an empty one only takes its number", () => {
+    expect(entriesOfNotebook([...BRANCHED, fenced(""), x].join("\n")).slice(3)).toEqual([
+      "# Cell 4 (in a branch, after 1, 3)\nx",
+      "# Cell 5 (after 1-2)\nx",
+      "# Cell 7 (after 1-2, 5-6)\nx",
     ]);
   });
 
   it("run after the cells that lead to them and have not run", () => {
     const cells = cellsOf(...BRANCHED);
-    const entries = (...numbers: number[]): string[] => numbers.map((number) => entryOf(cells[number - 1]));
-    const ran = (...numbers: number[]) =>
-      evaluationsIn(entries(...numbers).map((text) => ({ entry: { text } })));
+    const entries = (...numbers: number[]): string[] =>
+      numbers.map((number) => entryOf(cells[number - 1], cells));
+    const ran = (...numbers: number[]) => statesOf(cells, entries(...numbers), []);
     expect(entriesThrough(cells[3], cells, ran())).toEqual(entries(1, 3, 4));
     expect(entriesThrough(cells[4], cells, ran(1))).toEqual(entries(2, 5));
-    expect(entriesThrough(cells[1], cells, ran(5))).toEqual(entries(2));
+    expect(entriesThrough(cells[1], cells, ran(1, 2, 5))).toEqual(entries(2));
+  });
+
+  it("keep the answers of release 0.5.0, which did not count empty cells", () => {
+    const group = { entry: { text: "# Cell 1\nx" }, lines: [] };
+    expect(statesOf(cellsOf(fenced(""), x), [group.entry.text], [group])).toEqual([
+      { validity: "fresh" },
+      { validity: "evaluated", evaluation: group },
+    ]);
+  });
+});
+
+describe("an edit of a cell", () => {
+  const around = (cell: string): string =>
+    `\uFEFF${annotated({ persist_outputs: true })}\r\n# A \u2028\n${fenced("a")}\r\n${cell}\r\n${annotated({ output: true })}\r${fenced("1", "")}  `;
+
+  it.each([
+    ["CRLF", "```elixir\r\nold\r\n```", "a\n\nb\n", "```elixir\r\na\r\n\r\nb\r\n\r\n```"],
+    ["no line", "```elixir\n```", "a", "```elixir\na\n```"],
+    ["nothing left", fenced("old"), "", fenced("")],
+    ["longer fences", "````elixir x\nold\n````` ", "```\n$&", "````elixir x\n```\n$&\n````` "],
+    ["a fence in the code", fenced("old"), '"\n  ```\n"', '````elixir\n"\n  ```\n"\n````'],
+    ["tildes and an indent", "  ~~~elixir\n  old\n  ~~~", "a\n b", "  ~~~elixir\n  a\n   b\n  ~~~"],
+  ])("changes no other byte, with %s", (_what, before, code, after) => {
+    expect(withCellCode(around(before), 2, code).value).toBe(around(after));
+  });
+
+  it("reaches a last cell that is not closed", () => {
+    for (const text of ["```elixir", "```elixir\n", "```elixir\nold\n"])
+      expect(withCellCode(text, 1, "a\n").value).toBe("```elixir\na\n");
+  });
+
+  it("is refused if the notebook could not be read afterwards", () => {
+    expect(withCellCode(fenced(""), 1, "x".repeat(500_000)).error).toContain("too large");
+  });
+
+  it("comes back from the cell's last entry", () => {
+    const entries = [
+      "# Cell 2 (after 1)\nfirst",
+      "typed",
+      "# Cell 2 (after 1)\nlast",
+      "# Cell 1 (first)\na",
+      "# Cell 9 (first)\nb",
+    ];
+    expect(withEditsOf(entries, around(fenced("")))).toBe(around(fenced("last")));
   });
 });
 

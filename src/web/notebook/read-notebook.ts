@@ -9,20 +9,22 @@ import { whyNotebookTooLarge } from "./notebook-file.ts";
 
 export interface Cell {
   readonly kind: "cell";
-  /** From 1, among the cells that have code. */
+  /** From 1. */
   readonly number: number;
   readonly code: string;
   /** The cell whose variables it starts with, or 0 for none. A branching section makes that another than the previous one. */
   readonly after: number;
-  /** Undefined in the main flow. */
-  readonly branch: Branch | undefined;
+  readonly isInBranch: boolean;
+  readonly place: FencedLines;
 }
 
-interface Branch {
-  /** The index of its section, which is never 0. */
-  readonly section: number;
-  /** The last cell of the section from which it branches. */
-  readonly from: number;
+/** The lines between two fences. */
+interface FencedLines {
+  /** From 0. */
+  readonly firstLine: number;
+  readonly lineCount: number;
+  readonly indent: string;
+  readonly fence: string;
 }
 
 export type NotebookBlock =
@@ -57,7 +59,7 @@ interface Reading {
   /** The last cell outside the branching sections. */
   lastMain: number;
   /** For each section so far, the cell that a further one in it would follow. */
-  readonly sections: { readonly branch: Branch | undefined; last: number }[];
+  readonly sections: { readonly isBranch: boolean; last: number }[];
 }
 
 /** Takes the lines up to and including the first that passes, or else all. */
@@ -72,12 +74,13 @@ function putBack(reading: Reading, rest: string): void {
   if (rest.trim() !== "") reading.lines[--reading.at] = rest;
 }
 
-function takeCode(reading: Reading, indent: string, fence: string): string {
+function takeCode(reading: Reading, indent: string, fence: string): Pick<Cell, "code" | "place"> {
   const closing = new RegExp(`^\\s{0,${indent.length + 3}}${fence[0]}{${fence.length},}\\s*$`);
-  reading.at++;
+  const firstLine = ++reading.at;
   const lines = takeThrough(reading, (line) => closing.test(line));
   if (closing.test(lines.at(-1) ?? "")) lines.pop();
-  return lines.map((line) => (line.startsWith(indent) ? line.slice(indent.length) : line)).join("\n");
+  const code = lines.map((line) => (line.startsWith(indent) ? line.slice(indent.length) : line)).join("\n");
+  return { code, place: { firstLine, lineCount: lines.length, indent, fence } };
 }
 
 function takeComment(reading: Reading): Annotation {
@@ -106,19 +109,19 @@ function textBlock(markdown: string): NotebookBlock[] {
   return markdown.trim() === "" ? [] : [{ kind: "text", markdown: markdown.replace(/^\n+/, "").trimEnd() }];
 }
 
-function nextCell(reading: Reading, code: string): Cell {
+function nextCell(reading: Reading, fenced: Pick<Cell, "code" | "place">): Cell {
   const section = reading.sections.at(-1);
   const after = section?.last ?? reading.lastMain;
   const number = ++reading.cellCount;
   if (section !== undefined) section.last = number;
-  if (section?.branch === undefined) reading.lastMain = number;
-  return { kind: "cell", number, code: code.trimEnd(), after, branch: section?.branch };
+  const isInBranch = section?.isBranch === true;
+  if (!isInBranch) reading.lastMain = number;
+  return { kind: "cell", number, after, isInBranch, ...fenced };
 }
 
 function startSection(reading: Reading, { branch_parent_index: index }: Annotation): void {
   const parent = typeof index === "number" ? reading.sections[index] : undefined;
-  const branch = parent && { section: reading.sections.length, from: parent.last };
-  reading.sections.push({ branch, last: parent?.last ?? reading.lastMain });
+  reading.sections.push({ isBranch: parent !== undefined, last: parent?.last ?? reading.lastMain });
 }
 
 /** Takes a fenced block, a heading or `<details>`. Undefined if the next line begins none of them. */
@@ -132,12 +135,13 @@ function takeBlock(
   const [, indent = "", fence, info = ""] = FENCE.exec(line) ?? [];
   if (fence !== undefined) {
     const [start, language] = [reading.at, info.toLowerCase()];
-    const code = takeCode(reading, indent, fence);
+    const { code, place } = takeCode(reading, indent, fence);
     if (isInList) return textBlock(reading.lines.slice(start, reading.at).join("\n"));
     // A stored output is from another run.
-    if (annotation["output"] === true || language === "output" || code.trim() === "") return [];
+    if (annotation["output"] === true || language === "output") return [];
     const isText = annotation["force_markdown"] === true || depth > 0 || indent.length > 3;
-    return [language === "elixir" && !isText ? nextCell(reading, code) : { kind: "listing", language, code }];
+    if (language === "elixir" && !isText) return [nextCell(reading, { code, place })];
+    return code.trim() === "" ? [] : [{ kind: "listing", language, code }];
   }
   if (/^\s*<details\b/i.test(line) && depth < DETAILS_DEPTH_MAX) return [takeDetails(reading, depth)];
   const [, marks, title = ""] = HEADING.exec(line) ?? [];
@@ -197,4 +201,10 @@ export function readNotebook(fileName: string, text: string): Result<readonly No
   );
   const blocks = takeBlocks({ lines, detailsTags, at: 0, cellCount: 0, lastMain: 0, sections: [] }, 0);
   return blocks.length === 0 ? err(`${fileName} is empty.`) : ok(blocks);
+}
+
+/** Empty for a notebook that cannot be read. */
+export function cellsIn(text: string): readonly Cell[] {
+  const blocks = readNotebook("", text);
+  return blocks.ok ? blocks.value.filter((block) => block.kind === "cell") : [];
 }

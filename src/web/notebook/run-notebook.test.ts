@@ -4,18 +4,43 @@ import { expect, it } from "vitest";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { sessionCodeOf } from "../editor/session-code.ts";
 import { groupByEntry } from "../playground/entry-groups.ts";
-import { entriesOfNotebook, evaluationsIn } from "./cell-entries.ts";
+import { entriesOfNotebook } from "./cell-entries.ts";
+import { entriesThrough, statesOf } from "./cell-states.ts";
+import { withCellCode } from "./edit-cell.ts";
+import { cellsIn } from "./read-notebook.ts";
 
-/** A part is a cell's code, unless it is a section's heading. Returns the texts and figures under each cell. */
-async function run(...parts: string[]): Promise<unknown[][]> {
-  const entries = entriesOfNotebook(
-    parts.map((part) => (part.includes("## ") ? part : `\`\`\`elixir\n${part}\n\`\`\``)).join("\n"),
-  );
+/** Runs all cells. A part is a cell's code, unless it is a section's heading. */
+async function open(...parts: string[]) {
+  let text = parts.map((part) => (part.includes("## ") ? part : `\`\`\`elixir\n${part}\n\`\`\``)).join("\n");
   const { enter, view } = await openIexSession("");
-  enter(...entries);
-  const evaluations = evaluationsIn(groupByEntry(view().lines, []));
-  return entries.map((entry) => evaluations.get(entry)?.lines.map(({ figure, text }) => figure ?? text));
+  enter(...entriesOfNotebook(text));
+  const states = () => {
+    const { lines, reachedInputs } = view();
+    return statesOf(
+      cellsIn(text),
+      reachedInputs.map(({ action }) => action.text),
+      groupByEntry(lines, []),
+    );
+  };
+  const edit = (number: number, code: string): void => {
+    text = withCellCode(text, number, code).value;
+  };
+  return {
+    enter,
+    edit,
+    /** The texts and figures under each cell. */
+    answers: () =>
+      states().map(({ evaluation }) => evaluation?.lines.map((line) => line.figure ?? line.text)),
+    stale: () => states().flatMap(({ validity }, index) => (validity === "stale" ? index + 1 : [])),
+    /** Returns the answers of all the cells that it runs. */
+    runCell(number: number, code?: string) {
+      if (code !== undefined) edit(number, code);
+      return enter(...entriesThrough(cellsIn(text)[number - 1], cellsIn(text), states()));
+    },
+  };
 }
+
+const run = async (...parts: string[]): Promise<unknown[][]> => (await open(...parts)).answers();
 
 const has = (text: string): unknown[] => [expect.stringContaining(text)];
 
@@ -31,6 +56,104 @@ it("goes on after a raise, a syntax error and a linked crash, and answers equal 
       "# Your turn",
     ),
   ).toEqual([["1"], ["2"], has("(RuntimeError) no"), has("Error)"), has("(EXIT from"), ["3"], ["nil"]]);
+});
+
+it("starts a cell from the variables and aliases of the cells before it", async () => {
+  const { runCell, enter } = await open(
+    "price = 100",
+    "price = price * 2",
+    "",
+    "alias List, as: L\nlater = 1",
+    "{price, L}",
+  );
+  expect([...runCell(2), ...runCell(2), ...runCell(2)]).toEqual(["200", "200", "200"]);
+  expect(enter("typed = 5", "{price, later, L}")).toEqual(["5", "{200, 1, List}"]);
+  expect(runCell(3, "later")).toEqual(has('undefined variable "later"'));
+  expect(runCell(3, "price = {price, L}")).toEqual(["{200, L}"]);
+  expect(runCell(5)).toEqual(["{{200, L}, List}"]);
+  // A cell that fails or is emptied defines nothing.
+  runCell(3, 'price = 0; raise "no"');
+  runCell(2, "");
+  expect([...runCell(5), ...enter("typed")]).toEqual([...has("RuntimeError"), "{100, List}", "5"]);
+});
+
+it("marks the cells that depend on a cell which has run again, and runs those first", async () => {
+  const { runCell, edit, stale } = await open(
+    "a = 1",
+    "b = a + 1",
+    "c = Enum.map([1], fn a -> a end)",
+    "d = b",
+    "a = 7",
+    "missing",
+    "{a, c, d}",
+  );
+  expect(stale()).toEqual([]);
+  runCell(1, "a = 10");
+  expect(stale()).toEqual([2, 4, 5, 6, 7]);
+  expect(runCell(4)).toEqual(["11", "11"]);
+  expect(stale()).toEqual([5, 6, 7]);
+  edit(1, "a = 20");
+  expect(runCell(7).at(-1)).toBe("{7, [1], 21}");
+  expect(stale()).toEqual([]);
+});
+
+it("defines a cell's module again without a warning, and only a change of its code makes its users stale", async () => {
+  const jar = (size: number) =>
+    `defmodule Shop.Jar do\n  defstruct size: ${size}\n  def size, do: %Shop.Jar{}.size\nend`;
+  const { runCell, stale, answers } = await open(
+    jar(1),
+    "alias Shop.Jar, as: J",
+    "import Shop.Jar",
+    "J.size()",
+    "size()",
+    ":other",
+  );
+  runCell(1, `# The same.\n${jar(1)}\n:ok`);
+  expect([stale(), answers()[0]]).toEqual([[], [":ok"]]);
+  runCell(1, jar(2));
+  expect(stale()).toEqual([2, 3, 4, 5]);
+  expect(runCell(5).slice(-2)).toEqual(["2", "2"]);
+});
+
+it("keeps the answers of release 0.5.0 for its entries, and its edition has no Kino.Input", async () => {
+  const { enter } = await openIexSession("", { parameters: { edition: 4 } });
+  const double = "# Cell 2\nprice = price * 2";
+  expect(enter("# Cell 1\nprice = 100", double, double, 'Kino.Input.text("a")')).toEqual([
+    "100",
+    "200",
+    "400",
+    ...has("(module Kino.Input is not available)"),
+  ]);
+});
+
+it("reads each kind of Kino.Input as its default, as recorded from Kino 0.19 on Elixir 1.19.5", async () => {
+  const defaults = [
+    ['text("a")', '""'],
+    ['text("a", default: 5)', '"5"'],
+    ['textarea("a")', '""'],
+    ['password("a", default: :b)', '"b"'],
+    ['number("a")', "nil"],
+    ['number("a", default: 1.5)', "1.5"],
+    ['url("a")', "nil"],
+    ['select("a", [en: "English", fr: "French"])', ":en"],
+    ['select("a", [en: "English", fr: "French"], default: :fr)', ":fr"],
+    ['checkbox("a")', "false"],
+    ['range("a")', "0"],
+    ['range("a", min: 3)', "3"],
+    ['utc_datetime("a", default: ~N[2020-01-02 03:04:05.678])', "~N[2020-01-02 03:04:00]"],
+    ['utc_time("a", default: ~T[03:04:05.678])', "~T[03:04:00]"],
+    ['utc_time("a")', "nil"],
+    ['date("a", default: ~D[2020-01-02])', "~D[2020-01-02]"],
+    ['color("a")', '"#6583FF"'],
+    ['image("a", default: 1)', "nil"],
+    ['audio("a")', "nil"],
+    ['file("a")', "nil"],
+  ];
+  const { enter } = await openIexSession("");
+  expect(enter(...defaults.map(([call]) => `Kino.Input.read(Kino.Input.${call})`))).toEqual(
+    defaults.map(([, value]) => value),
+  );
+  expect(enter('Kino.Input.text("Guest", default: "Ada")')).toEqual(['#Kino.Input<Guest: "Ada">']);
 });
 
 it("counts an error's line from the start of its cell, and fails only the cell that is too long", async () => {

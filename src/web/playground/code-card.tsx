@@ -5,7 +5,6 @@ import { useStore } from "zustand";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { pluralize } from "../../engine/base/index.ts";
 import type { UserCode } from "../../host/user-code.ts";
-import { evaluateAtEnd } from "../console/give-input.ts";
 import { CodeView, type Place } from "../editor/code-view.tsx";
 import { draftStore, saveDraft, UNSAVED, useIsUnsaved } from "../editor/drafts.ts";
 import { FileChoice } from "../editor/elixir-bar.tsx";
@@ -14,11 +13,10 @@ import { errorLinesOf, type Mark, whyOnlyTreeRuns } from "../editor/error-places
 import { ErrorText } from "../editor/error-text.tsx";
 import { FILE_LINE_NUMBERS } from "../editor/file-line-numbers.ts";
 import { Remedy } from "../editor/remedy.tsx";
-import { queuedAtStart } from "../editor/run-elixir.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { runStore, useRun } from "../state/hooks.ts";
+import { useRun } from "../state/hooks.ts";
 import type { EntryGroup } from "./entry-groups.ts";
 import { hashOfText, playgroundStore } from "./playground-store.ts";
 import { Toolbar } from "./toolbar.tsx";
@@ -38,7 +36,6 @@ interface CodeCardProps {
 }
 
 export function CodeCard({ runs, groups, selected, select }: CodeCardProps): ReactNode {
-  const session = useSession();
   const { open: fileName, lastRun, openings } = useStore(playgroundStore);
   const text = useStore(draftStore, ({ files }) => files[fileName] ?? "");
   const draft = useMemo(() => ({ fileName, text }), [fileName, text]);
@@ -47,19 +44,13 @@ export function CodeCard({ runs, groups, selected, select }: CodeCardProps): Rea
   // An error belongs to the text that was run: after an edit its line may be wrong.
   const error = runs.draft?.text === text ? runs.error : undefined;
   const isNotebook = NOTEBOOK_ENDING.test(fileName);
-  const runEntries = async (entries: readonly string[]): Promise<void> => {
-    const node = runStore.getState().assigns.console?.node;
-    await (runs.isLive && node
-      ? evaluateAtEnd(session, node, entries)
-      : runOpenFile(session, { inputs: queuedAtStart(entries) }));
-  };
-  const status = runs.isLive ? (isEdited ? "Edited, not run" : "") : fileName;
+  const status = runs.isLive ? (isEdited && !isNotebook ? "Edited, not run" : "") : fileName;
   return (
     <section className="playground-card playground-code" aria-label="Code" data-notebook={isNotebook}>
       <Toolbar draft={draft} status={runs.isStarting ? "Compiling…" : status} />
       {isNotebook ? (
         <div className="playground-notebook">
-          <Notebook key={fileName} {...{ fileName, text, groups, selected, select, runEntries }} />
+          <Notebook key={fileName} {...{ fileName, text, groups, selected, select }} isLive={runs.isLive} />
         </div>
       ) : (
         <Source key={openings} {...{ draft, error, selected }} isRunning={runs.isLive && !isEdited} />

@@ -8,17 +8,20 @@
 
 import { createStore } from "zustand/vanilla";
 import { attachmentOf } from "../../host/attachments/reference.ts";
+import type { InputRecord } from "../../host/protocol.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { deleteDraft, draftStore, keepDraft } from "../editor/drafts.ts";
 import { queuedAtStart } from "../editor/run-elixir.ts";
-import { draftOfSession } from "../editor/session-code.ts";
+import { countOlderInputs, draftOfSession } from "../editor/session-code.ts";
+import { withEditsOf } from "../notebook/cell-entries.ts";
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { recall, remember as rememberInTab } from "../saved/tab.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice, showPlayground } from "../state/ui-store.ts";
 import { fieldsOf, isText, storedRecord } from "../storage/stored-record.ts";
 import { readText, writeText } from "../storage/stored-text.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
-import { type RecordedInput, readInputs, startsWith } from "./recorded-inputs.ts";
+import { entryTextsOf, type RecordedInput, readInputs, startsWith } from "./recorded-inputs.ts";
 
 export interface PlaygroundCode extends UserCode {
   /** Console entries, which run in order once the code has loaded. */
@@ -159,20 +162,30 @@ export function entriesLeftOut(before: LastRun, entries: readonly RecordedInput[
   return isLeftOut ? before.entries : before.earlier;
 }
 
+/** The file that a run shows. A notebook's cells are edited without a new run, so its entries have their newest code. */
+export function draftOfRun(code: string, inputs: readonly InputRecord[]): UserCode {
+  const { fileName, text } = draftOfSession(code);
+  const entries = NOTEBOOK_ENDING.test(fileName) ? entryTextsOf(inputs.slice(countOlderInputs(code))) : [];
+  return { fileName, text: entries.length === 0 ? text : withEditsOf(entries, text) };
+}
+
 /**
  * Opens the file of a run that a link, a reload or the editor has opened. A tab that was already on this run keeps showing
  * its edits. Any other shows the code that runs, and the edits stay in their own file.
  */
-export function followRun(code: string): void {
+export function followRun(code: string, inputs: readonly InputRecord[] = []): void {
   const isOfTab = (name: string): boolean => recall(TAB_RUN) === `${name} ${code}`;
   const { open, lastRun } = playgroundStore.getState();
   if (openDraftOf() !== undefined && lastRun.code === code && isOfTab(open)) return;
-  const { fileName, text } = draftOfSession(code);
+  const { fileName, text } = draftOfRun(code, inputs);
+  const hasEdits = text !== draftOfSession(code).text;
   const { files } = draftStore.getState();
   const names = Object.keys(files).filter((name) => lastRunOf(name).code === code);
   const known =
     Object.keys(files).find(isOfTab) ??
-    names.find((name) => lastRunOf(name).textHash === hashOfText(files[name] ?? ""));
+    names.find((name) =>
+      hasEdits ? files[name] === text : lastRunOf(name).textHash === hashOfText(files[name] ?? ""),
+    );
   choose(known ?? keepDraft(fileName, text));
   // Another tab may have run an edit of this tab's file. Its entries are then offered to run again.
   const stored = playgroundStore.getState().lastRun;

@@ -4,12 +4,12 @@ import { type ReactNode, useMemo } from "react";
 import { flushSync } from "react-dom";
 import { CodeView } from "../editor/code-view.tsx";
 import { ELIXIR_LANGUAGE } from "../editor/elixir-language.ts";
-import { draftOfSession } from "../editor/session-code.ts";
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { approveLines } from "../state/approved-lines.ts";
 import { uiStore } from "../state/hooks.ts";
 import type { CodeOffer } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
-import { openCode } from "./playground-store.ts";
+import { draftOfRun, openCode } from "./playground-store.ts";
 import { entryTextsOf } from "./recorded-inputs.ts";
 
 export function Review({
@@ -17,7 +17,7 @@ export function Review({
 }: {
   readonly offer: CodeOffer;
 }): ReactNode {
-  const draft = useMemo(() => draftOfSession(reference), [reference]);
+  const draft = useMemo(() => draftOfRun(reference, inputs), [reference, inputs]);
   // Both buttons go when they are pressed, so each passes the focus on.
   const approve = (): void => {
     approveLines(entryTextsOf(inputs));
@@ -25,7 +25,8 @@ export function Review({
     uiStore.setState({ consoleOpen: true });
   };
   const edit = (): void => {
-    flushSync(() => openCode({ ...draft, inputs, nodes }));
+    // A notebook's entries are its cells, which are about to change.
+    flushSync(() => openCode(NOTEBOOK_ENDING.test(draft.fileName) ? draft : { ...draft, inputs, nodes }));
     document.querySelector<HTMLElement>(".playground-code [role=textbox]")?.focus();
   };
   return (

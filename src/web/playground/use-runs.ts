@@ -179,7 +179,7 @@ export function useRuns(): Runs {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the record is made of the inputs and their contexts.
   useEffect(() => {
     if (place !== null || code === undefined) return;
-    followRun(code);
+    followRun(code, session.client.inputs());
     rememberInputs(session);
   }, [session, place, code, inputs, reached]);
   return { ...useStore(attemptStore), isLive: place === null && hasFrame };

@@ -1,4 +1,4 @@
-# Of Kino there are `Kino.Process.sup_tree/2`, `render_sup_tree/2` and `render_seq_trace/3`, and `Kino.DataTable.new/2`
+# Of Kino there are `Kino.Input`, `Kino.Process.sup_tree/2`, `render_sup_tree/2` and `render_seq_trace/3`, and `Kino.DataTable.new/2`
 # with `:keys` and `:name`. Other options are ignored. A sequence diagram shows its whole cell. Outside a notebook,
 # trees and tables are text.
 # @difference Console

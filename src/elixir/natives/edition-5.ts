@@ -1,0 +1,26 @@
+/** The public names of functions that came with edition 5. They stay unsupported in earlier editions, as stored runs found them. */
+
+import { sinceEdition } from "../runtime/execution.ts";
+import { MACHINE } from "../runtime/machine.ts";
+import { delegatesIf, type NativeModule } from "./native-module.ts";
+
+const isAvailable = (): boolean => MACHINE.context === undefined || sinceEdition(5);
+
+function added(name: string, helper: string, targets: Readonly<Record<string, string>>): NativeModule {
+  return { name, blocking: delegatesIf(isAvailable, [name, helper], targets) };
+}
+
+/** Each takes a label, and then options if there are any. */
+const KINO_INPUTS =
+  "text textarea password number url checkbox range utc_datetime utc_time date color image audio file";
+
+export const EDITION_5_MODULES: readonly NativeModule[] = [
+  added("Elixir.Kino.Input", "elixir_kino_input", {
+    ...Object.fromEntries(
+      KINO_INPUTS.split(" ").flatMap((name) => [1, 2].map((arity) => [`${name}/${arity}`, name])),
+    ),
+    "select/2": "select",
+    "select/3": "select",
+    "read/1": "read",
+  }),
+];

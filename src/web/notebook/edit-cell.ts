@@ -1,0 +1,40 @@
+/**
+ * Writes a cell's code into the notebook's text.
+ *
+ * Invariant: only the lines between the cell's fences change, and the fences themselves if the code would close them.
+ */
+
+import { err, ok, type Result } from "../../engine/base/index.ts";
+import { cellsIn, readNotebook } from "./read-notebook.ts";
+
+/** Splits after each line end that the reader knows. */
+const AFTER_LINE_END = /(?<=\n|\r(?!\n)|[\u2028\u2029])/;
+const LINE_END = /\r\n?|[\n\u2028\u2029]/;
+
+/** The error says why the notebook could not be read with this code. */
+export function withCellCode(text: string, number: number, code: string): Result<string> {
+  const cells = cellsIn(text);
+  const cell = cells[number - 1];
+  if (cell === undefined) return err(`The notebook has no cell ${number}.`);
+  const { firstLine, lineCount, indent, fence } = cell.place;
+  const lines = text.split(AFTER_LINE_END);
+  const [opening = "", closing = ""] = [lines[firstLine - 1], lines[firstLine + lineCount]];
+  const end = /\r\n?|\n/.exec(opening)?.[0] ?? "\n";
+  const codeLines = code.split(LINE_END);
+  const mark = fence.charAt(0);
+  const closers = codeLines.map((line) => line.trim()).filter((line) => line.replaceAll(mark, "") === "");
+  const longer = mark.repeat(Math.max(fence.length, ...closers.map(({ length }) => length + 1)));
+  const edited = [
+    ...lines.slice(0, firstLine - 1),
+    opening.replace(fence, longer) + (LINE_END.test(opening) ? "" : end),
+    codeLines.map((line) => line && indent + line).join(end),
+    // The last cell of a file need not be closed.
+    closing && end + (closing.includes(longer) ? closing : closing.replace(/`+|~+/, longer)),
+    ...lines.slice(firstLine + lineCount + 1),
+  ].join("");
+  const blocks = readNotebook("It", edited);
+  if (!blocks.ok) return blocks;
+  const after = blocks.value.filter((block) => block.kind === "cell");
+  const isSame = after.length === cells.length && after[number - 1]?.code === codeLines.join("\n");
+  return isSame ? ok(edited) : err("It would change the notebook's other blocks.");
+}

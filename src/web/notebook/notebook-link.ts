@@ -1,0 +1,22 @@
+/** Puts the cells that were edited but not run into a link. A notebook's code is only a comment, so the run stays the same. */
+
+import { contentHashOf } from "../../engine/world/attachments.ts";
+import { attach } from "../../host/attachments/attach.ts";
+import { CODE_PARAMETER } from "../../host/user-code.ts";
+import { draftOfSession, editedNotebookCode } from "../editor/session-code.ts";
+import { draftOfRun, openDraftOf, playgroundStore } from "../playground/playground-store.ts";
+import { writeLinkFiles } from "../state/link-files.ts";
+import type { Address } from "../state/url-state.ts";
+import { NOTEBOOK_ENDING } from "./notebook-file.ts";
+
+/** `code` is the reference of the run's code. Any other link is returned unchanged. */
+export function withUnrunEdits(hash: string, code: string, { inputs }: Address): string {
+  const [draft, { fileName }] = [openDraftOf(), draftOfSession(code)];
+  const isOfRun = playgroundStore.getState().lastRun.code === code && NOTEBOOK_ENDING.test(fileName);
+  if (draft === undefined || !isOfRun || draftOfRun(code, inputs).text === draft.text) return hash;
+  const edited = editedNotebookCode({ fileName, text: draft.text }, inputs.length);
+  const linked = attach(edited.fileName, edited.text);
+  const [before, file] = [code, linked].map((one) => writeLinkFiles({ [CODE_PARAMETER]: one })[0]);
+  if (before === undefined || file === undefined) return hash;
+  return hash.replace(contentHashOf(code), contentHashOf(linked)).replace(before, file);
+}
