@@ -39,7 +39,11 @@ test("a cured surge keeps its cards on Telemetry and after a rewind, until an ag
   await page.getByRole("button", { name: "10× traffic" }).click();
   await expect(cards(page)).toHaveText([/^Traffic rose/, /^The run is paused/]);
   await seek(page, 9);
-  const cured = [/could answer \d+/, /tried \d batch sizes\. They voted for \d+/, /^Fixed in \d\ss/];
+  const cured = [
+    /could answer only \d+/,
+    /tried \d batch sizes\. They voted for a batch size of \d+/,
+    /^Fixed in \d\ss/,
+  ];
   await expect(cards(page)).toHaveText(cured);
   await seek(page, 4.1);
   await expect(cards(page).last()).toContainText("Not fixed yet");

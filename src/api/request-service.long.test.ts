@@ -74,7 +74,9 @@ test("in Elixir, the agents cure a surge in the code, and Why? explains it", asy
   const { run, goTo, show } = await open(await scenarioOfElixir({ fileName, text: surging }));
   goTo(26);
   const incident = readIncidents(run).at(-1);
-  expect(incidentText(incident)).toMatch(/^Traffic rose .* could answer \d+\. .* for workers\..* Fixed in/);
+  expect(incidentText(incident)).toMatch(
+    /^Traffic rose .* could answer only \d+ requests a second\. .* for workers\..* Fixed in/,
+  );
   const { data } = show("coordination");
   expect(outcomeOf(data).text).toMatch(/^Traffic rose to about .* raised the workers to \d+\. Fixed in/);
   expect(data.findings.rows.length).toBeGreaterThan(3);
@@ -101,7 +103,7 @@ test("the traffic button begins an incident, whose cost is the objective's total
   run.world.schedule({ atUs: 5_000_001, action: offers.traffic.action });
   goTo(16);
   expect(incidentText(readIncidents(run)[0])).toMatch(
-    /^Traffic went to 5 times.* answer \d+ a second.* Fixed in/,
+    /^Traffic went to 5 times.* answer only \d+ requests a second.* Fixed in/,
   );
   const { data } = show("overview", { untuned: true });
   expect(data.offers.traffic.title).toBe("End the surge");
@@ -136,7 +138,7 @@ test.each([
   [
     "a spike that ends during its trials tells the vote",
     ["at 6.3 s: configure app.traffic = 5", "at 8.176 s: configure app.traffic = 1"],
-    /They voted for 16\. The trouble ended/,
+    /They voted to set workers to 16\. The trouble ended/,
   ],
   [
     "harm that shows when a server resumes names its suspension",

@@ -1,9 +1,10 @@
 /** What `run --summary` prints for a run on the platform: its main results, on about one screen. */
 
 import { formatNumber, formatSeconds, NBSP } from "../analysis/figures/numbers.ts";
-import { cardText, incidentCards } from "../analysis/incident/cards.ts";
+import { cardText } from "../analysis/incident/card.ts";
+import { incidentCards } from "../analysis/incident/cards.ts";
 import { readTimedProposals } from "../analysis/incident/decisions.ts";
-import type { Incident } from "../analysis/incident/incident.ts";
+import { countsHarm, type Incident } from "../analysis/incident/incident.ts";
 import { readIncidents } from "../analysis/incident/read-incident.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { isTrainingBesideService, listedObjectives } from "../analysis/tuning/in-play.ts";
@@ -62,11 +63,14 @@ export function briefLines(run: Run, given: unknown, hasTotals = true): string[]
  */
 export function incidentLines(run: Run, countMax = INCIDENTS_SHOWN): string[] {
   const all = readIncidents(run).filter(
-    ({ cause, impact, status }) =>
-      cause.kind !== "action" || cause.role !== "order" || status === "fixed" || impact?.harmedSeconds,
+    (one) =>
+      one.cause.kind !== "action" ||
+      one.cause.role !== "order" ||
+      one.status === "fixed" ||
+      countsHarm(one) ||
+      one.remaining.length > 0,
   );
-  const matters = (one: Incident): boolean =>
-    one === all.at(-1) || (one.status !== "interrupted" && Boolean(one.impact?.harmedSeconds));
+  const matters = (one: Incident): boolean => one === all.at(-1) || countsHarm(one);
   const shown = all.toSorted((a, b) => Number(matters(a)) - Number(matters(b))).slice(-countMax);
   const lines = all
     .filter((one) => shown.includes(one))

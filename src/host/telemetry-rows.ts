@@ -60,7 +60,7 @@ export interface Aftermath {
   readonly incident: Incident;
   /** The last sample that the action had no part in. */
   readonly before: Sample;
-  /** Up to the next action, the present, or shortly after the incident's end, oldest first. */
+  /** Up to the next action that Why? does not name, the present, or shortly after the incident's end, oldest first. */
   readonly after: readonly Sample[];
   /** Of the same time. */
   readonly events: readonly DomainEvent[];

@@ -103,7 +103,7 @@ export const MUTATIONS = [
     id: "story-recovery",
     what: "the story reports recovery after the first moved agent",
     file: "src/analysis/incident/cluster-responses.ts",
-    replace: ["starts.length >= agents", "starts.length > 0"],
+    replace: ["missing.length === 0", "starts.length > 0"],
     tests: ["src/features/dashboard/view/incident.test.ts"],
   },
   {

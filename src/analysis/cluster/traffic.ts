@@ -14,8 +14,11 @@ export interface TrafficSecond extends ClientSecond {
 function secondOf({ nodes }: World, sample: Pick<Sample, "atUs" | "telemetry">): TrafficSecond | undefined {
   const figures = readClientFigures(nodes);
   if (figures === undefined || sample.telemetry === undefined) return undefined;
-  const { sent, succeeded, late, failed, capacity, p95Ms, meanMs } = figures.secondIn(sample.telemetry);
-  return { atS: Math.floor(sample.atUs / SECOND_US), sent, succeeded, late, failed, capacity, p95Ms, meanMs };
+  const { sent, succeeded, late, failed, capacity, agreedCapacity, p95Ms, meanMs } = figures.secondIn(
+    sample.telemetry,
+  );
+  const atS = Math.floor(sample.atUs / SECOND_US);
+  return { atS, sent, succeeded, late, failed, capacity, agreedCapacity, p95Ms, meanMs };
 }
 
 /** The last whole second, with the capacity of this moment. It needs no samples, so it suits a lean run. */

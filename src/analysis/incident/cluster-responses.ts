@@ -1,6 +1,6 @@
 /**
- * What Raft, the supervisors and the health monitors did after an action. Most of it is read from the events whatever the
- * action was, so overlapping faults need no rules of their own.
+ * What Raft, the supervisors and the health monitors did about one action. A repair belongs to the fault that made it necessary,
+ * whatever was done in between.
  *
  * Invariant: a response that has not happened in this run has no time and no place.
  */
@@ -8,21 +8,21 @@
 import { nodeName } from "../../engine/base/index.ts";
 import { type DomainEvent, eventsNamed } from "../../engine/world/domain-log.ts";
 import { findProcess } from "../../engine/world/find-process.ts";
-import { readPlacement, readStage, type TelemetrySample } from "../../platform/cluster/index.ts";
+import { readPlacement, readStage } from "../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
+import { readPlacedNodes } from "../../platform/foundation/distributed-supervision/index.ts";
 import { readClusterPicture } from "../cluster/read-picture.ts";
-import type { ActionEffects } from "../run/action-effects.ts";
+import { observedSpec } from "../run/action-role.ts";
 import type { Run } from "../run/run.ts";
-import type { ActionCause, Phase, Response } from "./incident.ts";
+import { CUTS, type Fault, findRestart, HANGS, KILLS } from "./faults.ts";
+import type { Phase, Response } from "./incident.ts";
+import { hasMajority } from "./node-history.ts";
 import type { Reaction } from "./tuning-responses.ts";
 
-export interface Aftermath extends ActionEffects {
+interface Aftermath extends Fault {
   readonly run: Run;
-  readonly role: ActionCause["role"];
-  /** The time of the next action; infinite for the newest. */
-  readonly untilUs: number;
-  /** As the action has left them. */
-  readonly nodes: TelemetrySample["nodes"];
+  /** Until then, an event that the action has not made necessary may still be its effect. */
+  readonly nearUs: number;
 }
 
 type Step = readonly [Response, (Phase | undefined)?] | undefined;
@@ -30,49 +30,63 @@ type Step = readonly [Response, (Phase | undefined)?] | undefined;
 /** What comes later than this after a cure, or after a fault that does not last, has another cause. */
 const AFTERMATH_US = 5_000_000;
 /** These stay armed or repeat themselves, although no action ends them. */
-const LINGERING = ["flap_link", "fail_next", "double_messages", "flood_process", "hang_process"];
+const LINGERING = ["flap_link", "fail_next", "double_messages", "flood_process"];
 /** A few message delays. */
 const VOTING_US = 70_000;
 /** Time for the page to slow down before the first timer runs out. */
 const LEAD_US = 40_000;
-/** A node that has not been declared lost by then still reaches the cluster by some path. */
-const LOSS_WITHIN_US = 15_000_000;
-/** The agents of a lost node start within this time. Later starts have another cause. */
+/** The agents of a returned node start within this time. Later starts have another cause. */
 const RESTARTS_US = 2_000_000;
-/** A supervisor restarts a child at once, an agent first fetches its checkpoint, and a hang takes several health checks. */
+/** After this time the card says that no restart has come. An agent first fetches its checkpoint, and a hang takes several health checks. */
 const RESTART_WITHIN_US = { exited: 3_000_000, hung: 30_000_000 } as const;
 
-export function followCluster(whole: Aftermath): Reaction {
-  const { run, note, role, nodes } = whole;
+/** `nextUs` is the time of the next action that can affect the cluster. */
+export function followCluster(run: Run, fault: Fault, nextUs: number): Reaction {
+  const { note, nodes, endedUs, lostNodes } = fault;
   const { action, atUs } = note.record;
-  const lasts =
-    role === "fault" &&
-    (run.world.actions.find(action.kind)?.end !== undefined || LINGERING.includes(action.kind));
-  const isWhole = nodes.every((state) => state === "up");
-  const events = whole.events.filter((one) => lasts || !isWhole || one.atUs <= atUs + AFTERMATH_US);
-  const aftermath = { ...whole, events };
-  const elected = election(aftermath);
-  const isStuck = elected?.[0].kind === "no_majority";
-  const certain = [restart(whole), elected, ...(isStuck ? [] : [failover(aftermath), rejoin(aftermath)])];
+  const lingers = LINGERING.includes(action.kind) || nodes.some((state) => state !== "up");
+  const nearUs = Math.min(nextUs, lingers ? Infinity : Math.max(endedUs, atUs + AFTERMATH_US));
+  const aftermath = { ...fault, run, nearUs };
+  const [elected, moved] = [election(aftermath), failover(aftermath)];
+  const isAwaited = [elected, moved].some((step) => step?.[0].atUs === null);
+  const isStuck = isAwaited && readQuorumStatus(run.world)?.state === "lost";
+  const certain: readonly Step[] = [
+    KILLS.test(action.kind) && lostNodes[0] !== undefined ? nodeStop(aftermath) : restart(aftermath),
+    ...(isStuck ? [[{ kind: "no_majority", atUs: null }] as const] : [elected, moved, rejoin(aftermath)]),
+  ];
   const steps = certain.filter((step) => step !== undefined);
-  const others = whole.steps ? declaredSteps(whole) : steps.length === 0 ? symptoms(aftermath) : [];
+  const others = fault.steps ? declaredSteps(fault) : steps.length === 0 ? symptoms(aftermath) : [];
   return {
     responses: [...steps.map(([response]) => response), ...others],
-    phase: elected?.[1] ?? steps.find(([, phase]) => phase)?.[1] ?? null,
+    phase: (isStuck ? undefined : elected?.[1]) ?? steps.find(([, phase]) => phase)?.[1] ?? null,
   };
 }
 
-function election({ run, note, role, events, untilUs, nodes }: Aftermath): Step {
-  const working = nodes.filter((state) => state === "up").length;
-  const isBooting = note.committed === 0 && note.leaderNode === undefined && working === nodes.length;
-  // The restart of a whole cluster looks like its first start, but that election is a response.
-  if (isBooting && role !== "cure") return undefined;
-  const elected = eventsNamed(events, "raft.leader_elected").at(-1);
-  const state = untilUs === Infinity ? readQuorumStatus(run.world)?.state : undefined;
-  if (state === undefined ? !elected && working * 2 <= nodes.length : state === "lost")
-    return [{ kind: "no_majority", atUs: null }];
-  if (state !== "electing")
-    return elected && [{ kind: "election", atUs: elected.atUs, leader: nodeName(elected.node) }];
+/** Until when an election answers the action. */
+function electionsUntilUs(aftermath: Aftermath): number {
+  const { note, role, nodes, nodesBefore, lostNodes, after, nearUs } = aftermath;
+  const { kind } = note.record.action;
+  const wasLed = nodesBefore[note.leaderNode ?? -1] === "up" && hasMajority(nodesBefore);
+  const removesLeader =
+    lostNodes.includes(note.leaderNode ?? -1) ||
+    (lostNodes.length > 0 && !hasMajority(nodes)) ||
+    (note.isLeaderProcess && role === "fault");
+  // A change of the traffic or the data is a cure too, but brings no node back.
+  const restoresNodes = role === "cure" && !wasLed && nodes.some((state, at) => state !== nodesBefore[at]);
+  if (removesLeader || restoresNodes) {
+    const ledUs = after.find(({ isLed }) => isLed)?.atUs ?? Infinity;
+    return HANGS.test(kind) ? Math.max(ledUs, nearUs) : ledUs;
+  }
+  const isHarmless = kind === "crash_node" || !aftermath.affectsClients;
+  return wasLed && !isHarmless ? nearUs : -Infinity;
+}
+
+function election(aftermath: Aftermath): Step {
+  const { run, events } = aftermath;
+  const untilUs = electionsUntilUs(aftermath);
+  const elected = eventsNamed(events, "raft.leader_elected").find(({ atUs }) => atUs <= untilUs);
+  if (elected) return [{ kind: "election", atUs: elected.atUs, leader: nodeName(elected.node) }];
+  if (run.world.nowUs > untilUs || readQuorumStatus(run.world)?.state === "committing") return undefined;
   const isVoting = readClusterPicture(run).nodes.some(
     ({ isCutOff, timer, ballot }) =>
       !isCutOff &&
@@ -82,11 +96,9 @@ function election({ run, note, role, events, untilUs, nodes }: Aftermath): Step 
   return [{ kind: "election", atUs: null, leader: null }, isVoting ? "voting" : "timeout"];
 }
 
-/** The first start of each agent that followed one of `causes`. */
-function startsAfter({ events }: Aftermath, causes: readonly DomainEvent[]): readonly DomainEvent[] {
-  const starts = eventsNamed(events, "placement.copy_started").filter(({ atUs }) =>
-    causes.some((cause) => atUs >= cause.atUs && atUs < cause.atUs + RESTARTS_US),
-  );
+function firstOfEachAgent<E extends { readonly data: { readonly id: unknown } }>(
+  starts: readonly E[],
+): readonly E[] {
   return starts.filter((one, at) => starts.findIndex(({ data }) => data.id === one.data.id) === at);
 }
 
@@ -96,71 +108,117 @@ function moved(kind: "failover" | "rejoin", starts: readonly DomainEvent[]): Ste
   return last && [{ kind, atUs: last.atUs, agents: starts.length, nodes }];
 }
 
-/** The agents that were placed on a node which is now out of reach. */
-export function countStranded({ note, nodes }: Pick<Aftermath, "note" | "nodes">): number {
-  return [...note.placed.values()].filter((node) => (nodes[node ?? -1] ?? "up") !== "up").length;
-}
-
-/** The cluster gives up the absent nodes, and starts their agents on others. */
-function failover(aftermath: Aftermath): Step {
-  const { run, events, untilUs } = aftermath;
-  const losses = eventsNamed(events, "placement.node_lost");
-  const [agents, starts, lost] = [countStranded(aftermath), startsAfter(aftermath, losses), losses.at(-1)];
-  const isLate = lost !== undefined && Math.min(untilUs, run.world.nowUs) >= lost.atUs + RESTARTS_US;
-  if (starts.length >= agents || isLate) return moved("failover", starts);
-  if (readStage(run.world.nodes)?.flags["distributed_supervision"] === false)
+/** The agents of the lost nodes start again. It is awaited for as long as one of them does not run. */
+function failover({ run: { world }, note, events, lostNodes, endedUs }: Aftermath): Step {
+  if (lostNodes.length === 0) return undefined;
+  const { kind } = note.record.action;
+  const stranded = [...note.placed].flatMap(([id, node]) => (lostNodes.includes(node ?? -1) ? id : []));
+  const isGivenUp = eventsNamed(events, "placement.node_lost").some(({ atUs }) => atUs <= endedUs);
+  // The agents of a node that comes back in time have never stopped for good.
+  if (endedUs !== Infinity && !isGivenUp && (kind === "pause_node" || CUTS.test(kind))) return undefined;
+  const starts = firstOfEachAgent(
+    eventsNamed(events, "placement.copy_started").filter(
+      ({ atUs, node, data }) =>
+        stranded.includes(String(data.id)) && (atUs >= endedUs || !lostNodes.includes(node)),
+    ),
+  );
+  const missing = stranded.filter((id) => !starts.some(({ data }) => data.id === id));
+  if (missing.length === 0) return moved("failover", starts);
+  // A node that is cut off only from the leader still reaches the cluster through the others.
+  const isOutOfReach = (node: number): boolean =>
+    endedUs === Infinity &&
+    lostNodes.includes(node) &&
+    (!CUTS.test(kind) ||
+      !hasMajority(
+        world.nodes
+          .slice(0, world.scenario.outsideNode)
+          .map(({ index }) => (world.network.isBlocked(node, index) ? "cut_off" : "up")),
+      ));
+  const [placed, { waiting }] = [readPlacedNodes(world.nodes), readPlacement(world.nodes)];
+  const isStranded = (id: string): boolean =>
+    isOutOfReach(placed.get(id) ?? -1) || waiting.some(({ agent }) => agent === id);
+  if (!missing.some(isStranded)) return moved("failover", starts);
+  if (readStage(world.nodes)?.flags["distributed_supervision"] === false)
     return [{ kind: "no_failover", atUs: null }];
-  const [elected] = eventsNamed(events, "raft.leader_elected");
-  const waitedUs = Math.min(untilUs, run.world.nowUs) - (elected ?? aftermath.note.record).atUs;
-  if (lost === undefined && waitedUs > LOSS_WITHIN_US) return undefined;
-  return [{ kind: "failover", atUs: null, agents, nodes: [] }, lost ? "recovery" : "detection"];
+  return [
+    { kind: "failover", atUs: null, agents: stranded.length, nodes: [] },
+    isGivenUp ? "recovery" : "detection",
+  ];
 }
 
 /** A node that was declared lost gets a new lease, and takes its agents back. */
-function rejoin(aftermath: Aftermath): Step {
-  const { run, role, note, events, nodes, untilUs } = aftermath;
-  if (role !== "cure") return undefined;
-  if (untilUs === Infinity && run.world.nowUs < note.record.atUs + AFTERMATH_US) {
+function rejoin({ run, role, note, events, nodes, nodesBefore, nearUs }: Aftermath): Step {
+  const returned = [...nodes.keys()].filter((node) => nodes[node] === "up" && nodesBefore[node] !== "up");
+  if (role !== "cure" || returned.length === 0) return undefined;
+  const { nowUs } = run.world;
+  if (nowUs < note.record.atUs + AFTERMATH_US) {
     const { instances, waiting } = readPlacement(run.world.nodes);
+    const isBack = (node: number): boolean => returned.includes(node) && run.world.nodes[node]?.up === true;
     const agents =
-      instances.filter(({ state, node, home }) => state !== "stale" && node !== home && nodes[home] === "up")
-        .length + waiting.filter(({ node }) => nodes[node] === "up").length;
+      instances.filter(({ state, node, home }) => state !== "stale" && node !== home && isBack(home)).length +
+      waiting.filter(({ node }) => isBack(node)).length;
     if (agents > 0) return [{ kind: "rejoin", atUs: null, agents, nodes: [] }, "recovery"];
   }
-  const leases = eventsNamed(events, "placement.lease_gained");
-  const onReturned = events.filter(({ node }) => leases.some((one) => one.node === node));
-  return moved("rejoin", startsAfter({ ...aftermath, events: onReturned }, leases));
+  const untilUs = Math.max(nearUs, note.record.atUs + AFTERMATH_US);
+  const leases = eventsNamed(events, "placement.lease_gained").filter(({ atUs }) => atUs <= untilUs);
+  const starts = eventsNamed(events, "placement.copy_started").filter(({ atUs, node }) => {
+    const lease = returned.includes(node) ? leases.find((one) => one.node === node) : undefined;
+    return lease !== undefined && atUs >= lease.atUs && atUs < lease.atUs + RESTARTS_US;
+  });
+  return moved("rejoin", firstOfEachAgent(starts));
 }
 
-function restart({ run, note, events, untilUs }: Aftermath): Step {
+function nodeStop({
+  run,
+  note: {
+    record: { atUs },
+  },
+  lostNodes: [node = 0],
+}: Aftermath): Step {
+  return [{ kind: "node_stop", atUs, node, failure: run.crashes.failedRestartAt(atUs) ?? null }];
+}
+
+function restart(aftermath: Aftermath): Step {
+  const { run, note, events, later, endedUs } = aftermath;
   const { action, atUs } = note.record;
-  const wasHung = action.kind === "hang_process" || action.kind === "suspend_process";
-  if (!wasHung && action.kind !== "kill_process" && action.kind !== "exit_process") return undefined;
+  const isHang = HANGS.test(action.kind);
+  if (!isHang && !KILLS.test(action.kind)) return undefined;
   const process = note.processLabel ?? action.target;
-  const event =
-    eventsNamed(events, "placement.copy_started").find(({ data }) => data.id === process) ??
-    eventsNamed(events, "otp.child_restarted").find(({ data }) => String(data.previous) === note.pid);
+  const found = findRestart(aftermath);
+  // A restart after the user has resumed the process answers something else.
+  const event = isHang && (found?.atUs ?? 0) > endedUs ? undefined : found;
   const isAgent = event ? event.name === "placement.copy_started" : note.placed.has(process);
   const pid = event ? String(event.data.pid) : null;
   const isRegistered = eventsNamed(events, "registry.registered").some(
     ({ data }) => String(data.pid) === pid,
   );
-  const response = { kind: "restart", process, isAgent, wasHung, pid, isRegistered } as const;
+  const isKilledByUser = later.some((one) => one.pid === note.pid && KILLS.test(one.record.action.kind));
+  const response = {
+    kind: "restart",
+    process,
+    isAgent,
+    wasHung: isHang && !isKilledByUser,
+    pid,
+    isRegistered,
+  } as const;
   if (event !== undefined) return [{ ...response, atUs: event.atUs }];
   // A process that traps exits survives the signal.
   const isAlive = action.kind === "exit_process" && findProcess(run.world, note.pid ?? "") !== undefined;
-  if (isAlive) return undefined;
-  return Math.min(untilUs, run.world.nowUs) - atUs < RESTART_WITHIN_US[wasHung ? "hung" : "exited"]
-    ? [{ ...response, atUs: null }, wasHung ? "detection" : "recovery"]
+  const isReplaced = endedUs !== Infinity && (isHang || endedUs > atUs || note.killed?.name != null);
+  if (isAlive || isReplaced) return undefined;
+  return run.world.nowUs - atUs < RESTART_WITHIN_US[isHang ? "hung" : "exited"]
+    ? [{ ...response, atUs: null }, isHang ? "detection" : "recovery"]
     : [{ kind: "no_restart", atUs: null }];
 }
 
 /** What the cluster has noticed of a fault whose effect is not certain, such as packet loss, or of its cure. */
-function symptoms({ run, note, events, role }: Aftermath): readonly Response[] {
-  if (run.world.actions.find(note.record.action.kind)?.retunes) return [];
+function symptoms({ run, note, events, role, nearUs, affectsClients }: Aftermath): readonly Response[] {
+  if (!affectsClients || observedSpec(run.world, note.record.action)?.retunes) return [];
   // A fault that names no node may show anywhere.
   const names: readonly string[] = (note.pid ?? note.record.action.target).match(/\bn\d+\b/g) ?? [];
-  const near = events.filter(({ node }) => names.length === 0 || names.includes(nodeName(node)));
+  const near = events.filter(
+    ({ atUs, node }) => atUs <= nearUs && (names.length === 0 || names.includes(nodeName(node))),
+  );
   const checks = eventsNamed(near, "health.changed").filter(
     ({ data }) => (data.status === "healthy") === (role === "cure"),
   );
@@ -191,7 +249,7 @@ function symptoms({ run, note, events, role }: Aftermath): readonly Response[] {
 }
 
 /** The events of a feature's steps also happen for other reasons, before the first step and after the last. */
-function declaredSteps({ steps = {}, events }: Aftermath): readonly Response[] {
+function declaredSteps({ steps = {}, events }: Fault): readonly Response[] {
   const from = events.findIndex(({ name }) => name === Object.keys(steps)[0]);
   const found = new Map<string, Response>();
   for (const { name, atUs } of from < 0 ? [] : events.slice(from)) {

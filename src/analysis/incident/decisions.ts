@@ -7,6 +7,7 @@ import {
   readEvidence,
   readInterestMetric,
   readInterestVote,
+  readOwnService,
   readProposals,
   readSource,
   readTeam,
@@ -70,11 +71,10 @@ export function changesOf({ world }: Run, { changes }: Pick<Trial, "changes">): 
   }));
 }
 
-/** The decision as it stood at `untilUs`. */
-export function readDecision(run: Run, timed: TimedProposal, untilUs: number): ResponseOf<"decision"> {
+export function readDecision(run: Run, timed: TimedProposal): ResponseOf<"decision"> {
   const { proposal, decidedUs } = timed;
   const { state, protocol = "majority" } = proposal;
-  const isOpen = decidedUs === undefined || decidedUs > untilUs;
+  const isOpen = decidedUs === undefined;
   const vote = readInterestVote(run.world.nodes, proposal.id);
   const decidedBy = vote && decidingRule(vote, state) ? vote.decidedBy : "protocol";
   const ended = isAccepted(proposal) ? "accepted" : state === "rejected" ? state : "undecided";
@@ -89,7 +89,7 @@ export function readDecision(run: Run, timed: TimedProposal, untilUs: number): R
     decidedBy,
     tally: decidedBy === "protocol" && protocol === "majority" && !isOpen ? countVotes(proposal, vote) : null,
     ...measuredFor(run, proposal),
-    laterValue: null,
+    isOfOwnService: timed.source === "live" && readOwnService(run.world.nodes) !== undefined,
   };
 }
 

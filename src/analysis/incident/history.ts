@@ -1,105 +1,166 @@
-/** What all incidents of a run are read from, and which action each period of harm belongs to. */
+/** The two kinds of record that all incidents of a run are read from: its faults with their responses, and its periods of harm. */
 
 import { SECOND_US } from "../../engine/base/index.ts";
-import { nodeStatesOf, readClientFigures, type TelemetrySample } from "../../platform/cluster/index.ts";
-import { readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
+import { breachText, readClientFigures, readCurrentGoals } from "../../platform/cluster/index.ts";
 import { readTrafficSeconds } from "../cluster/traffic.ts";
-import type { ActionEffects } from "../run/action-effects.ts";
 import { observedSpec } from "../run/action-role.ts";
-import type { InputNote } from "../run/input-note.ts";
+import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
-import { explainHarm } from "./causes.ts";
+import { nounOf, standingWords } from "./action-words.ts";
+import { followCluster } from "./cluster-responses.ts";
 import { readTimedProposals, type TimedProposal } from "./decisions.ts";
-import { type Clients, endUsOf, findHarms, type Harm } from "./harm.ts";
-import { findOwnProposal } from "./tuning-responses.ts";
+import { type Fault, readFaults } from "./faults.ts";
+import type { Clients } from "./harm.ts";
+import type { Cause, StandingFault, Suspect } from "./incident.ts";
+import { explainHarm } from "./measured-causes.ts";
+import { type NodeObservation, type NodeStates, readNodeHistory } from "./node-history.ts";
+import { type Awaited, divideHarm, measuredUs, type Period } from "./periods.ts";
+import { followRequest } from "./requests.ts";
+import { DEAD_ENDS, repairedUsOf } from "./status.ts";
+import type { Reaction } from "./tuning-responses.ts";
+import { absenceClauses } from "./words.ts";
 
 export interface History {
   readonly run: Run;
-  readonly actions: readonly ActionEffects[];
+  /** Oldest first. */
+  readonly actions: readonly FollowedAction[];
   /** Undefined in a run that serves no requests. */
   readonly clients: Clients | undefined;
-  readonly harms: readonly AttributedHarm[];
+  readonly periods: readonly Period<FollowedAction>[];
+  /** When an action's result was final. It is infinite until then. */
+  readonly settledUsOf: (action: FollowedAction) => number;
   readonly proposals: readonly TimedProposal[];
+  readonly observations: readonly NodeObservation[];
 }
 
-export interface AttributedHarm extends Harm {
-  /** The action that began it, if one did. */
-  readonly note: InputNote | undefined;
+export interface FollowedAction extends Fault, Awaited {
+  /** Whether it set the traffic, which begins or ends a surge. */
+  readonly setsTraffic: boolean;
+  readonly cluster: Reaction;
+  /** Present if the action asks the agents for something. */
+  readonly request: Reaction | undefined;
+  /** False once a long run has dropped the samples of its time. Its cost is then unknown. */
+  readonly isSampled: boolean;
 }
-
-/** Harm that begins later than this after an action has taken effect is an incident of its own. */
-const ONSET_US = 4 * SECOND_US;
 
 export function readHistory(run: Run): History {
-  const figures = readClientFigures(run.world.nodes);
+  const { nodes, nowUs } = run.world;
+  const figures = readClientFigures(nodes);
   const clients = figures && {
     seconds: readTrafficSeconds(run),
     objectiveMs: figures.objectiveMs,
     errorBudget: figures.errorBudget,
   };
-  // A long run drops its old samples, and without them an action's cost is not known.
-  const sampledUs = (run.samples[1]?.atUs ?? 0) - SECOND_US;
-  const actions = run.actionEffects.filter(({ note }) => note.record.atUs >= sampledUs);
-  const history = { run, actions, clients, proposals: readTimedProposals(run) };
-  const harms: AttributedHarm[] = [];
-  for (const harm of clients
-    ? findHarms(
-        clients,
-        actions.map(({ note }) => note.record.atUs),
-      )
-    : []) {
-    const [note, last] = [attributeHarm(history, harm), harms.at(-1)];
-    const isSame = note !== undefined && last !== undefined && last.toUs > note.record.atUs;
-    if (isSame)
-      harms.splice(-1, 1, { ...last, toUs: harm.toUs, seconds: [...last.seconds, ...harm.seconds] });
-    else harms.push({ ...harm, note });
-  }
-  return { ...history, harms };
+  const [proposals, nodeHistory] = [readTimedProposals(run), readNodeHistory(run)];
+  const faults = readFaults(run, nodeHistory);
+  const actions = faults.map((fault, at) => {
+    const next = faults.slice(at + 1).find(({ affectsClients }) => affectsClients);
+    return follow(run, proposals, fault, next?.note.record.atUs ?? Infinity);
+  });
+  const division =
+    clients &&
+    divideHarm(
+      clients,
+      actions.filter(({ isSampled }) => isSampled),
+      nowUs,
+    );
+  const settledUsOf = (action: FollowedAction): number => {
+    if (division !== undefined && action.isSampled) return division.settledUs.get(action) ?? Infinity;
+    // Without clients, a finished repair does not wait for a measured second.
+    const isRepaired = repairedUsOf(action.cluster.responses) !== null;
+    const doneUs = Math.max(action.doneUs, isRepaired ? 0 : measuredUs(action.atUs));
+    return doneUs > nowUs ? Infinity : doneUs;
+  };
+  const { observations } = nodeHistory;
+  return { run, actions, clients, periods: division?.periods ?? [], settledUsOf, proposals, observations };
 }
 
-/** A killed agent is back within the second. It is blamed only for harm that begins at once and that no other action explains. */
-function attributeHarm(history: Omit<History, "harms">, harm: Harm): InputNote | undefined {
-  const others = history.actions.filter(({ note }) => !killsAgent(note));
-  const kills = history.actions.filter(
-    ({ note }) => killsAgent(note) && harm.fromUs - note.record.atUs < SECOND_US,
+function follow(run: Run, proposals: readonly TimedProposal[], fault: Fault, nextUs: number): FollowedAction {
+  const { action, atUs } = fault.note.record;
+  const [cluster, request] = [followCluster(run, fault, nextUs), followRequest(run, proposals, fault)];
+  const responses = [...cluster.responses, ...(request?.responses ?? [])];
+  const isWaiting =
+    (cluster.phase ?? request?.phase) != null ||
+    statusOf(run, fault.note).status === "pending" ||
+    responses.some(({ kind }) => DEAD_ENDS.includes(kind));
+  const setsTraffic = observedSpec(run.world, action)?.retunes === "live";
+  const answeredUs = run.reports.about(fault.note.number)?.atUs ?? atUs;
+  const isUnrepaired = fault.affectsClients && !setsTraffic && repairedUsOf(responses) === null;
+  return {
+    ...{ ...fault, atUs, cluster, request, setsTraffic },
+    isSurge: setsTraffic && fault.role === "fault",
+    doneUs: isWaiting ? Infinity : Math.max(answeredUs, ...responses.map((one) => one.atUs ?? 0)),
+    watchedUntilUs: isUnrepaired ? fault.endedUs : undefined,
+    isSampled: atUs >= (run.samples[1]?.atUs ?? 0) - SECOND_US,
+  };
+}
+
+/**
+ * The actions that may have had a part in a period: each fault that stood during it or was still being repaired, and any other
+ * action whose result was open when it began.
+ */
+export function suspectedActions(
+  { actions, settledUsOf }: History,
+  period: Period<FollowedAction>,
+): readonly FollowedAction[] {
+  const suspected = actions.filter(
+    (one) =>
+      period.open.includes(one) ||
+      (one.affectsClients &&
+        one.role === "fault" &&
+        one.atUs < period.toUs &&
+        Math.max(one.endedUs, Math.min(one.doneUs, settledUsOf(one))) > period.fromUs),
   );
-  return (
-    findAction({ ...history, actions: others }, harm) ?? findAction({ ...history, actions: kills }, harm)
+  // The end of a surge does not cause the backlog that the surge has left.
+  const hasSurge = suspected.some(({ isSurge }) => isSurge);
+  return suspected.filter((one) => !(hasSurge && one.setsTraffic) || one.isSurge || one === period.owner);
+}
+
+/** Everything that stood during a period and can affect clients, and the measured cause of its beginning. */
+export function explainPeriod(
+  history: History,
+  period: Period<FollowedAction>,
+): { readonly cause: Cause; readonly suspects: readonly Suspect[] } {
+  const { run, clients, proposals } = history;
+  const actions = suspectedActions(history, period);
+  const isValueSet = period.open.some(({ request }) => request?.changedUs !== undefined);
+  const justSet = period.open.some(({ setsTraffic }) => setsTraffic)
+    ? "traffic"
+    : isValueSet
+      ? "value"
+      : undefined;
+  const { cause, suspects } = explainHarm(run, period, clients?.seconds ?? [], proposals, justSet);
+  const ofActions = actions.map((one) => ({ noun: nounOf(run, one), input: one.note.number }));
+  return { cause, suspects: [...ofActions, ...suspects] };
+}
+
+/** The faults that these actions have left standing at a time. `nodes` are the states at that time. */
+export function findStanding(
+  { run }: History,
+  actions: readonly FollowedAction[],
+  nodes: NodeStates,
+  atUs: number,
+): readonly StandingFault[] {
+  const present = absenceClauses(nodes, ["is still", "are still"]);
+  const others = actions.flatMap((one) => (one.endedUs > atUs ? (standingWords(run, one) ?? []) : []));
+  return [
+    ...absenceClauses(nodes, ["was", "were"]).map((was, at) => ({ was, is: present[at] ?? null })),
+    ...others.filter((one, at) => others.findIndex(({ was }) => was === one.was) === at),
+  ];
+}
+
+/** The constraints that are broken now, as clauses. */
+function findBreaches({ world }: Run): readonly string[] {
+  return readCurrentGoals(world.nodes).flatMap((goal) =>
+    goal.breaches.length === 0 ? [] : `the ${goal.name} is ${breachText(goal, goal.level)}`,
   );
 }
 
-function killsAgent({ record, placed, processLabel }: InputNote): boolean {
-  return record.action.kind === "kill_process" && placed.has(processLabel ?? "");
-}
-
-function findAction(history: Omit<History, "harms">, harm: Harm): InputNote | undefined {
-  const { run, actions, clients, proposals } = history;
-  const notes = actions.flatMap(({ note }) => (run.reports.about(note.number)?.refusal ? [] : note));
-  const inFirstSecond = notes.filter(
-    ({ record: { atUs } }) => atUs >= harm.fromUs && atUs < harm.fromUs + SECOND_US,
-  );
-  // A proposal changes nothing until its trial begins, so another action of that second comes first.
-  const note =
-    inFirstSecond.find(({ record }) => record.action.kind !== "propose") ??
-    inFirstSecond[0] ??
-    notes.findLast(({ record }) => record.atUs < harm.fromUs);
-  if (note === undefined || clients === undefined) return undefined;
-  const { action, atUs } = note.record;
-  const own = findOwnProposal(proposals, action, atUs);
-  const firstSent = clients.seconds.find(({ sent }) => sent > 0);
-  const ownUs = own ? (own.activeUs ?? own.decidedUs ?? Infinity) : 0;
-  const delayUs = harm.fromUs - Math.max(atUs, ownUs, firstSent ? endUsOf(firstSent) : 0);
-  if (delayUs > ONSET_US) return undefined;
-  if (own !== undefined || observedSpec(run.world, action)?.retunes === "live") return note;
-  // A measured cause comes before an action that only preceded the harm.
-  const { kind } = explainHarm(run, harm, clients.seconds, proposals);
-  const isExplained =
-    delayUs > SECOND_US ? kind !== "unknown" : kind === "load" && harm.seconds[0]?.failed === 0;
-  return isExplained ? undefined : note;
-}
-
-/** The state of each node just before the action at `untilUs`, or now. */
-export function readNodeStates({ world, actionEffects }: Run, untilUs: number): TelemetrySample["nodes"] {
-  const next = actionEffects.find(({ note }) => note.record.atUs === untilUs);
-  return next?.nodesBefore ?? nodeStatesOf(world, readQuorumStatus(world));
+/** The clauses of the faults that stand now, and of the broken constraints. With `only`, there is just that action's fault. */
+export function findRemaining(history: History, only?: FollowedAction): readonly string[] {
+  const now = history.observations.at(-1)?.nodes ?? [];
+  const isOwn = (node: number): boolean => only?.endedUs === Infinity && only.lostNodes.includes(node);
+  const nodes = now.map((state, node) => (only === undefined || isOwn(node) ? state : "up"));
+  const standing = findStanding(history, only ? [only] : history.actions, nodes, history.run.world.nowUs);
+  return [...standing.flatMap(({ is }) => is ?? []), ...(only ? [] : findBreaches(history.run))];
 }

@@ -3,6 +3,7 @@
 import type { Action } from "../../engine/world/input.ts";
 import type { TelemetrySample } from "../../platform/cluster/index.ts";
 import type { Priority } from "../../platform/mabeam/variables/index.ts";
+import type { FailedRestart } from "../crash/failed-restart.ts";
 import type { VariableWords } from "../tuning/variable-wording.ts";
 
 export interface Incident {
@@ -10,25 +11,28 @@ export interface Incident {
   readonly id: string;
   readonly atUs: number;
   readonly cause: Cause;
-  /** Earlier faults that were still in force, each as a clause: "n1 was down". */
-  readonly alongside: readonly string[];
-  /** The state of each node now, or before the next action. */
+  /** The other faults that stood when it began. */
+  readonly alongside: readonly StandingFault[];
+  /** The standing faults and broken constraints, as clauses: "n1 is still down". Only the newest record has them. */
+  readonly remaining: readonly string[];
+  /** The state of each node as its cause has left it. */
   readonly nodes: TelemetrySample["nodes"];
-  /** In order of time. Those that have not happened come last. */
+  /** Its own, whatever was done later. They are in order of time, and those that have not happened come last. */
   readonly responses: readonly Response[];
+  /** When the last of its agents or processes ran again, or its election ended. Null until then, and if nothing had to be repaired. */
+  readonly repairedUs: number | null;
   /** Null in a run without clients. */
   readonly impact: Impact | null;
   /** Present after an action that may lower the score, such as a change of the data. */
   readonly dip?: Dip & {
     readonly metric: string;
-    readonly sinceUs: number;
-    /** Present if the data have not changed: the sentence of the action that explains the fall. */
+    /** Present if the data have not changed: a sentence that explains the fall. */
     readonly reason?: string;
   };
   /** Present at the end of a fault that tuning answers, such as a surge: the failed requests and the agents' last change during it. */
   readonly ended?: { readonly failed: number; readonly decision: Decision | null };
-  /** Present if the action is a cure and clients are harmed: the fault's input number, time and sentence. */
-  readonly origin?: { readonly input: number; readonly atUs: number; readonly text: string };
+  /** The records whose result was still open when it began. Only the record that pages tell now has them. */
+  readonly earlier: readonly Incident[];
   readonly status: Status;
   /** When the harm and the repairs had ended. Null until then. */
   readonly endUs: number | null;
@@ -38,23 +42,21 @@ export interface Incident {
   readonly why: string | null;
 }
 
+export interface StandingFault {
+  /** A clause in the past tense: "n1 was down". */
+  readonly was: string;
+  /** The clause that `remaining` has for it. It is null for a change of the traffic or the data, which may last without harm. */
+  readonly is: string | null;
+}
+
 /**
  * - `pending`: it is too early to tell.
  * - `ongoing`: the harm goes on, and so does the response.
  * - `unresolved`: the harm goes on, and nothing has helped.
- * - `interrupted`: the next action came before the result, and its record continues the count.
- * - `harmless`: no client was harmed, and nothing had to be repaired.
+ * - `harmless`: it harmed no client, and nothing had to be repaired.
  * - `routine`: nothing went wrong; the agents changed a value by themselves.
  */
-export type Status =
-  | "pending"
-  | "ongoing"
-  | "unresolved"
-  | "interrupted"
-  | "fixed"
-  | "harmless"
-  | "refused"
-  | "routine";
+export type Status = "pending" | "ongoing" | "unresolved" | "fixed" | "harmless" | "refused" | "routine";
 
 /** `timeout` and `voting` belong to an election. In `racing`, several values are tried at once. */
 export type Phase =
@@ -77,6 +79,8 @@ export type Cause =
   | { readonly kind: "missed"; readonly changes: readonly Change[] }
   /** The agents' search found other values without being pressed. */
   | { readonly kind: "search"; readonly interest: string | null; readonly isTraining: boolean }
+  /** Faults or trials stood during the harm, and nothing shows which of them caused it. `Impact.suspects` has them. */
+  | { readonly kind: "suspects" }
   | { readonly kind: "unknown" };
 
 export interface ActionCause {
@@ -88,36 +92,60 @@ export interface ActionCause {
   readonly retunes: string | null;
   /** A sentence in the action's own words, without a full stop. */
   readonly text: string;
-  /** Whether it is a fault that only another action ends. */
-  readonly lasts: boolean;
+  /** It completes "during …", as "the crash of n2" does. */
+  readonly noun: string;
+  /** When the fault was over. It is null while the fault stands, and for an action that is no fault. */
+  readonly endedUs: number | null;
   /** The agents on the nodes that it took out. */
   readonly agentsLost: number;
 }
 
 /** What the clients got, from the run's whole seconds. */
 export interface Impact {
-  /** The start of the harm, which may be an earlier action's time. */
-  readonly sinceUs: number;
-  /** False until a second has ended since. */
+  /** False until a second has ended since the incident began. */
   readonly isMeasured: boolean;
+  /** The cost of the periods of harm that this record counts. No other record counts them. */
   readonly failed: number;
   /** The late answers of the harmed seconds; null where the clients do not count them. */
   readonly late: number | null;
   /** The seconds in which a request failed or the latency objective was missed. */
   readonly harmedSeconds: number;
+  /** Everything that stood during those periods and can affect clients. If requests failed, it is of the periods in which they did. */
+  readonly suspects: readonly Suspect[];
+  /** What stood only during its other periods, in which answers were just late. */
+  readonly lateSuspects: readonly Suspect[];
+  /** Present if clients were harmed meanwhile in a period that it does not count. */
+  readonly otherHarm?: {
+    /** The time of the incident that counts the period, if this action may have had a part in it. */
+    readonly countedAtUs: number | null;
+  };
+  /** When the last period ended that it counts or may have had a part in. Null while it goes on, and without one. */
+  readonly harmEndUs: number | null;
   /** Whether requests have stopped failing for some seconds, in which answers were still late. */
   readonly isOnlyLate: boolean;
+  /** Whether its result is open, and requests arrive faster than the cluster can answer them. */
+  readonly isOverloaded: boolean;
   readonly worstP95Ms: number | null;
   readonly objectiveMs: number;
-  /** Requests a second that the cluster could answer before the incident, and after the change of a value that followed. */
+  /** Requests a second that the agreed values could answer before the incident, and after the change of a value that followed. */
   readonly capacityBefore: number | null;
   readonly capacityAfter: number | null;
+  /** Whether the traffic of its first whole second exceeded `capacityBefore`. */
+  readonly isBeyondCapacity: boolean;
   /** Present if requests failed in a service that allows some failures. */
   readonly usesErrorBudget?: boolean;
   /** Whether the clients sent nothing in its last second. */
   readonly isSilent: boolean;
   /** The worst whole second before the cure, which a rewind goes to. Null without harm. */
   readonly worstUs: number | null;
+}
+
+/** An action, a trial, a change or a rise of the traffic that may have caused a period of harm. */
+export interface Suspect {
+  /** It completes "during …", as "the crash of n2" does. */
+  readonly noun: string;
+  /** Present for an action. */
+  readonly input?: number;
 }
 
 interface Moment {
@@ -153,6 +181,8 @@ export type Response = { readonly atUs: number | null } & (
   | { readonly kind: "election"; readonly leader: string | null }
   | { readonly kind: "failover" | "rejoin"; readonly agents: number; readonly nodes: readonly number[] }
   | { readonly kind: "no_majority" | "no_failover" | "no_restart" | "tuning_off" }
+  /** A killed process was not replaced, and its node stopped. `failure` says why, while the run keeps that crash. */
+  | { readonly kind: "node_stop"; readonly node: number; readonly failure: FailedRestart | null }
   | {
       readonly kind: "restart";
       readonly process: string;
@@ -169,7 +199,8 @@ export type Response = { readonly atUs: number | null } & (
       readonly node: number;
       readonly status: string;
     }
-  | { readonly kind: "false_vote"; readonly isSilent: boolean }
+  /** What became of a Byzantine agent's ballot in the first vote that ended. */
+  | { readonly kind: "false_vote"; readonly ballot: "missing" | "outvoted" | "counted" }
   | { readonly kind: "trials"; readonly words: readonly VariableWords[]; readonly count: number }
   | Decision
   | { readonly kind: "probation"; readonly isQueued: boolean }
@@ -194,8 +225,7 @@ export interface Decision {
   /** The limit that a veto kept, or that the change restored. */
   readonly limit: { readonly name: string; readonly isMinimum: boolean } | null;
   readonly effects: readonly Effect[];
-  /** The first variable's present value, if it has changed again. */
-  readonly laterValue: string | null;
+  readonly isOfOwnService: boolean;
 }
 
 /** The cards of a routine change have at most this many words together, which sets how long they stay. */
@@ -209,6 +239,17 @@ export function findResponse<Kind extends Response["kind"]>(
   kind: Kind,
 ): ResponseOf<Kind> | undefined {
   return responses.findLast((one): one is ResponseOf<Kind> => one.kind === kind);
+}
+
+/** Whether the record counts a period of harm: failed or late requests, or a fall of the agents' score. */
+export function countsHarm({ impact, dip }: Incident): boolean {
+  return Boolean(impact?.harmedSeconds || dip?.fell);
+}
+
+/** The record that counts the harm which pages tell now. That is an earlier one, if a later action has not caused the harm. */
+export function harmedRecord(incident: Incident): Incident {
+  const harmed = [...incident.earlier, incident].filter(countsHarm);
+  return harmed.findLast(({ endUs }) => endUs === null) ?? harmed.at(-1) ?? incident;
 }
 
 export const ACTION_TARGET = "action.";

@@ -11,19 +11,18 @@ import { eventsOfNames } from "../run/event-index.ts";
 import type { Run } from "../run/run.ts";
 import { isBackground } from "../tuning/in-play.ts";
 import { missedAt } from "../tuning/returns.ts";
-import { readActionIncident } from "./action-incident.ts";
-import { explainHarm, findLoadChange, findStanding } from "./causes.ts";
+import { findEnded, readActionIncident } from "./action-incident.ts";
 import { changesOf, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
+import { isMostlyLate, isOver, MEASURED_AFTER_US, notableSinceUs } from "./harm.ts";
 import {
-  type Harm,
-  harmUntil,
-  isMostlyLate,
-  isOverAt,
-  MEASURED_AFTER_US,
-  measureImpact,
-  notableSinceUs,
-} from "./harm.ts";
-import { type History, readHistory, readNodeStates } from "./history.ts";
+  explainPeriod,
+  type FollowedAction,
+  findRemaining,
+  findStanding,
+  type History,
+  readHistory,
+} from "./history.ts";
+import { harmEndUsOf, readImpact } from "./impact.ts";
 import {
   type Cause,
   type Change,
@@ -32,6 +31,8 @@ import {
   type Incident,
   ROUTINE_WORDS_MAX,
 } from "./incident.ts";
+import { findLoadChange } from "./measured-causes.ts";
+import type { Period } from "./periods.ts";
 import { judge } from "./status.ts";
 import { followAgents } from "./tuning-responses.ts";
 
@@ -52,32 +53,66 @@ interface Candidate {
   readonly read: () => Incident;
 }
 
-/** Each action, and all notable harm that no action began; oldest first. */
+/** Each action, and all notable harm that no action counts; oldest first. */
 export function readIncidents(run: Run): readonly Incident[] {
   const history = readHistory(run);
-  return [
-    ...history.actions.map((effects) => readActionIncident(history, effects)),
+  const all = [
+    ...history.actions.flatMap((one) => (one.isSampled ? readActionIncident(history, one) : [])),
     ...unpromptedHarms(history).map(({ read }) => read()),
   ].sort((a, b) => a.atUs - b.atUs);
+  return all.map((one) => (one === all.at(-1) ? { ...one, remaining: findRemaining(history) } : one));
 }
 
-/** The incident of the input with this number, while the run keeps it. */
+/** The incident of the input with this number, as pages tell it after that input. Undefined once the run has dropped it. */
 export function readIncidentOf(run: Run, input: number): Incident | undefined {
   const history = readHistory(run);
-  const effects = history.actions.find(({ note }) => note.number === input);
-  return effects && readActionIncident(history, effects);
+  const action = history.actions.find(({ note, isSampled }) => note.number === input && isSampled);
+  const only = action === history.actions.at(-1) ? undefined : action;
+  return action && { ...readToldAction(history, action), remaining: findRemaining(history, only) };
 }
 
 /** The newest incident. Until the first action, the agents' changes are told too, and each for long enough to be read. */
 export function readIncident(run: Run): Incident | null {
   const history = readHistory(run);
+  const told = chooseIncident(history);
+  return told && { ...told, remaining: findRemaining(history) };
+}
+
+function chooseIncident(history: History): Incident | null {
   const [action, harms] = [history.actions.at(-1), unpromptedHarms(history)];
-  if (action === undefined) {
-    const old = harms.length === 0 ? readOldFault(history) : undefined;
-    return old ?? chooseInTurn([...harms, ...changes(history)], run.world.nowUs)?.read() ?? null;
+  if (action === undefined || !action.isSampled) {
+    const old = action && harms.length === 0 ? readActionIncident(history, action) : undefined;
+    // Without the samples, nothing shows that an action was harmless. Its events still tell what was repaired or is still broken.
+    if (old?.status === "fixed" || old?.status === "unresolved") return old;
+    return chooseInTurn([...harms, ...changes(history)], history.run.world.nowUs)?.read() ?? null;
   }
-  const harm = harms.at(-1);
-  return harm && harm.dueUs > action.note.record.atUs ? harm.read() : readActionIncident(history, action);
+  const harm = harms.findLast(({ fromUs, dueUs }) => dueUs > action.atUs && fromUs + SECOND_US > action.atUs);
+  return harm ? withEarlier(history, harm.read(), history.actions) : readToldAction(history, action);
+}
+
+function readToldAction(history: History, action: FollowedAction): Incident {
+  const incident = { ...readActionIncident(history, action), ...findEnded(history, action) };
+  return withEarlier(history, incident, history.actions.slice(0, history.actions.indexOf(action)));
+}
+
+/** Adds the records whose result was open when the incident began, so that a later action hides no response and no harm. */
+function withEarlier(history: History, incident: Incident, actions: readonly FollowedAction[]): Incident {
+  const { atUs } = incident;
+  const open = actions.filter(
+    (one) =>
+      one.isSampled &&
+      (history.settledUsOf(one) > atUs || (one.dip?.fell && (one.dip.recovered?.atUs ?? Infinity) > atUs)),
+  );
+  const harms = unpromptedHarms(history).filter(({ fromUs, finalUs }) => fromUs < atUs && finalUs > atUs);
+  const earlier = [
+    ...open.map((one) => readActionIncident(history, one)),
+    ...harms.map(({ read }) => read()),
+  ].sort((a, b) => a.atUs - b.atUs);
+  return {
+    ...incident,
+    earlier,
+    phase: incident.phase ?? earlier.findLast(({ phase }) => phase)?.phase ?? null,
+  };
 }
 
 /**
@@ -85,28 +120,19 @@ export function readIncident(run: Run): Incident | null {
  * Such harm is often too brief for an incident.
  */
 export function readHarmfulTrial(run: Run): readonly Change[] | undefined {
-  const { clients, harms, proposals } = readHistory(run);
-  const harm = harms.at(-1);
-  if (clients === undefined || harm === undefined || harm.note !== undefined) return undefined;
+  const history = readHistory(run);
+  const { clients, periods } = history;
+  const harm = periods.at(-1);
+  if (clients === undefined || harm === undefined || harm.owner !== undefined) return undefined;
   if (run.world.nowUs - harm.toUs >= TRIAL_TOLD_US) return undefined;
-  const cause = explainHarm(run, harm, clients.seconds, proposals);
+  const { cause } = explainPeriod(history, harm);
   if (cause.kind === "trial") return cause.changes;
-  if (cause.kind !== "unknown" || harm.seconds.at(-1) !== clients.seconds.at(-1)) return undefined;
+  if (cause.kind !== "unknown" || isOver(clients, harm)) return undefined;
   // The clients feel the harm before the trial has its verdict.
   const running = readLiveTrials(run).findLast(
     ({ verdict, isWide, startedUs }) => verdict === null && !isWide && startedUs < harm.fromUs + SECOND_US,
   );
   return running && changesOf(run, running);
-}
-
-/** The newest action once its samples have been dropped. Its events still tell what was repaired, and what is still broken. */
-function readOldFault(history: History): Incident | undefined {
-  const actions = history.run.actionEffects;
-  const newest = actions.at(-1);
-  const incident =
-    newest && readActionIncident({ ...history, actions, clients: undefined, harms: [] }, newest);
-  // Without the samples, nothing shows that an action was harmless.
-  return incident?.status === "fixed" || incident?.status === "unresolved" ? incident : undefined;
 }
 
 /** Each stays for the reading time, as does the prompt before the first. The newest of those that came meanwhile follows it. */
@@ -121,48 +147,64 @@ function chooseInTurn(candidates: readonly Candidate[], nowUs: number): Candidat
   return chosen;
 }
 
-function unpromptedHarms(history: History): readonly Candidate[] {
-  return history.harms.flatMap((whole) => {
-    const untilUs =
-      history.actions.find(({ note }) => note.record.atUs >= whole.fromUs)?.note.record.atUs ?? Infinity;
-    const harm = whole.note === undefined ? harmUntil(whole, untilUs) : undefined;
-    const dueUs = harm && notableSinceUs(harm, history.clients?.errorBudget);
-    if (harm === undefined || dueUs === undefined) return [];
+function unpromptedHarms(history: History): readonly (Candidate & { readonly fromUs: number })[] {
+  return history.periods.flatMap((harm) => {
+    const dueUs = harm.owner ? undefined : notableSinceUs(harm, history.clients?.errorBudget);
+    if (dueUs === undefined) return [];
     const isUrgent = harm.seconds.some((second) => second.failed > 0 || isMostlyLate(second));
-    return { dueUs, finalUs: harm.toUs + SECOND_US, isUrgent, read: () => readHarm(history, harm, untilUs) };
+    const [fromUs, finalUs] = [harm.fromUs, harm.toUs + SECOND_US];
+    return { fromUs, dueUs, finalUs, isUrgent, read: () => readHarm(history, harm) };
   });
 }
 
-function readHarm({ run, actions, clients, proposals }: History, harm: Harm, untilUs: number): Incident {
-  const atUs = harm.fromUs;
-  const harmEndUs = clients && isOverAt(clients, harm, untilUs) ? harm.toUs : Infinity;
-  const window = { atUs, sinceUs: atUs, untilUs, harm, harmEndUs, retunes: null };
-  const measured = explainHarm(run, harm, clients?.seconds ?? [], proposals);
-  const tuning = followAgents(run, proposals, window);
-  const decision = findResponse(tuning, "decision");
+function readHarm(history: History, harm: Period<FollowedAction>): Incident {
+  const { run, actions, proposals, observations } = history;
+  const [atUs, harmEndUs = Infinity] = [harm.fromUs, harmEndUsOf(history, [harm])];
+  const settledUs = harmEndUs + SECOND_US;
+  const { cause: measured, suspects } = explainPeriod(history, harm);
+  const retunes = measured.kind === "load" ? "live" : null;
+  const { responses, phase, changedUs } = followAgents(run, proposals, {
+    sinceUs: atUs,
+    untilUs: settledUs,
+    harmEndUs,
+    retunes,
+  });
+  const decision = findResponse({ responses }, "decision");
+  const before = actions.filter((one) => one.atUs < atUs + SECOND_US);
+  const hasFault = before.some(({ note }) => suspects.some(({ input }) => input === note.number));
   const cause: Cause =
-    measured.kind === "unknown" && decision?.isReturn
-      ? { kind: "missed", changes: decision.changes }
-      : measured;
-  // The trial that did the harm is no response to it.
-  const responses = tuning.responses.filter(({ kind }) => kind !== "trials" || cause.kind !== "trial");
-  const nodes = readNodeStates(run, untilUs);
-  const notes = actions.flatMap(({ note }) => (note.record.atUs < atUs ? note : []));
-  const impact = clients ? measureImpact(clients, { ...window, changedUs: tuning.changedUs }) : null;
+    measured.kind === "load" || (measured.kind !== "unknown" && !hasFault)
+      ? measured
+      : decision?.isReturn && !hasFault
+        ? { kind: "missed", changes: decision.changes }
+        : { kind: hasFault || suspects.some(({ input }) => input === undefined) ? "suspects" : "unknown" };
+  const nodes = observations.find((one) => one.atUs > atUs)?.nodes ?? [];
+  const facts = {
+    id: `harm ${atUs}`,
+    atUs,
+    cause,
+    nodes,
+    responses,
+    repairedUs: null,
+    earlier: [],
+    remaining: [],
+    phase,
+  };
   return {
-    ...{ id: `harm ${atUs}`, atUs, cause, nodes, responses, impact },
-    alongside: findStanding(run, notes, nodes),
-    ...judge({ atUs, responses, impact }, { ...window, nowUs: run.world.nowUs, isWaiting: false }),
-    phase: untilUs === Infinity ? tuning.phase : null,
-    why: readOwnService(run.world.nodes)
-      ? HARM_TARGET + atUs
-      : findEvent(run, "variables.proposal_decided", decision?.proposal),
+    ...facts,
+    alongside: findStanding(history, before, nodes, atUs),
+    impact: readImpact(history, { atUs, settledUs, counted: [harm], involved: [harm], changedUs }),
+    ...judge(facts, { nowUs: run.world.nowUs, harmEndUs, isWaiting: false, isSettled: true }),
+    why:
+      readOwnService(run.world.nodes) || cause.kind === "suspects"
+        ? HARM_TARGET + atUs
+        : findEvent(run, "variables.proposal_decided", decision?.proposal),
   };
 }
 
 /** The agents' changes and rollbacks, except those that an incident tells as its response. */
 function changes(history: History): readonly Candidate[] {
-  const told = history.harms.filter(
+  const told = history.periods.filter(
     (harm) => notableSinceUs(harm, history.clients?.errorBudget) !== undefined,
   );
   const candidate = (atUs: number | undefined, read: (atUs: number) => Incident): Candidate | [] => {
@@ -180,9 +222,18 @@ function changes(history: History): readonly Candidate[] {
     );
 }
 
-const SETTLED = { alongside: [], nodes: [], status: "routine", phase: null } as const;
+const SETTLED = {
+  alongside: [],
+  remaining: [],
+  nodes: [],
+  earlier: [],
+  repairedUs: null,
+  status: "routine",
+  phase: null,
+} as const;
 
-function readChange({ run, clients, proposals }: History, timed: TimedProposal, atUs: number): Incident {
+function readChange(history: History, timed: TimedProposal, atUs: number): Incident {
+  const { run, clients, proposals } = history;
   const { proposal, source } = timed;
   const served = source === "live" ? clients : undefined;
   const previous = proposals.findLast((one) => one.source === source && (one.activeUs ?? atUs) < atUs);
@@ -193,14 +244,14 @@ function readChange({ run, clients, proposals }: History, timed: TimedProposal, 
     timed.isReturn && missedAt(run.world.nodes, timed.openedUs).length > 0
       ? { kind: "missed", changes: changesOf(run, proposal) }
       : { kind: "search", interest, isTraining: source === "training" };
-  const window = { atUs, sinceUs: atUs, untilUs: atUs + 2 * SECOND_US, harm: undefined, changedUs: atUs };
+  const span = { atUs, settledUs: atUs + 2 * SECOND_US, counted: [], involved: [], changedUs: atUs };
   return {
     ...SETTLED,
     id: `change ${proposal.number}`,
     atUs,
     cause: findLoadChange(served?.seconds ?? [], fromUs, atUs) ?? motive,
-    responses: [readDecision(run, timed, Infinity)],
-    impact: served ? measureImpact(served, window) : null,
+    responses: [readDecision(run, timed)],
+    impact: served ? readImpact(history, span) : null,
     endUs: atUs,
     why: findEvent(run, "variables.proposal_decided", proposal.number),
   };

@@ -1,10 +1,17 @@
 /** The sentences for the responses to an incident. */
 
 import { nodeName, pluralize } from "../../engine/base/index.ts";
+import { failedRestartText } from "../crash/failed-restart.ts";
 import { formatRoundedDuration } from "../figures/numbers.ts";
 import { variableTitle, withCapitalArticle } from "../tuning/variable-wording.ts";
 import { type Decision, findResponse, type Incident, type Response, type ResponseOf } from "./incident.ts";
 import { nodesText, settingsText, shortValue } from "./words.ts";
+
+const BALLOTS = {
+  missing: "A vote ended without its ballot.",
+  outvoted: "Its false ballot was outvoted.",
+  counted: "Its ballot was counted in a vote.",
+} as const;
 
 /** The first sentence says what happened. The others add to it, and are the first to go when a card is full. */
 export function responseSentences(response: Response, incident: Incident): readonly string[] {
@@ -36,7 +43,11 @@ export function responseSentences(response: Response, incident: Incident): reado
       return [`A health check found ${response.service} on ${nodeName(response.node)} ${response.status}.`];
     case "false_vote":
       if (atUs === null) return ["It can do harm only in the next vote."];
-      return [response.isSilent ? "A vote ended without it." : "It took part in a vote."];
+      return [BALLOTS[response.ballot]];
+    case "node_stop":
+      return response.failure
+        ? [`${failedRestartText(response.failure)} Then ${nodeName(response.node)} stopped.`]
+        : [`No supervisor restarted it, and ${nodeName(response.node)} stopped.`];
     case "trials":
       return [trialsSentence(response, incident)];
     case "decision":
@@ -65,8 +76,23 @@ export function briefSentence(response: Response, incident: Incident): string | 
   if (response.kind === "election" && response.leader !== null)
     return `${response.leader} was elected leader.`;
   if (response.kind === "failover" && response.atUs !== null)
-    return `${pluralize(response.agents, "agent")} moved.`;
+    return `${pluralize(response.agents, "agent")} restarted.`;
   return responseSentences(response, incident)[0];
+}
+
+/** A response to an earlier fault, for the cards of a later action. Undefined where the sentence would be about an unnamed "it". */
+export function sentenceBesideOthers(response: Response, incident: Incident): string | undefined {
+  if (response.kind === "restart")
+    return response.atUs === null ? undefined : `A supervisor restarted ${response.process}.`;
+  if (response.kind === "trials" && findResponse(incident, "decision")) return undefined;
+  if (response.kind === "decision" && response.outcome === "accepted")
+    return `The agents ${changeText(response)}.`;
+  if (response.kind === "decision" && response.outcome === "open")
+    return `The agents are deciding on ${settingsText(response.changes)}.`;
+  const isNamed = /^(election|failover|rejoin|no_majority|no_failover|tuning_off|trials|rollback)$/.test(
+    response.kind,
+  );
+  return isNamed ? briefSentence(response, incident) : undefined;
 }
 
 function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: Incident): readonly string[] {
@@ -74,7 +100,7 @@ function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: 
   const supervisor = isAgent ? "The distributed supervisor" : "Its supervisor";
   if (atUs === null)
     return wasHung
-      ? ["It is alive, so its supervisor notices nothing.", "Only a health check can."]
+      ? ["It is alive, so its supervisor notices nothing.", "Only a health check can notice it."]
       : [isAgent ? `${supervisor} is restarting it.` : "It has not been restarted yet."];
   if (wasHung) return ["It was killed for not answering.", `${supervisor} restarted it.`];
   const isTarget = cause.kind === "action" && /^(kill|exit)_process$/.test(cause.action.kind);
@@ -97,26 +123,23 @@ function trialsSentence({ words, count }: ResponseOf<"trials">, { phase }: Incid
 }
 
 function decisionSentences(decision: Decision, incident: Incident): readonly string[] {
-  const { changes, outcome, laterValue } = decision;
+  const { changes, outcome } = decision;
   const { cause, phase } = incident;
-  const [first] = changes;
   const trials = findResponse(incident, "trials");
   const isOwn = cause.kind === "action" && cause.action.kind === "propose";
-  const isNamed =
-    first?.words.title &&
-    changes.length === 1 &&
-    trials?.words.every(({ name }) => name === first.words.name);
-  const values = isOwn ? "it" : isNamed ? shortValue(first.to) : settingsText(changes);
+  const values = isOwn ? "it" : settingsText(changes);
   const agents = trials ? "They" : "The agents";
   if (outcome === "open")
     return [`${agents} are ${phase === "searching" ? "trying" : "voting on"} ${values}.`];
   if (outcome === "undecided") return [`The vote on ${values} ended without a decision.`];
   if (outcome === "rejected") return [`${agents} rejected ${values}.`, ...reasonSentences(decision)];
-  const later = laterValue === null || changes.length > 1 ? [] : [`It is now ${shortValue(laterValue)}.`];
-  if (trials && decision.isReturn) return [`They returned to ${values}.`, ...later];
-  if (trials) return [`They ${decision.decidedBy === "limit" ? "chose" : "voted for"} ${values}.`, ...later];
+  if (trials && decision.isReturn) return [`They returned to ${values}.`];
+  const [only] = changes.length === 1 ? changes : [];
+  if (trials && only?.words.isLabel)
+    return [`They voted to set ${variableTitle(only.words)} to ${shortValue(only.to)}.`];
+  if (trials) return [`They ${decision.decidedBy === "limit" ? "chose" : "voted for"} ${values}.`];
   const deed = isOwn ? "accepted it" : changeText(decision);
-  return [`${agents} ${deed}.`, ...(later.length > 0 ? later : reasonSentences(decision))];
+  return [`${agents} ${deed}.`, ...reasonSentences(decision)];
 }
 
 export function changeText({ changes, isReturn }: Pick<Decision, "changes" | "isReturn">): string {
@@ -134,7 +157,7 @@ function reasonSentences({ decidedBy, tally, limit }: Decision): readonly string
   const bound = limit ? `the ${limit.name} limit` : "a limit";
   switch (decidedBy) {
     case "slo":
-      return ["A missed objective comes first."];
+      return ["A missed objective comes before the agents' interests."];
     case "harm":
       return ["It did harm in its trial."];
     case "veto":

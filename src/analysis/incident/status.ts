@@ -5,42 +5,40 @@ import type { Incident, Response } from "./incident.ts";
 
 interface Progress {
   readonly nowUs: number;
-  /** The time of the next action; infinite if there is none. */
-  readonly untilUs: number;
   /** Infinite while clients are harmed, and undefined if they were not. */
   readonly harmEndUs: number | undefined;
   /** Whether a response is still under way. */
   readonly isWaiting: boolean;
+  /** Whether the clients' figures have shown the result. */
+  readonly isSettled: boolean;
 }
 
 /** After this much harm, the response counts as having failed so far. */
 const PATIENCE_US = 15 * SECOND_US;
-const DEAD_ENDS: readonly Response["kind"][] = ["no_majority", "no_failover", "no_restart"];
-const REPAIRS: readonly Response["kind"][] = ["election", "failover", "rejoin", "restart", "rollback"];
+export const DEAD_ENDS: readonly Response["kind"][] = ["no_majority", "no_failover", "no_restart"];
+const REPAIRS: readonly Response["kind"][] = ["election", "failover", "rejoin", "restart"];
+
+/** When the last repair was done. Null while one is awaited, and if there is none. */
+export function repairedUsOf(responses: readonly Response[]): number | null {
+  const repairs = responses.filter(({ kind }) => REPAIRS.includes(kind) || DEAD_ENDS.includes(kind));
+  const doneUs = Math.max(...repairs.map(({ atUs }) => atUs ?? Infinity));
+  return Number.isFinite(doneUs) ? doneUs : null;
+}
 
 export function judge(
-  { atUs, responses, dip, impact }: Pick<Incident, "atUs" | "responses" | "dip" | "impact">,
-  { nowUs, untilUs, harmEndUs, isWaiting }: Progress,
+  { atUs, responses, dip, repairedUs }: Pick<Incident, "atUs" | "responses" | "dip" | "repairedUs">,
+  { nowUs, harmEndUs, isWaiting, isSettled }: Progress,
 ): Pick<Incident, "status" | "endUs"> {
   const has = (kind: Response["kind"]): boolean => responses.some((one) => one.kind === kind);
-  const open = (status: Incident["status"]): ReturnType<typeof judge> => ({
-    status: untilUs === Infinity ? status : "interrupted",
-    endUs: null,
-  });
   const dipEndUs = dip?.fell ? (dip.recovered?.atUs ?? Infinity) : undefined;
   const harmEndsUs = [harmEndUs, dipEndUs].filter((us) => us !== undefined);
   if (DEAD_ENDS.some(has) || responses.some((one) => one.kind === "report" && one.isFailure))
-    return open("unresolved");
-  if (harmEndsUs.some((us) => us >= untilUs))
-    return open(nowUs - atUs > PATIENCE_US && !isWaiting ? "unresolved" : "ongoing");
+    return { status: "unresolved", endUs: null };
+  if (harmEndsUs.includes(Infinity) || (harmEndUs !== undefined && !isSettled))
+    return { status: nowUs - atUs > PATIENCE_US && !isWaiting ? "unresolved" : "ongoing", endUs: null };
   if (has("refusal") && harmEndsUs.length === 0) return { status: "refused", endUs: atUs };
-  const repairsUs = responses.flatMap((one) => (REPAIRS.includes(one.kind) ? (one.atUs ?? []) : []));
-  // Only a whole second after the action shows that it has done no harm.
-  const measuredUs = (Math.ceil(atUs / SECOND_US) + 1) * SECOND_US;
-  // A finished repair does not wait for that second if there are no clients, or if the next record counts it.
-  const isRepaired = repairsUs.length > 0 && (impact === null || untilUs !== Infinity);
-  const isKnown = harmEndsUs.length > 0 || isRepaired;
-  if (isWaiting || (!isKnown && Math.min(nowUs, untilUs) < measuredUs)) return open("pending");
-  const endUs = Math.max(atUs, ...harmEndsUs, ...repairsUs);
-  return { status: harmEndsUs.length + repairsUs.length > 0 ? "fixed" : "harmless", endUs };
+  if (!isSettled) return { status: "pending", endUs: null };
+  const rolledBackUs = responses.findLast(({ kind }) => kind === "rollback")?.atUs;
+  const endsUs = [...harmEndsUs, repairedUs, rolledBackUs].filter((us) => us != null);
+  return { status: endsUs.length > 0 ? "fixed" : "harmless", endUs: Math.max(atUs, ...endsUs) };
 }

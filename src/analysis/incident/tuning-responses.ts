@@ -1,8 +1,7 @@
 /** Which trials, decision and rollback belong to an incident. */
 
 import type { Action } from "../../engine/world/input.ts";
-import { hasLoop, type PlatformParameters, readTeam, readTuning } from "../../platform/cluster/index.ts";
-import { variableOf } from "../../platform/mabeam/variables/index.ts";
+import { hasLoop, type PlatformParameters, readTuning } from "../../platform/cluster/index.ts";
 import type { Run } from "../run/run.ts";
 import { variableWords } from "../tuning/variable-wording.ts";
 import { isAccepted } from "../tuning/vote-wording.ts";
@@ -11,6 +10,7 @@ import type { Phase, Response, ResponseOf } from "./incident.ts";
 
 export interface TuningWindow {
   readonly sinceUs: number;
+  /** After harm, this is when the result was final. Without harm, it is when the conditions changed again. */
   readonly untilUs: number;
   /** Infinite while clients are harmed, and undefined if they were not. */
   readonly harmEndUs: number | undefined;
@@ -29,7 +29,6 @@ export interface Reaction {
 const RESPONSE_WITHIN_US = { live: 40_000_000, training: 12_000_000 } as const;
 /** A vote or a rollback is under way until it has reached the nodes. */
 const SPREADING_US = 60_000;
-const VOID_VERDICTS: readonly unknown[] = ["conditions_changed", "stale", "cancelled"];
 
 /** The proposal that an action has opened. A forced value may first have to wait for a probation. */
 export function findOwnProposal(
@@ -51,11 +50,12 @@ export function findOwnProposal(
 }
 
 /** What became of the user's own proposal or forced value. */
-export function followProposal(run: Run, timed: TimedProposal, untilUs: number): Reaction {
-  const { proposal, activeUs, rolledBackUs = Infinity } = timed;
-  const responses: Response[] = proposal.electorate.length === 0 ? [] : [readDecision(run, timed, untilUs)];
+export function followProposal(run: Run, timed: TimedProposal): Reaction {
+  const { proposal, activeUs, rolledBackUs } = timed;
+  const responses: Response[] = proposal.electorate.length === 0 ? [] : [readDecision(run, timed)];
   const { nowUs, nodes } = run.world;
-  if (rolledBackUs < untilUs) {
+  // The user may also roll back a value long after it has passed its probation.
+  if (rolledBackUs !== undefined && proposal.probation !== "passed") {
     responses.push({ kind: "rollback", atUs: rolledBackUs, ...undoing(run, timed) });
     return {
       responses,
@@ -65,10 +65,10 @@ export function followProposal(run: Run, timed: TimedProposal, untilUs: number):
   }
   const isWatched = isAccepted(proposal) && proposal.probation !== undefined;
   const endedUs = readTuning(nodes).trials.findLast((one) => one.proposal === proposal.id)?.endedUs;
-  const passedUs = proposal.probation === "passed" ? (endedUs ?? activeUs ?? Infinity) : Infinity;
-  if (isWatched)
-    responses.push({ kind: "probation", atUs: passedUs < untilUs ? passedUs : null, isQueued: false });
-  const isOpen = isWatched && passedUs === Infinity && proposal.state !== "settled";
+  const passedUs = proposal.probation === "passed" ? (endedUs ?? activeUs ?? null) : null;
+  const isOpen =
+    isWatched && passedUs === null && proposal.state !== "settled" && proposal.probation !== "failed";
+  if (isOpen || passedUs !== null) responses.push({ kind: "probation", atUs: passedUs, isQueued: false });
   return { responses, phase: phaseOfVote(run, timed) ?? (isOpen ? "watching" : null), changedUs: activeUs };
 }
 
@@ -92,27 +92,35 @@ export function followAgents(run: Run, proposals: readonly TimedProposal[], wind
   const isHarmed = harmEndUs !== undefined;
   if (!isHarmed && retunes === null) return { responses: [], phase: null };
   const source = !isHarmed && retunes === "training" ? retunes : "live";
-  const endUs = Math.min(untilUs, harmEndUs ?? sinceUs + RESPONSE_WITHIN_US[source]);
+  const endUs = isHarmed ? untilUs : Math.min(untilUs, sinceUs + RESPONSE_WITHIN_US[source]);
   const isWithin = (us: number | undefined): boolean => us !== undefined && us >= sinceUs && us < endUs;
+  // The search never rests. Under unchanged conditions, only a vote that the harm has prompted is a response.
+  const isPrompted = (one: TimedProposal): boolean =>
+    retunes !== null ||
+    one.isReturn ||
+    readDecision(run, one).decidedBy === "slo" ||
+    findRescue(run, sinceUs, one.openedUs) !== undefined;
   const candidates = proposals.filter(
     (one) =>
       !one.isUsers &&
       (one.source === "training") === (source === "training") &&
       (one.source !== undefined || retunes === "training") &&
-      isWithin(one.openedUs),
+      isWithin(one.openedUs) &&
+      isPrompted(one),
   );
   const accepted = candidates.filter(({ proposal }) => isAccepted(proposal));
-  // The cure is the last change before the harm ended.
-  const chosen = accepted.at(isHarmed ? -1 : 0) ?? candidates.find((one) => one.decidedUs === undefined);
-  const undone = proposals.findLast((one) => (isHarmed || one === chosen) && isWithin(one.rolledBackUs));
-  const trials =
-    source === "live" ? findTrials(run, sinceUs, chosen?.openedUs ?? endUs, isHarmed) : undefined;
+  // The cure is the last change before the harm ended. Trials at once may end the harm just before their vote.
+  const chosen =
+    accepted.findLast(({ openedUs }) => openedUs < (harmEndUs ?? 0)) ??
+    accepted[0] ??
+    candidates.find((one) => one.decidedUs === undefined);
+  const undone = proposals.findLast(
+    (one) => !one.isUsers && (isHarmed || one === chosen) && isWithin(one.rolledBackUs),
+  );
+  const trials = source === "live" ? findRescue(run, sinceUs, chosen?.openedUs ?? endUs) : undefined;
   const responses: Response[] = [...(trials?.responses ?? [])];
   // Most proposals on training are rejected within a second or two, and could not be read.
-  if (chosen && (source === "live" || accepted.length > 0)) {
-    const laterValue = untilUs === Infinity && undone !== chosen ? laterValueOf(run, chosen) : null;
-    responses.push({ ...readDecision(run, chosen, untilUs), laterValue });
-  }
+  if (chosen && (source === "live" || accepted.length > 0)) responses.push(readDecision(run, chosen));
   if (undone?.rolledBackUs !== undefined && undone.rolledBackUs > (chosen?.openedUs ?? 0))
     responses.push({ kind: "rollback", atUs: undone.rolledBackUs, ...undoing(run, undone) });
   if (responses.length === 0 && isTuningOff(run))
@@ -120,7 +128,8 @@ export function followAgents(run: Run, proposals: readonly TimedProposal[], wind
       responses: retunes === "live" || harmEndUs === Infinity ? [{ kind: "tuning_off", atUs: null }] : [],
       phase: null,
     };
-  const searching = run.world.nowUs < endUs ? (trials?.phase ?? "searching") : null;
+  const searching =
+    run.world.nowUs < Math.min(endUs, harmEndUs ?? Infinity) ? (trials?.phase ?? "searching") : null;
   return {
     responses,
     phase: chosen ? phaseOfVote(run, chosen) : searching,
@@ -133,18 +142,11 @@ function isTuningOff({ world: { parameters } }: Run): boolean {
   return hasLoop(parameters) && (tuning === "off" || trialEveryTasks === 0);
 }
 
-function laterValueOf({ world }: Run, { proposal, activeUs }: TimedProposal): string | null {
-  const [change] = proposal.changes;
-  const value = change && variableOf(readTeam(world.nodes), change.variable)?.value;
-  return activeUs === undefined || value === change?.value ? null : String(value);
-}
-
-/** The search never rests, so a single trial counts only during harm. Several at once are always a response. */
-function findTrials(run: Run, fromUs: number, toUs: number, isHarmed: boolean): Reaction | undefined {
-  const all = readLiveTrials(run).filter(({ startedUs }) => startedUs >= fromUs && startedUs < toUs);
-  const wide = all.filter(({ isWide }) => isWide);
-  const trials =
-    wide.length > 0 || !isHarmed ? wide : all.filter((one) => !VOID_VERDICTS.includes(one.verdict));
+/** The trials that the agents run at once because an objective is missed. Any other trial is routine, and no response. */
+function findRescue(run: Run, fromUs: number, toUs: number): Reaction | undefined {
+  const trials = readLiveTrials(run).filter(
+    ({ isWide, startedUs }) => isWide && startedUs >= fromUs && startedUs < toUs,
+  );
   const [first] = trials;
   if (first === undefined) return undefined;
   const names = new Set(trials.flatMap(({ changes }) => changes.map(({ variable }) => variable)));
@@ -153,9 +155,8 @@ function findTrials(run: Run, fromUs: number, toUs: number, isHarmed: boolean): 
   const { nowUs } = run.world;
   // The winner's proposal follows within a few message delays.
   const isRacing =
-    wide.length > 0 &&
-    wide.every(({ startedUs }) => startedUs - first.startedUs < SPREADING_US) &&
-    wide.some(({ endedUs }) => nowUs - (endedUs ?? nowUs) < 2 * SPREADING_US);
+    trials.every(({ startedUs }) => startedUs - first.startedUs < SPREADING_US) &&
+    trials.some(({ endedUs }) => nowUs - (endedUs ?? nowUs) < 2 * SPREADING_US);
   return {
     responses: [{ kind: "trials", atUs: first.startedUs, words, count: values.size }],
     phase: isRacing ? "racing" : null,

@@ -35,3 +35,8 @@ export function settingsText(changes: readonly Change[], field: "from" | "to" = 
   if (changes.length > 2) return `${changes.length} ${field === "to" ? "other" : "earlier"} settings`;
   return changes.map((one) => settingText(one.words, shortValue(one[field]))).join(" with ");
 }
+
+/** For the middle of a sentence. An abbreviation or a name such as `Shop.Cart` keeps its capital. */
+export function inLowerCase(text: string): string {
+  return text.replace(/^[A-Z](?=[a-z'-]*(?:[ ,]|$))/, (first) => first.toLowerCase());
+}

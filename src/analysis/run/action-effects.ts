@@ -10,7 +10,7 @@ import { tryReading } from "../../engine/world/console-errors.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
 import type { World } from "../../engine/world/world.ts";
-import type { TelemetrySample } from "../../platform/cluster/index.ts";
+import { readSource, type TelemetrySample } from "../../platform/cluster/index.ts";
 import type { Dip } from "../incident/incident.ts";
 import type { InputNote } from "./input-note.ts";
 import type { Scoreboard } from "./scoreboard.ts";
@@ -20,7 +20,7 @@ export interface ActionEffects {
   readonly steps: ActionSpec["steps"];
   /** The state of each node just before it. */
   readonly nodesBefore: TelemetrySample["nodes"];
-  /** Up to the next action. */
+  /** The events up to the next action, also those that answer an earlier one. */
   readonly events: readonly DomainEvent[];
   /** Present for an action that may lower the score, such as a change of the data, and null until an agent has been validated. */
   readonly dip?: Dip | null;
@@ -54,7 +54,10 @@ export function withAction(
   const { scenario, actions } = world;
   const spec = actions.find(note.record.action.kind);
   if (scenario.features === undefined || spec === undefined || spec.isOrdinaryUse) return all;
-  const mayLowerScore = spec.retunes === "training" || spec.whyScoreFalls !== undefined;
+  const { kind, target } = note.record.action;
+  const setsTraining =
+    (kind === "force" || kind === "propose") && readSource(world.nodes, target) === "training";
+  const mayLowerScore = spec.retunes === "training" || spec.whyScoreFalls !== undefined || setsTraining;
   const dip = mayLowerScore && { dip: startDip(scoreboard, note.record.atUs) };
   const sample = tryReading(world, () => scenario.sampleTelemetry?.(world) as TelemetrySample | undefined);
   return [
@@ -72,22 +75,27 @@ export function withEffect(
   const newest = all.at(-1);
   if (newest === undefined) return all;
   if (event.name === "agent.evaluated") {
-    const at = all.findLastIndex(({ dip }) => dip !== undefined);
-    const drift = all[at];
-    return drift ? all.with(at, { ...drift, dip: followDip(drift, scoreboard, event.atUs) }) : all;
+    // A fall belongs to the newest action that can cause one. An earlier fall is followed until the score has recovered.
+    const last = all.findLast(({ dip }) => dip !== undefined);
+    if (last === undefined) return all;
+    return all.map((one) =>
+      one === last || (one.dip?.fell && one.dip.recovered === null)
+        ? { ...one, dip: followDip(one, scoreboard, event.atUs) }
+        : one,
+    );
   }
   if (
-    !isKept(newest, event) ||
+    !(KEPT_NAMES.has(event.name) || all.some((one) => isAbout(one, event))) ||
     newest.events.filter(({ name }) => name === event.name).length >= KEPT_PER_NAME
   )
     return all;
   return all.with(-1, { ...newest, events: [...newest.events, event] });
 }
 
-function isKept({ note, steps }: ActionEffects, { name, data }: DomainEvent): boolean {
+function isAbout({ note, steps }: ActionEffects, { name, data }: DomainEvent): boolean {
   if (name === "variables.vote_cast") return data.agent === note.record.action.target;
   if (name === "registry.registered") return data.key === note.processLabel;
-  return KEPT_NAMES.has(name) || (steps !== undefined && Object.hasOwn(steps, name));
+  return steps !== undefined && Object.hasOwn(steps, name);
 }
 
 function startDip(scoreboard: Scoreboard, lowestUs: number): Dip | null {

@@ -15,7 +15,12 @@ import {
   sum,
 } from "../../engine/numeric/index.ts";
 import type { World } from "../../engine/world/world.ts";
-import { type ClientSecond, memberNodes, type RequestFigures } from "../../platform/cluster/index.ts";
+import {
+  type ClientSecond,
+  memberNodes,
+  type RequestFigures,
+  readNodesOnTrial,
+} from "../../platform/cluster/index.ts";
 import type { RequestRoles } from "../feature-options.ts";
 
 export const METRIC_ROLES = ["sent", "latency", "failed", "waiting", "capacity"] as const;
@@ -123,6 +128,22 @@ function quantileMs({ latencyMs }: Counts, p: number): number | null {
   return latencyMs.count === 0 ? null : quantileOfHistogram(latencyMs, p);
 }
 
+/** The nodes' capacities add up. For the agreed values, a node on trial counts as much as the mean of the others. */
+function capacitiesOf(
+  ledgers: readonly (Pick<Ledger, "capacity"> & { readonly node: Node })[],
+  onTrial: readonly number[],
+): Pick<ClientSecond, "capacity" | "agreedCapacity"> {
+  if (ledgers.every(({ capacity }) => capacity === null)) return { capacity: null, agreedCapacity: null };
+  const working = ledgers.filter(({ node, capacity }) => capacity !== null && node.up && !node.paused);
+  const agreed = working.filter(({ node }) => !onTrial.includes(node.index));
+  const totalOf = (some: typeof ledgers): number => sum(some.map(({ capacity }) => capacity ?? 0));
+  const isUnknown = agreed.length === 0 && working.length > 0;
+  return {
+    capacity: Math.round(totalOf(working)),
+    agreedCapacity: isUnknown ? null : Math.round((totalOf(agreed) * working.length) / (agreed.length || 1)),
+  };
+}
+
 export function readRequests(
   roles: RequestRoles,
   { nodes, nowUs }: Pick<World, "nodes" | "nowUs">,
@@ -132,9 +153,6 @@ export function readRequests(
     node,
   }));
   const all = ledgers.map(({ previous }) => previous).reduce(added, NONE);
-  const capacities = ledgers.flatMap(({ node, capacity }) =>
-    capacity === null ? [] : node.up && !node.paused ? capacity : 0,
-  );
   const room = Math.max(QUEUE_ROOM_MIN, ...ledgers.map(({ longestQueue }) => longestQueue));
   return {
     sent: all.sent,
@@ -142,7 +160,7 @@ export function readRequests(
     p95Ms: quantileMs(all, 0.95),
     medianMs: quantileMs(all, 0.5),
     meanMs: all.latencyMs.count === 0 ? null : all.latencyMs.sum / all.latencyMs.count,
-    capacity: capacities.length === 0 ? null : Math.round(sum(capacities)),
+    ...capacitiesOf(ledgers, readNodesOnTrial(nodes)),
     queues: ledgers.map(({ node, waiting, previous }) => {
       if (!node.up) return null;
       const { failed, succeeded } = outcomesOf(roles, previous);

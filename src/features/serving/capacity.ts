@@ -5,26 +5,36 @@
  */
 
 import type { World } from "../../engine/world/world.ts";
-import { readServerState } from "../../platform/cluster/index.ts";
+import { type ClientSecond, readNodesOnTrial, readServerState } from "../../platform/cluster/index.ts";
 import type { Balancer } from "./model/balancer.ts";
 import type { Gateway } from "./model/gateway.ts";
 import { MEASURES_HEADROOM } from "./model/headroom.ts";
 import { BALANCER, GATEWAY } from "./model/names.ts";
 import { clientNode } from "./read-clients.ts";
 
-/** Null until a batch has been timed, and before edition 3, whose gateways time none. */
-export function readCapacity({ nodes, network }: Pick<World, "nodes" | "network">): number | null {
+type Capacities = Pick<ClientSecond, "capacity" | "agreedCapacity">;
+
+const UNMEASURED: Capacities = { capacity: null, agreedCapacity: null };
+
+/** Both are null until a batch has been timed, and before edition 3, whose gateways time none. */
+export function readCapacity({ nodes, network }: Pick<World, "nodes" | "network">): Capacities {
   const clients = clientNode(nodes);
-  if (clients === undefined || MEASURES_HEADROOM.valuesIn(clients).length === 0) return null;
+  if (clients === undefined || MEASURES_HEADROOM.valuesIn(clients).length === 0) return UNMEASURED;
   const balancer = readServerState<Balancer>(clients, BALANCER);
-  if (balancer === undefined || balancer.nextId === 0) return null;
+  if (balancer === undefined || balancer.nextId === 0) return UNMEASURED;
   // The load balancer takes a few health checks to drop an endpoint that is frozen or cut off.
   const reached = nodes
     .filter(({ index }) => balancer.nearest.includes(index) && !network.isBlocked(clients.index, index))
-    .flatMap((node) => (node.paused ? [] : (readServerState<Gateway>(node, GATEWAY) ?? [])));
-  if (reached.length === 0) return 0;
-  const measured = reached.flatMap((gateway) => capacityOf(gateway) ?? []);
-  return measured.length === 0 ? null : Math.round(reached.length * Math.min(...measured));
+    .flatMap((node) => {
+      const gateway = node.paused ? undefined : readServerState<Gateway>(node, GATEWAY);
+      return gateway ? { index: node.index, rate: capacityOf(gateway) } : [];
+    });
+  if (reached.length === 0) return { capacity: 0, agreedCapacity: 0 };
+  const capacityWithout = (omitted: readonly number[]): number | null => {
+    const rates = reached.flatMap(({ index, rate }) => (omitted.includes(index) ? [] : (rate ?? [])));
+    return rates.length === 0 ? null : Math.round(reached.length * Math.min(...rates));
+  };
+  return { capacity: capacityWithout([]), agreedCapacity: capacityWithout(readNodesOnTrial(nodes)) };
 }
 
 /** A node that holds fewer requests than a batch has rows can never fill one. */

@@ -35,6 +35,7 @@ export function readRequestFigures(world: Pick<World, "nodes" | "network" | "now
       medianMs: null,
       late: null,
       capacity: null,
+      agreedCapacity: null,
       queues: [],
     };
   }
@@ -49,7 +50,7 @@ export function readRequestFigures(world: Pick<World, "nodes" | "network" | "now
     meanMs: succeeded === 0 ? null : last.latencyUs.sum / succeeded / 1_000,
     medianMs: quantileMs(0.5),
     queues: nodes.map((node) => queueOn(node, nowUs)),
-    capacity: readCapacity(world),
+    ...readCapacity(world),
   };
 }
 

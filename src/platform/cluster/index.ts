@@ -225,6 +225,7 @@ export {
   readSettleHints,
   readSource,
   readTuning,
+  readNodesOnTrial,
   type TrialRow,
 } from "./readings/trials.ts";
 export { readTrialsOf, readTriedValues, type TriedValue, type TriedValues } from "./readings/tried-values.ts";

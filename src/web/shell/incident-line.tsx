@@ -1,8 +1,9 @@
 /** The open run's incident and lost nodes in one line, for pages that have no cards. */
 
 import { createContext, type ReactNode, use } from "react";
-import { cardText, incidentCards } from "../../analysis/incident/cards.ts";
-import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
+import { cardText } from "../../analysis/incident/card.ts";
+import { incidentCards } from "../../analysis/incident/cards.ts";
+import { findResponse, harmedRecord, type Incident } from "../../analysis/incident/incident.ts";
 import { absenceClauses } from "../../analysis/incident/words.ts";
 import { listedUpTo } from "../../engine/base/index.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
@@ -36,7 +37,7 @@ function incidentSentences(incident: Incident, nowUs: number, omit: readonly Sub
   // The state of the nodes has a sentence of its own.
   const isOfNodes = cause.kind === "action" && cause.agentsLost > 0;
   if (isOfNodes && endUs !== null) return [];
-  const [problem, response, result] = incidentCards({ ...incident, nodes: [] });
+  const [problem, response, result] = incidentCards({ ...incident, remaining: [], earlier: [] });
   return [
     !isOfNodes && problem?.title,
     isRolledBack && response?.title,
@@ -55,11 +56,12 @@ function endedWithout(incident: Incident, proposal: number | undefined): boolean
 
 /** Alerts lag behind their causes, so they are named only when nothing else is. */
 function lineText(
-  { cluster, incident, nowUs }: RunAssigns,
+  { cluster, incident: newest, nowUs }: RunAssigns,
   omit: readonly Subject[],
   proposal: number | undefined,
 ): string {
   if (cluster === undefined) return "";
+  const incident = newest && harmedRecord(newest);
   const lost = absenceClauses(cluster.nodes, ["is", "are"]).map((clause) => `${clause}.`);
   if (!cluster.hasQuorum) lost.push("The cluster has no quorum.");
   const told = incident ? incidentSentences(incident, nowUs, omit) : [];
@@ -75,8 +77,10 @@ export function IncidentLine({ omit = [], prefix, proposal }: IncidentLineProps)
   const isSevere = useRun(({ cluster, requests }) => !cluster?.hasQuorum || (requests?.failed ?? 0) > 0);
   const isOver = useRun(
     ({ cluster, incident, nowUs }) =>
-      incident?.status === "fixed" &&
-      incidentSentences(incident, nowUs, omit).length > 0 &&
+      incident != null &&
+      harmedRecord(incident).status === "fixed" &&
+      incident.remaining.length === 0 &&
+      incidentSentences(harmedRecord(incident), nowUs, omit).length > 0 &&
       cluster?.nodes.every((state) => state === "up"),
   );
   if (!use(ShowsOpenRun) || !text) return null;

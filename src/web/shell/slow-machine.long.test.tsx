@@ -3,7 +3,8 @@
 
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { cardText, incidentCards } from "../../analysis/incident/cards.ts";
+import { cardText } from "../../analysis/incident/card.ts";
+import { incidentCards } from "../../analysis/incident/cards.ts";
 import { openLivePage } from "../../dev/testkit/live-page.tsx";
 import { runStore } from "../state/hooks.ts";
 

@@ -82,7 +82,9 @@ test("a surge is told from the full queues to the kept value, and a forced value
     const live = readProposals(run().world.nodes).find(({ source }) => source === "live");
     return incident().status === "fixed" && live.probation === "passed";
   });
-  expect(cards().join()).toMatch(/They voted for \d+\..*Fixed in \d s\. \d+ requests failed\./);
+  expect(cards().join()).toMatch(
+    /They voted for a batch size of \d+\..*Fixed in \d s\. \d+ requests failed\./,
+  );
   // The search and the trade-off on Decisions have the same figure for the old value, also after the probation.
   const { interests, points } = createCoordinationView().render(run(), { playing: false }, {}).data.conflict;
   const isOld = ({ place, isEarlier }) => place[0] === 2 && !isEarlier;

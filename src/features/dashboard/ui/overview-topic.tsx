@@ -40,7 +40,9 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   // A decision cannot be seen without its trials and votes.
   const hasMarks =
     showsTuning ||
-    incident?.responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind));
+    [incident, ...(incident?.earlier ?? [])].some((one) =>
+      one?.responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind)),
+    );
   const { crash, traffic, handwriting } = data.offers;
   const chosen = new Map(Object.entries({ crash, traffic, handwriting })).get(String(params["action"]));
   const offer = chosen ?? (showsTuning ? (traffic ?? handwriting) : undefined) ?? crash;

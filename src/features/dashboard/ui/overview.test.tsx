@@ -94,7 +94,9 @@ describe("a surge from 4 s to 9 s", () => {
     expect(afterSurge).toContain(
       `Earlier, the agents raised the batch size to ${moments[17].variable.value}.`,
     );
-    expect(afterSurge).toContain(`No more requests failed. ${formatCount(impact.failed)} had failed before.`);
+    expect(afterSurge).toContain(
+      `No more requests failed. ${formatCount(impact.failed)} requests had failed before.`,
+    );
   });
 
   test("the health line names a lost node once the clients are served", () => {

@@ -1,7 +1,7 @@
 /** The first tab of Events: one row for each incident or decision, and one for each stretch of other news on one topic. */
 
 import { incidentCards } from "../../../analysis/incident/cards.ts";
-import { findResponse, type Incident } from "../../../analysis/incident/incident.ts";
+import { countsHarm, findResponse, type Incident } from "../../../analysis/incident/incident.ts";
 import { readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { field } from "../../../analysis/narration/facts.ts";
 import { languageOf } from "../../../analysis/narration/language.ts";
@@ -93,12 +93,18 @@ export function readDigest(run: Run, params: ViewParams): Digest {
 function incidentGroups(run: Run): readonly Group[] {
   const { proposals } = readTeam(run.world.nodes);
   return readIncidents(run).map((incident) => {
-    const { id, atUs, cause, impact } = incident;
-    const isHarmful = (impact?.harmedSeconds ?? 0) > 0;
+    const { id, atUs, cause } = incident;
     const isFault = cause.kind === "action" && cause.role === "fault";
     const proposal =
       proposals.find(({ number }) => number === findResponse(incident, "decision")?.proposal)?.id ?? null;
-    return { id, atUs, incident, proposal, kind: isHarmful || isFault ? "Incident" : "Action", events: [] };
+    return {
+      id,
+      atUs,
+      incident,
+      proposal,
+      kind: countsHarm(incident) || isFault ? "Incident" : "Action",
+      events: [],
+    };
   });
 }
 
@@ -118,7 +124,10 @@ function groupsOf(run: Run): Group[] {
     const proposal = typeof named === "string" && named !== "" ? named : null;
     if (proposal === null && isRoutine(event, scenario.messages)) continue;
     const kind = proposal === null ? topicOf(event) : "Decision";
-    const [last, before] = [groups.at(-1), incidents.findLast((one) => one.atUs <= atUs)];
+    const begun = incidents.filter((one) => one.atUs <= atUs);
+    // An event belongs to the incident whose response is under way, although a later action may be over by then.
+    const before = begun.findLast(({ incident }) => atUs <= (incident?.endUs ?? Infinity)) ?? begun.at(-1);
+    const last = groups.at(-1);
     const isDuring =
       before !== undefined &&
       REACTIONS.includes(kind) &&

@@ -1,6 +1,7 @@
 // Which action is charged with harm and with repairs, when actions come close together or lie far back.
 
 import { beforeAll, beforeEach, expect, test } from "vitest";
+import { readNewestSecond } from "../../../analysis/cluster/traffic.ts";
 import { incidentText } from "../../../analysis/incident/cards.ts";
 import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
@@ -41,15 +42,14 @@ beforeEach(() => run.restore(start));
 
 test("a surge in the same second as a kill is charged with the harm, and the kill is over", () => {
   inject(KILL, 300);
-  inject(SURGE, 600);
+  inject(SURGE, 1_600);
   const [kill, surge] = readIncidents(run);
-  expect(surge.impact).toMatchObject({ sinceUs: surge.atUs, harmedSeconds: 1 });
-  expect(text()).not.toContain("The trouble began");
-  expect(kill.status).toBe("fixed");
-  expect(incidentText(kill)).not.toMatch(/next action|No request/);
+  expect(surge.impact).toMatchObject({ harmedSeconds: 2, suspects: [{ noun: "the surge" }] });
+  expect(kill).toMatchObject({ status: "fixed", impact: { failed: 0 } });
+  expect(incidentText(kill)).toMatch(/agent_01 was back in \d+ ms\.$/);
 });
 
-test("a kill is charged with a failure that follows at once, but not with a later one", () => {
+test("a kill is not charged with a failure, and does not say that none happened", () => {
   inject(KILL, 4_000);
   const told = text();
   const failOneIn = (atS: number) => {
@@ -59,13 +59,36 @@ test("a kill is charged with a failure that follows at once, but not with a late
   failOneIn(7);
   expect(text()).toBe(told);
   failOneIn(5);
-  expect(text()).toContain("2 requests failed.");
+  expect(text()).not.toMatch(/failed/);
 });
 
-test("a restart that follows another response names its process", () => {
-  inject(SURGE, 1_100);
-  inject(KILL, 200);
-  expect(text()).toMatch(/batch sizes.* supervisor restarted agent_01\./);
+test("a command during a surge leaves the surge its response and its cost", () => {
+  inject(SURGE, 500);
+  inject({ kind: "freeze", target: "momentum" }, 4_000);
+  const [surge, freeze] = readIncidents(run);
+  expect(incidentText(surge)).toMatch(
+    /voted for a batch size of \d+\. Fixed in \d s\. \d+ requests failed\.$/,
+  );
+  expect(freeze.impact.failed).toBe(0);
+  expect(text()).toMatch(/^You froze .* raised the batch size .* requests failed during the surge\.$/);
+});
+
+test("the capacity before a surge leaves out the nodes that run a trial", () => {
+  const capacities = () => readNewestSecond(run.world);
+  const { agreedCapacity } = capacities();
+  inject({ kind: "propose", target: "inference_batch_size", value: 1 }, 1);
+  while (capacities().capacity === agreedCapacity && run.world.nowUs < 9_000_000)
+    run.advance(run.world.nowUs + 100_000, Number.POSITIVE_INFINITY);
+  expect(capacities().capacity).toBeLessThan(agreedCapacity);
+  expect(capacities().agreedCapacity).toBe(agreedCapacity);
+});
+
+test("a forced value that ruins the models is not green", () => {
+  inject({ kind: "force", target: "learning_rate", value: 1 }, 1);
+  const { dip } = run.actionEffects[0];
+  run.actionEffects = [{ ...run.actionEffects[0], dip: { ...dip, before: 2 } }];
+  run.advance(7_000_000, Number.POSITIVE_INFINITY);
+  expect(text()).toMatch(/accuracy fell from .* Not fixed yet\. The agents' accuracy is/);
 });
 
 test("the restart of a whole cluster is told with its election", () => {

@@ -2,7 +2,8 @@
 
 import { expect, test } from "vitest";
 import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
-import { cardText, incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
+import { cardText } from "../../../analysis/incident/card.ts";
+import { incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
 import { findResponse } from "../../../analysis/incident/incident.ts";
 import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
@@ -29,7 +30,9 @@ function watch(plan: string, untilS: number, parameters = {}, seed = 42) {
     const text = cards.join(" | ");
     if (text === (states.at(-1)?.text ?? "")) continue;
     states.push({ atS, incident, cards, text });
-    for (const card of cards) expect(card.split(" ").length, card).toBeLessThanOrEqual(20);
+    // A card may take more words to name every fault that overlaps.
+    const wordsMax = incident?.alongside.length || incident?.remaining.length ? 36 : 24;
+    for (const card of cards) expect(card.split(" ").length, card).toBeLessThanOrEqual(wordsMax);
     expect(text).not.toMatch(/undefined|null|NaN|…|_size|_rate|_units|_ms/);
   }
   const failed = readTrafficSeconds(run).reduce((sum, second) => sum + second.failed, 0);
@@ -57,22 +60,27 @@ test("a surge's cards appear in turn, count what the clients lost, and stay", ()
   expect([...new Set(states.map(({ cards }) => cards.length))]).toEqual([1, 2, 3]);
   expect(last.atS).toBeLessThan(12);
   expect(last.text).toMatch(
-    /^Traffic rose to 600 .* could answer \d+\. \| The agents tried \d batch sizes\. They voted for \d+\. \| Fixed in \d s/,
+    /^Traffic rose to 600 .* could answer only \d+ requests a second\. \| The agents tried \d batch sizes\. They voted for a batch size of \d+\. \| Fixed in \d s/,
   );
   expect(last.incident.impact.failed).toBe(failed);
   expect(last.incident.impact.worstUs).toBeLessThan(findResponse(last.incident, "decision").atUs);
   expect(incidentLines(run)).toEqual(["incident at 4.0 s:", ...last.cards.map((text) => `  ${text}`), ""]);
 });
 
-test("a crash during a surge continues its count, and has both responses", () => {
+test("a crash during a surge has its own response, and the surge counts the harm of both", () => {
   const { run, last, failed } = watch(
     "at 4 s: generate 700 inference requests per second\nat 5.1 s: crash n2",
     14,
   );
-  expect(readIncidents(run).map(({ status }) => status)).toEqual(["interrupted", "fixed"]);
+  expect(readIncidents(run).map(({ status, impact }) => [status, impact.failed])).toEqual([
+    ["fixed", failed],
+    ["fixed", 0],
+  ]);
   expect(last.cards[0]).toContain("Meanwhile the traffic surge went on.");
-  expect(last.incident.impact).toMatchObject({ failed, sinceUs: 4_000_000 });
-  for (const part of ["batch size", "2 agents moved", "elected"]) expect(last.cards[1]).toContain(part);
+  expect(last.cards[2]).toMatch(
+    /^The agents ran again after 3\.\d s\. .* during the surge and the outage of n2\./,
+  );
+  for (const part of ["batch size", "2 agents restarted", "elected"]) expect(last.cards[1]).toContain(part);
 });
 
 test("with tuning off nothing helps, and the end of the surge is not called a fix", () => {
@@ -80,7 +88,7 @@ test("with tuning off nothing helps, and the end of the surge is not called a fi
   const { states, last, failed } = watch(plan, 25, { ...SMALL, tuning: "off" });
   expect(states.findLast(({ atS }) => atS < 21).text).toMatch(/Tuning is off.*Nothing has fixed it/);
   expect(last.cards[2]).toMatch(/^The trouble ended after 1[78] s/);
-  expect(last.incident.impact.failed).toBe(failed);
+  expect(last.incident.earlier[0].impact.failed).toBe(failed);
 });
 
 test("harm that no action began has an unknown cause, and a later action is not blamed", () => {
@@ -90,7 +98,7 @@ test("harm that no action began has an unknown cause, and a later action is not 
     requestsPerSecond: 400,
   });
   expect(incidentText(readIncidents(run)[0])).toMatch(/^Requests began to fail\. The cause is unknown\./);
-  expect(last.cards[0]).toMatch(/^agent_01 was killed\. The trouble began at [1-6] s\.$/);
+  expect(last.cards[2]).toMatch(/^agent_01 was back in \d+ ms\. .* in the trouble that began at [1-6] s\.$/);
 });
 
 test("an overload by the clients' own pattern is put down to the traffic, and not to an earlier action", () => {
@@ -136,4 +144,43 @@ test.each([1, 2])("a surge is counted in edition %i, which measures no capacity"
   const { last, failed } = watch(SURGE, 14, { ...SMALL, edition, ...(edition === 1 && { maxBatchSize: 1 }) });
   expect(last.cards[0]).toBe("Traffic rose to 600 requests a second.");
   expect([failed > 100, last.incident.impact.failed]).toEqual([true, failed]);
+});
+
+test("after a crash in a cured surge, later slow seconds do not move the time of recovery", () => {
+  const { states } = watch(
+    "at 12.000001 s: generate 1000 inference requests per second\nat 30.000001 s: crash n2",
+    42,
+  );
+  const results = states.filter(({ atS, incident }) => atS > 36 && incident.id === "input 2");
+  expect(
+    new Set([...results, states.findLast(({ atS }) => atS <= 36)].map(({ cards }) => cards[2])).size,
+  ).toBe(1);
+  expect(states.findLast(({ atS }) => atS <= 36).cards[2]).toMatch(
+    /^The agents ran again after 3\.1 s\. .* also late during a trial of a batch size of 10\./,
+  );
+});
+
+test("a liar's ballot is read from the vote that the cards tell", () => {
+  const { last } = watch("at 12.000001 s: make agent_01 forging", 22);
+  expect(last.cards[1]).toMatch(/^Its false ballot was outvoted\./);
+});
+
+test("after a surge, all three cards are about one value", () => {
+  const plan =
+    "at 12.000001 s: generate 1000 inference requests per second\nat 20.000001 s: generate 100 inference requests per second";
+  const { last } = watch(plan, 62);
+  expect(last.text).toMatch(/lowered the batch size to 10\..* capacity fell to 1\s171 requests a second/);
+  expect(last.text).not.toContain("It is now");
+});
+
+test.each([
+  ["root", /^No supervisor restarted it, and n1 stopped\. 2 agents restarted on/],
+  [
+    "agent_layer",
+    /^12 restarts of agent_layer failed, because the old placement_sup still held .* n1 stopped\./,
+  ],
+])("the kill of %s stops its node, and a routine trial is no response", (process, response) => {
+  const { states, last } = watch(`at 10.000001 s: kill n1:${process}`, 16);
+  expect(last.cards[1]).toMatch(response);
+  expect(states.map(({ text }) => text).join()).not.toContain("batch size");
 });

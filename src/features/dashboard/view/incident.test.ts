@@ -2,7 +2,8 @@
 
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
-import { cardText, incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
+import { cardText } from "../../../analysis/incident/card.ts";
+import { incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
 import { findResponse } from "../../../analysis/incident/incident.ts";
 import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
@@ -79,7 +80,10 @@ test("the leader's crash is told in turn, timed from the crash, and alike after 
   const told = incident();
   inject({ kind: "restart_node", target: name }, 1_500);
   expect([cards()[1], tone()]).toEqual([`1 agent returned to ${name}.`, "good"]);
-  expect(readIncidents(run)).toEqual([told, incident()]);
+  expect(readIncidents(run)).toEqual([
+    { ...told, remaining: [], cause: { ...told.cause, endedUs: incident().atUs } },
+    incident(),
+  ]);
   expect(faultSpansOf(run)).toEqual([{ label: `${name} down`, fromUs: told.atUs, toUs: incident().atUs }]);
 
   run.restore(early);
@@ -105,10 +109,10 @@ test("a second fault names the first while it lasts, and without a majority noth
     phase: null,
     responses: [{ kind: "no_majority" }],
   });
-  expect(cards()[0]).toContain("Meanwhile n1 was paused.");
+  expect(cards()[2]).toBe("Not fixed. n2 is still down. n1 is still paused.");
   inject({ kind: "resume_node", target: "n1" }, 10);
   inject({ kind: "crash_node", target: "n3" }, 10);
-  expect(incident().alongside).toEqual(["n2 was down"]);
+  expect(incident().alongside).toEqual([{ was: "n2 was down", is: "n2 is still down" }]);
 });
 
 test("a cut that is completed is not told as its own circumstance", () => {
@@ -152,7 +156,7 @@ test.each([
   },
 );
 
-test("after two crashes the cluster has recovered only when the agents of both nodes run", () => {
+test("each of two crashes has its own time of recovery", () => {
   const five = new Run({ ...optionsFor("platform", 7, { ...LIGHT, nodes: 5 }), checks: false });
   five.advance(1_500_000, Number.POSITIVE_INFINITY);
   const followers = [0, 1, 2].filter((node) => node !== readClusterPicture(five).leader).slice(0, 2);
@@ -160,10 +164,12 @@ test("after two crashes the cluster has recovered only when the agents of both n
     giveInput(five.world, { kind: "crash_node", target: `n${node + 1}` });
     five.advance(five.world.nowUs + 800_000, Number.POSITIVE_INFINITY);
   }
-  expect(incidentText(readIncident(five))).toContain("2 agents can restart");
+  expect(readIncidents(five).map(({ repairedUs }) => repairedUs)).toEqual([null, null]);
   while (readIncident(five).status === "pending" && five.world.nowUs < 9_000_000)
     five.advance(five.world.nowUs + 20_000, Number.POSITIVE_INFINITY);
-  expect(incidentText(readIncident(five))).toMatch(/2 agents restarted on .* Recovered/);
+  expect(incidentText(readIncident(five))).toMatch(
+    /1 agent restarted\. Recovered in \d\.\d s\. n\d and n\d are still down/,
+  );
 });
 
 test("an agent's inspector mentions its process only while that is suspended", () => {
@@ -180,8 +186,23 @@ test("a proposal is told with its tally, and with a Byzantine agent that is stil
   expect(cards()[1]).toContain("next vote");
   inject({ kind: "propose", target: "learning_rate", value: 0.05 }, 2_000);
   expect(cards().join(" ")).toMatch(
-    /a learning rate of 0.05\. Meanwhile .*(accepted|rejected) it\. The vote was \d for, \d against/,
+    /a learning rate of 0.05\. .*(accepted|rejected) it\. The vote was \d for, \d against.* agent_01 is still Byzantine/,
   );
+});
+
+test("a failover that takes long is awaited until the agents of all lost nodes run", () => {
+  const five = new Run({ ...optionsFor("platform", 7, { ...LIGHT, nodes: 5 }), checks: false });
+  five.advance(1_500_000, Number.POSITIVE_INFINITY);
+  giveInput(five.world, { kind: "partition", target: "n4", group: ["n4", "n5"] });
+  while (readIncident(five)?.repairedUs == null && five.world.nowUs < 30_000_000)
+    five.advance(five.world.nowUs + 2_000, Number.POSITIVE_INFINITY);
+  expect(findResponse(readIncident(five), "failover").agents).toBe(2);
+});
+
+test("a proposal's result is told although its leader crashes during the vote", () => {
+  inject({ kind: "propose", target: "learning_rate", value: 0.05 }, 100);
+  inject({ kind: "crash_node", target: name }, 9_000);
+  expect(findResponse(readIncidents(run)[0], "decision").outcome).not.toBe("open");
 });
 
 test("every action has cards of at most 20 words that begin with it", () => {

@@ -6,16 +6,21 @@
  */
 
 import { formatTime } from "../../../analysis/figures/numbers.ts";
-import { cardText, dipSentence, incidentCards, resultCard } from "../../../analysis/incident/cards.ts";
+import { cardText } from "../../../analysis/incident/card.ts";
+import { incidentCards } from "../../../analysis/incident/cards.ts";
+import { canAffectClients } from "../../../analysis/incident/faults.ts";
+import { dipSentence, isCureOf, resultCard } from "../../../analysis/incident/result-card.ts";
 import {
   ACTION_TARGET,
   actionTarget,
+  countsHarm,
   findResponse,
   HARM_TARGET,
   type Incident,
 } from "../../../analysis/incident/incident.ts";
 import { readIncidentOf, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { responseSentences } from "../../../analysis/incident/response-text.ts";
+import { inLowerCase } from "../../../analysis/incident/words.ts";
 import { eventsFrom } from "../../../analysis/run/event-index.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -62,16 +67,18 @@ export function inspectMechanism(
   // The story of an incident runs on to its end, so a vote within it is told on its own.
   if (isEvent && note.record.action.kind !== "propose" && vote.length > 0)
     return { mechanism: vote, proposal: id };
-  const later = laterBeforeElection(run, note);
-  const steps = [...vote, ...stepsAfter(run, [note, later.at(-1) ?? note], features)];
-  const incident = readIncidentOf(run, (later.at(-1) ?? note).number);
-  const numbers = [...earlierInSameSecond(run, note), note, ...later].map(({ number }) => number);
-  const origin = incident && faultEndedBy(incident);
-  const done = [...new Set([...(origin ? [origin.input] : []), ...numbers])]
+  const incident = readIncidentOf(run, note.number);
+  const explained = incident && explainedRecord(incident);
+  const named = namedInputs(run, note, explained);
+  const steps = [
+    ...vote,
+    ...(incident && explained ? stepsAfter(run, incident, explained, named, features) : []),
+  ];
+  const done = named
     .map((number) => inputRow(run, number, "en")?.text ?? "")
     // Links that were cut at one instant share a sentence.
     .filter((text, index, texts) => text !== texts[index - 1])
-    .map((text, index) => (index === 0 ? text : text.replace(/^You /, "Then you ")))
+    .map((text, index) => (index === 0 ? text : `Then ${inLowerCase(text)}`))
     .join(" ");
   const proposal = id ?? (incident && evidenceIn(run, incident)?.id);
   if (isEvent) return steps.length === 0 ? {} : { mechanism: [done, ...steps], proposal };
@@ -91,8 +98,9 @@ function inspectHarm(run: Run, target: string): Partial<InspectorAssigns> {
   const clients = readClientFigures(run.world.nodes);
   if (incident === undefined || clients === undefined) return {};
   const { atUs, endUs, responses } = incident;
-  const nextUs = run.actionEffects.find(({ note }) => note.record.atUs > atUs)?.note.record.atUs;
-  const untilUs = Math.min(nextUs ?? Infinity, (endUs ?? Infinity) + FOLLOWED_US);
+  // An action during the harm is among its suspects, which the result names.
+  const next = run.actionEffects.find(({ note }) => note.record.atUs > (endUs ?? Infinity));
+  const untilUs = Math.min(next?.note.record.atUs ?? Infinity, (endUs ?? Infinity) + FOLLOWED_US);
   const before = run.samples.findLast((one) => one.atUs <= atUs - BUILD_UP_US);
   const after = run.samples.filter((one) => one.atUs > atUs && one.atUs < untilUs);
   const parts: readonly Mechanism[] = [
@@ -139,73 +147,73 @@ function earlierInSameSecond(run: Run, { record: { atUs } }: InputNote): readonl
   );
 }
 
-/** The actions between this one's removal of the leader and the election. The record of the last one has the response. */
-function laterBeforeElection(run: Run, { number, leaderNode }: InputNote): readonly InputNote[] {
-  const from = run.actionEffects.findIndex(({ note }) => note.number === number);
-  if (leaderNode === undefined || run.actionEffects[from]?.nodesBefore[leaderNode] !== "up") return [];
-  const notes: InputNote[] = [];
-  for (const { note } of run.actionEffects.slice(from)) {
-    const incident = readIncidentOf(run, note.number);
-    if (incident === undefined || incident.nodes[leaderNode] === "up") break;
-    notes.push(note);
-    if (hasElection(incident)) break;
-  }
-  return notes.slice(1);
+/** The action's own record or, if it has ended a surge whose harm went on, the record of that surge. */
+function explainedRecord(incident: Incident): Incident {
+  const isOfTraffic = incident.cause.kind === "action" && incident.cause.retunes === "live";
+  const cured = incident.earlier.find((one) => countsHarm(one) && isCureOf(incident, one));
+  return (isOfTraffic && cured) || incident;
+}
+
+/** The action, and every other that may have had a part in the figures that follow; in order of time. */
+function namedInputs(run: Run, note: InputNote, explained: Incident | undefined): readonly number[] {
+  const { impact, cause, atUs = 0, repairedUs = null } = explained ?? {};
+  const suspects = [...(impact?.suspects ?? []), ...(impact?.lateSuspects ?? [])];
+  // A fault during the repair may have delayed it.
+  const duringRepair = run.actionEffects.filter(
+    ({ note: { record, processLabel } }) =>
+      processLabel === undefined && record.atUs > atUs && record.atUs < (repairedUs ?? 0),
+  );
+  const numbers = [
+    ...[...earlierInSameSecond(run, note), note].map(({ number }) => number),
+    ...duringRepair.map((one) => one.note.number),
+    ...(cause?.kind === "action" ? [cause.input] : []),
+    ...suspects.flatMap(({ input }) => input ?? []),
+  ];
+  const timeOf = (number: number): number => run.world.inputs[number - 1]?.atUs ?? 0;
+  return [...new Set(numbers)].sort((a, b) => timeOf(a) - timeOf(b) || a - b);
 }
 
 function hasElection({ responses }: Incident): boolean {
   return responses.some(({ kind }) => kind === "election" || kind === "no_majority");
 }
 
-/** The fault that tuning answers, such as a surge, if the action has ended it and its harm goes on. */
-function faultEndedBy({ cause, origin }: Incident): Incident["origin"] {
-  return cause.kind === "action" && cause.retunes === "live" ? origin : undefined;
-}
-
-/** Harm that outlasts a surge is explained from the surge on, and not from the action that has ended it. */
-function fromOrigin(
-  run: Run,
-  incident: Incident,
-): Pick<Aftermath, "action" | "atUs" | "incident"> | undefined {
-  const origin = faultEndedBy(incident);
-  const { cause, atUs, impact } = (origin && readIncidentOf(run, origin.input)) ?? {};
-  if (cause?.kind !== "action" || atUs === undefined || !impact || !incident.impact) return undefined;
-  const whole = { ...incident.impact, capacityBefore: impact.capacityBefore };
-  return { action: cause.action, atUs, incident: { ...incident, cause, impact: whole } };
-}
-
 function stepsAfter(
   run: Run,
-  [first, note]: readonly [first: InputNote, last: InputNote],
+  told: Incident,
+  incident: Incident,
+  named: readonly number[],
   features: readonly DeclareTelemetry[],
 ): readonly string[] {
-  const { action, atUs } = note.record;
-  const incident = readIncidentOf(run, note.number);
-  if (incident === undefined) return [];
-  const startUs = Math.min(first.record.atUs, faultEndedBy(incident)?.atUs ?? Infinity);
-  const before = run.samples.findLast((one) => one.atUs < startUs);
-  if (before === undefined) return [];
-  const nextUs = run.actionEffects.find((one) => one.note.record.atUs > atUs + GESTURE_US)?.note.record.atUs;
-  const untilUs = Math.min(nextUs ?? Infinity, (incident.endUs ?? Infinity) + FOLLOWED_US);
-  const explained = fromOrigin(run, incident) ?? { action, atUs, incident };
-  const isAfter = (one: { readonly atUs: number }): boolean =>
-    one.atUs >= explained.atUs && one.atUs < untilUs;
+  const { cause, atUs, endUs } = incident;
+  const before = run.samples.findLast((one) => one.atUs < atUs);
+  const note = run.notes.find(({ number }) => cause.kind === "action" && number === cause.input);
+  if (before === undefined || note === undefined) return [];
+  const { action } = note.record;
+  const next = run.actionEffects.find(
+    (one) =>
+      one.note.record.atUs > atUs + GESTURE_US &&
+      !named.includes(one.note.number) &&
+      canAffectClients(run, one),
+  );
+  const untilUs = Math.min(next?.note.record.atUs ?? Infinity, (endUs ?? Infinity) + FOLLOWED_US);
+  const isAfter = (one: { readonly atUs: number }): boolean => one.atUs >= atUs && one.atUs < untilUs;
   const aftermath = {
-    ...{ ...explained, before },
+    ...{ action, atUs, incident, before },
     after: run.samples.filter(isAfter),
-    events: eventsFrom(run.domain, explained.atUs).filter(isAfter),
+    events: eventsFrom(run.domain, atUs).filter(isAfter),
   };
   // The steps of the user's own vote have just been told.
   const responses = incident.responses.filter(({ kind }) => kind !== "decision" || action.kind !== "propose");
+  // The figures of another incident's harm would read as this action's effect.
+  const isBystander = incident.impact?.otherHarm?.countedAtUs === null && !incident.impact.harmedSeconds;
   const parts: readonly Mechanism[] = [
-    lostNodes(aftermath, first),
+    lostNodes(aftermath, note),
     forcedValue(run, aftermath),
     fallenScore(incident),
     ...responseParts(run, incident, responses),
-    ...features.flatMap((declare) => declare(run).explain?.(aftermath) ?? []),
+    ...(isBystander ? [] : features.flatMap((declare) => declare(run).explain?.(aftermath) ?? [])),
   ];
-  const hasResult = incident.status !== "interrupted" || incident.impact?.isMeasured;
-  return [...inPhases(parts), ...(hasResult ? [cardText(resultCard(incident))] : [])];
+  return [...inPhases(parts), cardText(resultCard(told))];
 }
 
 function lostNodes({ before, incident }: Aftermath, { leaderNode }: InputNote): Mechanism {

@@ -77,7 +77,8 @@ export function readTuningData(run: Run): TuningData | null {
   const { nodes, parameters } = run.world;
   if (!hasLoop(parameters)) return null;
   const incident = readIncident(run);
-  const decision = incident && findResponse(incident, "decision");
+  const records = incident ? [...incident.earlier, incident] : [];
+  const decision = findResponse({ responses: records.flatMap(({ responses }) => responses) }, "decision");
   const findVote = (isWanted: (proposal: Proposal) => boolean): VoteData | null => {
     const found = readTeam(nodes).proposals.findLast((one) => one.electorate.length > 0 && isWanted(one));
     const [proposal] = found ? readProposals(nodes, 1, found.id) : [];
@@ -86,14 +87,13 @@ export function readTuningData(run: Run): TuningData | null {
   const newestVote = (isOpen: boolean): VoteData | null =>
     findVote((one) => (one.state === "open") === isOpen && !isBackground(nodes, one));
   const digits = readDriftedDigits(nodes, parameters);
-  const dip = incident?.dip ?? null;
+  const dip = records.findLast((one) => one.dip?.fell)?.dip ?? incident?.dip ?? null;
   return {
     vote: newestVote(true),
     lastVote: newestVote(false),
-    told:
-      incident && tellsTuning(incident)
-        ? { vote: findVote(({ number }) => number === decision?.proposal) }
-        : null,
+    told: records.some(tellsTuning)
+      ? { vote: findVote(({ number }) => number === decision?.proposal) }
+      : null,
     leases: readTuning(nodes)
       .trials.filter(holdsLease)
       .map((trial) => ({ ...joinChanges(run, trial), purpose: trial.purpose, leased: trial.leased })),

@@ -1,5 +1,6 @@
 /** The proposals tab of the Decisions page: the conflict or one proposal's vote as a picture, with its evidence below. */
 
+import { harmedRecord } from "../../../analysis/incident/incident.ts";
 import { type CSSProperties, type ReactNode, type Ref, useRef } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { Grid, Page } from "../../../web/parts/page.tsx";
@@ -111,7 +112,8 @@ function whileReplaying(
 
 /** The bar also tells an incident, and an earlier vote's success must not colour that green. */
 function duringIncident(parts: TopicParts | null, { run }: TopicInput<"coordination">): TopicParts | null {
-  const isOpen = run.incident?.status === "ongoing" || run.incident?.status === "unresolved";
+  const status = run.incident && harmedRecord(run.incident).status;
+  const isOpen = status === "ongoing" || status === "unresolved";
   return isOpen && parts?.outcome.tone === "good"
     ? { ...parts, outcome: { ...parts.outcome, tone: "neutral" } }
     : parts;

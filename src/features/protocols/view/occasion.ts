@@ -19,26 +19,26 @@ export function readOccasion(run: Run, proposal: SessionReading | undefined): Oc
   if (proposal?.source !== "live" || proposal.votes.length === 0) return null;
   const openedUs = proposal.openedUs ?? run.world.nowUs;
   const incidents = readIncidents(run);
-  const newest = incidents.findLast((one) => changesTraffic(one) && one.atUs <= openedUs);
+  const before = incidents.filter((one) => changesTraffic(one) && one.atUs <= openedUs);
+  // The vote on a surge's cure may come just after the user has ended the surge.
+  const newest =
+    before.find((one) => findResponse(one, "decision")?.proposal === proposal.number) ?? before.at(-1);
   if (newest?.impact == null) return null;
-  // An action during the harm has a record of its own, which continues the count and the response.
-  const records = incidents.filter(({ impact }) => impact?.sinceUs === newest.impact?.sinceUs);
-  const [cause, last] = [records.find(changesTraffic) ?? newest, records.at(-1) ?? newest];
-  const decision = findResponse(last, "decision");
+  const decision = findResponse(newest, "decision");
   const isCredited = decision?.proposal === proposal.number;
-  const later = incidents.findLast((one) => changesTraffic(one) && one.atUs > openedUs) ?? null;
-  const occasion = { cause, later, result: null, earlierCure: null };
-  if (!last.impact?.harmedSeconds) return isCredited ? occasion : null;
-  if (isCredited || last.endUs === null) return { ...occasion, result: last };
-  if (openedUs <= last.endUs) return occasion;
+  const later = incidents.findLast((one) => changesTraffic(one) && one.atUs > newest.atUs) ?? null;
+  const occasion = { cause: newest, later, result: null, earlierCure: null };
+  if (!newest.impact.harmedSeconds && newest.impact.otherHarm?.countedAtUs == null)
+    return isCredited ? occasion : null;
+  if (isCredited || newest.endUs === null) return { ...occasion, result: newest };
+  if (openedUs <= newest.endUs) return occasion;
   // Agents without interests go on refining their cure. Only an action shows that the traffic is still the same.
   const isRefinement =
-    cause === newest &&
-    cause.cause.kind === "action" &&
+    newest.cause.kind === "action" &&
     proposal.by !== "user" &&
     proposal.byInterest === undefined &&
     (isAccepted(proposal) || proposal.state === "open");
   return isRefinement && decision?.outcome === "accepted"
-    ? { ...occasion, result: last, earlierCure: decision }
+    ? { ...occasion, result: newest, earlierCure: decision }
     : null;
 }

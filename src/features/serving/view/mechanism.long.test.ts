@@ -43,7 +43,7 @@ async function landing(more = {}) {
   };
 }
 
-test("a surge: more arrive than the batches can serve, and a later action does not enter its figures", async () => {
+test("a surge: more arrive than the batches can serve, and a later action in its figures is named", async () => {
   const { run, after, why, whyEvent, board } = await landing({ tuning: "off" });
   const text = after({ kind: "set_inference_load", target: "network", requests: 1_000 }, 3);
   const [capacity, atS, sent, succeeded] =
@@ -72,8 +72,8 @@ test("a surge: more arrive than the batches can serve, and a later action does n
   expect(lines[0].values.at(-1)).toBeCloseTo(succeeded / sent, 1);
 
   after({ kind: "crash_node", target: "n2" }, 2);
-  expect(why("action.1")).toBe(
-    text.replace(/Not fixed yet\. (\d+) .*/, "$1 requests failed before the next action."),
+  expect(why("action.1")).toMatch(
+    /^You set the load [^.]*\. Then you crashed n2\..* failed so far during the surge and the outage of n2\.$/,
   );
   const { nodes, happenings } = board();
   expect(nodes[1].periods.at(-1)).toEqual({ role: "down", span: [expect.closeTo(6.5), expect.closeTo(8.5)] });

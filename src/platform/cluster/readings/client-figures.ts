@@ -14,6 +14,8 @@ export interface ClientSecond {
   readonly late: number | null;
   /** The requests a second that the nodes within the clients' reach could answer at its end; null where nothing measures that. */
   readonly capacity: number | null;
+  /** The capacity if every node ran the agreed values, from the nodes that do. It is null while all nodes are on trial. */
+  readonly agreedCapacity: number | null;
   readonly failed: number;
   /** Of the answers; null without any. */
   readonly p95Ms: number | null;

@@ -5,6 +5,7 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
 import {
   criteriaOf,
+  holdsLease,
   type Loop,
   type LoopView,
   NO_TUNING,
@@ -27,6 +28,11 @@ import { readTeam } from "./team.ts";
 /** The tuning loop's replicated state. Empty in an edition without the loop. */
 export function readTuning(nodes: readonly Node[]): Tuning {
   return (readTeam(nodes) as Partial<LoopView>)[TUNING] ?? NO_TUNING;
+}
+
+/** The nodes that run the values of a trial, and not those that were agreed. */
+export function readNodesOnTrial(nodes: readonly Node[]): readonly number[] {
+  return readTuning(nodes).trials.flatMap((trial) => (holdsLease(trial) ? trial.leased : []));
 }
 
 /** The studies whose changes took longer to show than their `settleMs`, with the value that would fit. */

@@ -59,7 +59,7 @@ export function explainRequests(
   // The latency is often highest while the queues drain, which is after the overload.
   const overloaded = worst.failed > 0 ? worst : (seconds.toSorted(mostUnservedFirst)[0] ?? worst);
   const capacity = (rate: number | null = null): string =>
-    rate === null ? "" : ` The cluster could answer ${formatCount(rate)} a second.`;
+    rate === null ? "" : ` The cluster could answer ${formatCount(rate)} requests a second.`;
   return [
     {
       cause: `Before, the clients sent ${formatCount(earlier.sent)} requests a second.${capacity(impact?.capacityBefore)}`,
@@ -68,7 +68,7 @@ export function explainRequests(
     {
       effect: outcomeText(worst),
       response:
-        status === "fixed" && last !== worst ? outcomeText(last) + capacity(last.capacity) : undefined,
+        status === "fixed" && last !== worst ? outcomeText(last) + capacity(last.agreedCapacity) : undefined,
     },
   ];
 }

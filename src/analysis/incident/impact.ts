@@ -1,0 +1,75 @@
+/** What the clients got during an incident, with the capacity of the agreed values before it and after its response. */
+
+import { SECOND_US } from "../../engine/base/index.ts";
+import { endUsOf, isOver, measureImpact, MEASURED_AFTER_US } from "./harm.ts";
+import { explainPeriod, type FollowedAction, type History } from "./history.ts";
+import type { Impact, Suspect } from "./incident.ts";
+import type { Period } from "./periods.ts";
+
+export interface ImpactSpan {
+  readonly atUs: number;
+  readonly settledUs: number;
+  /** The periods that the incident counts. */
+  readonly counted: readonly Period<FollowedAction>[];
+  /** The periods in which it may have had a part, with those that it counts. */
+  readonly involved: readonly Period<FollowedAction>[];
+  /** When a value was changed in response. */
+  readonly changedUs?: number | undefined;
+}
+
+/** When the last of the periods ended. It is infinite while that goes on, and undefined without any. */
+export function harmEndUsOf(
+  { clients }: History,
+  periods: readonly Period<FollowedAction>[],
+): number | undefined {
+  const last = periods.at(-1);
+  return last && clients && (isOver(clients, last) ? last.toUs : Infinity);
+}
+
+/** When the agreed value of a live variable changed, in order of time. */
+function changesUsOf({ proposals }: History): readonly number[] {
+  return proposals
+    .flatMap(({ source, activeUs, rolledBackUs }) =>
+      source === "live" ? [activeUs ?? [], rolledBackUs ?? []].flat() : [],
+    )
+    .sort((a, b) => a - b);
+}
+
+function suspectsOf(
+  history: History,
+  periods: ImpactSpan["counted"],
+): Pick<Impact, "suspects" | "lateSuspects"> {
+  const failing = periods.filter(({ seconds }) => seconds.some(({ failed }) => failed > 0));
+  const listOf = (some: typeof periods): readonly Suspect[] =>
+    some.flatMap((one) => explainPeriod(history, one).suspects);
+  const suspects = listOf(failing.length > 0 ? failing : periods);
+  const others = failing.length > 0 ? listOf(periods.filter((one) => !failing.includes(one))) : [];
+  return { suspects, lateSuspects: others.filter(({ noun }) => !suspects.some((one) => one.noun === noun)) };
+}
+
+export function readImpact(history: History, span: ImpactSpan): Impact | null {
+  const { clients, periods } = history;
+  if (clients === undefined) return null;
+  const { atUs, settledUs, counted, involved, changedUs = Infinity } = span;
+  const changesUs = changesUsOf(history);
+  // A figure from before the last change belongs to an earlier value.
+  const agreedUs = (changesUs.findLast((us) => us < atUs) ?? -Infinity) + MEASURED_AFTER_US;
+  const before = clients.seconds.findLast(
+    (one) => endUsOf(one) <= atUs && endUsOf(one) >= agreedUs && one.agreedCapacity !== null,
+  );
+  const first = clients.seconds.find((one) => endUsOf(one) >= atUs + SECOND_US / 2);
+  const changed = [changedUs, changesUs.find((us) => us > changedUs) ?? Infinity] as const;
+  const other = periods.find(
+    (one) => !counted.includes(one) && one.toUs > atUs && one.fromUs + SECOND_US <= settledUs,
+  );
+  const shared = involved.find((one) => !counted.includes(one));
+  const harmEndUs = harmEndUsOf(history, involved) ?? Infinity;
+  return {
+    ...measureImpact(clients, { atUs, settledUs, harms: counted, changed }),
+    ...suspectsOf(history, counted),
+    ...(other && { otherHarm: { countedAtUs: shared ? (shared.owner?.atUs ?? shared.fromUs) : null } }),
+    harmEndUs: harmEndUs === Infinity ? null : harmEndUs,
+    capacityBefore: before?.agreedCapacity ?? null,
+    isBeyondCapacity: (first?.sent ?? 0) > (before?.agreedCapacity ?? Infinity),
+  };
+}

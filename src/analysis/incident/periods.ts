@@ -1,0 +1,108 @@
+/**
+ * Divides the clients' seconds into periods of harm, and finds when each action's result became final.
+ *
+ * Invariants
+ * - Each harmed second is in one period, and one record counts that period.
+ * - A later second never changes a final result: harm that returns is a new period.
+ */
+
+import { SECOND_US } from "../../engine/base/index.ts";
+import type { TrafficSecond } from "../cluster/traffic.ts";
+import { type Clients, endUsOf, type Harm, isHarmed, isOverloaded, notableSinceUs } from "./harm.ts";
+
+/** What the division needs to know of an action. */
+export interface Awaited {
+  readonly atUs: number;
+  /** When the cluster had finished its response. It is infinite while that is awaited. */
+  readonly doneUs: number;
+  readonly affectsClients: boolean;
+  /** A surge waits for the end of any harm, and has the first claim to a period. */
+  readonly isSurge: boolean;
+  /** For a fault that the cluster does not repair, such as packet loss: when it ended. Until then it waits for its first harm. */
+  readonly watchedUntilUs?: number | undefined;
+}
+
+export interface Period<A> extends Harm {
+  /** The actions that can affect clients and whose result was open when it began, oldest first. */
+  readonly open: readonly A[];
+  /** The one of them whose record counts it. Without one, it is an incident of its own or too small to tell. */
+  readonly owner: A | undefined;
+}
+
+export interface Division<A> {
+  readonly periods: readonly Period<A>[];
+  /** It lacks the actions whose result is still open. */
+  readonly settledUs: ReadonlyMap<A, number>;
+}
+
+interface Growing<A> {
+  fromUs: number;
+  toUs: number;
+  seconds: TrafficSecond[];
+  open: readonly A[];
+  owner: A | undefined;
+}
+
+/** Harm that is still too small to tell continues its period if it returns within this time. */
+const RELAPSE_US = 2 * SECOND_US;
+
+/** The end of the first whole second after an action. Only that can show that the action has done no harm. */
+export function measuredUs(atUs: number): number {
+  return (Math.ceil(atUs / SECOND_US) + 1) * SECOND_US;
+}
+
+/** `actions` are in order of time. */
+export function divideHarm<A extends Awaited>(
+  clients: Clients,
+  actions: readonly A[],
+  nowUs: number,
+): Division<A> {
+  const periods: Growing<A>[] = [];
+  const settledUs = new Map<A, number>();
+  let open: readonly A[] = [];
+  let next = 0;
+  for (const second of clients.seconds) {
+    const endUs = endUsOf(second);
+    for (let one = actions[next]; one !== undefined && one.atUs < endUs; one = actions[++next])
+      open = [...open, one];
+    const isBad = isHarmed(clients, second);
+    if (isBad)
+      addSecond(
+        periods,
+        second,
+        open.filter((one) => one.affectsClients),
+        clients.errorBudget,
+      );
+    open = open.filter((action) => {
+      const { atUs, affectsClients, isSurge, watchedUntilUs = 0 } = action;
+      const isOwnHarm = isBad && (isSurge || periods.at(-1)?.owner === action);
+      // The overload of an earlier harm says nothing about this action.
+      const mayHarm = affectsClients && !isBad && second.sent > 0 && isOverloaded(second);
+      if (endUs < measuredUs(atUs) || isOwnHarm || mayHarm) return true;
+      const hasHarmed = periods.some(({ owner }) => owner === action);
+      const doneUs = Math.max(endUs, action.doneUs, hasHarmed ? 0 : watchedUntilUs);
+      if (doneUs > nowUs || doneUs >= endUs + SECOND_US) return true;
+      settledUs.set(action, doneUs);
+      return false;
+    });
+  }
+  return { periods, settledUs };
+}
+
+function addSecond<A extends Awaited>(
+  periods: Growing<A>[],
+  second: TrafficSecond,
+  open: readonly A[],
+  errorBudget: number | undefined,
+): void {
+  const [last, toUs] = [periods.at(-1), endUsOf(second)];
+  const fromUs = toUs - SECOND_US;
+  const owner = open.find(({ isSurge }) => isSurge) ?? open.at(-1);
+  const isUntold = last !== undefined && !last.owner && notableSinceUs(last, errorBudget) === undefined;
+  // A few late answers just before an action are not that action's cost.
+  const continues = isUntold ? !owner && fromUs - last.toUs <= RELAPSE_US : last?.toUs === fromUs;
+  if (last !== undefined && continues) {
+    last.toUs = toUs;
+    last.seconds.push(second);
+  } else periods.push({ fromUs, toUs, seconds: [second], open, owner });
+}

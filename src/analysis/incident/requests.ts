@@ -1,0 +1,82 @@
+/** What became of an action that asks the agents for something: a proposal, a forced value, or a change of an agent's honesty. */
+
+import { eventsNamed } from "../../engine/world/domain-log.ts";
+import { statusOf } from "../run/input-outcomes.ts";
+import type { Run } from "../run/run.ts";
+import { isAccepted } from "../tuning/vote-wording.ts";
+import { readDecision, type TimedProposal } from "./decisions.ts";
+import type { Fault } from "./faults.ts";
+import { findOwnProposal, followProposal, type Reaction } from "./tuning-responses.ts";
+
+/** Undefined for any other action. */
+export function followRequest(
+  run: Run,
+  proposals: readonly TimedProposal[],
+  fault: Fault,
+): Reaction | undefined {
+  const { action, atUs } = fault.note.record;
+  if (action.kind === "set_agent_behaviour" && fault.role === "fault")
+    return followLiar(run, proposals, fault);
+  if (action.kind === "console") {
+    const own = findConsoleProposal(proposals, fault);
+    return own && followProposal(run, own);
+  }
+  if (action.kind !== "propose" && action.kind !== "force") return undefined;
+  const { status } = statusOf(run, fault.note);
+  const own = findOwnProposal(proposals, action, atUs);
+  // A refused request has opened nothing, so the proposal is that of a second press.
+  const isOfLaterAction = fault.later.some(
+    ({ record }) => status === "refused" && findOwnProposal(proposals, record.action, record.atUs) === own,
+  );
+  if (own !== undefined && !isOfLaterAction) return followProposal(run, own);
+  if (status !== "pending") return undefined;
+  const isQueued = proposals.some(
+    ({ proposal: { state, probation = "passed", changes } }) =>
+      state === "active" &&
+      probation !== "passed" &&
+      changes.some(({ variable }) => variable === action.target),
+  );
+  return { responses: isQueued ? [{ kind: "probation", atUs: null, isQueued }] : [], phase: "searching" };
+}
+
+/** The first proposal of the user's that was opened before the next entry, and that no other action has asked for. */
+function findConsoleProposal(
+  proposals: readonly TimedProposal[],
+  { note, later }: Fault,
+): TimedProposal | undefined {
+  const next = later.find(({ record }) => /^(console|propose|force|burst|herd)$/.test(record.action.kind));
+  return proposals.find(
+    ({ isUsers, openedUs }) =>
+      isUsers && openedUs >= note.record.atUs && openedUs < (next?.record.atUs ?? Infinity),
+  );
+}
+
+/** A Byzantine agent shows only in a vote. Votes overlap, so its ballot is looked up in the vote that is told. */
+function followLiar(
+  run: Run,
+  proposals: readonly TimedProposal[],
+  { note, events, endedUs }: Fault,
+): Reaction {
+  const { action, atUs } = note.record;
+  const votedIn = eventsNamed(events, "variables.vote_cast").flatMap(({ data }) =>
+    data.agent === action.target ? data.proposal : [],
+  );
+  const [next] = proposals
+    .filter(
+      ({ proposal, openedUs, decidedUs = Infinity }) =>
+        proposal.electorate.some(({ agent }) => agent === action.target) &&
+        (openedUs > atUs || votedIn.includes(proposal.id)) &&
+        decidedUs < endedUs,
+    )
+    .toSorted((a, b) => (a.decidedUs ?? 0) - (b.decidedUs ?? 0));
+  if (next === undefined)
+    return {
+      responses: endedUs === Infinity ? [{ kind: "false_vote", atUs: null, ballot: "missing" }] : [],
+      phase: null,
+    };
+  const own = next.proposal.votes.find(({ agent }) => agent === action.target)?.decision;
+  const decision = readDecision(run, next);
+  const losing = isAccepted(next.proposal) ? "reject" : decision.outcome === "rejected" && "accept";
+  const ballot = own === undefined ? "missing" : own === losing ? "outvoted" : "counted";
+  return { responses: [{ kind: "false_vote", atUs: next.openedUs, ballot }, decision], phase: null };
+}

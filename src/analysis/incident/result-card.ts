@@ -1,0 +1,335 @@
+/**
+ * The third card of an incident: its end, its cost, and the faults that still stand.
+ *
+ * Invariants
+ * - A cost stands without a name only if the incident's own cause was its only possible one.
+ * - The card is green only while no fault stands and no harm goes on.
+ */
+
+import { listed, percentText, SECOND_US } from "../../engine/base/index.ts";
+import { formatCount, formatLatency, formatNumber, formatRoundedDuration } from "../figures/numbers.ts";
+import { withCapitalArticle } from "../tuning/variable-wording.ts";
+import { card, type IncidentCard, type Sentences } from "./card.ts";
+import {
+  countsHarm,
+  type Effect,
+  findResponse,
+  type Impact,
+  type Incident,
+  type Suspect,
+} from "./incident.ts";
+
+type Tone = IncidentCard["tone"];
+
+/** The first sentence is the verdict, and the others are its cost. */
+type Result = readonly [tone: Tone, sentences: Sentences];
+
+/** A smaller change of the capacity may be noise. */
+const CAPACITY_CHANGE_MIN = 0.05;
+const BY_SEVERITY: readonly Tone[] = ["good", "neutral", "warning", "problem"];
+
+/** `remaining` are the standing faults to name. */
+export function resultCard(incident: Incident, remaining = incident.remaining): IncidentCard {
+  const { status, alongside, earlier } = incident;
+  const harmed = earlier.filter(countsHarm);
+  const own = ownResult(incident, harmed.length > 0);
+  const hasVerdict = own[1].some(Boolean);
+  const others = harmed.map((record, at) => earlierResult(incident, record, hasVerdict || at > 0));
+  // While the response to a fault is awaited, the other two cards show that this fault stands.
+  const standing = remaining.filter(
+    (clause) => status !== "pending" || alongside.some(({ is }) => is === clause),
+  );
+  const isOpen =
+    standing.length > 0 ||
+    earlier.some(
+      (one) =>
+        one.status === "pending" &&
+        one.phase !== null &&
+        one.cause.kind === "action" &&
+        one.cause.role === "fault",
+    );
+  const tones = [
+    ...(hasVerdict ? [own[0]] : []),
+    ...others.map(([tone]) => tone),
+    ...(isOpen ? (["warning"] as const) : []),
+  ];
+  const alsoLate = [incident, ...harmed].map(({ impact, endUs }) =>
+    endUs !== null && impact?.lateSuspects.length
+      ? `Answers were also late during ${nounsText(impact.lateSuspects)}.`
+      : undefined,
+  );
+  return card(
+    BY_SEVERITY.findLast((tone) => tones.includes(tone)) ?? "neutral",
+    [
+      ...own[1],
+      ...others.flatMap(([, sentences]) => sentences),
+      ...alsoLate,
+      ...standing.map((clause) => `${withCapitalArticle(clause)}.`),
+    ],
+    hasVerdict ? harmed.map(fixedSurgeSentence) : [],
+  );
+}
+
+/** Whether an action has ended the fault of an earlier record. */
+export function isCureOf({ atUs, cause }: Incident, earlier: Incident): boolean {
+  return (
+    cause.kind === "action" &&
+    cause.role === "cure" &&
+    earlier.cause.kind === "action" &&
+    earlier.cause.endedUs === atUs
+  );
+}
+
+/** "the surge and the outage of n2". */
+export function nounsText(suspects: readonly Suspect[] = []): string {
+  return listed([...new Set(suspects.map(({ noun }) => noun))]);
+}
+
+/** " during the surge and the outage of n2", unless the first card has named the only possible cause. */
+function duringText(record: Incident, told: Incident): string {
+  const nouns = new Set(record.impact?.suspects.map(({ noun }) => noun));
+  const isNamed =
+    record === told
+      ? record.cause.kind === "suspects" || (nouns.size === 1 && record.cause.kind !== "unknown")
+      : nouns.size === 1 &&
+        (isCureOf(told, record) || (told.cause.kind === "action" && nouns.has(told.cause.noun)));
+  if (isNamed) return "";
+  if (nouns.size > 0) return ` during ${nounsText(record.impact?.suspects)}`;
+  return record === told ? "" : ` in the trouble that began at ${Math.round(record.atUs / SECOND_US)} s`;
+}
+
+/** `isBesideHarm` says that the cards go on with the harm of an earlier record. */
+function ownResult(incident: Incident, isBesideHarm: boolean): Result {
+  const { status, impact, cause } = incident;
+  const cost = (isOpen: boolean): string | undefined =>
+    isBesideHarm && impact?.otherHarm && !impact.harmedSeconds
+      ? undefined
+      : costSentence(incident, isOpen, duringText(incident, incident));
+  switch (status) {
+    case "routine":
+      if (cause.kind === "missed") return ["neutral", ["The earlier setting is in force again."]];
+      return ["good", gainAndCost(incident)];
+    case "refused":
+      return ["warning", ["Nothing changed."]];
+    case "pending": {
+      const overload =
+        impact?.isOverloaded &&
+        !impact.otherHarm &&
+        "Requests arrive faster than the cluster can answer them.";
+      const sentences = isBesideHarm ? [repairSentence(incident)] : [overload, cost(true)];
+      const tone = overload ? "warning" : "neutral";
+      return [
+        tone,
+        sentences.some(Boolean) || isBesideHarm
+          ? sentences
+          : [repairSentence(incident) ?? "It is too early to tell."],
+      ];
+    }
+    case "ongoing":
+    case "unresolved":
+      return [
+        status === "ongoing" ? "warning" : "problem",
+        [...openSentences(incident, cost), repairSentence(incident)],
+      ];
+    case "harmless":
+      return harmlessResult(incident, isBesideHarm, cost);
+    case "fixed":
+      return [impact?.isSilent ? "warning" : "good", [...endSentences(incident, isBesideHarm), cost(false)]];
+  }
+}
+
+function harmlessResult(
+  incident: Incident,
+  isBesideHarm: boolean,
+  cost: (isOpen: boolean) => string | undefined,
+): Result {
+  const { impact, cause, ended } = incident;
+  const decision = findResponse(incident, "false_vote") ? undefined : findResponse(incident, "decision");
+  const isOrder = cause.kind === "action" && cause.role === "order";
+  const isLasting =
+    cause.kind === "action" && cause.role === "fault" && cause.retunes === null && cause.endedUs === null;
+  const failedEarlier =
+    !isBesideHarm && !impact?.otherHarm && !impact?.isSilent && !impact?.usesErrorBudget
+      ? (ended?.failed ?? 0)
+      : 0;
+  const costText =
+    failedEarlier > 0
+      ? "No more requests failed."
+      : cost(isLasting && impact?.otherHarm === undefined && !findResponse(incident, "false_vote"));
+  const tone = impact?.isSilent ? "warning" : "good";
+  if (decision?.outcome === "accepted") return [tone, [...gainAndCost(incident), costText]];
+  if (decision && isOrder) return ["neutral", ["Nothing changed.", costText]];
+  if (isBesideHarm) return [tone, []];
+  const earlier = failedEarlier > 0 && `${formatCount(failedEarlier)} requests had failed before.`;
+  // That nothing broke does not show that a command has done what it should.
+  return [
+    isOrder && tone === "good" ? "neutral" : tone,
+    [costText ?? "Nothing had to be repaired.", earlier],
+  ];
+}
+
+/** The harm of an earlier record. After another verdict, only its cost is told, with its causes. */
+function earlierResult(told: Incident, record: Incident, isBrief: boolean): Result {
+  const { status, dip, impact } = record;
+  const isOpen = record.endUs === null;
+  const tone = status === "unresolved" ? "problem" : isOpen ? "warning" : "good";
+  const cost = (isGoingOn: boolean): string | undefined =>
+    costSentence(record, isGoingOn, duringText(record, told));
+  if (dip?.fell && !impact?.harmedSeconds)
+    return [
+      tone,
+      [
+        dip.recovered
+          ? recoverySentence(record)
+          : `${scoreName(dip)} is still down at ${scoreText(dip, dip.now)}.`,
+      ],
+    ];
+  if (isBrief) return [tone, [cost(isOpen)]];
+  return [tone, isOpen ? openSentences(record, cost) : [...endSentences(record, false), cost(false)]];
+}
+
+function fixedSurgeSentence(record: Incident): string | false {
+  const isSurge = record.cause.kind === "action" && record.cause.retunes === "live";
+  return (
+    isSurge &&
+    record.endUs !== null &&
+    isFixedByAgents(record) &&
+    `The agents fixed that in ${harmTimeText(record)}.`
+  );
+}
+
+function scoreName({ metric }: NonNullable<Incident["dip"]>): string {
+  return `The agents' ${metric === "r2" ? "R²" : metric}`;
+}
+
+function scoreText({ metric }: NonNullable<Incident["dip"]>, score: number): string {
+  return metric === "r2" ? formatNumber(score) : percentText(score);
+}
+
+export function dipSentence({ dip }: Incident): string | undefined {
+  if (dip?.fell == null) return undefined;
+  return `${scoreName(dip)} fell from ${scoreText(dip, dip.before)} to ${scoreText(dip, dip.lowest)}.`;
+}
+
+function recoverySentence({ dip, atUs }: Incident): string | undefined {
+  return dip?.recovered
+    ? `${scoreName(dip)} recovered in ${formatRoundedDuration(dip.recovered.atUs - atUs)}.`
+    : undefined;
+}
+
+function openSentences(
+  { status, impact, dip }: Incident,
+  cost: (isOpen: boolean) => string | undefined,
+): Sentences {
+  const isHarmed = impact !== null && impact.harmedSeconds > 0;
+  if (isHarmed && impact.failed > 0 && impact.isOnlyLate && impact.harmEndUs === null)
+    return ["Requests no longer fail, but answers are late.", cost(false)];
+  const title =
+    status === "unresolved" ? (isHarmed ? "Nothing has fixed it." : "Not fixed.") : "Not fixed yet.";
+  if (dip?.fell && dip.recovered === null && !isHarmed)
+    return [title, `${scoreName(dip)} is ${scoreText(dip, dip.now)}.`];
+  return [title, cost(true)];
+}
+
+/** The time of its own repairs, with their subject, for a card that also tells harm which outlasts them. */
+function repairSentence(incident: Incident): string | undefined {
+  if (incident.repairedUs === null) return undefined;
+  const time = formatRoundedDuration(incident.repairedUs - incident.atUs);
+  const moved = findResponse(incident, "failover") ?? findResponse(incident, "rejoin");
+  if (moved) return `The ${moved.agents === 1 ? "agent" : "agents"} ran again after ${time}.`;
+  const restart = findResponse(incident, "restart");
+  return restart && !findResponse(incident, "election")
+    ? `${restart.process} was back in ${time}.`
+    : `The cluster had a leader again after ${time}.`;
+}
+
+/** The clients count in whole seconds. */
+function harmTimeText({ atUs, endUs, impact }: Incident): string {
+  return `${Math.max(1, Math.round(((impact?.harmEndUs ?? endUs ?? atUs) - atUs) / SECOND_US))} s`;
+}
+
+/** Only a change of a value is said to have fixed something. Harm may also just end, or end with its fault. */
+function isFixedByAgents(incident: Incident): boolean {
+  const { cause, endUs } = incident;
+  const hasEnded =
+    cause.kind === "action" &&
+    cause.retunes === "live" &&
+    (cause.role === "cure" || (cause.endedUs ?? Infinity) < (endUs ?? 0));
+  return (
+    !hasEnded &&
+    (findResponse(incident, "decision")?.outcome === "accepted" ||
+      findResponse(incident, "rollback") !== undefined)
+  );
+}
+
+function endSentences(incident: Incident, isBesideHarm: boolean): Sentences {
+  const { atUs, endUs, repairedUs, impact, dip, responses } = incident;
+  if (dip?.recovered && dip.recovered.atUs === endUs) return [recoverySentence(incident)];
+  const harmEnd = `${isFixedByAgents(incident) ? "Fixed in" : "The trouble ended after"} ${harmTimeText(incident)}.`;
+  if (repairedUs === null) {
+    if (impact?.harmEndUs == null) return [`Fixed in ${formatRoundedDuration((endUs ?? atUs) - atUs)}.`];
+    return [
+      responses.some(({ kind }) => kind === "report") && !isFixedByAgents(incident)
+        ? `Recovered in ${harmTimeText(incident)}.`
+        : harmEnd,
+    ];
+  }
+  if (impact?.harmedSeconds && (impact.harmEndUs ?? 0) > Math.ceil(repairedUs / SECOND_US) * SECOND_US)
+    return [isFixedByAgents(incident) && harmEnd, repairSentence(incident)];
+  if (isBesideHarm || impact?.otherHarm) return [repairSentence(incident)];
+  const isRestart = !impact?.harmedSeconds && responses.length === 1 && findResponse(incident, "restart");
+  return [`${isRestart ? "Back at work" : "Recovered"} in ${formatRoundedDuration(repairedUs - atUs)}.`];
+}
+
+function costSentence({ impact }: Incident, isOpen: boolean, during: string): string | undefined {
+  if (impact === null || !impact.isMeasured) return undefined;
+  if (impact.harmedSeconds > 0) return `${harmText(impact, isOpen, during)}.`;
+  const { otherHarm, isSilent, usesErrorBudget } = impact;
+  if (otherHarm)
+    return otherHarm.countedAtUs === null
+      ? undefined
+      : `Its cost is part of the incident at ${Math.round(otherHarm.countedAtUs / SECOND_US)} s.`;
+  if (isSilent) return "The clients are sending no requests.";
+  if (usesErrorBudget) return `The objective was met${isOpen ? " so far" : ""}.`;
+  return isOpen ? "No request has failed so far." : "No request failed.";
+}
+
+function harmText(
+  { failed, late, worstP95Ms, usesErrorBudget }: Impact,
+  isOpen: boolean,
+  during: string,
+): string {
+  const suffix = (isOpen ? " so far" : "") + during;
+  // Where some failures are normal, they alone would understate the harm.
+  if (failed > 0 && late && usesErrorBudget)
+    return `${formatCount(failed + late)} requests were late or failed${suffix || " in this incident"}`;
+  const verb = isOpen ? (failed > 1 ? "have failed" : "has failed") : "failed";
+  if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}`;
+  if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}${during}`;
+  return `${formatCount(late)} ${late === 1 ? "answer" : "answers"} came late${suffix}`;
+}
+
+/** What a change has gained, and what it has cost. The tuned metric of a user's service comes first, and otherwise the capacity, which the chart shows. */
+function gainAndCost(incident: Incident): Sentences {
+  const { effects = [], isOfOwnService } = findResponse(incident, "decision") ?? {};
+  const { capacityBefore: before, capacityAfter: after = null } = incident.impact ?? {};
+  const change = before && after ? after / before - 1 : 0;
+  const [gain, loss] = [true, false].map((wanted) => effects.find(({ isGain }) => isGain === wanted));
+  const price =
+    change < -CAPACITY_CHANGE_MIN
+      ? `capacity fell to ${formatCount(after)} requests a second`
+      : loss && effectClause(loss);
+  const gained =
+    change > CAPACITY_CHANGE_MIN && !(gain && isOfOwnService)
+      ? `Capacity rose to ${formatCount(after)} requests a second.`
+      : gain && `${withCapitalArticle(effectClause(gain))}.`;
+  return [gained ?? "The new value took effect.", price && `In return, ${price}.`];
+}
+
+function effectClause({ name, before, after, isGain }: Effect): string {
+  const verb = isGain ? "improved" : after > before ? "rose" : "fell";
+  const share = Math.abs(after / before - 1);
+  return before > 0 && share < 1
+    ? `the ${name} ${verb} by ${percentText(share)}`
+    : `the ${name} ${verb} from ${formatNumber(before)} to ${formatNumber(after)}`;
+}

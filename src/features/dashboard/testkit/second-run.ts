@@ -1,0 +1,263 @@
+/**
+ * Presses the Overview's buttons on the landing page, and checks the cards of every half second against two things that they are
+ * not made from: the run's raw events, and a second run of the same seed without the action that a card blames.
+ */
+
+import { expect } from "vitest";
+import { readTrafficSeconds, type TrafficSecond } from "../../../analysis/cluster/traffic.ts";
+import { cardText } from "../../../analysis/incident/card.ts";
+import { incidentCards } from "../../../analysis/incident/cards.ts";
+import type { Incident } from "../../../analysis/incident/incident.ts";
+import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import type { RunCapture } from "../../../analysis/run/run-capture.ts";
+import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
+import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
+import { type DomainEvent, eventsNamed } from "../../../engine/world/domain-log.ts";
+import { findProcess } from "../../../engine/world/find-process.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import type { InputRecord } from "../../../engine/world/input.ts";
+import { readClientFigures } from "../../../platform/cluster/index.ts";
+import { readOffers } from "../view/offers.ts";
+
+/** The titles of the buttons that are pressed in pairs. */
+export const BUTTONS = {
+  surge: /^10× traffic/,
+  kill: /^Kill an agent/,
+  crash: /^Crash the leader/,
+  partition: /^Cut off a minority/,
+  hang: /^Hang a service/,
+} as const;
+
+/** A button's title, and the seconds after the start of the story. */
+export type Press = readonly [title: RegExp, afterS: number];
+
+/** The clients have been sending for two seconds by then. */
+const START_US = 4_300_000;
+const STEP_US = SECOND_US / 2;
+/** A smaller share of the blamed harm in the second run is chance. */
+const CHANCE = 0.1;
+
+interface Landing {
+  readonly run: Run;
+  readonly start: RunCapture;
+  readonly events: readonly DomainEvent[];
+}
+
+const landings = new Map<number, Landing>();
+
+function landingOf(seed: number): Landing {
+  const known = landings.get(seed);
+  if (known !== undefined) return known;
+  const run = new Run({ ...optionsFor("platform", seed, DEFAULT_SCENARIO.preset), checks: false });
+  const events: DomainEvent[] = [];
+  run.onDomainEvent = (event) => events.push(event);
+  run.advance(START_US, Infinity);
+  const landing = { run, start: run.capture(), events };
+  landings.set(seed, landing);
+  return landing;
+}
+
+function offersOf(run: Run): readonly ReturnType<typeof readOffers>["kill"][] {
+  const { traffic, handwriting, kill, crash, faults, cures } = readOffers(run);
+  return [traffic, handwriting, kill, crash, ...faults, ...cures].filter((one) => one !== null);
+}
+
+/** The titles of all buttons on an untouched landing page. */
+export function faultTitles(): readonly string[] {
+  const { run, start } = landingOf(42);
+  run.restore(start);
+  return offersOf(run).map(({ title }) => title);
+}
+
+interface Frame {
+  readonly told: Incident;
+  readonly all: readonly Incident[];
+  readonly cards: readonly string[];
+  readonly isGreen: boolean;
+  /** The standing faults, as the world shows them: nodes that are down or frozen, and hung processes. */
+  readonly broken: readonly string[];
+  readonly lastSecond: TrafficSecond | undefined;
+}
+
+interface Story {
+  readonly inputs: readonly InputRecord[];
+  readonly frames: readonly Frame[];
+  readonly events: readonly DomainEvent[];
+  readonly seconds: readonly TrafficSecond[];
+  readonly objectiveMs: number;
+}
+
+function frameOf(run: Run): Frame {
+  const told = readIncident(run) as Incident;
+  const cards = incidentCards(told);
+  const { nodes } = run.world;
+  const hung = run.notes.filter(
+    ({ record, pid = "" }) => record.action.kind === "hang_process" && findProcess(run.world, pid),
+  );
+  return {
+    ...{ told, all: readIncidents(run), cards: cards.map(cardText) },
+    isGreen: cards[2]?.tone === "good",
+    broken: [
+      ...nodes.flatMap(({ name, up, paused }) => (up && !paused ? [] : name)),
+      ...hung.map(({ processLabel = "" }) => processLabel),
+    ],
+    lastSecond: readTrafficSeconds(run).at(-1),
+  };
+}
+
+function play(seed: number, presses: readonly Press[], forS: number): Story {
+  const { run, start, events: before } = landingOf(seed);
+  run.restore(start);
+  const [events, frames, inputs]: [DomainEvent[], Frame[], InputRecord[]] = [[...before], [], []];
+  run.onDomainEvent = (event) => events.push(event);
+  for (let us = 0; us < forS * SECOND_US; us += STEP_US) {
+    for (const [title] of presses.filter(([, afterS]) => afterS * SECOND_US === us)) {
+      const action = offersOf(run).find((one) => title.test(one.title))?.action;
+      const input = action && giveInput(run.world, action);
+      if (!input?.ok) throw new Error(`The button ${title} cannot be pressed at ${run.world.nowUs} µs.`);
+      inputs.push(input.value);
+    }
+    run.advance(START_US + us + STEP_US, Infinity);
+    frames.push(frameOf(run));
+  }
+  const objectiveMs = readClientFigures(run.world.nodes)?.objectiveMs ?? 0;
+  return { inputs, frames, events, seconds: readTrafficSeconds(run), objectiveMs };
+}
+
+function secondsWith(
+  seed: number,
+  inputs: readonly InputRecord[],
+  untilUs: number,
+): readonly TrafficSecond[] {
+  const { run, start } = landingOf(seed);
+  run.restore(start);
+  run.onDomainEvent = undefined;
+  for (const input of inputs) run.world.schedule(input);
+  run.advance(untilUs, Infinity);
+  return readTrafficSeconds(run);
+}
+
+/** When the last of the agents or processes that an action hit had started again, by the raw events. Null if one has not. */
+function restartedUs({ events }: Story, { cause, atUs, nodes }: Incident): number | null | undefined {
+  if (cause.kind !== "action") return undefined;
+  const { kind, target } = cause.action;
+  const [node, name] = target.split(":");
+  const starts = eventsNamed(events, "placement.copy_started");
+  const nextStartUs = (id: unknown, lost: readonly number[] = []): number =>
+    starts.find((one) => one.atUs >= atUs && one.data.id === id && !lost.includes(one.node))?.atUs ??
+    Infinity;
+  const finite = (us: number): number | null => (Number.isFinite(us) ? us : null);
+  if (kind === "kill_process" && name?.startsWith("agent")) return finite(nextStartUs(name));
+  if (kind === "hang_process") {
+    const restarts = eventsNamed(events, "otp.child_restarted");
+    const own = restarts.find(
+      (one) => one.atUs > atUs && nodeName(one.node) === node && one.data.id === name,
+    );
+    return own?.atUs ?? null;
+  }
+  if (kind !== "crash_node" && kind !== "pause_node" && kind !== "partition") return undefined;
+  const names: readonly string[] = cause.action.kind === "partition" ? cause.action.group : [target];
+  const lost = [...nodes.keys()].filter((one) => names.includes(nodeName(one)));
+  const places = new Map(starts.filter((one) => one.atUs < atUs).map((one) => [one.data.id, one.node]));
+  const stranded = [...places].filter(([, place]) => lost.includes(place));
+  if (stranded.length === 0) return undefined;
+  return finite(Math.max(...stranded.map(([id]) => nextStartUs(id, lost))));
+}
+
+function checkFrames({ frames }: Story): void {
+  const announced = new Map<string, unknown>();
+  for (const { told, all, cards, isGreen, broken, lastSecond } of frames) {
+    const text = cards.join(" | ");
+    expect(text).not.toMatch(/undefined|null|NaN|Infinity|…/);
+    for (const name of broken)
+      expect(text, "a standing fault is named").toMatch(new RegExp(`${name}|\\d nodes`));
+    if (broken.length > 0 || (lastSecond?.failed ?? 0) > 0.01 * (lastSecond?.sent ?? 0))
+      expect(isGreen, text).toBe(false);
+    for (const { impact } of [told, ...told.earlier]) {
+      const nouns = new Set(impact?.suspects.map(({ noun }) => noun));
+      if (nouns.size > 1) for (const noun of nouns) expect(text, "all suspects are named").toContain(noun);
+    }
+    for (const { id, status, endUs, repairedUs, impact } of all) {
+      const result = { status, endUs, repairedUs, failed: impact?.failed, late: impact?.late };
+      if (announced.has(id))
+        expect(result, `an announced result is final: ${text}`).toEqual(announced.get(id));
+      if (status === "fixed") announced.set(id, result);
+    }
+  }
+}
+
+/** The harm of a story that its cards put down to one action must be missing from the run without that action. */
+function checkBlame(seed: number, { frames, inputs, objectiveMs }: Story): void {
+  const blames = new Map<
+    string,
+    { readonly record: Incident; readonly input: number; readonly untilUs: number }
+  >();
+  for (const { all, lastSecond } of frames)
+    for (const record of all) {
+      const [only, ...others] = new Set(record.impact?.suspects.map(({ input }) => input));
+      const untilUs = record.impact?.harmEndUs ?? (lastSecond?.atS ?? 0) * SECOND_US;
+      if (only !== undefined && others.length === 0) blames.set(record.id, { record, input: only, untilUs });
+    }
+  for (const { record, input, untilUs } of blames.values()) {
+    const { failed = 0, late = 0 } = record.impact ?? {};
+    const without = secondsWith(seed, inputs.toSpliced(input - 1, 1), untilUs).filter(
+      ({ atS }) => atS * SECOND_US > record.atUs,
+    );
+    const costOf = (one: TrafficSecond): number =>
+      failed > 0 ? one.failed : (one.p95Ms ?? 0) > objectiveMs ? (one.late ?? 0) : 0;
+    const anyway = without.reduce((sum, one) => sum + costOf(one), 0);
+    expect(anyway, incidentCards(record).map(cardText).join(" ")).toBeLessThanOrEqual(
+      CHANCE * (failed || (late ?? 0)),
+    );
+  }
+}
+
+/** Returns the last cards. */
+export function checkStory(presses: readonly Press[], forS: number, seed = 42): readonly string[] {
+  const story = play(seed, presses, forS);
+  const { all = [], cards = [] } = story.frames.at(-1) ?? {};
+  checkFrames(story);
+  for (const record of all) {
+    const rawUs = restartedUs(story, record);
+    if (rawUs !== undefined) expect(record.repairedUs, `the recovery of ${record.id}`).toBe(rawUs);
+  }
+  const counted = all.reduce((sum, { impact }) => sum + (impact?.failed ?? 0), 0);
+  const failures = story.seconds.map(({ failed }) => failed);
+  const total = failures.reduce((sum, failed) => sum + failed, 0);
+  // A few failures long after an action are too few for an incident.
+  const strays = story.seconds.reduce(
+    (sum, { failed, sent }) => sum + (failed < Math.max(3, 0.01 * sent) ? failed : 0),
+    0,
+  );
+  expect(counted, "no failure is counted twice").toBeLessThanOrEqual(total);
+  expect(counted, "no failure is lost").toBeGreaterThanOrEqual(total - strays);
+  checkBlame(seed, story);
+  return cards;
+}
+
+/** Every ordered pair of the buttons. The surge's button cannot be pressed twice. */
+export function pairs(): readonly (readonly [first: keyof typeof BUTTONS, second: keyof typeof BUTTONS])[] {
+  const names = Object.keys(BUTTONS) as (keyof typeof BUTTONS)[];
+  return names.flatMap((first) =>
+    names.flatMap((second) => (first === second && first === "surge" ? [] : [[first, second] as const])),
+  );
+}
+
+/** A hung service is restarted after 20 s, and the other faults are answered within 10 s. */
+export function checkPair(
+  first: keyof typeof BUTTONS,
+  second: keyof typeof BUTTONS,
+  apartS: number,
+): readonly string[] {
+  const secondsFor = (name: string): number => (name === "hang" ? 23 : 10);
+  const forS = Math.max(secondsFor(first), apartS + secondsFor(second));
+  return checkStory(
+    [
+      [BUTTONS[first], 0],
+      [BUTTONS[second], apartS],
+    ],
+    forS,
+  );
+}

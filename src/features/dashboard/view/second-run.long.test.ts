@@ -1,0 +1,14 @@
+// The cards against raw events and a second run: every fault of the Overview alone, and every pair one second apart.
+
+import { expect, test } from "vitest";
+import { checkPair, checkStory, faultTitles, pairs } from "../testkit/second-run.ts";
+
+test.each(faultTitles())("“%s” alone", (title) => {
+  const cards = checkStory([[new RegExp(`^${title}$`), 0]], 24);
+  expect(cards).toHaveLength(3);
+  expect(cards[2]).not.toMatch(/Not fixed|Nothing has fixed|too early/);
+});
+
+test.each(pairs())("%s, and %s one second later", (first, second) => {
+  expect(checkPair(first, second, 1)).toHaveLength(3);
+});
