@@ -12,7 +12,7 @@ import { proseOf } from "../../teaching/course/model/prose.ts";
 const WEB_ADDRESS = /^https?:\/\//;
 const BLOCK_TAGS =
   "div|p|br|hr|h[1-6]|ul|ol|li|table|thead|tbody|tr|center|details|summary|figure|figcaption";
-const INLINE_TAGS = "a|b|i|u|em|strong|span|code|kbd|small|sub|sup|td|th|img";
+const INLINE_TAGS = "a|b|i|u|em|strong|span|code|kbd|small|td|th|img";
 /** Code, which is kept, or a comment, a link or a tag that only formats. Other text in angle brackets may be a pid. */
 const HTML = new RegExp(
   [

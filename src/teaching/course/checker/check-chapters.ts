@@ -38,6 +38,9 @@ export async function checkChapters(
       onRemark: remarks.report,
     });
     const mistakes = [...unknownNames(chapter, all), ...ofRuns];
+    const hidden = CHAPTERS.find(({ id }) => id === chapter.id);
+    if (hidden !== undefined)
+      print(`${file}:1: note: with this name, it takes the place of the built-in chapter “${hidden.title}”`);
     for (const part of missingParts(chapter)) print(`${file}:1: note: the built-in chapters have ${part}`);
     for (const { line, word } of uses.filter((use) => use.chapter === chapter))
       print(`${file}:${line}: note: “${word}” has not been explained yet`);

@@ -20,14 +20,14 @@ export function renderingWarnings(chapter: Chapter, problemOf: FileProblem): rea
     ...formulasIn(chapter.summary, chapter.lines.summary),
     ...chapter.sections.flatMap(({ heading }) => heading.parts.filter((part) => part.kind === "maths")),
   ];
-  for (const { tex, isDisplay, line } of [...formulas, ...inTitles]) {
-    const html = typeset(tex, isDisplay);
-    if (!html.ok) warn(line, `this formula is shown as TeX: ${html.error}`);
+  for (const formula of [...formulas, ...inTitles]) {
+    const html = typeset(formula);
+    if (!html.ok) warn(formula.line, `this formula is shown as TeX: ${html.error}`);
   }
   const withoutMacros = createTypesetter([]);
-  for (const { tex, line } of inTitles)
-    if (typeset(tex, false).ok && !withoutMacros(tex, false).ok)
-      warn(line, "the course's outline and first page know no macros, and show this formula as TeX");
+  for (const formula of inTitles)
+    if (typeset(formula).ok && !withoutMacros(formula).ok)
+      warn(formula.line, "the course's outline and first page know no macros, and show this formula as TeX");
   for (const part of partsOf(chapter)) {
     if ((part.kind !== "image" && part.kind !== "file") || !isRelative(part.href)) continue;
     const problem = problemOf(chapter.file, part.href);

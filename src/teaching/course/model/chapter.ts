@@ -12,7 +12,7 @@
  * edition's release. Without it, they run in edition 4, on the presets of 0.5.0. Editions 1 to 3 use those presets too.
  *
  * A link leads to `https://…`, to a file beside the chapter, to `#a-heading`, to an address of the page or to `manual/PAGE.html`. `[crash](colour:red)` is bold in a
- * figure's colour: `blue`, `green`, `amber` or `red`. `[](figure:ID)` reads "figure 2.2". HTML is shown as text.
+ * figure's colour: `blue`, `green`, `amber` or `red`. `[](figure:ID)` reads "figure 2.2". HTML is shown as text, except for `sub`, `sup`, `code` and `br` without attributes.
  *
  * @format Chapter
  */
@@ -37,7 +37,7 @@ export interface Claim {
 }
 
 export type Inline =
-  | { readonly kind: "text" | "code"; readonly text: string; readonly line: number }
+  | { readonly kind: "text" | "code" | "lineBreak"; readonly text: string; readonly line: number }
   /** Its text is the formula between dollar signs. */
   | {
       readonly kind: "maths";
@@ -57,6 +57,8 @@ export type Inline =
       readonly parts: readonly Inline[];
     }
   | { readonly kind: "emphasis" | "deleted"; readonly parts: readonly Inline[] }
+  /** What was written with the HTML tag of this name. */
+  | { readonly kind: "element"; readonly name: "sub" | "sup" | "code"; readonly parts: readonly Inline[] }
   /** Its colour is the one that the figures give the thing that it names. */
   | { readonly kind: "strong"; readonly colour?: string; readonly parts: readonly Inline[] }
   | { readonly kind: "link"; readonly href: string; readonly line: number; readonly parts: readonly Inline[] }

@@ -38,6 +38,12 @@ test.each([
   expect(publicText(text)).not.toContain("SECRET");
 });
 
+test("the output of an exercise that is left out does not become a listing", () => {
+  const code = ["elixir starter", "elixir solution", "output"].map((info) => fence(info, "1")).join("");
+  const text = `## A\nFirst\n\n${fence("exercise e", "title: t\ntask: <!-- k -->")}${code}`;
+  expect(blocksOf(chapterOf(text)).map(({ kind }) => kind)).toEqual(["paragraph"]);
+});
+
 test("a comment that ends inside a block leaves the text after that block", () => {
   const text = `## A\n${hidden(fence("lesson l", "text: a <!-- b -->"))}Last`;
   expect(shown(text)).toBe("-->|Last");

@@ -61,6 +61,19 @@ function withoutLines(text: string, lines: readonly number[], report: Report): s
   return rows.join("\n");
 }
 
+/** The lines of the `output` blocks that follow no program, and so are only listings. */
+function looseOutputLines(text: string): readonly number[] {
+  const { header, body } = splitHeader(text);
+  const blocks = blockTokensOf(body, header.split("\n").length).flatMap(({ token, line }) =>
+    token.type === "space" ? [] : { info: (token.type === "code" && token.lang) || "", line },
+  );
+  return blocks
+    .filter(
+      ({ info }, i) => info === "output" && !/^elixir\s+(run|solution)\b/.test(blocks[i - 1]?.info ?? ""),
+    )
+    .map(({ line }) => line);
+}
+
 /** `visible` is `withComments` without its comments. A mistake that both have is the author's, and stays. */
 export function withoutCommentDependents(
   { visible, withComments }: { readonly visible: string; readonly withComments: string },
@@ -68,9 +81,13 @@ export function withoutCommentDependents(
   report: Report,
 ): string {
   let text = visible;
+  const alwaysLoose = new Set(looseOutputLines(withComments));
   for (let round = 0; round < ROUNDS_MAX; round++) {
     text = unlinkHiddenFigures(text, withComments, report);
-    const lines = mistakenLinesOf(text);
+    const lines = [
+      ...mistakenLinesOf(text),
+      ...looseOutputLines(text).filter((line) => !alwaysLoose.has(line)),
+    ];
     if (lines.length === 0 || (round === 0 && mistakenLinesOf(withComments).length > 0)) break;
     text = withoutLines(text, lines, report);
   }

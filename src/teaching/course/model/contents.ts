@@ -83,7 +83,7 @@ function withInner(part: Inline): readonly Inline[] {
   return [part, ...("parts" in part ? part.parts.flatMap(withInner) : [])];
 }
 
-interface PlacedFormula {
+export interface PlacedFormula {
   readonly tex: string;
   readonly isDisplay: boolean;
   readonly line: number;
@@ -93,11 +93,11 @@ export function formulasIn(text: string, line: number): readonly PlacedFormula[]
   return splitMaths(text).flatMap((one) => (typeof one === "string" ? [] : { ...one, line }));
 }
 
-/** Those of questions, of the titles of blocks and of goals too, which are plain text. */
+/** In the order of their lines. Those of questions, of the titles of blocks and of goals count too, which are plain text. */
 export function formulasOf(chapter: Chapter): readonly PlacedFormula[] {
   const inProse = partsOf(chapter).flatMap((part) => {
     if (part.kind === "text") return formulasIn(part.text, part.line);
-    return part.kind === "maths" ? [{ tex: part.tex, isDisplay: part.isDisplay, line: part.line }] : [];
+    return part.kind === "maths" ? [part] : [];
   });
   const figures = figuresOf(chapter);
   const titled = [...figures, ...blocksOf(chapter).filter((block) => block.kind === "exercise")];
@@ -111,7 +111,7 @@ export function formulasOf(chapter: Chapter): readonly PlacedFormula[] {
     ...goals
       .flatMap(({ controls }) => controls)
       .flatMap(({ label, ends, line }) => [label, ...ends].flatMap((text) => formulasIn(text, line))),
-  ];
+  ].sort((a, b) => a.line - b.line);
 }
 
 export interface Step {

@@ -200,7 +200,7 @@ function programOf({ body, line }: Fence, { report, take }: Reader): Program {
 
 /**
  * **`elixir run`** must be followed by an `output` block. An empty block `elixir run LESSON` takes that lesson's code, and
- * a plain `elixir` block is only shown.
+ * a plain `elixir` block is only shown, as is an `output` block anywhere else.
  *
  * @format Chapter
  */
@@ -286,9 +286,7 @@ export function readFence(fence: Fence, reader: Reader): Block | undefined {
   const nearest = nearestName(name, DIRECTIVES.keys()) ?? "";
   const read = name === "elixir" && !hasId ? undefined : DIRECTIVES.get(name);
   if (read !== undefined) return read(fence, reader);
-  if (name === "output")
-    reader.report(line, "“output” must come right after “elixir run” or “elixir solution”");
-  else if (hasId && /^\w/.test(name)) {
+  if (hasId && /^\w/.test(name)) {
     if (editDistance(name.toLowerCase(), nearest) <= nearest.length / 3)
       reader.report(line, `there is no directive “${name}”; did you mean “${nearest}”?`);
     else reader.report(line, `“${name}” is no directive, so this block is shown as code`, "warning");

@@ -101,7 +101,11 @@ describe("maths", () => {
     ["\\(a\\) $ b_1 $ $`c`$\n\n\\[\nd\n\\]\n\n```math\ne\n```", ["a", "b_1", "c", "d", "e"]],
     ["\\begin{align}a\\\\b\\end{align}", ["\\begin{align}a\\\\b\\end{align}"]],
     ["$$\n5\\% \\\\% SECRET\nb % SECRET\n$$", ["5\\% \\\\\nb"]],
+    ["$2 RTT + d$, $2 log n$ and $3 RTT / 2$", ["2 RTT + d", "2 log n", "3 RTT / 2"]],
+    ["\\(MTBF / (MTBF + MTTR)\\) \\(log n\\) \\[RTT + d\\]", ["MTBF / (MTBF + MTTR)", "log n", "RTT + d"]],
     ...[
+      "$5 USD or 7 CA$",
+      "\\(see below\\) \\(CPU + GPU\\) \\(a log file\\)",
       "$5 and $10",
       "$5-$10",
       "5$/10$",
@@ -117,19 +121,54 @@ describe("maths", () => {
     expect(formulasOf(chapterOf(text)).map(({ tex }) => tex)).toEqual(formulas);
   });
 
-  test("shares macros within a chapter, and makes no markup of the author's", () => {
-    const typeset = createTypesetter([{ tex: "\\newcommand{\\R}{7}" }]);
-    expect(typeset("\\R", false).value).toContain("<mn>7</mn>");
-    expect(createTypesetter([])("\\R", false).value).not.toContain("<mn>7</mn>");
-    expect(typeset("\\text{<img src=x>}", false).value).not.toContain("<img");
-    for (const tex of ["\\includegraphics{a.png}", "\\def\\a{\\a}\\a"])
-      expect(typeset(tex, false).ok).toBe(false);
+  const typeset = (tex) => createTypesetter([])({ tex, isDisplay: false, line: 1 });
+  function htmlOf(text) {
+    const formulas = formulasOf(chapterOf(text));
+    return formulas.map(createTypesetter(formulas)).map(({ value }) => value);
+  }
+
+  test.each([
+    ["$\\def\\q{2}\\q$ $\\q$ $\\def\\q{3}\\q$ $\\q$", "2,2,3,3"],
+    ["$\\R$\n\n$\\newcommand{\\R}{7}$ $\\renewcommand{\\R}{8}$\n\n- ### $\\R$", "7,,,8"],
+    ["$\\pi$ $\\renewcommand{\\pi}{3}$ $\\pi$", ",,3"],
+    ["$\\def\\q{2}$ $\\let\\p\\q$ $\\def\\q{3}$ $\\p$", ",,,2"],
+  ])("the macros of %j apply in order, and give %s", (text, numbers) => {
+    expect(
+      htmlOf(text)
+        .map((html) => /<mn>(\d)/.exec(html)?.[1])
+        .join(),
+    ).toBe(numbers);
+  });
+
+  test("a question's formula has the macros of its block", () => {
+    const ask = (q) =>
+      `$\\def\\q{${q}}$\n\`\`\`predict p${q}\nquestion: $\\q$?\noption: a\nright: b\n\`\`\`\n`;
+    const chapter = chapterOf(`## A\n${ask(2)}${ask(3)}`);
+    const lines = blocksOf(chapter).flatMap(({ kind, line }) => (kind === "predict" ? line : []));
+    const inChapter = createTypesetter(formulasOf(chapter));
+    const shown = lines.map((line) => inChapter({ tex: "\\q", isDisplay: false, line }).value);
+    expect(shown).toEqual([expect.stringContaining("<mn>2"), expect.stringContaining("<mn>3")]);
+  });
+
+  test("equations are numbered through the chapter, also where one is folded", () => {
+    const one = "\\begin{equation}a\\end{equation}";
+    const text = `\\begin{align}a\\\\b\\nonumber\\\\c\\end{align}\n\n$$d$$\n\n> [!NOTE]-\n>\n> ${one}\n\n${one}`;
+    expect(
+      htmlOf(text)
+        .map((html) => /katexEqnNo (\d)/.exec(html)?.[1])
+        .join(),
+    ).toBe("0,,2,3");
+  });
+
+  test("makes no markup of the author's", () => {
+    expect(typeset("\\text{<img src=x>}").value).not.toContain("<img");
+    for (const tex of ["\\includegraphics{a.png}", "\\def\\a{\\a}\\a"]) expect(typeset(tex).ok).toBe(false);
   });
 
   // A label is removed after the search for forbidden commands, so only KaTeX's own refusal stops these.
   test.each(["\\include\\label{}graphics{https://a.test/a.png}", "\\hr\\label{}ef{https://a.test}{a}"])(
     "%j makes no image or link",
-    (tex) => expect(createTypesetter([])(tex, false).value).not.toMatch(/<(img|a) |src=|href=/),
+    (tex) => expect(typeset(tex).value).not.toMatch(/<(img|a) |src=|href=/),
   );
 });
 
@@ -147,7 +186,25 @@ test.each([
 ])("%j reads %j", (text, words) => expect(shown(text)).toBe(words));
 
 test.each([
+  ["<code>P<sub>1</sub></code>, 2<SUP>nd</SUP><br/>#PID<0.7.0>", "P₁, 2nd #PID<0.7.0>"],
+  ["2<sup>10</sup> x<sub>i</sub> 2<sup>2<sup>*n*</sup></sup> `<sub>a</sub>`", "2¹⁰ x_i 2^(2^n) <sub>a</sub>"],
+  ['[1](https://a.test){reference-type="ref"\nreference="a_b_"} `f`{.python}', "1 f"],
+  ['[*final*]{.underline}[]{#a label="a"} `up`{job="a"} [a]{1,2}', 'final up{job="a"} [a]{1,2}'],
+  ["|a|\n|-|\n\n: Waits {#tab:w}", "a|: Waits"],
+  ["a\n```bash\nwc\n```\n```output\n12\n```", "a"],
+])("%j reads %j, without a warning", (text, words) => {
+  expect([shown(text), chapterOf(text).warnings]).toEqual([words, []]);
+});
+
+test.each([
   ["<b>a</b>", "HTML"],
+  ['<sub class="a">b</sub>', "HTML"],
+  ["[a]{.deletion}", "another tool"],
+  ["$2 rtt + d$", "dollar signs"],
+  ["P$i$", "dollar signs"],
+  ["$ a + b $", "dollar signs"],
+  ["\\(RTT\\)", "brackets"],
+  ["```elixir\n1\n```\n```output\n1\n```", "not run"],
   ["[[Other note]]", "wiki link"],
   ["::: {.callout-note}", "callout"],
   ["[@lamport]", "citation"],

@@ -1,11 +1,12 @@
-/** The Markdown of chapters as tokens with their lines: GitHub's, with TeX maths and footnotes, and without HTML. */
+/** The Markdown of chapters as tokens with their lines: GitHub's, with TeX maths and footnotes, and with only four HTML tags. */
 
 import { Lexer, Marked, type MarkedToken, type Token, type TokenizerExtension } from "marked";
-import { DISPLAY_START, displayMathsAt, mathsAt, splitMaths } from "./maths.ts";
+import { DISPLAY_START, displayMathsAt, isDoubtfulAt, mathsAt, splitMaths } from "./maths.ts";
 
 type AddedToken = { readonly raw: string } & (
   | { readonly type: "maths"; readonly tex: string; readonly isDisplay: boolean }
-  | { readonly type: "unparsed" }
+  | { readonly type: "unparsed" | "attributes" | "lineBreak" | "doubtfulMaths" }
+  | { readonly type: "element"; readonly name: "sub" | "sup" | "code" | "span"; readonly tokens: Token[] }
   | { readonly type: "footnoteMark"; readonly label: string }
   | { readonly type: "footnote"; readonly label: string; readonly tokens: Token[] }
 );
@@ -71,6 +72,55 @@ const INLINES: TokenizerExtension = {
   },
 };
 
+const ELEMENT_LENGTH_MAX = 1_000;
+
+/** The `sub`, `sup` or `code` element with which `source` begins, if it has no attributes and is closed. */
+function elementAt(source: string): Readonly<Record<"raw" | "name" | "text", string>> | undefined {
+  const [opening, name] = /^<(sub|sup|code)>/i.exec(source) ?? [];
+  if (opening === undefined || name === undefined) return undefined;
+  const tags = source.slice(0, ELEMENT_LENGTH_MAX).matchAll(new RegExp(`\`[^\`]*\`|<(/?)${name}>`, "gi"));
+  let depth = 0;
+  for (const { 0: tag, 1: slash, index } of tags) {
+    if (slash !== undefined) depth += slash === "" ? 1 : -1;
+    if (depth > 0) continue;
+    const text = source.slice(opening.length, index);
+    return { raw: source.slice(0, index + tag.length), name: name.toLowerCase(), text };
+  }
+  return undefined;
+}
+
+const ATTRIBUTE = String.raw`(?:[#.][a-z][\w:.-]*|[\w-]{3,}=(?:"[^"]*"|[^\s"{}]+))`;
+const ATTRIBUTES = String.raw`\{:? *${ATTRIBUTE}(?:\s+${ATTRIBUTE})* *\}`;
+const LEADING_ATTRIBUTES = new RegExp(`^${ATTRIBUTES}`);
+const SPAN = new RegExp(String.raw`^\[((?:\\.|[^\\[\]]){0,${ELEMENT_LENGTH_MAX}})\](${ATTRIBUTES})`);
+/** Any other class may hide or delete its words, so that span keeps its marks and gets a warning. */
+const MEANINGFUL_CLASS =
+  /[{\s]\.(?!(underline|ul|smallcaps|mark|anchor|nocase|roman|upright|sans-serif)[\s}])/;
+
+/** What only changes the look of a text. The search for comments does without it. */
+const FORMATTING: TokenizerExtension = {
+  name: "formatting",
+  level: "inline",
+  start: (source) => source.search(/[$\\[*`<]/),
+  tokenizer(source, before) {
+    const last = before.at(-1);
+    if (isDoubtfulAt(source, () => last?.raw.at(-1)))
+      return { type: "doubtfulMaths", raw: source.slice(0, source.startsWith("$") ? 1 : 2) };
+    const element = elementAt(source);
+    if (element !== undefined)
+      return { type: "element", ...element, tokens: this.lexer.inlineTokens(element.text) };
+    const [lineBreak] = /^<br ?\/?>/i.exec(source) ?? [];
+    if (lineBreak !== undefined) return { type: "lineBreak", raw: lineBreak };
+    const [span, text = "", ofSpan = ""] = SPAN.exec(source) ?? [];
+    if (span !== undefined && !MEANINGFUL_CLASS.test(ofSpan))
+      return { type: "element", name: "span", raw: span, tokens: this.lexer.inlineTokens(text) };
+    // After code, `{job="api"}` is more likely a part of it.
+    const takesAttributes = last?.type === "link" || (last?.type === "codespan" && /^\{[#.]/.test(source));
+    const [raw] = (takesAttributes && LEADING_ATTRIBUTES.exec(source)) || [];
+    return raw === undefined ? undefined : { type: "attributes", raw };
+  },
+};
+
 const noMatch = (): undefined => undefined;
 
 /** Pids look like HTML tags. Section ids are made with these options, so they must not change. */
@@ -98,7 +148,7 @@ export function markdownOptions(...extensions: readonly TokenizerExtension[]): M
   }).defaults;
 }
 
-const OPTIONS = markdownOptions();
+const OPTIONS = markdownOptions(FORMATTING);
 
 const MARKS = /[$*_~`[\\]/g;
 /** The marks of a paragraph times its length. Notes reach it only with some twenty pages and no empty line. */

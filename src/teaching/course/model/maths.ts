@@ -23,6 +23,27 @@ const INLINE_FORMS = [
 ];
 const INLINE = new RegExp(`^(?:${INLINE_FORMS.map(({ source }) => source).join("|")})`, "s");
 const TEX_SYNTAX = /\\[a-z]|(?<!\\)[_^=]/i;
+const FUNCTIONS = /\b(log|ln|lg|exp|min|max|mod|sin|cos|tan|sqrt)\b/g;
+const OPERATOR = /[+×·]|\s[-−*/<>≤≥]\s/;
+
+/** A doubtful text may be a formula or not. It stays text, and its author is warned. */
+type Reading = "maths" | "text" | "doubtful";
+
+/** Formulas have letters, abbreviations such as RTT and the names of functions, but no other words. */
+function hasWords(tex: string): boolean {
+  return /\p{Ll}{2}|\p{Lo}|\b(USD|EUR|GBP|CAD|AUD)\b/u.test(tex.replace(FUNCTIONS, ""));
+}
+
+/** Editors also escape ordinary brackets, as in "node\(s\)", "\(see below\)" and "\(CPU + GPU\)". */
+function readInBrackets(tex: string, isRound: boolean, before: string): Reading {
+  if (TEX_SYNTAX.test(tex)) return "maths";
+  if (isRound && /\w/.test(before)) return "text";
+  if (isRound && !/\p{L}{3}|^\d{4}$/u.test(tex)) return "maths";
+  if (!OPERATOR.test(tex) && tex.search(FUNCTIONS) < 0)
+    return isRound && /^\S*\p{L}\S*$/u.test(tex) ? "doubtful" : "text";
+  const hasVariableOrBrackets = /\b[a-z]\b|(?<!\\)\(/.test(tex);
+  return hasVariableOrBrackets && !hasWords(tex) ? "maths" : "doubtful";
+}
 
 /** The formula on lines of its own with which `source` begins. */
 export function displayMathsAt(source: string): Formula | undefined {
@@ -35,30 +56,48 @@ export function displayMathsAt(source: string): Formula | undefined {
 }
 
 /** Pandoc's rule is that no space lies just inside the signs, and no digit follows. */
-function isMathsInDollars(tex: string, before: string, after: string): boolean {
-  if (/\d/.test(after) || tex.includes("](")) return false;
-  if (/^\s|\s$/.test(tex))
-    return /^ [\s\S]* $/.test(tex) && (TEX_SYNTAX.test(tex) || /^ [a-z](\(.*\))? $/i.test(tex));
-  if (/^[_^]|\\[a-z]/i.test(tex)) return true;
-  const isPrice = /[\dA-Z]/.test(before) || /^[\d.,]+[kM]?\**(\s+\p{L}{2,}\s|\s*\($)/u.test(tex);
+function readInDollars(tex: string, before: string, after: string): Reading {
+  if (/\d/.test(after) || tex.includes("](")) return "text";
+  if (/^\s|\s$/.test(tex)) {
+    if (!/^ [\s\S]* $/.test(tex)) return "text";
+    if (TEX_SYNTAX.test(tex) || /^ [a-z](\(.*\))? $/i.test(tex)) return "maths";
+    return /[a-z]/i.test(tex) && !hasWords(tex) ? "doubtful" : "text";
+  }
+  if (/^[_^]|\\[a-z]/i.test(tex)) return "maths";
   const isVariable = /[/:,._(-]$/.test(tex) && /[a-z{]/i.test(after);
-  return !isPrice && !isVariable;
+  if (isVariable || /^[\d.,]+[kM]?\**\s*\($/.test(tex)) return "text";
+  // As in "US$5 in US$" and "5$/10$".
+  if (/[\dA-Z]/.test(before)) return "doubtful";
+  const mayBePrice = /^[\d.,]+[kM]?\**\s+\p{L}{2,}\s/u.test(tex);
+  return mayBePrice && (hasWords(tex) || !/[\p{L}\d)}]$/u.test(tex)) ? "doubtful" : "maths";
+}
+
+function readAt(
+  source: string,
+  characterBefore: () => string | undefined,
+): Formula | Exclude<Reading, "maths"> {
+  const [raw, double, quoted, single, round, square] = INLINE.exec(source) ?? [];
+  if (raw === undefined) return "text";
+  const tex = double ?? quoted ?? single ?? round ?? square ?? "";
+  const before = characterBefore() ?? "";
+  let reading: Reading = "maths";
+  if (single !== undefined) reading = readInDollars(tex, before, source[raw.length] ?? "");
+  if ((round ?? square) !== undefined) reading = readInBrackets(tex, round !== undefined, before);
+  if (reading !== "maths") return reading;
+  // Jekyll writes inline maths between double signs too.
+  const isDisplay = square !== undefined || (double !== undefined && /^\n|\\(begin|tag)\b/.test(tex));
+  return { raw, tex: tex.trim(), isDisplay };
 }
 
 /** The formula with which `source` begins, inside a paragraph. */
 export function mathsAt(source: string, characterBefore: () => string | undefined): Formula | undefined {
-  const [raw, double, quoted, single, round, square] = INLINE.exec(source) ?? [];
-  if (raw === undefined) return undefined;
-  const tex = double ?? quoted ?? single ?? round ?? square ?? "";
-  const before = characterBefore() ?? "";
-  if (single !== undefined && !isMathsInDollars(tex, before, source[raw.length] ?? "")) return undefined;
-  // Editors also escape ordinary brackets, as in "node\(s\)" and "\(see below\)".
-  const isEscape =
-    square !== undefined || (round !== undefined && (/\w/.test(before) || /\p{L}{3}|^\d{4}$/u.test(tex)));
-  if (isEscape && !TEX_SYNTAX.test(tex)) return undefined;
-  // Jekyll writes inline maths between double signs too.
-  const isDisplay = square !== undefined || (double !== undefined && /^\n|\\(begin|tag)\b/.test(tex));
-  return { raw, tex: tex.trim(), isDisplay };
+  const found = readAt(source, characterBefore);
+  return typeof found === "string" ? undefined : found;
+}
+
+/** Whether `source` begins with text that its author may have meant as a formula. */
+export function isDoubtfulAt(source: string, characterBefore: () => string | undefined): boolean {
+  return readAt(source, characterBefore) === "doubtful";
 }
 
 /** Two backslashes end a row, and escape nothing. */

@@ -31,11 +31,15 @@ export function readOwnChapter(source: ChapterFile): Result<Chapter> {
 
 /** If another of the teacher's chapters has its id, it gets one from its whole path. It may replace a built-in chapter. */
 export function withFreeId(source: ChapterFile, course: readonly ListedChapter[]): ChapterFile {
-  const holderOf = (id: string): ListedChapter | undefined => course.find((chapter) => chapter.id === id);
-  if (holderOf(chapterIdOf(source))?.source === undefined) return source;
+  const holder = course.find(({ id }) => id === chapterIdOf(source));
+  return holder?.source === undefined ? source : withUnusedId(source, course);
+}
+
+/** The file with an id from its whole path that none of these chapters has. */
+export function withUnusedId(source: ChapterFile, course: readonly ChapterOutline[]): ChapterFile {
   const whole = slugOfName(source.file.replace(CHAPTER_ENDING, ""));
   let id = whole;
-  for (let number = 2; holderOf(id) !== undefined; number++) id = `${whole}-${number}`;
+  for (let number = 2; course.some((one) => one.id === id); number++) id = `${whole}-${number}`;
   return { ...source, id };
 }
 

@@ -1,7 +1,7 @@
 /**
  * Turns Markdown into a chapter's prose.
  *
- * Invariant: nothing in the result is markup. HTML stays text, and an image is never loaded from another site.
+ * Invariant: nothing in the result is markup. HTML becomes text or typed parts, and an image is never loaded from another site.
  */
 
 import { decodeHTMLStrict } from "entities/decode";
@@ -14,16 +14,20 @@ import { withoutTexComments } from "./maths.ts";
 
 const ALLOWED_LINK = /^(https?:\/\/|mailto:|#\/|manual\/)/i;
 const COLOURS: readonly string[] = ["blue", "green", "amber", "red"];
-/** Pandoc puts them after a heading or an image. */
+/** Pandoc puts them after a heading, an image or a table's caption. */
 const ATTRIBUTES = String.raw`\{:? *(?:-|(?:[#.][a-z]|[\w-]{3,}=)[^{}]*)\}`;
+const FINAL_ATTRIBUTES = new RegExp(` ?${ATTRIBUTES}$`);
 const DIAGRAM = /^\{?(mermaid|plantuml|graphviz|dot|tikz|sequence|flow|dataview)\b/;
 
 const TABLE_WARNING = "this table is shown as text; write its rows as | a | b |";
+const DOLLARS_WARNING = "these dollar signs are shown as text; write a formula as $`x`$, and a price as \\$5";
+const BRACKETS_WARNING =
+  "these brackets are shown as text; write a formula as $x$, and a bracket without a backslash";
 
 /** The syntax of other tools, which stays text. */
 const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
   [/<img\b/i, "HTML is shown as text; write an image as ![description](file.png)"],
-  [/<(?!img)(\/[a-z]\w*>|(br|hr) ?\/?>|[a-z]\w* +[\w-]+=)/i, "HTML is shown as text"],
+  [/<(?!img)(\/[a-z]\w*>|hr ?\/?>|[a-z]\w* +[\w-]+=)/i, "HTML is shown as text"],
   [/(?<![\w\]])\[\[\p{L}[^[\]\n]*\]\]/u, "a wiki link is shown as text; write [words](file.md)"],
   [/^(:::+|!!!) *[{\w]/m, "the marks of this block are shown as text; write a callout as > [!NOTE]"],
   [/\{%|\{\{[<% ]/, "a template tag is shown as text"],
@@ -51,7 +55,18 @@ export function readInline(text: string, line: number, report: Report): readonly
 
 /** The words without their formatting. A reference to a figure has only those that the author gave it. */
 export function wordsOf(parts: readonly Inline[]): string {
-  return parts.map((part) => ("parts" in part ? wordsOf(part.parts) : part.text)).join("");
+  return parts.map(wordsOfPart).join("");
+}
+
+const SCRIPTS = { sub: ["_", "₀₁₂₃₄₅₆₇₈₉"], sup: ["^", "⁰¹²³⁴⁵⁶⁷⁸⁹"] } as const;
+
+/** A question or a title is plain text, where 2<sup>10</sup> must not read "210". */
+function wordsOfPart(part: Inline): string {
+  const words = "parts" in part ? wordsOf(part.parts) : part.text;
+  if (part.kind !== "element" || part.name === "code" || /^(st|nd|rd|th)$/.test(words)) return words;
+  const [mark, digits] = SCRIPTS[part.name];
+  if (/^\d*$/.test(words)) return words.replace(/\d/g, (digit) => digits.charAt(Number(digit)));
+  return mark + (/^[\p{L}\d]+$/u.test(words) ? words : `(${words})`);
 }
 
 /** Most words decide, because a sentence in Arabic or Hebrew may well begin with a Latin name. */
@@ -68,7 +83,7 @@ interface Parent {
 }
 
 function inlineOf({ raw, tokens = [] }: Parent, firstLine: number, report: Report): readonly Inline[] {
-  return locate(tokens, raw, firstLine).map(({ token, line }, index): Inline => {
+  return locate(tokens, raw, firstLine).flatMap(({ token, line }, index): Inline | readonly Inline[] => {
     switch (token.type) {
       case "strong":
         return { kind: "strong", parts: inlineOf(token, line, report) };
@@ -78,6 +93,17 @@ function inlineOf({ raw, tokens = [] }: Parent, firstLine: number, report: Repor
         return { kind: "deleted", parts: inlineOf(token, line, report) };
       case "maths":
         return mathsOf(token.tex, token.isDisplay, line, report);
+      case "doubtfulMaths":
+        report(line, token.raw === "$" ? DOLLARS_WARNING : BRACKETS_WARNING, "warning");
+        return { kind: "text", text: token.raw.slice(-1), line };
+      case "element": {
+        const parts = inlineOf(token, line, report);
+        return token.name === "span" ? parts : { kind: "element", name: token.name, parts };
+      }
+      case "lineBreak":
+        return { kind: "lineBreak", text: " ", line };
+      case "attributes":
+        return [];
       case "footnoteMark":
         return { kind: "footnoteMark", label: token.label, text: "", line };
       case "image":
@@ -170,16 +196,19 @@ function linkOf(token: Tokens.Link, line: number, report: Report): Inline {
 }
 
 export function headingOf(token: Tokens.Heading, line: number, report: Report): Heading {
-  const parts = inlineOf(token, line, report);
-  const last = parts.at(-1);
-  const attributes = last?.kind === "text" ? new RegExp(` ?${ATTRIBUTES}$`).exec(last.text) : null;
-  if (attributes === null) return { kind: "heading", parts, anchor: undefined };
-  const text = attributes.input.slice(0, attributes.index);
+  const attributes = FINAL_ATTRIBUTES.exec(token.text)?.[0] ?? "";
   return {
     kind: "heading",
-    parts: parts.with(-1, { kind: "text", text, line }),
-    anchor: /#[\w:-]+/.exec(attributes[0])?.[0],
+    parts: withoutFinalAttributes(inlineOf(token, line, report)),
+    anchor: /#[\w:-]+/.exec(attributes)?.[0],
   };
+}
+
+function withoutFinalAttributes(parts: readonly Inline[]): readonly Inline[] {
+  const last = parts.at(-1);
+  return last?.kind === "text"
+    ? parts.with(-1, { ...last, text: last.text.replace(FINAL_ATTRIBUTES, "") })
+    : parts;
 }
 
 /** A fenced block that is no directive. Undefined for raw HTML that had only comments. */
@@ -250,8 +279,11 @@ export function proseOf({ token, line }: Located, report: Report): Prose | undef
     locate(tokens, raw, first).flatMap((one) => proseOf(one, report) ?? []);
   switch (token.type) {
     case "paragraph":
-    case "text":
-      return { kind: "paragraph", parts: inlineOf(token, line, report) };
+    case "text": {
+      const parts = inlineOf(token, line, report);
+      const isCaption = /^ *(Table)?: /.test(token.raw);
+      return { kind: "paragraph", parts: isCaption ? withoutFinalAttributes(parts) : parts };
+    }
     case "heading":
       return headingOf(token, line, report);
     case "maths":

@@ -111,7 +111,6 @@ test.each([
   [`${fence("predict p", ...QUESTION.with(2, "option: n2"))}\n${figure("b")}`, 9, "“right:” is missing"],
   [fence("predict p", "answer: 5 ms", "range: 10 to 20"), 10, "a range around it"],
   [fence("elixir run", "1"), 9, "“output” block"],
-  [fence("output", "1"), 9, "right after"],
   [fence("exercise x", "title: a", "task: b"), 9, "needs an “answer:”"],
   [fence("predict p", ...QUESTION.toSpliced(3, 1)), 9, "“figure:” is missing"],
 ])("%j is refused at line %i: %s", (text, line, cause) => {

@@ -262,6 +262,16 @@ function readSections(
     if (fence !== undefined && isUnclosed(token.raw)) report(line, "this block has no closing ```");
     const block = fence === undefined ? proseOf(next, report) : readFence(fence, { report, take, edition });
     if (block === undefined) continue;
+    if (
+      block.kind === "listing" &&
+      fence?.words[0] === "elixir" &&
+      fenceOf(coming.at(-1))?.words[0] === "output"
+    )
+      report(
+        line,
+        "this code is not run, and its output is not checked; for that, write “elixir run”",
+        "warning",
+      );
     if (blocks === lead && ["predict", "exercise", "lab"].includes(block.kind))
       report(line, `“${block.kind}” belongs in a section, after a ## heading`);
     blocks.push(block);

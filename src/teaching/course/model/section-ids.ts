@@ -52,7 +52,7 @@ export function withDistinctIds(sections: readonly Section[]): readonly Section[
 /** Each tool has its own punctuation. */
 function keyOf(anchor: string): string {
   return anchor
-    .normalize()
+    .normalize("NFKC")
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]/gu, "");
 }

@@ -1,6 +1,7 @@
 /** A chapter as a file: opening one, downloading one, and removing one that was added. */
 
 import { type ReactNode, useRef } from "react";
+import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { decodeText, pluralize } from "../../../engine/base/index.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
@@ -10,7 +11,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import type { Warning } from "../model/chapter.ts";
 import { CHAPTER_BYTES_MAX, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
 import { withEditionRecorded } from "../model/header.ts";
-import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
+import { chapterIdOf, readOwnChapter, withUnusedId } from "../model/own-course.ts";
 import { publicText, whyUnreadable } from "../model/read-chapter.ts";
 import { assembleCourse, placeInCourse, setAddedChapter } from "./chapter-library.ts";
 import { packChapter } from "./chapter-link.ts";
@@ -35,7 +36,12 @@ export async function takeChapterFiles(files: readonly File[]): Promise<void> {
     if (obstacle !== undefined) return refuse(`${obstacle}.`);
     const chapter = readOwnChapter(source);
     if (!chapter.ok) return openCourse({ file: packChapter(source) });
-    addChapter(placeInCourse(source, chapter.value.title, chaptersStore.getState().chapters));
+    const placed = placeInCourse(source, chapter.value.title, chaptersStore.getState().chapters);
+    addChapter(placed);
+    // Only the last chapter is opened, where its note says the same.
+    const hidden = files.length > 1 && CHAPTERS.find(({ id }) => id === chapterIdOf(placed));
+    if (hidden)
+      addNotice(uiStore, "info", `${file.name} takes the place of the built-in chapter “${hidden.title}”.`);
   }
 }
 
@@ -87,10 +93,19 @@ export function AddedNote({ id, source }: { readonly id: string; readonly source
       press: () => setAddedChapter(id, source),
     });
   };
+  const hidden = CHAPTERS.find((chapter) => chapter.id === id);
+  const keepBoth = (): void => {
+    addChapter(withUnusedId(source, [...chaptersStore.getState().chapters, ...CHAPTERS]));
+    setAddedChapter(id, undefined);
+  };
+  const place = hidden ? `, in place of the built-in chapter “${hidden.title}”` : "";
   return (
     <div className="course-actions">
-      <span className="lesson-hint">{`Added to this browser from ${source.file}.`}</span>
-      <Button onPress={remove}>Remove</Button>
+      <span className="lesson-hint">{`Added to this browser from ${source.file}${place}.`}</span>
+      <div className="course-actions">
+        {hidden && <Button onPress={keepBoth}>Keep both</Button>}
+        <Button onPress={remove}>Remove</Button>
+      </div>
     </div>
   );
 }

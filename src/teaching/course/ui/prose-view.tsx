@@ -31,9 +31,10 @@ function Part({
   readonly part: Inline;
   readonly beginsSentence: boolean;
 }): ReactNode {
-  if (part.kind === "maths") return <Maths {...part} />;
+  if (part.kind === "maths") return <Maths formula={part} />;
   if (part.kind === "image") return <HostedImage {...part} />;
   if (part.kind === "footnoteMark") return <FootnoteMark label={part.label} />;
+  if (part.kind === "lineBreak") return <br />;
   if (!("parts" in part)) return part.kind === "code" ? <code>{part.text}</code> : part.text;
   const words = <Words parts={part.parts} />;
   switch (part.kind) {
@@ -43,6 +44,8 @@ function Part({
       return <em>{words}</em>;
     case "deleted":
       return <s>{words}</s>;
+    case "element":
+      return <part.name>{words}</part.name>;
     case "file":
       return <FileLink href={part.href}>{words}</FileLink>;
     case "anchor":
