@@ -100,7 +100,7 @@ test("both ends of a slider miss the goal, and a value between them is recorded"
     await expect(status).toContainText(/^Goal /, { timeout: 60_000 });
   };
 
-  await expect(slider.locator("small")).toHaveText(["800", "1000", "1500", "2000", "3000", "5000", "8000"]);
+  await expect(slider.locator("small")).toHaveText(["1000", "1500", "2000", "3000", "4000", "5000", "8000"]);
   await figure.getByRole("slider", { name: "Time" }).press("End");
   await expect(conditions).toContainText(["Met.", "Missed."]);
   await expect(status).toContainText("Can you meet the goal?");
@@ -117,7 +117,7 @@ test("both ends of a slider miss the goal, and a value between them is recorded"
   await expect(status).toContainText("This run has no result");
   await expect(explanation).toHaveCount(0);
 
-  await attempt("ArrowRight", "ArrowRight", "ArrowRight");
+  await attempt("ArrowRight", "ArrowRight");
   await expect(status).toContainText("Goal met");
   await expect(explanation).toBeVisible();
   expect(await page.getByRole("main").evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);

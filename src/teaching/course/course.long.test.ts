@@ -9,6 +9,8 @@ import { CHOSEN } from "./testkit/chapters.ts";
 import { drawStill } from "./testkit/draw-still.tsx";
 
 const STILLS = "src/teaching/course/chapters/stills";
+/** The goals that one click on the middle of their slider meets, which the tests of the chapters collect. */
+const metInMiddle: string[] = [];
 
 test.each(CHOSEN)("chapter $id says what its runs show", { timeout: 480_000 }, async (chapter) => {
   const stills: Record<string, Still> = {};
@@ -18,6 +20,7 @@ test.each(CHOSEN)("chapter $id says what its runs show", { timeout: 480_000 }, a
       : undefined,
     onAttempt: process.env["CHAPTER_FACTS"] ? (text) => process.stdout.write(`${text}\n`) : undefined,
     onEnd: (block, figure) => (stills[block.id] = drawStill(block, figure, COLUMN_PX)),
+    onMetInMiddle: ({ id }) => metInMiddle.push(`${chapter.id}/${id}`),
     isBuiltIn: true,
   });
   const [file, drawn] = [`${STILLS}/${chapter.id}.json`, `${JSON.stringify(stills, null, 2)}\n`];
@@ -28,4 +31,8 @@ test.each(CHOSEN)("chapter $id says what its runs show", { timeout: 480_000 }, a
   expect(mistakes.join("\n")).toBe("");
   const isCurrent = existsSync(file) && readFileSync(file, "utf8") === drawn;
   expect(isCurrent, `${file} is out of date: run “npm run chapter -- ${chapter.id}”`).toBe(true);
+});
+
+test("the middle of the slider meets at most three goals", () => {
+  expect(metInMiddle.length, metInMiddle.join(", ")).toBeLessThanOrEqual(3);
 });

@@ -95,6 +95,15 @@ test("a second control can be a value in the plan", async () => {
   expect(await solvedBy(3000)).toContain("gap = 3000 misses “At least 30 runs finish”");
 });
 
+test.each([
+  ["25, 50, 200, 400", 1],
+  ["10, 25, 50, 200, 400", 0],
+])("of the values %s, the middle meets %i goal", async (values, count) => {
+  const met: unknown[] = [];
+  await mistakesIn(TEXT.replace("25, 50, 200, 400", values), { onMetInMiddle: (block) => met.push(block) });
+  expect(met).toHaveLength(count);
+});
+
 test("at least eight chapters have a goal, and a built-in goal may not be met at an end", async () => {
   const withGoals = BUILT_IN.filter((chapter) => figuresOf(chapter).some(({ goal }) => goal));
   expect(withGoals.length).toBeGreaterThanOrEqual(8);

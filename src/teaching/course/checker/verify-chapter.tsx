@@ -30,6 +30,7 @@ interface VerifyOptions {
   readonly onAttempt?: ((text: string) => void) | undefined;
   /** Takes each note and warning, neither of which is a mistake. */
   readonly onRemark?: Report | undefined;
+  readonly onMetInMiddle?: (block: FigureBlock) => void;
   readonly onEnd?: (block: FigureBlock, figure: HeadlessFigure) => void;
 }
 
@@ -124,12 +125,12 @@ export async function verifyFigure(
   report: Report,
   options: VerifyOptions,
 ): Promise<void> {
-  const { isBuiltIn = false, onAttempt, onRemark } = options;
+  const { isBuiltIn = false, onAttempt, onRemark, onMetInMiddle } = options;
   const { goal } = block;
   const first = await verifyRun(block, claims, report, options);
   if (first === undefined || goal === undefined) return;
   await verifyGoal({
-    ...{ block, goal, report, isBuiltIn, onAttempt, onRemark },
+    ...{ block, goal, report, isBuiltIn, onAttempt, onRemark, onMetInMiddle },
     scenario: first.scenario,
     atStart: first.verdicts,
     attempt: async (changed, reportOfRun) =>

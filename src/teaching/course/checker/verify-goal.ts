@@ -20,6 +20,8 @@ interface GoalCheck {
   /** If it is given, each value of each control is run and described. */
   readonly onAttempt: ((text: string) => void) | undefined;
   readonly onRemark: Report | undefined;
+  /** If it is given, it is called for a goal that a click on the middle of a slider meets. */
+  readonly onMetInMiddle: ((block: FigureBlock) => void) | undefined;
 }
 
 function settingsText(values: Parameters): string {
@@ -60,6 +62,17 @@ async function reportUnmatched(
   }
 }
 
+/** Of an even number of values, a click may hit either of the two in the middle. */
+async function isMetInMiddle(
+  { controls, start }: Goal,
+  verdictsWith: (changes: Parameters) => Promise<readonly Verdict[]>,
+): Promise<boolean> {
+  for (const { name, values } of controls)
+    for (const value of values.filter((_, i) => Math.abs(i - (values.length - 1) / 2) < 1))
+      if ((await verdictsWith({ ...start, [name]: value })).every(({ isMet }) => isMet)) return true;
+  return false;
+}
+
 export async function verifyGoal(check: GoalCheck): Promise<void> {
   const { block, goal, atStart, attempt, report, isBuiltIn, onAttempt } = check;
   const { controls, start, solution } = goal;
@@ -89,6 +102,7 @@ export async function verifyGoal(check: GoalCheck): Promise<void> {
       report(line, "the two ends of a built-in control must miss the goal for different reasons");
   }
   await reportUnmatched(check, (changes) => verdictsWith(changes, () => undefined));
+  if (check.onMetInMiddle && (await isMetInMiddle(goal, verdictsWith))) check.onMetInMiddle(block);
   if (onAttempt === undefined) return;
   for (const { name, values } of controls)
     for (const value of values) {
