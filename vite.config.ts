@@ -17,6 +17,7 @@ import {
 } from "./tools/build/code-plugins.mjs";
 import { joinPage } from "./tools/build/join-plugin.mjs";
 import { assetFileName, mathsFonts } from "./tools/build/maths-plugin.mjs";
+import { siteMetadata } from "./tools/build/page-metadata.mjs";
 import {
   contentSecurityPolicy,
   evaluated,
@@ -26,6 +27,7 @@ import {
   workerAtOnce,
 } from "./tools/build/page-plugins.mjs";
 import { pythonFiles } from "./tools/build/python-plugin.mjs";
+import { coursePages } from "./tools/course-pages/plugin.mjs";
 import { firstScreen } from "./tools/first-screen/plugin.mjs";
 import { chapters } from "./tools/generate/chapters.mjs";
 import { manual } from "./tools/manual/plugin.mjs";
@@ -58,7 +60,9 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     trailingSlash(),
     contentSecurityPolicy(),
     firstScreen(),
+    coursePages(),
     offline(),
+    siteMetadata(),
   ],
   worker: {
     format: "es",

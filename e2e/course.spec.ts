@@ -246,7 +246,9 @@ test("a command that acts on the run shows the run, and Share is about the chapt
   await open(page, CHAPTER);
   await command("Copy link");
   await expect(page.getByText("It opens this page of the course")).toBeVisible();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
+    page.url().replace(/#\/course\/(.*)/, "course-$1.html"),
+  );
   await command("Light, dark or system theme");
   await expect(outline(page)).toBeVisible();
   await command("Play or pause");

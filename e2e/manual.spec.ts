@@ -75,6 +75,10 @@ test("both searches find the manual's text, also offline, and a scenario's id op
     edition: NEWEST_EDITION,
   });
 
+  await page.evaluate(async () => {
+    await navigator.serviceWorker.register("./sw.js");
+    await navigator.serviceWorker.ready;
+  });
   await expect
     .poll(() =>
       page.evaluate(async () => (await caches.match("manual/search-index.json", { ignoreVary: true }))?.ok),

@@ -105,16 +105,21 @@ test("the Playground runs new code without network after its first use", async (
   await expect(page.getByRole("figure", { name: "Sequence diagram" })).toContainText("reply 42");
 });
 
-test("the manual installs the offline copy, and keeps the page that was read", async ({ page, context }) => {
+test("a page of the manual keeps itself for use offline, and downloads nothing of the app", async ({
+  page,
+  context,
+}) => {
   await page.goto(`${address}manual/labs.html`);
   const isKept = async () =>
     Boolean((await caches.match(location.href)) && (await caches.match("manual.css")));
   await expect.poll(() => page.evaluate(isKept)).toBe(true);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  expect(host.requests.filter(({ file }) => !/^(manual\/|sw\.js|icon\.svg)/.test(file))).toEqual([]);
+  const title = await page.title();
   host.stop();
   await context.setOffline(true);
   await page.reload();
-  await page.getByRole("banner").getByRole("link", { name: "Dashboard" }).click();
-  await waitForRun(page, (run) => run.events > 0);
+  await expect(page).toHaveTitle(title);
 });
 
 test("an embedded run that stands at its start, and the join page, register the service worker", async ({

@@ -32,6 +32,7 @@ const contentTypes = {
   ".wasm": "application/wasm",
   ".webmanifest": "application/manifest+json; charset=utf-8",
   ".woff2": "font/woff2",
+  ".xml": "application/xml",
 };
 
 /** @param {string} file */

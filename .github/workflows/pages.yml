@@ -26,7 +26,11 @@ jobs:
           node-version: 20
           cache: npm
       - run: npm ci
+      - id: site
+        uses: actions/configure-pages@v5
       - run: npm run build
+        env:
+          MABEAM_SITE: ${{ steps.site.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

@@ -16,7 +16,7 @@ const stampFile = join(dist, ".vite", "fingerprint");
 /** Everything that a built page depends on. */
 const sources = [
   ...["index.html", "src", "public", "vite.config.ts", "package.json", "package-lock.json"],
-  ...["examples", "tools/build", "tools/first-screen", "tools/project.mjs"],
+  ...["examples", "tools/build", "tools/first-screen", "tools/course-pages", "tools/project.mjs"],
   ...["tools/generate/chapters.mjs", "tools/generate/topic-folders.mjs"],
   ...["tools/manual", "docs", "README.md", "CHANGELOG.md", "CONTRIBUTING.md"],
 ];

@@ -293,9 +293,14 @@ export function serviceWorkerFor(folder) {
   // A teacher edits the course list after the build, and the page keeps its own copy.
   const uncached = ["sw.js", "index.html", "relay.json", "course.txt", "join/index.html"];
   // The manual and the licences are not precached, so that a change to them does not ask visitors to update.
-  const files = filesOf(folder).filter(
+  const all = filesOf(folder).filter(
     (file) => !uncached.includes(file) && !/^(manual|licenses)\//.test(file),
   );
+  // A teacher's own files may have such names too.
+  const staticPages = all.filter(
+    (file) => /^course-.*\.html$/.test(file) && readFileSync(join(folder, file)).includes('id="static-page"'),
+  );
+  const files = all.filter((file) => !staticPages.includes(file));
   const hash = createHash("sha256");
   for (const file of [...files, "index.html"]) hash.update(file).update(readFileSync(join(folder, file)));
   const version = hash.digest("hex").slice(0, 16);
@@ -303,6 +308,7 @@ export function serviceWorkerFor(folder) {
   const precached = files.filter((file) => !optional.includes(file));
   return readFileSync(serviceWorker, "utf8")
     .replace('const version = "development";', `const version = "${version}";`)
+    .replace('const staticPages = [""];', `const staticPages = ${JSON.stringify(staticPages)};`)
     .replace('const optionalFiles = [""];', `const optionalFiles = ${JSON.stringify(optional, null, 1)};`)
     .replace('const files = ["./"];', `const files = ${JSON.stringify(["./", ...precached], null, 1)};`);
 }

@@ -217,6 +217,14 @@ describe("service worker of a folder", () => {
     expect(serviceWorkerFor(folder)).toBe(before);
   });
 
+  test("lists the course's static pages without caching them, and caches a teacher's page", () => {
+    write("course-raft.html", '<div id="static-page">');
+    write("course-notes.html", "<p>");
+    const code = serviceWorkerFor(folder);
+    expect(code).toContain('const staticPages = ["course-raft.html"];');
+    expect(code).toContain('"assets/a.js",\n "course-notes.html",\n "icon.svg"');
+  });
+
   test("does not precache optional parts", () => {
     write("assets/optional.editor.b.js", "b");
     expect(serviceWorkerFor(folder)).toContain('const files = [\n "./",\n "assets/a.js",\n "icon.svg"\n]');

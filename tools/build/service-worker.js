@@ -6,14 +6,17 @@
 //   version whose cache is broken: its page or its sandbox cannot start.
 // - Only the page and the files of a build are answered from the cache first. The manual comes from the network, and the
 //   pages that were read are kept for when that fails or is slow. Everything else in the folder is left alone.
+// - A static page of the course is never cached. Its address leads to the cached app, with or without ".html".
+// - A page of the manual registers this script for the manual's folder alone, where it caches nothing of the app.
 // - No cached page is marked as redirected, because a browser refuses such an answer to a navigation.
 //
-// The build replaces the three constants (tools/build/page-plugins.mjs).
+// The build replaces the four constants (tools/build/page-plugins.mjs).
 const version = "development";
 /** Paths relative to this file. */
 const files = ["./"];
 /** Not precached: a part is added when the page says that it has used it. */
 const optionalFiles = [""];
+const staticPages = [""];
 
 /**
  * The parts of a service worker's global scope that are used here.
@@ -25,7 +28,8 @@ const optionalFiles = [""];
  */
 const scope = /** @type {Scope} */ (/** @type {unknown} */ (self));
 
-const folder = scope.registration.scope;
+const folder = new URL(".", location.href).href;
+const isForManual = scope.registration.scope !== folder;
 const prefix = "mabeam-live ";
 // Caches belong to the origin, which may host several copies of the app.
 const name = `${prefix}${version} ${folder}`;
@@ -37,9 +41,11 @@ const manualCache = `mabeam-manual ${folder}`;
 /** How long a cached file of the manual waits for a newer one from the network. */
 const MANUAL_WAIT_MS = 1_000;
 
-scope.addEventListener("install", (event) => event.waitUntil(install()));
+scope.addEventListener("install", (event) => event.waitUntil(isForManual ? scope.skipWaiting() : install()));
 
-scope.addEventListener("activate", (event) => event.waitUntil(activate()));
+scope.addEventListener("activate", (event) =>
+  event.waitUntil(isForManual ? scope.clients.claim() : activate()),
+);
 
 scope.addEventListener("message", (event) => {
   if (event.data === "activate") void scope.skipWaiting();
@@ -56,7 +62,18 @@ scope.addEventListener("fetch", (event) => {
   const file = path === "" || path === "index.html" ? "./" : path;
   if (files.includes(file) || file.startsWith(hashedFolder)) event.respondWith(answer(file, request));
   else if (`${folder}${path}/`.startsWith(manualFolder)) event.respondWith(answerManual(request));
+  else if (request.mode === "navigate" && [path, `${path}.html`].some((page) => staticPages.includes(page)))
+    event.respondWith(Promise.resolve(Response.redirect(addressInApp(path, new URL(request.url)))));
 });
+
+/**
+ * @param {string} page such as `course-raft.html`, whose plain fragment names a section
+ * @param {URL} url
+ */
+function addressInApp(page, { search, hash }) {
+  const route = `#/${page.replace(/(-index)?(\.html)?$/, "").replace("-", "/")}`;
+  return folder + search + (hash.startsWith("#/") ? hash : route + hash.replace("#", "/"));
+}
 
 async function install() {
   // The HTTP cache may still hold the previous page, and so may a CDN. After a failed install the browser tries again

@@ -97,7 +97,7 @@ export function usedRules(css, markup) {
  *
  * @param {readonly import("../build/page-plugins.mjs").Output[]} outputs
  */
-function styleSheetsInOrder(outputs) {
+export function styleSheetsInOrder(outputs) {
   const unvisited = new Map(outputs.map((output) => [output.fileName, output]));
   /** @type {(file: string) => string[]} */
   const visit = (file) => {

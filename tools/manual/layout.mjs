@@ -1,5 +1,8 @@
 // The HTML around an article of the manual: header, search, navigation and the list of its sections.
+import { posix } from "node:path";
+import { decodeHTML } from "entities/decode";
 import { LICENCES } from "../../src/web/shell/licences.ts";
+import { metadataTags } from "../build/page-metadata.mjs";
 import { withPolicy, withTrailingSlash } from "../build/page-plugins.mjs";
 import { escapeHtml } from "./markdown.mjs";
 
@@ -22,13 +25,42 @@ document.documentElement.dataset.theme = isDark ? "dark" : "light";`;
 const SCROLL_SCRIPT = `const contents = document.getElementById("manual:contents");
 contents.scrollTop = (contents.querySelector("[aria-current]")?.offsetTop ?? 0) - contents.clientHeight / 2;`;
 
-/** Installs the offline copy of the app, and adds this page to it (tools/build/service-worker.js). */
+/** Keeps this page for use offline. Unless the app's service worker is there, it registers one for the manual alone (tools/build/service-worker.js). */
 const OFFLINE_SCRIPT = `addEventListener("load", async () => {
   const app = document.getElementById("manual:app").href;
-  if (!(await navigator.serviceWorker?.register(app + "sw.js").catch(() => {}))) return;
+  const workers = navigator.serviceWorker;
+  const own = workers?.controller ? undefined : await workers?.register(app + "sw.js", { scope: app + "manual/" }).catch(() => {});
   const read = [location.href, ...performance.getEntriesByType("resource").map(({ name }) => name)];
-  (await navigator.serviceWorker.ready).active.postMessage({ read });
+  (workers?.controller ?? own?.active ?? own?.waiting ?? own?.installing)?.postMessage({ read });
 });`;
+
+/** Search engines show about this much. */
+const DESCRIPTION_LENGTH_MAX = 200;
+
+/**
+ * The description is the article's first paragraph, and the preview its first picture that previews can show.
+ *
+ * @param {Page} page
+ * @param {string} title
+ */
+function metadataOf({ article: { html }, address }, title) {
+  const paragraphs = [...html.matchAll(/<p>(?!<a download)(.*?)<\/p>/gs)].map(([, inner = ""]) =>
+    decodeHTML(inner.replace(/<[^>]*>/g, ""))
+      .replace(/\s+/g, " ")
+      .trim(),
+  );
+  const text = paragraphs.find((one) => one !== "") ?? title;
+  const description =
+    text.length > DESCRIPTION_LENGTH_MAX ? text.slice(0, DESCRIPTION_LENGTH_MAX).replace(/ \S*$/, "…") : text;
+  const path = `manual/${address}`;
+  const picture = /<img src="([^":]+\.png)"/.exec(html)?.[1];
+  return metadataTags({
+    title,
+    description,
+    path,
+    image: picture && posix.join(posix.dirname(path), picture),
+  });
+}
 
 /**
  * The ids of the frame contain a colon, which the id of a heading never does.
@@ -38,12 +70,14 @@ const OFFLINE_SCRIPT = `addEventListener("load", async () => {
  */
 export function layout(page) {
   const { article, linkTo, script } = page;
+  const title = `${article.headings[0]?.text ?? page.address} · MABEAM Live manual`;
   const html = `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8" />
 <meta name="viewport" content="width=device-width, initial-scale=1" />
-<title>${escapeHtml(article.headings[0]?.text ?? page.address)} · MABEAM Live manual</title>
+<title>${escapeHtml(title)}</title>
+${metadataOf(page, title)}
 <link rel="icon" href="${linkTo("../icon.svg")}" type="image/svg+xml" />
 <link rel="stylesheet" href="${linkTo("manual.css")}" />
 <script>${THEME_SCRIPT}</script>${script === undefined ? "" : `<script>${script}</script>`}

@@ -3,7 +3,7 @@ import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn } from "../../host/user-code.ts";
-import { type CoursePlace, writeCoursePlace } from "../state/course-place.ts";
+import type { CoursePlace } from "../state/course-place.ts";
 import { runStore } from "../state/hooks.ts";
 import { filesNotInLink, writeLinkFiles } from "../state/link-files.ts";
 import { loopbackNote } from "../state/loopback.ts";
@@ -51,11 +51,18 @@ export async function copyCourseLink(shown: CoursePlace, uiStore: UiStore): Prom
   if (!links.ok) return addNotice(uiStore, "problem", links.error);
   const place = links.value.placeToShare(shown);
   const note = place.file ? " It contains the chapter, so some mail and chat apps may truncate it." : "";
-  await copy(writeCoursePlace(place), `It opens this page of the course.${note}${loopbackNote()}`, uiStore);
+  await copy(
+    links.value.addressToShare(place),
+    `It opens this page of the course.${note}${loopbackNote()}`,
+    uiStore,
+  );
 }
 
-async function copy(hash: string, note: string, uiStore: UiStore): Promise<void> {
-  const link = `${location.href.split("#")[0] ?? ""}${hash}`;
+/** `address` is a fragment, or a page beside this one. */
+async function copy(address: string, note: string, uiStore: UiStore): Promise<void> {
+  const link = address.startsWith("#")
+    ? location.href.replace(/#.*/, "") + address
+    : new URL(address, location.href).href;
   try {
     await navigator.clipboard.writeText(link);
     addNotice(uiStore, "info", `Link copied. ${note}`);

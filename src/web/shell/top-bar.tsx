@@ -11,10 +11,15 @@ import { JournalInput } from "./journal-input.tsx";
 import { openPlayground, useIsPlayground } from "./open-playground.ts";
 import { PopoverButton } from "./popover-button.tsx";
 import { startDemo } from "./start-demo.ts";
+import { useTabTitle } from "./use-tab-title.ts";
 import "./top-bar.css";
 
 export function TopBar(): ReactNode {
-  const title = useRun((run) => run.scenarioTitle) ?? "–";
+  const scenarioTitle = useRun((run) => run.scenarioTitle) ?? undefined;
+  const title = scenarioTitle ?? "–";
+  const isPlayground = useIsPlayground();
+  const hasOwnTitle = useUi((state) => state.course !== null || state.labs !== null);
+  useTabTitle(hasOwnTitle ? undefined : isPlayground ? "Playground" : scenarioTitle);
   const isNarrow = useMedia(NARROW);
   // The title of the run behind the course or the Playground would pass for the page's.
   const isUntitled = useUi((state) => state.course !== null || state.playground !== null);

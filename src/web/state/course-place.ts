@@ -14,6 +14,11 @@ export function writeCoursePlace({ chapter, section, file }: CoursePlace): strin
   );
 }
 
+/** The place's plain web page, which the build writes beside index.html. The service worker knows this pattern too. */
+export function staticAddressOf({ chapter = "index", section }: CoursePlace): string {
+  return `course-${chapter}.html${section ? `#${section}` : ""}`;
+}
+
 /** Undefined for any other path. */
 export function parseCoursePlace(path: string, file?: string): CoursePlace | undefined {
   const [root, first, chapter, section] = path.toLowerCase().split("/");

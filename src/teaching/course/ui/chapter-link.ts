@@ -2,12 +2,13 @@
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { fromBase64Url, toBase64Url } from "../../../web/state/base64url.ts";
-import type { CoursePlace } from "../../../web/state/course-place.ts";
+import { type CoursePlace, staticAddressOf, writeCoursePlace } from "../../../web/state/course-place.ts";
 import { fieldsOf, isText } from "../../../web/storage/stored-record.ts";
-import { CHAPTER_BYTES_MAX, type ChapterFile } from "../model/chapter-file.ts";
+import { CHAPTER_BYTES_MAX, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
 import { readOwnChapter } from "../model/own-course.ts";
 import { publicText } from "../model/read-chapter.ts";
 import { chaptersStore, findChapter } from "./course-chapters.ts";
+import { siteFile } from "./site-course.ts";
 
 export function isChapterFile(json: unknown): json is ChapterFile {
   const { file, text, id } = fieldsOf(json);
@@ -44,4 +45,12 @@ export function placeToShare(place: CoursePlace): CoursePlace {
   );
   const section = (copy.ok && copy.value.sections[index]?.id) || place.section;
   return { file: packChapter(chapter.source), ...place, section };
+}
+
+/** A built-in chapter's static page opens sooner and has a preview. Only a build has one, and a teacher's list overrules it. */
+export function addressToShare(place: CoursePlace): string {
+  const hasPages = document.querySelector("link[rel=contents]") !== null && siteFile(LIST_FILE) === undefined;
+  const chapter = findChapter(chaptersStore.getState().chapters, place.chapter);
+  const isBuiltIn = place.chapter === undefined || (chapter !== undefined && chapter.source === undefined);
+  return hasPages && isBuiltIn && place.file === undefined ? staticAddressOf(place) : writeCoursePlace(place);
 }

@@ -19,12 +19,13 @@ import { AddedNote, downloadChapter, Warnings } from "./chapter-files.tsx";
 import { mark } from "./chapter-progress.ts";
 import { type CourseChapter, useChapters } from "./course-chapters.ts";
 import { LabCard, LessonCard } from "./lesson-parts.tsx";
-import { withMaths } from "./maths-view.tsx";
+import { BlockLine, withMaths } from "./maths-view.tsx";
 import { Prediction } from "./prediction.tsx";
 import { Exercise, ProgramView } from "./program.tsx";
 import { Footnotes, Listing, ProseView, Words } from "./prose-view.tsx";
 import { useTeachOnFigure } from "./teach-figure.ts";
 import { useIsPrinting, useStills } from "./use-printing.ts";
+import { useReadingPosition } from "./use-reading-position.ts";
 
 interface ChapterPageProps {
   readonly entry: CourseChapter;
@@ -49,7 +50,11 @@ export function ChapterPage(props: ChapterPageProps): ReactNode {
 }
 
 function Blocks({ blocks }: { readonly blocks: readonly Block[] }): ReactNode {
-  return withholdAnswers(blocks).map((step, index) => <BlockView key={index} {...step} />);
+  return withholdAnswers(blocks).map((step, index) => (
+    <BlockLine key={index} value={"line" in step.block ? step.block.line : 0}>
+      <BlockView {...step} />
+    </BlockLine>
+  ));
 }
 
 function BlockView({ block, withheld }: Step): ReactNode {
@@ -150,13 +155,13 @@ function Article({
   const isKnown = (id: string): boolean =>
     chapter.moved.has(id) || chapter.sections.some((one) => one.id === id);
   useLinkRefusal(!!place.section && !isKnown(place.section) && place);
-  useEffect(() => {
+  useReadingPosition(article, place, () => {
     const headings = [...(article.current?.querySelectorAll<HTMLElement>("h1, h2") ?? [])];
     const section = chapter.moved.get(place.section ?? "") ?? place.section;
     const heading = headings.find(({ dataset }) => dataset["section"] === section) ?? headings[0];
     heading?.focus({ preventScroll: true });
     (heading === headings[0] ? article.current : heading)?.scrollIntoView();
-  }, [chapter, place]);
+  });
   return (
     <article className="chapter" ref={article}>
       <header className="chapter-header">

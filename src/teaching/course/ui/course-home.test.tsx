@@ -14,6 +14,6 @@ test("the course's first page names a goal by its figure, and not by its section
   const figure = example.replace(/^title: .*/m, "title: Sleep long enough");
   const chapter = chapterOf(`---\ntitle: T\nsummary: S\nminutes: 1\n---\n## Flaky tests\n${figure}\n`);
   chaptersStore.setState({ chapters: [entryOf(chapter)] });
-  render(<CourseHome unknown={undefined} />);
+  render(<CourseHome place={{}} />);
   expect(screen.getByText("Goal to meet:").parentElement.textContent).toBe("Goal to meet: Sleep long enough");
 });

@@ -1,11 +1,11 @@
 /** The course's first page: where to go on, each chapter with its goals and labs, and the progress record. */
 
-import { type ReactNode, useEffect, useRef } from "react";
+import { type ReactNode, useRef } from "react";
 import { useStore } from "zustand";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { PersistenceText } from "../../../web/saved/persistence-text.tsx";
-import { writeCoursePlace } from "../../../web/state/course-place.ts";
+import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";
 import { keptStore, progressOf } from "../../labs/ui/storage.ts";
 import { OpenChapterButton } from "./chapter-files.tsx";
@@ -16,6 +16,7 @@ import { chaptersStore, useChapters } from "./course-chapters.ts";
 import { withMaths } from "./maths-view.tsx";
 import { ProgressActions } from "./progress-actions.tsx";
 import { useTeachOnCourseHome } from "./teach-figure.ts";
+import { useReadingPosition } from "./use-reading-position.ts";
 
 function Practice({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
   const kept = useStore(keptStore);
@@ -67,17 +68,16 @@ function GoOn(): ReactNode {
   );
 }
 
-export function CourseHome({ unknown }: { readonly unknown: string | undefined }): ReactNode {
+export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNode {
+  const unknown = place.chapter;
   const standingIn = useStandings();
   const { chapters, mistakes } = useStore(chaptersStore);
-  const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), []);
+  const article = useRef<HTMLElement>(null);
+  useReadingPosition(article, place, () => article.current?.querySelector("h1")?.focus());
   useTeachOnCourseHome();
   return (
-    <article className="chapter">
-      <h1 ref={heading} tabIndex={-1}>
-        Course
-      </h1>
+    <article className="chapter" ref={article}>
+      <h1 tabIndex={-1}>Course</h1>
       {unknown && (
         <p
           className="chapter-mistake"

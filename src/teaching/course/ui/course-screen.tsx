@@ -1,11 +1,12 @@
 /** The course, in the place of the dashboard, whose run stays paused behind it. */
 
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { useStore } from "zustand";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { usePausedRun } from "../../../web/shell/use-paused-run.ts";
+import { useTabTitle } from "../../../web/shell/use-tab-title.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
-import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
+import type { CoursePlace } from "../../../web/state/course-place.ts";
 import { experimentStore } from "../../../web/state/experiment-store.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
@@ -13,9 +14,10 @@ import { releaseWorker } from "../host/program-client.ts";
 import { loadCourse } from "./chapter-library.ts";
 import { ChapterOffer } from "./chapter-offer.tsx";
 import { ChapterPage } from "./chapter-page.tsx";
-import { chaptersStore, findChapter, SITE_FOLDER, useChapters } from "./course-chapters.ts";
+import { chaptersStore, findChapter, useChapters } from "./course-chapters.ts";
 import { CourseHome } from "./course-home.tsx";
 import { Outline } from "./outline.tsx";
+import { takeOverStaticPage } from "./static-page.ts";
 import "../../lessons/ui/lessons.css";
 import "../../lessons/ui/verdict.css";
 import "./course.css";
@@ -44,47 +46,11 @@ function closeWhenDashboardIsWanted(): () => void {
   };
 }
 
-/** This tab's reading position, as the course's link and a section, so that Back and a reload do not lead to the chapter's top. */
-const POSITION_KEY = `mabeam.course.position.${SITE_FOLDER}`;
-
-function keepSection(place: CoursePlace, section = ""): void {
-  try {
-    sessionStorage.setItem(POSITION_KEY, `${writeCoursePlace(place)} ${section}`);
-  } catch {
-    // Without storage, the chapter opens where its link says.
-  }
-}
-
-function keptSection(place: CoursePlace): string | undefined {
-  try {
-    const [link, section] = sessionStorage.getItem(POSITION_KEY)?.split(" ") ?? [];
-    return (link === writeCoursePlace(place) && section) || undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function usePlace(): readonly [
-  place: CoursePlace,
-  section: string | undefined,
-  onSection: (id: string) => void,
-] {
-  const given = useUi((state) => state.course) ?? HOME;
-  const [first] = useState(() => {
-    const kept = keptSection(given);
-    return { given, place: kept === undefined ? given : { ...given, section: kept } };
-  });
-  const [section, setSection] = useState<string>();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a chapter opens above its first section
-  useEffect(() => setSection(undefined), [given.chapter]);
-  useEffect(() => {
-    if (given !== HOME) keepSection(given, section);
-  }, [given, section]);
-  return [given === first.given ? first.place : given, section, setSection];
-}
-
 export function CourseScreen(): ReactNode {
-  const [place, section, onSection] = usePlace();
+  const place = useUi((state) => state.course) ?? HOME;
+  const [section, onSection] = useState<string>();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a chapter opens above its first section
+  useEffect(() => onSection(undefined), [place.chapter]);
   const entry = findChapter(useChapters(), place.file === undefined ? place.chapter : undefined);
   const namesChapter = place.file === undefined && place.chapter !== undefined;
   const lacksSection =
@@ -102,18 +68,12 @@ export function CourseScreen(): ReactNode {
   useEffect(() => uiStore.setState({ teachOpen: false }), []);
   useEffect(closeWhenDashboardIsWanted, []);
   useEffect(() => releaseWorker, []);
-  const firstTitle = useRef(document.title);
-  useEffect(() => {
-    const before = firstTitle.current;
-    document.title = `${entry?.title ?? "Course"} · ${before}`;
-    return () => {
-      document.title = before;
-    };
-  }, [entry]);
+  useEffect(() => () => void takeOverStaticPage(), []);
+  useTabTitle(entry?.title ?? "Course");
   const page = (): ReactNode => {
     if (!isLoaded) return <p className="page-waiting">Loading the course…</p>;
     if (place.file !== undefined) return <ChapterOffer place={place} />;
-    return entry ? <ChapterPage {...{ entry, place, onSection }} /> : <CourseHome unknown={place.chapter} />;
+    return entry ? <ChapterPage {...{ entry, place, onSection }} /> : <CourseHome place={place} />;
   };
   return (
     <div className="course">

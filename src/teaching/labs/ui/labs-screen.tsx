@@ -7,6 +7,7 @@ import { keepParts } from "../../../host/keep-offline.ts";
 import { onFileDrag } from "../../../web/shell/file-drop.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { usePausedRun } from "../../../web/shell/use-paused-run.ts";
+import { useTabTitle } from "../../../web/shell/use-tab-title.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { placeOfLabFile } from "../../../web/state/lab-file.ts";
 import { LAB_LIST, type LabPlace, writeLabPlace } from "../../../web/state/lab-place.ts";
@@ -71,6 +72,7 @@ export function LabsScreen(): ReactNode {
   const title = useStore(keptStore, (kept) => titleOf(place, kept));
   const heading = useRef<HTMLHeadingElement>(null);
   usePausedRun();
+  useTabTitle(title);
   useEffect(() => keepParts("labs", "editor", "types", "sandbox", "sandbox_elixir"), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each place starts at its title
   useEffect(() => heading.current?.focus(), [id, file]);

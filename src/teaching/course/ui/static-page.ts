@@ -1,0 +1,38 @@
+/** The app's side of the course's static pages, such as `course-raft.html`, which tools/course-pages builds. */
+
+import { measurePosition, type ReadingPosition } from "./reading-position.ts";
+
+/** Removes the static page in which the app has started, if it did, and returns where its reader had scrolled. */
+export function takeOverStaticPage(): ReadingPosition | undefined {
+  const page = document.getElementById("static-page");
+  if (page === null) return undefined;
+  const position = scrollY > 0 ? measurePosition(page) : undefined;
+  page.remove();
+  document.getElementById("static-style")?.remove();
+  scrollTo(0, 0);
+  leavePathAtFirstInput();
+  return position;
+}
+
+/**
+ * The addresses of runs and labs belong to the site's folder, not to a chapter's path. A search engine gives no input, and
+ * so sees no change that it could take for a redirect.
+ */
+function leavePathAtFirstInput(): void {
+  const path = location.pathname;
+  const left = new AbortController();
+  const moveEntry = (): void =>
+    history.replaceState(history.state, "", `./${location.search}${location.hash}`);
+  const leave = (): void => {
+    left.abort();
+    moveEntry();
+    // An earlier entry may still have the path, and going to another path fires no `hashchange`.
+    addEventListener("popstate", () => {
+      if (location.pathname !== path) return;
+      moveEntry();
+      dispatchEvent(new HashChangeEvent("hashchange"));
+    });
+  };
+  for (const type of ["pointerdown", "keydown", "click", "drop"])
+    addEventListener(type, leave, { signal: left.signal, capture: true });
+}

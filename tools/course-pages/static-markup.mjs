@@ -1,0 +1,81 @@
+// Turns the course's screen, as it is printed without answers, into markup that needs no script.
+//
+// Invariants
+// - It holds no answer, not even a hidden one, and no control that does nothing.
+// - Each block keeps the name by which the live page finds it (src/teaching/course/ui/reading-position.ts).
+
+/** @typedef {import("happy-dom").Element} Element */
+
+const ANSWERS = ".chapter-outcome, details[hidden]";
+const PROGRESS = [
+  ".course-bar",
+  ".course-goal",
+  ".course-outline-head > span",
+  ".chapter-lab-score > p",
+  ".chapter > .chapter-card:has(> h2)",
+].join();
+const CONTROLS = [
+  ".chapter-header > .course-actions",
+  ".course-actions > :not(a)",
+  ":is(.course-outline-head, .course-more) > button",
+  ".chapter-figure > .figure:not(.chapter-still) > :not(.figure-title)",
+  ".chapter-still + *",
+  ".chapter-still [role=status]",
+  ".program-output",
+  ".lesson-gate-number > span",
+  "input",
+  "textarea",
+].join();
+
+const NOTE = "Until the page’s JavaScript has started, the figures stand still and the answers are left out.";
+
+/**
+ * It changes the page itself, because a copy is slow and the app replaces that element for the next chapter.
+ *
+ * @param {Element} screen
+ * @returns {string}
+ */
+export function staticMarkup(screen) {
+  const [outline, page] = screen.children;
+  if (outline === undefined || page === undefined)
+    throw new Error("The course must have an outline and a page.");
+  const parts = [/** @type {Element} */ (outline.cloneNode(true)), page];
+  const all = (/** @type {string} */ selector) =>
+    parts.flatMap((part) => [...part.querySelectorAll(selector)]);
+  for (const selector of [ANSWERS, PROGRESS, CONTROLS]) for (const element of all(selector)) element.remove();
+  for (const options of all(".lesson-gate-options")) {
+    for (const label of [...options.children]) rename(label, "li");
+    rename(options, "ul").className = "chapter-list";
+  }
+  for (const form of all("form")) rename(form, "section");
+  for (const button of all("button")) rename(button, "span").removeAttribute("type");
+  for (const control of all(
+    ".chapter-still :is([role=button], [role=slider], [aria-pressed], [aria-expanded])",
+  ))
+    for (const name of control.getAttributeNames().filter((one) => /^(role$|aria-)/.test(one)))
+      control.removeAttribute(name);
+  for (const element of all("[tabindex]:not(pre, .chapter-table)")) element.removeAttribute("tabindex");
+  // What scrolls must be reached by keys.
+  for (const element of all(".program-code, .figure-picture")) element.setAttribute("tabindex", "0");
+  // A reader mode drops what is hidden from screen readers.
+  for (const code of all(".program-code > pre")) code.removeAttribute("aria-hidden");
+  for (const heading of all("h2[data-section]")) heading.id = heading.getAttribute("data-section") ?? "";
+  for (const name of ["id", "tabindex"]) page.removeAttribute(name);
+  page
+    .querySelector(".chapter-header")
+    ?.insertAdjacentHTML("beforeend", `<p class="lesson-hint">${NOTE}</p>`);
+  return `<div class="course">${parts.map((part) => part.outerHTML).join("")}</div>`;
+}
+
+/**
+ * @param {Element} element
+ * @param {string} tag
+ */
+function rename(element, tag) {
+  const renamed = element.ownerDocument.createElement(tag);
+  for (const name of element.getAttributeNames())
+    renamed.setAttribute(name, element.getAttribute(name) ?? "");
+  renamed.append(...element.childNodes);
+  element.replaceWith(renamed);
+  return renamed;
+}
