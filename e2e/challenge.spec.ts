@@ -37,8 +37,9 @@ test("the visitor's run comes back after a round, by Back and after a reload", {
   await page.reload();
   await expect(button(page, "Start")).toBeEnabled();
   await expect(slider(page)).toHaveText("32");
-  await button(page, "Back to my run").click();
+  await button(page, "Back to my run").press("Enter");
   await expect.poll(() => readRun(page)).toMatchObject({ nowUs, hash });
+  await expect(page.getByRole("main")).toBeFocused();
 });
 
 test("a player who prepares wins at a price, and the link shows the same three figures", async ({
@@ -70,4 +71,18 @@ test("a player who prepares wins at a price, and the link shows the same three f
   await button(fresh, "Watch the agents").click();
   await expect(button(fresh, "End the surge")).toBeVisible(COMPUTED);
   await fresh.close();
+});
+
+test("a round is about the setting chosen on the card, and its link remembers that", async ({ page }) => {
+  await openPaused(page, "");
+  await seek(page, 1);
+  await page.getByRole("combobox", { name: "Setting shown" }).selectOption("inference_pool_size");
+  await expect(page.getByRole("combobox", { name: "Setting shown" })).toHaveValue("inference_pool_size");
+  await button(page, "Tune it yourself").click();
+  await expect(button(page, "Start")).toBeEnabled();
+  const poolSize = page.getByRole("slider", { name: "Pool size" });
+  await poolSize.press("End");
+  await expect(page).toHaveURL(/set_config/);
+  await page.reload();
+  await expect(poolSize).toBeVisible();
 });

@@ -84,3 +84,21 @@ test("a stroke between two rows is a partition, whose sides move apart", { tag: 
   await page.getByRole("button", { name: "Heal", exact: true }).click();
   await expect.poll(async () => Math.round((await middleOf("n4")).y)).toBe(Math.round(n4.y));
 });
+
+test("the focus survives a cure and a card's link, and one live region tells the story", async ({ page }) => {
+  await openPaused(page, "");
+  const { leader } = await seek(page, 2.5);
+  const [main, spoken] = [page.getByRole("main"), page.locator("[aria-live=polite]:not(:empty)")];
+  await page.getByRole("button", { name: "Other faults" }).press("Enter");
+  await page.getByRole("menuitem", { name: /^Pause the leader/ }).press("Enter");
+  await advance(page, 0.1);
+  await expect(spoken).toHaveText([new RegExp(`^(?!.*Replay).*${leader}`)]);
+  await page.getByRole("button", { name: `Resume ${leader}` }).press("Enter");
+  await advance(page, 1);
+  await expect(main).toBeFocused();
+  await page.getByRole("button", { name: "Kill an agent" }).press("Enter");
+  const link = cards(page).getByRole("button", { name: "Supervisors" });
+  await advanceUntil(link, { stepSeconds: 0.5 });
+  await link.press("Enter");
+  await expect(main).toBeFocused();
+});

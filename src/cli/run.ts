@@ -56,8 +56,10 @@ ${PLAN_USAGE}
   --summary         add the scenario's main results, where it has any (platform: health, objectives, variables, votes).
                     With --json, add all of them (docs/reference/formats.md#run-summary). It needs one worker
   --details         as --summary, but print the full text: trials, ballots, a model's report and all counters
-  --compare-untuned as --summary, and repeat the run with tuning=off to give each objective's counts in both.
-                    With --json, they are the field comparison: [{ id, title, tuned, untuned }], each run as { good, bad }
+  --compare-untuned as --summary, and repeat the run with tuning=off to give each objective's counts, the tuned metric
+                    and each constraint in both.
+                    With --json, the counts are the field comparison: [{ id, title, tuned, untuned }], each run as { good, bad },
+                    and the levels are goals: { tuned, untuned }, each a list of { name, unit, limit, level, breaches }
   --verbose         list every invariant, and all output of an Elixir application
   --json            print one JSON object (docs/reference/formats.md#run-result)
 
@@ -192,7 +194,13 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
     notes.push("there is no summary: a console entry has left a state that it cannot read");
   print(
     flags.has("json")
-      ? { ...report, ...tableNotesField(plan.parameters), summary: read?.summary, comparison }
+      ? {
+          ...report,
+          ...tableNotesField(plan.parameters),
+          summary: read?.summary,
+          comparison: comparison?.costs,
+          goals: comparison?.goals,
+        }
       : runText(text),
     notes,
   );

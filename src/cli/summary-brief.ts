@@ -12,12 +12,18 @@ import { missesText } from "../analysis/tuning/objective-costs.ts";
 import { missedAt } from "../analysis/tuning/returns.ts";
 import { variableLabel, withTitles } from "../analysis/tuning/variable-wording.ts";
 import { percentText } from "../engine/base/index.ts";
+import { sum } from "../engine/numeric/index.ts";
 import type { World } from "../engine/world/world.ts";
 import {
+  breachTimeText,
   featureSections,
+  type GoalLevel,
+  goalLevelText,
   type InterestRow,
   ownTeamOf,
   type PlatformSummary,
+  readCurrentGoals,
+  readGoalLevels,
   readOwnService,
   readSettleHints,
   readSource,
@@ -113,6 +119,7 @@ function healthLines(world: World, summary: Summary): string[] {
     ...listLines("objectives MISSED", titles("missed")),
     ...listLines("objectives without data", titles("no_data")),
     ...listLines("objectives met", titles("met")),
+    ...goalLines(world),
     ...alertLines(summary),
     ...listLines(
       "errors reported",
@@ -121,6 +128,32 @@ function healthLines(world: World, summary: Summary): string[] {
     ...(data || accuracy === null || readOwnService(world.nodes)
       ? []
       : [`agents' validation accuracy: ${percentText(accuracy, 1)}${control}`]),
+  ];
+}
+
+/** With the values in force. A constraint that was broken earlier in the run says so. */
+function goalLines({ nodes }: World): string[] {
+  const goals = readCurrentGoals(nodes);
+  const linesOf = (title: string, isWanted: (goal: GoalLevel) => boolean, all = goals): string[] =>
+    listLines(title, all.filter(isWanted).map(goalLevelText));
+  const ended = readGoalLevels(nodes).map((goal) => ({
+    ...goal,
+    breaches: goal.breaches.filter(({ toUs }) => toUs !== null),
+  }));
+  return [
+    ...linesOf("constraints BROKEN", ({ breaches }) => breaches.length > 0),
+    ...linesOf(
+      "constraints kept",
+      ({ limit, level, breaches }) => limit !== null && level !== null && breaches.length === 0,
+    ),
+    ...linesOf("constraints without data", ({ limit, level }) => limit !== null && level === null),
+    ...listLines(
+      "constraints broken earlier",
+      ended.flatMap((goal) =>
+        goal.breaches.length === 0 ? [] : `${goalLevelText(goal)} ${breachTimeText(goal)}`,
+      ),
+    ),
+    ...linesOf("tuned metric at the end", ({ limit }) => limit === null),
   ];
 }
 
@@ -257,13 +290,23 @@ const RULE_TEXTS: Readonly<Record<string, string>> = {
   "rejected harm": ", because it did harm in its trial",
 };
 
+/** A missing or false ballot counts as the vote that the evidence supports, as on Decisions. */
+function countedAs(proposal: Proposal, side: "for" | "against"): number {
+  const decision = side === "for" ? "accept" : "reject";
+  const corrections = (proposal.ballots ?? []).flatMap((row) =>
+    row.corrected.map((agent) => Number(row.decision === decision) - Number(row[side].includes(agent))),
+  );
+  return proposal[side] + sum(corrections);
+}
+
 function proposalLine(proposal: Proposal): string {
-  const { variable, value, by, outcome, against, decidedBy } = proposal;
+  const { variable, value, by, outcome, decidedBy } = proposal;
+  const [accept, reject] = [countedAs(proposal, "for"), countedAs(proposal, "against")];
   const result = outcome === "rejected" && decidedBy === "veto" ? "vetoed" : outcome.replaceAll("_", " ");
   const votes =
-    proposal.for + against === 0 || (decidedBy ?? "protocol") !== "protocol"
+    accept + reject === 0 || (decidedBy ?? "protocol") !== "protocol"
       ? ""
-      : ` (${proposal.for} for, ${against} against)`;
+      : ` (${accept} for, ${reject} against)`;
   const why = RULE_TEXTS[`${outcome} ${decidedBy}`] ?? "";
   return `  ${proposal.isReturn ? "return to " : ""}${variable} = ${valueText(value)}, by ${by}: ${result}${votes}${why}`;
 }

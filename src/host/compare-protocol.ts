@@ -11,7 +11,7 @@ import type { FieldDifference } from "../analysis/compare/field-difference.ts";
 import type { TimedTotals } from "../analysis/tuning/objective-costs.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import type { ParameterSpec } from "../engine/world/scenario.ts";
-import type { ClientSecond, CurvePoint } from "../platform/cluster/index.ts";
+import type { ClientSecond, CurvePoint, GoalLevel } from "../platform/cluster/index.ts";
 import type {
   AssignsByView,
   EventRow,
@@ -100,12 +100,16 @@ export interface UntunedCurves {
   readonly objectives: Readonly<Record<string, readonly CurvePoint[]>>;
   /** For those that are quantiles: the figure of the whole run up to `atUs`. */
   readonly quantiles: Readonly<Record<string, number>>;
+  /** The tuned metrics and constraints in the whole run up to `atUs`. */
+  readonly goals: readonly GoalLevel[];
 }
 
 export interface MeasuredTraffic {
   readonly isThere: boolean;
   /** In the order of the specs. */
   readonly runs: readonly (readonly TrafficSecond[])[];
+  /** For each run and each of its seconds: the tuned metrics and constraints so far. */
+  readonly goals: readonly (readonly (readonly GoalLevel[])[])[];
 }
 
 export interface CompareApi {

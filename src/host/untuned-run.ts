@@ -10,6 +10,7 @@ import { needsConsole } from "../engine/world/console.ts";
 import {
   measureAgreed,
   readAccuracy,
+  readGoalLevels,
   readObjectiveSeries,
   readOutcomeTotals,
   readTeam,
@@ -32,7 +33,8 @@ interface Followed {
   readonly curves: Map<string, Map<number, number>>;
   readonly seconds: UntunedCurves["clients"][number][];
   readonly totals: TimedTotals[];
-  readonly quantiles: Map<number, UntunedCurves["quantiles"]>;
+  /** By time. */
+  readonly wholeRun: Map<number, Pick<UntunedCurves, "quantiles" | "goals">>;
 }
 
 export class UntunedRun {
@@ -50,13 +52,13 @@ export class UntunedRun {
       const untuned = { ...spec, parameters: { ...spec.parameters, tuning: "off" } };
       const run = await openSpec(untuned, this.#loadResource, { checks: false, isLean: true });
       if (!run.ok) return run;
-      this.#open = { spec, run: run.value, curves: new Map(), seconds: [], totals: [], quantiles: new Map() };
+      this.#open = { spec, run: run.value, curves: new Map(), seconds: [], totals: [], wholeRun: new Map() };
     }
-    const { run, curves, seconds, totals, quantiles: byTime } = this.#open as Followed;
+    const { run, curves, seconds, totals, wholeRun } = this.#open as Followed;
     const { world } = run;
     while (world.nowUs + STEP_US <= untilUs) {
       run.advance(world.nowUs + STEP_US, Number.POSITIVE_INFINITY);
-      byTime.set(world.nowUs, record(run, curves));
+      wholeRun.set(world.nowUs, { quantiles: record(run, curves), goals: readGoalLevels(world.nodes) });
       const atS = world.nowUs / 1_000_000;
       if (Number.isInteger(atS)) totals.push({ atS, totals: readOutcomeTotals(world.nodes) });
       const second = Number.isInteger(atS) && readNewestSecond(world);
@@ -71,8 +73,8 @@ export class UntunedRun {
     const isThere = world.nowUs + STEP_US > untilUs;
     const { [SCORE_CURVE]: score = [], ...objectives } = Object.fromEntries(recent);
     const atUs = Math.min(world.nowUs, untilUs);
-    const quantiles = byTime.get(atUs - (atUs % STEP_US)) ?? {};
-    return { ok: true, value: { atUs, isThere, score, clients, outcomes, objectives, quantiles } };
+    const { quantiles = {}, goals = [] } = wholeRun.get(atUs - (atUs % STEP_US)) ?? {};
+    return { ok: true, value: { atUs, isThere, score, clients, outcomes, objectives, quantiles, goals } };
   }
 
   /** Whether the open run can go on as `spec`, which may add inputs that are still to come. */

@@ -16,6 +16,13 @@ function countIn(sides: readonly InterestSide[], decision: keyof InterestSide["c
   return sides.reduce((sum, { counts }) => sum + counts[decision], 0);
 }
 
+/** The ballots as they count, with the corrected ones. Undefined for a vote whose ballots count as they were cast. */
+export function countedBallots(vote: InterestVote | undefined): InterestSide["counts"] | undefined {
+  if (!isByInterest(vote)) return undefined;
+  const count = (decision: keyof InterestSide["counts"]): number => countIn(vote.sides, decision);
+  return { accept: count("accept"), reject: count("reject"), abstain: count("abstain") };
+}
+
 /** "6 for, 4 vetoes". A kind of ballot that nobody has cast is left out. */
 export function ballotsText(sides: readonly InterestSide[]): string {
   const vetoing = sides.filter(({ ballot }) => ballot.isVeto);

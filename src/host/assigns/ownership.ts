@@ -44,6 +44,8 @@ export interface ChosenName extends NameLane {
   /** The oldest of its present holders. */
   readonly holder: { readonly pid: string; readonly node: string; readonly isCutOff: boolean } | null;
   readonly isClusterWide: boolean;
+  /** How many other names have several holders now. */
+  readonly otherConflicts: number;
   /** Of a cluster-wide name: what a lookup returns now, with the nodes on which it does. */
   readonly answers: readonly { readonly nodes: readonly string[]; readonly pid: string | null }[];
   readonly metadata: string;

@@ -76,6 +76,17 @@ const trafficSeconds = v.array(
     ...v.entriesFromList(["late", "capacity", "p95Ms", "meanMs"], v.nullable(number)),
   }),
 );
+const goalLevels = v.array(
+  v.object({
+    ...v.entriesFromList(["id", "name", "unit"], text),
+    ...v.entriesFromList(["limit", "level"], v.nullable(number)),
+    isMaximized: v.boolean(),
+    variables: v.array(text),
+    breaches: v.array(
+      v.object({ fromUs: number, provedUs: number, toUs: v.nullable(number), level: number }),
+    ),
+  }),
+);
 const curve = v.array(v.tuple([number, number]));
 const curves = v.object({ telemetry: v.object({}), variables: v.object({}) });
 
@@ -130,8 +141,13 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
     ),
     objectives: v.record(text, curve),
     quantiles: v.record(text, number),
+    goals: goalLevels,
   }),
-  measureTraffic: v.object({ isThere: v.boolean(), runs: v.array(trafficSeconds) }),
+  measureTraffic: v.object({
+    isThere: v.boolean(),
+    runs: v.array(trafficSeconds),
+    goals: v.array(v.array(goalLevels)),
+  }),
   look: v.object({
     atUs: number,
     assigns: v.nullable(v.object({})),

@@ -145,7 +145,7 @@ function unreachableFrom(index: number, world: World): number {
   ).length;
 }
 
-function chosenOf(name: RecordedName, run: Run): ChosenName {
+function chosenOf(name: RecordedName, all: readonly RecordedName[], run: Run): ChosenName {
   const { world } = run;
   const [pid] = holdersOf(name);
   const nodeCount = clusterNodes(world).length;
@@ -160,6 +160,8 @@ function chosenOf(name: RecordedName, run: Run): ChosenName {
         }
       : null,
     isClusterWide: name.isClusterWide && nodeCount > 1,
+    otherConflicts: all.filter((one) => one !== name && one.kind !== "duplicate" && holdersOf(one).length > 1)
+      .length,
     answers: answersOf(name, world),
     metadata: metadataOf(name, world),
   };
@@ -211,7 +213,7 @@ export function createOwnershipView(): LiveView<"ownership"> {
         matchCount: matching.length,
         canShowMore: shown.length < Math.min(LANES.max, matching.length),
         reachedLimit: run.owners.capture().length >= NAMES_MAX ? NAMES_MAX : null,
-        chosen: chosen === undefined ? null : chosenOf(chosen, run),
+        chosen: chosen === undefined ? null : chosenOf(chosen, names, run),
         backend: home === undefined ? null : backendOn(home, world),
         hasCut: nodes.some(({ index }) => unreachableFrom(index, world) > 0),
       });

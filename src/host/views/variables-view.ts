@@ -4,7 +4,8 @@ import { eventIdText } from "../../analysis/narration/why.ts";
 import { isYourProposal } from "../../analysis/run/proposers.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { variableWords } from "../../analysis/tuning/variable-wording.ts";
-import { scoredMetric } from "../../platform/cluster/index.ts";
+import { countedBallots } from "../../analysis/tuning/vote-wording.ts";
+import { readInterestVote, scoredMetric } from "../../platform/cluster/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import {
   agentsUp,
@@ -146,6 +147,7 @@ function proposalRow(run: Run, proposal: Proposal, state: VariablesState): Propo
     accept: count("accept"),
     reject: count("reject"),
     abstain: count("abstain"),
+    ...countedBallots(readInterestVote(run.world.nodes, proposal.id)),
     electorate: proposal.electorate.length,
     ...(proposal.stakes && { decidedBy: proposal.stakes.priority }),
     withoutVote: whyWithoutVote(state, proposal),

@@ -145,22 +145,21 @@ export {
 export { scoredMetric } from "./readings/edition-2-latency.ts";
 export { isDescribedAgentEvent } from "./readings/event-types.ts";
 export { describeAgentEvent } from "./readings/events.ts";
+export { type Effect, type Evidence, type EvidenceRow, readEvidence } from "./readings/evidence.ts";
 export {
-  type Effect,
-  type Evidence,
-  type EvidenceRow,
-  type Quantity,
-  quantityOf,
-  readEvidence,
-} from "./readings/evidence.ts";
-export {
-  type Breach,
   type GoalLevel,
-  isBeyondLimit,
   readCurrentGoals,
   readGoalLevels,
+  readGoalsUntil,
 } from "./readings/goal-levels.ts";
-export { breachText, levelText, limitText } from "./readings/goal-wording.ts";
+export {
+  breachText,
+  breachTimeText,
+  goalLevelText,
+  levelText,
+  limitText,
+  shownLevel,
+} from "./readings/goal-wording.ts";
 export {
   type BallotRow,
   type InterestRow,
@@ -191,6 +190,7 @@ export {
   type VariableReading,
   type VoteReading,
 } from "./readings/proposals.ts";
+export { type Quantity, quantityOf } from "./readings/quantity.ts";
 export { replayEqualsLive } from "./readings/replay-checker.ts";
 export { scoreResult } from "./readings/results.ts";
 export { isReturn } from "./readings/returns.ts";

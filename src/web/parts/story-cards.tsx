@@ -1,5 +1,6 @@
 /** The top of a page: one sentence with the page's buttons, and the three cards for problem, response and result. */
-import type { ReactNode } from "react";
+import { type ReactNode, useRef } from "react";
+import { type SpokenCard, useSpokenCards } from "../shell/announcer.tsx";
 import "./story-cards.css";
 
 interface PageIntroProps {
@@ -18,7 +19,7 @@ export function PageIntro({ text, children }: PageIntroProps): ReactNode {
   );
 }
 
-/** The title and the detail have at most 20 words together. */
+/** The title and the detail have about 20 words together, and more where a sentence needs its nouns. */
 export interface StoryCard {
   readonly tone: "neutral" | "prompt" | "problem" | "response" | "good" | "warning";
   readonly title: ReactNode;
@@ -35,9 +36,17 @@ interface StoryCardsProps {
   readonly isCounting?: boolean;
 }
 
+/** A title or a detail may be markup, so its words are read from the page. */
+function wordsOf(card: Element): SpokenCard {
+  const textOf = (part: string): string => card.querySelector(`:scope > ${part}`)?.textContent ?? "";
+  return { title: textOf("strong"), detail: textOf("span:not(.story-card-actions)") };
+}
+
 export function StoryCards({ label = "What happened", cards, isCounting }: StoryCardsProps): ReactNode {
+  const list = useRef<HTMLOListElement>(null);
+  useSpokenCards(!isCounting, () => Array.from(list.current?.children ?? [], wordsOf));
   return (
-    <ol className="story-cards" aria-label={label} aria-live={isCounting ? "off" : "polite"}>
+    <ol ref={list} className="story-cards" aria-label={label}>
       {cards.map(({ tone, title, detail, actions }, place) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a card is identified by its place.
         <li key={place} data-tone={tone}>

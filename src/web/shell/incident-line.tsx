@@ -7,6 +7,7 @@ import { findResponse, harmedRecord, type Incident } from "../../analysis/incide
 import { absenceClauses } from "../../analysis/incident/words.ts";
 import { listedUpTo } from "../../engine/base/index.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
+import { breachText } from "../../platform/cluster/index.ts";
 import { useRun } from "../state/hooks.ts";
 import { unbroken } from "../widgets/format.ts";
 import "./incident-line.css";
@@ -64,12 +65,13 @@ function lineText(
   const incident = newest && harmedRecord(newest);
   const lost = absenceClauses(cluster.nodes, ["is", "are"]).map((clause) => `${clause}.`);
   if (!cluster.hasQuorum) lost.push("The cluster has no quorum.");
+  const broken = (cluster.broken ?? []).map((goal) => `The ${goal.name} is ${breachText(goal, goal.level)}.`);
   const told = incident ? incidentSentences(incident, nowUs, omit) : [];
   const alerts = omit.includes("alerts") ? [] : cluster.alerts.map((title) => `“${title}”`);
-  if (lost.length + told.length === 0 && alerts.length > 0)
+  if (lost.length + told.length + broken.length === 0 && alerts.length > 0)
     return `${alerts.length === 1 ? "Alert" : "Alerts"}: ${listedUpTo(2, alerts)}.`;
   const related = incident && endedWithout(incident, proposal) ? [] : told;
-  return unbroken([...(omit.includes("nodes") ? [] : lost), ...related].join(" "));
+  return unbroken([...(omit.includes("nodes") ? [] : lost), ...related, ...broken].join(" "));
 }
 
 export function IncidentLine({ omit = [], prefix, proposal }: IncidentLineProps): ReactNode {
@@ -81,6 +83,7 @@ export function IncidentLine({ omit = [], prefix, proposal }: IncidentLineProps)
       harmedRecord(incident).status === "fixed" &&
       incident.remaining.length === 0 &&
       incidentSentences(harmedRecord(incident), nowUs, omit).length > 0 &&
+      cluster?.broken === undefined &&
       cluster?.nodes.every((state) => state === "up"),
   );
   if (!use(ShowsOpenRun) || !text) return null;

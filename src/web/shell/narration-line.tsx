@@ -1,8 +1,8 @@
 /**
  * The narration: the latest important sentence, and the history of earlier ones.
  *
- * Invariant: the sentence is a polite live region only at speeds slow enough to listen to. At higher speeds it is
- * not announced, and the history can still be read.
+ * Invariant: the sentence is a polite live region only at speeds slow enough to listen to, and on a page whose cards do
+ * not tell the story. Otherwise it is not announced, and the history can still be read.
  */
 
 import { type Language, languageOf } from "../../analysis/narration/language.ts";
@@ -14,6 +14,7 @@ import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { LevelSwitch } from "../widgets/level-switch.tsx";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
+import { useHasSpokenCards } from "./announcer.tsx";
 import { PastNote } from "./past-note.tsx";
 import "./narration-line.css";
 
@@ -27,6 +28,7 @@ const SPOKEN_SPEED_MAX = 2;
 export function NarrationLine() {
   const lines = useRun((run) => run.narration) ?? [];
   const isSpoken = useRun((run) => run.speed <= SPOKEN_SPEED_MAX || !run.playing) ?? true;
+  const hasCards = useHasSpokenCards();
   const isOpen = useUi((state) => state.narrationOpen);
   const isPhone = useMedia(PHONE);
   const level = useUi((state) => state.level);
@@ -41,7 +43,7 @@ export function NarrationLine() {
   return (
     <section className="narration" aria-label="Narration">
       {isOpen ? <NarrationHistory lines={lines} /> : null}
-      <p className="narration-sentence" aria-live={isSpoken ? "polite" : "off"}>
+      <p className="narration-sentence" aria-live={isSpoken && (!hasCards || violation) ? "polite" : "off"}>
         {typeof violation === "string" ? (
           <strong className="narration-violation">{`Invariant violated: ${violation}`}</strong>
         ) : latest === undefined ? (

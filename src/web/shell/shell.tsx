@@ -13,6 +13,7 @@ import { SavedSlot } from "../saved/saved-slot.tsx";
 import { partsOff } from "../state/display.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
+import { Announcer } from "./announcer.tsx";
 import { ConsoleSlot } from "./console-slot.tsx";
 import { DemoSlot } from "./demo-slot.tsx";
 import { EditorSlot } from "./editor-slot.tsx";
@@ -26,6 +27,7 @@ import { Notices } from "./notices.tsx";
 import { useIsPlayground } from "./open-playground.ts";
 import { PageArea } from "./page-area.tsx";
 import { PaletteSheet } from "./palette-sheet.tsx";
+import { rescueFocus } from "./rescue-focus.ts";
 import { SessionProvider } from "./session-context.tsx";
 import { TopBar } from "./top-bar.tsx";
 import { TransportBar } from "./transport-bar.tsx";
@@ -56,6 +58,7 @@ export function Shell({ session }: { readonly session: Session }) {
 
 function Frame() {
   useShortcuts();
+  useEffect(rescueFocus, []);
   const display = useUi((state) => state.display);
   const isInCourse = useUi((state) => state.course !== null);
   // Set on the root element, so that the text size also applies to pictures.
@@ -74,6 +77,7 @@ function Frame() {
       {isInCourse ? null : <NarrationLine />}
       {isInCourse || display.frame === "embed" ? null : <TransportBar />}
       {display.frame === "present" ? <Presenter /> : null}
+      <Announcer />
       <Notices />
       <HelpSheet />
       <PaletteSheet />

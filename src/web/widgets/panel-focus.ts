@@ -5,8 +5,8 @@
 import { type RefObject, useEffect, useRef } from "react";
 
 /** Inside another page's frame it does nothing until the reader is there, because the host would scroll and lose its keys. */
-export function takeFocus(element: HTMLElement | null): void {
-  if (window.parent === window || document.hasFocus()) element?.focus();
+export function takeFocus(element: HTMLElement | null, options?: FocusOptions): void {
+  if (window.parent === window || document.hasFocus()) element?.focus(options);
 }
 
 /**

@@ -4,7 +4,7 @@ import { PROPOSAL_DECIDED } from "../../../analysis/narration/english/agents.ts"
 import type { WorldMessage } from "../../../analysis/narration/narrate.ts";
 import { RETURN_NOTE } from "../../../analysis/tuning/returns.ts";
 import { variableNames, withCapitalArticle, withTitles } from "../../../analysis/tuning/variable-wording.ts";
-import { narratedRule } from "../../../analysis/tuning/vote-wording.ts";
+import { countedBallots, narratedRule } from "../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { World } from "../../../engine/world/world.ts";
@@ -110,15 +110,16 @@ const LIMIT_CROSSED: WorldMessage<DomainEvent<"tuning.limit_crossed">> = {
   },
 };
 
-/** A tally that decided nothing gives way to the rule that did. */
+/** A tally that decided nothing gives way to the rule that did. The event has only the ballots that were cast. */
 const DECIDED_BY_RULE: WorldMessage<DomainEvent<"variables.proposal_decided">> = {
   ...PROPOSAL_DECIDED,
   fieldsIn({ nodes }, { data: { proposal, state } }) {
-    const rule =
-      (state === "accepted" || state === "rejected") &&
-      narratedRule(readInterestVote(nodes, proposal), state);
+    const vote = readInterestVote(nodes, proposal);
+    const rule = (state === "accepted" || state === "rejected") && narratedRule(vote, state);
+    const counted = countedBallots(vote);
+    const tally = counted && { accepts: counted.accept, rejects: counted.reject };
     const note = isReturn(nodes, String(proposal)) ? RETURN_NOTE : "";
-    return rule ? { state: "by_rule", verdict: state, rule, note } : { note };
+    return rule ? { state: "by_rule", verdict: state, rule, note } : { note, ...tally };
   },
 };
 

@@ -44,6 +44,7 @@ const SHORT_CAUSES: Partial<Record<NonNullable<Figures["health"]["causeKind"]>, 
   objective: "objective missed",
   model: "accuracy lost",
   rollback: "change rolled back",
+  constraint: "constraint broken",
 };
 
 /** "n1 down", or "2 nodes unreachable". Null if all work together. */

@@ -132,7 +132,8 @@ describe("a surge from 4 s to 9 s", () => {
         .sort(),
     ).toEqual(onCard.sort());
     const cured = moments.find((one) => one.variable?.value > variable.value);
-    expect(cured.variable).toMatchObject({ previous: variable.value, tried: [{ outcome: "worse" }] });
+    // The other candidate beat the old value too, and nothing has shown that it is worse than the winner.
+    expect(cured.variable).toMatchObject({ previous: variable.value, tried: [{ outcome: "tried" }] });
     expect(Object.values(marksOf(cured.picture, cured.loop).ballots)).toContain("accept");
   });
 

@@ -1,11 +1,12 @@
-/** One variable on a track: its value, the one before, and what became of the others that were tried. */
+/** One variable on a track: its value, the one before, what became of the others that were tried, and what it is judged by. */
 
 import { type CSSProperties, memo, type ReactNode } from "react";
 import type { VariableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { goalLevelText } from "../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
 import { placeText, textWidth, variableAxis, withoutOverlap } from "../../../web/picture/search/scales.ts";
 import type { Rules } from "../view/challenge/rules.ts";
-import { capitalised } from "../view/messages.ts";
+import { capitalised, capitalisedName } from "../view/messages.ts";
 import type { TriedMark, VariableTrack } from "../view/variable-track.ts";
 import { ChallengeButton } from "./challenge/entry.tsx";
 import "./variable-card.css";
@@ -31,6 +32,10 @@ function titleOf({ name, title, unit }: VariableWords): string {
 }
 
 export const VariableCard = memo(function VariableCard({ track, rules, push }: VariableCardProps): ReactNode {
+  // The card may show the variable because of an action, which the round does not have.
+  const keepChoice = (): void => {
+    if (track && track.words.name === rules?.variable.name) push({ variable: track.words.name });
+  };
   return (
     <section className="part-card variable-card" aria-label="Setting">
       <header>
@@ -49,23 +54,21 @@ export const VariableCard = memo(function VariableCard({ track, rules, push }: V
             ))}
           </select>
         )}
-        {rules && <ChallengeButton rules={rules} />}
+        {rules && <ChallengeButton rules={rules} onEnter={keepChoice} />}
       </header>
       <ul className="variable-track">{track && <Marks track={track} />}</ul>
+      {track?.goals.map((goal) => (
+        <p key={goal.id} className="variable-goal" data-broken={goal.breaches.length > 0}>
+          {capitalisedName(goalLevelText(goal))}
+        </p>
+      ))}
     </section>
   );
 });
 
 /** The most important first. */
 function marksOf({ value: current, previous, tried }: VariableTrack): readonly Mark[] {
-  const others = tried.map(({ value, outcome }): Mark => {
-    const isOrdered = outcome === "worse" && typeof value === "number";
-    return {
-      value,
-      kind: outcome,
-      label: isOrdered ? `too ${value < Number(current) ? "small" : "large"}` : outcome,
-    };
-  });
+  const others = tried.map(({ value, outcome }): Mark => ({ value, kind: outcome, label: outcome }));
   return [
     { value: current, kind: "current", label: "now" },
     ...others.filter(({ kind }) => kind === "trying"),

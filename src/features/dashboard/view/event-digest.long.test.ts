@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
+import { countedBallots, tallyText } from "../../../analysis/tuning/vote-wording.ts";
+import { briefLines } from "../../../cli/summary-brief.ts";
 import { playFeatures, SMALL_SERVICE } from "../../../dev/testkit/sim/play-features.ts";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { createDomainRows } from "../../../host/views/domain-log-rows.ts";
+import { readProposals } from "../../../platform/cluster/index.ts";
 import { readDigest } from "./event-digest.ts";
 
 const SETTINGS = {
@@ -49,4 +52,28 @@ test("the cure of overlapping faults has a row, and so has the start of all agen
     rows.filter(({ kind, proposal }) => kind === "Decision" && proposal === crash.proposal),
   ).toMatchObject([{ text: expect.stringMatching(/accepted: a batch size of \d+/) }]);
   expect(rows.at(-1).text).toBe("The distributed supervisor started 10 processes.");
+});
+
+test("Events and the summary count a paused node's ballots as Decisions does", () => {
+  const plan = "at 4 s: propose inference_batch_size = 5\nat 4.1 s: pause n2";
+  const { run } = playFeatures(
+    { ...SETTINGS, maxBatchSize: 2, trialEveryTasks: 0, requestsPerSecond: 60 },
+    plan,
+  );
+  run.advance(16_000_000, Number.POSITIVE_INFINITY);
+  const { world } = run;
+  const proposal = readProposals(world.nodes).find(({ by }) => by === "user");
+  const { accept, reject } = countedBallots(proposal.byInterest);
+  expect(accept + reject).toBeGreaterThan(proposal.for + proposal.against);
+  const tally = new RegExp(`${accept} for(,| and) ${reject} against`);
+  expect(tallyText(proposal)).toMatch(tally);
+  // The pause came during the vote, and the proposal's row still follows it to its end.
+  const row = readDigest(run, { rows: 100 }).rows.find(({ text }) => text.startsWith("You proposed"));
+  expect(row.text).toMatch(/The agents (accepted|rejected) it/);
+  expect(
+    createDomainRows()(run, "operator", false)
+      .map(({ text }) => text)
+      .join(" "),
+  ).toMatch(tally);
+  expect(briefLines(run, world.scenario.summarize(world.nodes, world)).join(" ")).toMatch(tally);
 });

@@ -61,7 +61,10 @@ export function readFocus(run: Run, chosen: string): Focus {
     own.length === 0 &&
     Boolean((parameters as PlatformParameters).data);
   if (isAboutTable || spec?.retunes === "training") return { variable: ofModel, isTraffic: false, actionUs };
-  if (hasService) return { variable: live.find(isForClients) ?? own[0], isTraffic: true, actionUs };
+  if (hasService) {
+    const offered = live.find((name) => name === readClientFigures(nodes)?.tradeOff?.variable);
+    return { variable: offered ?? live.find(isForClients) ?? own[0], isTraffic: true, actionUs };
+  }
   const usual = (action && live.find(isForClients)) ?? own[0] ?? live[0];
   return usual === undefined ? { variable: ofModel, isTraffic: hasClients, actionUs } : focusOn(usual);
 }

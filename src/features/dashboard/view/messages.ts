@@ -82,3 +82,8 @@ export function lossChangeText({ evaluation }: VoteReading): string {
   }
   return `${change < 0 ? "−" : "+"}${Math.abs(change).toFixed(Math.abs(change) < 1 ? 3 : 1)}`;
 }
+
+/** The name of a metric at the start of a sentence. A percentile keeps its case. */
+export function capitalisedName(name: string): string {
+  return /^p\d/.test(name) ? name : capitalised(name);
+}

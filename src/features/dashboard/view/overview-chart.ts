@@ -15,9 +15,11 @@ import {
 } from "../../../analysis/tuning/objective-costs.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import {
+  type GoalLevel,
   type ObjectiveSeries,
   type PlatformParameters,
   readClientFigures,
+  readGoalLevels,
   readObjectiveSeries,
   readObjectives,
   readWholeRunQuantile,
@@ -45,6 +47,8 @@ export interface OverviewChart {
     readonly builtIn: readonly NamedObjective[];
     readonly outcomes: readonly TimedTotals[];
   } | null;
+  /** Only during a comparison: the tuned metrics and constraints in the whole run. */
+  readonly goals: readonly GoalLevel[];
   /** False in a run whose tuning is off already. */
   readonly canCompare: boolean;
   /** The user has proposed or forced a value, which the run without tuning gets too. */
@@ -72,6 +76,7 @@ export function readOverviewChart(run: Run, focus: Focus, wantsComparison: boole
         }
       : null,
     objectives: wantsComparison ? objectivesOf(run) : null,
+    goals: wantsComparison ? readGoalLevels(nodes) : [],
     canCompare,
     hasOwnChange: run.notes.some(({ record }) => /^(propose|force)$/.test(record.action.kind)),
   };

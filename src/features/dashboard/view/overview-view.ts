@@ -71,7 +71,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     ...(harmfulTrial && { harmfulTrial }),
     chart: readOverviewChart(run, focus, params["untuned"] === true),
     variable: readVariableTrack(run, focus),
-    challenge: readChallenge(run),
+    challenge: readChallenge(run, focus.variable),
     picture,
     offers: readOffers(run, health, picture),
     loop: readTuningData(run),

@@ -10,6 +10,7 @@ import {
   nodeStatesOf,
   readAlertHistory,
   readClientFigures,
+  readCurrentGoals,
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { readAlertBook } from "../../../platform/foundation/health/index.ts";
@@ -46,7 +47,9 @@ function readClusterFacts(run: Run): ClusterFacts {
   const quorum = readQuorumStatus(world);
   const isFiring = memberNodes(world.nodes).some((node) => readAlertBook(node)?.open.length);
   const firing = isFiring ? readAlertHistory(world.nodes).filter((one) => one.resolvedAtUs === null) : [];
+  const broken = readCurrentGoals(world.nodes).filter(({ breaches }) => breaches.length > 0);
   return {
+    ...(broken.length > 0 && { broken }),
     nodes: world.nowUs === 0 ? [] : nodeStatesOf(world, quorum),
     hasQuorum: quorum?.state !== "lost",
     alerts: [...new Set(firing.map(({ title }) => title))],

@@ -31,7 +31,9 @@ test("a frozen variable, an open proposal, a running trial and a lost quorum are
     /^You proposed 10\. It is being measured on n\d; then the agents vote/,
   );
   expect(read(3.79).status.text).toMatch(/^Refused: proposal 1 on the setting “size” is still open/);
-  expect(read(4.1).status.text).toBe("You proposed 2. Another trial is running, so its own has to wait.");
+  expect(read(4.1).status.text).toBe(
+    "You proposed 2. Another trial is running, so the trial of this value has to wait.",
+  );
   expect(read(5.5).status).toMatchObject({
     isObstacle: true,
     text: expect.stringMatching(/^No quorum: your request waits/),
@@ -40,7 +42,9 @@ test("a frozen variable, an open proposal, a running trial and a lost quorum are
 
 test("a forced value and its rollback are said in words", async () => {
   const { read } = await open("at 3 s: force size = 90");
-  expect(read(3.5).status.text).toBe("You set 90 without a vote. It is on probation: harm rolls it back.");
+  expect(read(3.5).status.text).toBe(
+    "You set 90 without a vote. The value is on probation, and is rolled back if it does harm.",
+  );
   const { status } = read(9);
   expect(status).toEqual({
     text: "You set 90 without a vote. It did harm, and was rolled back to 20.",

@@ -11,7 +11,7 @@ import {
   isByInterest,
   reasonText,
 } from "../../../analysis/tuning/vote-wording.ts";
-import { listed, nodeName } from "../../../engine/base/index.ts";
+import { listed, nodeName, pluralize } from "../../../engine/base/index.ts";
 import {
   type PlatformParameters,
   type ProposalReading,
@@ -122,14 +122,14 @@ function decisionText(run: Run, proposal: ProposalReading, trial: Trial | undefi
   const tally = groundsText(proposal);
   if (state === "open") {
     if (trial?.verdict !== null)
-      return `${who} proposed ${values}. Vote: ${tally}${protocol === "majority" && !decidingRule(byInterest, state) ? `, ${needed} needed` : ""}.`;
+      return `${who} proposed ${values}. Vote: ${tally}${protocol === "majority" && !decidingRule(byInterest, state) ? `, with ${pluralize(needed, "vote")} needed` : ""}.`;
     const isQueued =
       trial.startedUs === null &&
       readTuning(run.world.nodes).trials.some(
         (one) => one.verdict === null && one.startedUs !== null && one.leased.length > 0,
       );
     return isQueued
-      ? `${who} proposed ${values}. Another trial is running, so its own has to wait.`
+      ? `${who} proposed ${values}. Another trial is running, so the trial of this value has to wait.`
       : `${who} proposed ${values}. ${measuringText(trial)}; then the agents vote.`;
   }
   const outcome = state === "rolled_back" ? "Accepted" : STATE_WORDS[state];
@@ -154,5 +154,5 @@ function aftermathText(proposal: ProposalReading, trial: Trial | undefined): str
   if (trial?.isIdle) return "It stays on probation until there are requests to judge it by.";
   return trial?.purpose === "holdback"
     ? `It looks harmful, so the old value ${trial.readings?.stop == null ? "runs" : "ran"} ${whereText(trial)} to check.`
-    : "It is on probation: harm rolls it back.";
+    : "The value is on probation, and is rolled back if it does harm.";
 }

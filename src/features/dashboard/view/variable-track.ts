@@ -3,7 +3,13 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
 import { type VariableWords, variableWords } from "../../../analysis/tuning/variable-wording.ts";
-import { readOwnService, readTeam, readTuning } from "../../../platform/cluster/index.ts";
+import {
+  type GoalLevel,
+  readCurrentGoals,
+  readOwnService,
+  readTeam,
+  readTuning,
+} from "../../../platform/cluster/index.ts";
 import {
   type VariableSpec,
   type VariableValue,
@@ -24,6 +30,8 @@ export interface VariableTrack {
   readonly previous: VariableValue | null;
   /** Newest first, each value once. */
   readonly tried: readonly TriedMark[];
+  /** What the variable is tuned for, its constraints, and any other constraint that is broken. */
+  readonly goals: readonly GoalLevel[];
   /** The variables that the card can show. */
   readonly choices: readonly VariableWords[];
 }
@@ -60,6 +68,9 @@ export function readVariableTrack(run: Run, { variable: name, actionUs }: Focus)
     value: current.value,
     previous: history.findLast(({ value }) => value !== current.value)?.value ?? null,
     tried: tried.slice(0, TRIED_MAX),
+    goals: readCurrentGoals(nodes).filter(
+      ({ variables, breaches }) => variables.includes(name) || breaches.length > 0,
+    ),
     choices: Array.from(names, (one) => variableWords(scenario, one)),
   };
 }
@@ -91,8 +102,12 @@ function outcomeOf(
 ): TriedMark["outcome"] {
   if (verdict === null) return "trying";
   if (vote === "rejected") return "rejected";
-  // In a race, a verdict is against the old value, and the card compares with the new one.
+  // In a race, a verdict is against the old value, and the card compares with the new one. Two winners may differ by chance.
   const hasLost =
-    startedUs === winner?.startedUs && pooled && winner.pooled && pooled.gain < winner.pooled.gain;
+    verdict !== "better" &&
+    startedUs === winner?.startedUs &&
+    pooled &&
+    winner.pooled &&
+    pooled.gain < winner.pooled.gain;
   return hasLost || verdict === "worse" || verdict === "harmful" ? "worse" : "tried";
 }

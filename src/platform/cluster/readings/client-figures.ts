@@ -94,7 +94,7 @@ export interface ClientFigures {
   readonly setLoad?: (perSecond: number) => Action;
   /** For traffic that varies by itself: the action that brings its pattern back after `setLoad`. */
   readonly restorePattern?: Action;
-  /** The live variable that "Tune it yourself" offers, and what its low and its high values are good for. */
+  /** The live variable that "Tune it yourself" offers unless the user chooses another, and what its low and its high values are good for. */
   readonly tradeOff?: { readonly variable: string; readonly ends: readonly [low: string, high: string] };
 }
 

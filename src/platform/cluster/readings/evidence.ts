@@ -2,7 +2,7 @@
 
 import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import { RELATIVE_COST, type VariableMetric } from "../../mabeam/variables/index.ts";
+import { RELATIVE_COST } from "../../mabeam/variables/index.ts";
 import { findInterest, studySeenBy } from "../../tuning/interests/index.ts";
 import { ownEstimate } from "../../tuning/judge/index.ts";
 import {
@@ -34,18 +34,10 @@ import {
   type Window,
 } from "../../tuning/model/index.ts";
 import { penalisedShare } from "./client-figures.ts";
-import { includesPenalty } from "./edition-2-latency.ts";
-import { withRatioTitle } from "./metric-titles.ts";
 import { loopOn } from "./proposals.ts";
+import { type Quantity, quantityOf } from "./quantity.ts";
 import { quotedQuantile } from "./quoted-quantile.ts";
 import { readMetric } from "./sample.ts";
-
-/** What an axis shows. */
-export interface Quantity extends VariableMetric {
-  readonly unit: string;
-  /** It is pooled by its logarithm, as a quantile is. */
-  readonly isLog: boolean;
-}
 
 export interface Effect {
   /** The figures with the old and with the new values. */
@@ -76,15 +68,6 @@ export interface Evidence {
   readonly pooled: Effect | null;
   /** Null where each agent judges alone. */
   readonly verdict: Verdict | "running" | null;
-}
-
-/** `named` is the label that a variable has given to its objective, such as "read time (ms)". */
-export function quantityOf(nodes: readonly Node[], goal: Goal, named = goal.key): Quantity {
-  const { name, unit } = goalText(goal);
-  const isUnnamed = [goal.key, goal.metric.id].includes(named) || includesPenalty(nodes, goal);
-  const usual = goal.statistic === "ratio" && unit !== "%" ? withRatioTitle(nodes, goal, goal.key) : name;
-  const own = isUnnamed ? usual : named.replace(` (${unit})`, "");
-  return { name: own, unit, isMaximized: goal.isMaximized, isLog: isLogarithmic(goal) };
 }
 
 export function figureOf(goal: Goal, loss: number): number {

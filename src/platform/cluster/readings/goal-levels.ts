@@ -15,8 +15,9 @@ import {
 import { type Goal, goalText, type Loop } from "../../tuning/model/index.ts";
 import { readFacts } from "../tuning/evidence-log.ts";
 import { GOAL_LOG, GOAL_TOTALS, type GoalFact, goalId, watchedGoals } from "../tuning/goal-log.ts";
-import { quantityOf } from "./evidence.ts";
+import { isBeyondLimit } from "./goal-wording.ts";
 import { loopOn } from "./proposals.ts";
+import { quantityOf } from "./quantity.ts";
 
 /** A tuned metric or a constraint. Its limit and its levels are in `unit`, so a share is in per cent. */
 export interface NamedGoal {
@@ -35,7 +36,7 @@ export interface NamedGoal {
 }
 
 /** A period in which the nodes with the agreed values broke a constraint beyond chance. */
-export interface Breach {
+interface Breach {
   readonly fromUs: number;
   /** When there was enough evidence. */
   readonly provedUs: number;
@@ -172,6 +173,14 @@ export function readGoalLevels(nodes: readonly Node[], span?: GoalSpan): readonl
   }));
 }
 
+/** What was known of all nodes just before a time, however far the run has gone since. */
+export function readGoalsUntil(nodes: readonly Node[], untilUs: number): readonly GoalLevel[] {
+  return readGoalLevels(nodes, { fromUs: 0, toUs: untilUs - 1, hasTrials: true }).map((goal) => ({
+    ...goal,
+    breaches: goal.breaches.filter(({ provedUs }) => provedUs < untilUs),
+  }));
+}
+
 /**
  * The levels with the values that are in force: a tuned metric's in the last seconds, and a constraint's since those values or its
  * verdict last changed. `breaches` has only the one that lasts, and then the level is beyond the limit.
@@ -188,12 +197,8 @@ export function readCurrentGoals(nodes: readonly Node[]): readonly GoalLevel[] {
     const settledUs = Math.min(nowUs - RECENT_US, named.limit === null ? Infinity : changedUs);
     const level = levelIn({ fromUs: Math.max(settledUs, last?.toUs ?? last?.fromUs ?? 0), toUs: nowUs });
     if (lasting === undefined) return { ...named, level, breaches: [] };
-    return { ...named, level: isBeyondLimit(named, level) ? level : lasting.level, breaches: [lasting] };
+    const breach = level !== null && isBeyondLimit(named, level) ? { ...lasting, level } : lasting;
+    return { ...named, level: breach.level, breaches: [breach] };
   });
   return reading.current;
-}
-
-/** Whether a level is on the wrong side of the limit, if only by chance. */
-export function isBeyondLimit({ limit, isMaximized }: NamedGoal, level: number | null): boolean {
-  return limit !== null && level !== null && (isMaximized ? level < limit : level > limit);
 }

@@ -1,6 +1,6 @@
 /** The levels of tuned metrics and constraints in words. */
 
-import type { NamedGoal } from "./goal-levels.ts";
+import type { GoalLevel, NamedGoal } from "./goal-levels.ts";
 
 type Limited = Pick<NamedGoal, "unit" | "limit" | "isMaximized">;
 
@@ -21,8 +21,38 @@ export function limitText({ unit, limit, isMaximized }: Limited): string {
   return limit === null ? "" : `at ${isMaximized ? "least" : "most"} ${withUnit(limit, unit)}`;
 }
 
+function beyondText({ unit, limit, isMaximized }: Limited): string {
+  return `${isMaximized ? "below" : "above"} the limit of ${withUnit(limit ?? 0, unit)}`;
+}
+
+/** Whether a level is on the wrong side of the limit, if only by chance. */
+export function isBeyondLimit({ limit, isMaximized }: Limited, level: number | null): boolean {
+  return limit !== null && level !== null && (isMaximized ? level < limit : level > limit);
+}
+
 /** "86%, below the limit of 90%", for the level of a breach. */
 export function breachText(goal: Limited, level: number | null): string {
-  const limit = withUnit(goal.limit ?? 0, goal.unit);
-  return `${levelText(goal, level)}, ${goal.isMaximized ? "below" : "above"} the limit of ${limit}`;
+  return `${levelText(goal, level)}, ${beyondText(goal)}`;
+}
+
+/** The level to show. That of a long span can be within the limit despite a breach, so a breach gives its own. */
+export function shownLevel(goal: GoalLevel): number | null {
+  return goal.breaches.at(-1)?.level ?? goal.level;
+}
+
+/** "mean cost 0.0018 USD", "share of good answers 93% (at least 90%)", or "share of good answers 86% (below the limit of 90%)". */
+export function goalLevelText(goal: GoalLevel): string {
+  const level = shownLevel(goal);
+  const figure = `${goal.name} ${levelText(goal, level)}`;
+  if (goal.limit === null) return figure;
+  if (goal.breaches.length > 0) return `${figure} (${beyondText(goal)})`;
+  return `${figure} (${isBeyondLimit(goal, level) ? `within chance of the limit of ${withUnit(goal.limit, goal.unit)}` : `limit: ${limitText(goal)}`})`;
+}
+
+/** Of the newest breach: "since 31 s" or "from 31 to 40 s". Empty without one. */
+export function breachTimeText({ breaches }: GoalLevel): string {
+  const breach = breaches.at(-1);
+  if (breach === undefined) return "";
+  const fromS = Math.floor(breach.fromUs / 1e6);
+  return breach.toUs === null ? `since ${fromS} s` : `from ${fromS} to ${Math.ceil(breach.toUs / 1e6)} s`;
 }

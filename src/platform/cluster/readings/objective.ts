@@ -28,8 +28,9 @@ import {
   valuesOf,
 } from "../../tuning/model/index.ts";
 import { levelLog, readFacts, WINDOW_LOG } from "../tuning/evidence-log.ts";
-import { figureIn, type Quantity, quantityOf } from "./evidence.ts";
+import { figureIn } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";
+import { type Quantity, quantityOf } from "./quantity.ts";
 import { readTeam } from "./team.ts";
 import { readTuning } from "./trials.ts";
 

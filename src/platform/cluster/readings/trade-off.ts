@@ -18,10 +18,11 @@ import {
   type Window,
 } from "../../tuning/model/index.ts";
 import { DROPPED_LOG, type DroppedFact, readFacts, WINDOW_LOG } from "../tuning/evidence-log.ts";
-import { figureIn, figureOf, type Quantity, quantityOf } from "./evidence.ts";
+import { figureIn, figureOf } from "./evidence.ts";
 import { objectiveOf } from "./interests.ts";
 import { withRatioTitle } from "./metric-titles.ts";
 import { loopOn } from "./proposals.ts";
+import { type Quantity, quantityOf } from "./quantity.ts";
 import { readTeam } from "./team.ts";
 import { readTuning } from "./trials.ts";
 

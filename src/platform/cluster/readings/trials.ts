@@ -20,8 +20,8 @@ import {
   valuesOf,
 } from "../../tuning/model/index.ts";
 import { changeText, missedShareText, resultText, suggestedSettleMs } from "../tuning/node/narrate.ts";
-import { quantityOf } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";
+import { quantityOf } from "./quantity.ts";
 import { withQuotedFigures } from "./quoted-quantile.ts";
 import { readTeam } from "./team.ts";
 

@@ -39,8 +39,9 @@ import {
   readFacts,
 } from "../tuning/evidence-log.ts";
 import { penalisedShare } from "./client-figures.ts";
-import { figureOf, type Quantity, quantityOf, samplesOf } from "./evidence.ts";
+import { figureOf, samplesOf } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";
+import { type Quantity, quantityOf } from "./quantity.ts";
 import { hasMergedQuantile, quotedQuantile } from "./quoted-quantile.ts";
 import { readTeam } from "./team.ts";
 import { readTuning } from "./trials.ts";

@@ -66,8 +66,29 @@ function gapCards(name: string, story: NameStory): readonly StoryCard[] {
   ];
 }
 
-function conflictCards(name: string, story: NameStory): readonly StoryCard[] {
-  const { during, after } = story;
+function conflictResult(name: string, { during, after }: NameStory, otherConflicts: number): StoryCard {
+  const others = counted(otherConflicts, "other name");
+  if (after === null)
+    return {
+      tone: "warning",
+      title: `${name} has ${during.holderCount} holders.`,
+      detail: `${otherConflicts === 0 ? "" : `${others} ${otherConflicts === 1 ? "has" : "have"} several too. `}The result of a lookup depends on who asks.`,
+    };
+  const title = "The name has one holder again.";
+  if (otherConflicts > 0)
+    return {
+      tone: "warning",
+      title,
+      detail: `${others} still ${otherConflicts === 1 ? "has" : "have"} several.`,
+    };
+  return {
+    tone: "good",
+    title,
+    detail: after.left === null ? undefined : `The process on ${after.left.node} lost it.`,
+  };
+}
+
+function conflictCards(name: string, story: NameStory, otherConflicts: number): readonly StoryCard[] {
   const wasPartitioned = story.partition !== null;
   return [
     wasPartitioned
@@ -81,17 +102,7 @@ function conflictCards(name: string, story: NameStory): readonly StoryCard[] {
       tone: "response",
       title: `${wasPartitioned ? "The other side" : "Another process"} registered it too.`,
     },
-    after === null
-      ? {
-          tone: "warning",
-          title: `One name has ${during.holderCount} holders.`,
-          detail: "The answer depends on who asks.",
-        }
-      : {
-          tone: "good",
-          title: "The name has one holder again.",
-          detail: after.left === null ? undefined : `The process on ${after.left.node} lost it.`,
-        },
+    conflictResult(name, story, otherConflicts),
   ];
 }
 
@@ -109,7 +120,9 @@ export function cardsOf(chosen: ChosenName): readonly StoryCard[] {
       { tone: "warning", title: "The other side has no holder so far." },
     ];
   if (story !== null)
-    return story.during.state === "conflict" ? conflictCards(name, story) : gapCards(name, story);
+    return story.during.state === "conflict"
+      ? conflictCards(name, story, chosen.otherConflicts)
+      : gapCards(name, story);
   if (holder === null) return [{ tone: "neutral", title: `No process holds ${name}.` }];
   return [{ tone: "prompt", title: `Press “Kill ${name}”.`, detail: "Then watch where its name leads." }];
 }

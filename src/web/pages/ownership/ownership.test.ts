@@ -94,7 +94,7 @@ test.each([
 });
 
 test("a partition gives a name a holder on each side, until it heals", SLOW, () => {
-  const run = platform();
+  const run = platform({ agentsPerNode: 2 });
   give(run, { kind: "switch_registry", target: "network", backend: "replicated" }, 3);
   expect(read(run)).toMatchObject({
     backend: { active: "replicated" },
@@ -108,6 +108,10 @@ test("a partition gives a name a holder on each side, until it heals", SLOW, () 
     { nodes: ["n3"], pid: old },
   ]);
   expect(told(run)).toMatch(/partitioned.* 2 holders/);
+  const { lanes, chosen } = read(run, { count: 200 });
+  const others = lanes.filter((lane) => lane.periods.at(-1).state === "conflict").length - 1;
+  expect([chosen.otherConflicts, others > 0]).toEqual([others, true]);
+  expect(cardsOf(chosen)[2].detail).toContain(`${others} other name`);
   give(run, { kind: "heal_all", target: "network" }, 7);
   expect(told(run)).toMatch(/partitioned.* one holder again/);
   expectTrueRecord(run);

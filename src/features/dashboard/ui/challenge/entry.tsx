@@ -13,9 +13,15 @@ export const RoundScreen = lazyComponent(async () => (await import("./round-scre
   subject: "This page",
 });
 
-export function ChallengeButton({ rules }: { readonly rules: Rules }): ReactNode {
+interface ChallengeButtonProps {
+  readonly rules: Rules;
+  readonly onEnter: () => void;
+}
+
+export function ChallengeButton({ rules, onEnter }: ChallengeButtonProps): ReactNode {
   const session = useSession();
   const enter = async (): Promise<void> => {
+    onEnter();
     const code = await tryLoadCode(() => import("./round-screen.tsx"));
     if (code.ok) await code.value.enterRound(session, rules);
     else noticeLoadFailure(uiStore, code.error, enter);

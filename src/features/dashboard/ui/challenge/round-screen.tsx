@@ -1,6 +1,6 @@
 /** "Tune it yourself": the three scores, the player's cluster, traffic against capacity, and the slider. */
 
-import { type ReactNode, useEffect, useMemo, useRef } from "react";
+import { type ReactNode, type RefObject, useEffect, useMemo, useRef } from "react";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
 import { copyResultLink } from "../../../../web/menus/copy-link.ts";
@@ -13,9 +13,10 @@ import { variableAxis } from "../../../../web/picture/search/scales.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore, useRun } from "../../../../web/state/hooks.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
+import { usePush } from "../../../../web/widgets/use-push.ts";
 import type { OverviewData } from "../../view/assigns.ts";
 import { ROUND, type Round, type Rules } from "../../view/challenge/rules.ts";
-import { scoreOf } from "../../view/challenge/score.ts";
+import { type Score, scoreOf } from "../../view/challenge/score.ts";
 import { capitalised } from "../../view/messages.ts";
 import { TrafficChart } from "../charts/traffic-chart.tsx";
 import { ClusterCard } from "../cluster-card.tsx";
@@ -50,19 +51,20 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
   const [agents = NO_SECONDS, untuned = NO_SECONDS] = rivals.runs;
   const atS = seconds.at(-1)?.atS ?? ROUND.startS;
   const isOver = atS >= ROUND.endS || !isIntact;
-  const scores = { you: scoreOf(seconds, atS), agents: scoreOf(agents, atS), untuned: scoreOf(untuned, atS) };
+  const rivalScore = (index: number, all: readonly TrafficSecond[]): Score | undefined =>
+    scoreOf(all, atS, rivals.goals[index]?.[all.findIndex((second) => second.atS === atS)]);
+  const scores = {
+    you: scoreOf(seconds, atS, round.goals),
+    agents: rivalScore(0, agents),
+    untuned: rivalScore(1, untuned),
+  };
   const status = isIntact ? statusAt(atS, page.playing, rules, scores) : BROKEN_ROUND;
   const others = useMemo(
     () => [{ label: "agents", tone: "vote", seconds: agents.filter((second) => second.atS <= atS) }] as const,
     [agents, atS],
   );
   const axis = useMemo(() => variableAxis(rules.spec, [rules.spec.initial], []), [rules]);
-  const slider = useRef<HTMLDivElement>(null);
-  const focusSlider = (): void => slider.current?.focus({ preventScroll: true });
-  // The button that opened the round is gone, and had the focus.
-  useEffect(() => {
-    if (document.activeElement === document.body) slider.current?.focus({ preventScroll: true });
-  }, []);
+  const { slider, onPress } = useSliderFocus(page, rules);
   const name = variableTitle(rules.variable);
   const title = capitalised(name);
   const share = <Button onPress={() => void copyResultLink(session, uiStore)}>Copy link</Button>;
@@ -71,7 +73,7 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
       <div className="overview challenge">
         <PageIntro text={`A surge is coming. Choose the ${name}, and lose as few requests as you can.`}>
           <RoundButtons
-            {...{ rules, isOver, focusSlider }}
+            {...{ rules, isOver, onPress }}
             isPlaying={page.playing}
             hasBegun={atS > ROUND.startS}
           />
@@ -112,20 +114,39 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
   );
 }
 
+/** The slider has the focus at the start, and after a press of the round's buttons. */
+function useSliderFocus(
+  page: PageProps<"overview">,
+  { variable }: Rules,
+): { readonly slider: RefObject<HTMLDivElement | null>; readonly onPress: () => void } {
+  const slider = useRef<HTMLDivElement>(null);
+  const push = usePush(page);
+  // The button that opened the round is gone, and had the focus.
+  useEffect(() => {
+    if (document.activeElement?.matches("body, #page")) slider.current?.focus({ preventScroll: true });
+  }, []);
+  const onPress = (): void => {
+    // After a link, only the moves name the variable, and another try has none.
+    push({ variable: variable.name });
+    slider.current?.focus({ preventScroll: true });
+  };
+  return { slider, onPress };
+}
+
 function cardsOf(
   scores: Scores,
   hasWon: boolean,
   { problem, retry }: ReturnType<typeof useRivals>,
 ): readonly StoryCard[] {
-  const you: StoryCard = { tone: hasWon ? "good" : "prompt", ...scoreCard("You", scores.you) };
+  const you = scoreCard("You", scores.you, hasWon ? "good" : "prompt");
   if (problem !== undefined) {
     const actions = <Button onPress={retry}>Compute them again</Button>;
     return [you, { tone: "warning", title: "The other two runs failed.", detail: problem, actions }];
   }
   return [
     you,
-    { tone: "response", ...scoreCard("The agents", scores.agents) },
-    { tone: "neutral", ...scoreCard("No tuning", scores.untuned) },
+    scoreCard("The agents", scores.agents, "response"),
+    scoreCard("No tuning", scores.untuned, "neutral"),
   ];
 }
 
@@ -134,15 +155,15 @@ interface RoundButtonsProps {
   readonly hasBegun: boolean;
   readonly isPlaying: boolean;
   readonly isOver: boolean;
-  readonly focusSlider: () => void;
+  readonly onPress: () => void;
 }
 
-function RoundButtons({ rules, hasBegun, isPlaying, isOver, focusSlider }: RoundButtonsProps): ReactNode {
+function RoundButtons({ rules, hasBegun, isPlaying, isOver, onPress }: RoundButtonsProps): ReactNode {
   const session = useSession();
   const isSeeking = useRun((run) => run.seekPercent !== null);
   const run = (command: typeof playRound) => (): void => {
     void command(session, rules);
-    focusSlider();
+    onPress();
   };
   const pause = (): Promise<void> => session.transport({ kind: "pause" });
   return (

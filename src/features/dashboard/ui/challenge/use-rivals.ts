@@ -10,10 +10,9 @@ import { ROUND, type Rules } from "../../view/challenge/rules.ts";
 import { rivalsOf } from "../../view/challenge/score.ts";
 import { openSpecOf } from "./commands.ts";
 
-interface Rivals {
+interface Rivals extends Pick<MeasuredTraffic, "runs" | "goals"> {
   /** Their specs as JSON. */
   readonly key: string;
-  readonly runs: MeasuredTraffic["runs"];
   readonly problem?: string;
 }
 
@@ -29,7 +28,7 @@ async function compute(key: string, signal: AbortSignal, report: (rivals: Rivals
         ROUND.endS * SECOND_US,
       );
       if (!reply.ok) throw new Error(reply.error);
-      const rivals = { key, runs: reply.value.runs };
+      const rivals = { key, runs: reply.value.runs, goals: reply.value.goals };
       if (reply.value.isThere) finished = rivals;
       report(rivals);
     }
@@ -54,9 +53,9 @@ export function useRivals(rules: Rules): Omit<Rivals, "key"> & { readonly retry:
     const stop = new AbortController();
     const report = (next: Rivals): void => void (stop.signal.aborted || setNewest(next));
     compute(key, stop.signal, report).catch((error: unknown) =>
-      report({ key, runs: [], problem: error instanceof Error ? error.message : String(error) }),
+      report({ key, runs: [], goals: [], problem: error instanceof Error ? error.message : String(error) }),
     );
     return () => stop.abort();
   }, [key, hasFailed]);
-  return { runs: [], ...rivals, retry: () => setNewest(undefined) };
+  return { runs: [], goals: [], ...rivals, retry: () => setNewest(undefined) };
 }

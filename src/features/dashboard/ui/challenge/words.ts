@@ -1,10 +1,12 @@
 /** What the screen of "Tune it yourself" says about a round. */
 
 import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
+import { breachText, goalLevelText, shownLevel } from "../../../../platform/cluster/index.ts";
 import type { Status } from "../../../../web/parts/challenge-status.tsx";
 import type { StoryCard } from "../../../../web/parts/story-cards.tsx";
 import { ROUND, type Rules } from "../../view/challenge/rules.ts";
-import type { Score } from "../../view/challenge/score.ts";
+import { brokenGoal, compareScores, type Score } from "../../view/challenge/score.ts";
+import { capitalisedName } from "../../view/messages.ts";
 
 /** A run that is still being computed has no score. */
 export type Scores = Readonly<Record<"you" | "agents" | "untuned", Score | undefined>>;
@@ -14,12 +16,18 @@ export const BROKEN_ROUND: Status = {
   detail: "An undo or a new branch has changed its surge. Press “Try again”.",
 };
 
-export function scoreCard(name: string, score: Score | undefined): Omit<StoryCard, "tone"> {
-  if (score === undefined) return { title: `${name}: computing…` };
-  const { lost, quietMs } = score;
+/** A run that has broken a constraint loses its own `tone`. */
+export function scoreCard(name: string, score: Score | undefined, tone: StoryCard["tone"]): StoryCard {
+  if (score === undefined) return { tone, title: `${name}: computing…` };
+  const { lost, quietMs, goals } = score;
+  const levels = goals.map((goal) => `. ${capitalisedName(goalLevelText(goal))}`).join("");
   return {
+    tone: brokenGoal(score) ? "problem" : tone,
     title: `${name}: ${formatCount(lost)} late or failed`,
-    detail: quietMs === null ? "No answers yet" : `${formatLatency(quietMs)} an answer in quiet times`,
+    detail:
+      quietMs === null
+        ? "No answers yet"
+        : `${formatLatency(quietMs)} an answer in quiet times${levels && `${levels}.`}`,
   };
 }
 
@@ -44,20 +52,41 @@ export function statusAt(
     : { title: "Traffic is quiet, for now.", detail };
 }
 
+/** "the share of good answers was 67%, below the limit of 90%". */
+function breachClause(score: Score): string | undefined {
+  const goal = brokenGoal(score);
+  return goal && `the ${goal.name} was ${breachText(goal, shownLevel(goal))}`;
+}
+
+/** The result of a player who has kept the constraints, and is level with the agents or ahead. */
+function priceText(you: Score, agents: Score, untuned: Score): string {
+  const breach = breachClause(agents);
+  if (breach !== undefined) return `They broke a constraint: ${breach}.`;
+  const priceMs = you.quietMs === null || untuned.quietMs === null ? 0 : you.quietMs - untuned.quietMs;
+  return priceMs > 0
+    ? `The price: in quiet times, an answer took ${formatLatency(priceMs)} longer than with no tuning.`
+    : "In quiet times, your answers were no slower than with no tuning.";
+}
+
 export function verdictOf({ you, agents, untuned }: Scores): Status {
   if (you === undefined || agents === undefined || untuned === undefined) return { title: "Time is up." };
-  if (you.lost > untuned.lost)
+  const [lead, gain, breach] = [compareScores(you, agents), compareScores(you, untuned), breachClause(you)];
+  if (breach !== undefined) {
+    const title = brokenGoal(agents) ? "You and the agents both broke a constraint." : "The agents win.";
+    return { title, detail: `With your values, ${breach}.`, tone: "problem" };
+  }
+  if (gain < 0)
     return {
       title: "You did worse than no tuning.",
-      detail: "Both ends of the slider can make answers late.",
+      detail: `Your values made ${formatCount(you.lost - untuned.lost)} more requests late or fail.`,
     };
-  if (you.lost > agents.lost)
-    return { title: "The agents win.", detail: "Try moving the slider just before the surge comes." };
-  const title = you.lost < agents.lost ? "You beat the agents." : "You drew with the agents.";
-  const priceMs = you.quietMs === null || untuned.quietMs === null ? 0 : you.quietMs - untuned.quietMs;
-  const detail =
-    priceMs > 0
-      ? `The price: in quiet times, an answer took ${formatLatency(priceMs)} longer than with no tuning.`
-      : "In quiet times, your answers were no slower than with no tuning.";
-  return { title, detail, ...(you.lost < agents.lost && { tone: "good" }) };
+  if (lead < 0)
+    return {
+      title: "The agents win.",
+      detail: `${gain === 0 ? "You drew with no tuning. " : ""}Try moving the slider just before the surge comes.`,
+    };
+  const detail = priceText(you, agents, untuned);
+  return lead > 0
+    ? { title: "You beat the agents.", detail, tone: "good" }
+    : { title: "You drew with the agents.", detail };
 }

@@ -14,6 +14,7 @@ import {
   sharedCosts,
   subjectDifferences,
   trafficDifferences,
+  withGoals,
   withObjectives,
 } from "./differences.ts";
 import { TrafficChart } from "./traffic-chart.tsx";
@@ -29,7 +30,7 @@ interface ComparisonProps {
 
 /** While the run plays, the copy is often a step or two behind. A paused moment has one result, so it waits for the copy. */
 const LAG_MAX_S = 3;
-const VERDICTS = { gain: "Gain", cost: "Cost", same: "Similar" } as const;
+const VERDICTS = { gain: "Gain", cost: "Cost", same: "Similar", kept: "Kept", broken: "Broken" } as const;
 
 export const Comparison = memo(function Comparison({
   chart,
@@ -44,11 +45,13 @@ export const Comparison = memo(function Comparison({
   const curves = curvesOf(subject, { untuned: other });
   const [own, others] = [traffic?.seconds ?? [], other?.clients ?? []];
   const costs = sharedCosts(chart.objectives, other?.outcomes ?? []);
-  const differences = withObjectives(
+  const ofRequests = withObjectives(
     costs.own,
     subjectDifferences(curves, trafficDifferences(own, others, traffic?.objectiveMs ?? 0)),
     traffic ? lostUntil(own, costs.atS) : undefined,
   );
+  const charted = subject.kind === "objective" ? subject.objective.id : undefined;
+  const differences = withGoals(ofRequests, [chart.goals, other?.goals ?? []], charted);
   const sentence = isBehind ? null : differencesText(differences);
   useEffect(() => {
     differenceStore.setState(sentence, true);
@@ -94,10 +97,11 @@ export const Comparison = memo(function Comparison({
 function Differences({ differences }: { readonly differences: readonly Difference[] }): ReactNode {
   return (
     <ul className="comparison-differences" aria-label="Gain and cost of tuning">
-      {differences.map(({ name, verdict, tuned, untuned }) => (
+      {differences.map(({ name, verdict, tuned, untuned, period }) => (
         <li key={name} data-verdict={verdict}>
           <p>
-            <b>{VERDICTS[verdict]}</b> <span>{name}</span>
+            <b>{period === undefined ? VERDICTS[verdict] : `${VERDICTS[verdict]} ${period}`}</b>{" "}
+            <span>{name}</span>
           </p>{" "}
           <p>
             <strong>{tuned}</strong> <span>{tuned === untuned ? "in both" : `instead of ${untuned}`}</span>

@@ -5,7 +5,7 @@ import { figureText } from "../../../../analysis/tuning/wording.ts";
 import type { UntunedCurves } from "../../../../host/compare-protocol.ts";
 import type { CurvePoint, Quantity } from "../../../../platform/cluster/index.ts";
 import type { TableBaselines } from "../../../../platform/mabeam/scoring/index.ts";
-import { capitalised, METRICS } from "../../view/messages.ts";
+import { capitalisedName, METRICS } from "../../view/messages.ts";
 import type { ChartSubject } from "../../view/overview-chart.ts";
 import type { TuningData } from "../../view/tuning-data.ts";
 import { LinePlot, type PlotLine, roundBelow, type SpanS } from "./line-plot.tsx";
@@ -45,7 +45,7 @@ function objectiveCurves(
   const { id, source, quantity, target, current } = objective;
   const { name, unit, isMaximized, isLog } = quantity;
   return {
-    title: /^p\d/.test(name) ? name : capitalised(name),
+    title: capitalisedName(name),
     unit,
     isMaximized,
     ...(isLog && {

@@ -10,15 +10,25 @@ import {
 } from "../../../../analysis/tuning/objective-costs.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
 import { sum, sumBy } from "../../../../engine/numeric/index.ts";
-import type { CurvePoint } from "../../../../platform/cluster/index.ts";
+import {
+  breachTimeText,
+  type CurvePoint,
+  type GoalLevel,
+  levelText,
+  limitText,
+  shownLevel,
+} from "../../../../platform/cluster/index.ts";
+import { capitalisedName } from "../../view/messages.ts";
 import type { OverviewChart } from "../../view/overview-chart.ts";
 import type { Curves } from "./curve-chart.tsx";
 
 export interface Difference {
   readonly name: string;
-  readonly verdict: "gain" | "cost" | "same";
+  readonly verdict: "gain" | "cost" | "same" | "kept" | "broken";
   readonly tuned: string;
   readonly untuned: string;
+  /** When a constraint was broken. */
+  readonly period?: string;
 }
 
 interface Measure {
@@ -161,6 +171,38 @@ export function withObjectives(
   ];
 }
 
+function constraintDifference(own: GoalLevel, other: GoalLevel): Difference {
+  const textOf = (goal: GoalLevel): string => levelText(goal, shownLevel(goal));
+  const [isBroken, wasBroken] = [own.breaches.length > 0, other.breaches.length > 0];
+  return {
+    name: `${capitalisedName(own.name)}, ${limitText(own)}`,
+    verdict: isBroken ? "broken" : wasBroken ? "gain" : "kept",
+    tuned: textOf(own),
+    untuned: textOf(other),
+    ...(isBroken && { period: breachTimeText(own) }),
+  };
+}
+
+/** Adds the tuned metrics and constraints. A broken constraint comes first. `charted` is the variable whose metric has a row already. */
+export function withGoals(
+  others: readonly Difference[],
+  [tuned, untuned]: readonly [readonly GoalLevel[], readonly GoalLevel[]],
+  charted?: string,
+): readonly Difference[] {
+  const rows = tuned.flatMap((own): readonly Difference[] => {
+    const { id, name, limit, isMaximized, variables } = own;
+    const other = untuned.find((one) => one.id === id);
+    if (own.level === null || other?.level == null) return [];
+    if (limit !== null) return [constraintDifference(own, other)];
+    if (charted !== undefined && variables.includes(charted)) return [];
+    const format = (level: number): string => levelText(own, level);
+    const title = `${capitalisedName(name)} in the whole run`;
+    return compare({ name: title, format, isMaximized, tolerance: TIMING_NOISE }, [own.level, other.level]);
+  });
+  const isBroken = ({ verdict }: Difference): boolean => verdict === "broken";
+  return [...rows.filter(isBroken), ...others, ...rows.filter((one) => !isBroken(one))];
+}
+
 /** Between two points it is interpolated, as the chart draws it. */
 function valueAt(points: readonly CurvePoint[], atS: number): number {
   const index = points.findLastIndex(([pointS]) => pointS <= atS);
@@ -169,9 +211,9 @@ function valueAt(points: readonly CurvePoint[], atS: number): number {
   return from + ((to - from) * (atS - fromS)) / (toS - fromS);
 }
 
-/** The first gain and the first cost, for a caption. */
+/** The first broken constraint, gain and cost, for a caption. */
 export function differencesText(differences: readonly Difference[]): string {
-  const told = ["gain", "cost"].flatMap(
+  const told = ["broken", "gain", "cost"].flatMap(
     (wanted) => differences.find(({ verdict }) => verdict === wanted) ?? [],
   );
   return (

@@ -9,7 +9,9 @@ import {
   type PlatformParameters,
   readClientFigures,
   readConfig,
+  readGoalsUntil,
   readLiveStudy,
+  readTeam,
 } from "../../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
 import { readSurge } from "../offers.ts";
@@ -18,24 +20,34 @@ import { type Challenge, hasInput, movedValue, ROUND, type Round, type Rules } f
 /** A move has reached a config server by then. */
 const MOVE_US = 500_000;
 
-/** Null unless the run has clients that can surge, and a trade-off on a setting. */
-export function readChallenge(run: Run): Challenge | null {
-  const rules = readRules(run.world);
-  return rules && { rules, round: readRound(run, rules) };
+/** Null unless the run has clients that can surge, and a trade-off on a setting. `shown` is the variable on the Overview's card. */
+export function readChallenge(run: Run, shown: string | undefined): Challenge | null {
+  const { world } = run;
+  const usual = readRules(world, readClientFigures(world.nodes)?.tradeOff?.variable);
+  if (usual === null) return null;
+  const rules = readRules(world, shown) ?? usual;
+  if (!isRound(world, rules)) return { rules, round: null };
+  // A link does not keep the card's choice, so a round is about the variable that its moves set.
+  const all = Object.keys(readTeam(world.nodes).variables).flatMap((name) => readRules(world, name) ?? []);
+  const isMoved = (one: Rules): boolean =>
+    world.givenInputs().some(({ action }) => movedValue(one, action) !== undefined);
+  const played = [rules, usual, ...all].find(isMoved) ?? rules;
+  return { rules: played, round: readRound(run, played) };
 }
 
-function readRules({ nodes, scenario }: World): Rules | null {
+function readRules({ nodes, scenario }: World, name: string | undefined): Rules | null {
   const clients = readClientFigures(nodes);
   const surge = readSurge(nodes);
-  if (clients?.tradeOff === undefined || surge === undefined) return null;
-  const { variable: name, ends } = clients.tradeOff;
+  if (clients?.tradeOff === undefined || surge === undefined || name === undefined) return null;
   const variable = readLiveStudy(nodes, name)?.variables.find(({ spec }) => spec.name === name);
   if (variable?.definition.setting === undefined) return null;
+  const isNumeric = "min" in variable.spec;
   return {
     variable: variableWords(scenario, name),
     spec: variable.spec,
     setting: variable.definition.setting,
-    ends,
+    ends:
+      name === clients.tradeOff.variable ? clients.tradeOff.ends : isNumeric ? ["lower", "higher"] : ["", ""],
     surgePerSecond: surge.perSecond?.surge ?? null,
     hasCapacity: clients.service?.hasCapacity ?? true,
     objectiveMs: clients.objectiveMs,
@@ -48,14 +60,20 @@ function readRules({ nodes, scenario }: World): Rules | null {
   };
 }
 
-function readRound(run: Run, rules: Rules): Round | null {
+function isRound(world: World, { script }: Rules): boolean {
+  return (
+    (world.parameters as PlatformParameters).tuning === "off" && hasInput(world.givenInputs(), script[0])
+  );
+}
+
+function readRound(run: Run, rules: Rules): Round {
   const { world } = run;
-  if ((world.parameters as PlatformParameters).tuning !== "off") return null;
   const inputs = world.givenInputs();
-  if (!hasInput(inputs, rules.script[0])) return null;
+  const seconds = readTrafficSeconds(run, ROUND.startS).filter(({ atS }) => atS <= ROUND.endS);
   return {
     value: readValue(world, rules),
-    seconds: readTrafficSeconds(run, ROUND.startS).filter(({ atS }) => atS <= ROUND.endS),
+    seconds,
+    goals: readGoalsUntil(world.nodes, (seconds.at(-1)?.atS ?? 0) * SECOND_US),
     isIntact: rules.script.every((input) => input.atUs > world.nowUs || hasInput(inputs, input)),
   };
 }

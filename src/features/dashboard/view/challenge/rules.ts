@@ -6,6 +6,7 @@
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import type { VariableWords } from "../../../../analysis/tuning/variable-wording.ts";
 import type { Action, InputRecord } from "../../../../engine/world/input.ts";
+import type { GoalLevel } from "../../../../platform/cluster/index.ts";
 import type { VariableSpec, VariableValue } from "../../../../platform/mabeam/variables/index.ts";
 
 /** In seconds of the run. A round starts once the cluster is serving. */
@@ -28,6 +29,8 @@ export interface Round {
   readonly value: VariableValue;
   /** Up to now, or to the end of the round. */
   readonly seconds: readonly TrafficSecond[];
+  /** The tuned metrics and constraints up to the last of those seconds. */
+  readonly goals: readonly GoalLevel[];
   /** False once an input of the script was due and did not come, as after an undo. Such a round has no result. */
   readonly isIntact: boolean;
 }

@@ -4,6 +4,7 @@ import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import { sumBy } from "../../../../engine/numeric/index.ts";
 import type { RunSpec } from "../../../../host/compare-protocol.ts";
+import type { GoalLevel } from "../../../../platform/cluster/index.ts";
 import { hasInput, movedValue, ROUND, type Rules } from "./rules.ts";
 
 export interface Score {
@@ -11,10 +12,13 @@ export interface Score {
   readonly lost: number;
   /** The mean latency outside the surge, in whole milliseconds. Null before the first answer. */
   readonly quietMs: number | null;
+  readonly goals: readonly GoalLevel[];
 }
 
 /** The time that the queues get to empty after the surge. */
 const DRAIN_S = 2;
+/** Runs that differ by no more than one of these differ by chance. */
+const DRAW = { requests: 2, share: 0.05 } as const;
 
 /** The rivals get the whole script and any fault that the player has added, but none of the player's values. */
 export function rivalsOf(player: RunSpec, rules: Rules): readonly [agents: RunSpec, untuned: RunSpec] {
@@ -35,7 +39,11 @@ export function rivalsOf(player: RunSpec, rules: Rules): readonly [agents: RunSp
 }
 
 /** From the start of the round up to `untilS`. Undefined if the run has not been computed that far. */
-export function scoreOf(seconds: readonly TrafficSecond[], untilS: number): Score | undefined {
+export function scoreOf(
+  seconds: readonly TrafficSecond[],
+  untilS: number,
+  goals: readonly GoalLevel[] = [],
+): Score | undefined {
   if (untilS > (seconds.at(-1)?.atS ?? 0) && untilS > ROUND.startS) return undefined;
   const counted = seconds.filter(({ atS }) => atS > ROUND.startS && atS <= untilS);
   const quiet = counted.filter(({ atS }) => atS <= ROUND.surgeS || atS > ROUND.surgeEndS + DRAIN_S);
@@ -44,5 +52,17 @@ export function scoreOf(seconds: readonly TrafficSecond[], untilS: number): Scor
   return {
     lost: sumBy(counted, ({ late, failed }) => (late ?? 0) + failed),
     quietMs: answers === 0 ? null : Math.round(totalMs / answers),
+    goals,
   };
+}
+
+export function brokenGoal({ goals }: Score): GoalLevel | undefined {
+  return goals.find(({ breaches }) => breaches.length > 0);
+}
+
+/** 1 if the first score wins, -1 if it loses, and 0 for a draw. Keeping the constraints comes before any number of requests. */
+export function compareScores(first: Score, second: Score): number {
+  const kept = Number(brokenGoal(first) === undefined) - Number(brokenGoal(second) === undefined);
+  const margin = Math.max(DRAW.requests, DRAW.share * Math.max(first.lost, second.lost));
+  return kept || (Math.abs(first.lost - second.lost) <= margin ? 0 : Math.sign(second.lost - first.lost));
 }

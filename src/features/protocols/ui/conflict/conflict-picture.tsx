@@ -158,6 +158,7 @@ function PlotAndVote({ isFigure, ...props }: ConflictProps & { readonly isFigure
             <Sides
               {...{ data, conflict, vote }}
               area={layout.vote}
+              namesBallots={!isFigure}
               onMove={isPastTeam ? undefined : onMove}
             />
           </>

@@ -21,6 +21,8 @@ interface SidesProps {
   readonly conflict: Conflict;
   readonly vote: ShownProposal | null;
   readonly area: Area;
+  /** An agent's button says its ballot. Figures keep the plain names, whose words teachers' chapters may count. */
+  readonly namesBallots?: boolean;
   readonly onMove: ((agent: string, to: ConflictInterest) => void) | undefined;
 }
 
@@ -187,8 +189,13 @@ function Agents(props: SidesProps): ReactNode {
         </InterestColour>
       );
       if (onMove === undefined || next === undefined || pitch < pitchMin) return shape;
+      const cast = props.namesBallots && ballot ? `${agent} ${BALLOT_MARKS[ballot].text}. ` : "";
       return (
-        <Control key={agent} label={`Move ${agent} to ${next.title}`} onPress={() => onMove(agent, next)}>
+        <Control
+          key={agent}
+          label={`${cast}Move ${agent} to ${next.title}`}
+          onPress={() => onMove(agent, next)}
+        >
           {shape}
         </Control>
       );

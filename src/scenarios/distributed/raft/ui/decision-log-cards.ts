@@ -95,7 +95,7 @@ export function cardsOf(log: DecisionLog, isViolated: boolean): readonly StoryCa
     {
       tone: "warning",
       title: "No majority is left.",
-      detail: `It takes ${quorum.needed} of ${quorum.voters} connected nodes.`,
+      detail: `A majority takes ${quorum.needed} of ${quorum.voters} connected nodes.`,
     },
     { tone: "problem", title: "Nothing can be committed." },
   ];

@@ -1,0 +1,24 @@
+/** The name and the unit under which pages show a live metric. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { VariableMetric } from "../../mabeam/variables/index.ts";
+import { isLogarithmic } from "../../tuning/measure/index.ts";
+import { type Goal, goalText } from "../../tuning/model/index.ts";
+import { includesPenalty } from "./edition-2-latency.ts";
+import { withRatioTitle } from "./metric-titles.ts";
+
+/** What an axis shows. */
+export interface Quantity extends VariableMetric {
+  readonly unit: string;
+  /** It is pooled by its logarithm, as a quantile is. */
+  readonly isLog: boolean;
+}
+
+/** `named` is the label that a variable has given to its objective, such as "read time (ms)". */
+export function quantityOf(nodes: readonly Node[], goal: Goal, named = goal.key): Quantity {
+  const { name, unit } = goalText(goal);
+  const isUnnamed = [goal.key, goal.metric.id].includes(named) || includesPenalty(nodes, goal);
+  const usual = goal.statistic === "ratio" && unit !== "%" ? withRatioTitle(nodes, goal, goal.key) : name;
+  const own = isUnnamed ? usual : named.replace(` (${unit})`, "");
+  return { name: own, unit, isMaximized: goal.isMaximized, isLog: isLogarithmic(goal) };
+}
