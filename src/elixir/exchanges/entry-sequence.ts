@@ -12,13 +12,13 @@ import { stepText } from "./step-text.ts";
 import { isSpawn, type VisibleStep, visibleSteps } from "./visible-steps.ts";
 
 /** A diagram of more than `above` steps opens with its `first` and `last` ones. */
-const FOLD = { above: 20, first: 10, last: 4 } as const;
+const FOLD = { above: 50, first: 20, last: 8 } as const;
 /**
  * Lifelines of an entry's sequence diagram. Further processes share the last one.
  *
  * @limit Console
  */
-const LIFELINES_MAX = 10;
+const LIFELINES_MAX = 13;
 
 /** Printing runs Elixir code, and a view asks in every frame. */
 const texts = new WeakMap<Step, string>();

@@ -148,6 +148,8 @@ export interface SupervisionRow extends ProgramFacts {
   readonly childCount: number;
   /** Children that are not listed, because there are so many of one specification. */
   readonly hiddenCount: number;
+  /** Those children with their descendants. Present only if they have any. */
+  readonly hiddenTotal?: number;
 }
 
 /** How an incarnation ended: `own` by itself or by a signal to it alone; `along` with its supervisor's group or its node. */

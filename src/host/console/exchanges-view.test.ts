@@ -169,9 +169,9 @@ describe("an entry's diagram", () => {
 
   it("folds a long exchange, and says where it stops keeping one", async () => {
     const { enter, sequence, timeline, ids, draw } = await open(`${SHOP}\n${START}`);
-    enter("for _ <- 1..15, do: GenServer.call(Ledger, :items)");
-    expect(sequence("", false)).toMatchObject({ fold: { at: 10, count: 16 }, isTruncated: false });
-    expect([sequence("", false).arrows.length, sequence().arrows.length]).toEqual([14, 30]);
+    enter("for _ <- 1..30, do: GenServer.call(Ledger, :items)");
+    expect(sequence("", false)).toMatchObject({ fold: { at: 20, count: 32 }, isTruncated: false });
+    expect([sequence("", false).arrows.length, sequence().arrows.length]).toEqual([28, 60]);
     enter("for _ <- 1..400, do: GenServer.call(Ledger, :items)");
     expect([sequence().arrows.length, sequence().isTruncated]).toEqual([500, true]);
     expect(timeline.exchanges.counts()[ids().at(-1)]).toBe("500+ messages");

@@ -282,8 +282,19 @@ function rowOf(run: Run, lives: Lives, { node, family, ids }: Branch, row: TreeR
     budget: supervisor === undefined ? null : budgetOf(run.world.nowUs, supervisor),
     isDynamic: process !== undefined && lives.isOfMany(process.pid),
     childCount: children.length,
-    hiddenCount: children.filter((one) => !ids.has(one)).length,
+    ...hiddenAmong(children, { family, ids }),
   };
+}
+
+function hiddenAmong(
+  children: readonly TreeRow[],
+  { family, ids }: Pick<Branch, "family" | "ids">,
+): Pick<SupervisionRow, "hiddenCount" | "hiddenTotal"> {
+  const sizeOf = (rows: readonly TreeRow[]): number =>
+    rows.reduce((sum, row) => sum + 1 + sizeOf(family.childrenOf(row)), 0);
+  const hidden = children.filter((one) => !ids.has(one));
+  const hiddenTotal = sizeOf(hidden);
+  return { hiddenCount: hidden.length, ...(hiddenTotal > hidden.length && { hiddenTotal }) };
 }
 
 function ringsOf(kept: readonly { readonly ended: string | undefined }[]): string {

@@ -97,9 +97,9 @@ function drawn(assigns): string[] {
     isSelected: true,
     opened: [],
     linesMax: 12,
-    isOutline: false,
+    indentedLevels: 0,
   };
-  return layOutTree(foldTree(assigns, options), false, 30).items.map(({ label, note }) =>
+  return layOutTree(foldTree(assigns, options), 0, 30).items.map(({ label, note }) =>
     `${label} ${note}`.trim(),
   );
 }
@@ -303,8 +303,14 @@ async function openConsole() {
     await prepareInputs([{ atUs: 0, action }]);
     opened.timeline.act(action);
     opened.timeline.advance(opened.run.world.nowUs + 100_000, Number.POSITIVE_INFINITY);
-    const items = foldTree(opened.render(), { node: "n1", opened: [], linesMax, isCompact: true });
-    return layOutTree(items, false, 30)
+    const items = foldTree(opened.render(), {
+      node: "n1",
+      opened: [],
+      linesMax,
+      indentedLevels: 0,
+      isCompact: true,
+    });
+    return layOutTree(items, 0, 30)
       .items.filter(({ label }) => label !== "script")
       .map(({ label, note, isLinked }) => `${isLinked ? "~ " : ""}${label} ${note}`.trim());
   };

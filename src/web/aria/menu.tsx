@@ -1,5 +1,5 @@
 /** A menu of commands anchored to a `PopoverButton`, described as data. */
-import type { FocusEvent, ReactNode } from "react";
+import { type FocusEvent, type ReactNode, useState } from "react";
 import { Menu as AriaMenu, Header, MenuItem, MenuSection, Popover } from "react-aria-components";
 import { flushSync } from "react-dom";
 import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
@@ -20,6 +20,8 @@ export interface MenuEntry {
 export interface MenuGroup {
   readonly title: string;
   readonly entries: readonly MenuEntry[];
+  /** The entries from this place on are shown only on request, by an entry with this title and description. */
+  readonly fold?: Pick<MenuEntry, "title" | "description"> & { readonly from: number };
 }
 
 interface MenuProps extends OverlayProps {
@@ -36,8 +38,18 @@ export function Menu({ label, groups, placement = "bottom end", ...overlay }: Me
     overlay.triggerRef.current?.focus();
     entry.run();
   };
-  const items = ({ entries }: MenuGroup): ReactNode =>
-    entries.map((entry) => <Item key={entry.title} entry={entry} onAction={() => choose(entry)} />);
+  const [isUnfolded, setUnfolded] = useState(false);
+  const item = (entry: MenuEntry): ReactNode => (
+    <Item key={entry.title} entry={entry} onAction={() => choose(entry)} />
+  );
+  const items = ({ entries, fold }: MenuGroup): ReactNode =>
+    fold === undefined
+      ? entries.map(item)
+      : [
+          ...entries.slice(0, fold.from).map(item),
+          <Item key={fold.title} entry={fold} onAction={() => setUnfolded(!isUnfolded)} />,
+          ...(isUnfolded ? entries.slice(fold.from).map(item) : []),
+        ];
   return (
     <Popover
       {...overlay}
@@ -67,7 +79,13 @@ function focusEntry({ target }: FocusEvent): void {
   if (target.matches(".menu")) target.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
 }
 
-function Item({ entry, onAction }: { readonly entry: MenuEntry; readonly onAction: () => void }): ReactNode {
+function Item({
+  entry,
+  onAction,
+}: {
+  readonly entry: Omit<MenuEntry, "run">;
+  readonly onAction: () => void;
+}): ReactNode {
   const { title, description, shortcut, isDisabled = false } = entry;
   return (
     <MenuItem id={title} textValue={title} className="menu-item" isDisabled={isDisabled} onAction={onAction}>

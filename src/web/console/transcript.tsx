@@ -84,7 +84,7 @@ export const Line = memo(function Line(
     return (
       <pre data-kind={kind}>
         {isRemote ? <span>{node}: </span> : null}
-        {text}
+        {withLinks(text)}
       </pre>
     );
   return (
@@ -97,6 +97,22 @@ export const Line = memo(function Line(
     </div>
   );
 });
+
+/** Code may print any address, so only those of Elixir's and Erlang's own documentation become links. */
+const DOCUMENTATION =
+  /(https:\/\/(?:hexdocs\.pm\/(?:elixir|eex|ex_unit|iex|logger|mix)|www\.erlang\.org\/doc\/man)\/(?:\d+\.\d+\.\d+\/)?\w[\w.]*\.html(?:#\S*)?)/;
+
+function withLinks(text: string): ReactNode {
+  return [...text.split(DOCUMENTATION).entries()].map(([place, part]) =>
+    place % 2 === 0 ? (
+      part
+    ) : (
+      <a key={place} href={part} target="_blank" rel="noreferrer">
+        {part}
+      </a>
+    ),
+  );
+}
 
 export function promptText(node: string, number: number): string {
   return `iex(${node})${number}>`;

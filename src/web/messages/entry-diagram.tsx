@@ -11,6 +11,8 @@ import "../widgets/button.css";
 import "./entry-diagram.css";
 
 const TRUNCATED = "The entry caused more than this diagram can keep.";
+/** More arrows than these do not fit on a laptop with a row each. */
+const SPARSE_ARROWS_MAX = 14;
 
 const Menu = lazyComponent(async () => (await import("../aria/menu.tsx")).Menu, {
   subject: "The menu",
@@ -47,6 +49,7 @@ export function EntryDiagram({ entry = "" }: { readonly entry?: string | undefin
     <div className="entry-diagram" ref={holder}>
       <SequenceDiagram
         {...sequence}
+        isDense={sequence.arrows.length > SPARSE_ARROWS_MAX}
         footnote={sequence.isTruncated ? TRUNCATED : undefined}
         onGo={(event) => void rewind(event)}
         onFold={(isOpen) => setUnfolded(isOpen ? entry : null)}

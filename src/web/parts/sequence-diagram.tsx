@@ -16,6 +16,8 @@ const WIDTH_MIN_PX = 240;
 
 interface SequenceDiagramProps extends Sequence {
   readonly footnote?: string | undefined;
+  /** Arrows may share a row. */
+  readonly isDense?: boolean;
   /** Called with the event of the arrow that was pressed. */
   readonly onGo: (event: string) => void;
   readonly onFold?: (isOpen: boolean) => void;
@@ -26,13 +28,15 @@ export function SequenceDiagram({
   arrows,
   fold,
   footnote,
+  isDense,
   onGo,
   onFold,
 }: SequenceDiagramProps): ReactNode {
   const { ref, width } = useWidth<HTMLDivElement>();
   const layout = useMemo(
-    () => layOutSequence({ participants, arrows, ...(fold && { fold }) }, Math.max(WIDTH_MIN_PX, width)),
-    [participants, arrows, fold, width],
+    () =>
+      layOutSequence({ participants, arrows, ...(fold && { fold }) }, Math.max(WIDTH_MIN_PX, width), isDense),
+    [participants, arrows, fold, width, isDense],
   );
   const lives = useMemo(() => livesOf(layout), [layout]);
   // The arrows share one tab stop.
@@ -86,9 +90,11 @@ export function SequenceDiagram({
   );
 }
 
-function spokenText({ arrow, state }: SequenceRow, { lanes }: SequenceLayout): string {
+function spokenText({ arrow, state, alsoTo, exit }: SequenceRow, { lanes }: SequenceLayout): string {
   const who = [...new Set([arrow.from, arrow.to])].map((lane) => lanes[lane]?.name).join(" to ");
-  return [`${who}: ${labelText(arrow)}`, ...(state?.lines ?? [])].join(", ");
+  const others = alsoTo === undefined ? "" : ` and ${alsoTo.length} others`;
+  const after = [state?.lines ?? [], exit === undefined ? [] : labelText(exit)].flat();
+  return [`${who}${others}: ${labelText(arrow)}`, ...after].join(", ");
 }
 
 function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
@@ -126,18 +132,28 @@ type Lives = readonly (readonly [first: number, last: number])[];
 function livesOf({ lanes, rows }: SequenceLayout): Lives {
   return lanes.map(({ id }, lane) => {
     const indexOf = (...kinds: readonly string[]): number | undefined =>
-      rows.find(({ arrow }) => id !== "" && arrow.to === lane && kinds.includes(arrow.kind))?.index;
+      rows.find(({ arrow, alsoTo, exit }) =>
+        [arrow, ...(alsoTo?.map((to) => ({ kind: arrow.kind, to })) ?? []), exit].some(
+          (one) => id !== "" && one?.to === lane && kinds.includes(one.kind),
+        ),
+      )?.index;
     return [indexOf("spawn", "spawn_link") ?? -1, indexOf("exit") ?? Number.POSITIVE_INFINITY];
   });
 }
+
+const crossAt = (x: number, y: number): string => `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`;
 
 function Drawing(props: {
   readonly row: SequenceRow;
   readonly layout: SequenceLayout;
   readonly lives: Lives;
 }): ReactNode {
-  const [{ arrow, index, height, y, label, state }, { lanes, width }] = [props.row, props.layout];
-  const [from = 0, to = 0] = [lanes[arrow.from]?.x, lanes[arrow.to]?.x];
+  const [{ arrow, index, height, y, label, state, alsoTo = [], exit }, { lanes, width }] = [
+    props.row,
+    props.layout,
+  ];
+  const ends = [arrow.to, ...alsoTo].map((lane) => lanes[lane]?.x ?? 0);
+  const [from, to] = [lanes[arrow.from]?.x ?? 0, Math.max(...ends)];
   const alive = props.lives.map(([first, last], lane) =>
     index < first || index > last
       ? ""
@@ -158,8 +174,11 @@ function Drawing(props: {
           d={from === to ? `M${from} ${y - 6}h24v11h-18` : `M${from} ${y}H${to + back}`}
         />
       )}
-      {isCrossed ? <path className="sequence-cross" d={`M${to - 5} ${endY - 5}l10 10m0 -10l-10 10`} /> : null}
-      {isNote || isCrossed ? null : <path className="sequence-head" d={`M${to} ${endY}l${back} -4.5v9z`} />}
+      {isCrossed ? <path className="sequence-cross" d={ends.map((x) => crossAt(x, endY)).join("")} /> : null}
+      {exit === undefined ? null : <path className="sequence-cross" data-exit d={crossAt(from, y)} />}
+      {isNote || isCrossed ? null : (
+        <path className="sequence-head" d={ends.map((x) => `M${x} ${endY}l${back} -4.5v9z`).join("")} />
+      )}
       {arrow.kind === "state" ? <circle cx={to} cy={y} r={3} /> : null}
     </svg>
   );

@@ -24,6 +24,29 @@ it.each([300, 700])("keeps names apart, and labels inside their rows, in %i px",
   expect(outside).toEqual([]);
 });
 
+it("draws ten tasks in the width of a pane, with a row for the spawns and one for each reply", () => {
+  const lanes = Array.from({ length: 10 }, (_, place) => place + 1);
+  const tasks = lanes.map((lane) => ({ id: `${lane}`, name: "Task", pid: `#PID<0.${100 + lane}.0>` }));
+  const step = (kind: SequenceArrow["kind"], from: number, to: number, text = ""): SequenceArrow => ({
+    ...{ event: "n1#1", kind, from, to, text },
+    ...(text === ":boom" && { trouble: "crash" }),
+  });
+  const arrows = [
+    ...lanes.map((lane) => step("spawn_link", 0, lane)),
+    ...lanes.map((lane) => step("reply", lane, 0, `${lane}`)),
+    ...lanes.map((lane) => step("exit", lane, lane, lane === 10 ? ":boom" : ":normal")),
+  ];
+  const sequence = { participants: [{ id: "0", name: "iex" }, ...tasks], arrows };
+  const { width, rows } = layOutSequence(sequence, 680, true);
+  expect(width).toBe(680);
+  expect(rows[0]?.alsoTo).toEqual(lanes.slice(1));
+  // A crash keeps its own row, with its reason.
+  expect(rows.slice(1).map(({ arrow, exit }) => [arrow.kind, exit?.from])).toEqual([
+    ...lanes.map((lane) => ["reply", lane < 10 ? lane : undefined]),
+    ["exit", undefined],
+  ]);
+});
+
 it("puts a change of state beside its reply only where both fit", () => {
   const rowsWith = (text: string) => {
     const arrows: SequenceArrow[] = [

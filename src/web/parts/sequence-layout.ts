@@ -9,7 +9,14 @@ const LANE_PADDING_PX = 22;
 /** Between a lifeline and a label beside it. A loop needs more. */
 const GAP_PX = { note: 12, loop: 32, edge: 4 } as const;
 const LINES_MAX = 3;
-const NAME_COLUMNS = [40, 20, 16, 13, 10] as const;
+/** From the widest heads to the narrowest. Tight ones have little padding, and only the numbers of a pid. */
+const HEADS = [
+  ...[40, 20, 16, 13, 10].map((columns) => ({ columns, isTight: false })),
+  { columns: 10, isTight: true },
+];
+const TIGHT_PADDING_PX = 8;
+/** So many equal arrows from one process share a row of a dense diagram. */
+const FAN_MIN = 3;
 const WIDE = /[\p{Emoji_Presentation}\p{Script=Han}\p{Script=Hangul}\u3000-\u30ff\uff01-\uff60]/gu;
 
 export interface Lane extends Participant {
@@ -35,6 +42,10 @@ export interface SequenceRow {
   readonly label: Label;
   /** The change of state that came with a reply, where it fits beside it. */
   readonly state?: Label;
+  /** In a dense diagram: the further lanes to which the same arrow went, one after the other. */
+  readonly alsoTo?: readonly number[];
+  /** In a dense diagram: the sender's orderly exit, if this was its last message. */
+  readonly exit?: SequenceArrow;
 }
 
 export interface SequenceLayout {
@@ -80,13 +91,17 @@ function placeLanes(
   participants: readonly Participant[],
   roomPx: number,
 ): Pick<SequenceLayout, "lanes" | "width"> {
-  const options = NAME_COLUMNS.map((columns) => {
+  const options = HEADS.map(({ columns, isTight }) => {
+    const shortened = (text: string): string => (isTight ? text.replace(/#PID<(.*?)>/, "$1") : text);
     const boxes = participants.map((one) => {
+      const pid = one.pid && shortened(one.pid);
       const lines = [
-        ...fill(one.name.split(/(?<= )|(?<=\.)(?!\d)/), columns),
-        ...(one.pid === undefined ? [] : [one.pid]),
+        ...fill(shortened(one.name).split(/(?<= )|(?<=\.)(?!\d)/), columns),
+        ...(pid ? [pid] : []),
       ];
-      return { ...one, lines, width: Math.max(4, widest(lines)) * NAME_CHAR_PX + LANE_PADDING_PX };
+      const width =
+        Math.max(4, widest(lines)) * NAME_CHAR_PX + (isTight ? TIGHT_PADDING_PX : LANE_PADDING_PX);
+      return { ...one, ...(pid && { pid }), lines, width };
     });
     return { boxes, needed: boxes.reduce((sum, { width }) => sum + width + GAP_PX.edge, 0) };
   });
@@ -102,7 +117,12 @@ function placeLanes(
   return { width, lanes };
 }
 
-export function layOutSequence({ participants, arrows, fold }: Sequence, roomPx: number): SequenceLayout {
+/** A dense diagram draws a fan of equal arrows in one row, and an orderly exit in the row of the last message. */
+export function layOutSequence(
+  { participants, arrows, fold }: Sequence,
+  roomPx: number,
+  isDense = false,
+): SequenceLayout {
   const { width, lanes } = placeLanes(participants, roomPx);
   const xOf = (lane: number): number => lanes[lane]?.x ?? 0;
   const above = (arrow: SequenceArrow): Label => {
@@ -132,7 +152,57 @@ export function layOutSequence({ participants, arrows, fold }: Sequence, roomPx:
       rows[rows.length - 1] = { ...last, state: { ...label, y: last.height - LINE_PX } };
     else rows.push({ index, arrow, label, height: textPx + (isOwn ? 10 : 14), y: isOwn ? 13 : textPx + 8 });
   }
-  return { width, lanes, rows };
+  return { width, lanes, rows: isDense ? withExitsJoined(withFans(rows, fold?.at, above), fold?.at) : rows };
+}
+
+function withFans(
+  rows: readonly SequenceRow[],
+  foldAt: number | undefined,
+  labelAbove: (arrow: SequenceArrow) => Label,
+): SequenceRow[] {
+  const fans: [SequenceRow, ...SequenceRow[]][] = [];
+  for (const row of rows) {
+    const fan = fans.at(-1);
+    if (fan !== undefined && row.index !== foldAt && continuesFan(fan, row)) fan.push(row);
+    else fans.push([row]);
+  }
+  return fans.flatMap((fan) => {
+    const [first, ...rest] = fan;
+    if (fan.length < FAN_MIN) return fan;
+    const label = labelAbove({ ...first.arrow, to: rest.at(-1)?.arrow.to ?? 0 });
+    return { ...first, label, alsoTo: rest.map(({ arrow }) => arrow.to) };
+  });
+}
+
+function continuesFan(fan: readonly SequenceRow[], { arrow, state }: SequenceRow): boolean {
+  const isEqual = (other: SequenceArrow): boolean =>
+    (["from", "kind", "text", "peer", "trouble", "isLater"] as const).every(
+      (key) => other[key] === arrow[key],
+    );
+  return (
+    arrow.to > arrow.from &&
+    state === undefined &&
+    fan.every((one) => isEqual(one.arrow) && one.arrow.to > arrow.from && one.arrow.to !== arrow.to)
+  );
+}
+
+/** Nothing reaches the process between its last message and its exit, so drawing both in one row keeps the causal order. */
+function withExitsJoined(rows: readonly SequenceRow[], foldAt: number | undefined): SequenceRow[] {
+  const joined: SequenceRow[] = [];
+  for (const row of rows) {
+    const { kind, from: lane, trouble, peer, isLater } = row.arrow;
+    const place =
+      kind === "exit" && trouble === undefined && peer === undefined
+        ? joined.findLastIndex(({ arrow, alsoTo = [] }) => [arrow.from, arrow.to, ...alsoTo].includes(lane))
+        : -1;
+    const last = joined[place];
+    const isAcrossFold = foldAt !== undefined && (last?.index ?? 0) < foldAt && foldAt <= row.index;
+    const hasSent = last?.arrow.from === lane && last.arrow.to !== lane && last.state === undefined;
+    if (hasSent && !isAcrossFold && last.arrow.isLater === isLater)
+      joined[place] = { ...last, exit: row.arrow };
+    else joined.push(row);
+  }
+  return joined;
 }
 
 function fitsBeside(

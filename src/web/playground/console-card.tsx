@@ -17,6 +17,7 @@ import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRunState, useUi } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
+import { EnlargeButton } from "./enlarge.tsx";
 import { type EntryGroup, sinceClear } from "./entry-groups.ts";
 import { playgroundStore, withdrawEarlier } from "./playground-store.ts";
 import { previewOf, type RecordedInput, repeatLabel } from "./recorded-inputs.ts";
@@ -24,6 +25,9 @@ import { inputsOf, repeatStore } from "./repeat-inputs.ts";
 import { asksToRecompile, recompile, runAgain, untilConsoleIsReady } from "./use-runs.ts";
 
 const PROMPT = "iex>";
+
+/** As in iex, it names its node only if there are others to tell it from. */
+const promptOf = ({ node, nodes }: ConsoleAssigns): string => (nodes.length > 1 ? `iex(${node})>` : PROMPT);
 
 interface ConsoleCardProps {
   readonly assigns: ConsoleAssigns;
@@ -75,12 +79,13 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
       <Prompt
         field={field}
         node={assigns.node}
-        label={PROMPT}
+        label={promptOf(assigns)}
         isQuiet
         onRun={(text) => (asksToRecompile(text) ? recompile(session) : run(entriesOfPaste(text)))}
       >
         {assigns.nodes.length > 1 && <NodePicker assigns={assigns} />}
       </Prompt>
+      <EnlargeButton pane="console" />
       <p className="visually-hidden" role="status">
         {spoken}
       </p>
@@ -102,7 +107,8 @@ function Rewound({ field }: Pick<SuggestionsProps, "field">): ReactNode {
   );
 }
 
-function Entries({ assigns: { node }, groups, selected, select }: ConsoleCardProps): ReactNode {
+function Entries({ assigns, groups, selected, select }: ConsoleCardProps): ReactNode {
+  const { node } = assigns;
   const counts = useMessageCounts();
   const show = (group: EntryGroup): void => {
     select(group);
@@ -115,7 +121,7 @@ function Entries({ assigns: { node }, groups, selected, select }: ConsoleCardPro
       <div key={id} className="playground-entry" data-selected={isSelected} data-later={isLater}>
         {entry && (
           <button type="button" aria-pressed={isSelected} onClick={() => show(group)}>
-            <Line {...entry} prompt={PROMPT} isRemote={entry.node !== node} />
+            <Line {...entry} prompt={promptOf(assigns)} isRemote={entry.node !== node} />
             <span className="playground-count">{counts[id]}</span>
           </button>
         )}
@@ -132,7 +138,7 @@ interface SuggestionsProps {
   readonly field: RefObject<HTMLTextAreaElement | null>;
 }
 
-/** A suggestion may have placeholders for arguments, so it goes into the prompt. */
+/** A suggestion has sample arguments, so it goes into the prompt. */
 function Suggestions({ assigns: { suggestions = [] }, field }: SuggestionsProps): ReactNode {
   const session = useSession();
   const earlier = useStore(playgroundStore, (state) => state.lastRun.earlier);

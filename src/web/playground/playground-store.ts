@@ -17,7 +17,7 @@ import { withEditsOf } from "../notebook/cell-entries.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { recall, remember as rememberInTab } from "../saved/tab.ts";
 import { uiStore } from "../state/hooks.ts";
-import { addNotice, showPlayground } from "../state/ui-store.ts";
+import { addNotice, dismissNotice, showPlayground } from "../state/ui-store.ts";
 import { fieldsOf, isText, storedRecord } from "../storage/stored-record.ts";
 import { readText, writeText } from "../storage/stored-text.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
@@ -106,7 +106,16 @@ export function withdrawEarlier(earlier: readonly RecordedInput[]): void {
   if (earlier.length > 0 && playgroundStore.getState().lastRun.earlier === earlier) remember({ earlier: [] });
 }
 
+/** The text of the notice that is about the open file, if there is one. */
+let fileNotice: string | undefined;
+
+function dismissFileNotice(): void {
+  const notice = uiStore.getState().notices.find(({ text }) => text === fileNotice);
+  if (notice !== undefined) dismissNotice(uiStore, notice.id);
+}
+
 function choose(open: string): void {
+  dismissFileNotice();
   writeText(OPEN_KEY, open);
   playgroundStore.setState(({ openings }) => ({ open, lastRun: lastRunOf(open), openings: openings + 1 }));
 }
@@ -196,11 +205,9 @@ export function followRun(code: string, inputs: readonly InputRecord[] = []): vo
       : { code, textHash: hashOfText(text), entries: [], earlier },
   );
   const [edited] = names;
-  if (known === undefined && edited !== undefined)
-    addNotice(uiStore, "info", `Your edits of this code are kept in ${edited}.`, {
-      label: "Open it",
-      press: () => openFile(edited),
-    });
+  if (known !== undefined || edited === undefined) return;
+  fileNotice = `Your edits of this code are kept in ${edited}.`;
+  addNotice(uiStore, "info", fileNotice, { label: "Open it", press: () => openFile(edited) });
 }
 
 /** Whether the open file may run without a press of Run. */

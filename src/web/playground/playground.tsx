@@ -17,6 +17,7 @@ import { usePausedRun } from "../shell/use-paused-run.ts";
 import { useUi } from "../state/hooks.ts";
 import { CodeCard } from "./code-card.tsx";
 import { ConsoleCard, WaitingEntries } from "./console-card.tsx";
+import { EnlargeButton, useEnlarged } from "./enlarge.tsx";
 import { type EntryGroup, groupByEntry, withMissedInputs } from "./entry-groups.ts";
 import { playgroundStore } from "./playground-store.ts";
 import { Review } from "./review.tsx";
@@ -37,6 +38,7 @@ const SelectedEntry = createContext<string | undefined>(undefined);
 export function Playground({ Page }: PlaygroundProps): ReactNode {
   const session = useSession();
   const runs = useRuns();
+  const enlarged = useEnlarged();
   const { isLive } = runs;
   const assigns = useConsoleView(false, isLive);
   const { groups, selected, select } = useEntries(assigns);
@@ -53,6 +55,7 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
   return (
     <div
       className="playground"
+      {...enlarged}
       data-live={isLive}
       data-waiting={offer !== null || !(isLive || isOpening || runs.isStarting)}
       // Before CodeMirror, which would insert the files as text.
@@ -102,13 +105,16 @@ function Pictures(props: PageProps<"supervision">): ReactNode {
   const entry = use(SelectedEntry);
   return (
     <div className="playground-pictures">
-      <LivePicture {...props} />
+      <LivePicture {...props}>
+        <EnlargeButton pane="processes" />
+      </LivePicture>
       <section className="playground-card playground-messages" aria-label="Messages of the selected entry">
         {entry === undefined ? (
           <p className="playground-hint">Type Elixir into the console to see the messages that it causes.</p>
         ) : (
           <EntryDiagram entry={entry} />
         )}
+        <EnlargeButton pane="messages" />
       </section>
     </div>
   );

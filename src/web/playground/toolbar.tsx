@@ -17,6 +17,7 @@ import type { Session } from "../state/session.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { noteDeliberateSave } from "../storage/persistence.ts";
 import { Button } from "../widgets/button.tsx";
+import { EnlargeButton } from "./enlarge.tsx";
 import { EXAMPLES } from "./examples.ts";
 import { deleteFile, openCode, openFile } from "./playground-store.ts";
 import { attempt, codeToDiagnose, runOpenFile } from "./use-runs.ts";
@@ -127,6 +128,7 @@ export function Toolbar({ draft, status }: { readonly draft: UserCode; readonly 
       >
         Run
       </Button>
+      <EnlargeButton pane="code" />
     </div>
   );
 }

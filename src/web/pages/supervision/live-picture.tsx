@@ -1,13 +1,15 @@
 /** The Playground's picture: the program's processes, under what a crash would do or what the last one did. */
-import { type ReactNode, useMemo, useState } from "react";
+import { type CSSProperties, type ReactNode, useMemo, useState } from "react";
 import { EVALUATOR_LABEL } from "../../../engine/world/console.ts";
 import type { CrashStory, SupervisionAssigns } from "../../../host/assigns/supervision.ts";
+import { useWidth } from "../../charts/use-width.ts";
 import type { PageProps } from "../../page.ts";
 import { uiStore } from "../../state/hooks.ts";
 import { setPage } from "../../state/ui-store.ts";
 import { Button } from "../../widgets/button.tsx";
 import { ProcessTree } from "./process-tree.tsx";
-import { KillButton, NodeChoice, treeKeys } from "./subject-controls.tsx";
+import { KillButton, NodeChoice, nodeLabel, treeKeys } from "./subject-controls.tsx";
+import { needOfTree, type TreeNeed } from "./tree-fit.ts";
 import { nodeOf } from "./tree-fold.ts";
 import { type Subject, useSubject } from "./use-subject.ts";
 import "./live-picture.css";
@@ -39,7 +41,36 @@ function subjectOf({ crash, rows }: SupervisionAssigns, subject: Subject): Subje
     : { ...subject, id: undefined, row: undefined };
 }
 
-export function LivePicture(props: PageProps<"supervision">): ReactNode {
+/** A node is drawn beside the others only in a column of this width, and if its whole tree is no higher. */
+const SMALL_NODE_PX = { width: 190, height: 330 } as const;
+/** A higher tree is folded on a laptop anyway, so it does not squeeze the diagram below it. */
+const WHOLE_TREE_PX_MAX = 560;
+
+/** All nodes if each is small, and otherwise the subject's. */
+function drawnNodes(
+  assigns: SupervisionAssigns,
+  node: string,
+  widthPx: number,
+): ReadonlyMap<string, TreeNeed> {
+  const nodes = assigns.order.filter((id) => assigns.rows[id]?.kind === "node");
+  const columnPx = widthPx / nodes.length;
+  if (nodes.length > 1 && columnPx >= SMALL_NODE_PX.width) {
+    const all = new Map(nodes.map((one) => [one, needOfTree(assigns, one, columnPx)]));
+    if ([...all.values()].every(({ easyPx, fitsWidth }) => fitsWidth && easyPx <= SMALL_NODE_PX.height))
+      return all;
+  }
+  return new Map([[node, needOfTree(assigns, node, widthPx)]]);
+}
+
+/** The heights from which the style sheet divides the column. */
+function heightsOf(needs: readonly TreeNeed[]): CSSProperties {
+  const highest = (key: "leastPx" | "easyPx"): string =>
+    `${Math.min(2 * WHOLE_TREE_PX_MAX, Math.max(...needs.map((need) => need[key])))}px`;
+  return { "--tree-least": highest("leastPx"), "--tree-easy": highest("easyPx") } as CSSProperties;
+}
+
+/** `children` are further buttons of its header. */
+export function LivePicture(props: PageProps<"supervision"> & { readonly children: ReactNode }): ReactNode {
   // A story stays until the next entry or selection.
   const [dismissed, dismiss] = useState<string | undefined>(undefined);
   const { crash } = props.assigns;
@@ -56,28 +87,50 @@ export function LivePicture(props: PageProps<"supervision">): ReactNode {
   const subject = subjectOf(assigns, { ...followed, choose });
   const { node, id, row } = subject;
   const [title, detail] = headlineOf(assigns, subject);
+  const { ref, width } = useWidth<HTMLElement>();
+  const drawn = useMemo(() => drawnNodes(assigns, node, width), [assigns, node, width]);
+  const needs = [...drawn.values()];
   return (
-    <section className="live-picture" aria-label="Processes">
+    <section
+      ref={ref}
+      className="live-picture"
+      aria-label="Processes"
+      data-large={needs.some(({ leastPx }) => leastPx > WHOLE_TREE_PX_MAX)}
+      data-nodes={drawn.size > 1}
+      style={heightsOf(needs)}
+    >
       <header>
         <p role="status" title={isTold ? crash.lines.join("\n") : (assigns.preview?.basis ?? undefined)}>
           <b>{title}</b> <span>{detail}</span>
         </p>
-        <NodeChoice {...{ assigns, subject }} />
+        {drawn.size === 1 && <NodeChoice {...{ assigns, subject }} />}
         {followed.isSelected && row?.pid && <Button onPress={() => props.select(row.pid)}>Inspect</Button>}
         {(id !== undefined || assigns.rows[node]?.state === "down") && (
           <KillButton {...props} subject={subject} isBrief />
         )}
+        {props.children}
       </header>
-      <ProcessTree
-        key={node}
-        {...{ assigns, node }}
-        isCompact
-        subject={id}
-        isSelected={!isTold}
-        onSelect={choose}
-        onKey={treeKeys({ ...props, subject })}
-        onUnlisted={() => setPage(uiStore, "processes")}
-      />
+      <div className="live-nodes">
+        {[...drawn.keys()].map((one) => (
+          <div key={one}>
+            {drawn.size > 1 && (
+              <Button pressed={one === node} onPress={() => choose(one)}>
+                {nodeLabel(assigns, one)}
+              </Button>
+            )}
+            <ProcessTree
+              assigns={assigns}
+              node={one}
+              isCompact
+              subject={id}
+              isSelected={!isTold}
+              onSelect={choose}
+              onKey={treeKeys({ ...props, subject })}
+              onUnlisted={() => setPage(uiStore, "processes")}
+            />
+          </div>
+        ))}
+      </div>
     </section>
   );
 }

@@ -1,5 +1,5 @@
 /**
- * The live picture of one node's processes. It fills its container at any width: from left to right where that fits, else as an outline.
+ * The live picture of one node's processes. It fills its container: from left to right, with as many top levels indented as the width demands.
  *
  * Keys: Up and Down move through the items, Left to the parent, Right to the first child. Enter or Space selects or unfolds.
  * Invariant: the focus stays on the tree and `aria-activedescendant` names the item, so items may vanish under it.
@@ -9,11 +9,12 @@ import type { Relation } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { useContainerSize } from "../../widgets/use-container-size.ts";
-import { type FoldOptions, foldTree, linesOf } from "./tree-fold.ts";
+import { layOutToFit } from "./tree-fit.ts";
+import type { FoldOptions } from "./tree-fold.ts";
 import {
   BOX_PX,
   backlogPx,
-  layOutTree,
+  countText,
   type PlacedItem,
   routeRelations,
   type TreeLayout,
@@ -41,35 +42,8 @@ const FATES = [
   ["forecast", "would restart"],
 ] as const;
 
-const LINE_PX = { min: 30, max: 46 } as const;
-const LINES = { min: 8, compactMin: 4, max: 14 } as const;
-/** The padding, with the lanes of the relations or their legend. */
-const MARGIN_PX = { x: 48, y: 44, compactY: 36 } as const;
 /** Rows that one press unfolds. */
 const UNFOLDED = 25;
-
-function layOutToFit(
-  assigns: SupervisionAssigns,
-  options: Omit<FoldOptions, "linesMax" | "isOutline">,
-  size: { width: number; height: number },
-): TreeLayout {
-  const room = size.height - (options.isCompact ? MARGIN_PX.compactY : MARGIN_PX.y);
-  const linesMax = Math.max(
-    options.isCompact ? LINES.compactMin : LINES.min,
-    Math.min(LINES.max, Math.floor(room / LINE_PX.min)),
-  );
-  const layOut = (isOutline: boolean): TreeLayout => {
-    const items = foldTree(assigns, { ...options, linesMax, isOutline });
-    const linePx = Math.max(
-      LINE_PX.min,
-      Math.min(LINE_PX.max, 2 * Math.floor(room / linesOf(items, isOutline) / 2)),
-    );
-    return layOutTree(items, isOutline, linePx, options.isCompact ? size.width - MARGIN_PX.x : undefined);
-  };
-  const wide = layOut(false);
-  // Notes come and go, so only the boxes decide.
-  return wide.items.every(({ x, width }) => x + width + 2 * MARGIN_PX.x <= size.width) ? wide : layOut(true);
-}
 
 export function ProcessTree(props: ProcessTreeProps): ReactNode {
   const { assigns, node, subject, isSelected, isCompact, onSelect, onUnlisted } = props;
@@ -230,7 +204,8 @@ function Item({ item, id, isActive, isSubject, repeatsNote }: ItemProps): ReactN
       style={{ left: x, top: y - BOX_PX / 2 }}
     >
       <span className="process-box" style={{ width }} title={label} translate="no">
-        {label}
+        <span>{item.shortLabel ?? label}</span>
+        {countText(item)}
       </span>{" "}
       {backlog > 0 && !item.isNoteBelow && (
         <span className="process-backlog" style={{ width: backlogPx(backlog) }} />

@@ -45,6 +45,10 @@ export function KillButton(props: ControlProps & { readonly isBrief?: boolean })
   );
 }
 
+export function nodeLabel({ rows }: Pick<ControlProps["assigns"], "rows">, node: string): string {
+  return rows[node]?.state === "running" ? node : `${node} (${rows[node]?.state})`;
+}
+
 export function NodeChoice({
   assigns: { order, rows },
   subject: { node, choose },
@@ -57,10 +61,7 @@ export function NodeChoice({
         isLabelHidden
         value={node}
         onChange={choose}
-        options={nodes.map((one) => [
-          one,
-          rows[one]?.state === "running" ? one : `${one} (${rows[one]?.state})`,
-        ])}
+        options={nodes.map((one) => [one, nodeLabel({ rows }, one)])}
       />
     )
   );

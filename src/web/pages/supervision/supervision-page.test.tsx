@@ -96,8 +96,9 @@ describe("the live tree", () => {
     const rows = { ...fixture.rows, ...Object.fromEntries(many.map((row) => [row.id, row])) };
     render(<PageComponent {...props({ assigns: { ...fixture, rows, order: Object.keys(rows) } })} />);
     const { length } = screen.getAllByRole("treeitem");
-    expect(length).toBeLessThan(15);
-    fireEvent.click(screen.getByText(/^29\d more$/));
+    // The test's window has 18 lines, and two supervisors share theirs with a child.
+    expect(length).toBe(20);
+    fireEvent.click(screen.getByText(/^28\d more$/));
     expect(screen.getAllByRole("treeitem")).toHaveLength(length + 25);
     fireEvent.click(screen.getByText("Fold"));
     expect(screen.getAllByRole("treeitem")).toHaveLength(length);

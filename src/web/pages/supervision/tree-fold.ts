@@ -10,6 +10,8 @@ import { type Entry, entriesOf, NATURAL, type Scope } from "./tree-entries.ts";
 export interface TreeItem extends Pick<Entry, "pid" | "links" | "isLinked"> {
   readonly id: string;
   readonly label: string;
+  /** What the box says, where that is shorter than `label`. */
+  readonly shortLabel?: string | undefined;
   /** `more` stands for the siblings that are not drawn. */
   readonly shape: "supervisor" | "worker" | "more";
   readonly note: string;
@@ -19,6 +21,8 @@ export interface TreeItem extends Pick<Entry, "pid" | "links" | "isLinked"> {
   readonly backlog: number;
   /** The listed rows that are folded into it, one level deep. */
   readonly folded: readonly string[];
+  /** Of a supervisor that is folded: all processes below it, at any depth. Otherwise 0. */
+  readonly foldedCount: number;
   readonly children: readonly TreeItem[];
 }
 
@@ -29,22 +33,22 @@ export interface FoldOptions extends Scope {
   readonly opened: readonly string[];
   /** Lines that fit without scrolling. */
   readonly linesMax: number;
-  /** Children go below their supervisor, not beside it. */
-  readonly isOutline: boolean;
+  /** On this many top levels, children go below their supervisor. On deeper ones they go beside it. */
+  readonly indentedLevels: number;
 }
 
-/** A tree with no more processes is drawn whole, even if it has to be scrolled. */
+/** A tree with no more processes is drawn whole, even if it has to be scrolled. A compact one never scrolls. */
 const WHOLE_MAX = 20;
-/** A larger one is filled up to this many lines with processes that nothing points at. */
-const FILLED_LINES = 9;
 /** Rows that are tried for each reason to draw one. */
 const WANTED_MAX = 12;
+/** A line holds a supervisor's first child too, so it can have several rows. */
+const ROWS_PER_LINE = 3;
 
-export function linesOf(items: readonly TreeItem[], isOutline: boolean): number {
+export function linesOf(items: readonly TreeItem[], indentedLevels: number): number {
   return items.reduce((sum, { children }) => {
-    const below = linesOf(children, isOutline);
+    const below = linesOf(children, indentedLevels - 1);
     // Beside its children, a supervisor needs a second line for its note.
-    return sum + (isOutline || below === 0 ? below + 1 : Math.max(2, below));
+    return sum + (indentedLevels > 0 || below === 0 ? below + 1 : Math.max(2, below));
   }, 0);
 }
 
@@ -67,6 +71,11 @@ function wantedRows(
 ): string[] {
   const where = (holds: (entry: Entry) => unknown): string[] => entries.filter(holds).map(({ id }) => id);
   const own = isSelected && focus?.row === subject ? focus : null;
+  const poolsWithDead = new Set(
+    entries.flatMap(({ parent, state }) =>
+      state === undefined && rows[parent ?? ""]?.isDynamic ? parent : [],
+    ),
+  );
   return [
     where(({ label }) => label === EVALUATOR_LABEL),
     topDown(entries.filter(({ isNew, isIncidental }) => isNew && !isIncidental && !crash?.isLatest)).map(
@@ -76,6 +85,8 @@ function wantedRows(
     where(({ backlog, state }) => backlog || state === "suspended" || state === "restarting"),
     where(({ parent }) => isSelected && parent === subject),
     Object.keys(own?.exit?.marks ?? {}),
+    // The living workers of a pool come before the dead ones that they may have replaced.
+    where(({ parent, state }) => state !== undefined && poolsWithDead.has(parent)),
     crash?.exited.map(({ id }) => id) ?? [],
     crash?.restarter ? [crash.restarter] : [],
     own?.relations?.flatMap(({ row }) => row ?? []) ?? [],
@@ -118,42 +129,60 @@ function moreItem(parent: string, count: number, listed: readonly Entry[]): Tree
     shape: "more",
     note: "",
     backlog: 0,
+    foldedCount: 0,
     children: [],
     isLinked: listed[0]?.isLinked === true,
     folded: listed.map(({ id }) => id),
   };
 }
 
-export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): readonly TreeItem[] {
-  const { node, subject, opened, linesMax, isOutline, isCompact } = options;
-  const entries = entriesOf(assigns, options);
+/** Gives the number of the program's processes below an entry, at any depth, listed or not. */
+function descendantCounter(below: ReadonlyMap<unknown, readonly Entry[]>): (entry: Entry) => number {
+  const counts = new Map<Entry, number>();
+  const countBelow = (entry: Entry): number => {
+    const count =
+      counts.get(entry) ??
+      (below.get(entry.id) ?? []).reduce(
+        (sum, child) => sum + Number(!child.isIncidental) + countBelow(child),
+        entry.hiddenTotal ?? entry.hiddenCount ?? 0,
+      );
+    counts.set(entry, count);
+    return count;
+  };
+  return countBelow;
+}
+
+/** The living come first. A dynamic child is listed last after its restart, but should keep its place. */
+const inDynamicOrder = (a: Entry, b: Entry): number =>
+  Number(a.state === undefined) - Number(b.state === undefined) ||
+  NATURAL.compare(a.label, b.label) ||
+  NATURAL.compare(a.id, b.id);
+
+/** A supervisor without a name has its module and its child id. If both are long, the id says enough. */
+const idInLabel = (label: string): string | undefined => /^[A-Z][\w.]{15,} "?(\w{12,})"?$/.exec(label)?.[1];
+
+/** Gives the tree in which these entries are drawn, and all others are counted. */
+function folderOf(assigns: SupervisionAssigns, entries: readonly Entry[], options: FoldOptions) {
+  const { node, subject, isCompact } = options;
   const byId = new Map<string | null | undefined, Entry>(entries.map((entry) => [entry.id, entry]));
   const below = groupBy(entries, ({ parent }) => parent);
-  const ofProgram = entries.filter(({ isIncidental }) => !isIncidental);
-  const isWhole = ofProgram.length <= WHOLE_MAX;
-  const itemsBelow = (parent: string, drawn: ReadonlySet<Entry>): TreeItem[] => {
+  const countBelow = descendantCounter(below);
+  const itemsBelow = (parent: string, drawn: ReadonlySet<Entry>, isWhole: boolean): TreeItem[] => {
     const all = below.get(parent) ?? [];
     const rest = all.filter((entry) => !drawn.has(entry) && !entry.isIncidental);
     if (rest.length === all.length) return [];
-    const count =
-      rest.length + ((parent === node ? assigns.unlisted?.[node] : byId.get(parent)?.hiddenCount) ?? 0);
-    // One process takes no more room than "1 more".
-    const isLastDrawn = count === 1 && rest.length === 1;
+    const { hiddenCount, hiddenTotal = hiddenCount } = byId.get(parent) ?? {};
+    const unlisted = (parent === node ? assigns.unlisted?.[node] : hiddenTotal) ?? 0;
+    // One row takes no more room than "1 more".
+    const isLastDrawn = unlisted === 0 && rest.length === 1;
     const shown = all.filter((entry) => drawn.has(entry) || (isLastDrawn && entry === rest[0]));
-    // A dynamic child is listed last after its restart, but should keep its place. Those that are gone come last.
-    if (byId.get(parent)?.isDynamic)
-      shown.sort(
-        (a, b) =>
-          Number(a.state === undefined) - Number(b.state === undefined) ||
-          NATURAL.compare(a.label, b.label) ||
-          NATURAL.compare(a.id, b.id),
-      );
-    const items = shown.map((entry) => itemOf(entry, itemsBelow(entry.id, drawn)));
-    if (count === 0 || isLastDrawn) return items;
-    return [...items, moreItem(parent, count, rest)];
+    if (byId.get(parent)?.isDynamic) shown.sort(inDynamicOrder);
+    const items = shown.map((entry) => itemOf(entry, itemsBelow(entry.id, drawn, isWhole), isWhole));
+    const count = rest.reduce((sum, entry) => sum + 1 + countBelow(entry), unlisted);
+    return count === 0 || isLastDrawn ? items : [...items, moreItem(parent, count, rest)];
   };
-  const itemOf = (entry: Entry, children: readonly TreeItem[]): TreeItem => {
-    const { id, label, kind, strategy, backlog = 0, childCount } = entry;
+  const itemOf = (entry: Entry, children: readonly TreeItem[], isWhole: boolean): TreeItem => {
+    const { id, label, kind, strategy, backlog = 0 } = entry;
     const { pid = null, links = [], isLinked = false } = entry;
     const folded =
       children.length > 0
@@ -163,28 +192,35 @@ export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): rea
     const showsStrategy =
       children.length > 0 && (isWhole || id === subject || id === byId.get(subject)?.parent);
     return {
-      ...{ id, tone, fate, backlog, folded, children, pid, links, isLinked },
-      label: folded.length > 0 ? `${label} +${formatCount(childCount || folded.length)}` : label,
+      ...{ id, label, tone, fate, backlog, folded, children, pid, links, isLinked },
+      shortLabel: isCompact && kind === "supervisor" ? idInLabel(label) : undefined,
+      foldedCount: folded.length > 0 ? countBelow(entry) : 0,
       shape: kind === "supervisor" && !(isCompact && entry.summary) ? kind : "worker",
       note: note || (showsStrategy && strategy !== label && strategy) || "",
     };
   };
-  let drawn: ReadonlySet<Entry> = new Set();
-  const draw = (id: string | undefined, limit?: number): void => {
+  return { byId, treeOf: (drawn: ReadonlySet<Entry>, isWhole = false) => itemsBelow(node, drawn, isWhole) };
+}
+
+export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): readonly TreeItem[] {
+  const { subject, opened, linesMax, indentedLevels, isCompact } = options;
+  const entries = entriesOf(assigns, options);
+  const { byId, treeOf } = folderOf(assigns, entries, options);
+  const fits = (some: ReadonlySet<Entry>): boolean => linesOf(treeOf(some), indentedLevels) <= linesMax;
+  const ofProgram = entries.filter(({ isIncidental }) => !isIncidental);
+  const whole = new Set(ofProgram.length > 0 ? ofProgram : entries);
+  const rowsMax = ROWS_PER_LINE * linesMax;
+  const isWhole = (!isCompact && ofProgram.length <= WHOLE_MAX) || (whole.size <= rowsMax && fits(whole));
+  let drawn: ReadonlySet<Entry> = isWhole ? whole : new Set();
+  const draw = (id: string | undefined, isForced: boolean): void => {
+    if (drawn.has(byId.get(id) as Entry)) return;
     const next = new Set(drawn);
     for (let entry = byId.get(id); entry !== undefined; entry = byId.get(entry.parent)) next.add(entry);
-    if (
-      next.size > drawn.size &&
-      (limit === undefined || linesOf(itemsBelow(node, next), isOutline) <= limit)
-    )
-      drawn = next;
+    if (next.size > drawn.size && (isForced || fits(next))) drawn = next;
   };
-  if (isWhole) drawn = new Set(ofProgram.length > 0 ? ofProgram : entries);
-  if (isCompact && linesOf(itemsBelow(node, drawn), isOutline) > linesMax) drawn = new Set();
-  draw(subject);
-  for (const id of wantedRows(assigns, entries, options)) draw(id, linesMax);
-  for (const { id } of topDown(ofProgram).slice(0, isCompact ? WHOLE_MAX : WANTED_MAX))
-    draw(id, isCompact ? linesMax : Math.min(linesMax, FILLED_LINES));
-  for (const id of opened) draw(id);
-  return itemsBelow(node, drawn);
+  draw(subject, true);
+  for (const id of wantedRows(assigns, entries, options)) draw(id, false);
+  for (const { id } of topDown(ofProgram).slice(0, rowsMax)) draw(id, false);
+  for (const id of opened) draw(id, true);
+  return treeOf(drawn, isWhole);
 }

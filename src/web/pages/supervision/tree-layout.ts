@@ -1,6 +1,7 @@
 /** Places a folded tree on a grid of lines, in pixels, and routes its edges, links and monitors around the labels. */
 
 import type { Relation } from "../../../host/assigns/supervision.ts";
+import { formatCount } from "../../widgets/format.ts";
 import { linesOf, type TreeItem } from "./tree-fold.ts";
 
 export interface PlacedItem extends TreeItem {
@@ -30,7 +31,7 @@ export interface TreeLayout {
   readonly linePx: number;
 }
 
-export const BOX_PX = 26;
+export const BOX_PX = 24;
 const GAP_PX = 24;
 const INDENT_PX = 16;
 const BOX_WIDTH_MAX = 260;
@@ -58,12 +59,25 @@ export function backlogPx(backlog: number): number {
   return Math.round(4 * Math.log2(1 + backlog));
 }
 
-const boxPx = ({ label }: TreeItem): number => Math.min(BOX_WIDTH_MAX, textPx(label) + 22);
+/** What follows the name of a folded supervisor. */
+export const countText = ({ foldedCount }: TreeItem): string =>
+  foldedCount > 0 ? ` +${formatCount(foldedCount)}` : "";
 
-/** Notes end before `widthMax`. */
+const boxPx = (item: TreeItem): number =>
+  Math.min(BOX_WIDTH_MAX, textPx((item.shortLabel ?? item.label) + countText(item)) + 22);
+
+/** The box of an item whose children are beside it is as wide as the note below it. */
+const innerPx = (item: TreeItem): number =>
+  Math.max(
+    boxPx(item),
+    NOTE_PX,
+    Math.min(item.shape === "worker" ? INNER_NOTE_PX : BOX_WIDTH_MAX, textPx(item.note)),
+  );
+
+/** Notes, and the boxes of indented levels, end before `widthMax`. */
 export function layOutTree(
   roots: readonly TreeItem[],
-  isOutline: boolean,
+  indentedLevels: number,
   linePx: number,
   widthMax = Number.POSITIVE_INFINITY,
 ): TreeLayout {
@@ -74,6 +88,7 @@ export function layOutTree(
     from: { x: number; line: number; level: number; parent: string | null },
   ): PlacedItem[] => {
     const { x, level, parent } = from;
+    const isOutline = level <= indentedLevels;
     const sharedPx = Math.max(
       0,
       ...siblings.filter(({ children }) => level > 1 || children.length === 0).map(boxPx),
@@ -82,13 +97,9 @@ export function layOutTree(
     return siblings.flatMap((item) => {
       const isInner = !isOutline && item.children.length > 0;
       const width = isOutline
-        ? boxPx(item)
+        ? Math.min(boxPx(item), Math.max(NOTE_PX, widthMax - x))
         : isInner
-          ? Math.max(
-              boxPx(item),
-              NOTE_PX,
-              Math.min(item.shape === "worker" ? INNER_NOTE_PX : BOX_WIDTH_MAX, textPx(item.note)),
-            )
+          ? innerPx(item)
           : sharedPx;
       const childX = x + (isOutline ? INDENT_PX : width + GAP_PX);
       const below = place(item.children, {
@@ -109,7 +120,7 @@ export function layOutTree(
       const supervised = children.filter(({ isLinked }) => !isLinked);
       edges.push(branchPath(trunk, supervised, y));
       links.push(branchPath(trunk, linked, y));
-      line += linesOf([item], isOutline);
+      line += linesOf([item], indentedLevels - level + 1);
       const box = { ...item, parent, level, x, y, width, isInner };
       return [
         { ...box, ...placeNote(box, widthMax, linePx >= TWO_LINES_PX && item.children.length === 0) },
@@ -125,9 +136,9 @@ export function layOutTree(
   return {
     items,
     edges: edges.join(""),
-    links: links.join("") + topLinks(items, isOutline),
+    links: links.join("") + topLinks(items, indentedLevels > 0),
     width,
-    height: linesOf(roots, isOutline) * linePx,
+    height: linesOf(roots, indentedLevels) * linePx,
     linePx,
   };
 }

@@ -1,0 +1,70 @@
+/** A tree of three pools, in boxes of several sizes. */
+import { expect, it } from "vitest";
+import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
+import { layOutToFit, needOfTree } from "./tree-fit.ts";
+
+type Branch = readonly [label: string, ...children: Branch[]];
+
+const pool = (number: number): Branch => [
+  `Ferry.PoolSupervisor Pool${number}Supervisor`,
+  [`Pool${number}Server`],
+  [
+    `Ferry.WorkerSupervisor "Pool${number}WorkerSupervisor"`,
+    ...Array.from({ length: number + 1 }, (): Branch => ["SampleWorker"]),
+  ],
+];
+
+function rowsOf([label, ...children]: Branch, parent: string, place: number): SupervisionRow[] {
+  const id = `${parent}/${place}`;
+  const kind = children.length > 0 ? "supervisor" : "worker";
+  const row = { id, parent, label, kind, pid: id, state: "running", depth: id.split("/").length - 1 };
+  return [row as SupervisionRow, ...children.flatMap((child, index) => rowsOf(child, id, index))];
+}
+
+function assignsOf(rows: readonly SupervisionRow[]): SupervisionAssigns {
+  return {
+    order: rows.map(({ id }) => id),
+    rows: Object.fromEntries(rows.map((row) => [row.id, row])),
+    ...{ orphans: [], preview: null, focus: null, restart: null },
+  };
+}
+
+const ROWS = [
+  ...rowsOf(
+    ["Ferry.Supervisor", ["Ferry.PoolsSupervisor", pool(1), pool(2), pool(3)], ["Ferry.Server"]],
+    "n1",
+    0,
+  ),
+  ...rowsOf(["iex"], "n1", 1),
+];
+const OPTIONS = { node: "n1", subject: undefined, isSelected: false, isCompact: true, opened: [] };
+
+it("draws 21 processes and the console whole in the Playground's pane on a laptop", () => {
+  const { leastPx } = needOfTree(assignsOf(ROWS), "n1", 688);
+  expect(leastPx).toBeLessThanOrEqual(464);
+  const { items, height } = layOutToFit(assignsOf(ROWS), OPTIONS, { width: 688, height: leastPx });
+  expect(items).toHaveLength(22);
+  expect(height).toBeLessThan(leastPx);
+  expect(Math.max(...items.map(({ right }) => right))).toBeLessThan(688);
+});
+
+it.each([360, 688, 1200])("counts every process that it does not draw, in a width of %i px", (width) => {
+  const rows = ROWS.map((row) => (row.id === "n1/0/0" ? { ...row, hiddenCount: 2, hiddenTotal: 10 } : row));
+  for (let height = 160; height <= 800; height += 40) {
+    const { items } = layOutToFit(assignsOf(rows), OPTIONS, { width, height });
+    const counts = items.map(({ shape, label, foldedCount }) =>
+      shape === "more" ? Number.parseInt(label, 10) : 1 + foldedCount,
+    );
+    expect(counts.reduce((sum, count) => sum + count)).toBe(32);
+  }
+});
+
+it("fills a high window with a large tree", () => {
+  const rows = rowsOf(["Top", ...Array.from({ length: 99 }, (_, n): Branch => [`worker_${n}`])], "n1", 0);
+  const { height } = layOutToFit(
+    assignsOf(rows),
+    { ...OPTIONS, isCompact: false },
+    { width: 1200, height: 824 },
+  );
+  expect(height).toBe(780);
+});

@@ -1,0 +1,72 @@
+/** Fits a node's tree into a box: it indents as few top levels as the width demands, and folds what the height cannot hold. */
+
+import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
+import { type FoldOptions, foldTree, linesOf } from "./tree-fold.ts";
+import { layOutTree, type TreeLayout } from "./tree-layout.ts";
+
+export type FitOptions = Omit<FoldOptions, "linesMax" | "indentedLevels">;
+
+/** Lines are `tight` only where that saves the tree from being folded. */
+const LINE_PX = { tight: 26, min: 30, max: 46 } as const;
+const LINES_MIN = { page: 8, compact: 4 } as const;
+/** The padding, with the lanes of the relations or their legend. */
+const MARGIN_PX = { x: 48, y: 44, compactY: 36 } as const;
+/** No window holds more. */
+const WHOLE_LINES_MAX = 40;
+
+const marginPxOf = ({ isCompact }: FitOptions): number => (isCompact ? MARGIN_PX.compactY : MARGIN_PX.y);
+
+const isFolded = ({ items }: TreeLayout): boolean => items.some(({ folded }) => folded.length > 0);
+
+function layOutInWidth(
+  assigns: SupervisionAssigns,
+  options: FitOptions,
+  room: { readonly widthPx: number; readonly heightPx: number; readonly linePx: number },
+): TreeLayout {
+  const { widthPx, heightPx } = room;
+  const { isCompact } = options;
+  const linesMax = Math.max(LINES_MIN[isCompact ? "compact" : "page"], Math.floor(heightPx / room.linePx));
+  for (let indentedLevels = 0; ; indentedLevels++) {
+    const roots = foldTree(assigns, { ...options, linesMax, indentedLevels });
+    const evenPx = 2 * Math.floor(heightPx / linesOf(roots, indentedLevels) / 2);
+    const linePx = Math.max(room.linePx, Math.min(LINE_PX.max, evenPx));
+    const layout = layOutTree(roots, indentedLevels, linePx, isCompact ? widthPx - MARGIN_PX.x : undefined);
+    // Notes come and go, so only the boxes decide.
+    const fits = layout.items.every(({ x, width }) => x + width + 2 * MARGIN_PX.x <= widthPx);
+    if (fits || layout.items.every(({ level }) => level <= indentedLevels)) return layout;
+  }
+}
+
+export function layOutToFit(
+  assigns: SupervisionAssigns,
+  options: FitOptions,
+  { width: widthPx, height }: { readonly width: number; readonly height: number },
+): TreeLayout {
+  const heightPx = height - marginPxOf(options);
+  const layout = layOutInWidth(assigns, options, { widthPx, heightPx, linePx: LINE_PX.min });
+  if (!options.isCompact || !isFolded(layout)) return layout;
+  const tight = layOutInWidth(assigns, options, { widthPx, heightPx, linePx: LINE_PX.tight });
+  return isFolded(tight) ? layout : tight;
+}
+
+export interface TreeNeed {
+  /** The least height of a box in which nothing is folded. Infinite for a tree that no window holds. */
+  readonly leastPx: number;
+  /** The height at which its lines are not tight. */
+  readonly easyPx: number;
+  /** Whether no name is cut off. */
+  readonly fitsWidth: boolean;
+}
+
+/** What a compact tree needs in a box of this width. */
+export function needOfTree(assigns: SupervisionAssigns, node: string, widthPx: number): TreeNeed {
+  const options = { node, subject: undefined, isSelected: false, isCompact: true, opened: [] };
+  const linePx = LINE_PX.tight;
+  const layout = layOutInWidth(assigns, options, { widthPx, heightPx: WHOLE_LINES_MAX * linePx, linePx });
+  const lines = isFolded(layout) ? Number.POSITIVE_INFINITY : layout.height / layout.linePx;
+  return {
+    leastPx: lines * LINE_PX.tight + MARGIN_PX.compactY,
+    easyPx: lines * LINE_PX.min + MARGIN_PX.compactY,
+    fitsWidth: layout.items.every(({ x, width }) => x + width < widthPx - MARGIN_PX.x),
+  };
+}
