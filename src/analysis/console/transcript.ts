@@ -8,6 +8,7 @@ import {
   CONSOLE_TABLE,
   type ConsoleFact,
   type ConsoleFigure,
+  consoleSessionOf,
   ENTRY_COUNT_ROW,
   ENTRY_LOG,
   OUTPUT_LOG,
@@ -40,6 +41,7 @@ export interface Transcript {
 }
 
 const LINES_MAX = 1_000;
+const REMARK_ORDER = Number.MAX_SAFE_INTEGER;
 
 interface Placed {
   readonly atUs: number;
@@ -59,7 +61,7 @@ function factsOf(node: Node, log: ObservationLog, count: number): Placed[] {
 
 /** The node's remarks from that time on, as notices. Each instant has at most one, after its other facts. */
 export function remarksSince(node: Node, sinceUs: number): Placed[] {
-  const notice = { kind: "notice", number: 0, writer: 0, order: Number.MAX_SAFE_INTEGER } as const;
+  const notice = { kind: "notice", number: 0, writer: 0, order: REMARK_ORDER } as const;
   return [...(node.observations.read()[REMARK_LOG.name] ?? [])].flatMap(([atUs, texts]) =>
     atUs < sinceUs ? [] : { atUs, node, fact: { ...notice, text: [...new Set(texts)].join("\n") } },
   );
@@ -78,12 +80,16 @@ const inOrder = (a: Placed, b: Placed): number =>
 /** Output appears in the console of its own node, and in the console that was used last. */
 function factsFor(nodes: readonly Node[], own: Node): Placed[] {
   let usedLast: Node | undefined;
-  let isOpen = false;
+  let isOpen = consoleSessionOf(own) !== undefined;
+  const remarks = new Set<string>();
   return nodes
     .flatMap(allFactsOf)
     .sort(inOrder)
-    .filter(({ node, fact: { kind } }) => {
+    .filter(({ node, fact: { kind, order, text } }) => {
       if (kind === "entry") usedLast = node;
+      if (kind === "entry" && node === own) remarks.clear();
+      // A loop may cause the same remark again and again.
+      if (order === REMARK_ORDER && node === own && remarks.size === remarks.add(text).size) return false;
       if (kind !== "stdio" && kind !== "stderr") {
         isOpen ||= node === own;
         return node === own;

@@ -27,8 +27,8 @@ import {
   type Attribution,
   attribute,
   type Ending,
+  isFailure,
   isFinishedTask,
-  isOrderly,
   recentCauses,
 } from "./exit-cause.ts";
 import type { FailedRestart } from "./failed-restart.ts";
@@ -85,7 +85,7 @@ export class CrashLog {
     const recent = this.#crashes.filter(({ exits }) => world.nowUs - (exits.at(-1) as Exit).atUs <= OPEN_US);
     const open = recent.filter((crash) => !isTruncated(crash));
     // The remaining exits of a truncated crash are no crashes of their own.
-    const mayBegin = !isOrderly(reason) && !node.isCrowded && open.length === recent.length;
+    const mayBegin = isFailure(reason) && !node.isCrowded && open.length === recent.length;
     if (!isInput && !mayBegin && open.length === 0) return;
     const ending = { process, reason, causes: recentCauses(world, process, node.trace.seq) };
     const crash = isInput

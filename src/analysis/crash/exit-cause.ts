@@ -9,6 +9,7 @@ import {
   EVENT_KIND,
   type EventId,
   formatTerm,
+  isTagged,
   type Process,
   type Term,
   type TraceRecord,
@@ -37,6 +38,11 @@ const REASON_LENGTH_MAX = 400;
 /** Whether the reason is a normal exit, after which a transient child is not restarted. */
 export function isOrderly(reason: Term): boolean {
   return decideRestart("transient", reason) === "let_go";
+}
+
+/** `:rpc` returns its result as an exit reason, which is no crash. */
+export function isFailure(reason: Term): boolean {
+  return !isOrderly(reason) && !isTagged(reason, "outcome");
 }
 
 export function isFinishedTask({ loop, spawnedAtUs }: Process, reason: Term, nowUs: number): boolean {

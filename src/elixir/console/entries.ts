@@ -63,6 +63,8 @@ const SESSION_DIRECTIVES = importing(["Elixir.IEx.Helpers", SESSION_HELPERS]);
 /** A file that a session's console evaluates like an entry. It begins without variables. */
 export interface Script extends Pick<Entry, keyof Compiled | "variables" | "directives"> {
   readonly source: SourceFile;
+  /** It is the project's `.iex.exs`, which comes first, and which every node evaluates. */
+  readonly isStartup?: boolean;
 }
 
 /** By the program that a session's nodes begin with. Other programs are absent. */

@@ -53,12 +53,14 @@ export function usesOf(name: string, { guard, body }: WrittenClause): string[] {
   });
 }
 
-/** A variable about which nothing is known stays as it is, for the user to replace. */
+/** Stands for an argument about which nothing is known. A call with it would only fail, so it is not suggested. */
+export const UNKNOWN_SAMPLE = "\0";
+
 function sampleOfVariable(name: string, clause: WrittenClause): string {
   if (name.startsWith("_")) return "[]";
   const [used] = usesOf(name, clause).flatMap((use) => BY_USE.filter(([pattern]) => pattern.test(use)));
   const word = name.split("_").at(-1) ?? "";
-  return (used ?? BY_NAME.find(([pattern]) => pattern.test(word)))?.[1] ?? name;
+  return (used ?? BY_NAME.find(([pattern]) => pattern.test(word)))?.[1] ?? UNKNOWN_SAMPLE;
 }
 
 export function sampleOf(pattern: Ast, clause: WrittenClause): string {
@@ -85,6 +87,6 @@ export function sampleOf(pattern: Ast, clause: WrittenClause): string {
     case "<>":
       return sample(first);
     default:
-      return "argument";
+      return UNKNOWN_SAMPLE;
   }
 }

@@ -5,11 +5,14 @@
 
 import type { Mfa, Module } from "../../engine/kernel/index.ts";
 import { CONSOLE_SESSION, type ConsoleSession } from "../../engine/world/console.ts";
+import { editionNamedIn } from "../../engine/world/edition.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
 import { isSetting } from "../compiler/compilation.ts";
 import { isDefinition, statementsOf } from "../compiler/top-level.ts";
 import { PROJECT_DISKS } from "../natives/files.ts";
 import type { Application } from "../project/application.ts";
 import type { ProjectFile } from "../project/bundle.ts";
+import { manifestOf, pathOf } from "../project/checkout.ts";
 import { type CompiledProject, compileProject } from "../project/compile-project.ts";
 import { isElixirFile, withoutRequiredFiles } from "../project/files.ts";
 import { externalFun } from "../runtime/closures.ts";
@@ -17,6 +20,7 @@ import { CALLS_MAX, withConsoleLimit } from "../runtime/execution.ts";
 import type { ElixirModule, Program } from "../runtime/modules.ts";
 import { createElixirCode, spawnable } from "../runtime/processes.ts";
 import { type Ast, isCall } from "../syntax/ast.ts";
+import { CompileError } from "../syntax/compile-error.ts";
 import { readSource } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import { stringOf } from "../terms/binaries.ts";
@@ -48,6 +52,13 @@ function scriptsAmong(files: readonly ProjectFile[], parse: Parse): ProjectFile[
   );
 }
 
+/** The project's `.iex.exs`. */
+function startupOf(files: readonly ProjectFile[]): ProjectFile | undefined {
+  const file = manifestOf(files)?.startupFile;
+  const text = files.find((one) => pathOf(one) === file)?.text;
+  return file === undefined || text === undefined ? undefined : { file, text };
+}
+
 /** The result's program has the scripts' modules too. Throws a `CompileError`. */
 export function compileSession(files: readonly ProjectFile[], parse: Parse): CompiledProject {
   return withConsoleLimit(() => {
@@ -55,7 +66,19 @@ export function compileSession(files: readonly ProjectFile[], parse: Parse): Com
     const project = compileProject(files, parse, { scripts: sources.map(({ file }) => file) });
     const disk = PROJECT_DISKS.get(project.program);
     const scripts: Script[] = [];
-    let { program } = project;
+    let { program, notes } = project;
+    const startup = startupOf(files);
+    if (startup !== undefined) {
+      disk?.noteSource(startup.file);
+      try {
+        scripts.push({ ...compileScript(startup, 0, program, parse), isStartup: true });
+        program = scripts[0]?.program ?? program;
+      } catch (thrown) {
+        // As in iex, the console opens without it.
+        if (!(thrown instanceof CompileError)) throw thrown;
+        notes = [...notes, `${startup.file} is not evaluated: ${thrown.message}`];
+      }
+    }
     for (const source of sources) {
       const script = compileScript(source, scripts.length, program, parse);
       scripts.push(script);
@@ -65,7 +88,12 @@ export function compileSession(files: readonly ProjectFile[], parse: Parse): Com
     program.mayChange = true;
     if (disk !== undefined) PROJECT_DISKS.set(program, disk);
     SESSION_SCRIPTS.set(program, scripts);
-    return { ...project, program, warnings: [project, ...scripts].flatMap(({ warnings }) => warnings) };
+    return {
+      ...project,
+      program,
+      notes,
+      warnings: [project, ...scripts].flatMap(({ warnings }) => warnings),
+    };
   });
 }
 
@@ -78,10 +106,13 @@ function ownModules({ foreignModules }: CompiledProject, { modules }: Program): 
 
 const scriptsOf = ({ program }: CompiledProject): readonly Script[] => SESSION_SCRIPTS.get(program) ?? [];
 
+const hasScript = (project: CompiledProject): boolean =>
+  scriptsOf(project).some(({ isStartup }) => !isStartup);
+
 /** Starts the applications of mix.exs. Without one, and without a script, a module with `use Application` declares one. */
 export function declaredApplication(project: CompiledProject): Application {
   const { program, main, applications, notes, warnings } = project;
-  const candidates = applications.length + scriptsOf(project).length > 0 ? [] : ownModules(project, program);
+  const candidates = applications.length > 0 || hasScript(project) ? [] : ownModules(project, program);
   const callbacks = candidates.flatMap(({ name, behaviours }) =>
     behaviours?.includes("Elixir.Application") ? name : [],
   );
@@ -104,10 +135,16 @@ function greetingOf(project: CompiledProject, notes: readonly string[]): Tuple[]
   const loaded = names.length > MODULES_NAMED ? `${names.length} modules` : names.join(", ");
   const hiddenCount = notes.length - WARNINGS_SHOWN;
   return [
-    ...(loaded === "" || scriptsOf(project).length > 0 ? [] : [`Loaded ${loaded}.`]),
+    ...(loaded === "" || hasScript(project) ? [] : [`Loaded ${loaded}.`]),
     ...notes.slice(0, WARNINGS_SHOWN).map((note) => `warning: ${note}`),
     ...(hiddenCount > 0 ? [`and ${hiddenCount} more`] : []),
   ].map((text) => ["notice", stringOf(text)]);
+}
+
+/** The greeting is part of a run, and stored runs were told that Elixir's own applications are not available. */
+function notesBeforeEdition5({ dependencyNotes }: CompiledProject, notes: readonly string[]): string[] {
+  const { before, now } = dependencyNotes;
+  return [...before, ...notes.filter((note) => !now.includes(note))];
 }
 
 /** What one would type into iex to evaluate the script. */
@@ -117,7 +154,7 @@ export interface SessionStart {
   /** Every node has it beside the application's code. */
   readonly module: Module;
   /** The application's first process, which opens the console first. */
-  readonly boot: (node: number) => Mfa;
+  readonly boot: (node: number, parameters: Parameters) => Mfa;
 }
 
 export function sessionStart(project: CompiledProject, { boot, notes }: Application): SessionStart {
@@ -132,12 +169,17 @@ export function sessionStart(project: CompiledProject, { boot, notes }: Applicat
       }),
   };
   const greeting = listOf(greetingOf(project, notes));
+  const earlierGreeting = listOf(greetingOf(project, notesBeforeEdition5(project, notes)));
+  const startupCount = scriptsOf(project).filter(({ isStartup }) => isStartup).length;
   const [module, name, [frames, ...rest]] = boot;
   return {
     module: { name: CONSOLE_SESSION, callbacks: session },
-    boot(node) {
-      const entries = listOf(node === 0 ? session.scriptEntries.map(stringOf) : []);
-      const open = ["apply", externalFun(SESSION, "open", 2), [greeting, entries]];
+    boot(node, parameters) {
+      const entries = listOf(
+        session.scriptEntries.slice(0, node === 0 ? undefined : startupCount).map(stringOf),
+      );
+      const lines = editionNamedIn(parameters) >= 5 ? greeting : earlierGreeting;
+      const open = ["apply", externalFun(SESSION, "open", 2), [lines, entries]];
       return [module, name, [[...(frames as Tuple), open], ...rest]];
     },
   };

@@ -8,6 +8,7 @@ import { callbackStateOf } from "../../engine/otp/index.ts";
 import { CONSOLE_TABLE } from "../../engine/world/console.ts";
 import { WITH_DEFAULTS } from "../compiler/definitions.ts";
 import { writtenName } from "../compiler/top-level.ts";
+import { supervisorModuleOf } from "../natives/initial-call.ts";
 import { programOn } from "../project/print-values.ts";
 import { ROW } from "../runtime/console-state.ts";
 import {
@@ -20,7 +21,7 @@ import {
 import { atomIn, type Call, isCall, keywordsIn, NIL } from "../syntax/ast.ts";
 import { moduleText } from "../terms/kinds.ts";
 import type { Names } from "./natives.ts";
-import { calleeOf, callsIn, sampleOf, usesOf } from "./sample-arguments.ts";
+import { calleeOf, callsIn, sampleOf, UNKNOWN_SAMPLE, usesOf } from "./sample-arguments.ts";
 
 const SUGGESTIONS_MAX = 4;
 /** Finding the roots compares every module with every other. */
@@ -180,6 +181,7 @@ export function suggestCalls(
   const modules = program === undefined ? [] : modulesOf(program).slice(0, MODULES_MAX);
   const texts = [...scripts, ...entries];
   const serving = new Map(node.processes().map((process) => [callbackStateOf(process)?.module, process]));
+  const supervising = new Set(node.processes().map((process) => supervisorModuleOf(node, process)));
   const addressOf = ({ name }: ElixirModule): string | undefined => {
     const process = serving.get(name);
     const registered = node.names.has(name) ? name : process?.name;
@@ -189,6 +191,7 @@ export function suggestCalls(
   const isRunning = (module: ElixirModule): boolean =>
     servers.get(module) !== undefined ||
     serving.has(module.name) ||
+    supervising.has(module.name) ||
     node.names.has(module.name) ||
     texts.some((text) => `\n${text}`.includes(`\n${moduleText(module.name)}.start`));
   const roots = rootsOf(modules);
@@ -206,5 +209,7 @@ export function suggestCalls(
         REGISTRY_KEY.exec(serving.get(one.name)?.label ?? "")?.[1],
       ),
     );
-  return [...starts, ...calls.filter((text) => !entries.includes(text))].slice(0, SUGGESTIONS_MAX);
+  return [...starts, ...calls.filter((text) => !entries.includes(text))]
+    .filter((text) => !text.includes(UNKNOWN_SAMPLE))
+    .slice(0, SUGGESTIONS_MAX);
 }

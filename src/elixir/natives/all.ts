@@ -1,6 +1,7 @@
 /** Every native module. Several entries may add to the same Elixir module. */
 
 import { OBSERVER_MODULE } from "../project/observe.ts";
+import { ADVICE_MODULE } from "./advice.ts";
 import { ATOM_MODULE } from "./atoms.ts";
 import { COMPILATION_MODULES } from "./compilation.ts";
 import { CONVERSION_MODULES } from "./conversions.ts";
@@ -30,6 +31,7 @@ import { TELEMETRY_MODULE } from "./telemetry.ts";
 import { TIME_MODULES } from "./time.ts";
 
 export const NATIVE_MODULES: readonly NativeModule[] = [
+  ADVICE_MODULE,
   ATOM_MODULE,
   DISK_MODULE,
   KINO_MODULE,

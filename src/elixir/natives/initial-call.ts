@@ -1,6 +1,6 @@
 /** `$initial_call` in the dictionary of a server or a task. The first edition does not store it. */
 
-import type { Term } from "../../engine/kernel/index.ts";
+import type { Node, Process, Term } from "../../engine/kernel/index.ts";
 import { SUPERVISOR_MODULES } from "../../engine/otp/index.ts";
 import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
@@ -62,6 +62,12 @@ export function noteServerCall(module: Term, argument: Term): void {
       1,
     ];
   });
+}
+
+/** The callback module of a supervisor, for an observer. */
+export function supervisorModuleOf(node: Node, { pid }: Process): Term {
+  const call = (node.tables.get(dictionaryOf(pid))?.get(KEY) as Tuple | undefined)?.[1];
+  return isTuple(call) && call[0] === "supervisor" ? call[1] : undefined;
 }
 
 export const INITIAL_CALL_MODULE: NativeModule = {

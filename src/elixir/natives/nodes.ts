@@ -15,7 +15,7 @@ import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
 import { sinceEdition } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
-import { NO_NAME, nameOfNode, nodeNames, ownName } from "../runtime/node-names.ts";
+import { indexOfNode, NO_NAME, nameOfNode, ownName } from "../runtime/node-names.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
 import type { Tuple } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -81,7 +81,7 @@ const NET_MODULE: NativeModule = {
   blocking: {
     "subscribe/2": onSharedState(subscribe),
     "send_request/2": onSharedState((ctx, name, request) => {
-      const node = nodeNames()?.lastIndexOf(name as string) ?? -1;
+      const node = indexOfNode(name as string) ?? -1;
       if (node >= 0) ctx.send({ name: NET_KERNEL, node }, request);
       return node >= 0;
     }),

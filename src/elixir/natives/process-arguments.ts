@@ -3,7 +3,7 @@
 import type { Context, Pid, Ref, RemoteName, Term } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";
-import { nameOfNode, nodeNames, ownName } from "../runtime/node-names.ts";
+import { indexOfNode, nameOfNode, ownName } from "../runtime/node-names.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { isPid, isRef, isTuple } from "../terms/kinds.ts";
 import { listArgument } from "./arguments.ts";
@@ -29,7 +29,7 @@ export function connectedNode(ctx: Context, name: Term): number | undefined {
 /** Erlang's distribution connects on demand, so there any node of the cluster can be addressed. */
 function reachableNode(ctx: Context, name: string): number | undefined {
   if (name === ownName(ctx)) return ctx.node;
-  const index = nodeNames()?.lastIndexOf(name) ?? connectedNode(ctx, name);
+  const index = indexOfNode(name) ?? connectedNode(ctx, name);
   return index === -1 ? undefined : index;
 }
 

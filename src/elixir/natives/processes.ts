@@ -1,7 +1,7 @@
 /** Spawning, and the flags and description of a process. */
 
 /**
- * `Process.info` has fewer items, and its sizes and reductions are estimates. Tracing, another group leader and
+ * `Process.info` has fewer items, and its sizes and reductions are estimates. Tracing and
  * `:erlang.hibernate` are unsupported; a callback may return `:hibernate`.
  *
  * @difference Processes
@@ -11,6 +11,7 @@ import type { Context, Mfa, Pid, ProcessInfoItem, Term } from "../../engine/kern
 import { externalFun, publicModule } from "../runtime/closures.ts";
 import { badArgument, context } from "../runtime/errors.ts";
 import { sinceEdition } from "../runtime/execution.ts";
+import { inheritLeader } from "../runtime/group-leaders.ts";
 import type { Code } from "../runtime/machine.ts";
 import { spawnable } from "../runtime/processes.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
@@ -18,6 +19,7 @@ import { isFun, isTuple, moduleText } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
 import { atomArgument, listArgument, textArgument } from "./arguments.ts";
 import { DICTIONARY_MODULES } from "./dictionary.ts";
+import { GROUP_LEADER_MODULE } from "./group-leaders.ts";
 import { INITIAL_CALL_MODULE, userModuleOf } from "./initial-call.ts";
 import { haltPeer, isPeer } from "./localhost.ts";
 import { delegateTo, type Functions, type NativeModule } from "./native-module.ts";
@@ -62,7 +64,10 @@ function entryOf(what: readonly Term[], priority: Term): readonly [Mfa, string] 
 
 function spawn(ctx: Context, what: readonly Term[], { link = false, monitor = false, priority }: How): Term {
   const [entry, label] = entryOf(what, priority);
-  return monitor ? ctx.spawnMonitor(entry, { link, label }) : ctx.spawn(entry, { link, label });
+  if (!monitor) return inheritLeader(ctx, ctx.spawn(entry, { link, label }));
+  const spawned = ctx.spawnMonitor(entry, { link, label });
+  inheritLeader(ctx, spawned[0]);
+  return spawned;
 }
 
 const spawner = (how: How): Code => onSharedState((ctx, ...what) => spawn(ctx, what, how));
@@ -96,6 +101,7 @@ const processes = onSharedState((ctx) => listOf(ctx.processes()));
 
 export const PROCESS_MODULES: readonly NativeModule[] = [
   FLAG_MODULE,
+  GROUP_LEADER_MODULE,
   INITIAL_CALL_MODULE,
   ...DICTIONARY_MODULES,
   ...NODE_MODULES,
@@ -144,7 +150,10 @@ export const PROCESS_MODULES: readonly NativeModule[] = [
     name: "elixir_process",
     blocking: {
       "spawn_labelled/3": onSharedState((ctx, fun, label, link) =>
-        ctx.spawn(spawnable(fun, []), { link: link === true, label: textArgument(label) }),
+        inheritLeader(
+          ctx,
+          ctx.spawn(spawnable(fun, []), { link: link === true, label: textArgument(label) }),
+        ),
       ),
     },
     functions: {

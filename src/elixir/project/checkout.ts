@@ -33,6 +33,8 @@ export interface Manifest {
   readonly tests?: readonly string[];
   /** Whether it was opened for a console, which needs nothing else to run. */
   readonly hasConsole?: boolean;
+  /** The data file that each console evaluates first. Bundles of earlier releases name none, and keep running without. */
+  readonly startupFile?: string;
   readonly folders?: readonly string[];
   /** The files that exist, but whose contents the bundle lacks. */
   readonly sizes?: Readonly<Record<string, number>>;
@@ -52,6 +54,7 @@ const isRecordOf = (value: unknown, isItem: (item: never) => boolean): boolean =
 
 const FIELDS: Readonly<Record<keyof Manifest, (value: unknown) => boolean>> = {
   main: isText,
+  startupFile: isText,
   tests: isTexts,
   hasConsole: (value) => typeof value === "boolean",
   folders: isTexts,

@@ -75,6 +75,8 @@ export interface CompiledProject extends Compiled {
   readonly missingDependencies: readonly string[];
   /** What was left out, as sentences. */
   readonly notes: readonly string[];
+  /** The first of `notes`, which are about dependencies, and what they said before edition 5. */
+  readonly dependencyNotes: { readonly now: readonly string[]; readonly before: readonly string[] };
 }
 
 /** Mix's own, and those that only watch or check. */
@@ -195,6 +197,7 @@ function compileAll(build: Build, notes: string[]): CompiledProject {
     startsForTests: !hasNoStartAlias(chosen?.config ?? EMPTY),
     missingDependencies: dependencies.missing,
     notes,
+    dependencyNotes: { now: dependencies.notes, before: dependencies.earlierNotes },
   };
 }
 

@@ -25,6 +25,9 @@ const BUILT_IN = new Set(
 /** The library has these too. They are listed as absent, which stored runs rely on. From edition 3, `load/4` keeps the poller. */
 const LATER_BUILT_IN = ["telemetry_poller", "global_flags"];
 
+/** The library has their modules, and they have no processes to start. They too are listed as absent. */
+const PARTS_OF_ELIXIR = ["compiler", "eex", "ex_unit", "iex", "mix", "sasl"];
+
 /** Tools that projects usually declare without `runtime: false`. */
 const TOOLS =
   /^(credo|dialyxir|ex_doc|earmark|excoveralls|inch_ex|benchee\w*|sobelow|doctor|styler|ex_check|git_ops|git_hooks|mix_test_\w+|mix_audit|junit_formatter)$/;
@@ -50,6 +53,8 @@ export interface Dependencies {
   /** Those that `mix deps.get` would fetch, without the tools that no code names. */
   readonly missing: readonly string[];
   readonly notes: readonly string[];
+  /** As they were before edition 5. */
+  readonly earlierNotes: readonly string[];
 }
 
 export const applicationsIn = ({ specification }: MixProject): string[] =>
@@ -161,7 +166,7 @@ export function findDependencies(
     names.filter((name) => !LATER_BUILT_IN.includes(name));
   for (const name of lacking([...unavailable, ...ofOwn]))
     compilation.program.unavailable.dependencies.add(name);
-  const notes = [
+  const notesWith = (applications: readonly string[]): string[] => [
     ...listed(
       lacking(missing),
       (list) => `these dependencies are missing: ${list}. To use them, run mix deps.get`,
@@ -170,7 +175,7 @@ export function findDependencies(
       lacking(erlang),
       (list) => `these dependencies are written in Erlang, which is out of scope: ${list}`,
     ),
-    ...listed(lacking(ofOwn), (list) => `these applications are not available in the simulator: ${list}`),
+    ...listed(applications, (list) => `these applications are not available in the simulator: ${list}`),
     ...[...failed].map(([name, cause]) => `the dependency ${name} is left out: ${cause}`),
     ...OUT_OF_SCOPE.flatMap(([pattern, reason]) =>
       listed(
@@ -184,7 +189,8 @@ export function findDependencies(
     unused,
     absent: [...unavailable, ...idle, ...extra],
     missing: lacking(missing),
-    notes,
+    notes: notesWith(lacking(ofOwn).filter((name) => !PARTS_OF_ELIXIR.includes(name))),
+    earlierNotes: notesWith(lacking(ofOwn)),
   };
 }
 

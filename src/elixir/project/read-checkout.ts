@@ -218,6 +218,18 @@ function* readData(
   return { files: inPathOrder(files), sizes: Object.fromEntries(sizes) };
 }
 
+const STARTUP_FILE = ".iex.exs";
+const STARTUP_BYTES_MAX = 100_000;
+
+/** Takes iex's start-up file out of `data`. It stays a data file, so that only a console evaluates it. */
+function* readStartup(path: string, data: Map<string, OpenFile>): Reading<ProjectFile[]> {
+  const file = data.get(path);
+  if (file === undefined || file.size > STARTUP_BYTES_MAX) return [];
+  data.delete(path);
+  const text = decodeBytes(yield* awaited(file.bytes()));
+  return [{ file: `${path} (data)`, text: `${text.replaceAll("\r\n", "\n").trimEnd()}\n` }];
+}
+
 const GUIDE = /^(apps\/[^/]+\/)?(README|(docs?|guides?|pages|documentation)\/.+)\.(cheat|live)?md$/i;
 const GUIDE_BYTES_MAX = 1_000_000;
 
@@ -262,6 +274,8 @@ export function* readCheckout(
   for (const { file } of [...sources, ...added]) if (isElixirFile(file)) data.delete(file);
   const usesFiles = ({ text }: ProjectFile): boolean => FILE_CALL.test(text);
   const needsData = options.needsFileCalls !== true || [...sources, ...added].some(usesFiles);
+  const startupFile = `${deps?.root ?? ""}${STARTUP_FILE}`;
+  const startup = yield* readStartup(startupFile, data);
   if (!needsData && deps === undefined) data.clear();
   const limits = needsData ? options.dataBytes : { named: -1, others: -1 };
   const { files, sizes } = yield* readData(data, [...sources, ...added], limits);
@@ -272,11 +286,13 @@ export function* readCheckout(
       : (named.fetched.get(dependency.name) as Fetched),
   ];
   // Plain scripts stay as they are.
-  if (mixFiles.length + data.size + Object.keys(options.manifest ?? {}).length === 0) return sources;
+  if (mixFiles.length + data.size + startup.length + Object.keys(options.manifest ?? {}).length === 0)
+    return sources;
   const paths = [...sources.map(({ file }) => file), ...data.keys(), ...folders];
   const parents = new Set(paths.map((path) => folderOf(path.replace(/\/$/, ""))));
-  return withManifest([...sources, ...added, ...files], {
+  return withManifest([...sources, ...added, ...startup, ...files], {
     ...options.manifest,
+    ...(startup.length > 0 && { startupFile }),
     folders: folders.filter((folder) => !parents.has(folder)).sort(),
     sizes,
     documented: yield* documentedModules(data, sources),

@@ -31,6 +31,7 @@ import { CONSOLE_PROGRAMS, ROW } from "./console-state.ts";
 import { currentStack, type TracedRaise, traced } from "./errors.ts";
 import { type Code, MACHINE, type Scheduler, SUSPEND } from "./machine.ts";
 import { activate, type Program } from "./modules.ts";
+import { remark } from "./remarks.ts";
 import { isRunaway } from "./runaway.ts";
 import { raiseUnsupported } from "./unsupported.ts";
 
@@ -80,6 +81,10 @@ export const CALLS_MAX = 500_000_000;
  * @limit Console
  */
 const CONSOLE_CALLS_MAX = 60_000_000;
+
+const ENDLESS_ADVICE =
+  `If this computation would end, try a smaller input: the limit is ${CONSOLE_CALLS_MAX / 1e6} million calls. ` +
+  "Whatever waits for its result goes on waiting; Ctrl+C interrupts an entry.";
 
 /** Calls between two unwindings of the JavaScript stack. */
 const SLICE_FUEL = 1000;
@@ -156,7 +161,9 @@ export class Execution {
   /** The exit passes all frames, so the code cannot catch it. */
   countQuantum(callsMax: number): void {
     const isEndless = ++this.quanta * QUANTUM_SLICES * SLICE_FUEL > callsMax || isRunaway(this.frames);
-    if (isEndless) exit(["endless_loop", currentStack()]);
+    if (!isEndless) return;
+    remark(ENDLESS_ADVICE);
+    exit(["endless_loop", currentStack()]);
   }
 }
 

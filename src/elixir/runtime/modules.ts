@@ -13,6 +13,7 @@ import { EMPTY, listOf } from "../terms/lists.ts";
 import { belongsTo, isKnownPartOfElixir, isPartOfElixir, realKindOf } from "./elixir-modules.ts";
 import { errorIn } from "./errors.ts";
 import { type Code, MACHINE } from "./machine.ts";
+import { remarkOnUnsupported } from "./remarks.ts";
 import { noteUnsupported, raiseUnsupported } from "./unsupported.ts";
 
 export type DefinitionKind = "def" | "defp" | "defmacro" | "defmacrop";
@@ -285,6 +286,8 @@ export function unsupportedBehind(module: string, name: string, arity: number): 
 export function raiseUndefined(module: string, name: string, args: readonly Term[]): never {
   const what = unsupportedBehind(module, name, args.length);
   if (what !== undefined) noteUnsupported(what, findCompiled(module)?.unsupported);
+  // The runtime does not know every module of OTP.
+  else remarkOnUnsupported(moduleText(module));
   errorIn("undef", [module, name, listOf(args), EMPTY]);
 }
 

@@ -3,15 +3,24 @@
 import { nodeName } from "../../engine/base/index.ts";
 import type { Context } from "../../engine/kernel/index.ts";
 import { MACHINE } from "./machine.ts";
+import { remarkOnUnknownNode } from "./remarks.ts";
 
 let observedNames: readonly string[] | undefined;
 
 export const NO_NAME = "nonode@nohost";
 
 /** By index. Undefined without Erlang's distribution. */
-export function nodeNames(): readonly string[] | undefined {
+function nodeNames(): readonly string[] | undefined {
   const { context } = MACHINE;
   return (context && (MACHINE.nodeNames ?? context.clusterNames)) ?? observedNames;
+}
+
+/** -1 for a name that no node has, on which the console remarks. Undefined without Erlang's distribution. */
+export function indexOfNode(name: string): number | undefined {
+  const names = nodeNames();
+  const index = names?.lastIndexOf(name);
+  if (names !== undefined && index === -1) remarkOnUnknownNode(name, names);
+  return index;
 }
 
 export function nameOfNode(index: number): string {

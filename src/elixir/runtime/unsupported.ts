@@ -6,6 +6,7 @@ import { itemsOf, keywordValue } from "../terms/lists.ts";
 import { NODE_STORE, putStored } from "./dictionary.ts";
 import { raiseMessage } from "./errors.ts";
 import { MACHINE } from "./machine.ts";
+import { remarkOnUnsupported } from "./remarks.ts";
 
 export type UnsupportedUse = {
   /** Such as `Port.open/2` or `the option :debug`. */
@@ -50,6 +51,7 @@ export function noteUnsupported(what: string, place = placeOf(MACHINE.at)): void
     return;
   }
   ctx.emit(UNSUPPORTED_EVENT, use);
+  remarkOnUnsupported(what);
   // What somebody tries at a console says nothing about the application.
   if (use.file !== "iex") putStored(ctx, NODE_STORE, UNSUPPORTED_SETTING, use);
 }

@@ -18,7 +18,7 @@ export interface ConsoleAssigns {
   /** An entry has been given and has no result yet. */
   readonly isWaiting: boolean;
   readonly examples: readonly ConsoleExample[];
-  /** In a session, in place of examples: likely next calls. An argument may be a placeholder. */
+  /** In a session, in place of examples: likely next calls. */
   readonly suggestions: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-# There are no documentation texts, so `h` only lists functions. `v/1` keeps the last 20 results. In a pid,
+# There are no documentation texts, so `h` only lists the functions of your own modules. `v/1` keeps the last 20 results. In a pid,
 # the first number is 0 for this node and 3 for n3: `#PID<3.24.0>` is the dashboard's `<n3.24>`.
 # @difference Console
 
@@ -32,7 +32,10 @@ defmodule IEx.Helpers do
   defp topic({name, _, _}) when is_atom(name), do: {[IEx.Helpers, Kernel], name}
   defp topic(module), do: {module, nil}
 
-  def __describe__(modules, name) do
+  def __describe__(modules, name) when :elixir_net.since_edition?(5), do: :elixir_advice.describe(modules, name)
+  def __describe__(modules, name), do: __list__(modules, name)
+
+  def __list__(modules, name) do
     found =
       for module <- List.wrap(modules), {one, arity} <- exported(module), name in [nil, one] do
         Exception.format_mfa(module, one, arity)
@@ -101,6 +104,10 @@ defmodule IEx.Helpers do
   defp missing(what), do: "there is no live process #{what}"
 end
 
+# `IEx.configure/1` changes nothing.
+# @difference Console
+
 defmodule IEx do
+  def configure(options) when is_list(options), do: :ok
   def dont_display_result, do: :"do not show this result in output"
 end

@@ -217,6 +217,22 @@ defmodule IEx.SessionHelpers do
     IEx.dont_display_result()
   end
 
+  # A project's `.iex.exs` uses it for the file in the home folder, which does not exist here.
+  def import_file_if_available(_path), do: nil
+
+  defmacro import_if_available(module, options \\ []) do
+    if Code.ensure_loaded?(Macro.expand(module, __CALLER__)), do: quote(do: import(unquote(module), unquote(options)))
+  end
+
+  defmacro b(subject), do: quote(do: IEx.SessionHelpers.__section__(unquote(module_of(subject)), "callbacks"))
+  defmacro t(subject), do: quote(do: IEx.SessionHelpers.__section__(unquote(module_of(subject)), "types"))
+
+  def __section__(module, section), do: :elixir_advice.describe_section(module, section)
+
+  defp module_of({:/, _, [call, _arity]}), do: module_of(call)
+  defp module_of({{:., _, [module, _name]}, _, _}), do: module
+  defp module_of(module), do: module
+
   def respawn do
     if Process.get(:iex_evaluator), do: send(IEx.Server, {:respawn, self()})
     IEx.dont_display_result()

@@ -53,6 +53,9 @@ defmodule :elixir_capture do
   # A read from `:stdio`. `amount` is `:line`, `:eof`, `{:chars, count}` or `{:bytes, count}`.
   def read(prompt, amount) do
     case input() do
+      nil when :elixir_net.since_edition?(5) ->
+        :elixir_advice.no_keyboard()
+
       nil ->
         :elixir_process.unsupported("input outside capture_io of the device", :stdio)
 

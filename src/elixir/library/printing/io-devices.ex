@@ -23,6 +23,9 @@ defmodule :elixir_io do
     do: with({:error, reason} <- request(device, {:put_chars, encoding, bytes}), do: :erlang.error(reason))
 
   # `amount` is `:line`, `:eof` or a count.
+  def read(device, encoding, prompt, amount) when device in [:stdio, :standard_io] and :elixir_net.since_edition?(5),
+    do: :elixir_leader.read(encoding, prompt, amount)
+
   def read(device, encoding, prompt, amount) when device in [:stdio, :standard_io, :user] do
     unit = if encoding == :unicode, do: :chars, else: :bytes
     :elixir_capture.read(prompt, if(is_integer(amount), do: {unit, amount}, else: amount))

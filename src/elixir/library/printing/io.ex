@@ -1,6 +1,9 @@
 defmodule IO do
   def write(device \\ :stdio, item)
 
+  def write(device, item) when device in [:stdio, :standard_io] and :elixir_net.since_edition?(5),
+    do: write_to_leader(item)
+
   def write(device, item) when device in [:stdio, :standard_io, :user],
     do: :elixir.write(:stdio, valid_text(item))
 
@@ -8,6 +11,8 @@ defmodule IO do
     do: :elixir.write(:stderr, valid_text(item))
 
   def write(device, item), do: :elixir_io.write(device, :unicode, valid_text(item))
+
+  defp write_to_leader(item), do: :elixir_leader.write(valid_text(item))
 
   def read(device \\ :stdio, amount), do: :elixir_io.read(device, :unicode, "", amount!(amount))
   def binread(device \\ :stdio, amount), do: :elixir_io.read(device, :latin1, "", amount!(amount))

@@ -162,6 +162,9 @@ defmodule :elixir_server do
 
   defp tuned(plan, nil, []), do: plan
 
+  defp tuned(plan, [_ | _] = debug, spawn_options) when :elixir_net.since_edition?(5),
+    do: debugged(plan, debug, spawn_options)
+
   defp tuned(plan, debug, spawn_options) do
     :elixir_process.check_debug(debug)
 
@@ -182,6 +185,12 @@ defmodule :elixir_server do
     else
       plan
     end
+  end
+
+  defp debugged(plan, debug, spawn_options) do
+    {started, others} = Enum.split_with(debug, &(&1 in [:trace, :statistics]))
+    :elixir_process.check_debug(others)
+    tuned(fn -> :elixir_sys_debug.begin(plan.(), started) end, nil, spawn_options)
   end
 
   defp checked_name(name) when is_atom(name), do: name
@@ -354,7 +363,7 @@ defmodule :elixir_server do
 end
 
 # `:sys.log` is unsupported. From edition 4 on, `:sys.trace` and `:sys.statistics` work on a running GenServer or Agent.
-# The option `:debug` starts neither.
+# From edition 5 on, the option `:debug` starts them too, except in `enter_loop`.
 # @difference OTP
 
 defmodule :sys do

@@ -78,7 +78,7 @@ defmodule Logger do
       end
 
     if captures == [] and handler != nil and rank(level) >= rank(handler.level),
-      do: IO.write(handler.device, Logger.Formatter.__format__(handler.formatter, level, text, metadata))
+      do: :elixir_leader.log(handler.device, Logger.Formatter.__format__(handler.formatter, level, text, metadata))
 
     :ok
   end

@@ -63,7 +63,8 @@ defmodule :elixir_block_call do
   def call(node, module, name, args, timeout),
     do: :rpc.call(node, :erlang, :apply, [fn -> run({module, name, args}) end, []], timeout)
 
-  defp run(call), do: :elixir_service.call!(:elixir_service.ensure(:rex_block_call, &init/0), call)
+  defp run(call),
+    do: :elixir_service.call!(:elixir_leader.pass_to(:elixir_service.ensure(:rex_block_call, &init/0)), call)
 
   defp init do
     Process.flag(:trap_exit, true)

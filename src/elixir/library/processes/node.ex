@@ -17,15 +17,15 @@ defmodule Node do
   def ping(node) when not :elixir_net.distributed?(), do: if(connect(node) == true, do: :pong, else: :pang)
   def ping(node), do: :elixir_net.ping(node)
 
-  def spawn(node, fun), do: :elixir_node.spawn_on(node, fun, [])
-  def spawn(node, fun, options), do: :elixir_node.spawn_on(node, fun, options)
+  def spawn(node, fun), do: :elixir_node.spawn_remote(node, fun, [])
+  def spawn(node, fun, options), do: :elixir_node.spawn_remote(node, fun, options)
 
   def spawn(node, module, name, args, options \\ []),
-    do: :elixir_node.spawn_on(node, fn -> apply(module, name, args) end, options)
+    do: :elixir_node.spawn_remote(node, fn -> apply(module, name, args) end, options)
 
-  def spawn_link(node, fun), do: :elixir_node.spawn_on(node, fun, [:link])
+  def spawn_link(node, fun), do: :elixir_node.spawn_remote(node, fun, [:link])
   def spawn_link(node, module, name, args), do: spawn(node, module, name, args, [:link])
-  def spawn_monitor(node, fun), do: :elixir_node.spawn_on(node, fun, [:monitor])
+  def spawn_monitor(node, fun), do: :elixir_node.spawn_remote(node, fun, [:monitor])
   def spawn_monitor(node, module, name, args), do: spawn(node, module, name, args, [:monitor])
 
   # Each monitor is a process, and its owner's dictionary lists them.
@@ -92,6 +92,15 @@ defmodule :elixir_node do
     end
   end
 
+  # The new process gets the caller's group leader.
+  def spawn_remote(node, fun, options)
+      when node != node() and is_function(fun, 0) and :elixir_net.since_edition?(5) and :elixir_net.distributed?(),
+      do: spawn_inheriting(node, fun, options)
+
+  def spawn_remote(node, fun, options), do: spawn_on(node, fun, options)
+
+  defp spawn_inheriting(node, fun, options), do: spawn_on(node, :elixir_leader.inheriting(fun), options)
+
   def spawn_on(node, fun, options) when node == node(), do: Process.spawn(fun, options)
 
   def spawn_on(node, fun, options) when is_atom(node) and is_function(fun, 0) do
@@ -140,7 +149,7 @@ defmodule :elixir_node do
 
   # It runs in a process of its own, because the spawn waits for the other node and must not delay a timeout.
   defp call(node, module, name, args) do
-    {_, watch} = spawn_on(node, fn -> exit({:outcome, outcome(module, name, args)}) end, [:monitor])
+    {_, watch} = spawn_remote(node, fn -> exit({:outcome, outcome(module, name, args)}) end, [:monitor])
 
     receive do
       {:DOWN, ^watch, _, _, {:outcome, outcome}} -> outcome

@@ -34,7 +34,8 @@ defmodule Process do
 
   def info(pid, items) when is_pid(pid), do: with(:undefined <- :elixir_process.info(pid, items), do: nil)
 
-  # All processes have the same one, which starts on first use.
+  def group_leader() when :elixir_net.since_edition?(5), do: :elixir_leader.of(self())
+  # Before that, all processes have the same one.
   def group_leader, do: :elixir_service.ensure(:user, fn -> &:elixir_process.serve_console/0 end)
   def group_leader(pid, leader), do: :elixir_process.set_group_leader(leader, pid)
 
@@ -51,7 +52,7 @@ defmodule :elixir_process do
     if !Process.get(:iex_evaluator) do
       Logger.__report__(
         fn ->
-          "Process #{inspect(self())} raised an exception\n" <> format_failure(:error, reason, stacktrace)
+          "Process #{:elixir_leader.remote_name() || inspect(self())} raised an exception\n" <> format_failure(:error, reason, stacktrace)
         end,
         {:error, reason, stacktrace},
         fn -> {~c"Error in process ~p with exit value:~n~p~n", [self(), {reason, stacktrace}]} end
@@ -122,6 +123,9 @@ defmodule :elixir_process do
     end
   end
 
+  def set_group_leader(leader, pid) when is_pid(leader) and is_pid(pid) and :elixir_net.since_edition?(5),
+    do: :elixir_leader.set(leader, pid)
+
   def set_group_leader(leader, pid) when is_pid(leader) and is_pid(pid),
     do: leader == Process.whereis(:user) or unsupported("group leader", leader)
 
@@ -177,6 +181,7 @@ defmodule :elixir_process do
   defp info_item(pid, {:dictionary, key}),
     do: elem(List.keyfind(dictionary(pid), key, 0, {key, :undefined}), 1)
 
+  defp info_item(pid, :group_leader) when :elixir_net.since_edition?(5), do: :elixir_leader.of(pid)
   defp info_item(_pid, :group_leader), do: Process.group_leader()
   defp info_item(_pid, :error_handler), do: :error_handler
   defp info_item(_pid, :suspending), do: []

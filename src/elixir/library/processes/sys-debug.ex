@@ -13,6 +13,20 @@ defmodule :elixir_sys_debug do
   def no_debug(server, timeout \\ 5000),
     do: inside(server, timeout, fn -> Enum.each([@trace, @statistics], &Process.delete/1) end)
 
+  # Runs in a server that is about to call `init/1`. `plan` names its callback module.
+  def begin({:ok, module, _argument} = plan, options) do
+    if String.starts_with?(Atom.to_string(module), "Elixir.") do
+      if :trace in options, do: set(@trace, true)
+      if :statistics in options, do: answer(true, nil)
+    else
+      :elixir_process.check_debug(options)
+    end
+
+    plan
+  end
+
+  def begin(failure, _options), do: failure
+
   defp inside(server, timeout, fun) do
     with {:ok, {:ok, %{module: module} = status}} when not is_map_key(status, :postponed) <-
            :gen.call(server, :system, :get_status, timeout),

@@ -1,5 +1,5 @@
-# ETS tables of every type are traversed in key order, and `:memory` is an estimate. `:ets.fun2ms` is
-# unsupported.
+# ETS tables of every type are traversed in key order, and `:memory` is an estimate. `:ets.fun2ms` needs
+# its `fn` written in the call. As in Elixir, it exits inside a module.
 # @difference Tables and time
 
 defmodule :ets do
@@ -12,6 +12,8 @@ defmodule :ets do
       [] -> {:ok, false}
     end
   end
+
+  defmacro fun2ms(fun), do: :elixir_match_spec.expand(fun, __CALLER__.module)
 
   def repair_continuation(continuation, _spec), do: continuation
 

@@ -8,6 +8,8 @@ defmodule :elixir_service do
       Process.spawn(
         fn ->
           with true <- take_name(name) do
+            # It serves the whole node, whoever has used it first.
+            :elixir_leader.store(self(), nil)
             Process.set_label(name)
             loop = init.()
             send(caller, {:started, self()})

@@ -1,0 +1,41 @@
+/** Advice in the Playground's console. A remark is no part of the run, so stored runs get it and keep their hashes. */
+
+import { CONSOLE_SESSION, REMARK_LOG } from "../../engine/world/console.ts";
+import { MACHINE } from "./machine.ts";
+
+export function remark(text: string): void {
+  const { context } = MACHINE;
+  if (context?.code.get(CONSOLE_SESSION) !== undefined) context.observe(REMARK_LOG, "now", text);
+}
+
+/** By the name of an unsupported function or module. */
+const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
+  [
+    /^(:(debugger|int|dbg)\b|IEx\.(pry|break!))/,
+    "There is no debugger. Use dbg/1 or :sys.trace/2, or click an arrow of the diagram to rewind to it.",
+  ],
+  [
+    /^(:io\.(f?read|get_password)|Mix\.Shell\.IO\.(prompt|yes\?))/,
+    "There is no keyboard input. Pass the text as an argument.",
+  ],
+  [
+    /^(Node|:net_kernel)\.(start|stop)\//,
+    "Each node has its name from the start. For several nodes, choose More → Use 3 nodes.",
+  ],
+];
+
+export function remarkOnUnsupported(what: string): void {
+  const text = ALTERNATIVES.find(([pattern]) => pattern.test(what))?.[1];
+  if (text !== undefined) remark(text);
+}
+
+/** `names` are those of all nodes. */
+export function remarkOnUnknownNode(name: string, names: readonly string[]): void {
+  const atomText = (atom: string): string => (/^[a-z_][\w@]*$/i.test(atom) ? `:${atom}` : `:"${atom}"`);
+  const known = names.map(atomText);
+  const advice =
+    known.length === 1
+      ? `This run has only ${known[0]}. For more, choose More → Use 3 nodes, or give mabeam iex --set nodes=3.`
+      : `The nodes are ${known.slice(0, -1).join(", ")} and ${known.at(-1)}.`;
+  remark(`There is no node ${atomText(name)}. ${advice}`);
+}
