@@ -129,7 +129,7 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
     const queue = "measure bottleneck --until 1s --set byChance=true --vary serviceMs=1,4 --seeds 2 --json";
     await expectLocal(queue, mabeam(`${queue} ${nats}`), 0);
     writeFileSync(join(folder, "kill.txt"), "at 1 s: kill n1:dispenser");
-    writeFileSync(join(folder, "console.txt"), "at 0.5 s: evaluate 1 + 1 on n1");
+    writeFileSync(join(folder, "console.txt"), 'at 0.5 s: evaluate "1 + 1" on n1');
     const withCode = [
       [`measure examples/invariant.ts --vary durable --until 3s --faults ${folder}/kill.txt --json`, 1],
       ["measure examples/agents/traders.ex --until 2s --seeds 1 --json", 0],
