@@ -35,7 +35,8 @@ export function measureText(run: RunPlan, runs: readonly SweepRun[], answer: Swe
   const cells = seeds.length > SEEDS_LISTED_MAX ? ", as median (lowest to highest)" : "";
   const extent = `${pluralize(rows.length, "run")} of ${formatSeconds(run.untilUs / SECOND_US)}`;
   const paragraphs = [
-    [headline, detail],
+    // With nothing to choose and no limit to meet, the headline would only repeat the table's first line.
+    [factors.length + answer.limits.length > 0 ? headline : "", detail],
     [
       `${runName(run.scenario.id, run.parameters)}: ${extent} on ${seedsText}${cells}`,
       ...(factors.length === 0 ? resultLines(answer, rows) : pointLines(answer, rows)),
