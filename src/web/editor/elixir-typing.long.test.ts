@@ -1,0 +1,16 @@
+import { describe, expect, it } from "vitest";
+import { EXAMPLES } from "../playground/examples.ts";
+import { TEMPLATE_TITLES, templateOf } from "./drafts.ts";
+import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
+import { languageOf } from "./languages.ts";
+import { ALL_HABITS, Typist } from "./testkit/typist.ts";
+
+const TEMPLATES = Object.keys(TEMPLATE_TITLES)
+  .filter((fileName) => languageOf(fileName) === "Elixir")
+  .map((fileName) => ({ fileName, text: templateOf(fileName) ?? "" }));
+
+describe.each(ALL_HABITS)("typing key by key, %o,", (habits) => {
+  it.each([...EXAMPLES, ...TEMPLATES])("gives $fileName", ({ text }) => {
+    expect(new Typist(ELIXIR_LANGUAGE).type(text, habits)).toBe(text);
+  });
+});
