@@ -58,9 +58,9 @@ const architecture: Architecture = {
       ["base", "kernel", "elixir", "elixir files", "world"],
       ["web-tree-sitter"],
     ),
-    // The page reads and writes bundles without loading the compiler.
+    // The page reads and writes bundles, and scans entries, without loading the compiler.
     "elixir files": layer(
-      "elixir/(project/(bundle|files|checkout|read-checkout|named-files)|diagnosis/(report|wording))\\.ts$",
+      "elixir/(project/(bundle|files|checkout|read-checkout|named-files)|diagnosis/(report|wording)|syntax/tokens)\\.ts$",
       ["base"],
     ),
     "platform console": layer(
@@ -91,7 +91,7 @@ const architecture: Architecture = {
       ...layer("analysis/promql/", analysis),
       npm: ["@lezer/common", "@prometheus-io/lezer-promql", "re2js", "yaml"],
     },
-    analysis: layer("analysis/", platform),
+    analysis: layer("analysis/", [...platform, "elixir files"]),
     "teaching model": layer("teaching/(labs|lessons)/model/", analysis),
     "course model": {
       ...layer("teaching/course/model/", [...analysis, "teaching model"]),

@@ -2,6 +2,7 @@
 
 import { writeSync } from "node:fs";
 import { decodeBytes, err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
+import { warningText } from "../engine/world/console.ts";
 import { readBytes } from "../host/node/files.ts";
 import { type CommandBody, fail, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
 
@@ -54,8 +55,7 @@ export async function runElixir(args: readonly string[], write: typeof writeNow)
   const { CompileError, loadElixir, runScript } = await import("../elixir/index.ts");
   try {
     const compiled = (await loadElixir()).compile(source.value);
-    for (const { file, line, message } of compiled.warnings)
-      process.stderr.write(`warning: ${message}\n  ${file}:${line}\n`);
+    for (const one of [...compiled.lints, ...compiled.warnings]) process.stderr.write(warningText(one));
     return runScript(compiled, { write, seed: numbers.value.seed });
   } catch (error) {
     if (!(error instanceof CompileError)) throw error;

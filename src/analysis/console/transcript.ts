@@ -11,8 +11,12 @@ import {
   consoleSessionOf,
   ENTRY_COUNT_ROW,
   ENTRY_LOG,
+  type EntryLints,
+  LINT_LOG,
   OUTPUT_LOG,
   REMARK_LOG,
+  type SourceWarning,
+  warningText,
 } from "../../engine/world/console.ts";
 
 export interface TranscriptLine {
@@ -29,6 +33,8 @@ export interface TranscriptLine {
   readonly figure?: ConsoleFigure;
   /** Of a notebook's cell that has compiled. */
   readonly dependencies?: CellDependencies;
+  /** Of a line that is a compiler's warning and no part of the run. */
+  readonly lint?: SourceWarning;
   /** Of an entry. `lost`: its console or node ended first. */
   readonly status?: "queued" | "running" | "done" | "lost";
 }
@@ -65,6 +71,39 @@ export function remarksSince(node: Node, sinceUs: number): Placed[] {
   return [...(node.observations.read()[REMARK_LOG.name] ?? [])].flatMap(([atUs, texts]) =>
     atUs < sinceUs ? [] : { atUs, node, fact: { ...notice, text: [...new Set(texts)].join("\n") } },
   );
+}
+
+/** The compiler's lints for the node's entry with this number, if it was compiled in that time. */
+export function lintsOfEntry(
+  node: Node,
+  number: number,
+  sinceUs: number,
+  untilUs = Infinity,
+): readonly SourceWarning[] {
+  for (const [atUs, all] of node.observations.read()[LINT_LOG.name] ?? []) {
+    const found = (all as readonly EntryLints[]).find((one) => one.number === number);
+    if (found !== undefined && atUs >= sinceUs && atUs < untilUs) return found.lints;
+  }
+  return [];
+}
+
+/** Puts the lints of a session's source first, and those of each entry below it. */
+function withLints(lines: readonly TranscriptLine[], node: Node): TranscriptLine[] {
+  const linesOf = (lints: readonly SourceWarning[], id: string, atUs: number): TranscriptLine[] =>
+    lints.map((lint, index) => ({
+      ...{ id: `${id} lint ${index}`, atUs, node: node.name },
+      ...{ kind: "stderr" as const, number: 0, text: warningText(lint), lint },
+    }));
+  // Numbers begin again when the node restarts, so an entry has only what was noted before the next with its number.
+  const nextUs = new Map<number, number>();
+  const groups = lines.toReversed().map((line) => {
+    const { kind, number, id, atUs } = line;
+    if (kind !== "entry") return [line];
+    const lints = lintsOfEntry(node, number, atUs, nextUs.get(number));
+    nextUs.set(number, atUs);
+    return [line, ...linesOf(lints, id, atUs)];
+  });
+  return [...linesOf(consoleSessionOf(node)?.lints ?? [], node.name, 0), ...groups.reverse().flat()];
 }
 
 /** A remark from before the first entry is about a script. */
@@ -122,7 +161,8 @@ export function newestOfEachKind<Line extends TranscriptLine>(
   lines: readonly Line[],
   newest: (some: readonly Line[]) => readonly Line[],
 ): readonly Line[] {
-  const isOutput = ({ kind, figure }: Line): boolean => (kind === "stdio" || kind === "stderr") && !figure;
+  const isOutput = ({ kind, figure, lint }: Line): boolean =>
+    (kind === "stdio" || kind === "stderr") && !figure && !lint;
   const kept = new Set([
     ...newest(lines.filter(isOutput)),
     ...newest(lines.filter((line) => !isOutput(line))),
@@ -159,5 +199,5 @@ export function readTranscript(nodes: readonly Node[], own: Node): Transcript {
       if (figure !== undefined) return { ...line, figure };
       return kind === "entry" ? { ...line, status: statusOf(fact), ...cells.get(keyOf(fact)) } : line;
     });
-  return { lines: newestOfEachKind(lines, (some) => some.slice(-LINES_MAX)), unfinished };
+  return { lines: newestOfEachKind(withLints(lines, own), (some) => some.slice(-LINES_MAX)), unfinished };
 }

@@ -11,6 +11,7 @@ import {
 } from "../../elixir/index.ts";
 import { bundleOf, filesOfBundle } from "../../elixir/project/bundle.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
+import { warningText } from "../../engine/world/console.ts";
 import { userPath } from "../../host/node/files.ts";
 import { note } from "../../host/node/subcommand.ts";
 import type { UserCode } from "../../host/user-code.ts";
@@ -169,10 +170,9 @@ export class SuiteRun {
     const { testOptions, search, printer } = this.options;
     const later = (report: () => void): unknown => this.entries.push(report);
     if (suite.tests.length + suite.unsupportedModules.length === 0) return;
-    const { notes, warnings, missingDependencies } = suite.project;
+    const { notes, lints, warnings, missingDependencies } = suite.project;
     this.note(notes);
-    for (const { file, line, message } of warnings)
-      process.stderr.write(`warning: ${message}\n  ${file}:${line}\n`);
+    for (const one of [...lints, ...warnings]) process.stderr.write(warningText(one));
     for (const name of missingDependencies) this.missingDependencies.add(name);
     const listing = suite.list(testOptions, search.firstSeed, search.budget);
     const { listed, loading } = listing;

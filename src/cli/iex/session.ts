@@ -1,7 +1,12 @@
 /** Gives entries to the console of a run, and lets virtual time pass until each has ended. */
 
 import { setImmediate as yieldToHost } from "node:timers/promises";
-import { nextEntryNumber, readTranscript, remarksSince } from "../../analysis/console/transcript.ts";
+import {
+  lintsOfEntry,
+  nextEntryNumber,
+  readTranscript,
+  remarksSince,
+} from "../../analysis/console/transcript.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { HALT_EVENT, OUTPUT_EVENT } from "../../elixir/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
@@ -10,6 +15,7 @@ import {
   CONSOLE_SERVER,
   consoleSessionOf,
   EVALUATOR_LABEL,
+  warningText,
 } from "../../engine/world/console.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
@@ -82,7 +88,9 @@ export class Session {
     if (!given.ok)
       return this.#end(`${node.name} is ${node.up ? "paused" : "down"}, so its console takes no entries`);
     const givenUs = world.nowUs;
-    await this.#awaitAnswer(nextEntryNumber(node));
+    const number = nextEntryNumber(node);
+    await this.#awaitAnswer(number);
+    for (const lint of lintsOfEntry(node, number, givenUs)) this.#write("stderr", warningText(lint));
     for (const { fact } of remarksSince(node, givenUs)) this.#write("stderr", `note: ${fact.text}\n`);
   }
 

@@ -3,6 +3,7 @@
 import type { Term } from "../../engine/kernel/index.ts";
 import { SITES, type Site, UNFINISHED } from "../runtime/closures.ts";
 import { type Code, MACHINE, SUSPEND, saveFrame } from "../runtime/machine.ts";
+import { withCaller } from "../runtime/stack-trace.ts";
 import type { Tuple } from "../terms/kinds.ts";
 import { after, findSites, type Printing, print, type Statement, variableNames } from "./statements.ts";
 
@@ -101,9 +102,12 @@ export class Builder {
     return /^\$\d+$/.test(operand) || this.terms.has(operand) ? operand : this.assign(operand);
   }
 
-  /** Evaluates code that may return `SUSPEND`. */
-  call(code: string, target = this.variable()): Operand {
-    this.add({ kind: "call", target, code, site: this.nextId(), variables: this.variables });
+  /** Evaluates code that may return `SUSPEND`. `caller` is added to the stack trace of what it raises. */
+  call(
+    code: string,
+    { target = this.variable(), caller }: { target?: Operand; caller?: Term } = {},
+  ): Operand {
+    this.add({ kind: "call", target, code, site: this.nextId(), variables: this.variables, caller });
     this.lineSet = 0;
     return target;
   }
@@ -148,8 +152,13 @@ export class Builder {
     const saving = (id: string, saved: readonly string[]): string =>
       `return ${save}([${[JSON.stringify(id), ...saved].join(",")}]);`;
     const printing: Printing = {
-      call: (call) =>
-        `if((${call.target}=${call.code})===${suspend})${saving(call.site, sites.get(call)?.saved ?? [])}`,
+      call: (call) => {
+        const { target, code, site, caller } = call;
+        const save = saving(site, sites.get(call)?.saved ?? []);
+        if (caller === undefined) return `if((${target}=${code})===${suspend})${save}`;
+        const traced = this.apply(withCaller, "e", this.use(caller));
+        return `try{${target}=${code}}catch(e){throw ${traced}}if(${target}===${suspend})${save}`;
+      },
       repeat: (args) =>
         `{${args.map((arg, index) => `const a${index}=${arg};`).join("")}${args.map((_, index) => `$${index}=a${index};`).join("")}continue;}`,
     };
@@ -170,6 +179,7 @@ export class Builder {
     for (const { call, saved, catches } of sites.values()) {
       const site: Site = {
         catches,
+        ...(call.caller !== undefined && { trace: (raised) => withCaller(raised, call.caller) }),
         resume: (frame, result, raised) => {
           const first: Statement = { kind: "code", code: `if(t!==undefined)throw t;${call.target}=r` };
           const repeat = (args: readonly string[]): string => `return ${this.apply(run, ...args)};`;

@@ -30,7 +30,10 @@ import { configureAtCompileTime } from "./script-config.ts";
 function finishCall(code: string, node: Call, scope: Scope, isTail: boolean): Operand {
   if (scope.context === "guard") scope.fail("cannot invoke this function inside a guard", node.line);
   scope.locate(node.line);
-  if (!isTail) return scope.builder.call(code);
+  if (!isTail) {
+    const caller = scope.unit.prefix === "" ? undefined : scope.stackEntry(node.line || scope.line);
+    return scope.builder.call(code, { caller });
+  }
   scope.builder.add({ kind: "exit", code: `return ${code}` });
   return RETURNED;
 }
@@ -74,6 +77,7 @@ export function callDefinition(definition: Definition, node: Call, scope: Scope,
   const { module, name, arity, native } = definition;
   noteCompilerUse(module, name, scope);
   noteCommand(definition, node, scope);
+  scope.linter?.noteCall(scope.function?.definition, definition);
   // The console of an older edition warns of such a call.
   if (scope.unit.origin !== undefined && isAddedInEdition4({ module, key: `${name}/${arity}` }))
     noteReference([module, name], arity, scope, node.line);
@@ -159,6 +163,7 @@ const LOCAL_CAPTURES = new WeakMap<Definition, Term>();
 /** Two captures of a local function are equal. The library's are not shared, since it is compiled in any order. */
 function sharedCapture(fn: Call, definition: Definition | undefined, scope: Scope): Operand {
   if (definition === undefined || isMacro(definition) || scope.unit.prefix === "") return scope.value(fn);
+  scope.linter?.noteCall(scope.function?.definition, definition);
   if (!LOCAL_CAPTURES.has(definition))
     LOCAL_CAPTURES.set(definition, scope.builder.valuesOf([scope.value(fn)])?.[0]);
   return scope.builder.constant(LOCAL_CAPTURES.get(definition));

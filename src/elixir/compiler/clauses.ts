@@ -1,6 +1,7 @@
 /** Compiles the forms that choose between clauses: `case`, `cond`, `with`, `receive`, `try` and `fn`. */
 
 import { error, type Term } from "../../engine/kernel/index.ts";
+import type { ClauseHead } from "../lints/clauses.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { caught, errorIn, reraise } from "../runtime/errors.ts";
 import { activeProgram, linkTo } from "../runtime/modules.ts";
@@ -38,16 +39,24 @@ export interface Clause {
 /** Compiles the body of a branch, and leaves the form with its value. */
 type Finish = (body: Ast, scope: Scope) => void;
 
-export function clausesIn(ast: Ast | undefined, scope: Scope): Clause[] {
+function clausesIn(ast: Ast | undefined, scope: Scope): (Clause & ClauseHead)[] {
   if (ast === undefined || isCall(ast, "__block__", 0)) return [];
   return (ast.kind === "list" ? ast.items : [ast]).map((item) => {
     const heads = isCall(item, "->", 2) ? item.args[0] : undefined;
     if (heads?.kind !== "list") return scope.fail("expected -> clauses");
     const [first] = heads.items;
     const body = argument(item as Call, 1);
-    if (!isCall(first, "when")) return { patterns: heads.items, guard: undefined, body };
-    return { patterns: first.args.slice(0, -1), guard: first.args.at(-1), body };
+    const { line } = item as Call;
+    if (!isCall(first, "when")) return { patterns: heads.items, guard: undefined, body, line };
+    return { patterns: first.args.slice(0, -1), guard: first.args.at(-1), body, line };
   });
+}
+
+/** Clauses of which the first that matches is taken. */
+export function alternativesIn(ast: Ast | undefined, scope: Scope): Clause[] {
+  const clauses = clausesIn(ast, scope);
+  scope.linter?.noteClauses(scope.function?.definition, clauses);
+  return clauses;
 }
 
 /** `build` ends each way through the form by calling `finish` or by raising. */
@@ -99,7 +108,7 @@ export function raiseNoClause(entry: Tuple, args: readonly Operand[], builder: B
 
 export function compileCase(node: Call, scope: Scope, isTail: boolean): Operand {
   const subject = scope.builder.named(scope.value(argument(node, 0)));
-  const clauses = clausesIn(splitOptions(node.args.slice(1))[1].get("do"), scope);
+  const clauses = alternativesIn(splitOptions(node.args.slice(1))[1].get("do"), scope);
   return branching(scope, isTail, (finish) => {
     tryClauses(clauses, [subject], scope, finish);
     raiseError(`["case_clause",${subject}]`, scope, node.line);
@@ -132,7 +141,9 @@ export function compileWith(node: Call, scope: Scope, isTail: boolean): Operand 
         }
         const value = builder.named(inner.child().value(argument(step, 1)));
         builder.assign(value, unmatched);
-        const [{ patterns, guard }] = clausesIn(arrow([argument(step, 0)], NIL), scope) as [Clause];
+        const [{ patterns, guard }] = clausesIn(arrow([argument(step, 0)], NIL), scope) as [
+          Clause & ClauseHead,
+        ];
         matchAll(patterns, [value], inner, failed);
         if (guard !== undefined) checkGuard(guard, inner, failed);
       }
@@ -140,7 +151,7 @@ export function compileWith(node: Call, scope: Scope, isTail: boolean): Operand 
     });
     const itself = scope.fresh();
     const otherwise = options.get("else") ?? arrow([itself], itself);
-    tryClauses(clausesIn(otherwise, scope), [unmatched], scope, finish);
+    tryClauses(alternativesIn(otherwise, scope), [unmatched], scope, finish);
     raiseError(`["else_clause",${unmatched}]`, scope, node.line);
   });
 }
@@ -189,7 +200,7 @@ export function compileFn(clauses: readonly Clause[], scope: Scope, line: number
 export function compileReceive(node: Call, scope: Scope, isTail: boolean): Operand {
   const { builder } = scope;
   const options = splitOptions(node.args)[1];
-  const clauses = clausesIn(options.get("do"), scope);
+  const clauses = alternativesIn(options.get("do"), scope);
   const [timeout] = clausesIn(options.get("after"), scope);
   const accepting = clauses.map((clause) => ({ ...clause, body: literal(true) }));
   const matcher = compileFn(

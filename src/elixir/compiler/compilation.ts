@@ -4,6 +4,7 @@
  */
 
 import type { Context, Term } from "../../engine/kernel/index.ts";
+import { FileLints } from "../lints/linter.ts";
 import type { BodyChange } from "../natives/settings.ts";
 import { isTestModule, queueTestModule } from "../natives/test-queue.ts";
 import { CLOSURES } from "../runtime/closures.ts";
@@ -60,6 +61,8 @@ export class Compilation {
   /** The remote calls of all files, which `check` judges. */
   readonly references: Reference[] = [];
   readonly unsupported: Problem[] = [];
+  /** Of the files of `add`. */
+  readonly lints: FileLints[] = [];
   /** The file that defines each module whose name is written out. */
   readonly files = new Map<string, string>();
   /** Whether some file has a top-level expression that is no definition or setting. */
@@ -174,6 +177,10 @@ export class Compilation {
     const { references, unsupported } = this;
     const scope = newScope(source.file, this.nextPrefix(), this.modules, { references, unsupported });
     Object.assign(scope, { aliases, isTopLevel: true });
+    if (!this.isDependency) {
+      scope.linter = new FileLints(source.file).topLevel;
+      this.lints.push(scope.linter.source);
+    }
     const file: OpenFile = { scope, ahead: [], isAdvancing: false };
     for (const ast of statementsOf(this.read(source, scope))) {
       const statement = { ast, file, changes: [] };

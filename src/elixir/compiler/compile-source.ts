@@ -2,11 +2,12 @@
 
 /**
  * The whole script is compiled before it runs, so a compile error comes before any output. Some programs that Elixir
- * refuses are accepted, and there are few warnings.
+ * refuses are accepted.
  *
  * @difference Compilation
  */
 
+import { FileLints } from "../lints/linter.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { digestOf } from "../runtime/code-changes.ts";
 import { isPartOfElixir, realKindOf } from "../runtime/elixir-modules.ts";
@@ -27,6 +28,7 @@ import { type Ast, atomIn, type Call, isCall, mapChildren } from "../syntax/ast.
 import { CompileError, type Problem, TOO_DEEP } from "../syntax/compile-error.ts";
 import { readSource, type SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
+import { withAdvice } from "../syntax/typing-mistakes.ts";
 import { type Fun, moduleText } from "../terms/kinds.ts";
 import { runsProgram } from "./calls.ts";
 import { newScope } from "./library.ts";
@@ -39,6 +41,8 @@ export interface Compiled {
   readonly main: Fun;
   /** Calls of undefined functions, and what is unsupported. They raise when they are reached. */
   readonly warnings: readonly Problem[];
+  /** Elixir's warnings about the user's own code, such as an unused variable. Unlike `warnings`, they never enter a run. */
+  readonly lints: readonly Problem[];
 }
 
 const byLine = (problems: readonly Problem[]): Problem[] =>
@@ -55,6 +59,7 @@ export function survey(ast: Ast, atoms: Set<string>, scope: Scope): Ast {
   const name = ast.kind === "variable" ? ast.name : ast.kind === "call" ? ast.target : atomIn(ast);
   if (isCall(ast, "__aliases__")) atoms.add(["Elixir", ...ast.args.map(atomIn)].join("."));
   if (typeof name === "string") atoms.add(name);
+  scope.linter?.source.noteWritten(ast);
   return mapChildren(ast, (child) => survey(child, atoms, scope));
 }
 
@@ -134,7 +139,9 @@ export function compileSource(
     offered: base.offered,
   };
   const scope = newScope(source.file, `${program.id}:`, modules);
+  const lints = new FileLints(source.file);
   scope.isTopLevel = true;
+  scope.linter = lints.topLevel;
   const before = activate(program);
   try {
     return atCompileTime(() => {
@@ -148,6 +155,7 @@ export function compileSource(
         program,
         main: { $: "fun", id: `${id} main`, arity: 0, env: [] },
         warnings: check(scope.unit),
+        lints: lints.collect(),
       };
     });
   } catch (thrown) {
@@ -156,7 +164,7 @@ export function compileSource(
     const { unsupported } = scope.unit;
     const isConsequence =
       thrown instanceof CompileError && thrown.kind !== "unsupported" && unsupported.length > 0;
-    throw isConsequence ? new CompileError("unsupported", byLine(unsupported)) : thrown;
+    throw withAdvice(isConsequence ? new CompileError("unsupported", byLine(unsupported)) : thrown, [source]);
   } finally {
     activate(before);
   }

@@ -1,6 +1,7 @@
 /** A module while its body runs: attributes, and the clauses that `def` adds. */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import type { Linter } from "../lints/linter.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { raiseMessage } from "../runtime/errors.ts";
 import { atCompileTime, callNow } from "../runtime/execution.ts";
@@ -28,6 +29,7 @@ export interface OpenModule {
   readonly sources: Map<Definition, Source>;
   /** Whether its functions have macros that change its attributes, and must therefore be expanded at their `def` too. */
   readonly expandsAtOnce: boolean;
+  readonly linter: Linter | undefined;
 }
 
 type SourceClause = Clause & { readonly scope: Scope; readonly attributes: ReadonlyMap<string, Term> };
@@ -171,10 +173,13 @@ export function hooksOf(open: OpenModule, attribute: string): (readonly [module:
     .reverse();
 }
 
+/** Whether a `def` stands in the source, does so with `unquote` fragments, or comes from a macro's `quote`. */
+export type Origin = "written" | "fragments" | "quoted";
+
 const OF_NEXT_DEFINITION = ["doc", "impl", "deprecated"];
 
 /** Adds the clause of a `def`, and one for each number of default arguments that may be left out. */
-export function define(kind: DefinitionKind, node: Call, outer: Scope): Term {
+export function define(kind: DefinitionKind, node: Call, outer: Scope, origin: Origin): Term {
   const scope = outer.child({ line: node.line || outer.line });
   const open = openModule(scope.module?.name, kind);
   const first = argument(node, 0);
@@ -206,6 +211,15 @@ export function define(kind: DefinitionKind, node: Call, outer: Scope): Term {
     add({ patterns, guard, body: blocks.size === 1 ? body : call("try", [argument(node, 1)], node.line) });
   }
   const optional = parameters.filter((one) => isCall(one, "\\\\", 2));
+  const definition = open.module.functions.get(`${name}/${patterns.length}`) as Definition;
+  if (origin !== "quoted")
+    open.linter?.noteDefinition({
+      ...{ definition, patterns, guard, line: scope.line, defaults: optional.length },
+      impl: open.attributes.get("impl"),
+      clausesBefore: (definition.clauses?.length ?? 0) - (blocks === undefined ? 0 : 1),
+      body: blocks && node.args[1],
+      hasUnquote: origin === "fragments",
+    });
   for (let given = 0; given < optional.length; given++) {
     const variables: Ast[] = [];
     const args = parameters.map((one) => {

@@ -10,7 +10,7 @@ import { buildBits } from "./bit-syntax.ts";
 import type { Operand } from "./builder.ts";
 import { callDefinition, compileCall, compileCapture } from "./calls.ts";
 import {
-  clausesIn,
+  alternativesIn,
   compileCase,
   compileCond,
   compileFn,
@@ -95,7 +95,10 @@ const FORMS = new Map<string, Form>([
   ["with", compileWith],
   ["try", compileTry],
   ["receive", compileReceive],
-  ["fn", ({ args, line }, scope) => compileFn(clausesIn({ kind: "list", items: args }, scope), scope, line)],
+  [
+    "fn",
+    ({ args, line }, scope) => compileFn(alternativesIn({ kind: "list", items: args }, scope), scope, line),
+  ],
   ["&", compileCapture],
   ["for", (node, scope, isTail) => compileExpression(rewriteFor(node, scope), scope.child(), isTail)],
   ["quote", compileQuote],

@@ -146,6 +146,7 @@ const attribute: Rewrite = (node, scope) => {
   if (scope.function !== undefined) {
     if (args.length > 0)
       scope.fail(`cannot set attribute @${name} inside function/macro`, line, "ArgumentError");
+    if (!scope.function.attributes.has(name)) scope.linter?.noteUndefinedAttribute(name, line);
     return literal(scope.function.attributes.get(name) ?? null);
   }
   const module = literal(scope.module.name);

@@ -127,7 +127,7 @@ export function readField(left: Ast, key: Term, scope: Scope, line: number): Ope
   );
   builder.when(`${value}===undefined`, () => {
     scope.locate(line);
-    if (scope.context !== "guard") builder.call(builder.apply(fieldOrCall, map, name), value);
+    if (scope.context !== "guard") builder.call(builder.apply(fieldOrCall, map, name), { target: value });
     else builder.assign(builder.apply(fieldOrCall, `typeof ${map}==="string"?0:${map}`, name), value);
   });
   return value;

@@ -1,6 +1,7 @@
 /** `defmodule` and `def`. A module's body is compiled and run at compile time, and each `def` in it adds a clause. */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import { Linter } from "../lints/linter.ts";
 import {
   applyBodyChanges,
   type BodyChange,
@@ -75,11 +76,13 @@ export function compileDef(kind: DefinitionKind, node: Call, scope: Scope): Oper
   const here = scope.child();
   const holes: Ast[] = [];
   const template = withHoles(call(kind, node.args, node.line), holes);
+  const isQuoted = typeof node.target !== "string" || node.meta?.["context"] !== undefined;
   const add = (values: Tuple): Term =>
     define(
       kind,
       holes.length === 0 ? node : (astOf(fill(template, values), here, { line: node.line }) as Call),
       here,
+      isQuoted ? "quoted" : holes.length > 0 ? "fragments" : "written",
     );
   return builder.assign(builder.apply(add, `[${scope.values(holes).join(",")}]`));
 }
@@ -97,6 +100,7 @@ export function evaluate(
   );
   const scope = outer.child({ builder });
   for (const [variable, value] of variables) scope.bind(variable, builder.constant(value));
+  scope.markVariablesUsed();
   scope.tail(ast);
   return [runAtCompileTime(outer, 0, builder.finish(), []), scope];
 }
@@ -108,12 +112,16 @@ function runHooks(open: OpenModule, attribute: string, scope: Scope, extra: read
   }
 }
 
-/** Elixir loads a module as soon as it is compiled. A function that needs a process there makes the module unsupported. */
-function runOnLoad({ module, attributes }: OpenModule, scope: Scope): void {
+function onLoadKey({ attributes }: OpenModule): string | undefined {
   const given = attributes.get("on_load");
-  if (given === undefined) return;
-  const key = `${String(isTuple(given) ? given[0] : given)}/0`;
-  const hook = module.functions.get(key) ?? scope.fail(`undefined function ${key} given to @on_load`);
+  return given === undefined ? undefined : `${String(isTuple(given) ? given[0] : given)}/0`;
+}
+
+/** Elixir loads a module as soon as it is compiled. A function that needs a process there makes the module unsupported. */
+function runOnLoad(open: OpenModule, scope: Scope): void {
+  const key = onLoadKey(open);
+  if (key === undefined) return;
+  const hook = open.module.functions.get(key) ?? scope.fail(`undefined function ${key} given to @on_load`);
   if (runAtCompileTime(scope, 0, hook.compiled(), []) !== "ok")
     scope.fail(`an @on_load function that does not return :ok`, 0, "unsupported");
 }
@@ -135,8 +143,11 @@ export function buildModule(
     expandsAtOnce = false,
   }: { variables?: readonly (readonly [Variable, Term])[]; expandsAtOnce?: boolean } = {},
 ): BuiltModule {
+  // Where macros set attributes inside functions, an attribute's value at a `def` does not tell whether it is defined.
+  const linter = outer.linter === undefined || expandsAtOnce ? undefined : new Linter(outer.linter.source);
   const open: OpenModule = {
     module,
+    linter,
     attributes: new Map(ACCUMULATING.map((name) => [name, EMPTY])),
     accumulating: new Set(ACCUMULATING),
     persisted: new Set(["behaviour"]),
@@ -145,7 +156,7 @@ export function buildModule(
     expandsAtOnce,
   };
   OPEN_MODULES.set(module, open);
-  const [value, last] = evaluate(body, outer.child({ module, function: undefined }), variables);
+  const [value, last] = evaluate(body, outer.child({ module, function: undefined, linter }), variables);
   const scope = last.child({ bindings: undefined, line: outer.line });
   runHooks(open, "before_compile", scope, []);
   module.behaviours = (itemsOf(open.attributes.get("behaviour")) ?? []).toReversed() as string[];
@@ -167,6 +178,7 @@ export function buildModule(
   OPEN_MODULES.delete(module);
   runOnLoad(open, scope);
   runHooks(open, "after_verify", scope, []);
+  linter?.finishModule(module, [onLoadKey(open) ?? [], ...open.overridable].flat());
   const extend = (more: Ast): void => {
     OPEN_MODULES.set(module, open);
     evaluate(more, scope, []);
@@ -243,7 +255,7 @@ export function valueAtCompileTime(ast: Ast, scope: Scope): () => Term {
     const printed = COMPILE_TIME_OUTPUT.length;
     try {
       const unit = { ...scope.unit, ...lists, prefix: `${scope.unit.prefix}${scope.unit.count++}:` };
-      return evaluate(ast, scope.beforeRun().child({ unit }), [])[0];
+      return evaluate(ast, scope.beforeRun().child({ unit, linter: undefined }), [])[0];
     } catch (thrown) {
       if (thrown instanceof CompileError) return undefined;
       throw thrown;
@@ -294,7 +306,11 @@ const LATE_MODULES = new Map<string, readonly [Scope, Definer]>();
 
 const defineLate = lateCompiler("defmodule", (target, id, name, values) => {
   const [scope, define] = LATE_MODULES.get(id as string) as readonly [Scope, Definer];
-  return define(scope.child({ unit: { ...scope.unit, ...target, count: 0 } }), name, values as Tuple);
+  return define(
+    scope.child({ unit: { ...scope.unit, ...target, count: 0 }, linter: undefined }),
+    name,
+    values as Tuple,
+  );
 });
 
 /** Whether a script replaces a module that the lines before this one still use. */
@@ -354,6 +370,7 @@ export function compileDefmodule(node: Call, scope: Scope): Operand {
     keywordsIn(node.args[1])?.get("do") ?? scope.fail('missing :do option in "defmodule"', node.line);
   const name = nameOf(argument(node, 0), scope);
   const here = scope.beforeRun().child({ line: node.line || scope.line, depth: 0 });
+  scope.markVariablesUsed();
   if (scope.isTopLevel && !isReplacement(name, scope) && !needsRunningShell(body, scope))
     return defineNow(scope, () =>
       defineModule(name.kind === "literal" ? name.value : evaluate(name, here, [])[0], body, here, []),

@@ -98,7 +98,10 @@ class Matcher {
     if (pattern.kind === "variable") {
       const earlier = this.bound.get(keyOf(pattern));
       if (earlier === undefined) this.bound.set(keyOf(pattern), [pattern, operand]);
-      else this.require(sameTest(builder, operand, earlier[1]));
+      else {
+        this.scope.linter?.noteUse(earlier[0]);
+        this.require(sameTest(builder, operand, earlier[1]));
+      }
     } else if (pattern.kind === "list") this.matchList(pattern.items, operand);
     else if (pattern.kind === "call") this.matchCall(pattern, operand);
     else if (isMap(pattern.value))

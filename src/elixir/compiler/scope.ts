@@ -1,6 +1,7 @@
 /** What is known at a place in the source: variables, aliases, imports, and the module and function being compiled. */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import type { Linter } from "../lints/linter.ts";
 import { lineProbe } from "../runtime/line-probes.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import type { Definition, ElixirModule } from "../runtime/modules.ts";
@@ -99,6 +100,8 @@ export class Scope {
   line = 1;
   /** How many expressions enclose this place. */
   depth = 0;
+  /** Undefined unless this is the user's own code. */
+  linter: Linter | undefined = undefined;
 
   constructor(unit: Unit, builder: Builder) {
     this.unit = unit;
@@ -166,6 +169,7 @@ export class Scope {
 
   bind(variable: Variable, operand: Operand, early?: Binding["early"]): void {
     const { builder, bindings } = this;
+    this.linter?.noteBinding(variable, () => this.has(variable));
     this.bindings = { key: keyOf(variable), variable, operand, builder, early, next: bindings };
   }
 
@@ -178,14 +182,24 @@ export class Scope {
   }
 
   has(variable: Variable): boolean {
-    return this.visible().some(({ key }) => key === keyOf(variable));
+    return this.find(variable) !== undefined;
   }
 
-  read(variable: Variable): Operand {
+  private find(variable: Variable): Binding | undefined {
     const key = keyOf(variable);
     let binding = this.bindings;
     while (binding !== undefined && binding.key !== key) binding = binding.next;
-    if (binding === undefined) this.fail(`undefined variable "${variable.name}"`, variable.line);
+    return binding;
+  }
+
+  /** For where other code may read any variable later: in a module's body, or at the console. */
+  markVariablesUsed(): void {
+    for (let one = this.bindings; one !== undefined; one = one.next) this.linter?.noteUse(one.variable);
+  }
+
+  read(variable: Variable): Operand {
+    const binding = this.find(variable) ?? this.fail(`undefined variable "${variable.name}"`, variable.line);
+    this.linter?.noteUse(binding.variable);
     this.unit.variablesRead?.add(binding.variable);
     if (binding.builder !== undefined) return operandIn(this.builder, binding);
     const value = binding.early?.();
@@ -227,6 +241,7 @@ export class Scope {
   warnUnsupported(what: string, line: number): Problem {
     const problem = { file: this.unit.file, line: line || this.line, message: what };
     this.unit.unsupported.push(problem);
+    if (this.linter !== undefined) this.linter.isComplete = false;
     return problem;
   }
 
@@ -243,6 +258,7 @@ export class Scope {
    */
   causeOf(thrown: unknown, known: number): Problem {
     if (!(thrown instanceof CompileError)) throw thrown;
+    if (this.linter !== undefined) this.linter.isComplete = false;
     const { unsupported, file } = this.unit;
     const [first] = thrown.problems;
     if (thrown.kind === "unsupported" && first !== undefined) {

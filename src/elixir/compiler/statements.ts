@@ -5,6 +5,8 @@
  * Variables are `$0`, `$1` … in the order in which they were made, and all are declared at the top.
  */
 
+import type { Term } from "../../engine/kernel/index.ts";
+
 export interface CallStatement {
   readonly kind: "call";
   readonly target: string;
@@ -12,6 +14,8 @@ export interface CallStatement {
   readonly site: string;
   /** How many variables there were before it. */
   readonly variables: number;
+  /** In the user's code, the stack trace entry of the call's place. */
+  readonly caller: Term;
 }
 
 export type Statement =

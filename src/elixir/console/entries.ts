@@ -114,6 +114,7 @@ function compileBody(scope: Scope, ast: Ast, valuesPattern: Ast): string[] {
   scope.value(call("=", [valuesPattern, TAKE_VALUES]));
   const result = builder.named(scope.value(ast));
   const kept = ownBindings(scope);
+  scope.markVariablesUsed();
   builder.add({ kind: "exit", code: `return [${result},[${kept.map(({ operand }) => operand).join(",")}]]` });
   return kept.map(({ variable }) => variable.name);
 }

@@ -15,7 +15,10 @@ import {
   CONSOLE_TABLE,
   type ConsoleFact,
   ENTRY_COUNT_ROW,
+  type EntryLints,
   EVALUATOR_LABEL,
+  LINT_LOG,
+  type SourceWarning,
 } from "../../engine/world/console.ts";
 import type { NativeModule } from "../natives/native-module.ts";
 import { CHANGE_KINDS, changeCode, withChanges } from "../runtime/code-changes.ts";
@@ -129,12 +132,18 @@ function compile(ctx: Context, source: EntrySource, parse: Parse): Term {
     entry = compileHistory(history, scenarioProgram(ctx.code), parse).at(-1) as Entry;
   } catch (thrown) {
     if (!(thrown instanceof CompileError)) throw thrown;
-    // The text is part of the run, and stored runs have no hint after a missing terminator.
-    const [firstLine = ""] = thrown.message.split("\n");
-    const message = thrown.kind === "TokenMissingError" ? firstLine : thrown.message;
+    // The text is part of the run, and stored runs have neither advice nor a hint after a missing terminator.
+    const error = sinceEdition(5) ? thrown : (thrown.withoutAdvice ?? thrown);
+    const [firstLine = ""] = error.message.split("\n");
+    const message = error.kind === "TokenMissingError" ? firstLine : error.message;
     return ["error", stringOf(message.replace("this program uses", "this entry uses"))];
   }
-  const { program, isKept } = entry;
+  const { program, isKept, lints } = entry;
+  if (lints.length > 0)
+    ctx.observe(LINT_LOG, "now", {
+      number: source[0],
+      lints: lints as readonly SourceWarning[],
+    } satisfies EntryLints);
   for (const name of entry.atoms) putStored(ctx, NODE_STORE, ["atom", name], true);
   if (isKept) {
     CONSOLE_PROGRAMS.set(program.id, program);

@@ -23,6 +23,7 @@ import { type Ast, isCall } from "../syntax/ast.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import { readSource } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
+import { withAdvice } from "../syntax/typing-mistakes.ts";
 import { stringOf } from "../terms/binaries.ts";
 import { moduleText, type Tuple } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -45,11 +46,15 @@ function scriptsAmong(files: readonly ProjectFile[], parse: Parse): ProjectFile[
   const sources = files.filter(({ file }) => isElixirFile(file) && !/(^|\/)(config|deps)\//.test(file));
   if (sources.some(({ file, text }) => isMixFile(file) || /^\s*use MABEAM\.Simulation\b/m.test(text)))
     return [];
-  return withoutRequiredFiles(sources).filter(
-    (source) =>
-      (sources.length === 1 || source.file.endsWith(".exs")) &&
-      isScript(statementsOf(readSource(source, parse))),
-  );
+  try {
+    return withoutRequiredFiles(sources).filter(
+      (source) =>
+        (sources.length === 1 || source.file.endsWith(".exs")) &&
+        isScript(statementsOf(readSource(source, parse))),
+    );
+  } catch (thrown) {
+    throw withAdvice(thrown, sources);
+  }
 }
 
 /** The project's `.iex.exs`. */
@@ -88,11 +93,13 @@ export function compileSession(files: readonly ProjectFile[], parse: Parse): Com
     program.mayChange = true;
     if (disk !== undefined) PROJECT_DISKS.set(program, disk);
     SESSION_SCRIPTS.set(program, scripts);
+    const all = [project, ...scripts];
     return {
       ...project,
       program,
       notes,
-      warnings: [project, ...scripts].flatMap(({ warnings }) => warnings),
+      warnings: all.flatMap(({ warnings }) => warnings),
+      lints: all.flatMap(({ lints }) => lints),
     };
   });
 }
@@ -162,6 +169,7 @@ export function sessionStart(project: CompiledProject, { boot, notes }: Applicat
   const session: ConsoleSession = {
     scriptEntries: scripts.map(entryOf),
     files: new Set([...project.ownFiles, ...scripts.map(({ file }) => file)]),
+    lints: project.lints,
     suggest: (node, entries) =>
       suggestCalls(node, (program) => ownModules(project, program), {
         scripts: scripts.flatMap((one) => (entries.includes(entryOf(one)) ? one.text : [])),

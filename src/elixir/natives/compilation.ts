@@ -38,10 +38,18 @@ const DOCS = ["doc", "moduledoc", "typedoc"];
 /** They are not kept. */
 const TYPESPECS = ["spec", "type", "typep", "opaque", "callback", "macrocallback"];
 
-/** As `@name` reads it. */
 function attribute(module: Term, key: Term, otherwise: Term = null): Term {
   const value = openModule(module, "get_attribute/2").attributes.get(atomArgument(key, 2));
   return value === undefined ? otherwise : value;
+}
+
+const currentLine = (): Term => (isTuple(MACHINE.at) ? keywordValue(MACHINE.at[3], "line") : 0);
+
+/** As `@name` reads it in a module's body. */
+function readAttribute(module: Term, key: Term): Term {
+  const { attributes, linter } = openModule(module, "get_attribute/2");
+  if (!attributes.has(key as string)) linter?.noteUndefinedAttribute(String(key), Number(currentLine()));
+  return attribute(module, key);
 }
 
 function getAttribute(module: Term, key: Term, otherwise: Term = null): Term {
@@ -70,8 +78,7 @@ function putAttribute(module: Term, key: Term, given: Term): Term {
   const isDoc = DOCS.includes(name);
   // A keyword list is metadata beside the text.
   if (isDoc && isList(given)) return "ok";
-  const [line, value] =
-    isDoc && isTuple(given) ? given : [isTuple(MACHINE.at) ? keywordValue(MACHINE.at[3], "line") : 0, given];
+  const [line, value] = isDoc && isTuple(given) ? given : [currentLine(), given];
   if ((name === "doc" || name === "moduledoc") && isBinary(value) && MACHINE.at !== null) {
     open.module.docs ??= [];
     open.module.docs.push({ subject: name === "doc" ? null : name, at: MACHINE.at, text: value });
@@ -85,6 +92,7 @@ function putAttribute(module: Term, key: Term, given: Term): Term {
 function registerAttribute(module: Term, key: Term, options: Term): Term {
   const open = openModule(module, "register_attribute/3");
   const name = atomArgument(key, 2);
+  open.linter?.registered.add(name);
   if (keywordValue(options, "accumulate") === true && !open.accumulating.has(name)) {
     open.accumulating.add(name);
     open.attributes = new Map(open.attributes).set(name, EMPTY);
@@ -245,7 +253,7 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
   {
     name: "elixir",
     functions: {
-      "attribute/2": attribute,
+      "attribute/2": readAttribute,
       "put_callback/4": putCallback,
       "real_module?/1": (name) => typeof name === "string" && isKnownPartOfElixir(name),
       "compiled?/1": (name) => requireModule(atomArgument(name)) !== undefined,

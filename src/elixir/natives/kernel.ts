@@ -2,7 +2,7 @@
 
 import { error, exit, raiseThrow, type Term } from "../../engine/kernel/index.ts";
 import { callFun, callRemote, externalFun, publicModule } from "../runtime/closures.ts";
-import { badArgument, currentStack, reraise } from "../runtime/errors.ts";
+import { badArgument, currentStack } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import {
   findExported,
@@ -12,6 +12,7 @@ import {
   refuseUnknownExport,
 } from "../runtime/modules.ts";
 import { isAbsentOnPeer } from "../runtime/peer-code.ts";
+import { raiseWithStack } from "../runtime/stack-trace.ts";
 import { adopted } from "../terms/foreign.ts";
 import * as kinds from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -94,7 +95,9 @@ export const KERNEL_MODULES: readonly NativeModule[] = [
       "error/1": error,
       "error/2": error,
       "raise/3": (kind, reason, stack) =>
-        kind === "error" || kind === "exit" || kind === "throw" ? reraise([kind, reason, stack]) : "badarg",
+        kind === "error" || kind === "exit" || kind === "throw"
+          ? raiseWithStack(kind, reason, stack)
+          : "badarg",
       "setelement/3": (index, tuple, value) => putElement(tuple, index, value, 1),
       "insert_element/3": (position, tuple, item) => {
         const items = tupleArgument(tuple, 2);

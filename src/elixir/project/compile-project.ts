@@ -18,6 +18,7 @@ import { atCompileTime } from "../runtime/execution.ts";
 import { activate, type ElixirModule, EMPTY_PROGRAM, linkTo, type Program } from "../runtime/modules.ts";
 import { CompileError, type Problem } from "../syntax/compile-error.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
+import { withAdvice } from "../syntax/typing-mistakes.ts";
 import type { Fun, Tuple } from "../terms/kinds.ts";
 import { EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { ProjectFile } from "./bundle.ts";
@@ -182,6 +183,7 @@ function compileAll(build: Build, notes: string[]): CompiledProject {
     program,
     main,
     warnings: withoutConsequences(check(compilation), program),
+    lints: compilation.lints.flatMap((one) => (ownFiles.has(one.file) ? one.collect() : [])),
     applications: projects.flatMap(({ app }) => app ?? []),
     specifications,
     withCallback: projects.flatMap(
@@ -234,7 +236,8 @@ export function compileProject(
   const notes: string[] = [];
   try {
     return atCompileTime(() => compileAll({ compilation, files, manifest, disk, environment }, notes));
-  } catch (thrown) {
+  } catch (cause) {
+    const thrown = withAdvice(cause, files);
     if (thrown instanceof CompileError) thrown.message = [thrown.message, ...notes].join("\n");
     throw thrown;
   } finally {

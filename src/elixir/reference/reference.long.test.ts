@@ -71,3 +71,17 @@ it.each(seeds.map((seed) => [`${PROGRAMS}/${scripts[seed % scripts.length]}`, se
     expect(stdout + (status === 0 ? "" : `[exit code ${status}]\n`)).toBe(recorded);
   },
 );
+
+const LINT_CASES = "src/elixir/lints/cases";
+
+it.each(readdirSync(LINT_CASES).filter((name) => name.endsWith(".exs")))(
+  "has recorded Elixir's warnings for %s",
+  (name) => {
+    const path = `${LINT_CASES}/${name}`;
+    const printed = execFileSync("elixir", ["src/elixir/reference/record-warnings.exs", path], {
+      env,
+      encoding: "utf8",
+    });
+    expect(printed).toBe(readFileSync(path.replace(/exs$/, "out"), "utf8"));
+  },
+);

@@ -1,7 +1,7 @@
 /** Raising and catching. Reasons are Erlang's; `Exception.normalize/3` makes exception structs of them. */
 
 /**
- * A stack trace has only your last line and the function that failed. The texts of some argument errors differ.
+ * The texts of some argument errors differ.
  *
  * @difference Values and printing
  */

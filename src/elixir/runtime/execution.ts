@@ -134,8 +134,9 @@ export class Execution {
 
   /** False when the frame's code was suspended. */
   private resume(frame: Tuple): boolean {
-    const { raised, value } = this;
     const site = codeById(SITES, frame[0] as string);
+    if (this.raised !== undefined && site.trace !== undefined) this.raised = site.trace(this.raised);
+    const { raised, value } = this;
     if (raised !== undefined && !site.catches) return true;
     this.raised = undefined;
     this.value = null;

@@ -19,6 +19,8 @@ export class CompileError extends Error {
   readonly problems: readonly Problem[];
   /** The innermost module that was being defined. */
   module: string | undefined;
+  /** Of the advice on a common mistake: the error that it replaces. */
+  withoutAdvice: CompileError | undefined;
 
   constructor(kind: string, problems: readonly Problem[]) {
     const lines = problems.map(({ file, line, message, isUnsupported }) => {

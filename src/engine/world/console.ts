@@ -88,6 +88,16 @@ export type CellDependencies = {
 /** Its facts are `{number, dependencies}`, for each entry that is a cell and has compiled. Filed by time. */
 export const CELL_LOG: ObservationLog = { name: "console cells", keysKept: 500 };
 
+/** A warning of the compiler. */
+export type SourceWarning = { readonly file: string; readonly line: number; readonly message: string };
+export type EntryLints = { readonly number: number; readonly lints: readonly SourceWarning[] };
+/** Has the `EntryLints` of entries, such as an unused variable. They are no part of the run either. Filed by time. */
+export const LINT_LOG: ObservationLog = { name: "console lints", keysKept: 300 };
+
+/** As Elixir prints it, without the excerpt. */
+export const warningText = ({ file, line, message }: SourceWarning): string =>
+  `warning: ${message}\n  ${file}:${line}\n`;
+
 export interface Completions {
   /** The end of the text, which a choice replaces. */
   readonly prefix: string;
@@ -114,6 +124,8 @@ export interface ConsoleSession {
   readonly scriptEntries: readonly string[];
   /** The paths of the user's source files. */
   readonly files: ReadonlySet<string>;
+  /** The compiler's warnings about those files that the run itself does not print. */
+  readonly lints: readonly SourceWarning[];
   /** Likely next calls, after these entries have succeeded. It does not touch the node. */
   readonly suggest: (node: Node, entries: readonly string[]) => readonly string[];
 }

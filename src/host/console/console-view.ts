@@ -89,13 +89,15 @@ function newest(lines: readonly ConsoleLine[]): readonly ConsoleLine[] {
   return lines.slice(lastTooMany + 1).slice(-LINES_MAX);
 }
 
+const isPlain = ({ figure, lint }: ConsoleLine): boolean => figure === undefined && lint === undefined;
+
 /** `IO.write` continues the line before it. */
 function joinOutput(lines: readonly ConsoleLine[]): readonly ConsoleLine[] {
   const joined: ConsoleLine[] = [];
   for (const line of lines) {
     const last = joined.at(-1);
     const isOutput = line.kind === "stdio" || line.kind === "stderr";
-    if (isOutput && last?.kind === line.kind && last.node === line.node && !last.figure && !line.figure)
+    if (isOutput && last?.kind === line.kind && last.node === line.node && isPlain(last) && isPlain(line))
       joined[joined.length - 1] = { ...last, text: last.text + line.text };
     else joined.push(line);
   }

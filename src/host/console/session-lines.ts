@@ -26,7 +26,8 @@ export function withSource(lines: readonly ConsoleLine[], node: Node): readonly 
   return lines.map((line) => {
     if (line.kind === "entry" && line.text === session.scriptEntries[line.number - 1])
       return { ...line, isScript: true };
-    const place = placeIn(line, session.files);
+    // The editor marks all lints at once.
+    const place = line.lint ? undefined : placeIn(line, session.files);
     return place === undefined ? line : { ...line, place };
   });
 }

@@ -1,6 +1,7 @@
 /** Loads a user's Elixir file or project bundle as a scenario. What it contains decides which kind. */
 
 import {
+  type CompiledProject,
   CompileError,
   type Elixir,
   featureOptionsOf,
@@ -60,33 +61,50 @@ export async function withElixir<T>(
   }
 }
 
+/** The editor and the command line show a scenario's `loadNotes`, which are no part of its summary or its run. */
+function withLints(scenario: Scenario, { lints }: CompiledProject): Scenario {
+  const notes = lints.map(({ file, line, message }) => `${file}:${line}: ${message}`);
+  if (notes.length === 0) return scenario;
+  return adaptScenario(scenario, (one) => ({ ...one, loadNotes: [...(one.loadNotes ?? []), ...notes] }));
+}
+
+function scenarioOfProject(
+  project: CompiledProject,
+  files: readonly ProjectFile[],
+  fileName: string,
+): Scenario {
+  const lab = solutionOf(project, fileName)?.lab;
+  if (lab !== undefined) throw new CodeError(fileName, undefined, needsItsLab(lab));
+  const read = codeReadOf(project, fileName);
+  const team = definesAgents(files.filter(isSource)) ? teamOf(project) : undefined;
+  if (team !== undefined) return adaptScenario(teamScenario(project, team), (one) => ({ ...one, ...read }));
+  const policy = policyOf(project, files);
+  if (policy !== undefined) {
+    refuseUnsupported(project.warnings);
+    return { ...elixirPolicyScenario(policy, fileName), ...read };
+  }
+  const application = applicationIn(project, fileName);
+  const feature = featureOptionsOf(project, application.simulation ?? "", files);
+  if (feature === undefined) return applicationScenario(project, application, fileName);
+  return adaptScenario(platformScenario(project, application, feature), (one) => ({ ...one, ...read }));
+}
+
 /** Rejects with a `CodeError`. */
 export async function scenarioOfElixir(code: UserCode): Promise<Scenario> {
   // A script runs without any input, and the console brings the observer of its messages.
   if (isSessionFile(code.fileName)) await loadConsole();
   const fileName = sourceFileName(code.fileName);
   return withElixir({ ...code, fileName }, (elixir, files) => {
-    const sources = files.filter(isSource);
-    const isOnPlatform = runsOnPlatform(sources);
+    const isOnPlatform = runsOnPlatform(files.filter(isSource));
     const isSession = isSessionFile(code.fileName) && !isOnPlatform;
     const session = isSession ? sessionScenario(elixir, files, fileName) : undefined;
     if (session !== undefined) return session;
-    if (isTestBundle(files)) return testScenario(compileTests(elixir, files), fileName);
-    const project = isOnPlatform ? compileForPlatform(elixir, files) : elixir.compileProject(files);
-    const lab = solutionOf(project, fileName)?.lab;
-    if (lab !== undefined) throw new CodeError(fileName, undefined, needsItsLab(lab));
-    const read = codeReadOf(project, fileName);
-    const team = definesAgents(sources) ? teamOf(project) : undefined;
-    if (team !== undefined) return adaptScenario(teamScenario(project, team), (one) => ({ ...one, ...read }));
-    const policy = policyOf(project, files);
-    if (policy !== undefined) {
-      refuseUnsupported(project.warnings);
-      return { ...elixirPolicyScenario(policy, fileName), ...read };
+    if (isTestBundle(files)) {
+      const suite = compileTests(elixir, files);
+      return withLints(testScenario(suite, fileName), suite.project);
     }
-    const application = applicationIn(project, fileName);
-    const feature = featureOptionsOf(project, application.simulation ?? "", files);
-    if (feature === undefined) return applicationScenario(project, application, fileName);
-    return adaptScenario(platformScenario(project, application, feature), (one) => ({ ...one, ...read }));
+    const project = isOnPlatform ? compileForPlatform(elixir, files) : elixir.compileProject(files);
+    return withLints(scenarioOfProject(project, files, fileName), project);
   });
 }
 

@@ -21,7 +21,7 @@ interface CodeViewProps {
   readonly label: string;
   /** Must keep its identity. */
   readonly language: Extension;
-  /** Lines with errors. The first is scrolled into view. Must keep its identity. */
+  /** Lines with errors and warnings. The first error is scrolled into view. Must keep its identity. */
   readonly marks?: readonly Mark[];
   /** Each new object moves the cursor there. */
   readonly place?: Place | undefined;
@@ -132,18 +132,23 @@ function replaceText(view: EditorView, text: string): void {
 function markLines(view: EditorView, marks: readonly Mark[]): void {
   const notes = new Map<number, string>();
   for (const { line, note } of marks) notes.set(line, [notes.get(line), note].filter(Boolean).join("; "));
+  const mistakes = marks.filter(({ isWarning }) => !isWarning);
+  const attributesOf = (line: number, note: string): Record<string, string> => ({
+    "data-note": note,
+    "data-tone": mistakes.some((mark) => mark.line === line) ? "error" : "warning",
+  });
   const decorations = EditorView.decorations.compute(["doc"], ({ doc }) => {
     const ranges = [...notes]
       .filter(([line]) => line >= 1 && line <= doc.lines)
       .map(([line, note]) =>
-        Decoration.line({ class: "editor-error-line", attributes: { "data-note": note } }).range(
+        Decoration.line({ class: "editor-error-line", attributes: attributesOf(line, note) }).range(
           doc.line(line).from,
         ),
       );
     return Decoration.set(ranges, true);
   });
   view.dispatch({ effects: errors.reconfigure(decorations) });
-  if (marks[0] !== undefined) goTo(view, marks[0].line);
+  if (mistakes[0] !== undefined) goTo(view, mistakes[0].line);
 }
 
 function goTo(view: EditorView, line: number): void {

@@ -9,6 +9,8 @@ export interface Mark {
   readonly line: number;
   /** Shown beside the line. */
   readonly note?: string;
+  /** The code runs in spite of it, so the cursor does not go there. */
+  readonly isWarning?: boolean;
 }
 
 /** One line of an error's text. `place` is its `file:line`, if that is in the draft. */

@@ -4,6 +4,7 @@ import { type ReactNode, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { pluralize } from "../../engine/base/index.ts";
+import type { SourceWarning } from "../../engine/world/console.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { CodeView, type Place } from "../editor/code-view.tsx";
 import { draftStore, saveDraft, UNSAVED, useIsUnsaved } from "../editor/drafts.ts";
@@ -53,7 +54,7 @@ export function CodeCard({ runs, groups, selected, select }: CodeCardProps): Rea
           <Notebook key={fileName} {...{ fileName, text, groups, selected, select }} isLive={runs.isLive} />
         </div>
       ) : (
-        <Source key={openings} {...{ draft, error, selected }} isRunning={runs.isLive && !isEdited} />
+        <Source key={openings} {...{ draft, error, groups, selected }} isRunning={runs.isLive && !isEdited} />
       )}
       {(isUnsaved || (isNotebook && error)) && (
         <p className="editor-error" role="alert">
@@ -68,12 +69,13 @@ interface SourceProps {
   readonly draft: UserCode;
   /** Why this text did not start. */
   readonly error: string | undefined;
+  readonly groups: readonly EntryGroup[];
   readonly selected: EntryGroup | undefined;
   /** Whether this very text is the code of the open run. */
   readonly isRunning: boolean;
 }
 
-function Source({ draft, error, selected, isRunning }: SourceProps): ReactNode {
+function Source({ draft, error, groups, selected, isRunning }: SourceProps): ReactNode {
   const session = useSession();
   const [place, setPlace] = useState<Place>();
   const goTo = (line: number): void => setPlace({ line });
@@ -83,9 +85,10 @@ function Source({ draft, error, selected, isRunning }: SourceProps): ReactNode {
   );
   const errorLines = useMemo(() => (error === undefined ? [] : errorLinesOf(draft, error)), [draft, error]);
   const raised = useRaised(draft, isRunning ? selected : undefined);
+  const lints = useLints(draft, isRunning ? groups[0] : undefined);
   const marks = useMemo(
-    () => (raised ? [raised] : errorLines.flatMap((line) => line.place ?? [])),
-    [errorLines, raised],
+    () => [...(raised ? [raised] : errorLines.flatMap((line) => line.place ?? [])), ...lints],
+    [errorLines, raised, lints],
   );
   const lack = whyOnlyTreeRuns(error ?? [violation, ...notes].join("\n"));
   return (
@@ -129,4 +132,17 @@ function useRaised({ fileName, text }: UserCode, group: EntryGroup | undefined):
       line === undefined ? undefined : { line: (fileOffsetsOf(fileName, text).get(file) ?? 0) + line, note },
     [fileName, text, file, line, note],
   );
+}
+
+/** The compiler's warnings about the draft, with which the console begins. */
+function useLints({ fileName, text }: UserCode, first: EntryGroup | undefined): readonly Mark[] {
+  // The lines are new objects after each entry, and new marks would move the cursor to an error again.
+  const json = JSON.stringify(first?.lines.flatMap(({ lint }) => lint ?? []) ?? []);
+  return useMemo(() => {
+    const offsets = fileOffsetsOf(fileName, text);
+    return (JSON.parse(json) as SourceWarning[]).flatMap(({ file, line, message }) => {
+      const offset = offsets.get(file);
+      return offset === undefined ? [] : { line: offset + line, note: message, isWarning: true };
+    });
+  }, [fileName, text, json]);
 }

@@ -1,0 +1,201 @@
+/**
+ * Collects Elixir's warnings about code that compiles but is probably wrong. The compiler tells it what it has bound, read,
+ * defined and called.
+ *
+ * Invariants: no lint is false, so generated code and modules that use something unsupported get none. A lint is no part of a
+ * run, and collecting it compiles nothing further, because the order of compilation decides the ids of closures.
+ */
+
+/**
+ * Six kinds of Elixir's warnings are given: an unused variable or private function, a clause after one whose arguments are all
+ * variables, clauses that are not together, an undefined attribute, and `@impl` on a function that is no callback. Code that a
+ * macro generates or that is compiled during the run gets none, and neither does a module that uses something unsupported.
+ *
+ * @difference Compilation
+ */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import type { Definition, ElixirModule } from "../runtime/modules.ts";
+import type { Ast, Variable } from "../syntax/ast.ts";
+import type { Problem } from "../syntax/compile-error.ts";
+import { callbackChecker } from "./callbacks.ts";
+import { type ClauseHead, outermost, type UnreachableClause, unreachableClauses } from "./clauses.ts";
+
+export type Lint = Pick<Problem, "line" | "message">;
+
+/** A `def` as it stands in the source. */
+export interface WrittenDefinition extends ClauseHead {
+  readonly definition: Definition;
+  /** How many of its arguments have defaults. */
+  readonly defaults: number;
+  /** The value of the `@impl` before it. */
+  readonly impl: Term;
+  /** How many clauses the function has before it, generated ones included. */
+  readonly clausesBefore: number;
+  readonly hasUnquote: boolean;
+}
+
+/** Elixir or ExUnit defines these, and the library may not. */
+const BUILT_IN_ATTRIBUTE =
+  /^(_.*|ex_unit_.*|(module|type|short)?doc|spec|typep?|opaque|(macro)?callback|impl|(module|describe)?tag|vsn|file|nifs)$/;
+
+const IF_SHADOWING =
+  "there is a variable with the same name in the context, use the pin operator (^) to match on it or prefix this variable with underscore if it is not meant to be used";
+const IF_NEW = "if the variable is not meant to be used, prefix it with an underscore";
+
+/** A macro returns copies of its arguments, so a variable that has passed through one is known only by its line and name. */
+const identityOf = (variable: Variable): unknown =>
+  variable.meta === undefined ? variable : `${variable.line} ${variable.name}`;
+
+/** One of the user's source files. */
+export class FileLints {
+  readonly file: string;
+  /** For the code outside its modules. */
+  readonly topLevel: Linter = new Linter(this);
+  /** Of the modules that have compiled. They are asked last, because a behaviour may come after its implementation. */
+  readonly modules: (() => Lint[])[] = [];
+  private readonly names = new Set<string>();
+
+  constructor(file: string) {
+    this.file = file;
+  }
+
+  /** Takes each node of the source. */
+  noteWritten(ast: Ast): void {
+    if (ast.kind === "variable") this.names.add(`${ast.line} ${ast.name}`);
+    if (ast.kind === "call" && typeof ast.target === "string") this.names.add(`${ast.line} ${ast.target}`);
+  }
+
+  /** Generated code has the line of its macro's call, where this name is unlikely to stand. */
+  isWritten(name: string, line: number): boolean {
+    return this.names.has(`${line} ${name}`);
+  }
+
+  /** By line. Call it once, while the program is active. */
+  collect(): Problem[] {
+    const all = [...this.modules.splice(0).flatMap((lints) => lints()), ...this.topLevel.inBody()];
+    const distinct = new Map(
+      all.map((lint) => [`${lint.line} ${lint.message}`, { file: this.file, ...lint }]),
+    );
+    return [...distinct.values()].sort((a, b) => a.line - b.line);
+  }
+}
+
+/** One module, or the code outside any. */
+export class Linter {
+  readonly source: FileLints;
+  /** False once something was unsupported. Code may then have been left out, with its uses of variables and functions. */
+  isComplete = true;
+  /** Attributes that may be read without a value. */
+  readonly registered = new Set<string>();
+  /** Null for one that was read. */
+  private readonly variables = new Map<unknown, Lint | null>();
+  private readonly attributes: Lint[] = [];
+  private readonly definitions: WrittenDefinition[] = [];
+  private readonly callees = new Map<Definition, Set<Definition>>();
+  private readonly clauses: (readonly [Definition, UnreachableClause])[] = [];
+
+  constructor(source: FileLints) {
+    this.source = source;
+  }
+
+  noteBinding(variable: Variable, isShadowing: () => boolean): void {
+    const { name, line, context } = variable;
+    if (context !== null || name.startsWith("_") || !this.source.isWritten(name, line)) return;
+    // The patterns of `receive` and `rescue` are compiled more than once.
+    if (this.variables.has(identityOf(variable))) return;
+    const message = `variable "${name}" is unused (${isShadowing() ? IF_SHADOWING : IF_NEW})`;
+    this.variables.set(identityOf(variable), { line, message });
+  }
+
+  noteUse(variable: Variable): void {
+    this.variables.set(identityOf(variable), null);
+  }
+
+  noteUndefinedAttribute(name: string, line: number): void {
+    if (BUILT_IN_ATTRIBUTE.test(name) || this.registered.has(name) || !this.source.isWritten(name, line))
+      return;
+    const message = `undefined module attribute @${name}, please remove access to @${name} or explicitly set it before access`;
+    this.attributes.push({ line, message });
+  }
+
+  noteDefinition(written: WrittenDefinition): void {
+    const words = [written.definition.kind, "defguard", "defguardp"];
+    if (words.some((word) => this.source.isWritten(word, written.line))) this.definitions.push(written);
+  }
+
+  noteCall(caller: Definition | undefined, callee: Definition): void {
+    if (caller?.module === callee.module)
+      this.callees.set(caller, (this.callees.get(caller) ?? new Set<Definition>()).add(callee));
+  }
+
+  /** Of a `case`, `fn`, `receive` or `with`. Elixir checks them only in a function. */
+  noteClauses(owner: Definition | undefined, clauses: readonly ClauseHead[]): void {
+    if (owner === undefined) return;
+    for (const lint of unreachableClauses(clauses, "this clause")) this.clauses.push([owner, lint]);
+  }
+
+  inBody(): Lint[] {
+    return this.isComplete
+      ? [...[...this.variables.values()].flatMap((lint) => lint ?? []), ...this.attributes]
+      : [];
+  }
+
+  /** `calledByName` are private functions that need no caller: that of `@on_load`, and overridable ones. */
+  finishModule(module: ElixirModule, calledByName: readonly string[]): void {
+    if (!this.isComplete) return;
+    const reached = new Set(
+      [...module.functions].flatMap(([key, one]) =>
+        one.kind !== "defp" || calledByName.includes(key) ? one : [],
+      ),
+    );
+    for (const caller of reached) for (const callee of this.callees.get(caller) ?? []) reached.add(callee);
+    // Elixir drops other functions before it checks their clauses.
+    const isKept = (one: Definition): boolean => reached.has(one) && one.kind !== "defmacrop";
+    const unreachable = this.clauses.flatMap(([owner, clause]) => (isKept(owner) ? clause : []));
+    const lints = [...this.inBody(), ...ungroupedClauses(this.definitions, this.source.file)];
+    for (const [definition, written] of byDefinition(this.definitions)) {
+      const key = keyOf(definition);
+      if (isKept(definition)) unreachable.push(...unreachableClauses(written, `this clause for ${key}`));
+      else if (definition.kind === "defp" && module.functions.get(key) === definition)
+        lints.push({ line: definition.line ?? 0, message: `function ${key} is unused` });
+    }
+    lints.push(...outermost(unreachable));
+    const check = callbackChecker(module);
+    this.source.modules.push(() => [...lints, ...this.definitions.flatMap(check)]);
+  }
+}
+
+const keyOf = ({ name, arity }: Definition): string => `${name}/${arity}`;
+
+function byDefinition(all: readonly WrittenDefinition[]): Map<Definition, WrittenDefinition[]> {
+  const groups = new Map<Definition, WrittenDefinition[]>();
+  for (const written of all) {
+    if (!groups.has(written.definition)) groups.set(written.definition, []);
+    groups.get(written.definition)?.push(written);
+  }
+  return groups;
+}
+
+/** As in Elixir, a definition with `unquote` neither separates clauses nor belongs to a group. */
+function ungroupedClauses(all: readonly WrittenDefinition[], file: string): Lint[] {
+  const latest = new Map<Definition, WrittenDefinition>();
+  let previous: Definition | undefined;
+  return all.flatMap((written) => {
+    const { definition, line, hasUnquote, clausesBefore } = written;
+    const earlier = latest.get(definition);
+    const before = previous;
+    latest.set(definition, written);
+    if (hasUnquote) return [];
+    previous = definition;
+    const followsWritten =
+      earlier !== undefined &&
+      !earlier.hasUnquote &&
+      clausesBefore === earlier.clausesBefore + Number(earlier.body !== undefined);
+    if (!followsWritten || before === definition) return [];
+    const shared = before?.name === definition.name ? "name" : "name and arity (number of arguments)";
+    const head = `"${definition.kind} ${keyOf(definition)}"`;
+    const message = `clauses with the same ${shared} should be grouped together, ${head} was previously defined (${file}:${definition.line})`;
+    return { line, message };
+  });
+}

@@ -1,0 +1,37 @@
+/**
+ * Adds the user's callers to a stack trace while a raise passes through them, so that a call costs nothing for it.
+ *
+ * A stack trace is part of an exit reason, and so of a run's hash. Before edition 5 it has only the user's last line.
+ */
+
+/**
+ * A stack trace has the function that failed and your own callers, without the library's. It ends at the `try` that has
+ * caught it, also after `reraise`. An anonymous function has the name of the function around it.
+ *
+ * @difference Values and printing
+ */
+
+import type { RaiseClass, Term } from "../../engine/kernel/index.ts";
+import { itemsOf, listOf } from "../terms/lists.ts";
+import { same } from "../terms/order.ts";
+import { TracedRaise, traced } from "./errors.ts";
+import { sinceEdition } from "./execution.ts";
+
+/** The BEAM's default `backtrace_depth`. */
+const ENTRIES_MAX = 8;
+
+/** A raise whose stack trace the program has given, as with `:erlang.raise/3`. It gets no further entries. */
+class RaiseWithGivenStack extends TracedRaise {}
+
+export function raiseWithStack(raiseClass: RaiseClass, reason: Term, stack: Term): never {
+  throw new RaiseWithGivenStack(raiseClass, reason, stack);
+}
+
+/** What to throw on, after a call at the place `caller` has thrown. As on the BEAM, direct recursion gives one entry. */
+export function withCaller<Thrown>(thrown: Thrown, caller: Term): Thrown | TracedRaise {
+  if (thrown instanceof RaiseWithGivenStack || !sinceEdition(5)) return thrown;
+  const raised = traced(thrown);
+  const entries = itemsOf(raised.stack) ?? [];
+  if (entries.length >= ENTRIES_MAX || same(entries.at(-1) ?? null, caller)) return raised;
+  return new TracedRaise(raised.class, raised.reason, listOf([...entries, caller]));
+}

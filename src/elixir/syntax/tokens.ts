@@ -1,0 +1,97 @@
+/** Splits Elixir source into tokens without the parser, which is large, and unreliable after a mistake. */
+
+const CLOSERS: ReadonlyMap<string, string> = new Map(
+  Object.entries({ do: "end", fn: "end", "(": ")", "[": "]", "{": "}", "<<": ">>" }),
+);
+const CLOSING: ReadonlySet<string> = new Set(CLOSERS.values());
+
+const WORD = String.raw`[\p{L}_][\p{L}\p{M}\d_@]*[?!]?`;
+const OPERATOR = String.raw`<<<|>>>|<<~|~>>|<<|>>|\.\.\.?|[-+*/=|&^!~\\@.%]+>?|<[-=>~|]?|>=?|::`;
+/** A comment, a character, the start of a quoted text, an atom, a field, a word or key, a number, an operator, or anything else. */
+const TOKEN = new RegExp(
+  [
+    String.raw`#.*|\?\\?[^]`,
+    String.raw`(?<sigil>~(?:[a-z]|[A-Z][A-Z\d]*))(?<opener>"""|'''|["'/|([{<])|(?<quote>"""|'''|["'])`,
+    `:(?:${WORD}|${OPERATOR})|\\.${WORD}|${WORD}(?::(?!\\S))?|\\d\\w*|${OPERATOR}|\\S`,
+  ].join("|"),
+  "gu",
+);
+/** What cannot end an expression. */
+const CONTINUES = /^(?:and|or|not|in|when|::|[^:?].*:|(?!\.\.\.?$|>>$)[-+*/=|&^!~\\@.,%<>]+)$/;
+
+export interface Token {
+  /** Of a quoted text, only its opener; of the rest of one after an interpolation, only the `}`. */
+  readonly text: string;
+  readonly start: number;
+  /** A quoted text ends after its closer, or after the `#{` that interrupts it. */
+  readonly end: number;
+  /** The innermost bracket or block that is open before it. */
+  readonly inside: Token | undefined;
+  readonly quoted?: Quoted;
+}
+
+interface Quoted {
+  readonly closer: string;
+  readonly interpolates: boolean;
+}
+
+export interface Scan {
+  /** Without comments. */
+  readonly tokens: readonly Token[];
+  /** `mismatched`: the last token closes nothing that is open, and the scan has stopped there. */
+  readonly ending: "balanced" | "open" | "open text" | "mismatched";
+}
+
+export const continuesExpression = ({ text }: Token): boolean => CONTINUES.test(text);
+
+/** Where a quoted text ends or an interpolation in it begins. Undefined if neither happens. */
+function skipQuoted(
+  text: string,
+  from: number,
+  quoted: Quoted,
+): { at: number; isClosed: boolean } | undefined {
+  for (let at = from; at < text.length; at++) {
+    if (text[at] === "\\") at++;
+    else if (text.startsWith(quoted.closer, at)) return { at: at + quoted.closer.length, isClosed: true };
+    else if (quoted.interpolates && text.startsWith("#{", at)) return { at: at + 2, isClosed: false };
+  }
+  return undefined;
+}
+
+function quotedBy({ sigil, opener, quote }: Partial<Record<string, string>>): Quoted | undefined {
+  const start = opener ?? quote;
+  if (start === undefined) return undefined;
+  return {
+    closer: start === "<" ? ">" : (CLOSERS.get(start) ?? start),
+    interpolates: !/[A-Z]/.test(sigil ?? ""),
+  };
+}
+
+export function scanTokens(source: string): Scan {
+  const tokens: Token[] = [];
+  /** A quoted text is open during an interpolation, which `}` closes. */
+  const open: Token[] = [];
+  TOKEN.lastIndex = 0;
+  for (let match = TOKEN.exec(source); match !== null; match = TOKEN.exec(source)) {
+    const [text] = match;
+    if (text.startsWith("#")) continue;
+    const inside = open.at(-1);
+    const quoted = text === "}" ? inside?.quoted : quotedBy(match.groups ?? {});
+    const skipped = quoted && skipQuoted(source, TOKEN.lastIndex, quoted);
+    TOKEN.lastIndex = skipped?.at ?? TOKEN.lastIndex;
+    const token: Token = {
+      text,
+      start: match.index,
+      end: TOKEN.lastIndex,
+      inside,
+      ...(quoted && { quoted }),
+    };
+    tokens.push(token);
+    if (quoted !== undefined && skipped === undefined) return { tokens, ending: "open text" };
+    if (CLOSING.has(text) && text !== (inside?.quoted ? "}" : CLOSERS.get(inside?.text ?? "")))
+      return { tokens, ending: "mismatched" };
+    if (CLOSING.has(text)) open.pop();
+    if (CLOSERS.has(text) || skipped?.isClosed === false) open.push(token);
+  }
+  return { tokens, ending: open.length > 0 ? "open" : "balanced" };
+}

@@ -1,0 +1,188 @@
+/**
+ * Advice on common typing mistakes. The grammar reads most of them as something else, so its error, or the compiler's, is
+ * about a consequence and often on another line.
+ *
+ * Invariant: Elixir refuses each text in which a mistake is found. It is asked only after a failure, so it refuses nothing itself.
+ */
+
+import { CompileError } from "./compile-error.ts";
+import type { SourceFile } from "./read-source.ts";
+import { continuesExpression, type Scan, scanTokens, type Token } from "./tokens.ts";
+
+type Mistake = readonly [token: Token, message: string];
+
+/** A token with its neighbours. `before` is undefined at the start of a line. */
+interface Place {
+  readonly source: string;
+  readonly tokens: readonly Token[];
+  readonly index: number;
+  readonly token: Token;
+  readonly before: Token | undefined;
+}
+
+/** These take an argument before their block. */
+const HEAD = /^(def(p|macrop?|module|protocol|impl)?|if|unless|case|for|with)$/;
+const BARE_HEAD = /^(cond|try|receive|quote)$/;
+const RESERVED = /^(do|end|else|after|rescue|catch|when|and|or|not|in)$/;
+const NAME = /^[\p{L}_][\p{L}\p{M}\d_@]*[?!]?$/u;
+const KEY = /^[\p{L}_].*:$/u;
+/** A number, character or atom. */
+const LITERAL = /^(\d|\?|:[\p{L}_])/u;
+
+const lineOf = (source: string, { start }: Token): number => source.slice(0, start).split("\n").length;
+const lineStartOf = (source: string, { start }: Token): number => source.lastIndexOf("\n", start) + 1;
+const restOfLine = (source: string, from: number): string =>
+  /.*/.exec(source.slice(from, from + 200))?.[0] ?? "";
+const indentOf = (source: string, token: Token): number =>
+  restOfLine(source, lineStartOf(source, token)).search(/\S/);
+
+const areOnOneLine = (source: string, first: Token, second: Token): boolean =>
+  !source.slice(first.end, second.start).includes("\n");
+
+/** Unlike a name, it cannot be a call that takes what follows as its argument. */
+function endsValue({ text, quoted, end }: Token, source: string): boolean {
+  if (quoted !== undefined) return source.endsWith(quoted.closer, end);
+  return LITERAL.test(text) || /^([)\]}]|true|false|nil)$/.test(text);
+}
+
+function beginsValue({ text, quoted }: Token): boolean {
+  if (quoted !== undefined) return text !== "}";
+  return LITERAL.test(text) || KEY.test(text) || text === "%" || (NAME.test(text) && !RESERVED.test(text));
+}
+
+/** Whether a word such as `def` or `if` stands before it in its line and brackets, and has no body yet. */
+function followsHead({ source, tokens, index, token }: Place): boolean {
+  const lineStart = lineStartOf(source, token);
+  for (let at = index - 1; (tokens[at]?.start ?? -1) >= lineStart; at--) {
+    const { text, inside } = tokens[at] as Token;
+    if (inside !== token.inside) continue;
+    if (HEAD.test(text)) return at < index - 1;
+    if (BARE_HEAD.test(text) || /^(do:?|->)$/.test(text)) break;
+  }
+  return false;
+}
+
+function misplacedDo(place: Place): string | undefined {
+  const { source, token, before } = place;
+  if (token.text === "do" && before?.text === ",")
+    return 'unexpected comma before "do". Remove it for a block with an "end", or write ", do:" with a colon';
+  if (token.text !== "do:" || before === undefined) return undefined;
+  if (!endsValue(before, source) && !(NAME.test(before.text.replace(/^\./, "")) && followsHead(place)))
+    return undefined;
+  return /^\s*(#.*)?$/.test(restOfLine(source, token.end))
+    ? 'unexpected colon after "do". Remove it for a block with an "end", or write ", do:" with a comma'
+    : 'missing comma before "do:". Write ", do:", or use a block with "do" and "end"';
+}
+
+function keywordWithoutSpace({ source, token: { text, start, end } }: Place): string | undefined {
+  // A sigil's modifiers and the letters of a number are no keyword.
+  if (!NAME.test(text) || !/^:[^:\s]/.test(source.slice(end, end + 2)) || source[start - 1] === ":")
+    return undefined;
+  return `keyword argument must be followed by space after: ${text}:`;
+}
+
+function wrongArrow({ source, token: { text, inside } }: Place): string | undefined {
+  if (text !== "=>" && text !== "->") return undefined;
+  const isInBraces = inside?.text === "{";
+  const isInMap = isInBraces && /%[\w.^@()]*$/.test(source.slice(lineStartOf(source, inside), inside.start));
+  if (text === "->")
+    return isInMap ? 'unexpected "->" in a map. Write "=>" between a key and its value' : undefined;
+  if (isInMap) return undefined;
+  if (isInBraces || inside?.text === "[") return 'unexpected "=>" outside a map. A map begins with "%{"';
+  return 'unexpected "=>" outside a map. A clause has "->" between its pattern and its body';
+}
+
+function textAfterHeredocOpener({ source, token: { text, start, quoted } }: Place): string | undefined {
+  if (quoted?.closer.length !== 3 || text === "}" || restOfLine(source, start + text.length).trim() === "")
+    return undefined;
+  return `heredoc allows only whitespace characters followed by a new line after opening ${quoted.closer}`;
+}
+
+function missingComma({ source, token, before }: Place): string | undefined {
+  if (before === undefined || !endsValue(before, source) || !beginsValue(token)) return undefined;
+  const isModifier = before.quoted !== undefined && before.end === token.start && NAME.test(token.text);
+  if (isModifier) return undefined;
+  return `missing comma or operator before: ${restOfLine(source, token.start).slice(0, 40)}`;
+}
+
+const RULES = [keywordWithoutSpace, misplacedDo, wrongArrow, textAfterHeredocOpener, missingComma];
+
+function firstWrongToken(source: string, tokens: readonly Token[]): Mistake | undefined {
+  for (const [index, token] of tokens.entries()) {
+    const previous = tokens[index - 1];
+    const before = previous !== undefined && areOnOneLine(source, previous, token) ? previous : undefined;
+    for (const rule of RULES) {
+      const message = rule({ source, tokens, index, token, before });
+      if (message !== undefined) return [token, message];
+    }
+  }
+  return undefined;
+}
+
+/** The index of the last token of the statement that begins at `first`. Undefined if the statement has a body. */
+function endWithoutBody(source: string, tokens: readonly Token[], first: number): number | undefined {
+  const { inside } = tokens[first] as Token;
+  for (let at = first; at < tokens.length; at++) {
+    const [token, next] = [tokens[at] as Token, tokens[at + 1]];
+    const isOwn = token.inside === inside || token.inside === tokens[first + 1];
+    if (isOwn && /^do:?$/.test(token.text)) return undefined;
+    if (next === undefined || next.inside !== inside) continue;
+    const goesOn = continuesExpression(token) || /^(when|and|or|do|\|>)$/.test(next.text);
+    if (/^([)\]}]|end)$/.test(next.text) || !(goesOn || areOnOneLine(source, token, next))) return at;
+  }
+  return undefined;
+}
+
+/** The `end` that was meant for a block which begins here, as the indentation tells. */
+function endMeantFor(source: string, tokens: readonly Token[], head: Token, last: number): Token | undefined {
+  const indent = indentOf(source, head);
+  const next = tokens.slice(last + 1).find((token) => {
+    const isSection = /^(else|rescue|catch|after)$/.test(token.text);
+    const isFirstInLine = token.start === lineStartOf(source, token) + indentOf(source, token);
+    return isFirstInLine && !isSection && indentOf(source, token) <= indent;
+  });
+  return next?.text === "end" && indentOf(source, next) === indent ? next : undefined;
+}
+
+/** An `end` has no `do`. A word that needs a block is blamed first, and then any call with an indented body and an `end`. */
+function forgottenDo(source: string, tokens: readonly Token[]): Mistake | undefined {
+  const heads = tokens.flatMap((head, index) => {
+    const isKnown = HEAD.test(head.text) || BARE_HEAD.test(head.text);
+    const isCall = /^[a-z]\w*$/.test(head.text) && !RESERVED.test(head.text) && head.text !== "fn";
+    const beginsLine = isCall && head.start === lineStartOf(source, head) + indentOf(source, head);
+    const last = isKnown || beginsLine ? endWithoutBody(source, tokens, index) : undefined;
+    if (last === undefined) return [];
+    const hasIndentedBody = indentOf(source, tokens[last + 1] as Token) > indentOf(source, head);
+    if (!isKnown && !hasIndentedBody) return [];
+    const end = endMeantFor(source, tokens, head, last);
+    const hasOwnBlock = end?.inside !== undefined && indentOf(source, end.inside) === indentOf(source, end);
+    // A `def` without a body is valid before further clauses.
+    const isCertain = isKnown && !/^def(p|macrop?)?$/.test(head.text) && last > index;
+    const rank = end !== undefined && !hasOwnBlock ? (isKnown ? 0 : 2) : isCertain ? 1 : undefined;
+    return rank === undefined ? [] : { rank, head, last: tokens[last] as Token, end };
+  });
+  const [found] = heads.sort((a, b) => a.rank - b.rank);
+  if (found === undefined) return undefined;
+  const { head, last, end } = found;
+  const hint = end === undefined ? "" : `, so the "end" on line ${lineOf(source, end)} has no matching "do"`;
+  return [last, `missing "do" at the end of this line. Without it "${head.text}" opens no block${hint}`];
+}
+
+function findMistake(source: string, { tokens, ending }: Scan): Mistake | undefined {
+  // After a missing quote, code and text have changed places.
+  if (ending === "open text") return undefined;
+  const hasSpareEnd = ending === "mismatched" && tokens.at(-1)?.text === "end";
+  return firstWrongToken(source, tokens) ?? (hasSpareEnd ? forgottenDo(source, tokens) : undefined);
+}
+
+/** In place of a `CompileError`, the advice on a mistake in the file that it names. Anything else is returned as it is. */
+export function withAdvice(thrown: unknown, sources: readonly SourceFile[]): unknown {
+  if (!(thrown instanceof CompileError) || thrown.withoutAdvice !== undefined) return thrown;
+  const { file, text } = sources.find(({ file }) => file === thrown.problems[0]?.file) ?? {};
+  if (file === undefined || text === undefined) return thrown;
+  const [token, message] = findMistake(text, scanTokens(text)) ?? [];
+  if (token === undefined || message === undefined) return thrown;
+  const advice = new CompileError("SyntaxError", [{ file, line: lineOf(text, token), message }]);
+  advice.withoutAdvice = thrown;
+  return advice;
+}
