@@ -14,6 +14,7 @@ import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import { hasRegistryKey, processName } from "../narration/process-name.ts";
 import { type Crash, type Exit, exitIn, keyOf, liveProcess, type Response, type Successor } from "./crash.ts";
+import { recentCauses } from "./exit-cause.ts";
 
 export function addressOf(process: Process): string | undefined {
   return process.name ?? (hasRegistryKey(process) ? processName(process) : undefined);
@@ -154,12 +155,40 @@ function startFailed(
   return true;
 }
 
+/**
+ * Whether the child that this supervisor has just started was asked for in response to the crash, or by a process that the
+ * restart has brought back. A pool that starts a worker for each request does not replace one by starting the next.
+ */
+function isAskedForByRestart(world: World, crash: Crash, supervisor: Pid): boolean {
+  const isOfRestart = (process: Process | undefined): boolean => {
+    const { pid, parent } = process ?? {};
+    if (pid === undefined || parent === undefined || parent === supervisor) return false;
+    if (pid.serial <= (crash.serials[pid.node] ?? 0)) return false;
+    return (
+      crash.responses.has(keyOf(parent)) ||
+      crash.places.has(keyOf(parent)) ||
+      isOfRestart(liveProcess(world, parent))
+    );
+  };
+  const [process, home] = [liveProcess(world, supervisor), world.nodes[supervisor.node]];
+  if (process === undefined || home === undefined) return false;
+  return recentCauses(world, process, home.trace.seq).some(({ node, actor, timeUs }) => {
+    if (timeUs < crash.exits[0].atUs || (node === supervisor.node && actor === supervisor.serial))
+      return false;
+    return (
+      crash.places.has(keyOf({ node, serial: actor })) ||
+      (actor > (crash.serials[node] ?? 0) &&
+        isOfRestart(world.nodes[node]?.slots.find((one) => one?.pid.serial === actor)))
+    );
+  });
+}
+
 /** Gives a new dynamic child the place of the first one of its kind that its supervisor will not restart. */
 function refillPool(
   world: World,
   crash: Crash,
   supervisor: Pid,
-  { pid, name }: Pick<Exit, "pid" | "name">,
+  { pid, name, isOfNewBranch }: Pick<Exit, "pid" | "name"> & { readonly isOfNewBranch: boolean },
 ): boolean {
   const key = poolKey(crash, supervisor, name);
   const isVacant = (exit: Exit): boolean =>
@@ -171,6 +200,7 @@ function refillPool(
   const { spec, reason, atUs = 0 } = crash.exits[place] ?? {};
   if (spec === undefined || world.nowUs - atUs > REPLACED_US) return false;
   if (spec.supervisor === supervisor && decideRestart(spec.restart, reason) === "restart") return false;
+  if (!isOfNewBranch && !isAskedForByRestart(world, crash, supervisor)) return false;
   crash.awaited.set(key, place + 1);
   succeed(world, crash, place, { pid, atUs: world.nowUs, by: supervisor, isRefill: true });
   return true;
@@ -180,6 +210,7 @@ function childStarted(
   world: World,
   crash: Crash,
   { supervisor, id, pid }: DomainEvent<"otp.child_started">["data"],
+  isOfNewBranch = false,
 ): boolean {
   if (crash.awaited.size === 0) return false;
   const process = liveProcess(world, pid);
@@ -188,7 +219,11 @@ function childStarted(
     crash.awaited.get(addressKey(process.pid.node, addressOf(process))) ??
     crash.awaited.get(childKey(crash, supervisor, id));
   if (place === undefined)
-    return refillPool(world, crash, supervisor, { pid: process.pid, name: processName(process, id) });
+    return refillPool(world, crash, supervisor, {
+      pid: process.pid,
+      name: processName(process, id),
+      isOfNewBranch,
+    });
   const { spec, address, atUs } = crash.exits[place] as Exit;
   if (
     spec?.isDynamic &&
@@ -224,5 +259,5 @@ function matchChildren(world: World, crash: Crash, supervisor: Pid | undefined):
   if (process === undefined) return;
   for (const { id, pid } of readSupervisor(process)?.children ?? [])
     if (pid instanceof Pid && !crash.places.has(keyOf(pid)))
-      childStarted(world, crash, { supervisor: process.pid, id, pid });
+      childStarted(world, crash, { supervisor: process.pid, id, pid }, true);
 }

@@ -165,6 +165,30 @@ test("a pool that is refilled in part has its living workers before the dead one
   ]);
 });
 
+test("a server that replaces a worker over its exit, or refills its pool after a delay, is recognised", async () => {
+  const { kill } = await open(`defmodule Worker do
+  use Agent, restart: :temporary
+  def start_link(_), do: Agent.start_link(fn -> :idle end)
+end
+defmodule Pool do
+  use GenServer
+  def start_link(_), do: GenServer.start_link(Pool, 0, name: Pool)
+  def init(_), do: {:ok, for(_ <- 1..2, do: Process.send_after(self(), :hire, 200))}
+  def handle_info(_hire_or_down, state) do
+    {:ok, worker} = DynamicSupervisor.start_child(:workers, Worker)
+    Process.monitor(worker)
+    {:noreply, state}
+  end
+end
+Supervisor.start_link([{DynamicSupervisor, name: :workers}, Pool], strategy: :one_for_all)`);
+  expect(kill("Worker").crash.cards.map(({ title }) => title)).toEqual([
+    "You killed Worker.",
+    "workers did not restart it.",
+    "A new Worker process was started.",
+  ]);
+  expect(kill("Pool").crash.cards[2].title).toBe("2 new Worker processes were started.");
+});
+
 test("one kill exhausts a supervisor while a child of the old branch still holds its name", async () => {
   const { select, kill } = await open(`defmodule Slow do
   use GenServer
