@@ -42,7 +42,6 @@ test("a service shows with its action, metrics and events, and links and journal
   await show(page, "Events", /The cache on n2 dropped \d+ entries/);
   const { hash } = await seek(page, 5);
   await goTo(page, "Telemetry", "Services");
-  await openDetails(page, "All services");
   await expect(page.getByRole("main")).toContainText("Front end");
   await openDetails(page, "Configuration and fallback");
   await expect(page.getByRole("main")).toContainText("Entries per cache");

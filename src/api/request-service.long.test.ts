@@ -167,8 +167,7 @@ test("the template is quiet until its traffic is raised, and its pages then agre
   expect(results("No gain").join()).not.toMatch(/\(\d\d[^)]*better/);
 
   expect(show("search").data.variables.map(({ name }) => name)).toEqual(["workers"]);
-  for (const view of ["services", "alerts"])
-    expect(show(view).data.objectives.map(({ id }) => id)).toEqual(["in_time"]);
+  expect(show("alerts").data.objectives.map(({ id }) => id)).toEqual(["in_time"]);
   expect(show("agents").data).toMatchObject({ showsModel: false, detail: { predictions: null } });
   expect(briefLines(run, summarizePlatform(run.world.nodes)).join()).not.toMatch(/Training|Accuracy/);
 });

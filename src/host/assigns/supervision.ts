@@ -129,7 +129,7 @@ export interface SupervisionRow extends ProgramFacts {
   readonly significant: boolean;
   /** any_significant or all_significant; null where significant children do not matter. */
   readonly autoShutdown: string | null;
-  /** The number of restarts by its current supervisor process. */
+  /** The number of restarts by its current supervisor process, or all those of an agent. */
   readonly restarts: number;
   /** The number of known incarnations, including the current one and those started by earlier incarnations of its supervisor. */
   readonly lives: number;

@@ -5,8 +5,9 @@
 
 import { processName } from "../../analysis/narration/process-name.ts";
 import type { Node, Process } from "../../engine/kernel/index.ts";
-import { isSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
+import { isSupervisor, serverModuleOf, serverStateOf } from "../../engine/otp/index.ts";
 import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
+import type { AgentState } from "../../platform/cluster/index.ts";
 import type { ProcessStatus } from "../assigns/views.ts";
 import { createNodeReading } from "./moment.ts";
 
@@ -23,6 +24,12 @@ const AGENT_MODULE = "learner";
 export function kindOf(process: Process): ProcessFacts["kind"] {
   if (serverModuleOf(process) === AGENT_MODULE) return "agent";
   return isSupervisor(process) ? "supervisor" : "worker";
+}
+
+/** An agent is a temporary child that the distributed supervisor starts again, so its own checkpoint has the count. */
+export function restartsOf({ process, child }: Pick<TreeRow, "process" | "child">): number {
+  const state = process && kindOf(process) === "agent" ? serverStateOf(process)?.state : undefined;
+  return (state as Partial<AgentState> | undefined)?.learnt?.restarts ?? child?.restarts ?? 0;
 }
 
 export interface ProcessFacts {
@@ -67,7 +74,7 @@ function factsOfRow(node: Node, row: TreeRow, supervisor: Process | undefined): 
     node: node.name,
     label: processName(process, child?.id),
     kind: kindOf(process),
-    restarts: child?.restarts ?? 0,
+    restarts: restartsOf(row),
     supervisor,
   };
 }

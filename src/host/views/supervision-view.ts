@@ -16,7 +16,7 @@ import { type LiveView, textParam } from "../live-view.ts";
 import { Family } from "./family.ts";
 import { lanesFor } from "./name-lanes.ts";
 import { namesOf } from "./names.ts";
-import { kindOf } from "./process-facts.ts";
+import { kindOf, restartsOf } from "./process-facts.ts";
 import { purposeOf } from "./process-purpose.ts";
 import { readCrash } from "./supervision-crash.ts";
 import { createDelayedExits } from "./supervision-delayed.ts";
@@ -251,7 +251,7 @@ function rowOf(run: Run, lives: Lives, { node, family, ids }: Branch, row: TreeR
   const id = ids.get(row) as string;
   const parent = family.parentOf(row);
   const past = lives.of(id);
-  const restarts = child?.restarts ?? 0;
+  const restarts = restartsOf(row);
   const children = family.childrenOf(row);
   return {
     id,

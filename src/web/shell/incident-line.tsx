@@ -15,6 +15,9 @@ import "./incident-line.css";
 /** True around a page of the dashboard's own run. Figures and comparisons show other runs. */
 export const ShowsOpenRun = createContext(false);
 
+/** False around a page that the incident does not concern. The line then names only lost nodes. */
+export const TellsIncident = createContext(true);
+
 type Subject = "nodes" | "failures" | "alerts";
 
 interface IncidentLineProps {
@@ -75,7 +78,12 @@ function lineText(
 }
 
 export function IncidentLine({ omit = [], prefix, proposal }: IncidentLineProps): ReactNode {
-  const text = useRun((run) => lineText(run, omit, proposal));
+  const tellsIncident = use(TellsIncident);
+  const text = useRun((run) =>
+    tellsIncident
+      ? lineText(run, omit, proposal)
+      : lineText({ ...run, incident: null }, [...omit, "alerts"], proposal),
+  );
   const isSevere = useRun(({ cluster, requests }) => !cluster?.hasQuorum || (requests?.failed ?? 0) > 0);
   const isOver = useRun(
     ({ cluster, incident, nowUs }) =>

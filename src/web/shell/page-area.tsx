@@ -19,11 +19,12 @@ import { AwaitedFile } from "./awaited-file.tsx";
 import { ConnectionPanel } from "./connection-panel.tsx";
 import { ErrorBoundary } from "./error-boundary.tsx";
 import { Headline } from "./headline.tsx";
-import { ShowsOpenRun } from "./incident-line.tsx";
+import { ShowsOpenRun, TellsIncident } from "./incident-line.tsx";
 import { useIsPlayground } from "./open-playground.ts";
 import { PageTabs } from "./page-tabs.tsx";
 import { RunPace } from "./run-pace.tsx";
 import { useSession } from "./session-context.tsx";
+import { usePageOfLaterTab } from "./use-navigation.ts";
 import "./page-area.css";
 
 const NO_PARAMS: Params = {};
@@ -54,6 +55,9 @@ function OpenPage({ replacement }: OpenPageProps) {
   const awaited = useUi((state) => state.notices.find(({ coversPage }) => coversPage));
   const [attempt, setAttempt] = useState(0);
   const hasCode = useHasCodeBeside();
+  const laterTabOf = usePageOfLaterTab();
+  // The first tabs tell the incident. Of the others it concerns only those of Decisions, which show the response.
+  const tellsIncident = laterTabOf === undefined || laterTabOf === "Decisions";
   return (
     <main
       className="page-area"
@@ -61,26 +65,29 @@ function OpenPage({ replacement }: OpenPageProps) {
       tabIndex={-1}
       aria-labelledby="page-title"
       data-code={hasCode || undefined}
+      data-later-tab={laterTabOf !== undefined || undefined}
     >
       <h2 id="page-title" className="visually-hidden">
         {PAGE_ENTRIES[page].title} page
       </h2>
       <PageTabs />
       <ShowsOpenRun value>
-        <Headline isInPage />
-        <div className="page-container" inert={isTroubled}>
-          <ErrorBoundary
-            key={`${page} ${attempt}`}
-            title={`The ${PAGE_ENTRIES[page].title.toLowerCase()} page failed to render`}
-            onRetry={() => setAttempt(attempt + 1)}
-          >
-            {awaited === undefined ? (
-              <PageHost {...{ page, replacement }} />
-            ) : (
-              <AwaitedFile notice={awaited} />
-            )}
-          </ErrorBoundary>
-        </div>
+        <TellsIncident value={tellsIncident}>
+          {tellsIncident && <Headline isInPage />}
+          <div className="page-container" inert={isTroubled}>
+            <ErrorBoundary
+              key={`${page} ${attempt}`}
+              title={`The ${PAGE_ENTRIES[page].title.toLowerCase()} page failed to render`}
+              onRetry={() => setAttempt(attempt + 1)}
+            >
+              {awaited === undefined ? (
+                <PageHost {...{ page, replacement }} />
+              ) : (
+                <AwaitedFile notice={awaited} />
+              )}
+            </ErrorBoundary>
+          </div>
+        </TellsIncident>
       </ShowsOpenRun>
       {hasCode && <CodeBesidePage />}
       <ConnectionPanel />

@@ -13,3 +13,11 @@ export function useNavigation(): readonly NavigationPage[] {
   const processes = useRun((run) => 1_000 * Math.floor(run.processes / 1_000)) ?? 0;
   return navigationOf({ scenario, features, isLab, parameters }, open, processes);
 }
+
+/** The title of the platform's standard page whose second or later tab is open, if one is. */
+export function usePageOfLaterTab(): string | undefined {
+  const open = useUi((state) => state.lens);
+  const isPlatform = useRun((run) => run.features !== undefined);
+  const page = useNavigation().find(({ pageIds }) => pageIds.indexOf(open) > 0);
+  return isPlatform && page?.isStandard ? page.title : undefined;
+}

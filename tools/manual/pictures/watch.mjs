@@ -56,7 +56,7 @@ export const RECIPES = {
     async act(page) {
       await surgeTraffic(page);
       await page.getByRole("navigation").getByText("Telemetry", { exact: true }).click();
-      await page.getByRole("button", { name: "Services", exact: true }).click();
+      await page.getByRole("button", { name: "Alerts", exact: true }).click();
     },
     show: 'role=region[name="Service-level objectives"s]',
     width: 478,

@@ -72,6 +72,13 @@ test("Supervisors, opened after a crash, tells it and draws that part of the tre
   expect(lastRestart().lines.at(-1)).toBe("Restart of agent_02: by distributed_supervisor.");
 });
 
+test("Processes counts the restart of that agent, and sorts by it", () => {
+  const { rows } = show(createProcessesView, { filter: "agent_0", sort: "restarts", descending: true });
+  const agents = rows.filter(({ kind }) => kind === "agent");
+  expect(agents.map(({ restarts }) => restarts)).toEqual([1, 0, 0]);
+  expect(agents[0].label).toBe("agent_02");
+});
+
 test("Services tells a hang at once, then its effect, then the recovery", () => {
   const outcome = () => healthOutcome(show(createServicesView).data);
   after(0.01, { kind: "suspend_process", target: "n3:config_server" });

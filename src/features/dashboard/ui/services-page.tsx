@@ -1,14 +1,12 @@
-/** The Services tab: the services in trouble, the firing alerts and the objectives. All services are one click further. */
+/** The Services tab: every service on every node, beside the alerts that are firing. */
 
 import type { ReactNode } from "react";
 import type { ServiceRow } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
-import { Details, type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
-import { IncidentLine } from "../../../web/shell/incident-line.tsx";
+import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
 import type { ServicesData } from "../view/assigns.ts";
 import { healthOutcome, observersOf, plainWords, subjectOf } from "./health-outcome.ts";
-import { ObjectivesTable } from "./objectives-table.tsx";
 import { NoPlatform, seconds } from "./page-elements.tsx";
 import { ServiceDetails } from "./service-details.tsx";
 import { ServiceGrid } from "./service-grid.tsx";
@@ -19,42 +17,24 @@ export function PageComponent({ assigns, act, selection, select }: PageProps<"se
   if (data === null) return <NoPlatform />;
   const chosen = data.services.find(({ pid }) => pid !== null && pid === selection);
   const grid = { data, chosen, onChoose: ({ pid, node }: ServiceRow) => select(pid ?? node) };
-  const troubled = namesOf(data.services.filter((one) => isInTrouble(data, one)));
   return (
     <Page label="Services">
       <div className="health-top">
-        <TopicBar
-          outcome={healthOutcome(data)}
-          action={actionOf(data, chosen, act)}
-          incident={<IncidentLine omit={["nodes", "alerts"]} />}
-        />
+        <TopicBar outcome={healthOutcome(data)} action={actionOf(data, chosen, act)} incident={null} />
         <div className="health-columns">
-          {troubled.length > 0 ? (
-            <ServiceGrid {...grid} label="Services in trouble" names={troubled} />
-          ) : null}
+          <ServiceGrid
+            {...grid}
+            label="Services by node"
+            names={[...new Set(data.services.map(({ name }) => name))]}
+          />
           <div className="health-side">
             <Alerts alerts={data.alerts} nodes={data.nodes} />
           </div>
         </div>
       </div>
-      <ObjectivesTable objectives={data.objectives} />
-      <Details title="All services">
-        <ServiceGrid {...grid} label="Services by node" names={namesOf(data.services)} />
-      </Details>
       <ServiceDetails {...{ data, act, selection, select }} />
     </Page>
   );
-}
-
-function namesOf(instances: readonly ServiceRow[]): readonly string[] {
-  return [...new Set(instances.map(({ name }) => name))];
-}
-
-/** A node that is down takes all its services with it, which the headline says in one sentence. */
-function isInTrouble({ hung, health, nodes }: ServicesData, { pid, node, status }: ServiceRow): boolean {
-  const isFailing =
-    status !== "healthy" && health.word !== "Starting" && nodes[Number(node.slice(1)) - 1] === "up";
-  return isFailing || hung.some((one) => one.pid === pid);
 }
 
 /** Hangs the selected instance, or else a config server, on which the agents visibly depend. */

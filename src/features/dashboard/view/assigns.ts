@@ -188,7 +188,6 @@ export interface ServicesData {
   readonly hung: readonly { readonly pid: string; readonly canResume: boolean }[];
   /** The firing ones, then the recently resolved ones; newest first. */
   readonly alerts: readonly AlertRecord[];
-  readonly objectives: readonly ObjectiveRow[];
   readonly config: ConfigReading;
   readonly fallback: Fallback;
   readonly census: Census;

@@ -2,7 +2,6 @@
 
 import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { listedObjectives } from "../../../analysis/tuning/in-play.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
 import type { ManagerState } from "../../../platform/cluster/index.ts";
@@ -15,7 +14,6 @@ import {
   readCensus,
   readConfig,
   readEventTotals,
-  readObjectiveRows,
   readOtherServers,
   readProposalHealth,
   readServerState,
@@ -51,7 +49,6 @@ export function createServicesView(): LiveView<"services"> {
       fallbackTurns: nodes.reduce((sum, node) => sum + readNodeCounter(node, FALLBACK_TURNS), 0),
       hung: nodes.flatMap((node) => hungServices(node, status.services)),
       alerts: currentAlerts(nodes, world.nowUs),
-      objectives: listedObjectives(nodes, readObjectiveRows(nodes)),
       config,
       fallback: readFallback(nodes, config),
       census: readCensus(nodes),
