@@ -17,6 +17,7 @@ import {
   isErlangFile,
   isProjectFile,
   isSkippedFolder,
+  noElixirText,
   PROJECT_LIMITS,
   type ProjectLimits,
   whyTooLarge,
@@ -74,7 +75,11 @@ function commonFolder(roots: readonly string[]): string {
 }
 
 /** Only the Elixir source. Erlang files are listed without their text. */
-export function readProject(paths: readonly string[], limits = PROJECT_LIMITS): Result<Project> {
+export function readProject(
+  paths: readonly string[],
+  limits = PROJECT_LIMITS,
+  erlangAdvice?: string,
+): Result<Project> {
   // Naming mix.exs means its project.
   const roots = paths.map(userPath).map((path) => (basename(path) === "mix.exs" ? dirname(path) : path));
   const given = paths.join(", ");
@@ -85,8 +90,7 @@ export function readProject(paths: readonly string[], limits = PROJECT_LIMITS): 
     const isUnreadable = (error as NodeJS.ErrnoException).code !== undefined;
     return err(`${given}: ${isUnreadable ? "cannot read the file: " : ""}${messageOf(error)}`);
   }
-  if (found.every(isErlangFile))
-    return err(`${given}: ${found.length > 0 ? "Erlang is not read, and " : ""}there is no .ex or .exs file`);
+  if (found.every(isErlangFile)) return err(`${given}: ${noElixirText(found.length > 0, erlangAdvice)}`);
   const top = commonFolder(roots);
   const files: ProjectFile[] = [];
   for (const path of found) {

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import { isElixirFile } from "../elixir/project/files.ts";
 import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
-import { TREE_LIMITS, treeSourceOf, withAdvice } from "../host/elixir/tree-source.ts";
+import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "../host/elixir/tree-source.ts";
 import { isFolder, readBytes, userPath } from "../host/node/files.ts";
 import { attachText } from "../host/node/resources.ts";
 import { note, type ParsedOptions } from "../host/node/subcommand.ts";
@@ -35,7 +35,7 @@ function readFiles(paths: readonly string[]): Result<Pick<Project, "name" | "fil
   const json = paths.length > 1 ? paths.find((one) => /\.json$/i.test(one)) : undefined;
   if (json !== undefined) return err(`${json}: a JSON tree cannot be combined with other files`);
   if (paths.length > 1 || isFolder(userPath(path)) || name === "mix.exs")
-    return readProject(paths, TREE_LIMITS);
+    return readProject(paths, TREE_LIMITS, DUMP_ADVICE);
   const bytes = readBytes(path, TREE_LIMITS.bytes);
   if (!bytes.ok) return err(`${path}: ${bytes.error.replace(/ \(--no-limits.*/, "")}`);
   return ok({ name, files: [{ file: name, text: decodeBytes(bytes.value) }] });
@@ -44,7 +44,7 @@ function readFiles(paths: readonly string[]): Result<Pick<Project, "name" | "fil
 /** Returns the reference of the tree as JSON, and prints what was assumed. */
 export async function attachTree(list: string, flips: readonly string[]): Promise<Result<string>> {
   const project = readFiles(pathsIn(list));
-  if (!project.ok) return err(withAdvice(project.error));
+  if (!project.ok) return project;
   const { name, files } = project.value;
   const source = treeSourceOf(files);
   if (!source.ok) return err(`${list}: ${source.error}`);

@@ -206,7 +206,11 @@ describe("requests", () => {
     const { client } = await started(fakeWorker({ journal: never }));
     const reply = client.journal();
     await pass(DEADLINE_MS);
-    expect(await reply).toEqual({ ok: false, error: "The worker did not respond within 10 s." });
+    expect(await reply).toEqual({
+      ok: false,
+      error: "The worker did not respond within 10 s.",
+      isTimeout: true,
+    });
   });
 
   test("without a worker every request says how to go on", async () => {

@@ -161,7 +161,7 @@ function receive(memory: Memory, options: ClientOptions, link: WorkerLink, messa
 async function askLink<T>(memory: Memory, call: Call<T>, patience?: Patience<T>): Promise<Reply<T>> {
   if (memory.link === null) return { ok: false, error: "The worker is not running; reopen the run." };
   const reply = await memory.link.ask(call, patience);
-  return reply.ok ? reply : { ok: false, error: await explained(reply.error) };
+  return reply.ok ? reply : { ...reply, error: await explained(reply.error) };
 }
 
 /** Each run with a user's code gets a new sandbox, and no other run opens in one. */

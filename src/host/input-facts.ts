@@ -43,17 +43,15 @@ export interface InputFacts {
   readonly variables?: readonly VariableSuggestion[];
 }
 
-/** A drag of a slider sends several values at once. The last one is in force, so the others have not gone wrong. */
-function isSuperseded(outcome: InputOutcome): boolean {
-  return outcome.status === "refused" && outcome.reason.includes("later change of this setting has replaced");
-}
-
 export function inputFacts(run: Run): InputFacts {
   const { scenario, actions } = run.world;
   const scripted = scenario.script?.length ?? 0;
-  const own = outcomesOf(run).filter(({ number }) => number > scripted);
+  // A drag of a slider sends several values at once. The last one is in force, so the others have not gone wrong.
+  const own = outcomesOf(run).filter(
+    ({ number }) => number > scripted && !run.reports.about(number)?.isSuperseded,
+  );
   const [skipped = [], refused = [], pending = []] = ["skipped", "refused", "pending"].map((wanted) =>
-    own.filter((one) => one.status === wanted && !isSuperseded(one)),
+    own.filter((one) => one.status === wanted),
   );
   const rowsOf = (outcomes: readonly InputOutcome[]): InputRow[] =>
     outcomes.slice(-ROWS_MAX).map((one) => ({

@@ -27,7 +27,14 @@ export const PROTOCOL_VERSION = 1;
 
 export type Reply<T = null> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: string };
+  | {
+      readonly ok: false;
+      readonly error: string;
+      /** The worker has not answered in time. */
+      readonly isTimeout?: true;
+      /** The dependencies that a user's code lacks, if it has not compiled. */
+      readonly missingPackages?: readonly string[] | undefined;
+    };
 
 export interface RepeatedInput {
   readonly atUs: number;

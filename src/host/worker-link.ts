@@ -69,7 +69,8 @@ export function createLink(options: LinkOptions): WorkerLink {
       pending.add(settle);
       if (ended) return settle("The worker is no longer running.");
       const waitMs = Math.max(deadlineMs ?? 0, options.deadlineMs);
-      timer = setTimeout(() => settle(`The worker did not respond within ${waitMs / 1000} s.`), waitMs);
+      const error = `The worker did not respond within ${waitMs / 1000} s.`;
+      timer = setTimeout(() => finish({ ok: false, error, isTimeout: true }), waitMs);
       call(api).then(
         (reply) => {
           watch.heard();

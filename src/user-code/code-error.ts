@@ -1,16 +1,24 @@
-/** A mistake in a user's file. Its message begins with `file:line: `, which is all that crosses threads. */
+/** A mistake in a user's file. Its message begins with `file:line: `, which crosses threads as text. */
 
 export class CodeError extends Error {
   readonly file: string;
   readonly line: number | undefined;
   /** The message without the place. */
   readonly reason: string;
+  /** The dependencies that an Elixir project lacks, which may be the cause. */
+  readonly missingPackages: readonly string[] | undefined;
 
-  constructor(fileName: string, line: number | undefined, message: string) {
+  constructor(
+    fileName: string,
+    line: number | undefined,
+    message: string,
+    missingPackages?: readonly string[],
+  ) {
     super(`${fileName}${line === undefined ? "" : `:${line}`}: ${message}`);
     this.file = fileName;
     this.line = line;
     this.reason = message;
+    this.missingPackages = missingPackages;
   }
 }
 

@@ -23,6 +23,7 @@ import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
 import { serveLab } from "../teaching/labs/loader/serve-lab.ts";
 import { freezeBuiltIns, restrictBuiltIns } from "./built-ins.ts";
 import { checkCode } from "./check.ts";
+import { CodeError } from "./code-error.ts";
 import { installScenario } from "./install.ts";
 import { loadCode } from "./load.ts";
 import { startInSandbox } from "./python/in-sandbox.ts";
@@ -125,6 +126,11 @@ self.onmessage = async ({ data: start, ports }: MessageEvent<SandboxStart>) => {
     isLoaded = true;
     report({ kind: "loaded", scenario: id });
   } catch (error) {
-    report({ kind: "failed", message: error instanceof Error ? error.message : String(error) });
+    const missingPackages = error instanceof CodeError ? error.missingPackages : undefined;
+    report({
+      kind: "failed",
+      message: error instanceof Error ? error.message : String(error),
+      missingPackages,
+    });
   }
 };

@@ -2,6 +2,8 @@
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { nodeIndexOf } from "../../engine/world/input.ts";
+import { readServices } from "../../platform/cluster/index.ts";
+import { lostDependencyReason } from "../../platform/foundation/health/index.ts";
 import { textOf } from "../narration/facts.ts";
 import { cureBehind, faultBehind, faultOfProcess } from "./faults.ts";
 import { lastOf, type Past, type Rule, type RuleOn, type Rules } from "./past.ts";
@@ -18,7 +20,10 @@ const healthChanged: Rule<"health.changed"> = (event, past) => {
   const reason = textOf(event, "reason");
   if (textOf(event, "status") === "healthy") return undefined;
   if (reason === "no leader") return leaderSilence(event, past);
-  const [, dependency] = /^(\w+) is unavailable$/.exec(reason) ?? [];
+  // The event is hashed, so it cannot gain a field. The service's specification has the candidates.
+  const dependency = readServices(past.run.world.nodes)
+    .find(({ name }) => name === event.data.service)
+    ?.dependsOn.find((name) => reason === lostDependencyReason(name));
   if (dependency === undefined) return stalled("service")(event, past);
   return (
     lastOf(past, "health.changed", { node, service: dependency }) ??

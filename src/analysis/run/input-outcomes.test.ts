@@ -15,6 +15,7 @@ const desk = defineServer("desk", {
     if (stage === "new") ctx.sendAfter(100_000, ctx.self, ["due", wish, inputSeq]);
     else {
       if (wish === "pony") reportRefused(ctx, inputSeq, "there are no ponies");
+      if (wish === "old") reportRefused(ctx, inputSeq, "a later wish counts", true);
       reportDone(ctx, inputSeq);
       reportRefused(ctx, inputSeq, "it is too late");
     }
@@ -55,6 +56,14 @@ it("an action is pending until its first report, also after a rewind", () => {
   expect(statuses(run)).toEqual(["done", "skipped", "done", "refused"]);
   run.restore(capture);
   expect(statuses(run)).toEqual(["done", "skipped", "done", "pending"]);
+});
+
+it("a superseded request is refused, but the fault panel does not count it as a problem", () => {
+  const run = open();
+  run.world.schedule({ atUs: 450_000, action: { kind: "ask", target: "old" } });
+  run.advance(700_000, Infinity);
+  expect(statuses(run).slice(-2)).toEqual(["refused", "refused"]);
+  expect(inputFacts(run).refused).toMatchObject([{ reason: "there are no ponies" }]);
 });
 
 it("the report, the fault panel and the headline tell the same", () => {

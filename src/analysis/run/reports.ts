@@ -8,6 +8,8 @@ export interface Report {
   readonly atUs: number;
   /** Undefined when the request was carried out. */
   readonly refusal: string | undefined;
+  /** It was refused only because a later request took its place. */
+  readonly isSuperseded?: true;
 }
 
 export class Reports {

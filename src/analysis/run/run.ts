@@ -128,7 +128,8 @@ export class Run {
             this.checks.onExit?.(node, process, reason);
             if (options.isLean !== true) this.crashes.recordExit(node, process, reason);
           });
-      node.onOutcome = (number, refusal) => this.reports.add({ number, atUs: world.nowUs, refusal });
+      node.onOutcome = (number, refusal, isSuperseded) =>
+        this.reports.add({ number, atUs: world.nowUs, refusal, ...(isSuperseded && { isSuperseded }) });
     }
     world.onInput = (record, number) => this.#noteInput(record, number);
     for (const input of inOrderOfTime(options.inputs ?? [])) world.schedule(input);

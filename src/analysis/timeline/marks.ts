@@ -10,6 +10,7 @@ import type { Pid } from "../../engine/kernel/index.ts";
 import type { ByEvent, DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import { actionText } from "../narration/action-descriptions.ts";
+import { numberOf } from "../narration/facts.ts";
 import { narrate } from "../narration/narrate.ts";
 import type { InputNote } from "../run/input-note.ts";
 
@@ -21,6 +22,8 @@ export interface Mark {
   readonly kind: MarkKind;
   readonly text: string;
   readonly importance: 1 | 2 | 3;
+  /** The winner and the term of an election. */
+  readonly election?: { readonly node: number; readonly term: number };
 }
 
 const MARKS_MAX = 400;
@@ -52,6 +55,9 @@ export function markOfEvent(
     kind: kind ?? "alert",
     text: narration.text,
     importance: IMPORTANCE[event.name] ?? narration.importance,
+    ...(event.name === "raft.leader_elected" && {
+      election: { node: event.node, term: numberOf(event, "term") },
+    }),
   };
 }
 

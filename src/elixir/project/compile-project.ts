@@ -74,6 +74,8 @@ export interface CompiledProject extends Compiled {
   readonly startsForTests: boolean;
   /** Those that `mix deps.get` would fetch. */
   readonly missingDependencies: readonly string[];
+  /** Those, and the ones that are written in Erlang. */
+  readonly missingPackages: readonly string[];
   /** What was left out, as sentences. */
   readonly notes: readonly string[];
   /** The first of `notes`, which are about dependencies, and what they said before edition 5. */
@@ -139,8 +141,8 @@ function withoutConsequences(warnings: readonly Problem[], { modules }: Program)
   });
 }
 
-/** It adds to `notes` as it goes, so that an error can show them. */
-function compileAll(build: Build, notes: string[]): CompiledProject {
+/** It adds to `notes` and `missingPackages` as it goes, so that an error can show them. */
+function compileAll(build: Build, notes: string[], missingPackages: string[]): CompiledProject {
   const { compilation, files, disk, manifest, environment } = build;
   const { program } = compilation;
   callProject("mix.exs", "begin", [environment]);
@@ -148,6 +150,7 @@ function compileAll(build: Build, notes: string[]): CompiledProject {
   const projects = readMixFiles(build);
   const ownModules = new Set(program.modules.keys());
   const dependencies = findDependencies(build, projects, sourcesOf(build, projects));
+  missingPackages.push(...dependencies.missing, ...dependencies.inErlang);
   notes.push(...dependencies.notes, ...notesOn(files, projects));
   const chosen = projects.find(({ folder }) => folder === manifest?.main) ?? projects.at(-1);
   callProject("mix.exs", "choose", [chosen?.config ?? EMPTY]);
@@ -198,6 +201,7 @@ function compileAll(build: Build, notes: string[]): CompiledProject {
     bodyEnvironment: [...bodyEnvironment],
     startsForTests: !hasNoStartAlias(chosen?.config ?? EMPTY),
     missingDependencies: dependencies.missing,
+    missingPackages,
     notes,
     dependencyNotes: { now: dependencies.notes, before: dependencies.earlierNotes },
   };
@@ -234,11 +238,17 @@ export function compileProject(
   PROJECT_DISKS.set(compilation.program, disk);
   const before = activate(compilation.program);
   const notes: string[] = [];
+  const missingPackages: string[] = [];
   try {
-    return atCompileTime(() => compileAll({ compilation, files, manifest, disk, environment }, notes));
+    return atCompileTime(() =>
+      compileAll({ compilation, files, manifest, disk, environment }, notes, missingPackages),
+    );
   } catch (cause) {
     const thrown = withAdvice(cause, files);
-    if (thrown instanceof CompileError) thrown.message = [thrown.message, ...notes].join("\n");
+    if (thrown instanceof CompileError) {
+      thrown.message = [thrown.message, ...notes].join("\n");
+      thrown.missingPackages = missingPackages;
+    }
     throw thrown;
   } finally {
     disk.programId = compilation.program.id;

@@ -50,6 +50,7 @@ export interface Dependencies {
   readonly unused: readonly string[];
   /** Applications that others need, and that cannot be loaded. */
   readonly absent: readonly string[];
+  readonly inErlang: readonly string[];
   /** Those that `mix deps.get` would fetch, without the tools that no code names. */
   readonly missing: readonly string[];
   readonly notes: readonly string[];
@@ -191,6 +192,7 @@ export function findDependencies(
     missing: lacking(missing),
     notes: notesWith(lacking(ofOwn).filter((name) => !PARTS_OF_ELIXIR.includes(name))),
     earlierNotes: notesWith(lacking(ofOwn)),
+    inErlang: lacking(erlang),
   };
 }
 

@@ -150,3 +150,9 @@ export function definesAgents(files: readonly Pick<ProjectFile, "text">[]): bool
 /** Whether the code is compiled with the platform's API, which must be known before it is compiled. */
 export const runsOnPlatform = (files: readonly Pick<ProjectFile, "text">[]): boolean =>
   definesAgents(files) || mentions(files, /^[^#\n]*\bdef platform_feature\b/m);
+
+/** The refusal of a project without Elixir. `erlangAdvice` is the way out if it has Erlang files. */
+export function noElixirText(hasErlang: boolean, erlangAdvice?: string): string {
+  const text = "there is no .ex or .exs file";
+  return hasErlang ? `Erlang is not read, and ${text}${erlangAdvice ? `; ${erlangAdvice}` : ""}` : text;
+}

@@ -35,7 +35,15 @@ import { itemsOf, listOf } from "../terms/lists.ts";
 import { same } from "../terms/order.ts";
 import { ApplicationExits } from "./application-exit.ts";
 import { isHealthyFor, isStrict, lastInputUs } from "./cluster-health.ts";
-import { failureOn, hasApplication, hasStartedOn, isStopping, SOURCES, unsupportedOn } from "./node-facts.ts";
+import {
+  failureOn,
+  hasApplication,
+  hasStartedOn,
+  isStopping,
+  missingChildrenOn,
+  SOURCES,
+  unsupportedOn,
+} from "./node-facts.ts";
 import { APPLICATION, observe, type Reader } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
 import { ProcessCrashes } from "./process-crashes.ts";
@@ -77,6 +85,10 @@ export const applicationRuns: Checker = {
       },
       isUndecided: () => workload.isUndecided(),
       warning: () => crashes.warning(),
+      factsOf(node) {
+        const missingChildren = missingChildrenOn(node);
+        return missingChildren.length === 0 ? {} : { missingChildren };
+      },
       memory: [hasStarted, ...workload.memory, ...crashes.memory, ...(exits?.memory ?? [])],
       whyIdle: () => (world.nodes.some(isStarting) ? NOT_STARTED : undefined),
       look(node, compared) {

@@ -1,6 +1,13 @@
 /** What observers read of a node that runs an application. Nothing here touches the node. */
 
-import type { Node, Pid, Process, Ref, Term } from "../../engine/kernel/index.ts";
+import {
+  formatTerm,
+  type Node,
+  type Pid,
+  type Process,
+  type Ref,
+  type Term,
+} from "../../engine/kernel/index.ts";
 import { callbackStateOf, serverModuleOf, serverStateOf, statemStateOf } from "../../engine/otp/index.ts";
 import { withHostEntries } from "../natives/settings.ts";
 import { allObjects, EtsTable, NAMES, ROW, type Stored, storeOf } from "../natives/tables/ets-store.ts";
@@ -10,7 +17,7 @@ import { editionOf, hostOf } from "../runtime/execution.ts";
 import { describeUnsupported, UNSUPPORTED_SETTING, type UnsupportedUse } from "../runtime/unsupported.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary } from "../terms/kinds.ts";
-import { listOf } from "../terms/lists.ts";
+import { itemsOf, listOf } from "../terms/lists.ts";
 
 /** The first edition that checks recovery after faults, and shows invariants a node's environment. Earlier editions keep their exit codes. */
 const STRICT_EDITION = 3;
@@ -29,6 +36,11 @@ export function failureOn(node: Node): string | undefined {
 
 /** The stored failure. It is another object after each failure, also if the text is the same. */
 export const failureRowOn = (node: Node): Term => settingRowOn(node, "failure");
+
+/** The modules that a supervisor was given as children, and that do not exist. */
+export function missingChildrenOn(node: Node): string[] {
+  return (itemsOf(settingOn(node, "missing_children")) ?? []).map((module) => formatTerm(module));
+}
 
 export function unsupportedOn(node: Node): string | undefined {
   const use = settingOn(node, UNSUPPORTED_SETTING);

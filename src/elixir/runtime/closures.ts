@@ -59,14 +59,14 @@ const refuseCall = (fun: Term): Code =>
   isFun(fun) ? (_env, ...args) => error(["badarity", [fun, listOf(args)]]) : error(["badfun", fun]);
 
 /** A closure from a console may come from another thread, and then carries what is needed to compile it. */
-function missingCode({ id, origin }: Fun): Code {
+function missingPackages({ id, origin }: Fun): Code {
   if (origin !== undefined) linkTo("elixir_console", "compile_origin", 1).run(origin);
   return codeById(CLOSURES, id);
 }
 
 /** To be called with `fun.env` and the arguments. */
 export function codeOf(fun: Term, arity: number): Code {
-  return isFun(fun) && fun.arity === arity ? (CLOSURES.get(fun.id) ?? missingCode(fun)) : refuseCall(fun);
+  return isFun(fun) && fun.arity === arity ? (CLOSURES.get(fun.id) ?? missingPackages(fun)) : refuseCall(fun);
 }
 
 /** The result may be `SUSPEND`, so a native function can only return it. */

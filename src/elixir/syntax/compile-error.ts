@@ -21,6 +21,8 @@ export class CompileError extends Error {
   module: string | undefined;
   /** Of the advice on a common mistake: the error that it replaces. */
   withoutAdvice: CompileError | undefined;
+  /** The project's dependencies that the simulator has no code for, which may be the cause. */
+  missingPackages: readonly string[] = [];
 
   constructor(kind: string, problems: readonly Problem[]) {
     const lines = problems.map(({ file, line, message, isUnsupported }) => {

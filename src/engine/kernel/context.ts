@@ -167,7 +167,7 @@ export interface Context {
   /** A domain event for observers: recorded in the trace with its cause, never visible to other processes. */
   emit(event: string, data: Term): void;
   /** Tells observers that a user's action was carried out, or why not. It is neither traced nor hashed. */
-  reportOutcome(inputSeq: number, refusal?: string): void;
+  reportOutcome(inputSeq: number, refusal?: string, isSuperseded?: boolean): void;
   /** Leaves a fact for observers that outlives this process and its node. It is neither traced nor hashed. The key `now` is the run's time in µs. */
   observe(log: ObservationLog, key: number | "now", fact: Term): void;
   /** Nodes this node is connected to right now, and a subscription to `["nodeup" | "nodedown", name]` messages. */

@@ -71,7 +71,8 @@ export class Node {
   /** An observer called for every domain event. It must not modify the node. */
   onEmit: ((event: string, data: Term, seq: number) => void) | undefined = undefined;
   /** An observer called for every `ctx.reportOutcome`. */
-  onOutcome: ((inputSeq: number, refusal: string | undefined) => void) | undefined = undefined;
+  onOutcome: ((inputSeq: number, refusal: string | undefined, isSuperseded?: boolean) => void) | undefined =
+    undefined;
   /** An observer called for every new process. It must not modify the node. */
   onSpawn: ((process: Process) => void) | undefined = undefined;
   /** An observer called when a process exits, before it loses its name and links. It must not modify the node. */

@@ -251,10 +251,10 @@ export class NodeContext extends TableContext implements Context {
     node.record(EVENT_KIND.emitted, this.home.running, undefined, node.index, node.currentSeq, [event, data]);
     node.onEmit?.(event, data, node.trace.seq);
   }
-  reportOutcome(inputSeq: number, refusal?: string): void {
+  reportOutcome(inputSeq: number, refusal?: string, isSuperseded?: boolean): void {
     if (isReplaying(this.home)) return;
     this.home.acknowledge?.(inputSeq);
-    this.home.onOutcome?.(inputSeq, refusal);
+    this.home.onOutcome?.(inputSeq, refusal, isSuperseded);
   }
   observe(log: ObservationLog, key: number | "now", fact: Term): void {
     const node = this.home;

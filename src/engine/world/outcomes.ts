@@ -11,7 +11,10 @@ export function reportDone(ctx: Context, inputSeq: number): void {
   ctx.reportOutcome(inputSeq);
 }
 
-/** `reason` follows "Refused:" on the screen. Report a refusal only once the request can no longer take effect. */
-export function reportRefused(ctx: Context, inputSeq: number, reason: string): void {
-  ctx.reportOutcome(inputSeq, reason);
+/**
+ * `reason` follows "Refused:" on the screen. Report a refusal only once the request can no longer take effect.
+ * `isSuperseded` says that a later request has taken its place, so that nothing has gone wrong.
+ */
+export function reportRefused(ctx: Context, inputSeq: number, reason: string, isSuperseded = false): void {
+  ctx.reportOutcome(inputSeq, reason, isSuperseded);
 }

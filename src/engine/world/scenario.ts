@@ -224,6 +224,8 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
   readonly editionsAgree?: boolean;
   /** Of a user's code: what was left out or assumed when it was loaded, as sentences. */
   readonly loadNotes?: readonly string[];
+  /** The dependencies of a user's application that were not fetched, or that are written in Erlang. */
+  readonly missingPackages?: readonly string[];
   /** Of Elixir source that declares nothing to start: the calls that were guessed in its place. */
   readonly guessedStarts?: readonly string[];
   /** Of a project: its code without the files that no run in this thread has read, for a journal. Undefined if that is all of it. */

@@ -70,6 +70,7 @@ export interface VariableRow {
   readonly value: number | string | boolean;
   readonly initialValue: number | string | boolean;
   readonly bounds: string;
+  readonly hasLogScale?: boolean;
   /** True for a feature's variable, which agents judge by a measure of its own and not by the model's loss. */
   readonly hasOwnMetric?: boolean;
   readonly min: number | null;

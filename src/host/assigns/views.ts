@@ -89,6 +89,7 @@ export interface RunAssigns extends InputFacts {
   readonly headline: string;
   /** Of a user's code: the compiler's warnings, and what was left out. */
   readonly loadNotes?: readonly string[];
+  readonly missingPackages?: readonly string[];
   /** Whether the scenario trains a model that can be exported. */
   readonly trainsModel?: boolean;
   /** Present in a run on a user's table. */
@@ -176,7 +177,12 @@ export interface InvariantLight {
   readonly whyIdle?: string;
   /** What it has seen that fails no run, such as crashes that no fault caused. */
   readonly warning?: string;
-  readonly violation: { readonly atUs: number; readonly text: string; readonly event: string | null } | null;
+  readonly violation: {
+    readonly atUs: number;
+    readonly text: string;
+    readonly event: string | null;
+    readonly missingChildren?: readonly string[];
+  } | null;
   /** A violation that the run's configuration is meant to show; `violation` is then null. */
   readonly expectedFailure?: NonNullable<InvariantLight["violation"]>;
 }

@@ -16,15 +16,11 @@ export const TREE_LIMITS: ProjectLimits = {
 /** The fence around code that was copied from a chat or a README. */
 const FENCE = /^[ \t]*```\w*[ \t]*$/gm;
 const ERLANG_MODULE = /^-(module|behaviou?r|export)\s*\(.*\)\s*\./m;
-const DUMP_ADVICE =
+/** The way out for a project that is written in Erlang. */
+export const DUMP_ADVICE =
   "dump the running application with dump_tree.exs, and give the JSON file that it writes (docs/your-tree.md)";
 
 export type TreeSource = { readonly json: string } | { readonly files: readonly ProjectFile[] };
-
-/** Adds the way out to a refusal of Erlang files. */
-export function withAdvice(refusal: string): string {
-  return refusal.includes("Erlang is not read") ? `${refusal}; ${DUMP_ADVICE}` : refusal;
-}
 
 /** Pasted text has the file name "". */
 export function treeSourceOf(given: readonly ProjectFile[]): Result<TreeSource> {
@@ -35,7 +31,7 @@ export function treeSourceOf(given: readonly ProjectFile[]): Result<TreeSource> 
   if (/^\s*\{\s*["}]/.test(unfenced)) return ok({ json: unfenced });
   const isErlang =
     isErlangFile(only.file) || (ERLANG_MODULE.test(only.text) && !only.text.includes("defmodule"));
-  if (isErlang) return err(withAdvice("Erlang is not read"));
+  if (isErlang) return err(`Erlang is not read; ${DUMP_ADVICE}`);
   if (unfenced.trim() === "") return err("there is no code to import");
   if (only.text.length > TREE_LIMITS.bytes)
     return err(`Elixir code may have at most ${TREE_LIMITS.bytes / 1e6} MB`);

@@ -24,7 +24,11 @@ export type SandboxStatus =
   /** The engine, and Python if needed, have started, and the user's code is about to run. */
   | { readonly kind: "booted" }
   | { readonly kind: "loaded"; readonly scenario: string }
-  | { readonly kind: "failed"; readonly message: string }
+  | {
+      readonly kind: "failed";
+      readonly message: string;
+      readonly missingPackages?: readonly string[] | undefined;
+    }
   | { readonly kind: "needs"; readonly name: ExtraScript }
   /** The answer to a ping. */
   | { readonly kind: "alive" };

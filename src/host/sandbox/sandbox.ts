@@ -78,7 +78,7 @@ export class Sandbox extends EventTarget {
         void loadExtraScript(data.name).then((script) => this.#signal({ name: data.name, script }));
       if (data.kind === "booted" || data.kind === "loaded") this.#booting = undefined;
       if (data.kind === "loaded") this.#settle({ ok: true, value: data.scenario });
-      if (data.kind === "failed") this.#fail(data.message);
+      if (data.kind === "failed") this.#fail(data.message, data.missingPackages);
       return true;
     });
     this.#start(parameters).catch((error: unknown) =>
@@ -171,9 +171,9 @@ export class Sandbox extends EventTarget {
     };
   }
 
-  #fail(message: string): void {
+  #fail(message: string, missingPackages?: readonly string[]): void {
     if (this.#isEnded) return;
-    this.#settle({ ok: false, error: message });
+    this.#settle({ ok: false, error: message, ...(missingPackages && { missingPackages }) });
     this.terminate();
     this.dispatchEvent(new ErrorEvent("error", { message }));
   }

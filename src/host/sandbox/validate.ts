@@ -47,10 +47,12 @@ const customAction = v.strictObject({
   phrases: v.tuple([v.strictObject({ words: text })]),
 });
 
+const missingPackages = v.optional(v.array(text));
+
 const STATUS = v.variant("kind", [
   v.object({ kind: v.literal("booted") }),
   v.object({ kind: v.literal("loaded"), scenario: scenarioId }),
-  v.object({ kind: v.literal("failed"), message: text }),
+  v.object({ kind: v.literal("failed"), message: text, missingPackages }),
   v.object({ kind: v.literal("needs"), name: v.picklist(["elixir", "alerts"]) }),
   v.object({ kind: v.literal("alive") }),
 ]);
@@ -224,6 +226,7 @@ const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.Gene
       scenarioTitle: text,
       headline: text,
       loadNotes: v.optional(v.array(text)),
+      missingPackages,
       features: v.optional(
         v.array(
           v.object({ id: text, title: text, summary: text, exclusive: v.array(text), isFixed: v.boolean() }),

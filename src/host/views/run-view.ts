@@ -91,8 +91,16 @@ function lightsOf(run: Run): Record<string, InvariantLight> {
   return lights;
 }
 
-function shown({ atUs, event }: Violation, text: string): NonNullable<InvariantLight["violation"]> {
-  return { atUs, text, event: event === undefined ? null : eventIdText(event.node, event.seq) };
+function shown(
+  { atUs, event, missingChildren }: Violation,
+  text: string,
+): NonNullable<InvariantLight["violation"]> {
+  return {
+    atUs,
+    text,
+    event: event === undefined ? null : eventIdText(event.node, event.seq),
+    ...(missingChildren && { missingChildren }),
+  };
 }
 
 /** Those that have taken effect: what is still to come is the timeline's to tell. */

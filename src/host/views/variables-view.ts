@@ -84,6 +84,7 @@ function rowOf(run: Run, variable: Variable, state: VariablesState): VariableRow
     value,
     initialValue: spec.initial,
     bounds: boundsOf(spec),
+    ...(hasRange && spec.scale === "log" && { hasLogScale: true }),
     ...(spec.metric && { hasOwnMetric: true }),
     min: hasRange ? spec.min : null,
     max: hasRange ? spec.max : null,

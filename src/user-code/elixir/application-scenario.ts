@@ -91,6 +91,7 @@ export function applicationScenario(
     measure: recordCluster,
     summarize: summaryOf,
     loadNotes: notes,
+    missingPackages: project.missingPackages,
     guessedStarts: application.guesses,
     warnings: notRunning,
   };

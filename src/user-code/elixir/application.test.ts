@@ -4,6 +4,7 @@ import { tellRecord } from "../../analysis/narration/tell-record.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { successorOf } from "../../analysis/run/successor.ts";
 import { runScenario } from "../../api/run-scenario.ts";
+import { bundleOf } from "../../elixir/project/bundle.ts";
 import type { Context, Module } from "../../engine/kernel/index.ts";
 import * as otp from "../../engine/otp/index.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
@@ -459,4 +460,23 @@ it.each([
     .since(0)
     .some(({ name, data }) => name === "otp.restart_intensity_reached" && data.id === "partition");
   expect([run.skipped, gaveUp]).toEqual([[], ends]);
+});
+
+it("missing code is known as data: children after the start, and packages also after a compile error", async () => {
+  const scenario = await load(`defmodule App do
+    use Application
+    def start(_, _), do: Supervisor.start_link([A.Repo, {PubSub, name: A.Bus}], strategy: :one_for_one)
+  end`);
+  const run = open(scenario);
+  run.advance(100_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.states()[0].violation.missingChildren).toEqual(["A.Repo", "PubSub"]);
+  const mix = `defmodule A.MixProject do
+    use Mix.Project
+    def project, do: [app: :a, version: "0.1.0", deps: [{:ecto, "~> 3.0"}]]
+  end`;
+  const files = [
+    { file: "mix.exs", text: mix },
+    { file: "lib/a.ex", text: "defmodule A, do: def(a, do: b)" },
+  ];
+  await expect(load(bundleOf(files))).rejects.toMatchObject({ missingPackages: ["ecto"] });
 });

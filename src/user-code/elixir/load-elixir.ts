@@ -37,10 +37,13 @@ import { teamScenario } from "./team-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
 /** Its message begins with the place of the first problem: a file of the bundle, and that file's own line. */
-function codeErrorOf({ kind, message, problems: [first] }: CompileError, fileName: string): CodeError {
+function codeErrorOf(
+  { kind, message, problems: [first], missingPackages }: CompileError,
+  fileName: string,
+): CodeError {
   const place = `${first?.file}:${first?.line}: `;
   const text = kind === "unsupported" ? message : message.replace(place, "");
-  return new CodeError(first?.file ?? fileName, first?.line || undefined, text);
+  return new CodeError(first?.file ?? fileName, first?.line || undefined, text, missingPackages);
 }
 
 export async function withElixir<T>(

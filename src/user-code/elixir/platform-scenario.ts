@@ -208,6 +208,7 @@ function build(project: CompiledProject, application: Application, given: Featur
       application.code({ edition: Math.max(DEFAULT_EDITION, edition), host }),
     ),
     loadNotes: application.notes,
+    missingPackages: project.missingPackages,
   }));
 }
 

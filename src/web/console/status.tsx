@@ -31,7 +31,7 @@ export function useElixir(node: string): { readonly note: string; readonly settl
     const show = (reply: Reply<unknown>): void => {
       isLoaded = reply.ok;
       if (reply.ok && runStore.getState().code === undefined) keepParts("elixir");
-      const failure = reply.ok || reply.error.includes("respond") ? NOT_LOADED : reply.error;
+      const failure = reply.ok || reply.isTimeout ? NOT_LOADED : reply.error;
       if (isWanted) setNote(!reply.ok && isLoadFailure(failure) ? failure : "");
     };
     void settled.then(show);

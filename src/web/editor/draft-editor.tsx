@@ -16,10 +16,10 @@ import { DraftToolbar } from "./draft-toolbar.tsx";
 import { draftStore, importDraft, requestRun, saveDraft, UNSAVED, useIsUnsaved } from "./drafts.ts";
 import { ElixirBar } from "./elixir-bar.tsx";
 import { elixirSteps, type Runner } from "./elixir-steps.ts";
-import { errorLinesOf, type Mark, whyOnlyTreeRuns } from "./error-places.ts";
+import { errorLinesOf, type Mark } from "./error-places.ts";
 import { ErrorText } from "./error-text.tsx";
 import { EXTENSIONS, type Language, languageOf, otherLanguageOf } from "./languages.ts";
-import { Remedy } from "./remedy.tsx";
+import { Remedy, useLack } from "./remedy.tsx";
 import { diagnoseDraft, type RunResult, runDraft } from "./run-draft.ts";
 import { runElixir } from "./run-elixir.ts";
 import { RunOutput } from "./run-output.tsx";
@@ -58,7 +58,7 @@ function moveToItsLanguage(fileName: string, text: string): string | undefined {
 
 export function Draft({ fileName, text, onStarted, menus }: DraftProps): ReactNode {
   const { language, languageStatus } = useLanguage(fileName);
-  const { run, error, isStarting, isShown } = useDraftRun({ fileName, text, onStarted });
+  const { run, error, missingPackages, isStarting, isShown } = useDraftRun({ fileName, text, onStarted });
   const isElixir = languageOf(fileName) === "Elixir";
   const finding = useStore(draftStore, (drafts) =>
     drafts.finding?.text === text ? drafts.finding : undefined,
@@ -66,7 +66,8 @@ export function Draft({ fileName, text, onStarted, menus }: DraftProps): ReactNo
   const isUnsaved = useIsUnsaved(fileName);
   const [place, setPlace] = useState<Place>();
   const goTo = (line: number): void => setPlace({ line });
-  const { lines, lack } = useProblems({ fileName, text }, error, isShown);
+  const lines = useProblems({ fileName, text }, error, isShown);
+  const lack = useLack(error === undefined ? undefined : { missingPackages }, isShown);
   const found = useMistake({ fileName, text }, isShown) ?? finding;
   const marks = useMemo(() => (found ? [found] : lines.flatMap((line) => line.place ?? [])), [lines, found]);
   useEffect(() => finding && setPlace(finding), [finding]);
@@ -139,22 +140,17 @@ function useMistake({ fileName, text }: UserCode, isShown: boolean): Mark | unde
   }, [fileName, text, file, line, note]);
 }
 
-/** The lines of the error, or else of the open run's failed test and warnings, and the code that the draft lacks. */
+/** The lines of the error, or else of the open run's failed test and warnings. */
 function useProblems({ fileName, text }: UserCode, error: string | undefined, isShown: boolean) {
   const notes = useRunState(({ assigns }) => assigns.run?.loadNotes?.join("\n"));
-  const violation = useRunState(
-    ({ assigns }) => assigns.run?.invariants["application_runs"]?.violation?.text,
-  );
   const failedTest = useRunState(({ assigns }) =>
     assigns.run?.invariants["tests_pass"]?.violation?.text.replace(/: \(test\)$/, ""),
   );
-  const lines = useMemo(() => {
+  return useMemo(() => {
     if (error !== undefined) return errorLinesOf({ fileName, text }, error);
     const noted = isShown ? errorLinesOf({ fileName, text }, [failedTest, notes].join("\n")) : [];
     return noted.filter(({ place }) => place !== undefined);
   }, [fileName, text, error, isShown, failedTest, notes]);
-  const failure = isShown && violation !== undefined ? `${violation}\n${notes ?? ""}` : "";
-  return { lines, lack: whyOnlyTreeRuns(error ?? failure) };
 }
 
 /** Elixir goes to the Playground. Beside its own diagnosis or cluster, Run repeats that with the edited code. */
@@ -198,7 +194,13 @@ function useDraftRun({ fileName, text, onStarted }: DraftProps) {
   if (result === "starting") return { run, isShown: false, error: undefined, isStarting: true };
   const failed = contentHashOf(result?.reference ?? "") === hash ? result?.error : undefined;
   const error = failed ?? (isShown ? trouble?.replace(/^Error: /, "") : undefined);
-  return { run, isShown, error, isStarting: false };
+  return {
+    run,
+    isShown,
+    error,
+    missingPackages: failed === undefined ? undefined : result?.missingPackages,
+    isStarting: false,
+  };
 }
 
 function useRunRequest(fileName: string, run: () => Promise<void>): void {

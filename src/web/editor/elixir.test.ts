@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { bundleOf } from "../../elixir/project/bundle.ts";
 import { draftStore, openDraft, openLanguage, TEMPLATE_TITLES, templateOf } from "./drafts.ts";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
-import { errorLinesOf, whyOnlyTreeRuns } from "./error-places.ts";
+import { errorLinesOf } from "./error-places.ts";
 import { languageOf, otherLanguageOf } from "./languages.ts";
 
 function stateOf(doc: string) {
@@ -75,14 +75,6 @@ describe("an error's places", () => {
     expect(placesOf("a.exs", "1\n2", "a.exs:2: ** (SyntaxError) no")[0]?.line).toBe(2);
     expect(placesOf("a.ts", "", "Error: a.ts:12: no\nmore")).toEqual([{ label: "a.ts:12", line: 12 }]);
   });
-});
-
-it("the tree import is recommended only where code is missing", () => {
-  expect(whyOnlyTreeRuns("on n1, the code of these children is missing: A.Repo, B")).toContain(
-    "of A.Repo, B.",
-  );
-  expect(whyOnlyTreeRuns("a.ex:1: …\nthese dependencies are missing: ecto. Run …")).toContain("ecto");
-  expect(whyOnlyTreeRuns("on n1, application a exited: shutdown")).toBeUndefined();
 });
 
 it("a language opens on its first template, and later where it was left", () => {

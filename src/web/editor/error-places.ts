@@ -51,11 +51,3 @@ export function errorLinesOf({ fileName, text }: UserCode, error: string): reado
   if (before === undefined || label === undefined) return [{ before: error, after: "" }];
   return [{ before, place: { label, line: Number(line) }, after }];
 }
-
-/** Explains a compile error or a failed start that comes from code which the draft lacks. Undefined for any other. */
-export function whyOnlyTreeRuns(failure: string): string | undefined {
-  const [, children] = /the code of these children is missing: (.*)/.exec(failure) ?? [];
-  if (children !== undefined) return `The application cannot start without the code of ${children}.`;
-  const [, packages] = /these dependencies are (?:missing|written in .*): ([\w, ]+)/.exec(failure) ?? [];
-  return packages && `The application cannot run without ${packages}.`;
-}

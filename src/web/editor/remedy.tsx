@@ -3,8 +3,10 @@
 import type { ReactNode } from "react";
 import type { UserCode } from "../../host/user-code.ts";
 import { useSession } from "../shell/session-context.tsx";
+import { useRun } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";
 import { importTreeOf } from "./elixir-steps.ts";
+import type { RunResult } from "./run-draft.ts";
 
 interface RemedyProps {
   readonly draft: UserCode;
@@ -21,4 +23,24 @@ export function Remedy({ draft, lack, isAlert }: RemedyProps): ReactNode {
       <Button onPress={() => importTreeOf(session, draft)}>Import only its supervision tree</Button>
     </p>
   );
+}
+
+/** Explains a draft's `failure`, or else the failed start of its open run, if that comes from code which the draft lacks. */
+export function useLack(
+  failure: Pick<RunResult, "missingPackages"> | undefined,
+  isRunning: boolean,
+): string | undefined {
+  const ofRun = useRun(({ invariants, missingPackages }) => {
+    const violation = isRunning ? invariants["application_runs"]?.violation : undefined;
+    if (!violation) return undefined;
+    const children = violation.missingChildren?.join(", ");
+    return children
+      ? `The application cannot start without the code of ${children}.`
+      : packagesText(missingPackages);
+  });
+  return failure === undefined ? (ofRun ?? undefined) : packagesText(failure.missingPackages);
+}
+
+function packagesText(packages: readonly string[] = []): string | undefined {
+  return packages.length === 0 ? undefined : `The application cannot run without ${packages.join(", ")}.`;
 }

@@ -37,7 +37,12 @@ import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";
 import { isLocked } from "../state/ui-store.ts";
 
-export type RunResult = { readonly reference: string; readonly error?: string };
+export interface RunResult {
+  readonly reference: string;
+  readonly error?: string;
+  /** The dependencies that the code lacks, if it has not compiled. */
+  readonly missingPackages?: readonly string[] | undefined;
+}
 
 export const LOCKED = "This link does not allow another scenario.";
 
@@ -93,7 +98,7 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const lab = await labOf({ fileName, text });
   if (!lab.ok) return { reference, error: lab.error };
   const loaded = await prepareSandbox({ ...lab.value, [CODE_PARAMETER]: reference });
-  if (!loaded.ok) return { reference, error: loaded.error };
+  if (!loaded.ok) return { reference, error: loaded.error, missingPackages: loaded.missingPackages };
   const scenario = loaded.value;
   const fresh = defaultAddress([scenario]);
   const { run } = runStore.getState().assigns;
@@ -133,7 +138,7 @@ export async function diagnoseDraft(session: Session, project: UserCode): Promis
   const code = { [CODE_PARAMETER]: attach(fileName, text) };
   approveCode(code[CODE_PARAMETER]);
   const loaded = await prepareSandbox(code);
-  if (!loaded.ok) return { reference, error: loaded.error };
+  if (!loaded.ok) return { reference, error: loaded.error, missingPackages: loaded.missingPackages };
   const scenario = loaded.value;
   if (!isProjectScenario(scenario)) return runDraft(session, project);
   const isApplication = scenario === ELIXIR_APPLICATION;

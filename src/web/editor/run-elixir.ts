@@ -74,7 +74,7 @@ export async function runElixir(
   const code = attach(fileName, text);
   approveCode(code);
   const loaded = await prepareSandbox({ [CODE_PARAMETER]: code });
-  if (!loaded.ok) return { reference, error: loaded.error };
+  if (!loaded.ok) return { reference, error: loaded.error, missingPackages: loaded.missingPackages };
   if (loaded.value !== ELIXIR_APPLICATION) return runBesideEditor(session, draft);
   const entries = options.entries ?? entriesIn(draft);
   // On a first visit, the run behind the Playground may still be opening.

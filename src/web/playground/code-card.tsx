@@ -10,10 +10,10 @@ import { CodeView, type Place } from "../editor/code-view.tsx";
 import { draftStore, saveDraft, UNSAVED, useIsUnsaved } from "../editor/drafts.ts";
 import { FileChoice } from "../editor/elixir-bar.tsx";
 import { ELIXIR_LANGUAGE } from "../editor/elixir-language.ts";
-import { errorLinesOf, type Mark, whyOnlyTreeRuns } from "../editor/error-places.ts";
+import { errorLinesOf, type Mark } from "../editor/error-places.ts";
 import { ErrorText } from "../editor/error-text.tsx";
 import { FILE_LINE_NUMBERS } from "../editor/file-line-numbers.ts";
-import { Remedy } from "../editor/remedy.tsx";
+import { Remedy, useLack } from "../editor/remedy.tsx";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { useSession } from "../shell/session-context.tsx";
@@ -54,7 +54,12 @@ export function CodeCard({ runs, groups, selected, select }: CodeCardProps): Rea
           <Notebook key={fileName} {...{ fileName, text, groups, selected, select }} isLive={runs.isLive} />
         </div>
       ) : (
-        <Source key={openings} {...{ draft, error, groups, selected }} isRunning={runs.isLive && !isEdited} />
+        <Source
+          key={openings}
+          {...{ draft, error, groups, selected }}
+          missingPackages={runs.missingPackages}
+          isRunning={runs.isLive && !isEdited}
+        />
       )}
       {(isUnsaved || (isNotebook && error)) && (
         <p className="editor-error" role="alert">
@@ -70,19 +75,17 @@ interface SourceProps {
   /** Why this text did not start. */
   readonly error: string | undefined;
   readonly groups: readonly EntryGroup[];
+  readonly missingPackages: Runs["missingPackages"];
   readonly selected: EntryGroup | undefined;
   /** Whether this very text is the code of the open run. */
   readonly isRunning: boolean;
 }
 
-function Source({ draft, error, groups, selected, isRunning }: SourceProps): ReactNode {
+function Source({ draft, error, groups, missingPackages, selected, isRunning }: SourceProps): ReactNode {
   const session = useSession();
   const [place, setPlace] = useState<Place>();
   const goTo = (line: number): void => setPlace({ line });
   const notes = useRun((run) => (isRunning ? run.loadNotes : undefined)) ?? [];
-  const violation = useRun((run) =>
-    isRunning ? run.invariants["application_runs"]?.violation?.text : undefined,
-  );
   const errorLines = useMemo(() => (error === undefined ? [] : errorLinesOf(draft, error)), [draft, error]);
   const raised = useRaised(draft, isRunning ? selected : undefined);
   const lints = useLints(draft, isRunning ? groups[0] : undefined);
@@ -90,7 +93,7 @@ function Source({ draft, error, groups, selected, isRunning }: SourceProps): Rea
     () => [...(raised ? [raised] : errorLines.flatMap((line) => line.place ?? [])), ...lints],
     [errorLines, raised, lints],
   );
-  const lack = whyOnlyTreeRuns(error ?? [violation, ...notes].join("\n"));
+  const lack = useLack(error === undefined ? undefined : { missingPackages }, isRunning);
   return (
     <>
       <div className="editor-bar editor-project">
@@ -112,9 +115,7 @@ function Source({ draft, error, groups, selected, isRunning }: SourceProps): Rea
           <ErrorText lines={errorLinesOf(draft, notes.join("\n"))} goTo={goTo} />
         </details>
       )}
-      {lack !== undefined && (error ?? violation) && (
-        <Remedy draft={draft} lack={lack} isAlert={error === undefined} />
-      )}
+      {lack !== undefined && <Remedy draft={draft} lack={lack} isAlert={error === undefined} />}
     </>
   );
 }

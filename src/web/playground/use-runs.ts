@@ -8,6 +8,7 @@ import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, type UserCode } from "../../host/user-code.ts";
 import { consoleStore } from "../console/console-store.ts";
 import type { Runner } from "../editor/elixir-steps.ts";
+import type { RunResult } from "../editor/run-draft.ts";
 import { queuedAtStart, runElixir } from "../editor/run-elixir.ts";
 import { draftOfSession, isPlainSource } from "../editor/session-code.ts";
 import { useSession } from "../shell/session-context.tsx";
@@ -34,6 +35,7 @@ interface Attempt {
   readonly draft?: UserCode;
   readonly isStarting?: boolean;
   readonly error?: string | undefined;
+  readonly missingPackages?: RunResult["missingPackages"];
 }
 
 /** The latest attempt to run a file. It outlasts the components, which an embed mounts twice. */
@@ -44,9 +46,9 @@ export async function attempt(session: Session, runner: Runner): Promise<void> {
   const draft = openDraftOf();
   if (draft === undefined) return;
   attemptStore.setState({ draft, isStarting: true }, true);
-  const { error } = await runner(session, draft);
+  const { error, missingPackages } = await runner(session, draft);
   if (error === undefined) markOpenRunAsOwn();
-  if (attemptStore.getState().draft === draft) attemptStore.setState({ draft, error }, true);
+  if (attemptStore.getState().draft === draft) attemptStore.setState({ draft, error, missingPackages }, true);
 }
 
 /**

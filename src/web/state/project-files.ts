@@ -6,6 +6,7 @@ import {
   isErlangFile,
   isProjectFile,
   isSkippedFolder,
+  noElixirText,
   PROJECT_LIMITS,
   whyTooLarge,
 } from "../../elixir/project/files.ts";
@@ -89,12 +90,12 @@ async function search(top: readonly Item[], bytesMax: number): Promise<Map<strin
 export async function readProject(
   items: readonly Item[],
   bytesMax = PROJECT_LIMITS.bytes,
+  erlangAdvice?: string,
 ): Promise<Result<Project>> {
   const only = items.length === 1 ? items[0] : undefined;
   try {
     const found = await search(only !== undefined && "list" in only ? await only.list() : items, bytesMax);
-    if ([...found.keys()].every(isErlangFile))
-      return err(`${found.size > 0 ? "Erlang is not read, and " : ""}there is no .ex or .exs file`);
+    if ([...found.keys()].every(isErlangFile)) return err(noElixirText(found.size > 0, erlangAdvice));
     const files: ProjectFile[] = [];
     for (const [path, file] of found)
       files.push({ file: path, text: decodeBytes(new Uint8Array((await file?.arrayBuffer()) ?? [])) });

@@ -189,7 +189,7 @@ defmodule :elixir_application do
   # The invariant `application_runs` reads the setting.
   defp fail(text), do: :elixir_process.put_setting(:failure, text |> String.trim_trailing() |> plainly())
 
-  # The editor recognises this sentence, and offers the tree import.
+  # The exception names only the first missing child.
   defp plainly(text) do
     missing = :elixir_process.setting(:missing_children, [])
 

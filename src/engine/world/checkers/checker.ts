@@ -25,6 +25,8 @@ export interface Violation {
   readonly atUs: number;
   readonly text: string;
   readonly event: EventId | undefined;
+  /** The modules that a user's supervisors were given as children, and that do not exist. */
+  readonly missingChildren?: readonly string[];
 }
 
 /**

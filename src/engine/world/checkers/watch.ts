@@ -24,6 +24,8 @@ export interface WatchOptions {
   readonly memory: readonly Memory[];
   /** The sequence number of the event to blame. Default: the newest in the trace. */
   readonly blame?: (node: Node) => number;
+  /** Further data for a violation, read when it is found, because its node may stop afterwards. */
+  readonly factsOf?: (node: Node) => Pick<Violation, "missingChildren">;
   /** The check runs only when one of these matches. */
   readonly subscriptions?: readonly Subscription[];
 }
@@ -78,6 +80,7 @@ class Watch<C> implements RunningChecker {
   private readonly look: ChangeWatchOptions<C>["look"];
   private readonly memory: readonly Memory[];
   private readonly blame: (node: Node) => number;
+  private readonly factsOf: WatchOptions["factsOf"];
   private readonly compared = (): void => {
     this.count++;
   };
@@ -93,6 +96,7 @@ class Watch<C> implements RunningChecker {
       warning,
       memory,
       blame = (node) => node.trace.seq,
+      factsOf,
       subscriptions,
     }: ChangeWatchOptions<C>,
     reader: ChangeDetector | undefined,
@@ -109,6 +113,7 @@ class Watch<C> implements RunningChecker {
     this.isUndecided = isUndecided;
     this.memory = memory;
     this.blame = blame;
+    this.factsOf = factsOf;
   }
 
   get checked(): number {
@@ -128,7 +133,12 @@ class Watch<C> implements RunningChecker {
     const text = this.look(seen, this.compared);
     if (!this.hasApplied) this.hasApplied = this.appliesTo?.(seen) === true;
     if (text === undefined) return;
-    this.violation = { atUs: nowUs, text, event: { node: node.index, seq: this.blame(node) } };
+    this.violation = {
+      atUs: nowUs,
+      text,
+      event: { node: node.index, seq: this.blame(node) },
+      ...this.factsOf?.(node),
+    };
   }
 
   capture(): CapturedWatch {

@@ -10,7 +10,7 @@
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { type Context, isTagged, type Ref, type Term } from "../../../engine/kernel/index.ts";
-import { checkResponse, sendRequest } from "../../../engine/otp/index.ts";
+import { checkResponse, sameTerm, sendRequest } from "../../../engine/otp/index.ts";
 import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
 import { type Destination, type Ticket, userRequestIn } from "../../../engine/world/requests.ts";
 import { type PlatformError, platformError, reportFailure, retryDelayUs } from "../errors/index.ts";
@@ -230,6 +230,8 @@ function tellUser(ctx: Context, { $order: ticket }: Change, error?: PlatformErro
       ctx,
       ticket.inputSeq,
       error.message.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase()),
+      // A restored checkpoint has a copy of the error.
+      sameTerm(error, SUPERSEDED),
     );
 }
 

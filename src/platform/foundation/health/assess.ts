@@ -15,6 +15,11 @@ export const REPORT_TTL_INTERVALS = 2.5;
 /** The monitor starts before the services that depend on the foundation. */
 const BOOT_GRACE_US = 2_000_000;
 
+/** The reason of a service that is degraded only because it depends on an unhealthy one. */
+export function lostDependencyReason(dependency: string): string {
+  return `${dependency} is unavailable`;
+}
+
 export function assessNode(ctx: Context, state: HealthState): NodeHealth {
   const own = state.probes
     .filter((one) => one.kind === "service" || (isOther(one) && isOverdue(ctx, one, state.timeoutUs)))
@@ -24,7 +29,7 @@ export function assessNode(ctx: Context, state: HealthState): NodeHealth {
   const services = own.map((health): ServiceHealth => {
     const lost = state.services.find(({ name }) => name === health.name)?.dependsOn.find(isDown);
     if (health.status !== "healthy" || lost === undefined) return health;
-    return { name: health.name, status: "degraded", reason: `${lost} is unavailable` };
+    return { name: health.name, status: "degraded", reason: lostDependencyReason(lost) };
   });
   const unresponsiveAgents = state.probes
     .filter((one) => one.kind === "agent" && isOverdue(ctx, one, state.timeoutUs))

@@ -1,7 +1,7 @@
 /** Health checks, their roll-up per service, node and cluster, and the conditions that alerts fire on. */
 
 export { healthAlertsSource, readAlertBook, readConditions } from "./alerts-source.ts";
-export { REPORT_TTL_INTERVALS, RESTART_WINDOW_US } from "./assess.ts";
+export { lostDependencyReason, REPORT_TTL_INTERVALS, RESTART_WINDOW_US } from "./assess.ts";
 export { silenceIsUnhealthy } from "./checker.ts";
 export { HEALTH_EVENTS } from "./events.ts";
 export type { HealthCalls } from "./health-monitor.ts";

@@ -121,9 +121,9 @@ export function choicesOf(variable: ValueType): readonly string[] | null {
 }
 
 /** True when the history of this variable belongs on a logarithmic axis. */
-export function isLogarithmic({ type, min, max, bounds }: VariableRow): boolean {
+export function isLogarithmic({ type, min, max, hasLogScale }: VariableRow): boolean {
   return (
-    (type === "float" || bounds.endsWith("log scale")) &&
+    (type === "float" || hasLogScale === true) &&
     min !== null &&
     max !== null &&
     min > 0 &&

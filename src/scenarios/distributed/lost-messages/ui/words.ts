@@ -69,11 +69,12 @@ export function knowledgeOf({ participants, isSaleOnly }: MessagesData, node: nu
 /** The caption of the present step. Empty between two steps. */
 export function stepTextOf(data: MessagesData): string {
   const { messages, nowUs } = data;
-  const names = (group: readonly SentMessage[], end: "from" | "to"): string =>
-    listed([...new Set(group.map((one) => nameOf(data, one[end])))]);
+  const names = (group: readonly SentMessage[], end: "from" | "to"): string[] => [
+    ...new Set(group.map((one) => nameOf(data, one[end]))),
+  ];
   const tell = (
     all: readonly SentMessage[],
-    say: (label: string, from: string, to: string) => string,
+    say: (label: string, from: string[], to: string[]) => string,
   ): string[] =>
     [...new Set(all.map(({ message }) => labelOf(data, message)))].map((label) => {
       const group = all.filter(({ message }) => labelOf(data, message) === label);
@@ -81,14 +82,14 @@ export function stepTextOf(data: MessagesData): string {
     });
   const due = (fate: SentMessage["fate"]) =>
     messages.filter((one) => one.arrivesUs === nowUs && one.fate === fate);
-  const verb = (who: string, stem: string): string => `${who} ${stem}${who.includes(" and ") ? "" : "s"}`;
+  const verb = (who: string[], stem: string): string => `${listed(who)} ${stem}${who.length > 1 ? "" : "s"}`;
   return [
     ...data.faults,
-    ...tell(due("delivered"), (label, from, to) => `${verb(to, "get")} ${label} from ${from}.`),
-    ...tell(due("lost"), (label, _from, to) => `On the way to ${to}, ${label} is lost.`),
+    ...tell(due("delivered"), (label, from, to) => `${verb(to, "get")} ${label} from ${listed(from)}.`),
+    ...tell(due("lost"), (label, _from, to) => `On the way to ${listed(to)}, ${label} is lost.`),
     ...tell(
       messages.filter(({ sentUs }) => sentUs === nowUs),
-      (label, from, to) => `${verb(from, "send")} ${label} to ${to}.`,
+      (label, from, to) => `${verb(from, "send")} ${label} to ${listed(to)}.`,
     ),
   ].join(" ");
 }

@@ -1,6 +1,6 @@
 /** What the picture of Raft's messages says: the label of each message, and the sentences of a step. */
 
-import { listed } from "../../../../engine/base/index.ts";
+import { groupBy, listed } from "../../../../engine/base/index.ts";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { Position, ProtocolData, ProtocolMessage, ServerStep } from "../view/protocol-assigns.ts";
 
@@ -45,20 +45,17 @@ export function electionTextOf({ raft, rows }: ProtocolData): string | undefined
 
 /** The caption of the present step. Empty between two steps. Servers that do the same at one instant share a sentence. */
 export function stepTextOf(data: ProtocolData): string {
-  const servers = new Map<string, readonly string[]>();
-  for (const step of data.steps) {
-    const text = deedOf(data, step);
-    servers.set(text, [...(servers.get(text) ?? []), step.server]);
-  }
-  const deeds = [...servers].map(
-    ([text, names]) =>
-      `${names.length > 1 ? "Each of " : ""}${listed(names)} ${names.length > 1 ? text.replaceAll(". It ", ". Each ") : text}.`,
-  );
+  const deeds = [...groupBy(data.steps, (step) => deedsOf(data, step).join()).values()].map((steps) => {
+    const [names, parts] = [listed(steps.map(({ server }) => server)), deedsOf(data, steps[0] as ServerStep)];
+    return steps.length > 1
+      ? `Each of ${names} ${parts.join(". Each ")}.`
+      : `${names} ${parts.join(". It ")}.`;
+  });
   return [...data.faults, ...deeds].join(" ");
 }
 
 /** What a server does, without its name. */
-function deedOf(data: ProtocolData, step: ServerStep): string {
+function deedsOf(data: ProtocolData, step: ServerStep): string[] {
   const request = step.received.find((one) => !isReply(one));
   const reply = step.sent.find(isReply);
   return [
@@ -70,9 +67,7 @@ function deedOf(data: ProtocolData, step: ServerStep): string {
     step.committed !== null &&
       `${request ? "learns that the log is committed" : "commits its log"} up to entry ${step.committed}`,
     sendingText(step),
-  ]
-    .filter((part) => typeof part === "string")
-    .join(". It ");
+  ].filter((part) => typeof part === "string");
 }
 
 function requestText(request: ProtocolMessage): string {

@@ -87,17 +87,13 @@ function reread(known: History | undefined, run: Run, timeline: Timeline | undef
   };
 }
 
-const ELECTED = /became the leader of term (\d+)/;
-
 /** Recovers elections older than the retained events from the timeline's marks. */
 function marked(timeline: Timeline | undefined, beforeUs: number, nowUs: number): Attempt[] {
   const attempts: Attempt[] = [];
-  for (const { id, kind, atUs, text } of timeline?.branch.marks ?? []) {
-    const term = kind === "election" ? ELECTED.exec(text)?.[1] : undefined;
-    const node = /^n(\d+)#/.exec(id)?.[1];
-    if (term === undefined || node === undefined || atUs >= beforeUs || atUs > nowUs) continue;
-    const leader = Number(node) - 1;
-    attempts.push({ ...fresh(Number(term), atUs), leader, electedUs: atUs, candidates: [leader] });
+  for (const { election, atUs } of timeline?.branch.marks ?? []) {
+    if (election === undefined || atUs >= beforeUs || atUs > nowUs) continue;
+    const { node: leader, term } = election;
+    attempts.push({ ...fresh(term, atUs), leader, electedUs: atUs, candidates: [leader] });
   }
   return attempts;
 }

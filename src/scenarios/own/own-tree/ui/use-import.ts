@@ -6,7 +6,7 @@ import type { ProjectFile } from "../../../../elixir/project/bundle.ts";
 import { isElixirFile } from "../../../../elixir/project/files.ts";
 import { decodeBytes, err, ok, type Result } from "../../../../engine/base/index.ts";
 import { evaluateInWorker, type Switches } from "../../../../host/elixir/evaluate-in-worker.ts";
-import { TREE_LIMITS, treeSourceOf, withAdvice } from "../../../../host/elixir/tree-source.ts";
+import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "../../../../host/elixir/tree-source.ts";
 import { type Item, readProject } from "../../../../web/state/project-files.ts";
 import { treeFiles } from "../../../../web/state/tree-import.ts";
 import { readTreeText } from "../model/read-tree.ts";
@@ -43,8 +43,8 @@ async function filesOf(items: readonly Item[]): Promise<Files> {
       items.some(({ name }) => isElixirFile(name))
     )
       return err(`${json.name}: a JSON tree cannot be combined with other files`);
-    const project = await readProject(items, TREE_LIMITS.bytes);
-    return project.ok ? ok(project.value.files) : err(withAdvice(project.error));
+    const project = await readProject(items, TREE_LIMITS.bytes, DUMP_ADVICE);
+    return project.ok ? ok(project.value.files) : project;
   }
   const file = await only.file();
   if (file.size > TREE_LIMITS.bytes) return err(`a file may have at most ${TREE_LIMITS.bytes / 1e6} MB`);
