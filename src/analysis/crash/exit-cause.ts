@@ -17,6 +17,7 @@ import {
 import { decideRestart, isSupervisor } from "../../engine/otp/index.ts";
 import { traceCapacityOf } from "../../engine/world/trace-capacity.ts";
 import type { World } from "../../engine/world/world.ts";
+import { readWithCause } from "../narration/why.ts";
 import { tailLengthOf } from "../run/trace-tails.ts";
 import { type Crash, type Exit, exitIn, keyOf, liveProcess } from "./crash.ts";
 
@@ -49,8 +50,16 @@ export function isFinishedTask({ loop, spawnedAtUs }: Process, reason: Term, now
   return reason === "normal" && loop === undefined && nowUs - spawnedAtUs < TASK_US;
 }
 
-/** `exitSeq` is the record of the exit. Its own cause is another process's event if the last turn took time. */
-export function recentCauses(world: World, { pid }: Process, exitSeq: number): TraceRecord[] {
+/**
+ * `exitSeq` is the record of the exit. Its own cause is another process's event if the last turn took time.
+ * With `followsSpawns`, the chain goes on from a new process's first turn to the process that spawned it.
+ */
+export function recentCauses(
+  world: World,
+  { pid }: Process,
+  exitSeq: number,
+  followsSpawns = false,
+): TraceRecord[] {
   const depth = Math.min(tailLengthOf(world), traceCapacityOf(world.nodes.length, true));
   const read = ({ node, seq }: EventId): TraceRecord | undefined => {
     const trace = world.nodes[node]?.trace;
@@ -65,7 +74,7 @@ export function recentCauses(world: World, { pid }: Process, exitSeq: number): T
     if (hasWaited && world.nowUs - record.timeUs > CLEAN_UP_US) break;
     hasWaited ||= record.kind === EVENT_KIND.timed_out;
     causes.push(record);
-    record = record.cause && read(record.cause);
+    record = record.cause && (followsSpawns ? readWithCause(record.cause, read) : read(record.cause));
   }
   return causes;
 }

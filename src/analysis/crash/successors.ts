@@ -172,7 +172,7 @@ function isAskedForByRestart(world: World, crash: Crash, supervisor: Pid): boole
   };
   const [process, home] = [liveProcess(world, supervisor), world.nodes[supervisor.node]];
   if (process === undefined || home === undefined) return false;
-  return recentCauses(world, process, home.trace.seq).some(({ node, actor, timeUs }) => {
+  return recentCauses(world, process, home.trace.seq, true).some(({ node, actor, timeUs }) => {
     if (timeUs < crash.exits[0].atUs || (node === supervisor.node && actor === supervisor.serial))
       return false;
     return (
