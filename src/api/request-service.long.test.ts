@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { incidentText } from "../analysis/incident/cards.ts";
-import { readIncidents } from "../analysis/incident/read-incident.ts";
+import { incidentCards, incidentText } from "../analysis/incident/cards.ts";
+import { readIncident, readIncidentOf, readIncidents } from "../analysis/incident/read-incident.ts";
 import { tellEvent } from "../analysis/narration/narrate.ts";
 import { Run } from "../analysis/run/run.ts";
 import { briefLines, incidentLines } from "../cli/summary-brief.ts";
@@ -118,7 +118,7 @@ test("a spike whose harm outlasts it is told from its rise, with its whole cost"
   );
   const { run, goTo, show } = await open(loadCode(example("request-service.ts")), plan);
   goTo(28);
-  const [rise, end] = readIncidents(run);
+  const [rise, end] = [1, 2].map((input) => readIncidentOf(run, input));
   const { bad } = show("overview", { untuned: true }).data.chart.objectives.outcomes.at(-1).totals.in_time;
   expect(incidentText(end)).toMatch(
     /^Traffic returned to normal\. Earlier, at 10 s, traffic went to 5 times/,
@@ -130,7 +130,7 @@ test("a spike whose harm outlasts it is told from its rise, with its whole cost"
   // Later incidents without harm do not push it out of the short summary.
   expect(incidentLines(run).filter((line) => line.startsWith("incident"))).toEqual([
     "incidents not shown: 2",
-    ...[12, 22, 24].map((atS) => `incident at ${atS}.0 s:`),
+    ...[10, 22, 24].map((atS) => `incident at ${atS}.0 s:`),
   ]);
 });
 
@@ -138,7 +138,7 @@ test.each([
   [
     "a spike that ends during its trials tells the vote",
     ["at 6.3 s: configure app.traffic = 5", "at 8.176 s: configure app.traffic = 1"],
-    /They voted to set workers to 16\. The trouble ended/,
+    /raised the workers to 16\. The trouble ended/,
   ],
   [
     "harm that shows when a server resumes names its suspension",
@@ -148,7 +148,27 @@ test.each([
 ])("%s", async (_what, plan, text) => {
   const { run, goTo } = await open(loadCode(example("request-service.ts")), plan);
   goTo(15);
-  expect(incidentText(readIncidents(run).at(-1))).toMatch(text);
+  expect(incidentText(readIncident(run))).toMatch(text);
+});
+
+test("a surge whose harm comes late is one incident, and is never green while it overloads the service", async () => {
+  const { fileName, text } = example("request-service.ts");
+  const slow = text
+    .replace("SECOND = 15", "SECOND = 3")
+    .replace("initial: 3,", "initial: 12,")
+    .replace("LIMIT = 30", "LIMIT = 100")
+    .replace("withinMs: 400", "withinMs: 6_000")
+    .replace("50 + 4 * workers", "2_000 + 20 * workers");
+  const { run, goTo } = await open(loadCode({ fileName, text: slow }), ["at 6 s: configure app.traffic = 3"]);
+  const tones = new Set();
+  for (let atS = 7; atS <= 22; atS++) {
+    goTo(atS);
+    tones.add(incidentCards(readIncident(run))[2].tone);
+  }
+  expect(tones).not.toContain("good");
+  const [surge, ...others] = readIncidents(run);
+  expect([others, surge.impact.capacityBefore]).toEqual([[], 27]);
+  expect(surge.impact.worstUs - surge.atUs).toBeGreaterThan(6_000_000);
 });
 
 test("the template is quiet until its traffic is raised, and its pages then agree", async () => {

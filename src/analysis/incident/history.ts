@@ -43,7 +43,19 @@ export interface FollowedAction extends Fault, Awaited {
   readonly isSampled: boolean;
 }
 
+/** Several views read it in each frame. */
+const newest = new WeakMap<Run, { readonly state: readonly unknown[]; readonly history: History }>();
+
 export function readHistory(run: Run): History {
+  const state = [run.world.nowUs, run.world.events, run.samples, run.actionEffects];
+  const known = newest.get(run);
+  if (known?.state.every((part, at) => part === state[at])) return known.history;
+  const history = computeHistory(run);
+  newest.set(run, { state, history });
+  return history;
+}
+
+function computeHistory(run: Run): History {
   const { nodes, nowUs } = run.world;
   const figures = readClientFigures(nodes);
   const clients = figures && {
@@ -89,8 +101,9 @@ function follow(run: Run, proposals: readonly TimedProposal[], fault: Fault, nex
   return {
     ...{ ...fault, atUs, cluster, request, setsTraffic },
     isSurge: setsTraffic && fault.role === "fault",
+    isCure: fault.role === "cure",
     doneUs: isWaiting ? Infinity : Math.max(answeredUs, ...responses.map((one) => one.atUs ?? 0)),
-    watchedUntilUs: isUnrepaired ? fault.endedUs : undefined,
+    watchedUntilUs: isUnrepaired ? measuredUs(fault.endedUs) : undefined,
     isSampled: atUs >= (run.samples[1]?.atUs ?? 0) - SECOND_US,
   };
 }
@@ -100,7 +113,7 @@ function follow(run: Run, proposals: readonly TimedProposal[], fault: Fault, nex
  * action whose result was open when it began.
  */
 export function suspectedActions(
-  { actions, settledUsOf }: History,
+  { actions }: History,
   period: Period<FollowedAction>,
 ): readonly FollowedAction[] {
   const suspected = actions.filter(
@@ -109,11 +122,14 @@ export function suspectedActions(
       (one.affectsClients &&
         one.role === "fault" &&
         one.atUs < period.toUs &&
-        Math.max(one.endedUs, Math.min(one.doneUs, settledUsOf(one))) > period.fromUs),
+        Math.max(one.endedUs, one.doneUs) > period.fromUs),
   );
-  // The end of a surge does not cause the backlog that the surge has left.
-  const hasSurge = suspected.some(({ isSurge }) => isSurge);
-  return suspected.filter((one) => !(hasSurge && one.setsTraffic) || one.isSurge || one === period.owner);
+  // A cure does not cause the backlog that its fault has left.
+  const endsSuspect = (cure: FollowedAction): boolean =>
+    suspected.some(
+      (one) => one.role === "fault" && (one.endedUs === cure.atUs || (one.isSurge && cure.setsTraffic)),
+    );
+  return suspected.filter((one) => !one.isCure || !endsSuspect(one) || one === period.owner);
 }
 
 /** Everything that stood during a period and can affect clients, and the measured cause of its beginning. */

@@ -44,6 +44,12 @@ test.each([
   ["a killed agent counts none", [0, 50, 0], [kill(1.1)], "1-2"],
   ["a later action does not take it over", [50, 50, 50, 0], [surge(0), crash(1.5, 2)], "0-3 surge"],
   ["a surge comes before a newer fault", [0, 50, 0], [surge(1.1), crash(1.5, 2)], "1-2 surge"],
+  [
+    "a fault comes before its cure",
+    [0, 50, 0],
+    [crash(0, 3), action("cure", 1, { isCure: true })],
+    "1-2 crash",
+  ],
   ["a surge counts harm that comes late", [...Array(9).fill("full"), 50, 0], [surge(0)], "9-10 surge"],
   ["but not after the capacity has sufficed", ["full", 0, 50, 0], [surge(0)], "2-3"],
   ["a crash counts harm until its repair", [0, 0, 0, 0, 0, 0, 50, 0], [crash(0, 6.5)], "6-7"],

@@ -16,9 +16,11 @@ export interface Awaited {
   /** When the cluster had finished its response. It is infinite while that is awaited. */
   readonly doneUs: number;
   readonly affectsClients: boolean;
+  /** Harm that shows when a fault ends belongs to that fault, and not to its cure. */
+  readonly isCure: boolean;
   /** A surge waits for the end of any harm, and has the first claim to a period. */
   readonly isSurge: boolean;
-  /** For a fault that the cluster does not repair, such as packet loss: when it ended. Until then it waits for its first harm. */
+  /** For a fault that the cluster does not repair, such as packet loss: the second after its end. Until then it waits for its first harm. */
   readonly watchedUntilUs?: number | undefined;
 }
 
@@ -97,7 +99,7 @@ function addSecond<A extends Awaited>(
 ): void {
   const [last, toUs] = [periods.at(-1), endUsOf(second)];
   const fromUs = toUs - SECOND_US;
-  const owner = open.find(({ isSurge }) => isSurge) ?? open.at(-1);
+  const owner = open.find(({ isSurge }) => isSurge) ?? open.findLast(({ isCure }) => !isCure) ?? open.at(-1);
   const isUntold = last !== undefined && !last.owner && notableSinceUs(last, errorBudget) === undefined;
   // A few late answers just before an action are not that action's cost.
   const continues = isUntold ? !owner && fromUs - last.toUs <= RELAPSE_US : last?.toUs === fromUs;

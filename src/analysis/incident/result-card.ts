@@ -35,9 +35,9 @@ export function resultCard(incident: Incident, remaining = incident.remaining): 
   const own = ownResult(incident, harmed.length > 0);
   const hasVerdict = own[1].some(Boolean);
   const others = harmed.map((record, at) => earlierResult(incident, record, hasVerdict || at > 0));
-  // While the response to a fault is awaited, the other two cards show that this fault stands.
+  // While the response to a fault is awaited, the other two cards show that this fault stands. Beside another verdict, they do not suffice.
   const standing = remaining.filter(
-    (clause) => status !== "pending" || alongside.some(({ is }) => is === clause),
+    (clause) => status !== "pending" || harmed.length > 0 || alongside.some(({ is }) => is === clause),
   );
   const isOpen =
     standing.length > 0 ||

@@ -1,6 +1,8 @@
 // A broken constraint is never green: in the health, the summary, the comparison and on the Overview.
 
 import { expect, test } from "vitest";
+import { incidentCards } from "../../../analysis/incident/cards.ts";
+import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { briefLines } from "../../../cli/summary-brief.ts";
 import { openTuned, workFeature } from "../../../dev/testkit/sim/tuned-platform.ts";
 import { readCurrentGoals, readGoalLevels, readStatus } from "../../../platform/cluster/index.ts";
@@ -25,6 +27,10 @@ test("a value that breaks a constraint is told with its level until it is taken 
 
   expect(summary(at(11.9))).toMatch(/constraints BROKEN: mean time of a job \S+ \(above the limit of 50\)/);
   expect(readStatus(run.world)).toMatchObject({ word: "Degraded", causeKind: "constraint" });
+  expect(incidentCards(readIncident(run))[2]).toMatchObject({
+    tone: "warning",
+    detail: expect.stringMatching(/The mean time of a job is \S+, above the limit of 50\.$/),
+  });
   const { data } = createOverviewView().render(run, undefined, { variable: "size" });
   expect(healthLineOf(data)).toMatchObject({ tone: "warning", detail: "constraint broken" });
   expect(data.variable.goals.map(({ level }) => Math.round(level / 10))).toEqual([10, 10]);

@@ -54,6 +54,7 @@ test("a kill is not charged with a failure, and does not say that none happened"
   const told = text();
   const failOneIn = (atS: number) => {
     featureSample(run.samples[atS].telemetry, "serving").failed = 1;
+    run.advance(run.world.nowUs + 1, Number.POSITIVE_INFINITY);
   };
   expect(told).toContain("No request failed.");
   failOneIn(7);

@@ -12,6 +12,8 @@ import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { incidentLines } from "../../../cli/summary-brief.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import { loadConsole } from "../../../host/load-console.ts";
 
 /** Each node gets as many requests as on the landing page. */
 const SMALL = { nodes: 3, agentsPerNode: 2, requestsPerSecond: 60 };
@@ -183,4 +185,19 @@ test.each([
   const { states, last } = watch(`at 10.000001 s: kill n1:${process}`, 16);
   expect(last.cards[1]).toMatch(response);
   expect(states.map(({ text }) => text).join()).not.toContain("batch size");
+});
+
+test("a proposal from the console is told with its vote, and no other entry claims a success", async () => {
+  await loadConsole();
+  const run = new Run({ ...optionsFor("platform", 42, DEFAULT_SCENARIO.preset), checks: false });
+  const enter = (text: string, untilS: number) => {
+    expect(giveInput(run.world, { kind: "console", target: "n1", text }).ok).toBe(true);
+    run.advance(untilS * 1e6, Number.POSITIVE_INFINITY);
+    return incidentCards(readIncident(run));
+  };
+  run.advance(4e6, Number.POSITIVE_INFINITY);
+  const [, response, result] = enter("MABEAM.Coordination.propose_variable_change(:batch_size, 128)", 8);
+  expect(cardText(response)).toMatch(/^The agents rejected a training batch size of 128\./);
+  expect(result).toMatchObject({ tone: "neutral", title: "Nothing changed." });
+  expect(enter('raise "no"', 10)[2].tone).toBe("neutral");
 });
