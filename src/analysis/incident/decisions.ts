@@ -1,6 +1,5 @@
 /** The tuning loop's part in an incident: its trials, its decision, and the probation or rollback that followed. */
 
-import { sumBy } from "../../engine/numeric/index.ts";
 import {
   type InterestVote,
   isReturn,
@@ -18,7 +17,7 @@ import type { Source, Trial } from "../../platform/tuning/model/index.ts";
 import type { Run } from "../run/run.ts";
 import { trialTimesIn } from "../tuning/trial-times.ts";
 import { variableWords } from "../tuning/variable-wording.ts";
-import { decidingRule, isAccepted, isByInterest } from "../tuning/vote-wording.ts";
+import { countedBallots, decidingRule, isAccepted } from "../tuning/vote-wording.ts";
 import type { Change, Decision, Effect, ResponseOf } from "./incident.ts";
 
 /** The replicated state holds no times, so they come from the run's scoreboard. */
@@ -94,9 +93,8 @@ export function readDecision(run: Run, timed: TimedProposal): ResponseOf<"decisi
 }
 
 function countVotes({ votes }: Proposal, vote: InterestVote | undefined): Decision["tally"] {
-  const sides = isByInterest(vote) && vote.sides;
   const count = (side: "accept" | "reject"): number =>
-    sides ? sumBy(sides, ({ counts }) => counts[side]) : votes.filter((one) => one.decision === side).length;
+    countedBallots(vote)?.[side] ?? votes.filter((one) => one.decision === side).length;
   return { for: count("accept"), against: count("reject") };
 }
 

@@ -67,7 +67,7 @@ function computeHistory(run: Run): History {
   const faults = readFaults(run, nodeHistory);
   const actions = faults.map((fault, at) => {
     const next = faults.slice(at + 1).find(({ affectsClients }) => affectsClients);
-    return follow(run, proposals, fault, next?.note.record.atUs ?? Infinity);
+    return follow({ run, proposals, clients }, fault, next?.note.record.atUs ?? Infinity);
   });
   const division =
     clients &&
@@ -87,7 +87,11 @@ function computeHistory(run: Run): History {
   return { run, actions, clients, periods: division?.periods ?? [], settledUsOf, proposals, observations };
 }
 
-function follow(run: Run, proposals: readonly TimedProposal[], fault: Fault, nextUs: number): FollowedAction {
+function follow(
+  { run, proposals, clients }: Pick<History, "run" | "proposals" | "clients">,
+  fault: Fault,
+  nextUs: number,
+): FollowedAction {
   const { action, atUs } = fault.note.record;
   const [cluster, request] = [followCluster(run, fault, nextUs), followRequest(run, proposals, fault)];
   const responses = [...cluster.responses, ...(request?.responses ?? [])];
@@ -97,7 +101,9 @@ function follow(run: Run, proposals: readonly TimedProposal[], fault: Fault, nex
     responses.some(({ kind }) => DEAD_ENDS.includes(kind));
   const setsTraffic = observedSpec(run.world, action)?.retunes === "live";
   const answeredUs = run.reports.about(fault.note.number)?.atUs ?? atUs;
-  const isUnrepaired = fault.affectsClients && !setsTraffic && repairedUsOf(responses) === null;
+  // Only a measured capacity can show that a surge needs no cure.
+  const isJudged = setsTraffic && clients?.seconds.some(({ capacity }) => capacity !== null) !== false;
+  const isUnrepaired = fault.affectsClients && !isJudged && repairedUsOf(responses) === null;
   return {
     ...{ ...fault, atUs, cluster, request, setsTraffic },
     isSurge: setsTraffic && fault.role === "fault",
@@ -140,12 +146,12 @@ export function explainPeriod(
   const { run, clients, proposals } = history;
   const actions = suspectedActions(history, period);
   const isValueSet = period.open.some(({ request }) => request?.changedUs !== undefined);
-  const justSet = period.open.some(({ setsTraffic }) => setsTraffic)
-    ? "traffic"
-    : isValueSet
-      ? "value"
-      : undefined;
-  const { cause, suspects } = explainHarm(run, period, clients?.seconds ?? [], proposals, justSet);
+  const isTrafficSet = period.open.some(({ setsTraffic }) => setsTraffic);
+  const known = {
+    isJustSet: isTrafficSet || isValueSet,
+    isSteady: isTrafficSet || actions.some(({ isSurge }) => isSurge),
+  };
+  const { cause, suspects } = explainHarm(run, period, clients?.seconds ?? [], proposals, known);
   const ofActions = actions.map((one) => ({ noun: nounOf(run, one), input: one.note.number }));
   return { cause, suspects: [...ofActions, ...suspects] };
 }

@@ -53,15 +53,21 @@ function findOverload({ world }: Run, harm: Harm, seconds: readonly TrafficSecon
   return load && load.toPerSecond > load.fromPerSecond && isSaturated ? load : undefined;
 }
 
-/** `justSet` says what an action had just set. A rise of the traffic that the user has set is no cause of its own. */
+interface KnownActions {
+  /** An action had just set the traffic or a value, so a routine trial at that time explains nothing. */
+  readonly isJustSet?: boolean;
+  /** An action has set the traffic, so its rise is no cause of its own. */
+  readonly isSteady?: boolean;
+}
+
 export function explainHarm(
   run: Run,
   harm: Harm,
   seconds: readonly TrafficSecond[],
   proposals: readonly TimedProposal[],
-  justSet?: "traffic" | "value",
+  { isJustSet = false, isSteady = false }: KnownActions = {},
 ): MeasuredCauses {
-  const load = justSet === "traffic" ? undefined : findOverload(run, harm, seconds);
+  const load = isSteady ? undefined : findOverload(run, harm, seconds);
   const overlaps = (toUs: number, startUs = Infinity, endUs: number | null = null): boolean =>
     startUs < toUs && (endUs ?? Infinity) > harm.fromUs;
   const onsetUs = harm.fromUs + SECOND_US;
@@ -73,7 +79,7 @@ export function explainHarm(
       overlaps(harm.toUs, activeUs, rolledBackUs),
   );
   // A trial can delay answers on its few nodes, and still end without the verdict "harmful". Trials at once answer the harm.
-  const mayBeAnyTrial = justSet === undefined && load === undefined && harm.seconds[0]?.failed === 0;
+  const mayBeAnyTrial = !isJustSet && load === undefined && harm.seconds[0]?.failed === 0;
   const trials = readLiveTrials(run).filter(
     ({ verdict, isWide, startedUs, endedUs }) =>
       !isWide &&

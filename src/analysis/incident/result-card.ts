@@ -147,7 +147,10 @@ function harmlessResult(
   const decision = findResponse(incident, "false_vote") ? undefined : findResponse(incident, "decision");
   const isOrder = cause.kind === "action" && cause.role === "order";
   const isLasting =
-    cause.kind === "action" && cause.role === "fault" && cause.retunes === null && cause.endedUs === null;
+    cause.kind === "action" &&
+    cause.role === "fault" &&
+    cause.endedUs === null &&
+    (cause.retunes === null || (cause.retunes === "live" && impact?.capacityBefore === null));
   const failedEarlier =
     !isBesideHarm && !impact?.otherHarm && !impact?.isSilent && !impact?.usesErrorBudget
       ? (ended?.failed ?? 0)

@@ -42,11 +42,14 @@ export interface Tuned {
   report(): RunReport;
 }
 
-export async function openTuned(features: readonly Feature[], options: RunOptions): Promise<Tuned> {
+export async function openTuned(
+  features: readonly Feature[],
+  { isSampled = false, ...options }: RunOptions & { readonly isSampled?: boolean },
+): Promise<Tuned> {
   const parameters = { ...IDLE_AGENTS, ...options.parameters };
   const scenario = await openScenario(definePlatform({ edition: NEWEST_EDITION, features }), parameters);
   const settings = settingsOf(scenario, { seed: 1, ...options, parameters });
-  const run = new Run(settings);
+  const run = new Run({ ...settings, isSampled });
   const { nodes } = run.world;
   const report = (): RunReport => reportOf(run, settings);
   const at = (seconds: number): Moment => {

@@ -15,6 +15,7 @@ const open = (faults: readonly string[]) =>
   openTuned([workFeature({ constraints: [{ metric: "work.ms", atMost: 50 }] })], {
     parameters: { nodes: 3 },
     faults,
+    isSampled: true,
   });
 
 test("a value that breaks a constraint is told with its level until it is taken back", async () => {

@@ -64,7 +64,8 @@ test("a surge's cards appear in turn, count what the clients lost, and stay", ()
   expect(last.text).toMatch(
     /^Traffic rose to 600 .* could answer only \d+ requests a second\. \| The agents tried \d batch sizes\. They voted for a batch size of \d+\. \| Fixed in \d s/,
   );
-  expect(last.incident.impact.failed).toBe(failed);
+  // One more request fails after the result, which is final by then.
+  expect(last.incident.impact.failed).toBe(failed - 1);
   expect(last.incident.impact.worstUs).toBeLessThan(findResponse(last.incident, "decision").atUs);
   expect(incidentLines(run)).toEqual(["incident at 4.0 s:", ...last.cards.map((text) => `  ${text}`), ""]);
 });
