@@ -60,7 +60,7 @@ export interface PageEntry {
   readonly position?: number;
   /** The parameters of its view that the address bar and shared links keep. */
   readonly linkedParams?: readonly string[];
-  /** It opens over the first tab of its `page`, and has no tab itself. */
+  /** It is listed only while it is open. With a `page`, it opens over the first tab of that. */
   readonly isDialog?: boolean;
   /** It has no tab in a run that lists this other page. */
   readonly replacedBy?: string;

@@ -3,13 +3,12 @@
  * and code, so any worker can take any request, and a dead worker loses only its own.
  */
 
-import { readFactors } from "../analysis/experiments/factors.ts";
 import type { ExperimentOrder, ExperimentOutcome, JobOrder } from "../analysis/experiments/order.ts";
 import { searchSeed } from "../analysis/experiments/seed-search.ts";
 import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
 import { JOB_RUNNER_LOADERS } from "../catalog/generated/job-runners.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
-import { err, ok, type Result } from "../engine/base/index.ts";
+import { err, type Result } from "../engine/base/index.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
 import {
   type Parameters,
@@ -97,10 +96,6 @@ async function compute(
     return runFeatureJob(order, scenario.value, resources, options);
   }
   const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters));
-  if (order.kind === "factors") {
-    const factors = readFactors(scenario.value, order.parameters, resources);
-    return factors.ok ? ok({ kind: "factors", factors: factors.value }) : factors;
-  }
   const unknown = bugProblem(order.defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
   const prepared = await prepareInputs(order.kind === "seed" ? (order.faults ?? []) : order.inputs);

@@ -10,7 +10,6 @@ import type { RunResult } from "../../engine/world/run-result.ts";
 import type { Parameters, ParameterValue } from "../../engine/world/scenario.ts";
 import type { IdleChecker } from "../campaign/idle-checkers.ts";
 import type { Figures } from "./metric-list.ts";
-import type { Factor } from "./sweep.ts";
 
 /** Identifies a reproducible run, without a point in time. */
 export interface RunOrder {
@@ -91,17 +90,7 @@ export interface JobOrder {
   readonly job: unknown;
 }
 
-/** Requests what a sweep can vary in a run. */
-export interface FactorsOrder extends Pick<RunOrder, "scenario" | "parameters"> {
-  readonly kind: "factors";
-}
-
-export interface FactorsOutcome {
-  readonly kind: "factors";
-  readonly factors: readonly Factor[];
-}
-
-export type ExperimentOrder = FactorsOrder | TrialOrder | SeedOrder | LessonOrder | JobOrder;
+export type ExperimentOrder = TrialOrder | SeedOrder | LessonOrder | JobOrder;
 
 export interface FoundViolation {
   readonly checker: string;
@@ -165,7 +154,7 @@ export interface JobOutcome {
   readonly ms: number;
 }
 
-export type ExperimentOutcome = FactorsOutcome | TrialOutcome | SeedResult | LessonOutcome | JobOutcome;
+export type ExperimentOutcome = TrialOutcome | SeedResult | LessonOutcome | JobOutcome;
 
 export function foundOf(violation: FirstViolation | undefined): FoundViolation | null {
   if (violation === undefined) return null;

@@ -20,8 +20,12 @@ export interface AnsweredRun {
   readonly seed: number;
   /** Of the answer's result; null if the run has none. */
   readonly value: number | null;
-  /** The objectives and constraints that it missed, with their values. */
-  readonly missed: readonly { readonly id: string; readonly value: number | null }[];
+  /** The objectives and constraints that it missed, with their values. `isTemporary`: only for part of the run. */
+  readonly missed: readonly {
+    readonly id: string;
+    readonly value: number | null;
+    readonly isTemporary?: true;
+  }[];
   readonly marks: readonly RunMark[];
 }
 
@@ -48,7 +52,7 @@ export interface SweepAnswer {
   readonly points: readonly AnsweredPoint[];
   /** The points in which the agents chose the variables. */
   readonly agents: readonly AnsweredPoint[];
-  /** For each seed, the indexes of the points that did best on it. Empty if nothing can be ranked. */
+  /** For each seed, the indexes of the points that did best on it. Empty if nothing can be ranked, or if all tie. */
   readonly bestBySeed: readonly (readonly number[])[];
   /** How many of the run's own inputs were left out, because they change what is varied. */
   readonly inputsLeftOut: number;
@@ -102,6 +106,11 @@ export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId
   };
 }
 
+/** The values of the answer's result in those runs of a point that can be compared. */
+export function comparableValues({ runs }: AnsweredPoint): readonly number[] {
+  return runs.flatMap(({ value, marks }) => (value !== null && isComparable(marks) ? value : []));
+}
+
 function groupByPoint(
   { jobs }: SweepPlan,
   runs: readonly SweepRun[],
@@ -142,7 +151,8 @@ function missOf(results: readonly RunResult[], { id }: ResultSpec): AnsweredRun[
   const own = results.find((one) => one.id === id);
   if (own === undefined) return [];
   const { value, limit: { atLeast = -Infinity, atMost = Infinity } = {} } = own;
-  return value !== null && value >= atLeast && value <= atMost ? [] : [{ id, value }];
+  if (value === null || value < atLeast || value > atMost) return [{ id, value }];
+  return own.wasBreached ? [{ id, value, isTemporary: true }] : [];
 }
 
 /** A result that can be ranked comes before one that cannot. */
@@ -159,8 +169,10 @@ function winnersBySeed(rivals: readonly Judged[], result: ResultSpec): readonly 
   const columns = rivals.map(({ runs }) => runs.map(({ results }) => resultValue(results, result)));
   if (result.better === undefined || columns.some((values) => values.includes(null))) return [];
   const pick = result.better === "lower" ? Math.min : Math.max;
-  return (columns[0] ?? []).map((_, seedAt) => {
+  const winners = (columns[0] ?? []).map((_, seedAt) => {
     const values = columns.map((column) => column[seedAt] as number);
     return rivals.filter((_rival, at) => values[at] === pick(...values));
   });
+  const isTie = rivals.length > 1 && winners.every((best) => best.length === rivals.length);
+  return isTie ? [] : winners;
 }

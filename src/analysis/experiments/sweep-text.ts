@@ -5,7 +5,7 @@ import type { ResultSpec } from "../../engine/world/run-result.ts";
 import { formatCount, formatNumber } from "../figures/numbers.ts";
 import { settingText, variableTitle } from "../tuning/variable-wording.ts";
 import type { Factor, SweepPoint } from "./sweep.ts";
-import type { AnsweredPoint, SweepAnswer } from "./sweep-answer.ts";
+import { type AnsweredPoint, comparableValues, type SweepAnswer } from "./sweep-answer.ts";
 import { isComparable } from "./sweep-runs.ts";
 
 export interface AnswerText {
@@ -95,9 +95,9 @@ function rangeText(answer: SweepAnswer, points: readonly AnsweredPoint[], result
   const values = points.flatMap(comparableValues);
   const title = lowerFirst(result.title);
   if (points.length === 1 || values.length === 0)
-    return `${subject(answer, points)} gave ${title}: ${valuesText(result, points)}`;
+    return `${subject(answer, points)} gave ${valuesText(result, points)} (${title})`;
   const [low, high] = [Math.min(...values), Math.max(...values)];
-  if (low === high) return `every run gave the same ${title}: ${resultText(result, low)}`;
+  if (low === high) return `every value gave the same result (${title}: ${resultText(result, low)})`;
   const end = (value: number): string => {
     const reaching = points.filter((point) => comparableValues(point).includes(value));
     return `${resultText(result, value)} (${subject(answer, reaching)})`;
@@ -110,8 +110,10 @@ function agentsText(answer: SweepAnswer): string {
   const [point] = agents;
   if (point === undefined || agents.length > 1 || point.verdict === "unknown" || result === null) return "";
   const starts = factors.filter(({ kind }) => kind === "variable").map(({ current }) => String(current));
+  // A headline that ranks the values has named the result.
+  const title = answer.bestBySeed.length > 0 ? "" : ` (${lowerFirst(result.title)})`;
   const verdict = limits.length === 0 ? "" : `, and ${verdictText(answer, point)}`;
-  return `The agents, who started from ${listed(starts)}, had ${valuesText(result, agents)}${verdict}.`;
+  return `The agents, who started from ${listed(starts)}, had ${valuesText(result, agents)}${title}${verdict}.`;
 }
 
 function verdictText(answer: SweepAnswer, point: AnsweredPoint): string {
@@ -119,7 +121,7 @@ function verdictText(answer: SweepAnswer, point: AnsweredPoint): string {
   const count = point.runs.filter(({ missed }) => missed.length > 0).length;
   const seeds =
     point.verdict === "no_seed" ? seedsText(answer) : `on ${count} of ${answer.seeds.length} seeds`;
-  return `missed ${missedText(answer, [point])} ${seeds}`;
+  return `missed ${answer.limits.length === 1 ? limitsText(answer.limits) : missedText(answer, [point])} ${seeds}`;
 }
 
 function missesText(answer: SweepAnswer): readonly string[] {
@@ -195,10 +197,6 @@ function shortNames(answer: SweepAnswer, points: readonly AnsweredPoint[]): stri
   );
 }
 
-function comparableValues({ runs }: AnsweredPoint): readonly number[] {
-  return runs.flatMap(({ value, marks }) => (value !== null && isComparable(marks) ? value : []));
-}
-
 function valuesText(result: ResultSpec, points: readonly AnsweredPoint[]): string {
   const values = points.flatMap(comparableValues).toSorted((a, b) => a - b);
   const texts = [...new Set(values.map((value) => resultText(result, value)))];
@@ -214,14 +212,15 @@ function seedsText({ seeds }: SweepAnswer): string {
 }
 
 function limitsText(limits: readonly ResultSpec[]): string {
-  const [only] = limits;
-  return only !== undefined && limits.length === 1 ? limitText(only) : "every objective and constraint";
+  const objectives = limits.filter(({ id }) => id.startsWith("objective/")).length;
+  const counts = Object.entries({ objective: objectives, constraint: limits.length - objectives });
+  return listed(counts.flatMap(([noun, count]) => (count === 0 ? [] : `the ${noun}${count > 1 ? "s" : ""}`)));
 }
 
 function superlative({ title, kind, unit, better }: ResultSpec): string {
   const isCount = kind === "total" && isCounted(unit) && /^[^:]*s$/.test(title);
   const [lower, higher] = isCount ? ["fewest", "most"] : ["lowest", "highest"];
-  return `the ${better === "lower" ? lower : higher} ${lowerFirst(title)}`;
+  return `the ${better === "lower" ? lower : higher} ${title.includes(":") ? `“${title}”` : lowerFirst(title)}`;
 }
 
 /** An abbreviation, such as "GPU time", keeps its case. */

@@ -150,7 +150,7 @@ describe("the answer", () => {
     const rows = { 2: [900, 800], 8: [99, 23], 12: [7, 9], 16: [90, 125], null: [500, 400] };
     expect(answerTo(rows, limited)).toMatchObject({
       headline:
-        "Batch sizes of 8 and 12 met “Late requests” (at most 100) on both seeds; 12 had the fewest late requests on each: 7 and 9.",
+        "Batch sizes of 8 and 12 met the constraint on both seeds; 12 had the fewest late requests on each: 7 and 9.",
       detail: expect.stringMatching(
         /^The agents, who started from 2, had 400 and 500, and missed .* At 16 the seeds disagree.* At 2, every run missed/,
       ),
@@ -172,6 +172,16 @@ describe("the answer", () => {
     expect(answerTo(rows, { better: undefined as never }).headline).toBe(
       "Late requests ranged from 200 (a batch size of 8) to 500 (a batch size of 12).",
     );
+  });
+
+  it("calls no value the best if all tie", () => {
+    const { headline, best } = answerTo({ 8: [0, 0], 12: [0, 0], null: [0, 0] });
+    expect([headline, best]).toEqual(["Every value gave the same result (late requests: 0).", []]);
+  });
+
+  it("counts a limit that was broken for some time as missed", () => {
+    const { answer } = answerTo({ 8: [1, 1], null: [1, 1] }, { ...limited, wasBreached: true });
+    expect(answer.points[0]?.verdict).toBe("no_seed");
   });
 
   it("claims no winner before all runs have finished", () => {

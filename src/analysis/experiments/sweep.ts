@@ -13,6 +13,7 @@ import { readSetting } from "../../engine/world/faults/settings.ts";
 import { unknownName } from "../../engine/world/faults/unknown-name.ts";
 import type { Action, InputRecord } from "../../engine/world/input.ts";
 import { type ParameterValue, problemWith } from "../../engine/world/scenario.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import type { VariableWords } from "../tuning/variable-wording.ts";
 import type { HeldValue, RunOrder, TrialOrder } from "./order.ts";
 
@@ -187,7 +188,8 @@ function orderOf(run: Sweep, factors: readonly Factor[], point: SweepPoint, seed
   const held: HeldValue[] = [];
   for (const [at, factor] of factors.entries()) {
     const value = point[at] ?? null;
-    if (factor.turnsTuningOff) parameters["tuning"] = value === null ? "on" : "off";
+    if (factor.turnsTuningOff)
+      parameters["tuning" satisfies keyof PlatformParameters] = value === null ? "on" : "off";
     if (value === null) continue;
     const { name, parameter, setting } = factor;
     if (parameter !== undefined) parameters[parameter] = value;

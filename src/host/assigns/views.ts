@@ -9,6 +9,7 @@
  * - A missing fact is `null`, never an empty string or a zero that looks like a measurement.
  */
 
+import type { Factor } from "../../analysis/experiments/sweep.ts";
 import type { Incident } from "../../analysis/incident/incident.ts";
 import type { RunFacts } from "../../analysis/run/run-facts.ts";
 import type { Action } from "../../engine/world/input.ts";
@@ -328,6 +329,7 @@ export interface AssignsByView {
   readonly telemetry: TelemetryAssigns;
   readonly output: { readonly text: string };
   readonly facts: RunFacts;
+  readonly sweep: { readonly factors: readonly Factor[] };
   readonly events: EventsAssigns;
   readonly spacetime: SpacetimeAssigns;
   readonly lab: LabAssigns;

@@ -24,6 +24,7 @@ const HOST_VIEWS: ViewLoaders = {
   telemetry: async () => (await import("./telemetry-view.ts")).createTelemetryView,
   output: async () => (await import("./output-view.ts")).createOutputView,
   facts: async () => (await import("./facts-view.ts")).createFactsView,
+  sweep: async () => (await import("./sweep-view.ts")).createSweepView,
   events: async () => (await import("./events-view.ts")).createEventsView,
   spacetime: async () => (await import("./spacetime-view.ts")).createSpacetimeView,
   lab: async () => (await import("../../teaching/labs/host/lab-view.ts")).createLabView,

@@ -77,6 +77,8 @@ export interface BarDatum {
 
 /** Lines and dots on two numeric axes. */
 export interface XyData {
+  /** A range of y, shaded over the whole width. */
+  readonly band?: { readonly from: number; readonly to: number; readonly colour: string };
   readonly x: XyAxis;
   readonly y: XyAxis;
   /** Drawn in this order. */
@@ -118,6 +120,8 @@ export interface XyDot {
   /** 0 is hollow, 1 is solid. */
   readonly fillOpacity: number;
   readonly isSelected?: boolean;
+  /** It is drawn as a cross. */
+  readonly isCross?: boolean;
 }
 
 export interface XyRule {

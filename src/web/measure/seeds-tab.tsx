@@ -4,8 +4,9 @@ import { type FormEvent, useId, useState } from "react";
 import { useStore } from "zustand";
 import { pluralize } from "../../engine/base/index.ts";
 import { experimentStore, type MeasureRun } from "../state/experiment-store.ts";
-import { runStore, useRun, useRunState } from "../state/hooks.ts";
+import { runStore, uiStore, useRun, useRunState } from "../state/hooks.ts";
 import { exactNowUs } from "../state/scrubbing.ts";
+import { setPage } from "../state/ui-store.ts";
 import { parseTime } from "../state/url-state.ts";
 import { writeSeconds } from "../state/virtual-time.ts";
 import { Button } from "../widgets/button.tsx";
@@ -24,9 +25,17 @@ export function SeedsTab() {
   return (
     <>
       <SeedsForm />
+      <p className="measure-hint">
+        Which value should you set? <Button onPress={openSweep}>Sweep a parameter</Button>
+      </p>
       {run === null ? null : <MeasureResult run={run} />}
     </>
   );
+}
+
+function openSweep(): void {
+  experimentStore.getState().verbs?.closePanel();
+  setPage(uiStore, "sweep");
 }
 
 function SeedsForm() {

@@ -101,7 +101,7 @@ const ANALYSE: MenuGroup = {
   entries: [
     {
       title: "Measure",
-      description: "Statistics over many seeds, and seed search",
+      description: "Many seeds, parameter sweeps and seed search",
       shortcut: "M",
       run: toggleMeasure,
     },

@@ -85,6 +85,16 @@ const GENERIC_PAGES: readonly PageEntry[] = [
     page: "Events",
     position: 2,
   },
+  {
+    id: "sweep",
+    title: "Sweep",
+    hint: "Which value to set: this run with each value, on several seeds",
+    keywords: ["parameter sweep", "vary", "grid search"],
+    icon: "M3 3v14h14M7 7v0M10.5 13v0M14.5 9v0",
+    position: 9,
+    isDialog: true,
+    linkedParams: ["vary", "values", "seeds", "until", "result"],
+  },
 ];
 
 /** They belong to no feature. */

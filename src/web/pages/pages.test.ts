@@ -14,6 +14,7 @@ const GENERIC = [
   "events",
   "spacetime",
   "ownership",
+  "sweep",
 ];
 
 /** The further pages of each released scenario that has any. */

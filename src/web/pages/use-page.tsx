@@ -20,6 +20,7 @@ const GENERIC_PAGES: PageLoaders = {
   ownership: () => import("./ownership/ownership-page.tsx"),
   density: () => import("./density/density-page.tsx"),
   spacetime: () => import("./spacetime/spacetime-page.tsx"),
+  sweep: () => import("../measure/sweep/sweep-page.tsx"),
   lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),
   distribution: () => import("./distribution/distribution-page.tsx"),
   diagnosis: () => import("./diagnosis/diagnosis-page.tsx"),

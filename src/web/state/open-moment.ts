@@ -53,7 +53,8 @@ export async function openMoment(
   return reply;
 }
 
-function compareOnArrival(
+/** Gives up silently if the user moves on first. */
+export function compareOnArrival(
   runStore: RunStore,
   { seed, scenario, atUs, hash, defects }: OpenMoment,
   onArrival: (arrival: Arrival) => void,

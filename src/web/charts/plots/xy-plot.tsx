@@ -4,6 +4,7 @@ import {
   CartesianGrid,
   ComposedChart,
   Line,
+  ReferenceArea,
   ReferenceLine,
   Scatter,
   ScatterChart,
@@ -25,7 +26,7 @@ interface XyPlotProps {
 }
 
 export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPlotProps): ReactNode {
-  const { x, y, series, dots, rules = [] } = data;
+  const { x, y, series, dots, band, rules = [] } = data;
   const Root = dots === undefined ? ComposedChart : ScatterChart;
   return (
     <Root {...CHART} {...{ width, height }}>
@@ -43,6 +44,16 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
       <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
         {y.title}
       </text>
+      {band && (
+        <ReferenceArea
+          y1={band.from}
+          y2={band.to}
+          fill={band.colour}
+          fillOpacity={0.25}
+          stroke={band.colour}
+          strokeOpacity={0.4}
+        />
+      )}
       {series.map((one) => (
         <Series key={one.id} series={one} />
       ))}
@@ -106,11 +117,19 @@ function Series({ series }: { readonly series: XySeries }): ReactNode {
   );
 }
 
-function Dot({ cx, cy, payload }: ScatterShapeProps): ReactNode {
-  const { id, colour, radiusPx, fillOpacity, isSelected } = payload as XyDot;
+function Dot({ cx = 0, cy = 0, payload }: ScatterShapeProps): ReactNode {
+  const { id, colour, radiusPx, fillOpacity, isSelected, isCross } = payload as XyDot;
   return (
     <>
-      <circle data-dot={id} {...{ cx, cy, fillOpacity }} r={radiusPx} fill={colour} stroke={colour} />
+      <circle
+        data-dot={id}
+        {...{ cx, cy }}
+        r={radiusPx}
+        fill={colour}
+        fillOpacity={isCross ? 0 : fillOpacity}
+        stroke={isCross ? "none" : colour}
+      />
+      {isCross && <path d={`M${cx - 5} ${cy - 5}l10 10m-10 0l10 -10`} stroke={colour} strokeWidth={2} />}
       {isSelected === true ? (
         <circle {...{ cx, cy }} r={radiusPx + 3} fill="none" stroke="var(--text)" strokeWidth={2} />
       ) : null}

@@ -1,0 +1,126 @@
+/** A sweep's answer as a plot: a column for each value and one for the agents, with a dot for each run. */
+
+import {
+  type AnsweredPoint,
+  type AnsweredRun,
+  comparableValues,
+  type SweepAnswer,
+} from "../../../analysis/experiments/sweep-answer.ts";
+import { markText } from "../../../analysis/experiments/sweep-runs.ts";
+import { pointText, resultText } from "../../../analysis/experiments/sweep-text.ts";
+import { variableTitle, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
+import { median } from "../../../engine/numeric/index.ts";
+import type { XyData, XyDot } from "../../charts/chart-types.ts";
+
+export interface PlottedRun {
+  readonly point: AnsweredPoint;
+  readonly run: AnsweredRun;
+  /** "A batch size of 12, seed 1". */
+  readonly name: string;
+  /** The limits that it missed, and its marks. */
+  readonly remarks: readonly string[];
+  /** All of it in sentences. */
+  readonly caption: string;
+}
+
+export const DOT_COLOURS = {
+  fixed: "var(--series-1)",
+  best: "var(--good)",
+  agents: "var(--series-4)",
+  marked: "var(--warning)",
+} as const;
+/** The share of a column that its seeds are spread over, at most, and the distance between two of them. */
+const SPREAD = { share: 0.6, px: 14 } as const;
+const Y_STEPS = 4;
+
+/** In the order of the columns. An index in this list is the id of a dot. */
+export function plottedRuns(answer: SweepAnswer): readonly PlottedRun[] {
+  const { result, limits, factors } = answer;
+  return [...answer.points, ...answer.agents].flatMap((point) =>
+    point.runs.map((run) => {
+      const values = withCapitalArticle(pointText(factors, point.values));
+      const name = `${values}, seed ${run.seed}`;
+      const missed = run.missed.map(({ id, value, isTemporary }) => {
+        const spec = limits.find((one) => one.id === id);
+        const isPlotted = spec === undefined || spec === result;
+        const what = isPlotted ? "missed its limit" : `missed “${spec.title}”`;
+        return isTemporary
+          ? `${what} for some time`
+          : isPlotted
+            ? what
+            : `${what} with ${resultText(spec, value)}`;
+      });
+      const remarks = [...missed, ...run.marks.map(markText)];
+      const figure =
+        result === null || run.value === null ? [] : [`${result.title}: ${resultText(result, run.value)}`];
+      const caption = `${[name, ...figure].join(". ")}${remarks.length > 0 ? ` (${remarks.join("; ")})` : ""}.`;
+      return { point, run, name, remarks, caption };
+    }),
+  );
+}
+
+export function plotOf(
+  answer: SweepAnswer,
+  plotted: readonly PlottedRun[],
+  widthPx: number,
+  selected: number | null,
+): XyData {
+  const { points, agents, seeds, result, factors } = answer;
+  const columns = [...points, ...agents];
+  const limit = result?.limit?.atLeast ?? result?.limit?.atMost;
+  const ticks = roundTicks(
+    [...plotted.flatMap(({ run }) => run.value ?? []), ...(limit === undefined ? [] : [limit])],
+    result?.kind === "total",
+  );
+  const [low = 0, high = 1] = [ticks[0], ticks.at(-1)];
+  const gap = Math.min((SPREAD.px * columns.length) / widthPx, SPREAD.share / seeds.length);
+  const dots = plotted.map(({ point, run, caption }, id): XyDot => {
+    const isMarked = run.marks.length > 0;
+    const kind = isMarked ? "marked" : point.isBest ? "best" : agents.includes(point) ? "agents" : "fixed";
+    return {
+      ...{ id, label: caption, colour: DOT_COLOURS[kind], radiusPx: seeds.length > 5 ? 4 : 6 },
+      x: columns.indexOf(point) + gap * (seeds.indexOf(run.seed) - (seeds.length - 1) / 2),
+      y: run.value ?? high,
+      fillOpacity: run.missed.length > 0 ? 0 : 1,
+      isCross: isMarked,
+      isSelected: id === selected,
+    };
+  });
+  const ofAgents = agents.flatMap(comparableValues);
+  const [factor] = factors;
+  const medians = points.map((point, x) => ({
+    x,
+    y: comparableValues(point).length > 0 ? median(comparableValues(point)) : null,
+  }));
+  return {
+    x: {
+      domain: [-0.5, columns.length - 0.5],
+      ticks: columns.map((_, at) => at),
+      format: (at) => String(columns[at]?.values[0] ?? "agents"),
+      title: factor === undefined ? "" : `${variableTitle(factor)}${factor.unit ? ` (${factor.unit})` : ""}`,
+    },
+    y: { domain: [low, high], ticks, title: result?.unit ?? "" },
+    // Choices have no order, so no line joins them.
+    series: factor?.choices
+      ? []
+      : [{ id: "median", kind: "line", colour: "var(--text-hint)", widthPx: 1, points: medians }],
+    dots,
+    rules: limit === undefined ? [] : [{ axis: "y", at: limit, label: "limit", dashed: true }],
+    ...(ofAgents.length > 0 && {
+      band: { from: Math.min(...ofAgents), to: Math.max(...ofAgents), colour: DOT_COLOURS.agents },
+    }),
+  };
+}
+
+/** Round numbers that enclose the values. A total is drawn from zero, and whole numbers get whole ticks. */
+function roundTicks(values: readonly number[], isFromZero: boolean): readonly number[] {
+  const all = isFromZero || values.length === 0 ? [0, ...values] : values;
+  const [low, high] = [Math.min(...all), Math.max(...all)];
+  const wanted = (high - low || Math.abs(high) || 1) / Y_STEPS;
+  const decade = 10 ** Math.floor(Math.log10(wanted));
+  const round = decade * ([1, 2, 2.5, 5].find((factor) => factor * decade >= wanted) ?? 10);
+  const step = values.every(Number.isInteger) ? Math.ceil(round) : round;
+  const first = Math.floor(low / step);
+  const count = Math.max(1, Math.ceil(high / step) - first);
+  return Array.from({ length: count + 1 }, (_, i) => Number(((first + i) * step).toPrecision(12)));
+}

@@ -1,0 +1,142 @@
+/** The Sweep page: the open run, repeated with each of several values on several seeds. It answers with a sentence and a plot. */
+
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { answerSweep, type SweepAnswer } from "../../../analysis/experiments/sweep-answer.ts";
+import { answerText } from "../../../analysis/experiments/sweep-text.ts";
+import { pluralize } from "../../../engine/base/index.ts";
+import { MenuButton } from "../../aria/menu-button.tsx";
+import type { PageProps } from "../../page.ts";
+import { useSession } from "../../shell/session-context.tsx";
+import { runStore, uiStore, useAssigns, useRun } from "../../state/hooks.ts";
+import { setPage } from "../../state/ui-store.ts";
+import { useLinkRefusal } from "../../state/use-link-refusal.ts";
+import { writeSeconds } from "../../state/virtual-time.ts";
+import { Button } from "../../widgets/button.tsx";
+import { EmptyState } from "../../widgets/empty-state.tsx";
+import { writeInputs } from "../messages.ts";
+import { exportEntries } from "./export.ts";
+import { type BaseRun, formOf, planOf } from "./form.ts";
+import { dismissWayBack, openSweepRun, pageOfRun } from "./open-run.ts";
+import type { PlottedRun } from "./plot-data.ts";
+import { SweepBar } from "./sweep-bar.tsx";
+import { SweepChart } from "./sweep-chart.tsx";
+import { type StartedSweep, startSweep, stopSweep, sweepStore } from "./sweep-store.ts";
+import "../../parts/page.css";
+import "./sweep.css";
+
+export function PageComponent({ assigns: { factors }, params, setParams }: PageProps<"sweep">): ReactNode {
+  const { base, baseKey } = useBaseRun();
+  const [openedUs] = useState(() => runStore.getState().assigns.run?.nowUs ?? 0);
+  const form = formOf(params, factors, base, openedUs);
+  const plan = planOf(form, factors, base);
+  const [hasTried, setHasTried] = useState(false);
+  const page = useRef<HTMLElement>(null);
+  const isUnknown = factors.every(({ name }) => name !== form.vary);
+  const sweep = useStore(sweepStore, (state) => (state.sweep?.baseKey === baseKey ? state.sweep : null));
+  const resultId = params["result"] === undefined ? undefined : String(params["result"]);
+  const [started, runs] = [sweep?.plan, sweep?.runs];
+  const answer = useMemo(
+    () => started && runs && answerSweep(started, runs, resultId),
+    [started, runs, resultId],
+  );
+  const change = (fields: object): void => setParams({ ...form, result: resultId, ...fields });
+  const start = (): void => {
+    setHasTried(!plan.ok);
+    change({});
+    if (plan.ok) void startSweep(plan.value, baseKey);
+  };
+  useEffect(() => (params["starts"] === true ? start() : undefined));
+  useEffect(dismissWayBack, []);
+  useLinkRefusal(factors.length > 0 && isUnknown && form.vary);
+  if (factors.length === 0)
+    return <EmptyState title="Nothing to vary" reason="This run has no parameter, setting or variable." />;
+  const isRunning = sweep?.status === "running";
+  return (
+    <section className="part-page sweep" aria-label="Sweep" ref={page}>
+      <div className="sweep-bar">
+        <SweepBar
+          {...{ form, factors, isRunning }}
+          onChange={change}
+          onSubmit={isRunning ? stopSweep : start}
+        />
+        {sweep && answer && sweep.runs.length > 0 && (
+          <MenuButton
+            label="Export"
+            groups={() => [{ title: "Files", entries: exportEntries(page.current, sweep, answer) }]}
+          />
+        )}
+        <Button onPress={() => setPage(uiStore, pageOfRun())}>Back to the run</Button>
+      </div>
+      {!plan.ok && (hasTried || isUnknown) && (
+        <p className="sweep-problem" role="alert">
+          {plan.error}
+        </p>
+      )}
+      {sweep && answer ? (
+        <Results {...{ sweep, answer }} onResult={(result) => change({ result })} />
+      ) : (
+        <EmptyState
+          title="Which value should you set?"
+          reason={`Run repeats the open run${plan.ok ? `, with ${writeInputs(plan.value.sweep.inputs.length)}, ${pluralize(plan.value.jobs.length, "time")}` : ""} in the background, and plots the result of each value.`}
+        />
+      )}
+    </section>
+  );
+}
+
+/** The key is the same after the run has been reopened from its link, which may reorder fields and drops default values. */
+function useBaseRun(): { readonly base: BaseRun; readonly baseKey: string } {
+  const { client } = useSession();
+  const scenario = useRun((run) => run.scenario) ?? "";
+  const seed = useRun((run) => run.seed) ?? 0;
+  const resolved = useRun((run) => run.parameters);
+  const inputs = useAssigns("timeline", (timeline) => timeline.inputs) ?? client.inputs();
+  const { parameters = {}, defects = [] } = client.settings();
+  const sorted = (fields: object) => Object.entries(fields).sort();
+  const actions = inputs.map(({ atUs, action }) => [atUs, sorted(action)]);
+  return {
+    base: { scenario, seed, parameters, defects, inputs },
+    baseKey: JSON.stringify([scenario, seed, sorted(resolved ?? {}), defects, actions]),
+  };
+}
+
+interface ResultsProps {
+  readonly sweep: StartedSweep;
+  readonly answer: SweepAnswer;
+  readonly onResult: (id: string) => void;
+}
+
+function Results({ sweep, answer, onResult }: ResultsProps): ReactNode {
+  const session = useSession();
+  const { plan, runs, status, share } = sweep;
+  const { headline, detail } = useMemo(() => answerText(answer), [answer]);
+  const open = ({ point, run: { seed }, caption }: PlottedRun): void => {
+    const run = runs.find((one) => one.values === point.values && one.seed === seed);
+    if (run !== undefined) void openSweepRun(session, plan, run, caption);
+  };
+  const count = `${runs.length} of ${pluralize(plan.jobs.length, "run")} of ${writeSeconds(plan.sweep.untilUs)} s`;
+  return (
+    <>
+      <div className="sweep-answer" data-tone={toneOf(answer)}>
+        <p role="status" aria-busy={status === "running"}>
+          <strong>{headline}</strong> <span>{detail}</span>
+        </p>
+        {status !== "done" && (
+          <p className="sweep-progress">
+            <progress aria-label="Runs" value={share} />
+            {status === "stopped" ? `Stopped after ${count}` : count}
+          </p>
+        )}
+      </div>
+      <SweepChart answer={answer} description={headline} onResult={onResult} onOpen={open} />
+    </>
+  );
+}
+
+/** Green only if there is a value to set. */
+function toneOf({ isComplete, points, limits }: SweepAnswer): "good" | "problem" | undefined {
+  if (!isComplete) return undefined;
+  if (points.every(({ verdict }) => verdict !== "every_seed")) return "problem";
+  return limits.length > 0 || points.some(({ isBest }) => isBest) ? "good" : undefined;
+}
