@@ -3,6 +3,7 @@
 import { type ReactNode, type RefObject, useEffect, useMemo, useRef } from "react";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
+import { startSweepOf } from "../../../../web/measure/open-sweep.ts";
 import { copyResultLink } from "../../../../web/menus/copy-link.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { ChallengeStatus } from "../../../../web/parts/challenge-status.tsx";
@@ -184,6 +185,9 @@ function RoundButtons({ rules, hasBegun, isPlaying, isOver, onPress }: RoundButt
       )}
       {isOver || !hasOwnRun() ? (
         <Button onPress={() => void watchAgents(session, rules)}>Watch the agents</Button>
+      ) : null}
+      {isOver ? (
+        <Button onPress={() => startSweepOf(rules.variable.name, ROUND.endS)}>Try fixed values</Button>
       ) : null}
       {hasOwnRun() ? <Button onPress={() => void returnToOwnRun(session)}>{BACK_LABEL}</Button> : null}
     </>

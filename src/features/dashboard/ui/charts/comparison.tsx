@@ -4,8 +4,10 @@ import { memo, type ReactNode, useEffect } from "react";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { missesText, type ObjectiveCost } from "../../../../analysis/tuning/objective-costs.ts";
 import { differenceStore, type Untuned } from "../../../../web/compare/untuned-store.ts";
+import { startSweepOf } from "../../../../web/measure/open-sweep.ts";
 import { type PlainColumn, PlainTable } from "../../../../web/parts/plain-table.tsx";
-import type { OverviewChart } from "../../view/overview-chart.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
+import type { ChartSubject, OverviewChart } from "../../view/overview-chart.ts";
 import { CurveChart, curvesOf } from "./curve-chart.tsx";
 import {
   type Difference,
@@ -67,6 +69,7 @@ export const Comparison = memo(function Comparison({
         <span className="part-hint">
           {hasOwnChange ? "Your own changes are in both runs." : curves?.window}
         </span>
+        <Button onPress={() => startSweepOf(variableOf(subject))}>Try fixed values</Button>
         {toggle}
       </header>
       {isBehind || differences.length === 0 ? (
@@ -93,6 +96,12 @@ export const Comparison = memo(function Comparison({
     </section>
   );
 });
+
+/** The traffic belongs to the service's leading variable, which a sweep chooses by itself. */
+function variableOf(subject: ChartSubject): string | undefined {
+  if (subject.kind === "objective") return subject.objective.id;
+  return subject.kind === "score" ? "learning_rate" : undefined;
+}
 
 function Differences({ differences }: { readonly differences: readonly Difference[] }): ReactNode {
   return (
