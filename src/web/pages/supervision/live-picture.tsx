@@ -1,12 +1,12 @@
 /** The Playground's picture: the program's processes, under what a crash would do or what the last one did. */
-import { type CSSProperties, type ReactNode, useMemo, useState } from "react";
+import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from "react";
 import { EVALUATOR_LABEL } from "../../../engine/world/console.ts";
-import type { CrashStory, SupervisionAssigns } from "../../../host/assigns/supervision.ts";
-import { useWidth } from "../../charts/use-width.ts";
+import type { CrashStory, SupervisionAssigns, SupervisionRow } from "../../../host/assigns/supervision.ts";
 import type { PageProps } from "../../page.ts";
 import { uiStore } from "../../state/hooks.ts";
 import { setPage } from "../../state/ui-store.ts";
 import { Button } from "../../widgets/button.tsx";
+import { useContainerSize } from "../../widgets/use-container-size.ts";
 import { ProcessTree } from "./process-tree.tsx";
 import { KillButton, NodeChoice, nodeLabel, treeKeys } from "./subject-controls.tsx";
 import { needOfTree, type TreeNeed } from "./tree-fit.ts";
@@ -23,10 +23,16 @@ function storyOf({ cards: [problem, ...later], exited }: CrashStory): Headline {
   return [problem?.title ?? "", [problem?.detail?.replace(/[^.…]$/, "$&.") ?? [], told].flat().join(" ")];
 }
 
+const isOfProgram = ({ isIncidental, label }: SupervisionRow): boolean =>
+  !isIncidental && label !== EVALUATOR_LABEL;
+
 function headlineOf({ crash, preview, rows }: SupervisionAssigns, { node, id, row }: Subject): Headline {
   if (crash !== undefined) return storyOf(crash);
   if (rows[node]?.state === "down") return [`${node} is down.`, ""];
-  if (row === undefined) return ["Processes appear here when you start them.", ""];
+  if (row === undefined)
+    return Object.values(rows).some((one) => one.kind !== "node" && isOfProgram(one))
+      ? ["Select a process to see what its crash would do.", ""]
+      : ["Processes appear here when you start them.", ""];
   if (row.pid === null) return [`${row.label} is not running.`, ""];
   return preview !== null && preview.row === id ? preview.headline : [`If ${row.label} crashes, …`, ""];
 }
@@ -36,7 +42,7 @@ function subjectOf({ crash, rows }: SupervisionAssigns, subject: Subject): Subje
   const first = crash?.exited[0];
   if (first !== undefined) return { ...subject, node: nodeOf(first.id), id: first.id, row: rows[first.id] };
   const { isSelected, row } = subject;
-  return isSelected || !(row?.isIncidental || row?.label === EVALUATOR_LABEL)
+  return isSelected || row === undefined || isOfProgram(row)
     ? subject
     : { ...subject, id: undefined, row: undefined };
 }
@@ -45,6 +51,8 @@ function subjectOf({ crash, rows }: SupervisionAssigns, subject: Subject): Subje
 const SMALL_NODE_PX = { width: 190, height: 330 } as const;
 /** A higher tree is folded on a laptop anyway, so it does not squeeze the diagram below it. */
 const WHOLE_TREE_PX_MAX = 560;
+const BORDERS_PX = 2;
+const NODE_NAME_PX = 32;
 
 /** All nodes if each is small, and otherwise the subject's. */
 function drawnNodes(
@@ -62,10 +70,11 @@ function drawnNodes(
   return new Map([[node, needOfTree(assigns, node, widthPx)]]);
 }
 
-/** The heights from which the style sheet divides the column. */
-function heightsOf(needs: readonly TreeNeed[]): CSSProperties {
+/** The section's heights, from which the style sheet divides the column. */
+function heightsOf(needs: readonly TreeNeed[], headerPx: number): CSSProperties {
+  const abovePx = headerPx + BORDERS_PX + (needs.length > 1 ? NODE_NAME_PX : 0);
   const highest = (key: "leastPx" | "easyPx"): string =>
-    `${Math.min(2 * WHOLE_TREE_PX_MAX, Math.max(...needs.map((need) => need[key])))}px`;
+    `${abovePx + Math.min(2 * WHOLE_TREE_PX_MAX, Math.max(...needs.map((need) => need[key])))}px`;
   return { "--tree-least": highest("leastPx"), "--tree-easy": highest("easyPx") } as CSSProperties;
 }
 
@@ -87,19 +96,19 @@ export function LivePicture(props: PageProps<"supervision"> & { readonly childre
   const subject = subjectOf(assigns, { ...followed, choose });
   const { node, id, row } = subject;
   const [title, detail] = headlineOf(assigns, subject);
-  const { ref, width } = useWidth<HTMLElement>();
+  const header = useRef<HTMLElement>(null);
+  const { width = 0, height: headerPx = 0 } = useContainerSize(header, true) ?? {};
   const drawn = useMemo(() => drawnNodes(assigns, node, width), [assigns, node, width]);
   const needs = [...drawn.values()];
   return (
     <section
-      ref={ref}
       className="live-picture"
       aria-label="Processes"
       data-large={needs.some(({ leastPx }) => leastPx > WHOLE_TREE_PX_MAX)}
       data-nodes={drawn.size > 1}
-      style={heightsOf(needs)}
+      style={heightsOf(needs, headerPx)}
     >
-      <header>
+      <header ref={header}>
         <p role="status" title={isTold ? crash.lines.join("\n") : (assigns.preview?.basis ?? undefined)}>
           <b>{title}</b> <span>{detail}</span>
         </p>
