@@ -1,5 +1,6 @@
 /** Advice in the Playground's console. A remark is no part of the run, so stored runs get it and keep their hashes. */
 
+import { listed } from "../../engine/base/index.ts";
 import { CONSOLE_SESSION, REMARK_LOG } from "../../engine/world/console.ts";
 import { MACHINE } from "./machine.ts";
 
@@ -36,6 +37,6 @@ export function remarkOnUnknownNode(name: string, names: readonly string[]): voi
   const advice =
     known.length === 1
       ? `This run has only ${known[0]}. For more, choose More → Use 3 nodes, or give mabeam iex --set nodes=3.`
-      : `The nodes are ${known.slice(0, -1).join(", ")} and ${known.at(-1)}.`;
+      : `The nodes are ${listed(known)}.`;
   remark(`There is no node ${atomText(name)}. ${advice}`);
 }
