@@ -219,8 +219,17 @@ export async function load(connection: Connection, subject: string, first?: Uint
   return decode(Buffer.concat(parts));
 }
 
+/** One by one: after a purge of some subjects, nats-server 2.9.10 never delivers the waiting jobs of other commands. */
 export async function removeJobs({ manager }: Connection, queue: string, run: string): Promise<void> {
-  await manager.streams.purge(JOBS, { filter: `${queue}.${run}.*` });
+  const { streams } = manager;
+  const { state } = await streams.info(JOBS, { subjects_filter: `${queue}.${run}.*` });
+  // A worker may finish a job meanwhile, which removes it.
+  await Promise.allSettled(
+    Object.keys(state.subjects ?? {}).map(async (subject) => {
+      const job = await streams.getMessage(JOBS, { last_by_subj: subject });
+      if (job !== null) await streams.deleteMessage(JOBS, job.seq, false);
+    }),
+  );
 }
 
 /** Removes a run's files and results. */
