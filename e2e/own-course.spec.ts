@@ -166,3 +166,15 @@ test("maths is typeset in the links between chapters and in a slider's labels", 
   await page.locator("a[rel=prev]").press("Enter");
   await expect(page.locator("a[rel=next] annotation")).toHaveText("\\tau");
 });
+
+test("a file with a built-in chapter's id says what it replaces, and can stand beside it", async ({
+  page,
+}) => {
+  await page.goto("./#/course");
+  const buffer = Buffer.from("# Wall clocks\n\nA quartz clock drifts.");
+  await page.getByLabel("Chapter file").setInputFiles({ name: "3_time.md", mimeType: "text/plain", buffer });
+  await expect(page.getByText("in place of the built-in chapter “Time and failure detection”")).toBeVisible();
+  await button(page, "Keep both").click();
+  await expect(page.locator(".chapter-header")).toContainText(/Chapter 11.*Wall clocks/);
+  await expect(page.getByRole("navigation", { name: "Course outline" })).toContainText("Time and failure");
+});
