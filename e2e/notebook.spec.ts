@@ -141,7 +141,8 @@ test("edited cells run from their predecessors, and outlast a reload, a second t
   await shared.close();
 
   const second = await context.newPage();
-  await openPaused(second, "#/playground");
+  await holdRuns(second);
+  await second.goto("./#/playground");
   await expect(editor(3, second)).toHaveText("price + 2");
   await editor(2, second).fill("price = 5");
   await second.close();

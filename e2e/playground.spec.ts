@@ -316,7 +316,12 @@ test("recompile keeps each entry's node and an interrupt, also after a rewind an
   await code(page).fill(box);
   await choose(page, "More", /^Use 3 nodes/);
   await expect(transcript).toContainText("Loaded Box");
-  await inPage(page, 'session.act({ kind: "console", target: "n2", text: "Box.start()" })');
+  const node = page.getByRole("complementary", { name: "Console" }).getByRole("combobox", { name: "Node" });
+  await node.selectOption("n2");
+  await enter(page, "Box.start()");
+  await expect(answer(page)).toContainText("{:ok, ");
+  await node.selectOption("n1");
+  await expect(transcript).not.toContainText("{:ok, ");
   await advance(page, 2);
   await enter(page, "Box.start(); receive do x -> x end");
   await page.getByRole("button", { name: /^Interrupt/ }).click();
@@ -334,6 +339,9 @@ test("recompile keeps each entry's node and an interrupt, also after a rewind an
     await expect(page).toHaveURL(/do=|x=/);
     await advance(page, 1);
     await page.reload();
+    // A link opens on the node of its first entry.
+    await expect(answer(page)).toContainText("{:ok, ");
+    await node.selectOption("n1");
     await expect(answer(page)).toHaveText(before);
   }
 });
