@@ -21,8 +21,8 @@ async function openLanding(atUs: number, set = {}) {
     act(() => uiStore.setState({ lens }));
     for (let step = 0; step < 3; step++) await live.pass(100);
   };
-  const expectOnEveryPage = async (...facts: RegExp[]): Promise<void> => {
-    for (const page of PAGES) {
+  const expectOnEveryPage = async (pages: readonly string[], ...facts: RegExp[]): Promise<void> => {
+    for (const page of pages) {
       await open(page);
       // A page's own bar or introduction hides the shell's headline.
       const shown = document.querySelector(".topic-bar, .page-intro")
@@ -43,7 +43,9 @@ async function openLanding(atUs: number, set = {}) {
   return { ...live, open, expectOnEveryPage };
 }
 
-const PAGES = "services alerts coordination variables agents cluster processes consensus serving".split(" ");
+const PAGES = ["coordination", "variables", "agents", "serving"];
+/** These later tabs name lost nodes, but tell no incident. */
+const NODE_TABS = ["services", "cluster", "consensus"];
 
 // Edition 2 is frozen, so these times do not move with the tuning loop.
 test("every page states a forced value, a surge and a crash, each once", async () => {
@@ -52,7 +54,7 @@ test("every page states a forced value, a surge and a crash, each once", async (
   expect(textOf(".incident-line")).toBe("");
   await session.act({ kind: "force", target: "inference_batch_size", value: 32 });
   await seek(4_000_000);
-  await expectOnEveryPage(/You forced a batch size of 32/);
+  await expectOnEveryPage(PAGES, /You forced a batch size of 32/);
 
   await seek(10_000_000);
   await open("coordination");
@@ -63,7 +65,11 @@ test("every page states a forced value, a surge and a crash, each once", async (
   await open("overview");
   const facts = [/Traffic rose to 1.000 requests a second/, /Not fixed yet/];
   for (const fact of facts) expect(textOf(".story-cards")).toMatch(fact);
-  await expectOnEveryPage(...facts);
+  await expectOnEveryPage(PAGES, ...facts);
+  for (const tab of [...NODE_TABS, "alerts", "processes", "registry"]) {
+    await open(tab);
+    expect(textOf("main"), tab).not.toMatch(/Traffic rose/);
+  }
   await open("serving");
   expect(textOf(".picture svg")).toMatch(/\d{3} failed.*failed requests/);
   const alerts = (withRoutine: boolean) =>
@@ -75,7 +81,7 @@ test("every page states a forced value, a surge and a crash, each once", async (
   await session.act({ kind: "set_inference_load", target: "network", requests: 100 });
   await session.act({ kind: "crash_node", target: "n2" });
   await seek(17_500_000);
-  await expectOnEveryPage(/n2 is (still )?down/);
+  await expectOnEveryPage([...PAGES, ...NODE_TABS], /n2 is (still )?down/);
   await open("consensus");
   expect(banner().text).not.toContain("behind");
   await open("supervision");
@@ -91,7 +97,7 @@ test("a partition and a lost quorum read alike on every page", async () => {
 
   expect(textOf(".story-cards")).toMatch(/cut off n1 and n2.* 4 agents restarted/);
   expect(toneOf(".story-cards > :last-child")).toBe("warning");
-  await expectOnEveryPage(/n1 and n2 are (still )?cut off\./);
+  await expectOnEveryPage([...PAGES, ...NODE_TABS], /n1 and n2 are (still )?cut off\./);
 
   await open("services");
   expect(textOf(".health-alerts")).toContain("No Raft leader: cluster, as seen by n1 and n2 (cut off)");
