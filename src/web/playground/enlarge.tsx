@@ -32,7 +32,7 @@ export function EnlargeButton({ pane }: { readonly pane: Pane }): ReactNode {
   );
 }
 
-/** The attributes of the element that holds the panes. */
+/** The attributes of the element that holds the panes, and whether the page, which is the main landmark, is hidden. */
 export function useEnlarged() {
   const pane = useStore(enlargedStore, (state) => state.pane);
   const opened = useRunState((state) => state.opened);
@@ -47,5 +47,5 @@ export function useEnlarged() {
     event.stopPropagation();
     showAll();
   };
-  return { "data-enlarged": pane, onKeyDown };
+  return { "data-enlarged": pane, onKeyDown, hidesPage: pane === "code" || pane === "console" };
 }

@@ -38,7 +38,7 @@ const SelectedEntry = createContext<string | undefined>(undefined);
 export function Playground({ Page }: PlaygroundProps): ReactNode {
   const session = useSession();
   const runs = useRuns();
-  const enlarged = useEnlarged();
+  const { hidesPage, ...enlarged } = useEnlarged();
   const { isLive } = runs;
   const assigns = useConsoleView(false, isLive);
   const { groups, selected, select } = useEntries(assigns);
@@ -61,7 +61,7 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
       // Before CodeMirror, which would insert the files as text.
       onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}
     >
-      <div className="playground-work">
+      <div className="playground-work" role={hidesPage ? "main" : undefined}>
         {offer !== null && <Review key={offer.reference} offer={offer} />}
         {offer === null && isLinkOpening && <div className="playground-card playground-code" />}
         {!isLinkOpening && <CodeCard {...{ runs, groups, selected, select }} />}
