@@ -10,6 +10,7 @@ import type { MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
 import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, isExampleProject, programsIn } from "../../host/user-code.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { noticeLoadFailure } from "../loading/retry.ts";
 import { firstPageOf, firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
@@ -213,7 +214,7 @@ async function approveIfKnown(lab: string): Promise<boolean> {
 
 /** Shows the code in the editor or the Playground, and waits for the user's decision. */
 function askToRun(uiStore: UiStore, reference: string, { inputs, parameters }: Address): Promise<boolean> {
-  const nodes = Number(parameters?.["nodes"]) || undefined;
+  const nodes = Number(parameters?.["nodes" satisfies keyof PlatformParameters]) || undefined;
   return new Promise((resolve) => {
     const decide = (isWanted: boolean): void => {
       if (isWanted) approveCode(reference);
