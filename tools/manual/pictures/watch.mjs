@@ -35,6 +35,15 @@ export const RECIPES = {
     width: 1_366,
     height: 700,
   },
+  "sweep.png": {
+    link: "#/run/platform?seed=1&t=1&lens=sweep&set=edition:latest;with:serving;maxBatchSize:2;taskEveryMs:500;warmUpTasks:2;trafficPattern:steady;requestsPerSecond:100&do=5:do:set_inference_load:network=requests~1000&show=values:2%2C8%2C12%2C16%2C32;until:12",
+    async act(page) {
+      await page.getByRole("button", { name: "Run", exact: true }).click();
+      await page.locator(".sweep-answer[data-tone]").waitFor();
+    },
+    width: 1_200,
+    height: 650,
+  },
   "deploy.svg": { command: "ls -Cp dist | expand", needsBuild: true },
   "plans.svg": {
     command: "mabeam run platform --preset --faults plan.txt --until 5s",
