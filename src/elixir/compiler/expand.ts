@@ -116,6 +116,8 @@ export function expandOnce(ast: Ast, scope: Scope): Ast | undefined {
   const line = ast.line || scope.line;
   const builtIn = definition.module === KERNEL && KERNEL_MACROS.get(`${definition.name}/${definition.arity}`);
   if (builtIn) return builtIn({ ...ast, line }, scope, (inner) => expand(inner, scope));
+  // In Elixir `:ets.fun2ms` is a function, so its argument uses variables. The library's macro may drop it.
+  if (definition.module === "ets") scope.markVariablesUsed();
   const result = runAtCompileTime(scope, line, definition.compiled(), ast.args.map(toTerm));
   return astOf(result, scope, { line, module: definition.module, counter: scope.nextCounter() });
 }

@@ -150,6 +150,8 @@ const attribute: Rewrite = (node, scope) => {
     return literal(scope.function.attributes.get(name) ?? null);
   }
   const module = literal(scope.module.name);
+  // A typespec is not compiled, but its `unquote` fragments use variables.
+  if (/callback$/.test(name) || UNEVALUATED_ATTRIBUTES.includes(name)) scope.markVariablesUsed();
   if (name === "callback" || name === "macrocallback")
     return remote("elixir", "put_callback", [module, ...callbackOf(args[0], name !== "callback")], line);
   if (UNEVALUATED_ATTRIBUTES.includes(name)) return literal("ok");

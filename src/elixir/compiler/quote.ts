@@ -121,6 +121,9 @@ function metaFor(node: Call, context: string, scope: Scope): Meta {
 export function quoteTemplate(node: Call, scope: Scope): readonly [Ast, readonly Ast[]] {
   const options = splitOptions(node.args)[1];
   const body = options.get("do") ?? scope.fail('missing :do option in "quote"', node.line);
+  // These options are not compiled, but they may use variables.
+  if (["line", "file", "context"].some((name) => (options.get(name)?.kind ?? "literal") !== "literal"))
+    scope.markVariablesUsed();
   const binding = options.get("bind_quoted");
   const bound =
     binding &&

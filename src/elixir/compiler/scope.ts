@@ -192,7 +192,7 @@ export class Scope {
     return binding;
   }
 
-  /** For where other code may read any variable later: in a module's body, or at the console. */
+  /** For where any variable may be read by code that is not compiled here, such as a later entry of the console. */
   markVariablesUsed(): void {
     for (let one = this.bindings; one !== undefined; one = one.next) this.linter?.noteUse(one.variable);
   }

@@ -1,6 +1,10 @@
-import { describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
 import { ALL_HABITS, Typist } from "./testkit/typist.ts";
+
+// CodeMirror stops parsing after 20 ms, so on a busy machine a line would lack its indentation.
+beforeAll(() => void vi.useFakeTimers({ toFake: ["Date"] }));
+afterAll(() => void vi.useRealTimers());
 
 const TEXTS = {
   heredocs: `defmodule A do
