@@ -95,7 +95,7 @@ test("the focus survives a cure and a card's link, and one live region tells the
   await expect(spoken).toHaveText([new RegExp(`^(?!.*Replay).*${leader}`)]);
   await page.getByRole("button", { name: `Resume ${leader}` }).press("Enter");
   await advance(page, 1);
-  await expect(main).toBeFocused();
+  await expect(page.getByRole("region", { name: "Overview", exact: true })).toBeFocused();
   await page.getByRole("button", { name: "Kill an agent" }).press("Enter");
   const link = cards(page).getByRole("button", { name: "Supervisors" });
   await advanceUntil(link, { stepSeconds: 0.5 });
