@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { readNewestSecond } from "../analysis/cluster/traffic.ts";
 import { formatLatency } from "../analysis/figures/numbers.ts";
-import { explainHarm } from "../analysis/incident/measured-causes.ts";
 import { notableSinceUs } from "../analysis/incident/harm.ts";
+import { explainHarm } from "../analysis/incident/measured-causes.ts";
 import { divideHarm } from "../analysis/incident/periods.ts";
 import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
 import { actionText } from "../analysis/narration/action-descriptions.ts";
@@ -202,7 +202,7 @@ test.each([
 test("a rise of traffic that a service's queue has hidden for eight seconds is the cause of its harm", () => {
   const seconds = Array.from({ length: 20 }, (_, at) => ({ atS: at + 1, sent: at < 11 ? 100 : 200 }));
   const harm = { fromUs: 19_000_000, seconds: seconds.slice(-1) };
-  const causeIn = (scenario) => explainHarm(new Run(settingsOf(scenario, {})), harm, seconds, []).cause;
+  const causeIn = (scenario) => explainHarm(new Run(settingsOf(scenario, {})), harm, seconds).cause;
   expect(causeIn(platformWith({}))).toEqual({ kind: "load", fromPerSecond: 100, toPerSecond: 200 });
   expect(causeIn(platformWith(undefined))).toEqual({ kind: "unknown" });
 });

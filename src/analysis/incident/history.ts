@@ -148,10 +148,11 @@ export function explainPeriod(
   const isValueSet = period.open.some(({ request }) => request?.changedUs !== undefined);
   const isTrafficSet = period.open.some(({ setsTraffic }) => setsTraffic);
   const known = {
+    proposals,
     isJustSet: isTrafficSet || isValueSet,
     isSteady: isTrafficSet || actions.some(({ isSurge }) => isSurge),
   };
-  const { cause, suspects } = explainHarm(run, period, clients?.seconds ?? [], proposals, known);
+  const { cause, suspects } = explainHarm(run, period, clients?.seconds ?? [], known);
   const ofActions = actions.map((one) => ({ noun: nounOf(run, one), input: one.note.number }));
   return { cause, suspects: [...ofActions, ...suspects] };
 }

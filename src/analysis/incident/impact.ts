@@ -1,7 +1,7 @@
 /** What the clients got during an incident, with the capacity of the agreed values before it and after its response. */
 
 import { SECOND_US } from "../../engine/base/index.ts";
-import { endUsOf, isOver, measureImpact, MEASURED_AFTER_US } from "./harm.ts";
+import { endUsOf, isOver, MEASURED_AFTER_US, measureImpact } from "./harm.ts";
 import { explainPeriod, type FollowedAction, type History } from "./history.ts";
 import type { Impact, Suspect } from "./incident.ts";
 import type { Period } from "./periods.ts";

@@ -53,7 +53,8 @@ function findOverload({ world }: Run, harm: Harm, seconds: readonly TrafficSecon
   return load && load.toPerSecond > load.fromPerSecond && isSaturated ? load : undefined;
 }
 
-interface KnownActions {
+interface Known {
+  readonly proposals?: readonly TimedProposal[];
   /** An action had just set the traffic or a value, so a routine trial at that time explains nothing. */
   readonly isJustSet?: boolean;
   /** An action has set the traffic, so its rise is no cause of its own. */
@@ -64,8 +65,7 @@ export function explainHarm(
   run: Run,
   harm: Harm,
   seconds: readonly TrafficSecond[],
-  proposals: readonly TimedProposal[],
-  { isJustSet = false, isSteady = false }: KnownActions = {},
+  { proposals = [], isJustSet = false, isSteady = false }: Known = {},
 ): MeasuredCauses {
   const load = isSteady ? undefined : findOverload(run, harm, seconds);
   const overlaps = (toUs: number, startUs = Infinity, endUs: number | null = null): boolean =>

@@ -222,10 +222,10 @@ export { readTrialResult } from "./readings/trial-result.ts";
 export {
   type RollbackRow,
   readFinding,
+  readNodesOnTrial,
   readSettleHints,
   readSource,
   readTuning,
-  readNodesOnTrial,
   type TrialRow,
 } from "./readings/trials.ts";
 export { readTrialsOf, readTriedValues, type TriedValue, type TriedValues } from "./readings/tried-values.ts";

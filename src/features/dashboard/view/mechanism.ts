@@ -9,7 +9,6 @@ import { formatTime } from "../../../analysis/figures/numbers.ts";
 import { cardText } from "../../../analysis/incident/card.ts";
 import { incidentCards } from "../../../analysis/incident/cards.ts";
 import { canAffectClients } from "../../../analysis/incident/faults.ts";
-import { dipSentence, isCureOf, resultCard } from "../../../analysis/incident/result-card.ts";
 import {
   ACTION_TARGET,
   actionTarget,
@@ -20,6 +19,7 @@ import {
 } from "../../../analysis/incident/incident.ts";
 import { readIncidentOf, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { responseSentences } from "../../../analysis/incident/response-text.ts";
+import { dipSentence, isCureOf, resultCard } from "../../../analysis/incident/result-card.ts";
 import { inLowerCase } from "../../../analysis/incident/words.ts";
 import { eventsFrom } from "../../../analysis/run/event-index.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
@@ -68,12 +68,8 @@ export function inspectMechanism(
   if (isEvent && note.record.action.kind !== "propose" && vote.length > 0)
     return { mechanism: vote, proposal: id };
   const incident = readIncidentOf(run, note.number);
-  const explained = incident && explainedRecord(incident);
-  const named = namedInputs(run, note, explained);
-  const steps = [
-    ...vote,
-    ...(incident && explained ? stepsAfter(run, incident, explained, named, features) : []),
-  ];
+  const named = namedInputs(run, note, incident && explainedRecord(incident));
+  const steps = [...vote, ...(incident ? stepsAfter(run, incident, named, features) : [])];
   const done = named
     .map((number) => inputRow(run, number, "en")?.text ?? "")
     // Links that were cut at one instant share a sentence.
@@ -180,10 +176,10 @@ function hasElection({ responses }: Incident): boolean {
 function stepsAfter(
   run: Run,
   told: Incident,
-  incident: Incident,
   named: readonly number[],
   features: readonly DeclareTelemetry[],
 ): readonly string[] {
+  const incident = explainedRecord(told);
   const { cause, atUs, endUs } = incident;
   const before = run.samples.findLast((one) => one.atUs < atUs);
   const note = run.notes.find(({ number }) => cause.kind === "action" && number === cause.input);

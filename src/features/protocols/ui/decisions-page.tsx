@@ -1,7 +1,7 @@
 /** The proposals tab of the Decisions page: the conflict or one proposal's vote as a picture, with its evidence below. */
 
-import { harmedRecord } from "../../../analysis/incident/incident.ts";
 import { type CSSProperties, type ReactNode, type Ref, useRef } from "react";
+import { harmedRecord } from "../../../analysis/incident/incident.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Grid, Page } from "../../../web/parts/page.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";

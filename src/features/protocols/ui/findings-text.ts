@@ -1,9 +1,9 @@
 /** The headline of a vote that the measurements have decided: what happened, what the agents did about it, and the result. */
 
 import { incidentCards, incidentTone } from "../../../analysis/incident/cards.ts";
-import { resultCard } from "../../../analysis/incident/result-card.ts";
 import type { Incident } from "../../../analysis/incident/incident.ts";
 import { changeText } from "../../../analysis/incident/response-text.ts";
+import { resultCard } from "../../../analysis/incident/result-card.ts";
 import { settingsText } from "../../../analysis/incident/words.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";

@@ -59,8 +59,7 @@ export function observeGoals(
   ctx: Context,
   loop: Loop,
   view: LoopView,
-  open: Recorder,
-  closed: Recorder,
+  [open, closed]: readonly [Recorder, Recorder],
 ): void {
   const [goals, before, after] = [watchedGoals(ctx, loop), open.totals, closed.totals];
   if (goals.length === 0 || before === null || after === null) return;

@@ -60,7 +60,7 @@ function tick(ctx: Context, before: TuningServer): TuningServer {
     const window = recorder.windows.at(-1);
     if (loop.studies.length > 0 && window?.endUs === recorder.startUs) {
       ctx.observe(WINDOW_LOG, "now", window);
-      observeGoals(ctx, loop, view, open, recorder);
+      observeGoals(ctx, loop, view, [open, recorder]);
     }
     const isWanted =
       loop.studies.length > 0 || view[TUNING].trials.some((one) => isRunning(one) && one.source === "live");

@@ -1,7 +1,7 @@
 /** Rows on one time axis, which a cursor reads and a click rewinds. */
 
-import { harmedRecord } from "../../../../analysis/incident/incident.ts";
 import { type ComponentType, memo, type ReactNode, useState } from "react";
+import { harmedRecord } from "../../../../analysis/incident/incident.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Board } from "../../../../host/assigns/board.ts";
 import { idsIn, RANGE_S } from "../../../../host/board/params.ts";
