@@ -26,6 +26,8 @@ function adviceOn(text) {
 
 it.each([
   ["def init(items) do: {:ok, items}", '2: missing comma before "do:"'],
+  ["def f(x)\n    do: x", '3: missing comma before "do:"'],
+  ["def f(x, y) when x > y\n    do: x", '3: missing comma before "do:"'],
   ["def zero do: 0", '2: missing comma before "do:"'],
   ["def f(x) when x > 0 do: x", '2: missing comma before "do:"'],
   ["def f(x), do: if x do: 1", '2: missing comma before "do:"'],

@@ -63,11 +63,14 @@ function followsHead({ source, tokens, index, token }: Place): boolean {
 }
 
 function misplacedDo(place: Place): string | undefined {
-  const { source, token, before } = place;
+  const { source, tokens, index, token, before } = place;
   if (token.text === "do" && before?.text === ",")
     return 'unexpected comma before "do". Remove it for a block with an "end", or write ", do:" with a colon';
-  if (token.text !== "do:" || before === undefined) return undefined;
-  if (!endsValue(before, source) && !(NAME.test(before.text.replace(/^\./, "")) && followsHead(place)))
+  // A long head has its `do:` on the next line.
+  const previous = tokens[index - 1];
+  if (token.text !== "do:" || previous === undefined) return undefined;
+  const isName = NAME.test(previous.text.replace(/^\./, "")) && !RESERVED.test(previous.text);
+  if (!endsValue(previous, source) && !(isName && (before === undefined || followsHead(place))))
     return undefined;
   return /^\s*(#.*)?$/.test(restOfLine(source, token.end))
     ? 'unexpected colon after "do". Remove it for a block with an "end", or write ", do:" with a comma'
