@@ -82,10 +82,6 @@ export const CALLS_MAX = 500_000_000;
  */
 const CONSOLE_CALLS_MAX = 60_000_000;
 
-const ENDLESS_ADVICE =
-  `If this computation would end, try a smaller input: the limit is ${CONSOLE_CALLS_MAX / 1e6} million calls. ` +
-  "Whatever waits for its result goes on waiting; Ctrl+C interrupts an entry.";
-
 /** Calls between two unwindings of the JavaScript stack. */
 const SLICE_FUEL = 1000;
 /** After this many slices a process has used `QUANTUM_US` of virtual time, and others get their turn. */
@@ -161,9 +157,10 @@ export class Execution {
 
   /** The exit passes all frames, so the code cannot catch it. */
   countQuantum(callsMax: number): void {
-    const isEndless = ++this.quanta * QUANTUM_SLICES * SLICE_FUEL > callsMax || isRunaway(this.frames);
-    if (!isEndless) return;
-    remark(ENDLESS_ADVICE);
+    const isOutOfCalls = ++this.quanta * QUANTUM_SLICES * SLICE_FUEL > callsMax;
+    if (!isOutOfCalls && !isRunaway(this.frames)) return;
+    const cause = isOutOfCalls ? `the limit is ${callsMax / 1e6} million calls` : "it needs too much memory";
+    remark(`If this computation would end, try a smaller input: ${cause}.`);
     exit(["endless_loop", currentStack()]);
   }
 }

@@ -20,6 +20,10 @@ import { externalFun } from "./closures.ts";
 import { exitReason, traced } from "./errors.ts";
 import { callElixir, ELIXIR, Execution, nextFunction, runProcess, type Settings } from "./execution.ts";
 import { isLibraryModule } from "./modules.ts";
+import { remark } from "./remarks.ts";
+
+const NO_ANSWER =
+  "The stopped process sends nothing more, so an entry that waits for its message never ends. Press Ctrl+C to interrupt such an entry.";
 
 /** What `ctx.spawn` needs to run `fun` in a new process, after the call `first` if there is one. */
 export function spawnable(fun: Term, args: Tuple, first?: readonly [fun: Term, args: Tuple]): Mfa {
@@ -41,8 +45,13 @@ function* resume(
     return nextFunction(yield* runProcess(ctx, new Execution([...frames], value, at, quanta)));
   } catch (thrown) {
     const raised = traced(thrown);
-    if (raised.class !== "exit" || (isTuple(raised.reason) && raised.reason[0] === "endless_loop"))
-      yield* callElixir(ctx, externalFun("elixir_process", "report_crash", 1), [exitReason(raised)]);
+    const isEndless = isTuple(raised.reason) && raised.reason[0] === "endless_loop";
+    if (raised.class !== "exit" || isEndless) {
+      const report = externalFun("elixir_process", "report_crash", 1);
+      // It gives nil for a console's evaluator, whose entry ends with it.
+      const isReported = (yield* callElixir(ctx, report, [exitReason(raised)])) !== null;
+      if (isEndless && isReported) remark(NO_ANSWER);
+    }
     return exit(exitReason(raised));
   }
 }

@@ -130,6 +130,10 @@ test(":ets.fun2ms translates a function at the prompt, and exits in a module", a
   const session = await openIexSession(SEQUENCE);
   session.enter(...Object.keys(cases).map((fun) => `IO.inspect(:ets.fun2ms(fn ${fun} end), width: 200)`));
   expect(printed(session)).toEqual(Object.values(cases));
+  expect(session.enter(":ets.fun2ms(&(&1))", ":ets.fun2ms(&elem(&1, 0))")).toEqual([
+    '[{:"$1", [], [:"$1"]}]',
+    '[{:"$1", [], [{:element, 1, :"$1"}]}]',
+  ]);
   expect(session.enter(":ets.fun2ms(fn {a} -> IO.puts(a) end)", "Sequence.spec()")).toEqual([
     expect.stringContaining(":transform_error"),
     expect.stringMatching(/^\*\* \(exit\) .*fun2ms/s),
@@ -157,9 +161,36 @@ test("dead ends say where to go", async () => {
   ]);
   session.enter(":debugger.start", 'Mix.shell().prompt("Name?")', "Node.start(:one)");
   expect(printed(session, "n1", ["notice"]).slice(1).join()).toMatch(/no debugger.*no keyboard.*Use 3 nodes/);
-  session.enter("me = self(); spawn(fn -> send(me, Sequence.fib(60)) end); receive do: (n -> n)");
-  expect(printed(session, "n1", ["notice"]).at(-1)).toMatch(/smaller input.*goes on waiting/);
+});
+
+test("a stopped computation names the limit that it reached, and only another process leaves an entry waiting", async () => {
+  const session = await openIexSession(SEQUENCE);
+  session.enter(
+    "deep = fn deep -> 1 + deep.(deep) end; deep.(deep)",
+    "me = self(); spawn(fn -> send(me, Sequence.fib(60)) end); receive do: (n -> n)",
+  );
+  expect(printed(session, "n1", ["notice"]).slice(1)).toEqual([
+    "If this computation would end, try a smaller input: it needs too much memory.",
+    "If this computation would end, try a smaller input: the limit is 60 million calls.",
+    expect.stringMatching(/never ends. Press Ctrl\+C/),
+  ]);
 }, 60_000);
+
+test("Stream has the deprecated functions that older books use", async () => {
+  const session = await openIexSession(SEQUENCE);
+  const streams = [
+    "Stream.chunk(1..5, 2)",
+    "Stream.chunk(1..5, 2, 2, [0])",
+    "Stream.filter_map(1..5, &(&1 > 3), &(-&1))",
+    "Stream.uniq(1..5, &rem(&1, 2))",
+  ];
+  expect(session.enter(...streams.map((stream) => `Enum.to_list(${stream})`))).toEqual([
+    "[[1, 2], [3, 4]]",
+    "[[1, 2], [3, 4], [5, 0]]",
+    "[-4, -5]",
+    "[1, 2]",
+  ]);
+});
 
 /** A dropped folder with these files beside its sources. */
 function checkoutOf(sources: readonly ProjectFile[], startup: string): string {

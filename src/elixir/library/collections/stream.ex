@@ -355,4 +355,10 @@ defmodule Stream do
       :done -> {:halt, :lists.reverse(moved, rest)}
     end
   end
+
+  # Deprecated, and still found in older code.
+  def chunk(enumerable, count), do: chunk(enumerable, count, count)
+  def chunk(enumerable, count, step, pad \\ nil), do: chunk_every(enumerable, count, step, pad || :discard)
+  def filter_map(enumerable, keeps?, fun), do: enumerable |> filter(keeps?) |> map(fun)
+  def uniq(enumerable, fun), do: uniq_by(enumerable, fun)
 end

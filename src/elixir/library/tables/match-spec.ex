@@ -23,6 +23,12 @@ defmodule :elixir_match_spec do
       end
   end
 
+  def expand({:&, _, [body]}, nil) do
+    object = {:object, [], nil}
+    body = Macro.prewalk(body, fn part -> with {:&, _, [1]} <- part, do: object end)
+    expand({:fn, [], [{:->, [], [[object], body]}]}, nil)
+  end
+
   def expand(_other, nil),
     do: quote(do: raise(ArgumentError, "in the simulator, write the fn inside the call of :ets.fun2ms/1"))
 
