@@ -191,6 +191,8 @@ test.each([
   ['[1](https://a.test){reference-type="ref"\nreference="a_b_"} `f`{.python}', "1 f"],
   ['[*final*]{.underline}[]{#a label="a"} `up`{job="a"} [a]{1,2}', 'final up{job="a"} [a]{1,2}'],
   ["|a|\n|-|\n\n: Waits {#tab:w}", "a|: Waits"],
+  ["$HOME $PATH", "$HOME $PATH"],
+  ["5$ / 1k$", "5$ / 1k$"],
   ["a\n```bash\nwc\n```\n```output\n12\n```", "a"],
 ])("%j reads %j, without a warning", (text, words) => {
   expect([shown(text), chapterOf(text).warnings]).toEqual([words, []]);
@@ -203,6 +205,9 @@ test.each([
   ["$2 rtt + d$", "dollar signs"],
   ["P$i$", "dollar signs"],
   ["$ a + b $", "dollar signs"],
+  ["$a + b $ is", "dollar signs"],
+  ["$ a + b$.", "dollar signs"],
+  ["n<sub>a", "HTML"],
   ["\\(RTT\\)", "brackets"],
   ["```elixir\n1\n```\n```output\n1\n```", "not run"],
   ["[[Other note]]", "wiki link"],

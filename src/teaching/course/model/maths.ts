@@ -59,8 +59,10 @@ export function displayMathsAt(source: string): Formula | undefined {
 function readInDollars(tex: string, before: string, after: string): Reading {
   if (/\d/.test(after) || tex.includes("](")) return "text";
   if (/^\s|\s$/.test(tex)) {
-    if (!/^ [\s\S]* $/.test(tex)) return "text";
-    if (TEX_SYNTAX.test(tex) || /^ [a-z](\(.*\))? $/i.test(tex)) return "maths";
+    const isPadded = /^ [\s\S]* $/.test(tex);
+    if (isPadded && (TEX_SYNTAX.test(tex) || /^ [a-z](\(.*\))? $/i.test(tex))) return "maths";
+    // The second sign begins a name or a formula, as in "$HOME $PATH", or the first ends a price, as in "5$ / 1k$".
+    if (!isPadded && (/[\w{(\\]/.test(after) || /\w/.test(before))) return "text";
     return /[a-z]/i.test(tex) && !hasWords(tex) ? "doubtful" : "text";
   }
   if (/^[_^]|\\[a-z]/i.test(tex)) return "maths";

@@ -27,7 +27,7 @@ const BRACKETS_WARNING =
 /** The syntax of other tools, which stays text. */
 const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
   [/<img\b/i, "HTML is shown as text; write an image as ![description](file.png)"],
-  [/<(?!img)(\/[a-z]\w*>|hr ?\/?>|[a-z]\w* +[\w-]+=)/i, "HTML is shown as text"],
+  [/<(?!img)(\/[a-z]\w*>|su[bp]>|hr ?\/?>|[a-z]\w* +[\w-]+=)/i, "HTML is shown as text"],
   [/(?<![\w\]])\[\[\p{L}[^[\]\n]*\]\]/u, "a wiki link is shown as text; write [words](file.md)"],
   [/^(:::+|!!!) *[{\w]/m, "the marks of this block are shown as text; write a callout as > [!NOTE]"],
   [/\{%|\{\{[<% ]/, "a template tag is shown as text"],
