@@ -45,6 +45,7 @@ test.describe("without JavaScript", () => {
       await expect(page).toHaveTitle(`${chapter.title} · MABEAM Live`);
       await expect(page.locator('[property="og:description"]')).toHaveAttribute("content", chapter.summary);
       await expect(page.locator("button, input, textarea, form, [hidden]")).toHaveCount(0);
+      await expect(page.locator("[role=listbox], [role=option], .picture-control > title")).toHaveCount(0);
       await expect(page.locator(".chapter-still svg").first()).toBeVisible();
       const text = await page.locator("body").textContent();
       const steps = chapter.sections.flatMap(({ blocks }) => withholdAnswers(blocks));

@@ -21,6 +21,7 @@ const CONTROLS = [
   ".chapter-figure > .figure:not(.chapter-still) > :not(.figure-title)",
   ".chapter-still + *",
   ".chapter-still [role=status]",
+  ".picture-control > title",
   ".program-output",
   ".lesson-gate-number > span",
   "input",
@@ -50,7 +51,7 @@ export function staticMarkup(screen) {
   for (const form of all("form")) rename(form, "section");
   for (const button of all("button")) rename(button, "span").removeAttribute("type");
   for (const control of all(
-    ".chapter-still :is([role=button], [role=slider], [aria-pressed], [aria-expanded])",
+    ".chapter-still :is([role=button], [role=slider], [role=listbox], [role=option], [aria-pressed], [aria-expanded])",
   ))
     for (const name of control.getAttributeNames().filter((one) => /^(role$|aria-)/.test(one)))
       control.removeAttribute(name);
