@@ -27,7 +27,7 @@ jobs:
           cache: npm
       - run: npm ci
       - id: site
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: npm run build
         env:
           MABEAM_SITE: ${{ steps.site.outputs.base_url }}
