@@ -33,7 +33,7 @@ export function readActionIncident(whole: History, action: FollowedAction): Inci
     (one) =>
       one.toUs > atUs &&
       one.fromUs + SECOND_US <= settledUs &&
-      suspectedActions(history, one).includes(action),
+      (one.owner === action || suspectedActions(history, one).includes(action)),
   );
   // A surge is over only with the harm, whoever counts that. Any other fault is over with its own repairs.
   const harmEndUs = harmEndUsOf(history, action.isSurge ? involved : counted);

@@ -9,6 +9,7 @@ import type { Run } from "../run/run.ts";
 import { variableNames } from "../tuning/variable-wording.ts";
 import { CUTS, type Fault, HANGS, KILLS } from "./faults.ts";
 import type { ActionCause, StandingFault } from "./incident.ts";
+import type { NodeStates } from "./node-history.ts";
 import { nodesText } from "./words.ts";
 
 const MISBEHAVIOURS: Readonly<Record<string, string>> = {
@@ -123,13 +124,18 @@ export function nounOf({ world }: Run, { note, role, lostNodes }: Fault): string
   if (KILLS.test(kind)) return `the loss of ${processOf(note)}`;
   if (HANGS.test(kind)) return `the hang of ${processOf(note)}`;
   if (kind === "restart_node" || kind === "resume_node") return `the return of ${target}`;
-  if (kind === "force" || kind === "set_config") return "the change of a setting";
+  if (kind === "force") return "the forced value";
+  if (kind === "set_config") return "the change of a setting";
   if (kind === "propose") return "the trial of the proposal";
   return `the ${role === "fault" ? "fault" : "action"} “${spec?.title ?? kind}”`;
 }
 
-/** Undefined for a fault that the state of its nodes tells. */
-export function standingWords({ world }: Run, { note, lostNodes, after }: Fault): StandingFault | undefined {
+/** Undefined for a fault that the state of its nodes tells, either in `nodes` or now. */
+export function standingWords(
+  { world }: Run,
+  { note, lostNodes, after }: Fault,
+  nodes: NodeStates,
+): StandingFault | undefined {
   const { action } = note.record;
   const spec = observedSpec(world, action);
   const lasting = spec?.opening?.(action, world.parameters, 0).lasting;
@@ -139,7 +145,7 @@ export function standingWords({ world }: Run, { note, lostNodes, after }: Fault)
     is: `${subject} is still ${text}`,
   });
   if (CUTS.test(action.kind))
-    return lostNodes.some((node) => after.at(-1)?.nodes[node] !== "up")
+    return lostNodes.some((node) => nodes[node] !== "up" || after.at(-1)?.nodes[node] !== "up")
       ? undefined
       : state("the network", "cut");
   if (lostNodes.length > 0) return undefined;

@@ -5,7 +5,7 @@ import { fieldOf } from "../../engine/world/faults/action.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import { formatCount } from "../figures/numbers.ts";
 import { CARD_WORDS_MAX, card, cardText, countWords, type IncidentCard } from "./card.ts";
-import { countsHarm, type Impact, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
+import { countsHarm, type Impact, type Incident, type Response, ROUTINE_WORDS_MAX } from "./incident.ts";
 import { briefSentence, changeText, responseSentences, sentenceBesideOthers } from "./response-text.ts";
 import { dipSentence, isCureOf, nounsText, resultCard } from "./result-card.ts";
 import { inLowerCase, settingsText } from "./words.ts";
@@ -111,6 +111,13 @@ function problemCard(incident: Incident, hasResult: boolean): IncidentCard {
   }
 }
 
+/** Whether a response makes that of an earlier record redundant. A decision does so only for the same variable. */
+function standsFor(own: Response, earlier: Response): boolean {
+  if (own.kind === "decision" && earlier.kind === "decision")
+    return own.changes.some(({ words }) => earlier.changes.some((one) => one.words.name === words.name));
+  return own.kind === earlier.kind && (own.atUs === earlier.atUs || own.kind === "trials");
+}
+
 function responseCard(incident: Incident): IncidentCard {
   const { responses, dip, cause, earlier } = incident;
   const isRepaired = responses.some(({ kind }) => /^(election|failover|restart|no_majority)$/.test(kind));
@@ -127,11 +134,7 @@ function responseCard(incident: Incident): IncidentCard {
       : [];
   const toEarlier = earlier.flatMap((record) =>
     record.responses.flatMap((one) =>
-      responses.some(
-        ({ kind, atUs }) => kind === one.kind && (atUs === one.atUs || /^(trials|decision)$/.test(kind)),
-      )
-        ? []
-        : (sentenceBesideOthers(one, record) ?? []),
+      responses.some((own) => standsFor(own, one)) ? [] : (sentenceBesideOthers(one, record) ?? []),
     ),
   );
   const whole = [...training, ...told.responses.flatMap((one) => responseSentences(one, told))];

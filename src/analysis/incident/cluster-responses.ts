@@ -52,6 +52,7 @@ export function followCluster(run: Run, fault: Fault, nextUs: number): Reaction 
   const isStuck = isAwaited && readQuorumStatus(run.world)?.state === "lost";
   const certain: readonly Step[] = [
     KILLS.test(action.kind) && lostNodes[0] !== undefined ? nodeStop(aftermath) : restart(aftermath),
+    requestedStart(aftermath),
     ...(isStuck ? [[{ kind: "no_majority", atUs: null }] as const] : [elected, moved, rejoin(aftermath)]),
   ];
   const steps = certain.filter((step) => step !== undefined);
@@ -166,6 +167,19 @@ function rejoin({ run, role, note, events, nodes, nodesBefore, nearUs }: Afterma
     return lease !== undefined && atUs >= lease.atUs && atUs < lease.atUs + RESTARTS_US;
   });
   return moved("rejoin", firstOfEachAgent(starts));
+}
+
+/** The start of an agent that the action has asked for. */
+function requestedStart({ note, events, nearUs }: Aftermath): Step {
+  const { kind, target } = note.record.action;
+  if (!/^(add|start|migrate)_agent$/.test(kind)) return undefined;
+  const start = eventsNamed(events, "placement.copy_started").find(
+    ({ atUs, data }) =>
+      atUs <= nearUs && (kind === "add_agent" ? !note.placed.has(String(data.id)) : data.id === target),
+  );
+  if (start === undefined) return undefined;
+  const text = `${String(start.data.id)} started on ${nodeName(start.node)}.`;
+  return [{ kind: "report", atUs: start.atUs, text, isFailure: false }];
 }
 
 function nodeStop({

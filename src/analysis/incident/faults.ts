@@ -36,6 +36,7 @@ export const KILLS = /^(kill|exit)_process$/;
 export const HANGS = /^(hang|suspend)_process$/;
 /** These change how the agents vote, or what they may change, and no request depends on that. */
 const VOTING_ACTIONS = /^(set_(agent|coordinator)_behaviour|freeze|release|class_tally)$/;
+const AGENT_ACTIONS = /^(add|start|stop|suspend|resume|retire|migrate)_agent$/;
 
 /** One for each of the run's `actionEffects`. */
 export function readFaults(run: Run, { observations, placesAfter }: NodeHistory): readonly Fault[] {
@@ -69,13 +70,13 @@ function roleIn({ world }: Run, { record: { action } }: InputNote): ActionCause[
 /** Agents train and vote, and are not on a request's path. Any action that is not known to stay off that path may be on it. */
 export function canAffectClients({ world }: Run, { note, dip }: ActionEffects): boolean {
   const { kind, target } = note.record.action;
-  if (note.placed.has(note.processLabel ?? "") || VOTING_ACTIONS.test(kind) || dip !== undefined)
-    return false;
+  const isOfAgent = note.placed.has(note.processLabel ?? "") || AGENT_ACTIONS.test(kind);
+  if (isOfAgent || VOTING_ACTIONS.test(kind) || dip !== undefined) return false;
   return world.actions.find(kind)?.target !== "variable" || readSource(world.nodes, target) !== "training";
 }
 
 /** The node of the process that an action has hit, or -1. */
-export function nodeOfProcess({ note, nodes }: Pick<Fault, "note" | "nodes">): number {
+function nodeOfProcess({ note, nodes }: Pick<Fault, "note" | "nodes">): number {
   return nodes.findIndex((_, node) => note.pid?.startsWith(`<${nodeName(node)}.`));
 }
 

@@ -11,7 +11,7 @@ import { followCluster } from "./cluster-responses.ts";
 import { readTimedProposals, type TimedProposal } from "./decisions.ts";
 import { type Fault, readFaults } from "./faults.ts";
 import type { Clients } from "./harm.ts";
-import type { Cause, StandingFault, Suspect } from "./incident.ts";
+import { type Cause, findResponse, type StandingFault, type Suspect } from "./incident.ts";
 import { explainHarm } from "./measured-causes.ts";
 import { type NodeObservation, type NodeStates, readNodeHistory } from "./node-history.ts";
 import { type Awaited, divideHarm, measuredUs, type Period } from "./periods.ts";
@@ -103,20 +103,32 @@ function follow(
   const answeredUs = run.reports.about(fault.note.number)?.atUs ?? atUs;
   // Only a measured capacity can show that a surge needs no cure.
   const isJudged = setsTraffic && clients?.seconds.some(({ capacity }) => capacity !== null) !== false;
-  const isUnrepaired = fault.affectsClients && !isJudged && repairedUsOf(responses) === null;
+  // Its nodes came back before their agents could move, so it was open until then, whatever else had been repaired.
+  const isCutShort =
+    /^(pause_node|partition|split)$/.test(action.kind) &&
+    fault.endedUs !== Infinity &&
+    [...fault.note.placed.values()].some((node) => fault.lostNodes.includes(node ?? -1)) &&
+    !responses.some(({ kind }) => kind === "failover");
+  const isUnrepaired = isCutShort || (fault.affectsClients && !isJudged && repairedUsOf(responses) === null);
+  const timesUs = [answeredUs, isCutShort ? fault.endedUs : 0, ...responses.map((one) => one.atUs ?? 0)];
   return {
     ...{ ...fault, atUs, cluster, request, setsTraffic },
     isSurge: setsTraffic && fault.role === "fault",
     isCure: fault.role === "cure",
-    doneUs: isWaiting ? Infinity : Math.max(answeredUs, ...responses.map((one) => one.atUs ?? 0)),
+    doneUs: isWaiting ? Infinity : Math.max(...timesUs),
     watchedUntilUs: isUnrepaired ? measuredUs(fault.endedUs) : undefined,
     isSampled: atUs >= (run.samples[1]?.atUs ?? 0) - SECOND_US,
   };
 }
 
+/** Whether it is a fault, or a value of the user's that the cluster has measured as harmful. */
+function isHarmful({ role, request }: FollowedAction): boolean {
+  return role === "fault" || (request !== undefined && findResponse(request, "rollback")?.isHarmful === true);
+}
+
 /**
- * The actions that may have had a part in a period: each fault that stood during it or was still being repaired, and any other
- * action whose result was open when it began.
+ * The actions that may have had a part in a period: each harmful one that stood during it or was still being repaired, and any
+ * other whose result was open when it began.
  */
 export function suspectedActions(
   { actions }: History,
@@ -126,7 +138,7 @@ export function suspectedActions(
     (one) =>
       period.open.includes(one) ||
       (one.affectsClients &&
-        one.role === "fault" &&
+        isHarmful(one) &&
         one.atUs < period.toUs &&
         Math.max(one.endedUs, one.doneUs) > period.fromUs),
   );
@@ -135,7 +147,7 @@ export function suspectedActions(
     suspected.some(
       (one) => one.role === "fault" && (one.endedUs === cure.atUs || (one.isSurge && cure.setsTraffic)),
     );
-  return suspected.filter((one) => !one.isCure || !endsSuspect(one) || one === period.owner);
+  return suspected.filter((one) => !one.isCure || !endsSuspect(one));
 }
 
 /** Everything that stood during a period and can affect clients, and the measured cause of its beginning. */
@@ -165,7 +177,7 @@ export function findStanding(
   atUs: number,
 ): readonly StandingFault[] {
   const present = absenceClauses(nodes, ["is still", "are still"]);
-  const others = actions.flatMap((one) => (one.endedUs > atUs ? (standingWords(run, one) ?? []) : []));
+  const others = actions.flatMap((one) => (one.endedUs > atUs ? (standingWords(run, one, nodes) ?? []) : []));
   return [
     ...absenceClauses(nodes, ["was", "were"]).map((was, at) => ({ was, is: present[at] ?? null })),
     ...others.filter((one, at) => others.findIndex(({ was }) => was === one.was) === at),

@@ -66,6 +66,8 @@ export function readImpact(history: History, span: ImpactSpan): Impact | null {
   const harmEndUs = harmEndUsOf(history, involved) ?? Infinity;
   return {
     ...measureImpact(clients, { atUs, settledUs, harms: counted, changed }),
+    // A training setting has no part in the capacity, which a live one may have changed meanwhile.
+    ...(!changesUs.includes(changedUs) && { capacityAfter: null }),
     ...suspectsOf(history, counted),
     ...(other && { otherHarm: { countedAtUs: shared ? (shared.owner?.atUs ?? shared.fromUs) : null } }),
     harmEndUs: harmEndUs === Infinity ? null : harmEndUs,

@@ -6,7 +6,7 @@
  * - The card is green only while no fault stands and no harm goes on.
  */
 
-import { listed, percentText, SECOND_US } from "../../engine/base/index.ts";
+import { listed, percentText, pluralize, SECOND_US } from "../../engine/base/index.ts";
 import { formatCount, formatLatency, formatNumber, formatRoundedDuration } from "../figures/numbers.ts";
 import { withCapitalArticle } from "../tuning/variable-wording.ts";
 import { card, type IncidentCard, type Sentences } from "./card.ts";
@@ -18,6 +18,8 @@ import {
   type Incident,
   type Suspect,
 } from "./incident.ts";
+import { awaitsRepair } from "./status.ts";
+import { nodesText } from "./words.ts";
 
 type Tone = IncidentCard["tone"];
 
@@ -26,6 +28,7 @@ type Result = readonly [tone: Tone, sentences: Sentences];
 
 /** A smaller change of the capacity may be noise. */
 const CAPACITY_CHANGE_MIN = 0.05;
+const OVERLOAD = "Requests arrive faster than the cluster can answer them.";
 const BY_SEVERITY: readonly Tone[] = ["good", "neutral", "warning", "problem"];
 
 /** `remaining` are the standing faults to name. */
@@ -39,7 +42,9 @@ export function resultCard(incident: Incident, remaining = incident.remaining): 
   const standing = remaining.filter(
     (clause) => status !== "pending" || harmed.length > 0 || alongside.some(({ is }) => is === clause),
   );
+  const isOverloaded = earlier.some((one) => isOfTraffic(one) && isOverloading(one));
   const isOpen =
+    isOverloaded ||
     standing.length > 0 ||
     earlier.some(
       (one) =>
@@ -64,6 +69,7 @@ export function resultCard(incident: Incident, remaining = incident.remaining): 
       ...own[1],
       ...others.flatMap(([, sentences]) => sentences),
       ...alsoLate,
+      isOverloaded && OVERLOAD,
       ...standing.map((clause) => `${withCapitalArticle(clause)}.`),
     ],
     hasVerdict ? harmed.map(fixedSurgeSentence) : [],
@@ -88,9 +94,12 @@ export function nounsText(suspects: readonly Suspect[] = []): string {
 /** " during the surge and the outage of n2", unless the first card has named the only possible cause. */
 function duringText(record: Incident, told: Incident): string {
   const nouns = new Set(record.impact?.suspects.map(({ noun }) => noun));
+  const { cause } = record;
+  // A cure may count the last harm of its fault, which its own first card does not name.
+  const isOwn = cause.kind === "action" ? nouns.has(cause.noun) : cause.kind !== "unknown";
   const isNamed =
     record === told
-      ? record.cause.kind === "suspects" || (nouns.size === 1 && record.cause.kind !== "unknown")
+      ? cause.kind === "suspects" || (nouns.size === 1 && isOwn)
       : nouns.size === 1 &&
         (isCureOf(told, record) || (told.cause.kind === "action" && nouns.has(told.cause.noun)));
   if (isNamed) return "";
@@ -98,11 +107,18 @@ function duringText(record: Incident, told: Incident): string {
   return record === told ? "" : ` in the trouble that began at ${Math.round(record.atUs / SECOND_US)} s`;
 }
 
+/** Whether requests pile up, and have harmed nobody yet. */
+function isOverloading({ status, impact }: Incident): boolean {
+  return status === "pending" && impact !== null && impact.isOverloaded && !impact.otherHarm;
+}
+
 /** `isBesideHarm` says that the cards go on with the harm of an earlier record. */
 function ownResult(incident: Incident, isBesideHarm: boolean): Result {
-  const { status, impact, cause } = incident;
+  const { status, impact, cause, earlier } = incident;
+  // "No request failed" would contradict the earlier cost that follows it.
+  const isBesideCost = earlier.some((one) => one.impact?.harmedSeconds);
   const cost = (isOpen: boolean): string | undefined =>
-    isBesideHarm && impact?.otherHarm && !impact.harmedSeconds
+    (isBesideCost || (isBesideHarm && impact?.otherHarm)) && !impact?.harmedSeconds
       ? undefined
       : costSentence(incident, isOpen, duringText(incident, incident));
   switch (status) {
@@ -112,10 +128,11 @@ function ownResult(incident: Incident, isBesideHarm: boolean): Result {
     case "refused":
       return ["warning", ["Nothing changed."]];
     case "pending": {
-      const overload =
-        impact?.isOverloaded &&
-        !impact.otherHarm &&
-        "Requests arrive faster than the cluster can answer them.";
+      // The end of an earlier harm would read as the end of this fault.
+      const isOtherOver = earlier.some((one) => countsHarm(one) && one.endUs !== null);
+      if (isOtherOver && cause.kind === "action" && cause.role === "fault" && awaitsRepair(incident))
+        return ["warning", ["Not fixed yet."]];
+      const overload = isOverloading(incident) && OVERLOAD;
       const sentences = isBesideHarm ? [repairSentence(incident)] : [overload, cost(true)];
       const tone = overload ? "warning" : "neutral";
       return [
@@ -191,13 +208,16 @@ function earlierResult(told: Incident, record: Incident, isBrief: boolean): Resu
   return [tone, isOpen ? openSentences(record, cost) : [...endSentences(record, false), cost(false)]];
 }
 
+function isOfTraffic({ cause }: Incident): boolean {
+  return cause.kind === "action" && cause.retunes === "live";
+}
+
 function fixedSurgeSentence(record: Incident): string | false {
-  const isSurge = record.cause.kind === "action" && record.cause.retunes === "live";
   return (
-    isSurge &&
+    isOfTraffic(record) &&
     record.endUs !== null &&
     isFixedByAgents(record) &&
-    `The agents fixed that in ${harmTimeText(record)}.`
+    `The agents handled the surge in ${harmTimeText(record)}.`
   );
 }
 
@@ -238,8 +258,10 @@ function openSentences(
 function repairSentence(incident: Incident): string | undefined {
   if (incident.repairedUs === null) return undefined;
   const time = formatRoundedDuration(incident.repairedUs - incident.atUs);
-  const moved = findResponse(incident, "failover") ?? findResponse(incident, "rejoin");
+  const [moved, returned] = [findResponse(incident, "failover"), findResponse(incident, "rejoin")];
   if (moved) return `The ${moved.agents === 1 ? "agent" : "agents"} ran again after ${time}.`;
+  if (returned)
+    return `${pluralize(returned.agents, "agent")} ran on ${nodesText(returned.nodes)} again after ${time}.`;
   const restart = findResponse(incident, "restart");
   return restart && !findResponse(incident, "election")
     ? `${restart.process} was back in ${time}.`
@@ -266,8 +288,12 @@ function isFixedByAgents(incident: Incident): boolean {
 }
 
 function endSentences(incident: Incident, isBesideHarm: boolean): Sentences {
-  const { atUs, endUs, repairedUs, impact, dip, responses } = incident;
+  const { atUs, endUs, repairedUs, impact, dip, responses, cause } = incident;
   if (dip?.recovered && dip.recovered.atUs === endUs) return [recoverySentence(incident)];
+  // Beside harm that another record counts, "Fixed" would read as the end of that harm.
+  const rolledBackUs = findResponse(incident, "rollback")?.atUs;
+  if (rolledBackUs != null && impact?.otherHarm && !impact.harmedSeconds)
+    return [`The value was rolled back after ${formatRoundedDuration(rolledBackUs - atUs)}.`];
   const harmEnd = `${isFixedByAgents(incident) ? "Fixed in" : "The trouble ended after"} ${harmTimeText(incident)}.`;
   if (repairedUs === null) {
     if (impact?.harmEndUs == null) return [`Fixed in ${formatRoundedDuration((endUs ?? atUs) - atUs)}.`];
@@ -279,7 +305,13 @@ function endSentences(incident: Incident, isBesideHarm: boolean): Sentences {
   }
   if (impact?.harmedSeconds && (impact.harmEndUs ?? 0) > Math.ceil(repairedUs / SECOND_US) * SECOND_US)
     return [isFixedByAgents(incident) && harmEnd, repairSentence(incident)];
-  if (isBesideHarm || impact?.otherHarm) return [repairSentence(incident)];
+  // An election has not brought back agents that stayed frozen until their node was resumed.
+  const stayedFrozen =
+    cause.kind === "action" &&
+    cause.action.kind === "pause_node" &&
+    cause.agentsLost > 0 &&
+    !findResponse(incident, "failover");
+  if (isBesideHarm || impact?.otherHarm || stayedFrozen) return [repairSentence(incident)];
   const isRestart = !impact?.harmedSeconds && responses.length === 1 && findResponse(incident, "restart");
   return [`${isRestart ? "Back at work" : "Recovered"} in ${formatRoundedDuration(repairedUs - atUs)}.`];
 }

@@ -25,6 +25,10 @@ export function repairedUsOf(responses: readonly Response[]): number | null {
   return Number.isFinite(doneUs) ? doneUs : null;
 }
 
+export function awaitsRepair({ responses }: Pick<Incident, "responses">): boolean {
+  return responses.some(({ kind, atUs }) => atUs === null && REPAIRS.includes(kind));
+}
+
 export function judge(
   { atUs, responses, dip, repairedUs }: Pick<Incident, "atUs" | "responses" | "dip" | "repairedUs">,
   { nowUs, harmEndUs, isWaiting, isSettled }: Progress,

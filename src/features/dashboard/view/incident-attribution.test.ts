@@ -1,6 +1,7 @@
 // Which action is charged with harm and with repairs, when actions come close together or lie far back.
 
 import { beforeAll, beforeEach, expect, test } from "vitest";
+import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import { readNewestSecond } from "../../../analysis/cluster/traffic.ts";
 import { incidentText } from "../../../analysis/incident/cards.ts";
 import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
@@ -105,4 +106,21 @@ test("a lost majority is still told when the samples of that time have been drop
   run.restore({ ...run.capture(), samples: [run.samples[0], run.samples.at(-1)] });
   expect(readIncident(run)).toMatchObject({ status: "unresolved", impact: null });
   expect(text()).toContain("No majority is left");
+});
+
+test("a leader that is resumed before the failover counts its harm, and its election is no recovery", () => {
+  const target = `n${readClusterPicture(run).leader + 1}`;
+  inject({ kind: "pause_node", target }, 4_500);
+  inject({ kind: "resume_node", target }, 3_000);
+  const [pause, ...others] = readIncidents(run);
+  expect(pause.impact.harmedSeconds).toBeGreaterThan(0);
+  expect(incidentText(pause)).toContain("The cluster had a leader again after");
+  expect(others.map(({ cause }) => cause.kind)).toEqual(["action"]);
+});
+
+test("an agent that was asked to move or start is told as started, and is no suspect", () => {
+  inject({ kind: "migrate_agent", target: "agent_01", to: ["n2"] }, 600);
+  expect(text()).toContain("agent_01 started on n2.");
+  inject(SURGE, 1_400);
+  expect(readIncident(run).impact.suspects).toMatchObject([{ noun: "the surge" }]);
 });

@@ -33,7 +33,9 @@ function watch(plan: string, untilS: number, parameters = {}, seed = 42) {
     if (text === (states.at(-1)?.text ?? "")) continue;
     states.push({ atS, incident, cards, text });
     // A card may take more words to name every fault that overlaps.
-    const wordsMax = incident?.alongside.length || incident?.remaining.length ? 36 : 24;
+    const overlaps =
+      incident?.alongside.length || incident?.remaining.length || incident?.impact?.suspects[1];
+    const wordsMax = overlaps ? 36 : 24;
     for (const card of cards) expect(card.split(" ").length, card).toBeLessThanOrEqual(wordsMax);
     expect(text).not.toMatch(/undefined|null|NaN|…|_size|_rate|_units|_ms/);
   }
@@ -201,4 +203,39 @@ test("a proposal from the console is told with its vote, and no other entry clai
   expect(cardText(response)).toMatch(/^The agents rejected a training batch size of 128\./);
   expect(result).toMatchObject({ tone: "neutral", title: "Nothing changed." });
   expect(enter('raise "no"', 10)[2].tone).toBe("neutral");
+});
+
+test("the end of a slowdown is not blamed for the last late answers", () => {
+  const { last } = watch("at 4.4 s: slow n3 by 20 for 6 s", 13, {}, 7);
+  expect(last.cards[2]).toMatch(/answers came late during the fault “Slow node”\.$/);
+});
+
+test("a harmful value that is forced during a surge is a suspect, and its rollback has fixed nothing", () => {
+  const plan =
+    "at 4.2 s: generate 800 inference requests per second\nat 5.5 s: force inference_batch_size = 1";
+  expect(watch(plan, 9, {}, 8).last.cards[2]).toMatch(
+    /^The value was rolled back after .* so far during the surge and the forced value\.$/,
+  );
+});
+
+test("a proposal on training neither hides the response to a surge nor gets its capacity", () => {
+  const plan = "at 4.2 s: generate 700 inference requests per second\nat 5.2 s: propose batch_size = 64";
+  const { last } = watch(plan, 11, {}, 18);
+  expect(last.cards[1]).toMatch(/accepted it\..* raised the batch size to \d+\./);
+  expect(last.cards[2]).not.toContain("Capacity");
+});
+
+test("the end of an earlier harm is not told as the recovery from a partition", () => {
+  const { states } = watch("at 6.2 s: deploy a slow model\nat 7.2 s: cut off n5", 11.5, {}, 20);
+  expect(states.findLast(({ atS }) => atS < 11).cards[2]).toMatch(
+    /^Not fixed yet\. \d+ answers came late dur/,
+  );
+  expect(states.at(-1).cards[2]).toMatch(/^The agents ran again after 3\.9 s/);
+});
+
+test("a restart beside earlier failures does not say that none failed", () => {
+  const plan = "at 4.2 s: crash n1\nat 5.2 s: crash n3\nat 6.2 s: crash n5\nat 10.2 s: restart n3";
+  expect(watch(plan, 13, {}, 9).last.cards[2]).toMatch(
+    /^2 agents ran on n3 again after 1\.2 s\. \d+ requests/,
+  );
 });

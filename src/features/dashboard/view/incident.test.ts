@@ -115,6 +115,13 @@ test("a second fault names the first while it lasts, and without a majority noth
   expect(incident().alongside).toEqual([{ was: "n2 was down", is: "n2 is still down" }]);
 });
 
+test("a partition that has healed since is named once among the circumstances", () => {
+  inject({ kind: "partition", target: name, group: [name] }, 50);
+  inject({ kind: "hang_process", target: `${name}:config_server` }, 50);
+  inject({ kind: "heal_all", target: "network" }, 500);
+  expect(readIncidents(run)[1].alongside.map(({ was }) => was)).toEqual([`${name} was cut off`]);
+});
+
 test("a cut that is completed is not told as its own circumstance", () => {
   const other = `n${((leader + 1) % 3) + 1}`;
   inject({ kind: "cut_link", target: [name, other].sort().join("-") }, 50);
