@@ -47,32 +47,36 @@ function isCounted(unit: string): boolean {
 function headlineOf(answer: SweepAnswer): string {
   const { points, limits, isComplete, result } = answer;
   const known = points.filter(({ verdict }) => verdict !== "unknown");
-  if (known.length === 0 || result === null)
-    return isComplete
+  if (known.length === 0 || result === null) {
+    if (!isComplete) return "No value has been run on every seed yet.";
+    return answer.factors.length > 0
       ? "No value has a usable run on every seed."
-      : "No value has been run on every seed yet.";
+      : "Not every seed has a usable run.";
+  }
   const meeting = points.filter(({ verdict }) => verdict === "every_seed");
   if (limits.length === 0)
     return sentence(answer, rankingText(answer, true) ?? rangeText(answer, known, result));
+  const [first] = points;
+  if (first !== undefined && points.length === 1 && isMissing(first)) {
+    const count = first.runs.filter(({ missed }) => missed.length > 0).length;
+    const seeds =
+      first.verdict === "no_seed" ? seedsText(answer) : `on ${count} of ${answer.seeds.length} seeds`;
+    return sentence(answer, `${subject(answer, points)} missed ${missedText(answer, first)} ${seeds}`);
+  }
   const met = `met ${limitsText(limits)} ${seedsText(answer)}`;
-  const ranking = rankingText(answer, meeting.length === 0);
-  if (meeting.length === 0) {
-    const none = points.length === 1 ? `${subject(answer, points)} has not` : "none of these values";
-    return sentence(answer, `${none} ${met}${ranking === undefined ? "" : `; ${ranking}`}`);
-  }
-  const [only] = meeting;
-  if (only !== undefined && meeting.length === 1) {
-    const who = `${known.length > 1 ? "of these values, only " : ""}${subject(answer, meeting)}`;
-    return sentence(answer, `${who} ${met} (${lowerFirst(result.title)}: ${valuesText(result, [only])})`);
-  }
-  return sentence(answer, `${subject(answer, meeting)} ${met}${ranking === undefined ? "" : `; ${ranking}`}`);
+  const ranking = meeting.length === 1 ? undefined : rankingText(answer, meeting.length === 0);
+  if (meeting.length === 0)
+    return sentence(answer, `none of these values ${met}${ranking === undefined ? "" : `; ${ranking}`}`);
+  const who = `${meeting.length === 1 && known.length > 1 ? "of these values, only " : ""}${subject(answer, meeting)}`;
+  const figures = `(${lowerFirst(result.title)}: ${valuesText(result, meeting)})`;
+  return sentence(answer, ranking === undefined ? `${who} ${met} ${figures}` : `${who} ${met}; ${ranking}`);
 }
 
 /** A name without a title keeps its case. */
 function sentence({ isComplete, factors }: SweepAnswer, text: string): string {
   if (!isComplete) return `So far, ${text}.`;
   const startsWithName = factors.some(({ name }) => text.startsWith(`${name} = `));
-  return `${startsWithName ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`;
+  return `${startsWithName ? text : upperFirst(text)}.`;
 }
 
 /** Undefined if the points cannot be ranked. With `isFirstMention`, it names the factor and the seeds. */
@@ -106,44 +110,50 @@ function rangeText(answer: SweepAnswer, points: readonly AnsweredPoint[], result
 }
 
 function agentsText(answer: SweepAnswer): string {
-  const { agents, result, limits, factors } = answer;
-  const [point] = agents;
-  if (point === undefined || agents.length > 1 || point.verdict === "unknown" || result === null) return "";
+  const { result, limits, factors, points, bestBySeed } = answer;
+  const point = agentsPoint(answer);
+  if (point === undefined || result === null) return "";
   const starts = factors.filter(({ kind }) => kind === "variable").map(({ current }) => String(current));
-  // A headline that ranks the values has named the result.
-  const title = answer.bestBySeed.length > 0 ? "" : ` (${lowerFirst(result.title)})`;
-  const verdict = limits.length === 0 ? "" : `, and ${verdictText(answer, point)}`;
-  return `The agents, who started from ${listed(starts)}, had ${valuesText(result, agents)}${title}${verdict}.`;
+  const isResultNamed = bestBySeed.length > 0 || points.some(({ verdict }) => verdict === "every_seed");
+  const title = isResultNamed ? "" : ` (${lowerFirst(result.title)})`;
+  const met = limits.length > 0 && point.verdict === "every_seed" ? `, and met ${limitsText(limits)}` : "";
+  return `The agents, who started from ${listed(starts)}, had ${valuesText(result, [point])}${title}${met}.`;
 }
 
-function verdictText(answer: SweepAnswer, point: AnsweredPoint): string {
-  if (point.verdict === "every_seed") return `met ${limitsText(answer.limits)} ${seedsText(answer)}`;
-  const count = point.runs.filter(({ missed }) => missed.length > 0).length;
-  const seeds =
-    point.verdict === "no_seed" ? seedsText(answer) : `on ${count} of ${answer.seeds.length} seeds`;
-  return `missed ${answer.limits.length === 1 ? limitsText(answer.limits) : missedText(answer, [point])} ${seeds}`;
+/** The agents have several points if something else is varied too. Those are left to the table. */
+function agentsPoint({ agents }: SweepAnswer): AnsweredPoint | undefined {
+  return agents.length === 1 ? agents.find(({ verdict }) => verdict !== "unknown") : undefined;
 }
 
+/** One sentence for each limit that was missed. The headline covers a single point. */
 function missesText(answer: SweepAnswer): readonly string[] {
-  const withVerdict = (wanted: AnsweredPoint["verdict"]) =>
-    answer.points.filter(({ verdict }) => verdict === wanted);
-  const [never, sometimes] = [withVerdict("no_seed"), withVerdict("some_seeds")];
-  const byLimits = new Map<string, AnsweredPoint[]>();
-  for (const point of never) {
-    const missed = missedText(answer, [point]);
-    byLimits.set(missed, [...(byLimits.get(missed) ?? []), point]);
+  const agents = agentsPoint(answer);
+  const byLimit = new Map<string, readonly AnsweredPoint[]>();
+  for (const point of [...(agents ? [agents] : []), ...(answer.points.length > 1 ? answer.points : [])]) {
+    if (!isMissing(point)) continue;
+    const limit = missedText(answer, point);
+    byLimit.set(limit, [...(byLimit.get(limit) ?? []), point]);
   }
-  const groups = Array.from(
-    byLimits,
-    ([missed, some]) => `at ${shortNames(answer, some)}, every run missed ${missed}`,
-  );
-  const disagreement = `At ${shortNames(answer, sometimes)} the seeds disagree: only some missed ${missedText(answer, sometimes)}.`;
-  return [sometimes.length > 0 ? disagreement : "", ...groups.map((text) => `A${text.slice(1)}.`)];
+  const runsOf = (points: readonly AnsweredPoint[]): string => {
+    const fixed = points.filter((point) => point !== agents);
+    const own = fixed.length < points.length ? ["the agents"] : [];
+    return listed([...own, ...(fixed.length > 0 ? [`the runs with ${shortNames(answer, fixed)}`] : [])]);
+  };
+  return Array.from(byLimit, ([limit, points]) => {
+    const always = runsOf(points.filter(({ verdict }) => verdict === "no_seed"));
+    const sometimes = runsOf(points.filter(({ verdict }) => verdict === "some_seeds"));
+    if (always === "") return `${upperFirst(sometimes)} missed ${limit} on some seeds.`;
+    return `${upperFirst(always)} missed ${limit}${sometimes === "" ? "" : `; ${sometimes} did on some seeds`}.`;
+  });
 }
 
-/** The limits that all of the failing runs missed, or else those that any of them did. */
-function missedText({ limits }: SweepAnswer, points: readonly AnsweredPoint[]): string {
-  const failing = points.flatMap(({ runs }) => runs).filter(({ missed }) => missed.length > 0);
+function isMissing({ verdict }: AnsweredPoint): boolean {
+  return verdict === "no_seed" || verdict === "some_seeds";
+}
+
+/** The first limit that all of the failing runs missed, or else those that any of them did. */
+function missedText({ limits }: SweepAnswer, { runs }: AnsweredPoint): string {
+  const failing = runs.filter(({ missed }) => missed.length > 0);
   const countOf = (spec: ResultSpec): number =>
     failing.filter(({ missed }) => missed.some(({ id }) => id === spec.id)).length;
   const always = limits.filter((spec) => countOf(spec) === failing.length);
@@ -152,6 +162,7 @@ function missedText({ limits }: SweepAnswer, points: readonly AnsweredPoint[]): 
 }
 
 function limitText(spec: ResultSpec): string {
+  if (spec.objectiveTitle !== undefined) return `the objective “${spec.objectiveTitle}”`;
   const { atLeast, atMost = null } = spec.limit ?? {};
   const bound =
     atLeast === undefined ? `at most ${resultText(spec, atMost)}` : `at least ${resultText(spec, atLeast)}`;
@@ -173,7 +184,7 @@ function marksText({ points, agents, inputsLeftOut, factors }: SweepAnswer): rea
   const incomplete = marks.filter((own) => own.length > 0 && isComparable(own)).length;
   const names = listed(factors.filter(({ kind }) => kind !== "parameter").map(variableTitle), "or");
   return [
-    causes.length > 0 ? `${listed(causes)}; such a run supports no value.` : "",
+    causes.length > 0 ? `${listed(causes)}; such a run does not count.` : "",
     incomplete > 0 ? `In ${pluralize(incomplete, "run")}, an action was skipped or refused.` : "",
     inputsLeftOut > 0 ? `Left out: ${pluralize(inputsLeftOut, "input")} that would change “${names}”.` : "",
   ];
@@ -212,7 +223,7 @@ function seedsText({ seeds }: SweepAnswer): string {
 }
 
 function limitsText(limits: readonly ResultSpec[]): string {
-  const objectives = limits.filter(({ id }) => id.startsWith("objective/")).length;
+  const objectives = limits.filter(({ objectiveTitle }) => objectiveTitle !== undefined).length;
   const counts = Object.entries({ objective: objectives, constraint: limits.length - objectives });
   return listed(counts.flatMap(([noun, count]) => (count === 0 ? [] : `the ${noun}${count > 1 ? "s" : ""}`)));
 }
@@ -226,4 +237,8 @@ function superlative({ title, kind, unit, better }: ResultSpec): string {
 /** An abbreviation, such as "GPU time", keeps its case. */
 function lowerFirst(title: string): string {
   return title.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase());
+}
+
+function upperFirst(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }

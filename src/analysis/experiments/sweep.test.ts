@@ -151,10 +151,25 @@ describe("the answer", () => {
     expect(answerTo(rows, limited)).toMatchObject({
       headline:
         "Batch sizes of 8 and 12 met the constraint on both seeds; 12 had the fewest late requests on each: 7 and 9.",
-      detail: expect.stringMatching(
-        /^The agents, who started from 2, had 400 and 500, and missed .* At 16 the seeds disagree.* At 2, every run missed/,
-      ),
+      detail:
+        "The agents, who started from 2, had 400 and 500. The agents and the runs with 2 missed “Late requests” (at most 100); the runs with 16 did on some seeds.",
       best: [12],
+    });
+  });
+
+  it("gives the result of values that tie, and names an objective by its own title", () => {
+    const rows = { 2: [900, 0], 8: [0, 0], 12: [0, 0], null: [4, 5] };
+    expect(answerTo(rows, { ...limited, objectiveTitle: "In time" })).toMatchObject({
+      headline: "Batch sizes of 8 and 12 met the objective on both seeds (late requests: 0).",
+      detail:
+        "The agents, who started from 2, had 4 and 5, and met the objective. The runs with 2 missed the objective “In time” on some seeds.",
+    });
+  });
+
+  it("says once what a single value missed, and on how many seeds", () => {
+    expect(answerTo({ 8: [900, 0], null: [4, 5] }, limited)).toMatchObject({
+      headline: "A batch size of 8 missed “Late requests” (at most 100) on 1 of 2 seeds.",
+      detail: "The agents, who started from 2, had 4 and 5 (late requests), and met the constraint.",
     });
   });
 

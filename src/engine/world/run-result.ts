@@ -19,6 +19,8 @@ export interface ResultSpec {
   readonly better?: "lower" | "higher";
   /** Of an objective or a constraint, in the result's unit. */
   readonly limit?: ResultLimit;
+  /** If the result is the attainment of an objective, the title of that objective. */
+  readonly objectiveTitle?: string;
   /** Marks the metric that the agents optimise. */
   readonly isTuned?: boolean;
   /** A count that a run lists only while it is above zero, such as that of the agents in some state. */

@@ -60,6 +60,7 @@ export function objectiveResults(nodes: readonly Node[]): readonly RunResult[] {
       return {
         id: `objective/${id}`,
         title: `SLO attainment: ${title}`,
+        objectiveTitle: title,
         unit: "%",
         kind: "mean",
         better: "higher",
