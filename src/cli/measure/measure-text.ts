@@ -75,10 +75,11 @@ function pointLines(answer: SweepAnswer, rows: readonly SweepRow[]): readonly st
   ]);
 }
 
-/** The compared result, the tuned metric, and the limits that some run missed. */
+/** The compared result, the tuned metric, and the limits that some run missed. A run with neither shows its first results. */
 function columnsOf({ result, results, points, agents }: SweepAnswer): readonly ResultSpec[] {
   const missed = [...points, ...agents].flatMap(({ runs }) => runs.flatMap((run) => run.missed));
-  const others = results.filter(({ id, isTuned }) => isTuned || missed.some((one) => one.id === id));
+  const goals = results.filter(({ id, isTuned }) => isTuned || missed.some((one) => one.id === id));
+  const others = goals.length > 0 ? goals : results;
   return [...(result ? [result] : []), ...others.filter(({ id }) => id !== result?.id)].slice(0, COLUMNS_MAX);
 }
 

@@ -48,6 +48,11 @@ test("without --vary, the run's own results come first, and metrics without data
   expect(ids).not.toContain("accuracy");
 });
 
+test("an auction's table has its price, although the values are ranked by another result", async () => {
+  const { stdout } = await measure("who-gets-the-gpu --until 3s --seeds 1 --vary supply=50,200");
+  expect(stdout).toMatch(/^ {2}supply +\S.* price\/price/m);
+});
+
 test("--result chooses what the values are compared by", async () => {
   const bestBy = async (id: string) => {
     const { stdout } = await measure(`${QUEUE} --vary callsPerSecond=50,400 --seeds 1 --result ${id}`);
