@@ -47,9 +47,9 @@ test("the cure of overlapping faults has a row, and so has the start of all agen
   const { run } = playFeatures({ ...SETTINGS, maxBatchSize: 2 }, plan);
   run.advance(10_000_000, Number.POSITIVE_INFINITY);
   const { rows } = readDigest(run, { rows: 100 });
-  const crash = rows.find(({ atUs }) => atUs === 4_500_000);
+  const surge = rows.find(({ atUs }) => atUs === 4_000_000);
   expect(
-    rows.filter(({ kind, proposal }) => kind === "Decision" && proposal === crash.proposal),
+    rows.filter(({ kind, proposal }) => kind === "Decision" && proposal === surge.proposal),
   ).toMatchObject([{ text: expect.stringMatching(/accepted: a batch size of \d+/) }]);
   expect(rows.at(-1).text).toBe("The distributed supervisor started 10 processes.");
 });
