@@ -9,8 +9,9 @@ import { IncidentLine, ShowsOpenRun } from "./incident-line.tsx";
 
 const KILL = {
   ...{ atUs: 0, endUs: 2_000_000, status: "fixed", alongside: [], responses: [] },
+  ...{ earlier: [], remaining: [], repairedUs: null },
   cause: { kind: "action", action: { kind: "kill_process" }, role: "fault", text: "agent_01 was killed" },
-  impact: { sinceUs: 0, isMeasured: true, harmedSeconds: 2, failed: 0, late: 190 },
+  impact: { isMeasured: true, harmedSeconds: 2, failed: 0, late: 190, suspects: [], lateSuspects: [] },
 };
 
 function lineOf(incident, proposal?: number): string {
@@ -43,6 +44,7 @@ test.each([
   ["Shop.Cart stopped answering", "Shop.Cart stopped answering"],
 ])("an earlier fault is told in the middle of a sentence: %s", (text, told) => {
   const cause = { kind: "action", action: { kind: "resume" }, role: "cure", text: "You resumed it" };
-  const cured = { ...KILL, cause, nodes: ["up"], origin: { input: 1, atUs: 1_000_000, text } };
+  const fault = { ...KILL, atUs: 1_000_000, cause: { ...KILL.cause, text, endedUs: 2_000_000 } };
+  const cured = { ...KILL, atUs: 2_000_000, cause, nodes: ["up"], earlier: [fault] };
   expect(incidentText(cured)).toContain(`Earlier, at 1 s, ${told}.`);
 });
