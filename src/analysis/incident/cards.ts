@@ -80,7 +80,7 @@ function problemCard(incident: Incident, hasResult: boolean): IncidentCard {
         ],
         [
           retunes === "live" && role === "fault" && capacity,
-          agentsLost > 0 && `${pluralize(agentsLost, "agent")} ran there.`,
+          !others && agentsLost > 0 && `${pluralize(agentsLost, "agent")} ran there.`,
         ],
       );
     }

@@ -87,7 +87,13 @@ export function measureImpact(
   { atUs, settledUs, harms, changed: [changedUs, replacedUs] = [Infinity, Infinity] }: ImpactWindow,
 ): Omit<
   Impact,
-  "suspects" | "lateSuspects" | "otherHarm" | "harmEndUs" | "capacityBefore" | "isBeyondCapacity"
+  | "suspects"
+  | "lateSuspects"
+  | "isRenewed"
+  | "otherHarm"
+  | "harmEndUs"
+  | "capacityBefore"
+  | "isBeyondCapacity"
 > {
   const after = seconds.filter((one) => endUsOf(one) > atUs && endUsOf(one) <= settledUs);
   const [harmed, last] = [harms.flatMap((harm) => harm.seconds), after.at(-1)];

@@ -2,7 +2,7 @@
 
 import { SECOND_US } from "../../engine/base/index.ts";
 import { endUsOf, isOver, MEASURED_AFTER_US, measureImpact } from "./harm.ts";
-import { explainPeriod, type FollowedAction, type History } from "./history.ts";
+import { explainPeriod, type FollowedAction, type History, suspectedActions } from "./history.ts";
 import type { Impact, Suspect } from "./incident.ts";
 import type { Period } from "./periods.ts";
 
@@ -47,6 +47,17 @@ function suspectsOf(
   return { suspects, lateSuspects: others.filter(({ noun }) => !suspects.some((one) => one.noun === noun)) };
 }
 
+function isRenewed(history: History, [first]: ImpactSpan["counted"]): boolean {
+  const faults = first ? suspectedActions(history, first) : [];
+  return history.periods.some(
+    ({ toUs, owner, seconds }) =>
+      toUs <= (first?.fromUs ?? 0) &&
+      owner !== undefined &&
+      faults.includes(owner) &&
+      seconds.some(({ failed }) => failed > 0),
+  );
+}
+
 export function readImpact(history: History, span: ImpactSpan): Impact | null {
   const { clients, periods } = history;
   if (clients === undefined) return null;
@@ -69,6 +80,7 @@ export function readImpact(history: History, span: ImpactSpan): Impact | null {
     // A training setting has no part in the capacity, which a live one may have changed meanwhile.
     ...(!changesUs.includes(changedUs) && { capacityAfter: null }),
     ...suspectsOf(history, counted),
+    isRenewed: isRenewed(history, counted),
     ...(other && { otherHarm: { countedAtUs: shared ? (shared.owner?.atUs ?? shared.fromUs) : null } }),
     harmEndUs: harmEndUs === Infinity ? null : harmEndUs,
     capacityBefore: before?.agreedCapacity ?? null,

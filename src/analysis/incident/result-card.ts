@@ -330,16 +330,18 @@ function costSentence({ impact }: Incident, isOpen: boolean, during: string): st
 }
 
 function harmText(
-  { failed, late, worstP95Ms, usesErrorBudget }: Impact,
+  { failed, late, worstP95Ms, usesErrorBudget, isRenewed }: Impact,
   isOpen: boolean,
   during: string,
 ): string {
   const suffix = (isOpen ? " so far" : "") + during;
+  const more = isRenewed ? " more" : "";
   // Where some failures are normal, they alone would understate the harm.
   if (failed > 0 && late && usesErrorBudget)
-    return `${formatCount(failed + late)} requests were late or failed${suffix || " in this incident"}`;
+    return `${formatCount(failed + late)}${more} requests were late or failed${suffix || " in this incident"}`;
   const verb = isOpen ? (failed > 1 ? "have failed" : "has failed") : "failed";
-  if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}`;
+  if (failed > 0)
+    return `${formatCount(failed)}${more} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}`;
   if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}${during}`;
   return `${formatCount(late)} ${late === 1 ? "answer" : "answers"} came late${suffix}`;
 }

@@ -161,7 +161,7 @@ test("after a crash in a cured surge, later slow seconds do not move the time of
     new Set([...results, states.findLast(({ atS }) => atS <= 36)].map(({ cards }) => cards[2])).size,
   ).toBe(1);
   expect(states.findLast(({ atS }) => atS <= 36).cards[2]).toMatch(
-    /^The agents ran again after 3\.1 s\. .* also late during a trial of a batch size of 10\./,
+    /^The agents ran again after 3\.1 s\. 23 more requests failed .* also late during a trial of a batch size of 10\./,
   );
 });
 

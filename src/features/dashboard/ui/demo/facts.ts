@@ -2,7 +2,12 @@
 
 import type { PictureClients } from "../../../../analysis/cluster/picture-data.ts";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
-import { findResponse, type Incident, type ResponseOf } from "../../../../analysis/incident/incident.ts";
+import {
+  findResponse,
+  harmedRecord,
+  type Incident,
+  type ResponseOf,
+} from "../../../../analysis/incident/incident.ts";
 import type { AssignsByView } from "../../../../host/assigns/views.ts";
 import type { InputRecord } from "../../../../host/protocol.ts";
 import type { RunState } from "../../../../web/state/run-store.ts";
@@ -18,8 +23,10 @@ export interface Facts extends Pick<OverviewData, "figures" | "offers"> {
   readonly clients: PictureClients;
   readonly lastSecond: TrafficSecond | undefined;
   readonly prediction: NonNullable<AssignsByView["overview"]["prediction"]>;
-  /** The record that the cards tell, and two of its responses. */
+  /** The record that the cards tell. */
   readonly incident: Incident | undefined;
+  /** The record that counts the harm. After the crash in the surge, it is that of the surge. */
+  readonly harm: Incident | undefined;
   readonly decision: ResponseOf<"decision"> | undefined;
   readonly restart: ResponseOf<"restart"> | undefined;
   /** On any variable, whoever has proposed it. */
@@ -33,6 +40,7 @@ export function factsOf({ assigns: { run, timeline, overview } }: RunState): Fac
     return undefined;
   const { figures, offers, picture, loop, chart } = data;
   const incident = run.incident ?? undefined;
+  const harm = incident && harmedRecord(incident);
   return {
     nowUs: run.nowUs,
     frontierUs: timeline?.frontierUs ?? run.nowUs,
@@ -44,7 +52,8 @@ export function factsOf({ assigns: { run, timeline, overview } }: RunState): Fac
     lastSecond: chart.traffic?.seconds.at(-1),
     prediction,
     incident,
-    decision: incident && findResponse(incident, "decision"),
+    harm,
+    decision: (incident && findResponse(incident, "decision")) ?? (harm && findResponse(harm, "decision")),
     restart: incident && findResponse(incident, "restart"),
     isVoteOpen: loop.vote !== null,
   };
