@@ -88,7 +88,10 @@ function rankingText(answer: SweepAnswer, isFirstMention: boolean): string | und
   const best = points.filter(({ isBest }) => isBest);
   if (best.length === 0) {
     const leaders = points.filter((_, at) => bestBySeed.some((indexes) => indexes.includes(at)));
-    return `the seeds disagree on which has ${superlative(result)}, with ${name(leaders)} each ahead on some`;
+    const isAll =
+      !isFirstMention && leaders.length === points.filter(({ verdict }) => verdict === "every_seed").length;
+    const ahead = isAll ? "" : `, with ${name(leaders)} each ahead on some`;
+    return `the seeds disagree on which has ${superlative(result)} (${valuesText(result, leaders)})${ahead}`;
   }
   const seeds = limits.length === 0 ? seedsText(answer) : answer.seeds.length > 1 ? "on each" : "";
   const verb = best.length > 1 ? "tied for" : "had";
@@ -115,7 +118,12 @@ function agentsText(answer: SweepAnswer): string {
   if (point === undefined || result === null) return "";
   const starts = factors.filter(({ kind }) => kind === "variable").map(({ current }) => String(current));
   const isResultNamed = bestBySeed.length > 0 || points.some(({ verdict }) => verdict === "every_seed");
-  const title = isResultNamed ? "" : ` (${lowerFirst(result.title)})`;
+  const isCount = result.kind === "total" && isCounted(result.unit) && /^[^:]*s$/.test(result.title);
+  const title = isCount
+    ? ` ${lowerFirst(result.title)}`
+    : isResultNamed
+      ? ""
+      : ` (${lowerFirst(result.title)})`;
   const met = limits.length > 0 && point.verdict === "every_seed" ? `, and met ${limitsText(limits)}` : "";
   return `The agents, who started from ${listed(starts)}, had ${valuesText(result, [point])}${title}${met}.`;
 }

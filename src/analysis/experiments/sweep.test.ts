@@ -152,7 +152,7 @@ describe("the answer", () => {
       headline:
         "Batch sizes of 8 and 12 met the constraint on both seeds; 12 had the fewest late requests on each: 7 and 9.",
       detail:
-        "The agents, who started from 2, had 400 and 500. The agents and the runs with 2 missed “Late requests” (at most 100); the runs with 16 did on some seeds.",
+        "The agents, who started from 2, had 400 and 500 late requests. The agents and the runs with 2 missed “Late requests” (at most 100); the runs with 16 did on some seeds.",
       best: [12],
     });
   });
@@ -162,21 +162,21 @@ describe("the answer", () => {
     expect(answerTo(rows, { ...limited, objectiveTitle: "In time" })).toMatchObject({
       headline: "Batch sizes of 8 and 12 met the objective on both seeds (late requests: 0).",
       detail:
-        "The agents, who started from 2, had 4 and 5, and met the objective. The runs with 2 missed the objective “In time” on some seeds.",
+        "The agents, who started from 2, had 4 and 5 late requests, and met the objective. The runs with 2 missed the objective “In time” on some seeds.",
     });
   });
 
   it("says once what a single value missed, and on how many seeds", () => {
     expect(answerTo({ 8: [900, 0], null: [4, 5] }, limited)).toMatchObject({
       headline: "A batch size of 8 missed “Late requests” (at most 100) on 1 of 2 seeds.",
-      detail: "The agents, who started from 2, had 4 and 5 (late requests), and met the constraint.",
+      detail: "The agents, who started from 2, had 4 and 5 late requests, and met the constraint.",
     });
   });
 
   it("claims no winner where the seeds disagree, although one value has the better mean", () => {
     const { headline, best } = answerTo({ 8: [1, 10], 12: [90, 9], null: [0, 0] });
     expect(best).toEqual([]);
-    expect(headline).toMatch(/^The seeds disagree on which has the fewest late requests/);
+    expect(headline).toMatch(/^The seeds disagree on which has the fewest late requests \(1 to 90\)/);
   });
 
   it("says that no value meets the limit, and gives a range where no direction is better", () => {

@@ -25,7 +25,7 @@ const VALIDITY_WORDS = {
   fresh: "",
   evaluated: "",
   edited: "Edited, not run",
-  stale: "Stale: it depends on a cell that has run since",
+  stale: "Stale: an earlier cell that it uses was run after it",
 } as const;
 
 /** A notebook may have thousands of cells, so the later ones get their editor when they come into view. */

@@ -1,5 +1,5 @@
 /** Toast notices: problems stay until dismissed, and other notices disappear by themselves. */
-import { useEffect } from "react";
+import { useEffect, useRef } from "react";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { dismissNotice, type Notice } from "../state/ui-store.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
@@ -23,13 +23,17 @@ export function Notices() {
 
 function NoticeCard({ notice }: { readonly notice: Notice }) {
   const dismiss = () => dismissNotice(uiStore, notice.id);
+  const card = useRef<HTMLDivElement>(null);
+  const takesFocus = notice.action?.takesFocus === true;
+  // The card takes it, and not its button, which a repeated key would press.
+  useEffect(() => (takesFocus ? card.current?.focus() : undefined), [takesFocus]);
   useEffect(() => {
     if (notice.tone === "problem" || notice.action !== undefined) return;
     const timer = setTimeout(() => dismissNotice(uiStore, notice.id), INFO_SHOWN_MS);
     return () => clearTimeout(timer);
   }, [notice]);
   return (
-    <div className={`notice notice-${notice.tone}`}>
+    <div ref={card} tabIndex={takesFocus ? -1 : undefined} className={`notice notice-${notice.tone}`}>
       <Icon name={notice.tone === "problem" ? "alert" : "info"} size={16} />
       <p>{notice.text}</p>
       {notice.action === undefined ? null : (

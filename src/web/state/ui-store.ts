@@ -39,6 +39,8 @@ export interface Notice {
 export interface NoticeAction {
   readonly label: string;
   readonly press: () => void;
+  /** The notice gets the focus, because it is the way back from a page that the user has just been taken to. */
+  readonly takesFocus?: boolean;
 }
 
 /** A word of the glossary, in the language of the sentence it stood in. */

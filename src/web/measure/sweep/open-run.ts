@@ -39,7 +39,11 @@ export async function openSweepRun(
     ...(outcome === null ? { atUs: null, untilUs } : { atUs: outcome.reachedUs, untilUs: null }),
   };
   if (!(await session.openLink(address, outcome === null))) return;
-  addNotice(uiStore, "info", caption, { label: BACK_LABEL, press: () => void session.returnTo(link, runId) });
+  addNotice(uiStore, "info", caption, {
+    label: BACK_LABEL,
+    press: () => void session.returnTo(link, runId),
+    takesFocus: true,
+  });
   if (outcome === null) return;
   compareOnArrival(
     runStore,

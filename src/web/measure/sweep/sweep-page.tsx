@@ -14,7 +14,6 @@ import { useLinkRefusal } from "../../state/use-link-refusal.ts";
 import { writeSeconds } from "../../state/virtual-time.ts";
 import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
-import { writeInputs } from "../messages.ts";
 import { exportEntries } from "./export.ts";
 import { type BaseRun, formOf, planOf } from "./form.ts";
 import { dismissWayBack, openSweepRun, pageOfRun } from "./open-run.ts";
@@ -78,7 +77,7 @@ export function PageComponent({ assigns: { factors }, params, setParams }: PageP
       ) : (
         <EmptyState
           title="Which value should you set?"
-          reason={`Run repeats the open run${plan.ok ? `, with ${writeInputs(plan.value.sweep.inputs.length)}, ${pluralize(plan.value.jobs.length, "time")}` : ""} in the background, and plots the result of each value.`}
+          reason="Press Run to repeat the open run, with its faults, for each value and seed. Each result becomes a dot in a plot."
         />
       )}
     </section>
