@@ -50,7 +50,9 @@ test("a link's sweep answers with a value, and the keyboard opens one of its run
   });
   expect(caption.replaceAll("\u00a0", "")).toMatch(new RegExp(`requests: ${late}\\b`));
 
-  await page.getByRole("button", { name: "Back to the sweep" }).click();
+  await page.keyboard.press("Tab");
+  await expect(page.getByRole("button", { name: "Back to the sweep" })).toBeFocused();
+  await page.keyboard.press("Enter");
   await expect(values).toHaveValue("2, 12");
   await expect(page.locator(".sweep-plot [data-dot]")).toHaveCount(3);
 });
