@@ -5,7 +5,7 @@ import { strToU8, zipSync } from "fflate";
 import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { diagnose, dropPath } from "./drop.ts";
-import { inPage } from "./page.ts";
+import { inPage, openPage } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, holdRuns, openPaused, seek } from "./virtual-time.ts";
 
@@ -176,6 +176,28 @@ test("a reload after a rewind keeps the later entries, and a new entry follows t
   await expect(page.locator(".playground-entry[data-later=true]").last()).toContainText("again");
   await enter(page, 'Chat.Room.say("lobby", "last")');
   await expect(answer(page)).toHaveText("3");
+});
+
+test("a timer fires although the program had had nothing to do, also after a reload", async ({ page }) => {
+  const untilStopped = () =>
+    page.waitForFunction(() => {
+      const { run, console: shown } = window.mabeam?.runStore.getState().assigns ?? {};
+      return shown?.isIdle && run?.playing === false;
+    });
+  const printLater = (word: string) =>
+    enter(page, `spawn(fn -> Process.sleep(300); IO.puts(String.upcase("${word}")) end)`);
+  await openPage(page, "#/playground");
+  await expect(answer(page)).toHaveText("1");
+  await run(page, tally("sum + n"));
+  await expect(page.getByRole("main")).toContainText("Tally");
+  await untilStopped();
+  await printLater("first");
+  await expect(page.locator(".console")).toContainText("FIRST");
+  await untilStopped();
+  await page.reload();
+  await untilStopped();
+  await printLater("second");
+  await expect(page.locator(".console")).toContainText("SECOND");
 });
 
 test("a dropped notebook waits for Run, also after a reload, and Back leaves the Playground", async ({

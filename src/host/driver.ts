@@ -71,6 +71,8 @@ export class Driver {
   /** The rest of a `fastForward`. */
   #forward: { readonly times: Iterator<number>; goalUs: number | undefined } | undefined;
   #wantsToPlay: boolean;
+  /** Whether playback stopped by itself because no event was left. The next input then resumes it. */
+  #hasRunOut = false;
   #holds = false;
   #hashesSeconds = false;
   #isHashDue = false;
@@ -138,7 +140,8 @@ export class Driver {
       const { stopUs, knownUs } = limitsOfPlay(this.timeline, this.#untilUs, this.#holds);
       const goalUs = Math.min(this.#pacer.goalUs(this.#clock(), world.nowUs), stopUs, knownUs, limitUs);
       this.#rate.add(this.#slice(FRAME_BUDGET_MS, (events) => this.#playTowards(goalUs, events)));
-      if (world.nowUs >= stopUs || run.stopped || !Number.isFinite(world.nextTimeUs())) this.#pause();
+      if (world.nowUs >= stopUs || run.stopped) this.#pause();
+      else if (!Number.isFinite(world.nextTimeUs())) this.#runOut();
       return this.#pacer.playing;
     });
   }
@@ -163,6 +166,7 @@ export class Driver {
     this.#usedAtMs = this.#clock();
     const applied = this.timeline.act(action);
     if (applied.ok && forUs !== undefined) this.#endAfter(applied.value, forUs);
+    if (applied.ok && this.#hasRunOut) this.#play();
     if (applied.ok && !this.#pacer.playing) {
       this.timeline.advance(applied.value.atUs, Number.POSITIVE_INFINITY);
       this.#rest();
@@ -270,6 +274,7 @@ export class Driver {
     const seeking = seekOf(this.timeline, transport);
     if (!seeking.ok) return seeking.error;
     this.#pacer.stop();
+    this.#hasRunOut = false;
     this.#wantsToPlay = playsOn;
     if (transport.kind === "seek") this.#seekId = transport.id ?? this.#seekId;
     this.#going = seeking.value === undefined ? undefined : { ...seeking.value, fromUs };
@@ -317,8 +322,14 @@ export class Driver {
     });
     if (this.#forward !== undefined) return true;
     if (this.#pacer.playing) this.#pacer.start(this.#clock(), run.world.nowUs);
+    else if (this.#hasRunOut) this.#runOut();
     else this.#pause();
     return this.#pacer.playing;
+  }
+
+  #runOut(): void {
+    this.#pause();
+    this.#hasRunOut = true;
   }
 
   #nextLeg(): boolean {
@@ -338,11 +349,13 @@ export class Driver {
     const { run } = this;
     if (run.stopped) run.goOn();
     if (run.world.nowUs >= this.#untilUs) this.#untilUs = Number.POSITIVE_INFINITY;
+    this.#hasRunOut = false;
     this.#wantsToPlay = true;
     if (this.#going === undefined) this.#pacer.start(this.#clock(), run.world.nowUs);
   }
 
   #pause(): void {
+    this.#hasRunOut = false;
     this.#pacer.stop();
     this.#wantsToPlay = false;
     this.#going = undefined;
@@ -359,6 +372,7 @@ export class Driver {
 
   #stepBack(): string | undefined {
     this.#pacer.stop();
+    this.#hasRunOut = false;
     this.#wantsToPlay = false;
     this.#going = undefined;
     const hasStepped = this.timeline.stepBack();

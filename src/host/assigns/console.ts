@@ -17,6 +17,8 @@ export interface ConsoleAssigns {
   readonly nextNumber: number;
   /** An entry has been given and has no result yet. */
   readonly isWaiting: boolean;
+  /** Present while the run has no event left, so that only an input can change it. */
+  readonly isIdle?: true;
   readonly examples: readonly ConsoleExample[];
   /** In a session, in place of examples: likely next calls. */
   readonly suggestions: readonly string[];

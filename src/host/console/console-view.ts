@@ -65,6 +65,7 @@ export function createConsoleView(): LiveView<"console"> {
         hasEarlierLines: lines.length < transcript.lines.length,
         nextNumber: nextEntryNumber(node),
         isWaiting: isWaiting(run, node, transcript),
+        ...(!Number.isFinite(run.world.nextTimeUs()) && { isIdle: true as const }),
         examples: hasExamples ? found.examples : [],
         suggestions: suggest(node, transcript.lines),
       };

@@ -23,8 +23,9 @@ async function visitLastAnswer({ client, console: worker }: Session): Promise<vo
     .findLast(({ action }) => action.kind === "console" || action.kind === "kill_process");
   if (!run || !shown || run.playing || shown.laterLines?.length || uiStore.getState().display.loop) return;
   const lastUs = Math.max(run.nowUs, last?.atUs ?? 0);
-  if (lastUs === run.nowUs && !shown.isWaiting) return;
   const transport = async (command: Transport): Promise<void> => void (await client.transport(command));
+  // An idle run had stopped by itself. Played, it stops again at once, and the next entry's timers resume it.
+  if (lastUs === run.nowUs && !shown.isWaiting) return shown.isIdle ? transport({ kind: "play" }) : undefined;
   await arriveAt(runStore, lastUs, transport);
   await worker.stepToAnswer(last?.action.kind === "console" ? last.action.target : shown.node);
   await transport({ kind: "seek", us: run.nowUs });
