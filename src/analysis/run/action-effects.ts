@@ -10,7 +10,7 @@ import { tryReading } from "../../engine/world/console-errors.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
 import type { World } from "../../engine/world/world.ts";
-import { readSource, type TelemetrySample } from "../../platform/cluster/index.ts";
+import type { TelemetrySample } from "../../platform/cluster/index.ts";
 import type { Dip } from "../incident/incident.ts";
 import type { InputNote } from "./input-note.ts";
 import type { Scoreboard } from "./scoreboard.ts";
@@ -56,7 +56,7 @@ export function withAction(
   if (scenario.features === undefined || spec === undefined || spec.isOrdinaryUse) return all;
   const { kind, target } = note.record.action;
   const setsTraining =
-    (kind === "force" || kind === "propose") && readSource(world.nodes, target) === "training";
+    (kind === "force" || kind === "propose") && scenario.affectsTraining?.(world.nodes, target);
   const mayLowerScore = spec.retunes === "training" || spec.whyScoreFalls !== undefined || setsTraining;
   const dip = mayLowerScore && { dip: startDip(scoreboard, note.record.atUs) };
   const sample = tryReading(world, () => scenario.sampleTelemetry?.(world) as TelemetrySample | undefined);

@@ -1,15 +1,15 @@
 /** What the platform and its features add to the run's assigns, so that every page can say what is wrong at present. */
 
 import type { PictureClients, PictureQueue } from "../../analysis/cluster/picture-data.ts";
-import type { ClusterStatus, GoalLevel } from "../../platform/cluster/index.ts";
+import type { ClusterStatus } from "../../platform/cluster/index.ts";
 
 export interface ClusterFacts {
   readonly nodes: ClusterStatus["nodes"];
   readonly hasQuorum: boolean;
   /** The titles of those that are firing. */
   readonly alerts: readonly string[];
-  /** The constraints that are broken now; absent without any. */
-  readonly broken?: readonly GoalLevel[];
+  /** A sentence for each constraint that is broken now, with its level beside its limit; absent without any. */
+  readonly broken?: readonly string[];
 }
 
 export interface RequestFacts extends Pick<PictureClients, "succeeded" | "failed" | "p95Ms" | "objectiveMs"> {

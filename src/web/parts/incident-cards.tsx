@@ -2,7 +2,6 @@
 import { memo, type ReactNode } from "react";
 import { incidentCards } from "../../analysis/incident/cards.ts";
 import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
-import { breachText } from "../../platform/cluster/index.ts";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { select, setPage, setParams } from "../state/ui-store.ts";
 import { unbroken } from "../widgets/format.ts";
@@ -26,10 +25,7 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
   const locks = useUi((state) => state.display.lock);
   // A lesson gives its own next step.
   const isInLesson = useUi((state) => state.lesson !== null);
-  const breach = useRun(({ cluster }) => {
-    const [goal] = cluster?.broken ?? [];
-    return goal && `The ${goal.name} is ${breachText(goal, goal.level)}.`;
-  });
+  const breach = useRun(({ cluster }) => cluster?.broken?.[0]);
   if (incident == null && breach)
     return <StoryCards cards={[{ tone: "problem", title: "A constraint is broken.", detail: breach }]} />;
   if (incident == null)

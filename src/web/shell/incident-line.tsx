@@ -7,7 +7,6 @@ import { findResponse, harmedRecord, type Incident } from "../../analysis/incide
 import { absenceClauses } from "../../analysis/incident/words.ts";
 import { listedUpTo } from "../../engine/base/index.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
-import { breachText } from "../../platform/cluster/index.ts";
 import { useRun } from "../state/hooks.ts";
 import { unbroken } from "../widgets/format.ts";
 import "./incident-line.css";
@@ -68,7 +67,7 @@ function lineText(
   const incident = newest && harmedRecord(newest);
   const lost = absenceClauses(cluster.nodes, ["is", "are"]).map((clause) => `${clause}.`);
   if (!cluster.hasQuorum) lost.push("The cluster has no quorum.");
-  const broken = (cluster.broken ?? []).map((goal) => `The ${goal.name} is ${breachText(goal, goal.level)}.`);
+  const broken = cluster.broken ?? [];
   const told = incident ? incidentSentences(incident, nowUs, omit) : [];
   const alerts = omit.includes("alerts") ? [] : cluster.alerts.map((title) => `“${title}”`);
   if (lost.length + told.length + broken.length === 0 && alerts.length > 0)

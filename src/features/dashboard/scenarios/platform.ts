@@ -30,6 +30,7 @@ import {
   readBaselines,
   readBestModel,
   readSessions,
+  readSource,
   replayEqualsLive,
   requestsInOrder,
   resumesFromReplica,
@@ -73,6 +74,7 @@ const WITHOUT_FEATURES: Scenario = {
   boot: clusterBoot,
   sample: takePlatformSample,
   sampleTelemetry: takeTelemetrySample,
+  affectsTraining: (nodes, variable) => readSource(nodes, variable) === "training",
   scrape: (world) => scrape(world, inBaseUnit),
   summarize(nodes, given) {
     const { parameters, resources } = given;

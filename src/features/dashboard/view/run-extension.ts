@@ -6,6 +6,7 @@ import { tryReading } from "../../../engine/world/console-errors.ts";
 import type { ClusterFacts, RequestFacts } from "../../../host/assigns/incident.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import {
+  breachText,
   memberNodes,
   nodeStatesOf,
   readAlertHistory,
@@ -47,7 +48,9 @@ function readClusterFacts(run: Run): ClusterFacts {
   const quorum = readQuorumStatus(world);
   const isFiring = memberNodes(world.nodes).some((node) => readAlertBook(node)?.open.length);
   const firing = isFiring ? readAlertHistory(world.nodes).filter((one) => one.resolvedAtUs === null) : [];
-  const broken = readCurrentGoals(world.nodes).filter(({ breaches }) => breaches.length > 0);
+  const broken = readCurrentGoals(world.nodes)
+    .filter(({ breaches }) => breaches.length > 0)
+    .map((goal) => `The ${goal.name} is ${breachText(goal, goal.level)}.`);
   return {
     ...(broken.length > 0 && { broken }),
     nodes: world.nowUs === 0 ? [] : nodeStatesOf(world, quorum),
