@@ -24,8 +24,13 @@ export type GallerySectionId = keyof typeof GALLERY_SECTIONS;
 
 /** A scenario is an entry of the gallery, under a chapter, or a variant inside the entry of the scenario that it names. */
 type GalleryPlace =
-  | { readonly chapter: GallerySectionId; readonly variantOf?: undefined }
-  | { readonly variantOf: string; readonly chapter?: undefined };
+  | { readonly chapter: GallerySectionId; readonly variantOf?: undefined; readonly onlyIn?: undefined }
+  | {
+      readonly variantOf: string;
+      /** Keeps a near-duplicate out of the gallery's chapters. Searches find it either way. */
+      readonly onlyIn?: "variants-menu" | "search";
+      readonly chapter?: undefined;
+    };
 
 /** A scenario as menus list it. */
 export type ScenarioEntry = ListedScenario & GalleryPlace;
@@ -37,6 +42,8 @@ export interface ListedScenario extends ScenarioSummary {
   readonly provides?: readonly string[];
   /** Parameters that it gets from the gallery and from `--preset`. On the platform they name the newest edition. */
   readonly preset?: Parameters;
+  /** The names of the few parameters with which its form begins. Without it, the form shows all that have no group. */
+  readonly mainParameters?: readonly string[];
 }
 
 /** One of the nine standard pages, a tab of one, or the page that a feature adds. */

@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
-import { GALLERY, scenariosOf } from "./gallery.ts";
+import { GALLERY, LISTED, scenariosOf } from "./gallery.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 const entries = GALLERY.flatMap((section) => section.entries);
 
-test("the gallery has at most 36 entries, and no empty section", () => {
-  expect(entries.length, "make a near-duplicate a variant, with variantOf").toBeLessThanOrEqual(36);
+test("the gallery has at most 38 cards, 58 listed scenarios, and no empty section", () => {
+  expect(entries.length, "make a near-duplicate a variant, with variantOf").toBeLessThanOrEqual(38);
+  expect(LISTED.length, "keep a duplicate out of the chapters, with onlyIn").toBeLessThanOrEqual(58);
   expect(GALLERY.filter((section) => section.entries.length === 0)).toEqual([]);
 });
 

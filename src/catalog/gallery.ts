@@ -65,6 +65,11 @@ export function scenariosOf({ scenario, variants }: GalleryEntry): readonly Scen
   return [scenario, ...variants];
 }
 
+/** What the gallery's chapters show, as a card or as a variant's title. */
+export const LISTED: readonly ScenarioEntry[] = GALLERY.flatMap(({ entries }) =>
+  entries.flatMap(scenariosOf),
+).filter(({ onlyIn }) => onlyIn === undefined);
+
 /** Where the gallery has a scenario; undefined for a user's own. */
 export function placeOf(
   id: string,

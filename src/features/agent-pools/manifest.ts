@@ -20,6 +20,7 @@ export const manifest = {
         "Training and evaluation jobs arrive in waves. Pools of agents grow and shrink, and the agents choose how to balance the load.",
       keywords: ["agent pool", "quota", "restart policy", "capability", "orchestration"],
       position: 16,
+      mainParameters: ["strategy", "poolSize", "jobsPerSecond"],
       defaultSpeed: 1,
       opensWith: "pools",
       provides: ["dashboard"],

@@ -16,6 +16,7 @@ export const manifest = {
         "Agents improve a pipeline of preprocessing and a model, one step at a time. Do they beat random search on an unseen test split?",
       keywords: ["model selection", "random forest", "PCA", "data leakage"],
       position: 23,
+      mainParameters: ["searchStrategy", "selection", "rounds"],
       defaultSpeed: 2,
       opensWith: "pipelines",
       provides: ["dashboard"],

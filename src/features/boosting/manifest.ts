@@ -16,6 +16,7 @@ export const manifest = {
       summary: "Agents grow trees from their shards' histograms. Kill one: is the model still the same?",
       keywords: ["XGBoost", "LightGBM"],
       position: 23.5,
+      mainParameters: ["treeDepth", "treeLearningRate", "boostingRounds"],
       defaultSpeed: 1,
       opensWith: "boosting",
       provides: ["dashboard"],

@@ -16,11 +16,12 @@ export const manifest = {
     {
       id: "compute-market",
       title: "Compute market for learning agents",
-      variantOf: "who-gets-the-gpu",
+      chapter: "agents",
       summary:
         "Learning agents bid for training time, trade models and bet on proposals. What they win changes their accuracy.",
       keywords: ["call market", "market maker", "reverse auction", "ledger"],
       position: 175,
+      mainParameters: ["auction", "bidPercent", "slots"],
       defaultSpeed: 1,
       opensWith: "compute-market",
       preset: { edition: NEWEST_EDITION },

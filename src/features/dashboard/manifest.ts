@@ -14,8 +14,19 @@ export const manifest = {
       chapter: "agents",
       summary:
         "A team of agents on simulated machines trains a model. They try better settings, vote on each change, and survive crashes.",
-      keywords: ["MABEAM", "agent", "health", "fault injection", "batch_size", "voting", "telemetry"],
+      keywords: [
+        "MABEAM",
+        "agent",
+        "health",
+        "fault injection",
+        "batch_size",
+        "voting",
+        "telemetry",
+        "universal variables",
+        "observability",
+      ],
       position: 5,
+      mainParameters: ["nodes", "agentsPerNode", "protocol"],
       defaultSpeed: 1,
       opensWith: "overview",
       // The landing page. Steps that are too large make accuracy rise at once, and leave the agents something to tune.

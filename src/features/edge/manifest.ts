@@ -21,6 +21,7 @@ export const manifest = {
         "Agents with little memory, bandwidth and battery train offline, and catch up when their link returns.",
       keywords: ["edge computing", "IoT", "offline", "battery"],
       position: 94,
+      mainParameters: ["bandwidthKbps", "batteryMillijoules", "outages"],
       defaultSpeed: 1,
       opensWith: "devices",
       provides: ["dashboard"],

@@ -21,6 +21,7 @@ export const manifest = {
         "Clients with different data train one model by FedAvg. Poison two of them, and compare robust aggregation with the plain mean.",
       keywords: ["FedAvg", "Krum", "median", "poisoning", "non-IID"],
       position: 21,
+      mainParameters: ["aggregator", "poisoned", "stragglers"],
       defaultSpeed: 2,
       opensWith: "federated",
       provides: ["dashboard"],

@@ -21,6 +21,7 @@ export const manifest = {
         "The platform runs as a StatefulSet. Does its Raft quorum survive a rolling update or a drain?",
       keywords: ["k8s", "readiness probe", "PodDisruptionBudget", "autoscaling"],
       position: 92,
+      mainParameters: ["readinessProbe", "disruptionBudget", "maxUnavailable"],
       defaultSpeed: 1,
       opensWith: "pods",
       provides: ["dashboard"],

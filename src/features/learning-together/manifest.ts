@@ -21,6 +21,7 @@ export const manifest = {
         "Each of ten agents trains on only three digits. Let them share their models, and each learns to read all ten.",
       keywords: ["model averaging", "cooperation", "specialists", "non-IID", "decentralised"],
       position: 5.5,
+      mainParameters: ["nodes", "agentsPerNode"],
       defaultSpeed: 1,
       opensWith: "agents",
       provides: ["dashboard"],

@@ -19,6 +19,7 @@ export const manifest = {
       summary: "Place the platform in zones and regions, and compare commit latency, availability and cost.",
       keywords: ["availability zone", "outage", "serverless", "cold start"],
       position: 93,
+      mainParameters: ["placement", "clientRegion", "onDemandAgents"],
       defaultSpeed: 1,
       opensWith: "regions",
       provides: ["dashboard"],

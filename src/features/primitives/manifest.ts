@@ -16,9 +16,10 @@ export const manifest = {
       id: "primitives",
       title: "Lock, barrier, vector clocks and counter",
       variantOf: "shared-press",
+      onlyIn: "variants-menu",
       summary:
         "Agents average their weights at a barrier, publish under a fenced lock and share a compute budget. Break each and see why it is there.",
-      keywords: ["fencing token", "escrow", "CRDT", "straggler", "causality"],
+      keywords: ["fencing token", "escrow", "CRDT", "straggler", "causality", "coordination primitives"],
       position: 18,
       defaultSpeed: 1,
       opensWith: "primitives",

@@ -37,6 +37,7 @@ export const manifest = {
         "Ten honest agents want different batch sizes. Majority, negotiation and auction turn the same ballots into different decisions.",
       keywords: ["coordination protocols", "majority vote", "unanimity", "utilitarian", "social choice"],
       position: 11,
+      mainParameters: ["protocol", "requestsPerSecond", "latencyObjectiveMs"],
       provides: ["dashboard", "serving"],
       defaultSpeed: 2,
       preset: SCRIPT_ONLY,
@@ -50,6 +51,7 @@ export const manifest = {
         "Votes are weighted by measured expertise, so three experienced agents can outvote four new ones. A cap keeps two liars from winning.",
       keywords: ["expertise", "Gini", "entropy"],
       position: 13,
+      mainParameters: ["weightCapPercent", "protocol"],
       defaultSpeed: 2,
       preset: {
         ...SCRIPT_ONLY,
@@ -69,6 +71,7 @@ export const manifest = {
         "Agents improve a proposed value in rounds of suggestions and feedback, until a stop rule holds.",
       keywords: ["convergence", "stop rule", "negotiation"],
       position: 14,
+      mainParameters: ["protocolRounds", "qualityPercent", "convergence"],
       defaultSpeed: 2,
       // A round takes up to four seconds.
       preset: { ...SCRIPT_ONLY, protocolRounds: 3 },
@@ -82,6 +85,7 @@ export const manifest = {
         "Nine agents vote in three clusters, so that no process has to receive all ballots. A representative that stops is replaced.",
       keywords: ["representative", "delegation", "hierarchy"],
       position: 15,
+      mainParameters: ["clusterSize", "nodes", "agentsPerNode"],
       preset: SCRIPT_ONLY,
     },
   ],

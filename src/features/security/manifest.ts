@@ -18,7 +18,16 @@ export const manifest = {
       chapter: "agents",
       summary:
         "Roles and Ed25519 signatures guard the agents' proposals and votes. An insider forges votes: switch signatures off, and they count.",
-      keywords: ["security", "signed votes", "RBAC", "Ed25519", "audit", "hash chain"],
+      keywords: [
+        "security",
+        "signed votes",
+        "RBAC",
+        "Ed25519",
+        "audit",
+        "hash chain",
+        "authentication",
+        "authorisation",
+      ],
       position: 96,
       defaultSpeed: 1,
       opensWith: "security",

@@ -21,6 +21,7 @@ export const manifest = {
         "Agents publish models, and replicas serve them. Ask for a prediction, or deploy a bad version and watch it roll back.",
       keywords: ["inference", "KServe", "model registry", "ONNX", "MLflow"],
       position: 22,
+      mainParameters: ["requestsPerSecond", "canaryPercent", "canaryTest"],
       defaultSpeed: 1,
       opensWith: "serving",
       preset: { edition: NEWEST_EDITION },

@@ -7,7 +7,7 @@
 import { type ReactNode, useEffect, useState } from "react";
 import type { ScenarioEntry } from "../../analysis/catalog.ts";
 import { matching } from "../../analysis/search/match.ts";
-import { findScenarios, GALLERY, type GallerySection, placeOf } from "../../catalog/gallery.ts";
+import { findScenarios, GALLERY, type GallerySection, LISTED, placeOf } from "../../catalog/gallery.ts";
 import { CLUSTER_EXAMPLE, EXAMPLE_PROJECTS, isExampleProject } from "../../host/user-code.ts";
 import { openPalette } from "../palette/open-palette.ts";
 import { openPlayground } from "../shell/open-playground.ts";
@@ -50,7 +50,11 @@ function findChoices(filter: string): readonly Choice[] {
 }
 
 function entriesIn({ id, entries }: GallerySection): EntriesProps["entries"] {
-  return id === "own" ? [...entriesOf(TEMPLATES.map(choiceOf)), ...entries] : entries;
+  const listed = entries.map(({ scenario, variants }) => ({
+    scenario,
+    variants: variants.filter((variant) => LISTED.includes(variant)),
+  }));
+  return id === "own" ? [...entriesOf(TEMPLATES.map(choiceOf)), ...listed] : listed;
 }
 
 /** Only the chapters list variants. */

@@ -21,6 +21,8 @@ export const manifest = {
         "membership",
         "heartbeat",
         "distributed supervisor",
+        "distributed supervision",
+        "health monitoring",
       ],
       position: 300,
       defaultSpeed: 0.5,

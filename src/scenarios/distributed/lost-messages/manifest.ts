@@ -12,7 +12,7 @@ export const manifest = {
       variantOf: "cluster-services",
       summary:
         "A shop repeats a call until the bank answers. Lose the first reply: how much does the customer pay?",
-      keywords: ["remote procedure call", "duplicate request"],
+      keywords: ["remote procedure call", "duplicate request", "idempotency", "at-least-once"],
       position: 372,
       defaultSpeed: 0.1,
       opensWith: "messages",

@@ -14,6 +14,7 @@ export const manifest = {
         "Clients read and write registers on five Raft nodes, through the log or from the local copy. Cut the network: which reads are stale?",
       keywords: ["linearizability", "Jepsen", "compare-and-set", "stale read", "consistency"],
       position: 220,
+      mainParameters: ["clientsPerNode", "staleReadsPercent", "leaseReadsPercent"],
       provides: ["registers"],
       defaultSpeed: 0.5,
       opensWith: "client-history",
@@ -30,6 +31,7 @@ export const manifest = {
       id: "asymmetric-cut",
       title: "Asymmetric partition",
       variantOf: "two-halves",
+      onlyIn: "variants-menu",
       summary:
         "The leader can send but not receive, so it commits nothing. Its heartbeats hold off an election until it steps down.",
       keywords: ["one-way link", "CheckQuorum", "PreVote", "network fault"],
@@ -42,6 +44,7 @@ export const manifest = {
       id: "flapping-link",
       title: "Flapping link",
       variantOf: "two-halves",
+      onlyIn: "variants-menu",
       summary:
         "The link between the leader and its most likely successor keeps failing and recovering. Does each failure force an election?",
       keywords: ["PreVote", "leader stability", "disruptive server", "network fault"],
@@ -54,6 +57,7 @@ export const manifest = {
       id: "gc-pause-leader",
       title: "Garbage-collection pause of the leader",
       variantOf: "two-halves",
+      onlyIn: "variants-menu",
       summary:
         "The leader pauses, as in a long garbage collection. It resumes as a stale leader and steps down when it sees the newer term.",
       keywords: ["garbage collection", "stop-the-world", "stale leader", "term"],
@@ -65,7 +69,8 @@ export const manifest = {
     {
       id: "torn-write",
       title: "Torn writes and crash recovery",
-      variantOf: "registers",
+      variantOf: "two-halves",
+      onlyIn: "variants-menu",
       summary: "Disk writes take 5 ms, and nodes crash in the middle of one. Is any acknowledged write lost?",
       keywords: ["durability", "fsync", "write-ahead log", "disk fault"],
       position: 260,
@@ -81,6 +86,7 @@ export const manifest = {
         "Five of seven nodes form the cluster. Two of them, including the leader, are replaced by the other two while clients keep writing.",
       keywords: ["reconfiguration", "membership", "learner"],
       position: 270,
+      mainParameters: ["changes", "clientsPerNode"],
       defaultSpeed: 0.5,
       opensWith: "raft",
       preset: { changes: "none", clientsPerNode: 1, thinkMs: 400 },
@@ -136,7 +142,7 @@ export const manifest = {
     {
       id: "seven-trainers",
       title: "Changing the batch size by consensus",
-      variantOf: "platform",
+      variantOf: "two-halves",
       summary:
         "Seven training nodes change batch_size through Raft. Can they still do so with three nodes down, and with four?",
       keywords: ["batch_size", "quorum", "fault tolerance", "configuration change"],

@@ -11,6 +11,7 @@ export const manifest = {
       id: "learning-cluster",
       title: "Distributed training with Raft voting",
       variantOf: "platform",
+      onlyIn: "search",
       summary:
         "Ten agents on five nodes train a digit classifier and vote on the learning rate. Kill the leader or partition the network.",
       keywords: ["learning rate", "agent", "proposal", "consensus", "leader election"],
@@ -21,6 +22,7 @@ export const manifest = {
       id: "partition-3-2",
       title: "Network partition during training",
       variantOf: "platform",
+      onlyIn: "search",
       summary:
         "Ten agents train on five nodes. Cut off the leader with one follower: only the majority can commit proposals.",
       keywords: ["netsplit", "quorum", "majority", "minority"],
@@ -34,8 +36,9 @@ export const manifest = {
       chapter: "tuning",
       summary:
         "Propose a much larger learning rate. It wins the vote, then degrades training, and the rollback guard reverts it.",
-      keywords: ["rollback", "guard", "regression", "learning rate"],
+      keywords: ["rollback", "guard", "regression", "learning rate", "universal variables"],
       position: 210,
+      mainParameters: ["learningRate", "agentsPerNode"],
       defaultSpeed: 0.5,
       opensWith: "rollout",
       provides: ["guard"],

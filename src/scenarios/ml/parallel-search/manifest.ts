@@ -10,10 +10,10 @@ export const manifest = {
       id: "eight-agents",
       title: "Parallel learning-rate search",
       subtitle: "Eight agents, one learning rate",
-      variantOf: "tune-digits",
+      chapter: "tuning",
       summary:
         "Three teams search for the best learning rate: at random, independently, or by sharing results. Which needs the fewest trials?",
-      keywords: ["random search", "hill climbing", "cooperative search", "learning rate"],
+      keywords: ["random search", "hill climbing", "cooperative search", "learning rate", "agent teams"],
       position: 20,
       defaultSpeed: 0.05,
       opensWith: "variables",

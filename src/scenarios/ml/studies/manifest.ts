@@ -32,6 +32,7 @@ export const manifest = {
       id: "tune-together",
       title: "Tune, then roll out by vote",
       variantOf: "variable-rollback",
+      onlyIn: "search",
       summary:
         "Ten agents train with too small a learning rate while four others run a study. The best trial's hyperparameters go to a vote.",
       keywords: ["rollout", "tuning", "study", "proposal", "voting"],

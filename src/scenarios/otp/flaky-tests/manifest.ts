@@ -12,7 +12,15 @@ export const manifest = {
       chapter: "finding-bugs",
       summary:
         "A test that sleeps fails at random, and one that waits with assert_receive does not. The charts add a slower service and a process leak.",
-      keywords: ["flaky test", "ExUnit", "race condition", "test isolation", "process leak"],
+      keywords: [
+        "flaky test",
+        "ExUnit",
+        "race condition",
+        "test isolation",
+        "process leak",
+        "event-driven testing",
+        "Process.sleep",
+      ],
       position: 380,
       defaultSpeed: 1,
       opensWith: "test-runs",

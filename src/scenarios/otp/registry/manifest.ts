@@ -13,7 +13,15 @@ export const manifest = {
       variantOf: "bottleneck",
       summary:
         "Name lookups are slow on two nodes. Both are configured to use the ETS backend, but only one registry honours the setting.",
-      keywords: ["ProcessRegistry", "backend", "lookup", "configuration", "dead code"],
+      keywords: [
+        "ProcessRegistry",
+        "backend",
+        "lookup",
+        "configuration",
+        "dead code",
+        "backend abstraction",
+        "service discovery",
+      ],
       position: 70,
       defaultSpeed: 1,
       opensWith: "names",

@@ -22,6 +22,7 @@ export const manifest = {
       id: "supervision-strategies",
       title: "Supervision strategies",
       variantOf: "supervision-basics",
+      onlyIn: "search",
       summary:
         "Every restart strategy, restart type and shutdown option in one tree. Predict which children restart with b, then crash it.",
       keywords: [
@@ -45,7 +46,7 @@ export const manifest = {
       variantOf: "supervision-basics",
       summary:
         "Nineteen workers crash at random, unsupervised on n1 and supervised on n2. How many are alive after five minutes?",
-      keywords: ["spawn", "link", "silent failure", "supervisor"],
+      keywords: ["spawn", "link", "silent failure", "supervisor", "supervision gaps"],
       position: 50,
       defaultSpeed: 10,
       opensWith: "restarts",

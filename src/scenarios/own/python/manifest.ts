@@ -14,6 +14,7 @@ export const manifest = {
       summary: "Write the rule by which the platform's agents vote in Python, and run it in this tab.",
       keywords: ["Python", "Pyodide"],
       position: 186,
+      mainParameters: ["nodes", "agentsPerNode"],
       defaultSpeed: 1,
       opensWith: "python",
       provides: ["dashboard"],
@@ -23,6 +24,7 @@ export const manifest = {
       id: "python-objective",
       title: "Objective in Python",
       variantOf: "objective",
+      onlyIn: "search",
       summary:
         "Optimise a Python function. When it raises or never returns, a supervisor restarts its worker.",
       keywords: ["Python", "traceback"],

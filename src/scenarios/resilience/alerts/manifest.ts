@@ -15,6 +15,7 @@ export const manifest = {
         "Servers slow down without reporting errors. Compare alert rules by detection time and false alarms.",
       keywords: ["alert", "threshold", "p99", "tail latency", "monitoring", "false positive"],
       position: 120,
+      mainParameters: ["windowS", "illEveryS", "illForS"],
       defaultSpeed: 20,
       opensWith: "alarms",
     },
