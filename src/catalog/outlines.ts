@@ -8,17 +8,24 @@ import { MANIFESTS } from "./generated/manifests.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 export interface ScenarioOutline
-  extends Omit<ListedScenario, "subtitle" | "summary" | "keywords" | "position"> {
+  extends Pick<ListedScenario, "id" | "title" | "defaultSpeed" | "opensWith" | "provides" | "preset"> {
   /** Its entry of the gallery has several scenarios. */
   readonly hasVariants?: true;
 }
 
 /** In menu order. */
 export const SCENARIO_OUTLINES: readonly ScenarioOutline[] = SUMMARIES.map(
-  ({ subtitle: _, summary: _s, keywords: _k, chapter: _c, position: _p, variantOf, ...outline }) =>
-    variantOf !== undefined || SUMMARIES.some((other) => other.variantOf === outline.id)
-      ? { ...outline, hasVariants: true }
-      : outline,
+  ({ id, title, defaultSpeed, opensWith, provides, preset, variantOf }) => ({
+    id,
+    title,
+    defaultSpeed,
+    ...(opensWith && { opensWith }),
+    ...(provides && { provides }),
+    ...(preset && { preset }),
+    ...((variantOf || SUMMARIES.some((other) => other.variantOf === id && other.onlyIn !== "search")) && {
+      hasVariants: true,
+    }),
+  }),
 );
 
 export const FEATURE_OUTLINES: readonly Required<Pick<FeatureManifest, "id" | "pages" | "provides">>[] =

@@ -9,6 +9,8 @@ export interface ScenarioSummary {
   readonly subtitle?: string;
   /** One or two plain sentences: what runs and what to try. */
   readonly summary: string;
+  /** What an entry of the gallery answers, in one line. Its page asks this until the first press or action. */
+  readonly question?: `${string}?`;
   /** Search terms and synonyms, the most defining first. */
   readonly keywords?: readonly string[];
   /** The default playback speed, in virtual seconds per wall-clock second. */

@@ -88,6 +88,8 @@ export interface RunAssigns extends InputFacts {
   readonly scenarioTitle: string;
   /** What this scenario is and what to try. */
   readonly headline: string;
+  /** What the scenario's entry of the gallery answers. */
+  readonly question?: string;
   /** Of a user's code: the compiler's warnings, and what was left out. */
   readonly loadNotes?: readonly string[];
   readonly missingPackages?: readonly string[];

@@ -225,6 +225,7 @@ const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.Gene
       scenario: scenarioId,
       scenarioTitle: text,
       headline: text,
+      question: v.optional(text),
       loadNotes: v.optional(v.array(text)),
       missingPackages,
       features: v.optional(

@@ -13,11 +13,12 @@ export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
   const { world } = run;
   const leader = tryReading(world, () => readNamedLeader(world));
   const baselines = world.scenario.baselines?.(world.nodes);
-  const { features, presetFeatures = [], loadNotes, missingPackages } = world.scenario;
+  const { features, presetFeatures = [], question, loadNotes, missingPackages } = world.scenario;
   return {
     scenario: world.scenario.id,
     scenarioTitle: world.scenario.title,
     headline: world.scenario.summary,
+    ...(question && { question }),
     ...(loadNotes && { loadNotes }),
     ...(missingPackages && { missingPackages }),
     ...(world.scenario.trainedModel && { trainsModel: true }),

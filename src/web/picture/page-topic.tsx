@@ -1,5 +1,5 @@
 /** A page's topic on the dashboard's run. */
-import { createContext, type ReactNode, use, useRef } from "react";
+import { createContext, type MouseEvent, type ReactNode, use, useRef } from "react";
 import type { RunAssigns, ViewName } from "../../host/assigns/views.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { commandsOnDashboard, momentOfDashboard } from "../figures/dashboard-run.ts";
@@ -11,6 +11,7 @@ import { useRun } from "../state/hooks.ts";
 import { EmptyState } from "../widgets/empty-state.tsx";
 import type { TopicAction, TopicOf } from "./contract.ts";
 import { Topic } from "./topic.tsx";
+import { endQuestion, useQuestion } from "./use-question.ts";
 
 interface PageTopicProps<V extends ViewName> {
   readonly of: TopicOf<V>;
@@ -56,6 +57,7 @@ function TopicOfRun<V extends ViewName>(props: PageTopicProps<V> & { readonly ru
   const { of, page, controls, incident, rerun, run } = props;
   const session = useSession();
   const footer = useRef<HTMLDivElement>(null);
+  const question = useQuestion(session, run);
   const commands = commandsOnDashboard(session, run);
   let hasPlanned = false;
   const parts = of({
@@ -84,11 +86,31 @@ function TopicOfRun<V extends ViewName>(props: PageTopicProps<V> & { readonly ru
     picture: () => footer.current?.parentElement?.querySelector("figure.picture") ?? null,
   };
   return (
-    <Topic outcome={parts.outcome} {...{ action, controls, incident }}>
+    <Topic outcome={parts.outcome} {...{ question, action, controls, incident }} onUse={endQuestion}>
       {parts.picture}
       <div ref={footer} className="topic-footer">
+        <button type="button" className="button button-quiet topic-more" onClick={showDetails}>
+          Details below
+        </button>
         <UseFigureButton source={source} isOnDashboard />
       </div>
     </Topic>
   );
+}
+
+/** The topic fills the first screen. This scrolls to what follows it, and takes the keyboard's focus along. */
+function showDetails({ currentTarget }: MouseEvent): void {
+  const next =
+    currentTarget.closest(".topic")?.nextElementSibling ??
+    currentTarget.closest(".part-page > *")?.nextElementSibling;
+  const first = next?.matches(".topic-details") ? next.querySelector("summary") : next;
+  if (!(first instanceof HTMLElement)) return;
+  // A folded section is rendered as it opens, and only then can the page scroll to it.
+  if (next instanceof HTMLDetailsElement && !next.open) {
+    next.addEventListener("toggle", () => requestAnimationFrame(() => next.scrollIntoView()), { once: true });
+    next.open = true;
+  }
+  if (first.tabIndex < 0) first.tabIndex = -1;
+  first.focus();
+  first.scrollIntoView();
 }

@@ -1,5 +1,5 @@
 /** The top of a page: the outcome in one sentence, one primary button, and a picture. The rest is one click further. */
-import { type ReactNode, use, useState } from "react";
+import { type MouseEvent, type ReactNode, use, useState } from "react";
 import { IncidentLine } from "../shell/incident-line.tsx";
 import { SessionContext } from "../shell/session-context.tsx";
 import { runStore } from "../state/hooks.ts";
@@ -17,6 +17,10 @@ interface TopicProps {
   readonly controls?: ReactNode;
   /** In place of the whole `IncidentLine`, where the sentence already says some of it. */
   readonly incident?: ReactNode;
+  /** It is shown in place of the outcome. */
+  readonly question?: string | undefined;
+  /** A button or field of the topic was used. */
+  readonly onUse?: () => void;
   /** The picture. */
   readonly children: ReactNode;
 }
@@ -28,10 +32,14 @@ const SIGNS: Readonly<Partial<Record<TopicOutcome["tone"], Sign>>> = {
   bad: "cross",
 };
 
-export function Topic({ outcome, action, controls, incident, children }: TopicProps): ReactNode {
+export function Topic({ controls, onUse, children, ...bar }: TopicProps): ReactNode {
+  const onClickCapture = ({ target }: MouseEvent): void => {
+    const control = (target as Element).closest("button, [role=button]");
+    if (control?.matches(":not([aria-disabled=true], .topic-footer *)")) onUse?.();
+  };
   return (
-    <div className="topic">
-      <TopicBar {...{ outcome, action, incident }} />
+    <div className="topic" {...{ onClickCapture }} onChangeCapture={onUse}>
+      <TopicBar {...bar} />
       {controls === undefined ? null : <div className="topic-controls">{controls}</div>}
       {children}
     </div>
@@ -39,8 +47,9 @@ export function Topic({ outcome, action, controls, incident, children }: TopicPr
 }
 
 /** It takes the place of the shell's headline. `controls` stand before the button. */
-export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
-  const { outcome, action, controls, incident = <IncidentLine /> } = props;
+export function TopicBar(props: Omit<TopicProps, "children" | "onUse">): ReactNode {
+  const { outcome, question, action, controls, incident = <IncidentLine /> } = props;
+  const tone = question === undefined ? outcome.tone : "neutral";
   const session = use(SessionContext);
   const press = (): void => {
     if (action.onPress === undefined) return;
@@ -50,11 +59,16 @@ export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
       void session?.transport({ kind: "play" });
   };
   return (
-    <div className="topic-bar" data-tone={outcome.tone}>
-      <OutcomeSign tone={outcome.tone} />
+    <div className="topic-bar" data-tone={tone}>
+      <OutcomeSign tone={tone} />
       <div className="topic-text">
         {incident}
-        <OutcomeSentence outcome={outcome} />
+        {question === undefined ? null : (
+          <p className="topic-question" lang="en">
+            {question}
+          </p>
+        )}
+        <OutcomeSentence outcome={outcome} isUnseen={question !== undefined} />
       </div>
       {controls}
       <button
@@ -78,10 +92,14 @@ export function OutcomeText({ outcome }: Pick<TopicProps, "outcome">): ReactNode
   );
 }
 
-function OutcomeSentence({ outcome }: Pick<TopicProps, "outcome">): ReactNode {
+/** `isUnseen` keeps it for screen readers only, whose users cannot read the state from the picture. */
+function OutcomeSentence({
+  outcome,
+  isUnseen = false,
+}: Pick<TopicProps, "outcome"> & { readonly isUnseen?: boolean }): ReactNode {
   return (
     <>
-      <p className="topic-outcome" lang={outcome.language}>
+      <p className={isUnseen ? "topic-outcome visually-hidden" : "topic-outcome"} lang={outcome.language}>
         {outcome.text}
       </p>
       {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}

@@ -135,7 +135,10 @@ export function createSession(options: SessionOptions): Session {
     async openRun(run) {
       follower.writeFirst();
       const fresh = addressOfFreshRun(currentAddress(options), run);
-      await show(run.scenario === undefined ? fresh : { ...fresh, lens: firstPageOf(run.scenario) });
+      if (run.scenario === undefined) return void (await show(fresh));
+      const opening = show({ ...fresh, lens: firstPageOf(run.scenario) });
+      uiStore.setState({ isFresh: true });
+      await opening;
     },
     setFeatures: async (features) =>
       (await loadCode(() => import("./set-features.ts"))).setFeatures(options, features, {
@@ -181,7 +184,7 @@ function openersOf(options: SessionOptions) {
   };
   // Only a link to the course or the Playground opens a run behind it.
   const show: typeof open = ({ playground: _left, ...address }, ...request) => {
-    uiStore.setState({ course: null });
+    uiStore.setState({ course: null, isFresh: false });
     return open(address, ...request);
   };
   const openRunOfBar = async (refuse: () => void): Promise<void> => {
@@ -306,7 +309,7 @@ function addressOfFreshRun({ parameters, defects, viewParams, ...now }: Address,
  */
 function standing(
   address: Address,
-): Pick<UiState, "display" | "lesson" | "labs" | "course" | "playground" | "carried"> {
+): Pick<UiState, "display" | "lesson" | "labs" | "course" | "playground" | "carried" | "isFresh"> {
   const {
     display = WHOLE_PAGE,
     lesson = null,
@@ -315,7 +318,7 @@ function standing(
     playground = null,
     carried = NOTHING_CARRIED,
   } = address;
-  return { display, lesson, labs, course, playground, carried };
+  return { display, lesson, labs, course, playground, carried, isFresh: !address.atUs };
 }
 
 /** The features of a user's code are not known before it has run, so its page stays. */

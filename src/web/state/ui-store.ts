@@ -78,6 +78,8 @@ export interface UiState {
   readonly inspectorOpen: boolean;
   readonly inspectorWidth: number;
   readonly narrationOpen: boolean;
+  /** The run was opened at its start, from the gallery or a link, and none of its topic's controls has been used. */
+  readonly isFresh: boolean;
   readonly helpOpen: boolean;
   readonly paletteOpen: boolean;
   /** The popover that a menu or Search has opened. */
@@ -136,6 +138,7 @@ export const INITIAL_UI: UiState = {
   inspectorOpen: true,
   inspectorWidth: INSPECTOR_WIDTH.initial,
   narrationOpen: false,
+  isFresh: false,
   helpOpen: false,
   paletteOpen: false,
   popover: null,

@@ -12,7 +12,15 @@ export const manifest = {
       chapter: "processes",
       summary:
         "One GenServer handles one call at a time. When calls arrive faster than that, its mailbox grows until callers time out.",
-      keywords: ["GenServer", "mailbox", "call timeout", "queueing", "throughput", "Little's law"],
+      keywords: [
+        "GenServer",
+        "mailbox",
+        "call timeout",
+        "queueing",
+        "throughput",
+        "Little's law",
+        "synchronous calls",
+      ],
       position: 80,
       defaultSpeed: 2,
       opensWith: "queues",
@@ -37,6 +45,7 @@ export const manifest = {
       chapter: "overload",
       summary:
         "Four servers under the same overload: one has an unbounded mailbox, two shed load and one applies backpressure to its producer.",
+      question: "What should a consumer do when messages arrive faster than it can handle them?",
       keywords: ["backpressure", "load shedding", "overload", "bounded queue", "GenStage", "demand"],
       position: 100,
       defaultSpeed: 1,
