@@ -65,7 +65,7 @@ export function primaryButton(page) {
  *
  * @param {import("playwright").Page} page
  */
-export async function outcomeText(page) {
+async function outcomeText(page) {
   return (
     (await page.locator(".topic-outcome, .story-cards, .headline:visible p").first().textContent()) ?? ""
   );
