@@ -13,6 +13,7 @@ import {
 import { useAnimationFrame } from "../widgets/use-animation-frame.ts";
 import { useContainerSize } from "../widgets/use-container-size.ts";
 import { useMedia } from "../widgets/use-media.ts";
+import { SCROLLING, SMALL_SCREEN, useLegibleSize } from "./legible-size.ts";
 import { type Draw, IsOffScreen, MotionContext } from "./motion.ts";
 import { Pace } from "./pace.ts";
 import "./picture.css";
@@ -84,16 +85,27 @@ export function Picture(props: PictureProps): ReactNode {
     return () => observer.disconnect();
   }, [isEmbedded]);
   const isFigure = widthPx !== null || isEmbedded;
+  const isOnPhone = useMedia(SMALL_SCREEN) && !isFigure && !props.isFluid;
+  // On a phone the container's height follows the layout, so the layout must not follow the height.
+  const room = box && isOnPhone ? naturalSize(box.width, wide, narrow) : box;
   const canvas =
-    box && (props.isFluid ? fluidCanvas(box, isFigure ? wide : box) : canvasFor(box, wide, narrow));
+    room && (props.isFluid ? fluidCanvas(room, isFigure ? wide : room) : canvasFor(room, wide, narrow));
+  const least = useLegibleSize(container, isOnPhone ? canvas : null);
   const style =
-    widthPx === null ? undefined : { flex: "none", aspectRatio: `${box?.width} / ${box?.height}` };
+    widthPx === null
+      ? { minHeight: least?.height }
+      : { flex: "none", aspectRatio: `${box?.width} / ${box?.height}` };
+  const scrolls = least !== null && box !== null && least.width > box.width;
   return (
     <figure className="picture" aria-label={label}>
-      <div className="picture-container" ref={container} style={style}>
+      <div className="picture-container" ref={container} style={style} {...(scrolls && SCROLLING)}>
         {canvas === null ? null : (
           // biome-ignore lint/a11y/noSvgWithoutTitle: the figure has the name and the caption; a title would be a tooltip everywhere.
-          <svg viewBox={`0 0 ${canvas.width} ${canvas.height}`} ref={keepSizeInPixels}>
+          <svg
+            viewBox={`0 0 ${canvas.width} ${canvas.height}`}
+            ref={keepSizeInPixels}
+            style={scrolls ? { minWidth: least.width } : undefined}
+          >
             <Moving {...{ playing, drawTimeUs }}>{props.children(canvas)}</Moving>
           </svg>
         )}

@@ -38,7 +38,7 @@ export function useShortcuts(): void {
 export const TYPING = "input, textarea, select, [contenteditable=true]";
 const PRESSABLE = "button, a[href], summary, [role=button], [role=menuitem], [role=option], [role=tab]";
 const USES_ARROWS =
-  "[role=slider], [role=separator], [role=tablist], [role=menu], [role=listbox], [role=radiogroup]";
+  "[role=slider], [role=separator], [role=tablist], [role=menu], [role=listbox], [role=radiogroup], [data-scrolls]";
 
 /** The page behind a popover is inert, and a menu takes letters as type-ahead. */
 const actsInPopover = ({ group }: Shortcut, target: Element): boolean =>
