@@ -6,6 +6,7 @@ import { afterEach, expect, test } from "vitest";
 import { loadScenario } from "../../catalog/load-scenario.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
+import { SUMMARIES } from "../../catalog/summaries.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import { defaultsOf, NEWEST_EDITION } from "../../engine/world/edition.ts";
@@ -104,6 +105,18 @@ test("every parameter that is not chosen with a file has a control that shows it
     }
     cleanup();
   }
+});
+
+test("the form begins with the scenario's main parameters, and folds all others but edition and seed", () => {
+  const withMain = SUMMARIES.filter(({ mainParameters }) => mainParameters !== undefined);
+  for (const { id, mainParameters } of withMain) {
+    const names = SCENARIOS.find((one) => one.id === id).parameters.map(({ name }) => name);
+    expect(names, id).toEqual(expect.arrayContaining([...mainParameters]));
+  }
+  const id = "hierarchical-consensus";
+  show(SCENARIOS.find((one) => one.id === id).parameters, {}, id);
+  const unfolded = [...document.querySelectorAll("form > .part-field > label")].map((one) => one.textContent);
+  expect(unfolded).toEqual(["Hierarchical: cluster size", "Nodes", "Agents per node", "Edition", "Seed"]);
 });
 
 const WITH_EDITIONS = SCENARIOS.find(({ id }) => id === "platform").parameters.filter(({ name }) =>

@@ -1,7 +1,7 @@
 /** The parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
 
 import { type ReactNode, useState } from "react";
-import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
+import { SUMMARIES } from "../../catalog/summaries.ts";
 import {
   defaultOf,
   defaultsOf,
@@ -40,17 +40,19 @@ export function ParametersPopover(overlay: OverlayProps): ReactNode {
 function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const session = useSession();
   const allSpecs = useRun((run) => run.parameterSpecs) ?? [];
-  // The edition comes first, because it sets the defaults of the others.
-  const specs = allSpecs
-    .filter((spec) => !isChosenElsewhere(spec))
-    .toSorted((a, b) => Number(b.isEdition === true) - Number(a.isEdition === true));
+  const scenario = useRun((run) => run.scenario);
   const values = useRun((run) => run.parameters) ?? {};
+  // A user's file may build on a listed scenario, whose id it then has.
+  const main = codeIn(values) ? undefined : SUMMARIES.find(({ id }) => id === scenario)?.mainParameters;
+  const specs = arranged(
+    allSpecs.filter((spec) => !isChosenElsewhere(spec)),
+    main,
+  );
   const seed = useRun((run) => run.seed) ?? 0;
   const isSeedHidden = useIsSeedHidden();
   const [resets, setResets] = useState(0);
   // The edition that is chosen in the form and not yet applied.
   const [chosen, setChosen] = useState<Parameters>({});
-  const scenario = useRun((run) => run.scenario);
   const preset = presetOf(scenario, allSpecs, values);
   const overrides = overridesAfter(allSpecs, values, chosen);
   const shown = { ...defaultsOf(allSpecs, overrides), ...overrides };
@@ -97,6 +99,24 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   );
 }
 
+/** The scenario's main parameters, then the edition. If the scenario names main ones, all others are folded away. */
+function arranged(
+  specs: readonly ParameterSpec[],
+  main: readonly string[] | undefined,
+): readonly ParameterSpec[] {
+  const edition = specs.filter(({ isEdition }) => isEdition);
+  const others = specs.filter(({ name, isEdition }) => !isEdition && !main?.includes(name));
+  if (main === undefined) return [...others, ...edition];
+  const first = main.flatMap((name) => specs.filter((spec) => spec.name === name));
+  const loose = others.filter(({ group }) => group === undefined);
+  return [
+    ...first.map(({ group: _, ...spec }) => spec),
+    ...edition,
+    ...loose.map((spec) => ({ ...spec, group: "More parameters" })),
+    ...others.filter((spec) => !loose.includes(spec)),
+  ];
+}
+
 /** Files are chosen on the scenario's own page, and features in their own control. */
 function isChosenElsewhere(spec: ParameterSpec): boolean {
   return belongsToFile(spec) || spec.name === WITH_PARAMETER;
@@ -107,7 +127,7 @@ function isChosenElsewhere(spec: ParameterSpec): boolean {
  * other code or data, because a preset is chosen for the scenario's own.
  */
 function presetOf(scenario: string | null, specs: readonly ParameterSpec[], values: Parameters): Parameters {
-  const preset = SCENARIO_OUTLINES.find(({ id }) => id === scenario)?.preset ?? {};
+  const preset = SUMMARIES.find(({ id }) => id === scenario)?.preset ?? {};
   const defaults = { ...defaultsOf(specs, values), ...preset };
   const hasOtherFile = specs.some(({ name, file }) => file !== undefined && values[name] !== defaults[name]);
   if (hasOtherFile || codeIn(values) !== undefined) return {};
