@@ -94,7 +94,13 @@ test("Search has every entry of every menu, and opens the popovers that Tools op
   for (const menu of ["Tools", "Share"]) {
     await page.getByRole("banner").getByRole("button", { name: menu }).click();
     await expect(page.getByRole("menuitem").first()).toBeVisible();
-    titles.push(...(await page.locator(".menu-item-title").allTextContents()));
+    const entries = page.locator(".menu-item-title", { hasNotText: "Export…" });
+    titles.push(...(await entries.allTextContents()));
+    if (menu === "Share") {
+      await page.getByRole("menuitem", { name: /^Export…/ }).click();
+      await expect(page.getByRole("menuitem", { name: /^Journal/ })).toBeVisible();
+      titles.push(...(await entries.allTextContents()));
+    }
     await page.keyboard.press("Escape");
     await expect(page.getByRole("menu")).toHaveCount(0);
   }

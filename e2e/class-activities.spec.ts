@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { chooseFromMenu } from "./frame.ts";
+import { chooseExport } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { joinClass, openPhone, type RunningRelay, startClass, startRelay } from "./live-class.ts";
 import { openPage, waitForRun } from "./page.ts";
@@ -99,7 +99,7 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   // The address gets the moment a little after the pause.
   await expect(page).toHaveURL(new RegExp(`[?&]t=${nowUs / 1e6}(&|$)`));
   const download = page.waitForEvent("download");
-  await chooseFromMenu(page, "Share", /^Journal/);
+  await chooseExport(page, /^Journal/);
   const path = info.outputPath("journal.json");
   await (await download).saveAs(path);
   const journal = readFileSync(path, "utf8");

@@ -69,9 +69,9 @@ test("the pictures share their column, a pane is enlarged by keys, and small nod
   }
 
   await button("Share").click();
-  await expect(page.getByRole("menuitem", { name: /^Journal/ })).toBeVisible();
+  await expect(page.getByRole("menuitem", { name: /^Copy link/ })).toBeVisible();
   await expect(page.getByRole("menuitem", { name: /OTLP/ })).toHaveCount(0);
-  await page.getByRole("menuitem", { name: /^Traces and metrics/ }).press("Enter");
+  await page.getByRole("menuitem", { name: /^Export…/ }).press("Enter");
   await expect(page.getByRole("menuitem", { name: /^Traces, OTLP/ })).toBeVisible();
   await page.keyboard.press("Escape");
 

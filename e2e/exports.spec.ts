@@ -6,7 +6,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import Papa from "papaparse";
 import { type Download, expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { chooseFromMenu } from "./frame.ts";
+import { chooseExport } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { openPage } from "./page.ts";
 import { test } from "./test.ts";
@@ -14,10 +14,10 @@ import { openPaused, seek } from "./virtual-time.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
-/** Chooses a Share menu entry and saves the download. */
+/** Chooses a format and saves the download. */
 async function exportFrom(page: Page, entry: RegExp, path: string): Promise<Download> {
   const download = page.waitForEvent("download");
-  await chooseFromMenu(page, "Share", entry);
+  await chooseExport(page, entry);
   const file = await download;
   await file.saveAs(path);
   await expect(page.getByRole("menu")).toHaveCount(0);
@@ -112,11 +112,14 @@ test("the export menu is reachable by keyboard and closes with Escape", async ({
   await button.focus();
   await page.keyboard.press("Enter");
   await expect(page.getByRole("menuitem", { name: "Copy link" })).toBeFocused();
-  await page.keyboard.press("j");
+  await page.keyboard.press("e");
+  await page.keyboard.press("Enter");
   await expect(page.getByRole("menuitem", { name: /^Journal/ })).toBeFocused();
   await page.keyboard.press("Escape");
   await expect(page.getByRole("menuitem", { name: /^Journal/ })).toHaveCount(0);
   await expect(button).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("menuitem", { name: "Copy link" })).toBeFocused();
 });
 
 test("the command line names the formats when one is wrong, and documents them", () => {

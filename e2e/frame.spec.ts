@@ -62,12 +62,10 @@ test("a panel opened from a menu by keyboard takes the focus and gives it back; 
   await openPaused(page, "#/run/supervision-basics?t=1");
   const tools = page.getByRole("button", { name: "Tools", exact: true });
   await tools.press("ArrowDown");
-  await expect(page.getByRole("menuitem", { name: "Inject fault" })).toBeFocused();
+  await expect(page.getByRole("menuitem", { name: /^Teach/ })).toBeFocused();
   await page.keyboard.press("End");
-  for (const name of ["Help and keyboard", "Manual"]) {
-    await expect(page.getByRole("menuitem", { name })).toBeFocused();
-    await page.keyboard.press("ArrowUp");
-  }
+  await expect(page.getByRole("menuitem", { name: /^Narration/ })).toBeFocused();
+  await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("complementary", { name: "Teach" })).toBeFocused();
   await page.keyboard.press("Tab");

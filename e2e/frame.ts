@@ -15,6 +15,12 @@ export async function chooseFromMenu(
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
+/** Chooses one of the formats behind Share → Export…. */
+export async function chooseExport(page: Page, format: RegExp): Promise<void> {
+  await chooseFromMenu(page, "Share", /^Export…/);
+  await page.getByRole("menuitem", { name: format }).click();
+}
+
 /** Follows a link of the course's first page. It needs a wide window. */
 export async function chooseFromCourse(page: Page, link: string): Promise<void> {
   await page.getByRole("banner").getByRole("button", { name: "Course" }).click();
@@ -48,4 +54,12 @@ export async function runUntil(page: Page, seconds: string): Promise<void> {
   await details.getByRole("textbox", { name: "Run until" }).fill(seconds);
   await page.keyboard.press("Enter");
   await closePopover(details);
+}
+
+/** Opens the narration's history, which a topic does not show by itself, finds a sentence in it, and closes it. */
+export async function expectNarrated(page: Page, text: string | RegExp): Promise<void> {
+  await openTool(page, "Narration");
+  const narration = page.getByRole("region", { name: "Narration" });
+  await expect(narration.getByRole("list")).toContainText(text);
+  await narration.getByRole("button", { name: "History" }).click();
 }

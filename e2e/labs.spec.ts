@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
 import { journalOfFailure } from "../src/teaching/labs/host/lab-files.ts";
 import { axeFindings } from "./axe.ts";
-import { chooseFromCourse, chooseFromMenu } from "./frame.ts";
+import { chooseExport, chooseFromCourse } from "./frame.ts";
 import { openPage, readRun, waitForRun, withoutTypeChecker } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
 import { freshTest, test } from "./test.ts";
@@ -116,7 +116,7 @@ test("a failing run's link and journal open for someone else, after approval", a
   await page.getByRole("checkbox", { name: "increment" }).uncheck();
   await expect(increments).toHaveCount(0);
   const download = page.waitForEvent("download");
-  await chooseFromMenu(page, "Share", /^Journal/);
+  await chooseExport(page, /^Journal/);
   const journal = readFileSync(await (await download).path(), "utf8");
 
   const other = await (await browser.newContext()).newPage();

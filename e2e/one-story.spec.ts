@@ -3,7 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { expect } from "playwright/test";
 import { NEWEST_EDITION } from "../src/engine/world/edition.ts";
-import { chooseFromMenu } from "./frame.ts";
+import { chooseExport, chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
@@ -26,7 +26,7 @@ test(
     await page.getByRole("button", { name: "Kill the leader" }).click();
     expect((await seek(page, 2.5)).outcome?.pending).toBe(false);
     const download = page.waitForEvent("download");
-    await chooseFromMenu(page, "Share", /^Journal/);
+    await chooseExport(page, /^Journal/);
     const path = info.outputPath("journal.json");
     await (await download).saveAs(path);
     const report = headless("run", "--input", path);

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
-import { chooseFromMenu } from "./frame.ts";
+import { chooseExport, chooseFromMenu } from "./frame.ts";
 import { goTo, inPage, readRun, waitForRun, withoutTypeChecker } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, holdRuns, openPaused, seek } from "./virtual-time.ts";
@@ -59,10 +59,7 @@ test("a crash lowers the traders' sum, which a rewind, a link and a journal show
   );
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
   const save = async (entry: RegExp): Promise<string> => {
-    const [download] = await Promise.all([
-      page.waitForEvent("download"),
-      chooseFromMenu(page, "Share", entry),
-    ]);
+    const [download] = await Promise.all([page.waitForEvent("download"), chooseExport(page, entry)]);
     return download.path();
   };
   expect(readFileSync(await save(/^Your agents, CSV/), "utf8")).toMatch(

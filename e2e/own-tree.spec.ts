@@ -3,7 +3,7 @@
 import { expect } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
-import { chooseFromMenu } from "./frame.ts";
+import { chooseExport } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { openDetails } from "./page.ts";
 import { test } from "./test.ts";
@@ -55,7 +55,7 @@ test("pasted code becomes a tree that can be edited, crashed and shared", async 
   await expect(other.getByRole("group", { name: /JOBS/ })).toHaveCount(0);
 
   const download = page.waitForEvent("download");
-  await chooseFromMenu(page, "Share", /^Journal/);
+  await chooseExport(page, /^Journal/);
   const path = info.outputPath("journal.json");
   await (await download).saveAs(path);
   expect(headless("run", "--input", path)["hashMatchesJournal"]).toBe(true);

@@ -46,6 +46,7 @@ test("a drawn digit is recognised, a bad model is rolled back, and the model is 
   expect(await axeFindings(page)).toEqual([]);
 
   await page.getByRole("button", { name: "Share" }).click();
+  await page.getByRole("menuitem", { name: /^Export…/ }).click();
   const download = page.waitForEvent("download");
   await page.getByRole("menuitem", { name: /^Model, MLflow/ }).click();
   const files = unzipSync(readFileSync(await (await download).path()));

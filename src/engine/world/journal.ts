@@ -116,7 +116,7 @@ export function parseJournal(
   const json = parseJson(text.replace(/^\uFEFF/, ""));
   if (!json.ok)
     return err(
-      `this is not a journal: the file is not JSON (${json.error}). Export one with Share → Journal`,
+      `this is not a journal: the file is not JSON (${json.error}). Export one with Share → Export… → Journal`,
     );
   const { value } = json;
   if (typeof value !== "object" || value === null) return err("this is not a journal: expected an object");

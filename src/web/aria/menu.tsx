@@ -20,17 +20,27 @@ export interface MenuEntry {
 export interface MenuGroup {
   readonly title: string;
   readonly entries: readonly MenuEntry[];
-  /** The entries from this place on are shown only on request, by an entry with this title and description. */
-  readonly fold?: Pick<MenuEntry, "title" | "description"> & { readonly from: number };
+  /** A last entry, which replaces the menu's entries by those of its own groups. */
+  readonly submenu?: Submenu;
+}
+
+interface Submenu extends Pick<MenuEntry, "title" | "description"> {
+  readonly groups: readonly MenuGroup[];
 }
 
 interface MenuProps extends OverlayProps {
   readonly placement?: "bottom start" | "bottom end" | "top end";
   /** A single group is shown without its title. */
   readonly groups: readonly MenuGroup[];
+  /** Each description stands beside its title where there is room, so that a long menu fits a low window. */
+  readonly isDense?: boolean;
 }
 
-export function Menu({ label, groups, placement = "bottom end", ...overlay }: MenuProps): ReactNode {
+export function Menu(props: MenuProps): ReactNode {
+  const { label, groups: outer, isDense, placement = "bottom end", ...overlay } = props;
+  const [opened, setOpened] = useState<string | null>(null);
+  if (!overlay.isOpen && opened !== null) setOpened(null);
+  const groups = outer.find(({ submenu }) => submenu?.title === opened)?.submenu?.groups ?? outer;
   useCloseOnBack(() => overlay.onOpenChange(false), overlay.isOpen);
   const choose = (entry: MenuEntry): void => {
     // A panel that the entry opens gives the focus back to where it was, which must be the button and not the menu.
@@ -38,18 +48,13 @@ export function Menu({ label, groups, placement = "bottom end", ...overlay }: Me
     overlay.triggerRef.current?.focus();
     entry.run();
   };
-  const [isUnfolded, setUnfolded] = useState(false);
   const item = (entry: MenuEntry): ReactNode => (
     <Item key={entry.title} entry={entry} onAction={() => choose(entry)} />
   );
-  const items = ({ entries, fold }: MenuGroup): ReactNode =>
-    fold === undefined
-      ? entries.map(item)
-      : [
-          ...entries.slice(0, fold.from).map(item),
-          <Item key={fold.title} entry={fold} onAction={() => setUnfolded(!isUnfolded)} />,
-          ...(isUnfolded ? entries.slice(fold.from).map(item) : []),
-        ];
+  const items = ({ entries, submenu }: MenuGroup): ReactNode => [
+    ...entries.map(item),
+    submenu && <Item key={submenu.title} entry={submenu} onAction={() => setOpened(submenu.title)} />,
+  ];
   return (
     <Popover
       {...overlay}
@@ -60,7 +65,14 @@ export function Menu({ label, groups, placement = "bottom end", ...overlay }: Me
       containerPadding={8}
       onFocusWithin={focusEntry}
     >
-      <AriaMenu aria-label={label} className="popover-body menu" autoFocus="first" shouldFocusWrap={true}>
+      <AriaMenu
+        key={opened}
+        aria-label={opened ?? label}
+        data-dense={isDense}
+        className="popover-body menu"
+        autoFocus="first"
+        shouldFocusWrap={true}
+      >
         {groups.length === 1
           ? groups.flatMap(items)
           : groups.map((group) => (

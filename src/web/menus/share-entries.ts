@@ -4,7 +4,6 @@ import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/
 import { OF_FEATURES } from "../../catalog/export-formats.ts";
 import { hasOwnTeam } from "../../catalog/folders.ts";
 import { loadCode } from "../../host/load-code.ts";
-import { isSessionRun } from "../../host/session-file.ts";
 import { afterPaint } from "../app/after-paint.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { EMBED_ENTRY, FIGURE_FILES, type FigureFileKind } from "../figure-export/entries.ts";
@@ -36,10 +35,6 @@ const SAVED_WORK: MenuEntry = {
   ],
   run: openSavedWork,
 };
-
-/** The Playground folds the formats after the journal and the replay page. */
-const DATA_EXPORTS = { title: "Traces and metrics…", description: "Shows the formats for other tools" };
-const DATA_FORMAT_COUNT = EXPORT_FORMATS.length - 1 - EXPORT_FORMATS.findIndex(({ id }) => id === "html");
 
 /** The run behind the course is not what the reader means to share. Each figure has a menu of its own. */
 function courseGroup(place: CoursePlace): MenuGroup {
@@ -80,9 +75,6 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
     saving(title, opensIn, () => saveRun(session, id));
   const exports = [
     ...OF_FEATURES.filter(({ isOfOwnTeam }) => isOfOwnTeam && hasOwnTeam(run)).map(exporting),
-    saving("Printable summary", "One page with image, interventions, outcome, link and QR code", () =>
-      print(session),
-    ),
     ...EXPORT_FORMATS.map(exporting),
   ];
   return [
@@ -95,9 +87,22 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
           isDisabled,
           run: () => copyLink(session, uiStore),
         },
+        saving("Printable summary", "One page with image, interventions, outcome, link and QR code", () =>
+          print(session),
+        ),
         { title: "Open a journal file", description: "Replays an exported run", run: chooseJournalFile },
         SAVED_WORK,
       ],
+      submenu: {
+        title: "Export…",
+        description: `The journal, ${trainsModel ? "the trained model, " : ""}traces and metrics, as files`,
+        groups: [
+          ...(trainsModel
+            ? [{ title: "Export the trained model", entries: modelFormats.map(exporting) }]
+            : []),
+          { title: "Export the run so far", entries: exports },
+        ],
+      },
     },
     {
       title: "Use this figure",
@@ -108,14 +113,6 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
           keywords,
         })),
       ],
-    },
-    ...(trainsModel ? [{ title: "Export the trained model", entries: modelFormats.map(exporting) }] : []),
-    {
-      title: "Export the run so far",
-      entries: exports,
-      ...(isSessionRun(run?.parameters) && {
-        fold: { ...DATA_EXPORTS, from: exports.length - DATA_FORMAT_COUNT },
-      }),
     },
   ];
 }

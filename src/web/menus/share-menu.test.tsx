@@ -30,7 +30,7 @@ afterEach(() => {
   uiStore.setState(INITIAL_UI, true);
 });
 
-async function open(session: Session): Promise<void> {
+async function openShare(session: Session): Promise<void> {
   runStore.setState({ assigns: { run: runFixture() } });
   render(
     <SessionProvider session={session}>
@@ -40,16 +40,28 @@ async function open(session: Session): Promise<void> {
     </SessionProvider>,
   );
   fireEvent.click(screen.getByRole("button", { name: "Share" }));
+  await screen.findByRole("menuitem", { name: /^Copy link/ });
+}
+
+async function openFormats(): Promise<void> {
+  fireEvent.click(screen.getByRole("menuitem", { name: /^Export…/ }));
   await screen.findByRole("menuitem", { name: /^Journal/ });
 }
 
+async function open(session: Session): Promise<void> {
+  await openShare(session);
+  await openFormats();
+}
+
 describe("the Share menu", () => {
-  test("offers every format with the programs that open it, and the files of a figure", async () => {
-    await open(recordingSession().subject);
+  test("offers the files of a figure, and behind one entry every format with the programs that open it", async () => {
+    await openShare(recordingSession().subject);
+    for (const name of [/^Printable/, /^Embed/, /^SVG/, /^PNG/, /^Steps for slides/, /^Video/])
+      expect(screen.getByRole("menuitem", { name })).toBeDefined();
+    expect(screen.queryByRole("menuitem", { name: /^Journal/ })).toBeNull();
+    await openFormats();
     for (const { title, opensIn } of EXPORT_FORMATS)
       expect(screen.getByRole("menuitem", { name: `${title} ${opensIn}` })).toBeDefined();
-    for (const name of [/^Embed/, /^SVG/, /^PNG/, /^Steps for slides/, /^Video/])
-      expect(screen.getByRole("menuitem", { name })).toBeDefined();
   });
 
   test("saves the file, says its name, closes, and gives the focus back to its button", async () => {

@@ -18,11 +18,11 @@ function useToolGroups(): readonly MenuGroup[] {
 }
 
 export function ToolsMenu(overlay: OverlayProps): ReactNode {
-  return <Menu {...overlay} groups={[...useToolGroups(), TEACH]} />;
+  return <Menu {...overlay} isDense groups={[TEACH, ...useToolGroups()]} />;
 }
 
 export function ShareMenu(overlay: OverlayProps): ReactNode {
-  return <Menu {...overlay} groups={shareGroups(useSession())} />;
+  return <Menu {...overlay} isDense groups={shareGroups(useSession())} />;
 }
 
 export function AllToolsMenu(overlay: OverlayProps): ReactNode {

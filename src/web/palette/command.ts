@@ -247,17 +247,17 @@ function thingCommands({ runStore }: CommandContext): readonly Command[] {
 /** An entry with a key is listed as that shortcut. */
 function menuCommands({ session }: CommandContext): readonly Command[] {
   const gallery = { title: "Scenario", entries: galleryEntries() };
-  return [gallery, ...toolGroups(session), COURSE, ...shareGroups(session)].flatMap(
-    ({ title: group, entries }) =>
-      entries
-        .filter(({ shortcut, isDisabled }) => shortcut === undefined && isDisabled !== true)
-        .map(({ title, ...entry }) => ({
-          ...entry,
-          id: `menu ${group} ${title}`,
-          group: group.startsWith("Export") ? "Export" : group,
-          text: title,
-          bias: group === COURSE.title ? 3 : 0,
-        })),
+  const share = shareGroups(session).flatMap((group) => [group, ...(group.submenu?.groups ?? [])]);
+  return [gallery, ...toolGroups(session), COURSE, ...share].flatMap(({ title: group, entries }) =>
+    entries
+      .filter(({ shortcut, isDisabled }) => shortcut === undefined && isDisabled !== true)
+      .map(({ title, ...entry }) => ({
+        ...entry,
+        id: `menu ${group} ${title}`,
+        group: group.startsWith("Export") ? "Export" : group,
+        text: title,
+        bias: group === COURSE.title ? 3 : 0,
+      })),
   );
 }
 

@@ -80,7 +80,10 @@ export const RECIPES = {
   "your-tree.png": { scenario: "own-tree" },
   "formats.png": {
     link: "#/run/learning-cluster?t=1",
-    act: (page) => openMenu(page, "Share"),
+    async act(page) {
+      await openMenu(page, "Share");
+      await page.getByRole("menuitem", { name: /^Export…/ }).click();
+    },
     show: "role=menu",
     width: 1280,
     heightMax: 660,

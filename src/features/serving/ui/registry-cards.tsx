@@ -45,7 +45,7 @@ export function RegistryCards({ assigns: { offers, versions } }: Pick<ServingPro
       )}
       <Card
         title="Model registry"
-        hint="Replicated through Raft. The Share menu exports the stable version as ONNX or MLflow."
+        hint="Replicated through Raft. Share → Export… saves the stable version as ONNX or MLflow."
       >
         <Table
           label="Model versions"
