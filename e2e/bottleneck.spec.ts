@@ -2,6 +2,7 @@
 
 import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { expectNarrated } from "./frame.ts";
 import { openDetails, openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 
@@ -9,9 +10,7 @@ test("the queue grows before anybody complains", async ({ page }) => {
   await openPage(page, "#/run/bottleneck?seed=42&t=31");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 31_000_000 && !playing);
   await expect(page.locator(".topic-outcome")).toContainText(/its mailbox holds 3.1\d\d calls/);
-  await expect(page.getByRole("region", { name: "Narration" })).toContainText(
-    /First call to counter timed out after 5\ss/,
-  );
+  await expectNarrated(page, /First call to counter timed out after 5\ss/);
   expect(await axeFindings(page)).toEqual([]);
   // The server's row opens it in the inspector.
   await openDetails(page, "Servers and charts");

@@ -51,9 +51,9 @@ test("from the palette to the verdict, with looks that are counted", async ({ pa
   await expect(board(page).getByRole("heading", { name: "Correct: n5 is hung" })).toBeFocused();
   await expect(board(page)).toContainText("60 points");
   await expect(board(page)).toContainText("Your checks ruled out every other answer.");
-  await expect(page.getByLabel("Narration", { exact: true })).toBeVisible();
+  await expect(page.getByLabel("Pages")).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole("link", { name: "Next incident" }).press("Enter");
   await expect(board(page)).toContainText("Incident 8");
-  await expect(page.getByLabel("Narration", { exact: true })).toBeHidden();
+  await expect(page.getByLabel("Pages")).toBeHidden();
 });

@@ -2,7 +2,7 @@
 
 import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { runUntil } from "./frame.ts";
+import { expectNarrated, runUntil } from "./frame.ts";
 import { openDetails, openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 
@@ -19,8 +19,6 @@ test("the exchange is killed, and no order is lost", async ({ page }) => {
   await market.getByRole("button", { name: "Kill the exchange" }).click();
   await runUntil(page, "8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
-  await expect(page.getByRole("region", { name: "Narration" })).toContainText(
-    /A new matching engine took over: \d+ orders resting/,
-  );
+  await expectNarrated(page, /A new matching engine took over: \d+ orders resting/);
   await expect(page).toHaveURL(/set_strategy.*kill_process/);
 });

@@ -2,7 +2,7 @@
 
 import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { runUntil } from "./frame.ts";
+import { expectNarrated, runUntil } from "./frame.ts";
 import { openDetails, openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 
@@ -17,9 +17,7 @@ test("the rule is changed and an agent lies while the market goes on", async ({ 
 
   await market.getByRole("combobox", { name: "Rule" }).selectOption("Equal share");
   await market.getByRole("combobox", { name: "Bid strategy of agent_1" }).selectOption("20");
-  await expect(page.getByRole("region", { name: "Narration" })).toContainText(
-    /agent_1 now shades its bids by 20%/,
-  );
+  await expectNarrated(page, /agent_1 now shades its bids by 20%/);
   await runUntil(page, "8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
   await expect(market).toContainText("Round 7: 100 of 100 units allocated free of charge.");
