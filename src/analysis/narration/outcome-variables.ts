@@ -8,7 +8,6 @@ import { nodeName } from "../../engine/base/index.ts";
 import { type DomainEvent, type EventWith, isNamed } from "../../engine/world/domain-log.ts";
 import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
-import { readInterestVote } from "../../platform/cluster/index.ts";
 import { reachedFrom, readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
 import {
   findProposal,
@@ -21,7 +20,6 @@ import {
 import { REFUSALS_KEPT } from "../run/input-effects.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { VariableNames } from "../tuning/variable-wording.ts";
-import { countedBallots } from "../tuning/vote-wording.ts";
 import { numberOf, reasonOf, settingsIn, spanText, textOf } from "./facts.ts";
 import { final, type OutcomeText, waiting } from "./outcome-text.ts";
 import { answersTo, holderOf, isDelivered, replicatedProposal } from "./request-tracking.ts";
@@ -74,7 +72,7 @@ export function proposed(
   }
   if (isAccepted(decided) && own.some((event) => numberOf(event as EventWith<"electors">, "electors") === 0))
     return final(say("set_without_vote", { settings: agreed, after }), "good");
-  const counted = countedBallots(readInterestVote(world.nodes, id));
+  const counted = world.scenario.countBallots?.(world.nodes, id);
   const accepts = String(counted?.accept ?? textOf(decided, "accepts"));
   const rejects = String(counted?.reject ?? textOf(decided, "rejects"));
   const state = stateText(textOf(decided, "state"), say);
