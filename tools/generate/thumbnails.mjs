@@ -1,35 +1,47 @@
-// `npm run thumbnails [-- ID …]`: regenerates the gallery's pictures in public/thumbnails/ from real runs of the built page.
+// `npm run thumbnails [-- [--url URL] ID …]`: regenerates the gallery's pictures in public/thumbnails/ from real runs of
+// the built page, or of one that is served at URL. The id `roadmap` is the card of the Roadmap page.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseArgs } from "node:util";
 import { findBrowser, launchArguments } from "../browser.mjs";
 import { dist, ensureBuilt } from "../build/build.mjs";
 import { ensureInstalled } from "../install.mjs";
 import { root } from "../project.mjs";
 import { serve } from "../static-server.mjs";
-import { openGallery, pressPrimary } from "./topics.mjs";
+import { choose, openGallery, pressPrimary, skipAhead } from "./topics.mjs";
 
 const folder = join(root, "public/thumbnails");
 const WIDTH_PX = 440;
 
+const { values, positionals } = parseArgs({ options: { url: { type: "string" } }, allowPositionals: true });
 await ensureInstalled();
-await ensureBuilt();
+if (values.url === undefined) await ensureBuilt();
 mkdirSync(folder, { recursive: true });
 const { chromium } = await import("playwright");
-const server = await serve(dist, { port: 0 });
+const server = values.url === undefined ? await serve(dist, { port: 0 }) : undefined;
 const browser = await chromium.launch({ executablePath: await findBrowser(), args: launchArguments() });
 try {
   const page = await browser.newPage({ viewport: { width: 1200, height: 720 }, serviceWorkers: "block" });
-  const known = await openGallery(page, server.url);
-  const wanted = process.argv.length > 2 ? process.argv.slice(2) : known;
+  const known = [...(await openGallery(page, server?.url ?? values.url ?? "")), "roadmap"];
+  const wanted = positionals.length > 0 ? positionals : known;
   for (const id of wanted) {
     if (!known.includes(id)) throw new Error(`There is no scenario "${id}".`);
-    await pressPrimary(page, id);
+    await (id === "roadmap" ? openRoadmap(page) : pressPrimary(page, id));
     writeFileSync(join(folder, `${id}.webp`), await thumbnailOf(page));
     process.stdout.write(`${id}\n`);
   }
 } finally {
   await browser.close();
-  await server.close();
+  await server?.close();
+}
+
+/** @param {import("playwright").Page} page */
+async function openRoadmap(page) {
+  await choose(page, "platform");
+  await skipAhead(page, 1);
+  await page.getByRole("navigation").getByRole("button", { name: "Roadmap", exact: true }).click();
+  await page.getByText("Does not recover").first().waitFor({ timeout: 120_000 });
+  await page.mouse.move(0, 0);
 }
 
 /**
@@ -38,7 +50,7 @@ try {
  * @param {import("playwright").Page} page
  */
 async function thumbnailOf(page) {
-  const box = await page.locator("main .picture-container").first().boundingBox();
+  const box = await page.locator("main .picture-container, main .replay").first().boundingBox();
   if (box === null) throw new Error("The picture is not drawn.");
   const clip = { ...box, scale: WIDTH_PX / box.width };
   const devTools = await page.context().newCDPSession(page);

@@ -67,7 +67,8 @@ function scoreOf(
 }
 
 function otherPoints(title: readonly string[], word: string): number {
-  if (title.some((part) => part.includes(word))) return POINTS.insideTitle;
+  // A short word is inside many others by chance, as "RAG" is in "stragglers".
+  if (word.length > 3 && title.some((part) => part.includes(word))) return POINTS.insideTitle;
   return title
     .map((part) => part[0])
     .join("")

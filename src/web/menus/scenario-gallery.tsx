@@ -1,21 +1,17 @@
-/**
- * Everything there is to open: the entries of each chapter with their variants, and moments worth seeing, with a filter.
- * Newcomers are sent to the course.
- *
- * Invariant: a moment is an ordinary link: it opens through the address, and can be copied or opened in another tab.
- */
-import { type ReactNode, useEffect, useState } from "react";
+/** Everything there is to open: the entries of each chapter with their variants, and a filter. Newcomers are sent to the course. */
+import { type ReactNode, useState } from "react";
 import type { ScenarioEntry } from "../../analysis/catalog.ts";
 import { matching } from "../../analysis/search/match.ts";
 import { findScenarios, GALLERY, type GallerySection, LISTED, placeOf } from "../../catalog/gallery.ts";
+import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { CLUSTER_EXAMPLE, EXAMPLE_PROJECTS, isExampleProject } from "../../host/user-code.ts";
 import { openPalette } from "../palette/open-palette.ts";
 import { openPlayground } from "../shell/open-playground.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { writeCoursePlace } from "../state/course-place.ts";
-import { uiStore, useRun, useRunState } from "../state/hooks.ts";
-import { loadMomentLinks, type MomentLink } from "../state/moment-links.ts";
-import { addNotice } from "../state/ui-store.ts";
+import { uiStore, useRun } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
+import { setPage } from "../state/ui-store.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { counted } from "../widgets/words.ts";
@@ -23,12 +19,28 @@ import { SEARCHABLE_EXAMPLES } from "./example-projects.ts";
 import { isTemplate, openTemplate, TEMPLATES } from "./templates.ts";
 import "./scenario-gallery.css";
 
-const MOMENTS = "Moments worth seeing";
-const TABS = [...GALLERY, { title: MOMENTS, number: null }];
+/** A page of the platform that has a card of its own. */
+const ROADMAP = {
+  id: "roadmap",
+  group: "Page",
+  text: "Roadmap: before and after",
+  description: "The same crash on the platform, with and without its three design flaws.",
+  keywords: [
+    "roadmap",
+    "technical debt",
+    "architectural debt",
+    "phases",
+    "success criteria",
+    "feature flags",
+  ],
+};
+
+/** The first row of its chapter keeps the platform, its team and its votes. */
+const ROADMAP_PLACE = 3;
 
 /** The tab on which the open run can be seen. */
 function firstTab(current: string): string {
-  return (placeOf(current)?.section ?? GALLERY[0])?.title ?? MOMENTS;
+  return (placeOf(current)?.section ?? GALLERY[0])?.title ?? "";
 }
 
 type Choice = Pick<ScenarioEntry, "id" | "title" | "summary">;
@@ -43,10 +55,9 @@ function choiceOf({
 
 function findChoices(filter: string): readonly Choice[] {
   const examples = [...matching(SEARCHABLE_EXAMPLES, filter), ...matching(TEMPLATES, filter)].map(choiceOf);
+  const scenarios = [...findScenarios(filter), ...matching([ROADMAP], filter).map(choiceOf)];
   // Someone who asks for their own agents or service wants a template before any scenario that mentions them.
-  return /\bown\b/i.test(filter)
-    ? [...examples, ...findScenarios(filter)]
-    : [...findScenarios(filter), ...examples];
+  return /\bown\b/i.test(filter) ? [...examples, ...scenarios] : [...scenarios, ...examples];
 }
 
 function entriesIn({ id, entries }: GallerySection): EntriesProps["entries"] {
@@ -54,6 +65,8 @@ function entriesIn({ id, entries }: GallerySection): EntriesProps["entries"] {
     scenario,
     variants: variants.filter((variant) => LISTED.includes(variant)),
   }));
+  if (id === "agents")
+    return listed.toSpliced(ROADMAP_PLACE, 0, { scenario: choiceOf(ROADMAP), variants: [] });
   return id === "own" ? [...entriesOf(TEMPLATES.map(choiceOf)), ...listed] : listed;
 }
 
@@ -72,7 +85,9 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
   const section = GALLERY.find(({ title }) => title === shown);
   const open = (scenario: string): void => {
     close();
-    void (isTemplate(scenario) ? openTemplate(scenario) : session.openRun({ scenario }));
+    if (isTemplate(scenario)) void openTemplate(scenario);
+    else if (scenario === ROADMAP.id) void openRoadmap(session);
+    else void session.openRun({ scenario });
   };
   const choose = (title: string): void => {
     setTab(title);
@@ -118,15 +133,16 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
             <Button onPress={search}>Search the course and the manual</Button>
           </p>
         )}
-        {shown === MOMENTS ? (
-          <Moments close={close} />
-        ) : (
-          <Entries entries={section ? entriesIn(section) : entriesOf(found ?? [])} {...{ current, open }} />
-        )}
+        <Entries entries={section ? entriesIn(section) : entriesOf(found ?? [])} {...{ current, open }} />
       </section>
       <OwnElixir close={close} />
     </div>
   );
+}
+
+async function openRoadmap(session: Session): Promise<void> {
+  await session.openRun({ scenario: DEFAULT_SCENARIO.id });
+  setPage(uiStore, "roadmap");
 }
 
 function headingOf(tab: string, section: GallerySection | undefined): string {
@@ -152,7 +168,7 @@ function Tabs({
       <a href={writeCoursePlace({})} title="Opens the course" onClick={close}>
         Start here
       </a>
-      {TABS.map(({ title, number }) => (
+      {GALLERY.map(({ title, number }) => (
         <button
           key={title}
           ref={title === shown ? reveal : undefined}
@@ -220,48 +236,16 @@ function Entries({ entries, current, open }: EntriesProps): ReactNode {
                 <li key={variant.id}>
                   <button
                     type="button"
+                    title={variant.summary}
                     aria-current={variant.id === current}
                     onClick={() => open(variant.id)}
                   >
-                    {variant.title} <span className="scenario-summary">{variant.summary}</span>
+                    {variant.title}
                   </button>
                 </li>
               ))}
             </ul>
           )}
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-function Moments({ close }: { readonly close: () => void }): ReactNode {
-  const engineVersion = useRunState((state) => state.engineVersion);
-  const [links, setLinks] = useState<readonly MomentLink[]>([]);
-  useEffect(() => {
-    let isWanted = true;
-    void loadMomentLinks(engineVersion).then((loaded) => {
-      if (isWanted) setLinks(loaded);
-    });
-    return () => {
-      isWanted = false;
-    };
-  }, [engineVersion]);
-  return (
-    <ul className="scenario-list">
-      {links.map(({ id, title, story, hash }) => (
-        <li key={id}>
-          <a
-            className="scenario-choice"
-            href={hash}
-            onClick={() => {
-              close();
-              addNotice(uiStore, "info", story);
-            }}
-          >
-            <span className="scenario-name">{title}</span>
-            <span className="scenario-summary">{story}</span>
-          </a>
         </li>
       ))}
     </ul>

@@ -204,21 +204,34 @@ describe("run", () => {
       "#/course/supervision",
     );
     const variants = within(screen.getByRole("list", { name: /^Variants of Supervision/ }));
-    fireEvent.click(variants.getByRole("button", { name: /^Supervision strategies/ }));
-    expect(calls).toEqual([["openRun", { scenario: "supervision-strategies" }]]);
+    fireEvent.click(variants.getByRole("button", { name: "Supervised and unsupervised processes" }));
+    expect(calls).toEqual([["openRun", { scenario: "who-noticed" }]]);
   });
 
   test("a variant leads to its entry and to the other variants", async () => {
-    const calls = show();
+    const calls = show({ scenario: "raft-basics" });
     fireEvent.click(screen.getByRole("button", { name: "Variants" }));
     const items = await screen.findAllByRole("menuitem");
     expect(items.map((item) => item.dataset.key)).toEqual([
-      "Multi-agent platform",
-      "Network partition during training",
+      "Raft under a network partition",
+      "Asymmetric partition",
+      "Flapping link",
+      "Garbage-collection pause of the leader",
+      "Torn writes and crash recovery",
       "Changing the batch size by consensus",
     ]);
     fireEvent.click(items[1]);
-    expect(calls).toEqual([["openRun", { scenario: "partition-3-2" }]]);
+    expect(calls).toEqual([["openRun", { scenario: "asymmetric-cut" }]]);
+  });
+
+  test("the gallery's chapters leave out a duplicate, which its filter finds", async () => {
+    show();
+    fireEvent.click(screen.getByRole("button", { name: "Scenario: Learning cluster" }));
+    fireEvent.click(await screen.findByRole("button", { name: "6 Raft" }));
+    expect(screen.getByRole("button", { name: "Changing the batch size by consensus" })).toBeDefined();
+    expect(screen.queryByRole("button", { name: /^Flapping link/ })).toBeNull();
+    fireEvent.change(screen.getByRole("searchbox"), { target: { value: "flapping" } });
+    expect(screen.getByRole("button", { name: /^Flapping link/ })).toBeDefined();
   });
 
   test("the gallery's filter opens its best match on Enter", async () => {

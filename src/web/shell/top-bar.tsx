@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
-import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
 import { openCourse } from "../state/open-course.ts";
 import { Icon } from "../widgets/icon.tsx";
@@ -67,13 +66,13 @@ export function TopBar(): ReactNode {
   );
 }
 
-/** The landing page has as few controls as it can, so there, as on a phone, the gallery offers the variants. */
+/** A phone has no room for it, and there the gallery offers the variants. */
 function VariantsButton(): ReactNode {
   const scenario = useRun((run) => run.scenario);
   // A user's file may build on a listed scenario, whose id it then has.
   const isOwn = useRunState((state) => state.code !== undefined);
   const outline = isOwn ? undefined : SCENARIO_OUTLINES.find(({ id }) => id === scenario);
-  return outline?.hasVariants && outline.id !== DEFAULT_SCENARIO.id ? (
+  return outline?.hasVariants ? (
     <PopoverButton label="Variants" overlay="variants" className="button button-quiet variants-button" isMenu>
       Variants
       <Icon name="chevronDown" size={14} />
