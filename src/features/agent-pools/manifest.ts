@@ -18,6 +18,7 @@ export const manifest = {
       chapter: "overload",
       summary:
         "Training and evaluation jobs arrive in waves. Pools of agents grow and shrink, and the agents choose how to balance the load.",
+      question: "When many more jobs arrive, do the pools add agents fast enough?",
       keywords: ["agent pool", "quota", "restart policy", "capability", "orchestration"],
       position: 16,
       mainParameters: ["strategy", "poolSize", "jobsPerSecond"],

@@ -19,6 +19,7 @@ export const manifest = {
       variantOf: "federated",
       summary:
         "Agents with little memory, bandwidth and battery train offline, and catch up when their link returns.",
+      question: "What does a device do, and what does it miss, when it loses its link to the cloud?",
       keywords: ["edge computing", "IoT", "offline", "battery"],
       position: 94,
       mainParameters: ["bandwidthKbps", "batteryMillijoules", "outages"],

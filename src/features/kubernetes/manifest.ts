@@ -19,6 +19,7 @@ export const manifest = {
       chapter: "raft",
       summary:
         "The platform runs as a StatefulSet. Does its Raft quorum survive a rolling update or a drain?",
+      question: "Does a cluster keep its majority while Kubernetes replaces its pods one by one?",
       keywords: ["k8s", "readiness probe", "PodDisruptionBudget", "autoscaling"],
       position: 92,
       mainParameters: ["readinessProbe", "disruptionBudget", "maxUnavailable"],

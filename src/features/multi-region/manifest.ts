@@ -17,6 +17,7 @@ export const manifest = {
       title: "Multi-region deployment",
       chapter: "replication",
       summary: "Place the platform in zones and regions, and compare commit latency, availability and cost.",
+      question: "Can a client still write when a whole region of the cloud goes down?",
       keywords: ["availability zone", "outage", "serverless", "cold start"],
       position: 93,
       mainParameters: ["placement", "clientRegion", "onDemandAgents"],

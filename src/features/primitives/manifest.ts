@@ -19,6 +19,7 @@ export const manifest = {
       onlyIn: "variants-menu",
       summary:
         "Agents average their weights at a barrier, publish under a fenced lock and share a compute budget. Break each and see why it is there.",
+      question: "Can an agent that stalls while it holds the lock overwrite a newer model?",
       keywords: ["fencing token", "escrow", "CRDT", "straggler", "causality", "coordination primitives"],
       position: 18,
       defaultSpeed: 1,

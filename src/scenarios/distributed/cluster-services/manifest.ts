@@ -13,6 +13,7 @@ export const manifest = {
       chapter: "time",
       summary:
         "Nodes detect failures, elect a leader and reassign jobs. A node that is only cut off looks like a dead one.",
+      question: "What happens to the jobs of a node that the others can no longer hear?",
       keywords: [
         "failure detector",
         "gossip",
@@ -36,6 +37,7 @@ export const manifest = {
       variantOf: "cluster-services",
       summary:
         "The highest-ranked live node leads. It takes over again after a crash, and a partition produces two leaders.",
+      question: "The highest-numbered node in reach leads. Who leads when the network splits?",
       keywords: ["bully algorithm", "leader election", "split brain"],
       position: 310,
       defaultSpeed: 0.5,
@@ -50,6 +52,7 @@ export const manifest = {
       chapter: "time",
       summary:
         "Five nodes meet at a barrier and share one store through a lock. Pause the holder until its lease has expired: does its late write get through?",
+      question: "Can a node that stalls while it holds a lock overwrite the work of the others?",
       keywords: ["distributed lock", "fencing token", "barrier", "lease", "mutual exclusion", "mutex"],
       position: 350,
       provides: ["press"],

@@ -12,6 +12,7 @@ export const manifest = {
       chapter: "time",
       summary:
         "Three nodes exchange messages stamped with their local time. Skew a clock and compare timestamp order with causal order.",
+      question: "If the nodes' clocks are wrong, can we still tell which event came first?",
       keywords: ["Lamport clock", "vector clock", "happens-before", "causality", "concurrent events"],
       position: 370,
       defaultSpeed: 0.05,

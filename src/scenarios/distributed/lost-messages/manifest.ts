@@ -12,6 +12,7 @@ export const manifest = {
       variantOf: "cluster-services",
       summary:
         "A shop repeats a call until the bank answers. Lose the first reply: how much does the customer pay?",
+      question: "A shop repeats its request if the bank's reply is lost. What does the customer pay?",
       keywords: ["remote procedure call", "duplicate request", "idempotency", "at-least-once"],
       position: 372,
       defaultSpeed: 0.1,
@@ -23,6 +24,7 @@ export const manifest = {
       variantOf: "last-seats",
       summary:
         "A node repeats its news until three others acknowledge it. Lose two messages and crash the sender: who knows the news?",
+      question: "n1 tells three nodes about a sale. Do they all learn of it if n1 crashes?",
       keywords: ["best-effort broadcast", "retransmission"],
       position: 374,
       defaultSpeed: 0.1,
@@ -34,6 +36,7 @@ export const manifest = {
       variantOf: "last-seats",
       summary:
         "A view service replaces a primary that is only cut off. Can the old primary still answer a read, or sell a seat?",
+      question: "Can a main server that was replaced without knowing it mislead a buyer?",
       keywords: ["view service", "passive replication"],
       position: 376,
       defaultSpeed: 0.1,

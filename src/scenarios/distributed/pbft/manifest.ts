@@ -11,7 +11,8 @@ export const manifest = {
       title: "Byzantine fault tolerance (PBFT)",
       chapter: "agents",
       summary:
-        "4 to 100 replicas agree on which trained model to promote while some of them lie. With one liar more than f, agreement breaks. For the platform under PBFT, use Search: “lying coordinator”.",
+        "4 to 100 replicas agree on which trained model to promote while some of them lie. With one liar more than f, agreement breaks.",
+      question: "Two of seven replicas lie, and the rest still agree. Can they survive a third liar?",
       keywords: ["PBFT", "Byzantine", "view change", "quorum", "3f + 1", "lying coordinator"],
       position: 12,
       defaultSpeed: 1,

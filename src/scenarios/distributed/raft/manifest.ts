@@ -12,6 +12,7 @@ export const manifest = {
       chapter: "raft",
       summary:
         "Clients read and write registers on five Raft nodes, through the log or from the local copy. Cut the network: which reads are stale?",
+      question: "Can a read return an old value when its node is cut off from the others?",
       keywords: ["linearizability", "Jepsen", "compare-and-set", "stale read", "consistency"],
       position: 220,
       mainParameters: ["clientsPerNode", "staleReadsPercent", "leaseReadsPercent"],
@@ -34,6 +35,7 @@ export const manifest = {
       onlyIn: "variants-menu",
       summary:
         "The leader can send but not receive, so it commits nothing. Its heartbeats hold off an election until it steps down.",
+      question: "What happens when the leader can send messages, but receives none?",
       keywords: ["one-way link", "CheckQuorum", "PreVote", "network fault"],
       position: 230,
       defaultSpeed: 0.5,
@@ -47,6 +49,7 @@ export const manifest = {
       onlyIn: "variants-menu",
       summary:
         "The link between the leader and its most likely successor keeps failing and recovering. Does each failure force an election?",
+      question: "Does a link that keeps failing and recovering cost the leader its place?",
       keywords: ["PreVote", "leader stability", "disruptive server", "network fault"],
       position: 240,
       defaultSpeed: 0.5,
@@ -60,6 +63,7 @@ export const manifest = {
       onlyIn: "variants-menu",
       summary:
         "The leader pauses, as in a long garbage collection. It resumes as a stale leader and steps down when it sees the newer term.",
+      question: "What happens when the leader freezes for a while, and does not know it?",
       keywords: ["garbage collection", "stop-the-world", "stale leader", "term"],
       position: 250,
       defaultSpeed: 0.5,
@@ -72,6 +76,7 @@ export const manifest = {
       variantOf: "two-halves",
       onlyIn: "variants-menu",
       summary: "Disk writes take 5 ms, and nodes crash in the middle of one. Is any acknowledged write lost?",
+      question: "Is a committed entry lost if all servers crash while writing to their disks?",
       keywords: ["durability", "fsync", "write-ahead log", "disk fault"],
       position: 260,
       defaultSpeed: 0.5,
@@ -84,6 +89,7 @@ export const manifest = {
       variantOf: "registers",
       summary:
         "Five of seven nodes form the cluster. Two of them, including the leader, are replaced by the other two while clients keep writing.",
+      question: "Can a cluster replace two of its five servers while it keeps running?",
       keywords: ["reconfiguration", "membership", "learner"],
       position: 270,
       mainParameters: ["changes", "clientsPerNode"],
@@ -97,6 +103,7 @@ export const manifest = {
       variantOf: "registers",
       summary:
         "Figure 8 of the Raft paper: an entry reaches three of five servers without being committed, and a later leader overwrites it.",
+      question: "Can an entry of the log be lost after three of five servers have stored it?",
       keywords: ["commit rule", "Leader Completeness", "log overwrite"],
       position: 280,
       provides: ["raft-messages"],
@@ -110,6 +117,7 @@ export const manifest = {
       chapter: "raft",
       summary:
         "Five servers replicate one log, each with a client writing to it. Isolate the leader with one follower: which side can commit?",
+      question: "Five servers keep one log. If the network splits them, which side can still write?",
       keywords: ["raft", "split brain", "quorum", "netsplit", "leader election", "log replication"],
       position: 320,
       provides: ["raft-messages"],
@@ -122,6 +130,7 @@ export const manifest = {
       variantOf: "two-halves",
       summary:
         "Five servers follow the basic rules of Raft on a slow network. Crash the leader, and step through each request, vote and entry.",
+      question: "Five servers follow one leader. How do they agree on another when it crashes?",
       keywords: ["RequestVote", "AppendEntries", "step by step"],
       position: 371,
       defaultSpeed: 0.1,
@@ -134,6 +143,7 @@ export const manifest = {
       chapter: "finding-bugs",
       summary:
         "A Raft test crashes three of five servers in turn and always passes. Enable a seeded bug and search for a seed that exposes it.",
+      question: "This test of five servers always passes. Does it catch a bug if the network is cut?",
       keywords: ["fault injection", "DST", "fuzzing", "seed search", "shrinking", "chaos testing"],
       position: 330,
       defaultSpeed: 0.5,
@@ -145,6 +155,7 @@ export const manifest = {
       variantOf: "two-halves",
       summary:
         "Seven training nodes change batch_size through Raft. Can they still do so with three nodes down, and with four?",
+      question: "Can seven trainers agree on a new batch size while three of them are down?",
       keywords: ["batch_size", "quorum", "fault tolerance", "configuration change"],
       position: 360,
       defaultSpeed: 0.2,

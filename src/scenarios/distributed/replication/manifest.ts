@@ -13,6 +13,7 @@ export const manifest = {
       chapter: "replication",
       summary:
         "Five box offices sell the same seats under five replication protocols. A partition shows which stay available and which oversell.",
+      question: "When the network splits, should box offices refuse buyers, or risk overselling?",
       keywords: [
         "CRDT",
         "two-phase commit",

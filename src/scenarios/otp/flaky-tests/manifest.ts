@@ -12,6 +12,7 @@ export const manifest = {
       chapter: "finding-bugs",
       summary:
         "A test that sleeps fails at random, and one that waits with assert_receive does not. The charts add a slower service and a process leak.",
+      question: "Should a test sleep for a fixed time, or wait for the answer?",
       keywords: [
         "flaky test",
         "ExUnit",

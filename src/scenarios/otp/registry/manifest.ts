@@ -13,6 +13,7 @@ export const manifest = {
       variantOf: "bottleneck",
       summary:
         "Name lookups are slow on two nodes. Both are configured to use the ETS backend, but only one registry honours the setting.",
+      question: "Two nodes have the same setting for fast name lookups. Does it work on both?",
       keywords: [
         "ProcessRegistry",
         "backend",
@@ -34,6 +35,7 @@ export const manifest = {
       variantOf: "last-seats",
       summary:
         "Five nodes share a global registry. In a netsplit both sides register the same names, and the conflicts are resolved when it heals.",
+      question: "A name should belong to one process. What happens when the network splits?",
       keywords: ["global registry", "name conflict", "split brain", "netsplit", "Horde"],
       position: 340,
       defaultSpeed: 0.5,

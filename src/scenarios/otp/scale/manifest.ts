@@ -12,6 +12,7 @@ export const manifest = {
       chapter: "processes",
       summary:
         "One node spawns a million processes. Kill a whole subtree, or zoom in to a single process on the process map.",
+      question: "A million processes live in districts. Does a crash in one disturb the others?",
       keywords: ["scale", "BEAM", "lightweight processes", "process map"],
       position: 390,
       defaultSpeed: 1,

@@ -12,6 +12,7 @@ export const manifest = {
       chapter: "supervision",
       summary:
         "Three supervisors run the same workers under one_for_one, one_for_all and rest_for_one. Crash b in each and compare.",
+      question: "When worker b crashes, which workers does each kind of supervisor restart?",
       keywords: ["supervisor", "supervision tree", "restart", "OTP"],
       position: 30,
       defaultSpeed: 1,
@@ -46,6 +47,7 @@ export const manifest = {
       variantOf: "supervision-basics",
       summary:
         "Nineteen workers crash at random, unsupervised on n1 and supervised on n2. How many are alive after five minutes?",
+      question: "What becomes of a worker that crashes, with a supervisor and without one?",
       keywords: ["spawn", "link", "silent failure", "supervisor", "supervision gaps"],
       position: 50,
       defaultSpeed: 10,
@@ -57,6 +59,7 @@ export const manifest = {
       chapter: "supervision",
       summary:
         "A supervisor allows three restarts in five seconds. See it give up at the fourth crash, and pass the failure to its own supervisor.",
+      question: "What does a supervisor do when its worker crashes again and again?",
       keywords: ["max_restarts", "escalation", "crash loop", "supervisor"],
       position: 60,
       defaultSpeed: 0.5,

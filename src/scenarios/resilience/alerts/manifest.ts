@@ -13,6 +13,7 @@ export const manifest = {
       chapter: "time",
       summary:
         "Servers slow down without reporting errors. Compare alert rules by detection time and false alarms.",
+      question: "Which alert rule catches slow servers without raising false alarms?",
       keywords: ["alert", "threshold", "p99", "tail latency", "monitoring", "false positive"],
       position: 120,
       mainParameters: ["windowS", "illEveryS", "illForS"],
@@ -26,6 +27,7 @@ export const manifest = {
       variantOf: "wake-me",
       summary:
         "A dispatcher and four servers run normally until latency rises. Use the telemetry to find the fault and the affected server.",
+      question: "If one of four servers stops answering, how does that show in the monitoring?",
       keywords: ["incident", "root cause", "on-call", "troubleshooting", "SRE"],
       position: 130,
       defaultSpeed: 5,

@@ -12,6 +12,7 @@ export const manifest = {
       chapter: "processes",
       summary:
         "One GenServer handles one call at a time. When calls arrive faster than that, its mailbox grows until callers time out.",
+      question: "What happens when calls arrive faster than one server process can answer them?",
       keywords: [
         "GenServer",
         "mailbox",
@@ -32,6 +33,7 @@ export const manifest = {
       variantOf: "bottleneck",
       summary:
         "Clients read a price through GenServer calls or from an ETS table. Table reads are fast but can be stale.",
+      question: "When traffic doubles, should readers ask the server, or read a shared table?",
       keywords: ["ETS", "CQRS", "read-your-writes", "cache", "stale read"],
       position: 90,
       defaultSpeed: 1,

@@ -13,6 +13,7 @@ export const manifest = {
       chapter: "overload",
       summary:
         "Three shops depend on a review service that hangs. One waits for the timeout, one retries and one uses a circuit breaker.",
+      question: "When a service hangs, should its callers wait, retry, or stop calling it?",
       keywords: ["circuit breaker", "fallback", "retry storm", "cascading failure", "graceful degradation"],
       position: 110,
       defaultSpeed: 1,

@@ -12,6 +12,7 @@ export const manifest = {
       chapter: "overload",
       summary:
         "Fixed window, sliding log and token bucket enforce the same limit on the same bursts. Which one lets twice the limit through?",
+      question: "Three rate limiters have the same limit. Which lets too much of a burst through?",
       keywords: ["rate limiter", "token bucket", "sliding window", "fixed window", "throttling"],
       position: 95,
       defaultSpeed: 1,
