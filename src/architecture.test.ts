@@ -220,6 +220,13 @@ describe("the codebase", () => {
     );
   });
 
+  it("has every file and folder that the architecture page lists as a part of the product", () => {
+    const [, section = ""] = readFileSync("docs/ARCHITECTURE.md", "utf8").split(/^## /m);
+    const paths = [...section.matchAll(/`([\w-]+\/[\w./-]*)`/g)].map(([, path]) => path);
+    expect(paths).toContain("host/views/ownership-view.ts");
+    expect(paths.filter((path) => !existsSync(path) && !existsSync(`src/${path}`))).toEqual([]);
+  });
+
   it("has a README in each top-level folder, to which the architecture page links", () => {
     const folders = readdirSync("src", { withFileTypes: true }).filter((entry) => entry.isDirectory());
     const readmes = folders.map(({ name }) => `src/${name}/README.md`);

@@ -45,7 +45,9 @@ describe("the project's scripts", () => {
   });
 });
 
-const OUTSIDE = fileURLToPath(new URL("../../../../shared/conformance/raft/scripts.jsonl", import.meta.url));
+const OUTSIDE =
+  process.env["MABEAM_RAFT_RECORDINGS"] ??
+  fileURLToPath(new URL("../../../../shared/conformance/raft/scripts.jsonl", import.meta.url));
 /** Scripts for a feature that this Raft lacks: two concurrent membership changes without validation. */
 const BEYOND = ["confchange_disable_validation"];
 
