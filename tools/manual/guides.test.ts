@@ -9,8 +9,8 @@ import { terminalPicture } from "./terminal-picture.mjs";
 /** A longer guide covers several topics. Split it instead of compressing its sentences. */
 const GUIDE_WORDS_MAX = 5_000;
 const PICTURE_BYTES_MAX = 250_000;
-/** One is for contributors, and the other holds measurements. */
-const NOT_GUIDES = ["ARCHITECTURE.md", "benchmarks.md"];
+/** The index, a page for contributors, and the measurements. */
+const NOT_GUIDES = ["README.md", "ARCHITECTURE.md", "benchmarks.md"];
 
 const docs = join(root, "docs");
 const guides = readdirSync(docs)

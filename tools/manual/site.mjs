@@ -13,8 +13,9 @@ const EXTERNAL = /^[a-z]+:/;
 /** Paths outside the repository, and the labs' solutions, which students must not find on the site. */
 const UNPUBLISHED = /^\.\.(\/|$)|(^|\/)solutions(\/|$)/;
 const SCENARIO_LIST = "docs/reference/scenarios.md";
-/** The search has each scenario, lab and lesson by itself, and the changelog tells of what is no longer so. */
-const NOT_SEARCHED = [SCENARIO_LIST, "docs/reference/labs.md", "CHANGELOG.md"];
+const INDEX = "docs/README.md";
+/** The search has each page, scenario, lab and lesson by itself, and the changelog tells of what is no longer so. */
+const NOT_SEARCHED = [INDEX, SCENARIO_LIST, "docs/reference/labs.md", "CHANGELOG.md"];
 const GLOSSARY = "docs/reference/glossary.md";
 const FOR_CONTRIBUTORS = /^(src\/|tools\/|CONTRIBUTING\.md|docs\/ARCHITECTURE\.md)/;
 
@@ -53,7 +54,7 @@ export function buildManual(root, runLinks = new Map()) {
       ),
     );
 
-  const sections = sectionsOf(readFileSync(join(root, "README.md"), "utf8"));
+  const sections = sectionsOf(readFileSync(join(root, INDEX), "utf8"));
   /** @type {Manual["files"]} */
   const files = new Map(images.map((source) => [addressOf(source), readFileSync(join(root, source))]));
   /** @type {Manual["documents"]} */
@@ -210,18 +211,17 @@ function articleOf(root, source, follow) {
 }
 
 /**
- * The navigation is the table under "Documentation" in the README, with one section for each row.
+ * The navigation is the table of the manual's index, with one section for each row.
  *
- * @param {string} readme
+ * @param {string} index
  * @returns {import("./layout.mjs").Section[]}
  */
-function sectionsOf(readme) {
-  const [, table = ""] = readme.split(/^## Documentation$/m);
-  return [...table.matchAll(/^\| ([^|]+) \| (\[.*) \|$/gm)].map(([, title = "", cell = ""]) => ({
+function sectionsOf(index) {
+  return [...index.matchAll(/^\| ([^|]+) \| (\[.*) \|$/gm)].map(([, title = "", cell = ""]) => ({
     title,
     pages: [...cell.matchAll(/\[(.+?)\]\((.+?)\)/g)].map(([, text = "", source = ""]) => ({
       title: text,
-      address: addressOf(source),
+      address: addressOf(posix.join(posix.dirname(INDEX), source)),
     })),
   }));
 }

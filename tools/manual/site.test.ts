@@ -14,7 +14,11 @@ import { buildManual, docsPages } from "./site.mjs";
 function manualOf(sources: Record<string, string>) {
   const folder = mkdtempSync(join(tmpdir(), "mabeam-site-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const [path, text] of Object.entries({ "README.md": "# Home", ...sources })) {
+  for (const [path, text] of Object.entries({
+    "README.md": "# Home",
+    "docs/README.md": "# All pages",
+    ...sources,
+  })) {
     mkdirSync(dirname(join(folder, "repo", path)), { recursive: true });
     writeFileSync(join(folder, "repo", path), text);
   }
@@ -48,10 +52,10 @@ describe("the project's manual", () => {
     expect(visit(files, "cli.html#run---json")).toBe("reference/formats.html#run-result");
   });
 
-  test("lists every page of docs/ in the README's table, and so in the navigation", () => {
+  test("lists every page of docs/ in its index, and so in the navigation", () => {
     const isListed = (page: string) =>
       String(files.get(page.replace(/^docs\/(.*)md$/, "$1html"))).includes('aria-current="page"');
-    expect(docsPages(root).filter((page) => !isListed(page))).toEqual([]);
+    expect(docsPages(root).filter((page) => !isListed(page))).toEqual(["docs/README.md"]);
   });
 
   test("refers only to its own files and the dashboard, under a sub-path", () => {
@@ -177,7 +181,7 @@ test("publishes neither a lab's solution nor a file outside the repository", () 
     "lab/solutions/reference.ts": "",
     "../notes.md": "",
   });
-  expect([...files.keys()]).toEqual(["index.html", "a.html"]);
+  expect([...files.keys()]).toEqual(["index.html", "README.html", "a.html"]);
   expect(brokenLinks).toHaveLength(2);
 });
 

@@ -14,6 +14,14 @@ const valuesOf = (agents: readonly OwnAgentReading[], field: string): number[] =
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 const spreadOf = (values: readonly number[]): number => Math.max(...values) - Math.min(...values);
 
+it("the README's sensors find their highest reading", async () => {
+  const [, source = ""] = /```elixir\n(.*?)```/s.exec(readFileSync("README.md", "utf8")) ?? [];
+  const team = await playTeam(source, { plan: "" });
+  const first = valuesOf(team.agentsAt(1.5), "highest");
+  expect(spreadOf(first)).toBeGreaterThan(0);
+  expect(valuesOf(team.agentsAt(8), "highest")).toEqual(Array(10).fill(Math.max(...first)));
+});
+
 describe("the traders", () => {
   it("vote for a tax, and have the same sum once trading has stopped", async () => {
     const team = await play("traders");

@@ -1,5 +1,5 @@
 // The pictures of the guides on watching, tuning and breaking a cluster.
-import { choose, primaryButton, skipAhead } from "../../generate/topics.mjs";
+import { choose, pressPrimary, primaryButton, skipAhead } from "../../generate/topics.mjs";
 
 const SMALL_RUN = "#/run/supervision-basics?t=0.1";
 
@@ -73,6 +73,12 @@ export const RECIPES = {
   "features.svg": { command: "mabeam list --features", lines: 21 },
   "topics.png": { scenario: "federated" },
   "topics-coordination.png": { scenario: "voting-protocols" },
+  "learning-together.png": {
+    link: SMALL_RUN,
+    act: (page) => pressPrimary(page, "learning-together"),
+    width: 1_366,
+    height: 700,
+  },
   "topics-ml.png": { scenario: "serving" },
   "topics-operations.png": { scenario: "kubernetes" },
   "roadmap.png": {
