@@ -136,9 +136,11 @@ test("a crash during the vote that follows a new handwriting is told with it, up
   const { leader } = worker.run();
   await press("Crash the leader");
   expect(cards()[0]).toContain(`${leader}, crashed. Meanwhile the digits were slanted.`);
-  await until(() => incident().status === "fixed");
-  expect(incident().dip.recovered).not.toBeNull();
+  // The handwriting keeps its own record, which counts the lost accuracy.
+  await until(() => incident().status === "fixed" && incident().earlier[0].dip.recovered !== null);
+  expect(incident().dip).toBeUndefined();
   expect(cards()[1]).toContain("was elected leader");
+  expect(cards()[2]).toMatch(/accuracy recovered in .* is still down/);
 
   await press("Restore the handwriting");
   expect(cards()[0]).toMatch(new RegExp(`upright again.* ${leader} was down`));
