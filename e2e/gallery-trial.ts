@@ -34,6 +34,8 @@ export async function tryEntry(
   id: string,
   onLook?: (moment: "before" | "after") => Promise<unknown>,
 ): Promise<Trial> {
+  // The previous entry's button may have opened the editor.
+  await page.evaluate(() => window.mabeam?.uiStore.setState({ editorOpen: false }));
   await choose(page, id);
   const watch = async (seconds: number): Promise<void> => {
     const { speed } = await waitForRun(page, (run) => run.scenario === id);
@@ -43,7 +45,7 @@ export async function tryEntry(
     await page.mouse.move(0, 0);
     await page.locator(".page-waiting").waitFor({ state: "detached" });
     await onLook?.(moment);
-    return page.evaluate(readScreen);
+    return lookAt(page);
   };
   const button = primaryButton(page);
   await watch(WATCHED.before);
@@ -53,9 +55,10 @@ export async function tryEntry(
   const pressed = (await button.textContent()) ?? "";
   const plays = await page.evaluate(() => window.heldRun.plays);
   await button.click();
-  // A press ends by playing the run, unless it leaves the clock alone. One that starts Python first says so with "…".
+  // A press ends by playing the run, unless it leaves the clock alone. One that starts workers first says so with "…".
+  const timeout = pressed.includes("Python") ? WORK_TIMEOUT_MS : 3_000;
   await page
-    .waitForFunction((old) => window.heldRun.plays > old, plays, { polling: 100, timeout: 3_000 })
+    .waitForFunction((old) => window.heldRun.plays > old, plays, { polling: 100, timeout })
     .catch(() =>
       page
         .locator(".topic-bar", { hasText: "…" })
@@ -64,6 +67,14 @@ export async function tryEntry(
     );
   await watch(WATCHED.after);
   return { before, pressed, after: await look("after") };
+}
+
+/** It lets a few frames pass first, in which a picture follows a change of the window's size. */
+export async function lookAt(page: Page): Promise<Look> {
+  await page.evaluate(async () => {
+    for (let frame = 0; frame < 6; frame++) await new Promise(requestAnimationFrame);
+  });
+  return page.evaluate(readScreen);
 }
 
 /** Runs in the page. It counts the text that is neither hidden nor outside the page, even if one must scroll to it in a picture. */

@@ -2,7 +2,6 @@
 
 import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { expectNarrated } from "./frame.ts";
 import { openDetails } from "./page.ts";
 import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
@@ -25,7 +24,7 @@ test("a silent primary is replaced, and three colluders of seven break agreement
   await advanceUntil(broken);
   await expect(broken).toBeInViewport();
   await expect(page.getByText("more than f = 2")).toBeVisible();
-  await expectNarrated(page, "executed a no-op");
+  await expect(page.getByRole("region", { name: "Narration" })).toContainText("executed a no-op");
   await pressToPlay(picture.getByRole("button", { name: "Make n3 honest" }));
   await advanceUntil(picture.getByText("No quorum for B: 4 of 7, 5 needed"), { stepSeconds: 0.5 });
   await expect(picture.getByText("Agreement holds: only A is committed")).toBeVisible();

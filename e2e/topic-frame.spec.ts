@@ -55,7 +55,7 @@ test("“Details below” opens the first folded section, and moves the focus th
 });
 
 test("a violation is told below a topic", async ({ page }) => {
-  await openPaused(page, "#/run/pbft?set=faulty:3;behaviour:equivocate");
+  await openPaused(page, "#/run/pbft?set=faulty:3;behaviour:colluding");
   await advance(page, 20);
   await expect(page.getByText(/^Invariant violated: /)).toBeInViewport();
 });
