@@ -54,6 +54,7 @@ describe("planning a sweep", () => {
     [[{ name: "tuning", values: ["maybe"] }], "one of on, off"],
     [[{ name: "batch" }, { name: "app.batch" }], "varied twice"],
     [[{ name: "batch" }, { name: "tuning" }], "cannot be varied together"],
+    [[{ name: "batch", values: "8,1,000".split(",") }], "batch got 000; commas separate the values"],
   ])("refuses %j", (vary, message) => expect(() => planOf(vary)).toThrow(message));
 
   it("counts the agents' runs towards the limit, and needs time to set a value", () => {

@@ -147,6 +147,10 @@ function checkValue(name: string, factor: Factor, given: SweepValue): Result<Swe
       : ok(choice);
   }
   if (typeof current !== "number") return ok(text);
+  if (/^0\d+$/.test(text))
+    return err(
+      `${name} got ${text}; commas separate the values, so write a thousand as 1000 and a half as 0.5`,
+    );
   const value = text === "" || Number.isNaN(Number(text)) ? text : Number(text);
   const problem = problemWith({ name, title: name, initial: current, min, max, isWhole }, value);
   return problem === undefined ? ok(value) : err(problem);
