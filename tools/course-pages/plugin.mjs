@@ -1,4 +1,4 @@
-// Writes the course's first page and each built-in chapter as a web page beside index.html, which reads without JavaScript.
+// Writes the course's first page and each built-in chapter as web pages that read without JavaScript, beside index.html.
 import { execFile } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -19,7 +19,7 @@ const folder = join(root, "tools/course-pages");
 /** A small heap spends a fifth of the prerendering on collecting garbage. */
 const HEAP_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64", "--initial-old-space-size=400"];
 const PREVIEW = "manual/images/writing-chapters.png";
-/** The app copies a link to a static page only where it finds this (src/teaching/course/ui/chapter-link.ts). */
+/** The app's “Copy link” gives a static page's address only if the document has this element (src/teaching/course/ui/chapter-link.ts). */
 const CONTENTS_LINK = `<link rel="contents" href="./${staticAddressOf({})}" />`;
 
 /** @type {Page} */
@@ -48,7 +48,7 @@ export function coursePages() {
     apply: "build",
     transformIndexHtml: (html) =>
       hasPages ? withStaticLinks(html).replace("</head>", `${CONTENTS_LINK}</head>`) : html,
-    // The service worker lists the pages, so this ends before that is written.
+    // The service worker lists the pages, so this hook must finish before the service worker is written.
     writeBundle: {
       order: "pre",
       sequential: true,
@@ -101,10 +101,12 @@ async function writeCoursePages(dist, entry, allSheets) {
   for (const [index, page] of [HOME, ...chapters].entries()) {
     const markup = withStaticLinks(markups[index] ?? "", page.id);
     const data = JSON.stringify({ route: writeCoursePlace({ chapter: page.id }), entry: `./${entry}` });
+    // start.js has `JSON.parse("{}")` as the placeholder for the page's data.
     const source = read(folder, "start.js").replace('JSON.parse("{}")', () => data);
     const { code, errors } = minifySync("start.js", `(() => {${source}})()`);
     if (errors.length > 0) throw new Error(`start.js: ${errors[0]?.message}`);
     const html = documentOf(page, { head, style: usedRules(css, markup) + ownCss, markup, code });
+    // The content security policy must allow the relay server of live classes, if the build names one.
     writeFileSync(join(dist, staticAddressOf({ chapter: page.id })), withPolicy(html, relayOfBuild()));
   }
 }

@@ -1,8 +1,9 @@
-// Turns the course's screen, as it is printed without answers, into markup that needs no script.
+// Turns a page of the course, rendered in its print layout, into markup that needs no script.
 //
 // Invariants
-// - It holds no answer, not even a hidden one, and no control that does nothing.
-// - Each block keeps the name by which the live page finds it (src/teaching/course/ui/reading-position.ts).
+// - The markup has no answer to a chapter's question, not even a hidden one, and no control that does nothing.
+// - Each paragraph, heading and figure keeps its data-section, data-figure, aria-label and opening text. The app finds the
+//   reader's place by those when it takes over (src/teaching/course/ui/reading-position.ts).
 
 /** @typedef {import("happy-dom").Element} Element */
 
@@ -14,6 +15,7 @@ const PROGRESS = [
   ".chapter-lab-score > p",
   ".chapter > .chapter-card:has(> h2)",
 ].join();
+/** A `chapter-still` is a figure's recorded picture, and a `lesson-gate` is a question that the reader answers first. */
 const CONTROLS = [
   ".chapter-header > .course-actions",
   ".course-actions > :not(a)",
@@ -31,7 +33,8 @@ const CONTROLS = [
 const NOTE = "Until the page’s JavaScript has started, the figures stand still and the answers are left out.";
 
 /**
- * It changes the page itself, because a copy is slow and the app replaces that element for the next chapter.
+ * Returns the static HTML of the course's outline and of the open chapter. The chapter's element is mutated, because cloning
+ * it is slow and the app replaces it for the next chapter. The outline is cloned, because the app keeps it.
  *
  * @param {Element} screen
  * @returns {string}
@@ -56,7 +59,7 @@ export function staticMarkup(screen) {
     for (const name of control.getAttributeNames().filter((one) => /^(role$|aria-)/.test(one)))
       control.removeAttribute(name);
   for (const element of all("[tabindex]:not(pre, .chapter-table)")) element.removeAttribute("tabindex");
-  // What scrolls must be reached by keys.
+  // Scrollable regions must be focusable, so that keys can scroll them.
   for (const element of all(".program-code, .figure-picture")) element.setAttribute("tabindex", "0");
   // A reader mode drops what is hidden from screen readers.
   for (const code of all(".program-code > pre")) code.removeAttribute("aria-hidden");

@@ -4,7 +4,7 @@
  * | callback | returns |
  * |---|---|
  * | `init(agent)` | The first state, once the whole team has joined. It is the only callback that is required. |
- * | `handle_start(state, agent)` | the next state, after `init/1` and after each restart or move |
+ * | `handle_start(state, agent)` | the next state, after `init/1` and after each restart, also on another node |
  * | `step(state, agent)` | the next state, every `every_ms` |
  * | `handle_message(message, state, agent)` | the next state, for each message, timer and outcome of the agent's own proposal |
  * | `handle_vote(ballot, state, agent)` | `:accept`, `:reject` or `:abstain`, alone or as `{decision, "reason"}`. Without it, the agent accepts. The ballot is `%{variable: _, from: _, to: _, proposer: _}`. |
@@ -13,8 +13,8 @@
  * `agent` is `%{name: :agent_03, index: 2, kind: Trader, peers: [...], from: :agent_07}`. The `index` counts through the whole
  * team from 0, `peers` are all other agents, and `from` is the sender in `handle_message/3`, or nil for a timer or an outcome.
  *
- * A state is any term, with the exception of those that are nearly always mistakes: a GenServer's result such as `{:noreply, state}`,
- * and a change to `nil`, `:ok` or a timer's reference, which a callback returns when its last line is not the state.
+ * A state can be any term, but two kinds of result are reported as mistakes. One is a GenServer's result, such as `{:noreply, state}`.
+ * The other is a state that turns into `nil`, `:ok` or a timer's reference, which happens when a callback's last line is not the state.
  * `exit/1` with an atom crashes the agent on purpose, and its supervisor restarts it. Any other exit is a mistake.
  *
  * @format Agents in Elixir
@@ -38,7 +38,7 @@ import { CALLBACKS, type Callback } from "./agent-functions.ts";
 import type { AgentInvariant, AgentKind, Team } from "./agent-team.ts";
 
 /**
- * Calls in one callback or invariant of an agent. It is then stopped as an endless loop.
+ * Function calls that one callback or invariant of an agent may make. One that makes more is stopped as an endless loop.
  *
  * @limit Elixir
  */
@@ -63,7 +63,10 @@ export class CallbackError extends Error {
 export const printed = (term: Term, program: Program, limit = TEXT_LENGTH_MAX): string =>
   printValue(term, limit, program) ?? "an unprintable term";
 
-/** At the first of the user's lines in the stack, or else at the callback's first line. A console's copy of the API has lines too. */
+/**
+ * Creates an error at the topmost line of the user's code in the stack, or else at the callback's first line. Lines of `mabeam.ex`
+ * are skipped: that file is the platform's API, which a console compiles together with the user's code.
+ */
 export function callbackError(
   kind: AgentKind,
   name: Callback,
@@ -80,7 +83,7 @@ export function callbackError(
   });
 }
 
-/** What a call of a native function sends. `result` is what that call returns. */
+/** Decodes the arguments of a native function that sends a message. `result` computes that function's return value. */
 type Sending = (...args: Term[]) => {
   readonly to: Term;
   readonly message: Term;
@@ -92,7 +95,7 @@ const sendingNow =
   (result: (message: Term) => Term): Sending =>
   (to, message) => ({ to, message, delayMs: 0, result: () => result(message) });
 
-/** A timer with options, such as `abs: true`, is left to the native function. */
+/** A timer with options, such as `abs: true`, gets a null delay, so that `schedulerOf` leaves it to the native function. */
 const sendingLater: Sending = (delayMs, to, message, options = EMPTY) => ({
   to,
   message,
@@ -107,12 +110,13 @@ const SENDERS: readonly (readonly [module: string, name: string, arity: number, 
   ["erlang", "send_after", 4, sendingLater],
 ];
 
-/** By the native code, which the other spellings of each function share. */
+/** `SENDERS`, keyed by their native implementation, so that an alias such as `Kernel.send/2` is found too. */
 let senders: ReadonlyMap<unknown, Sending> | undefined;
 
 /**
- * Sees each operation on another process. The agent's process takes some messages for the platform's own, so what a callback
- * sends itself goes through the host. An agent's name is registered only on its node, so `send/2` would work by luck.
+ * Intercepts the sends of a callback. `host` is the platform's side of the agent.
+ * - A message to `self()` goes through the host, because the agent's process could mistake it for one of the platform's.
+ * - A message to an agent's name is refused. The name is registered locally, so it would arrive only while both share a node.
  */
 function schedulerOf(host: AgentHost): Scheduler {
   return {
@@ -132,13 +136,14 @@ function schedulerOf(host: AgentHost): Scheduler {
       return isOwn ? result(host.sendToSelf(delayMs, message)) : perform();
     },
     receive: (wait) => waitFor((ctx) => wait(ctx, 0)),
+    // These three serve the search for races (../scheduling/), which does not run callbacks.
     noteFailure() {},
     clockAheadUs: () => 0,
     lateNoticesUs: () => 0,
   };
 }
 
-/** It stops where the code would wait, in a way that no `rescue` can hide. */
+/** Runs a callback until it returns. If it would block, this throws a JavaScript error, which Elixir's `rescue` cannot catch. */
 function runToEnd({ module, name, arity }: Definition, args: Tuple): Term {
   const execution = new Execution([["apply", externalFun(module, name, arity), args]]);
   while (execution.advance() !== "done") {
@@ -172,7 +177,7 @@ function reasonOf(raised: TracedRaise, { module, name }: Definition, args: Tuple
     .slice(0, REASON_LENGTH_MAX);
 }
 
-/** What a node needs to run the callbacks, and the processes that they spawn. */
+/** The modules that a node loads to run the callbacks and the processes that they spawn. `edition` selects a release's behaviour. */
 export function teamCode({ program }: Team, edition: number): readonly Module[] {
   return [...createElixirCode({ program, callsMax: PROCESS_CALLS_MAX, edition }).values()];
 }
@@ -207,7 +212,7 @@ export function runCallback(
   }
 }
 
-/** What `fields/1` makes of a state, outside any process. Throws a `CallbackError`. */
+/** Calls `fields/1` on a state. `observe` runs an Elixir function outside any process. Throws a `CallbackError`. */
 export function runFields({ program }: Team, kind: AgentKind, definition: Definition, state: Term): Term {
   try {
     return observe(kind.module, "fields", [state], { program, callsMax: CALLS_MAX });
@@ -221,7 +226,10 @@ export function runFields({ program }: Team, kind: AgentKind, definition: Defini
   }
 }
 
-/** The next memory, or what is wrong. It runs outside any process. */
+/**
+ * Checks an invariant outside any process. `memory` is the term that an invariant with two arguments keeps between checks.
+ * Returns the next such term if the invariant holds, and otherwise the message of the violation.
+ */
 export function runInvariant(
   team: Team,
   { definition: { module, name, arity } }: AgentInvariant,

@@ -2,14 +2,14 @@
 
 /**
  * Each module with `use MABEAM.Agent` is one kind of [agent](docs/agents.md). The agents are named `:agent_01` and so on,
- * in the order of the modules. The file runs on the platform, in the newest edition.
+ * in the order of the modules. A file with such a module runs on the platform, in the newest [edition](docs/editions.md).
  *
  * | option of `use` | meaning |
  * |---|---|
- * | `count` | How many agents of this kind there are, or the name of a parameter. The default is 10 for the only kind, and otherwise 1. |
+ * | `count` | How many agents of this kind there are, or the name of a parameter. The default is 10 if there is only one kind, and otherwise 1. |
  * | `every_ms` | the interval of `step/2`; the default is 500 |
  * | `nodes`, `title` | For the whole team, so only one module may have each. The default is 5 nodes. |
- * | `parameters` | `[coins: 5, risk: [initial: 0.1, min: 0, max: 1]]`. They are fixed for a run, which may set them with `--set`. |
+ * | `parameters` | `[coins: 5, risk: [initial: 0.1, min: 0, max: 1]]`. They are fixed for a run, which may set them with `--set`. A `title` is optional. |
  * | `variables` | `[tax: [initial: 0.0, min: 0, max: 1]]`. They change by the agents' vote, and a number needs `min` and `max`. |
  *
  * All kinds share the parameters and variables. A value has the type of `initial`: an integer, a float, a boolean, or an atom or
@@ -19,7 +19,7 @@
  * |---|---|
  * | `def invariant_NAME(states)` | Gets `%{name => state}` of the running agents of its module, whenever one changes, once all have started. It holds if it returns `:ok`, `true` or `nil`. `{:error, message}`, `false` and an exception break it. |
  * | `def invariant_NAME(states, memory)` | The same with a memory, which is `nil` at first. It returns `{:ok, memory}` to change it. |
- * | `@invariant from_ms: 8_000, healthy_for_ms: 2_000` | Before either form: checks it only from that time on, and only while the cluster has been healthy for that long. A campaign waits for this in every seed. |
+ * | `@invariant from_ms: 8_000, healthy_for_ms: 2_000` | Before either form: checks it only from that time on, and only while the cluster has been healthy for that long. Each run of `mabeam campaign` lasts until the invariant has been checked. |
  *
  * @format Agents in Elixir
  */
@@ -136,8 +136,8 @@ function readKind(module: ElixirModule, program: Program, shared: Shared): Agent
     if (option !== "parameters" && option !== "variables") continue;
     const what = option === "parameters" ? "parameter" : "variable";
     for (const [name, value] of pairsOf(option, term)) {
-      const isLong = itemsOf(value) !== undefined || isMap(value);
-      const options = isLong
+      const hasOptions = itemsOf(value) !== undefined || isMap(value);
+      const options = hasOptions
         ? optionsIn(`the ${what} ${name}`, value, VALUE_OPTIONS[what])
         : [["initial", value]];
       declare(shared[option], what, name, Object.fromEntries(options));
@@ -157,9 +157,11 @@ function readKind(module: ElixirModule, program: Program, shared: Shared): Agent
 function checkInvariantNames(modules: readonly ElixirModule[]): void {
   const seen = new Set<string>();
   for (const module of modules)
-    for (const { name, line } of module.functions.values())
-      if (name.startsWith(INVARIANT) && seen.size === seen.add(name).size)
+    for (const { name, line } of module.functions.values()) {
+      if (name.startsWith(INVARIANT) && seen.has(name))
         refuseAt(module, `another module has ${name} too; give each invariant a name of its own`, line);
+      seen.add(name);
+    }
 }
 
 /** The line of `use`, where the options are. */
@@ -171,7 +173,7 @@ export function teamOf(project: CompiledProject): Team | undefined {
   const all = [...program.modules.values()];
   const [unsupported] = all.flatMap((module) => (project.files.has(module.name) && module.unsupported) || []);
   if (unsupported !== undefined) throw new CompileError("unsupported", [unsupported]);
-  // A module that another one needs is compiled before its turn.
+  // A module that another one needs is compiled early, so the modules are sorted back into the order of the source.
   const order = [...project.files.keys()];
   const modules = all
     .filter(({ functions }) => functions.has("__agent__/0"))

@@ -1,4 +1,7 @@
-/** Learning together as a feature of the platform: each agent trains on only some classes, and sharing can be switched. */
+/**
+ * The platform feature “Learning together”: gossip learning on non-IID data. Each agent trains on only some classes, its
+ * speciality, and learns the others by averaging its model with a peer's. The visitor can turn that sharing on and off.
+ */
 
 import type { PlatformFeature } from "../../platform/cluster/index.ts";
 import { createDatasetModule } from "../../platform/mabeam/agents/index.ts";
@@ -13,15 +16,17 @@ import { en } from "./text/en.ts";
 
 export const FEATURE: PlatformFeature = {
   ...manifest.platformFeature,
-  // Right after a task, a model leans towards the agent's own classes.
+  // Right after a training step, a model leans towards the agent's own classes, so it is validated after averaging instead.
   defaults: { validateAveraged: "on" },
+  // `task` is the learning problem, with its training rows.
   cluster({ task }) {
     const specialities = specialitiesOf(task.train);
     return {
       modules: specialities.map((rows, index) => createDatasetModule(specialityName(index), rows)),
       role: specialistRole(specialities.length),
       catalogue: SPECIALIST_EVENTS,
-      // Sharing can change at any time, so validations must not become rarer. With tasks 100 ms apart, this is one a second.
+      // Agents usually validate less often once their score is steady, but sharing can change it at any time. A validation waits
+      // for the next training step, about 100 ms later, so this interval gives one a second.
       agentSettings: { validateEveryMs: 900, isValidationAdaptive: false },
     };
   },
@@ -31,5 +36,6 @@ export const FEATURE: PlatformFeature = {
   sample: takeTogetherSample,
   results: togetherResults,
   summarize: (nodes) => ({ together: summarizeTogether(nodes) }),
+  // The fields of the summary that are shown first. A pair gives a field another label.
   keyResults: ["sharing", "accuracy", ["aloneAccuracy", "accuracy alone"]],
 };

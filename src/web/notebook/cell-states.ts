@@ -2,7 +2,9 @@
  * Which cells have run, have been edited since, or are stale.
  *
  * As in Livebook, a cell is stale if something that it uses has another version than when it ran, or comes from a stale
- * cell. A cell that has failed may use anything.
+ * cell. A cell that has failed is assumed to use everything before it.
+ *
+ * Running a cell submits an entry to the console. An entry and its answers form a group of the console's transcript.
  */
 
 import type { EntryGroup } from "../playground/entry-groups.ts";
@@ -10,15 +12,17 @@ import { cellOfEntry, codeOfEntry, entryOf, hasCode, parentsOf } from "./cell-en
 import type { Cell } from "./read-notebook.ts";
 
 export interface CellState {
+  /** The names are Livebook's. A `fresh` cell has never run, and an `evaluated` one is up to date. */
   readonly validity: "fresh" | "evaluated" | "edited" | "stale";
-  /** The latest, unless a long transcript has lost it. */
+  /** The cell's latest evaluation, unless the transcript has been truncated since. */
   readonly evaluation: EntryGroup | undefined;
 }
 
 interface Evaluated {
   readonly group: EntryGroup;
+  /** The version of each variable or module that the evaluation defined, by name. */
   readonly defines: ReadonlyMap<string, string>;
-  /** Stands for the versions of all that it has used, directly or through other cells. */
+  /** An interned id for the versions of everything that the evaluation used, directly or through other cells. */
   readonly snapshot: number;
 }
 
@@ -37,7 +41,7 @@ class History {
     this.latest.set(cell, { group, defines, snapshot: this.inputsOf(cell, group).snapshot });
   }
 
-  /** The cells from which the evaluation's code would take something now. */
+  /** An evaluation's dependencies as they are now: the cells that define what it uses, and the id of those versions. */
   inputsOf(cell: Cell, group: EntryGroup): { readonly sources: readonly Cell[]; readonly snapshot: number } {
     const parents = parentsOf(cell, this.#cells);
     const all = (): string[] => parents.flatMap((one) => [...(this.latest.get(one)?.defines.keys() ?? [])]);
@@ -58,7 +62,7 @@ class History {
 const hasFailed = ({ entry, lines }: EntryGroup): boolean =>
   lines.some(({ kind, number }) => kind === "error" && number === entry?.number);
 
-/** In the order of the cells. `given` has the texts of all the console's entries, and `groups` the newest with their answers. */
+/** The state of each cell. `given` has the text of every entry of the console; `groups` has only the newest entries, with their answers. */
 export function statesOf(
   cells: readonly Cell[],
   given: readonly string[],
@@ -88,7 +92,7 @@ export function entriesThrough(
   states: readonly CellState[],
 ): readonly string[] {
   const due: Cell[] = [];
-  // An edited cell makes those stale that use it, so they would give the cell their old values.
+  // The names that the cells in `due` will redefine. An up-to-date cell that uses one of them must run again too.
   const changing = new Set<string>();
   for (const parent of parentsOf(cell, cells)) {
     const { validity = "fresh", evaluation } = states[parent.number - 1] ?? {};

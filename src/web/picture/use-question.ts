@@ -1,4 +1,4 @@
-/** A topic opens on the question that it answers, and tells the outcome once the visitor has made a move. */
+/** Decides when a scenario's page shows its opening question in place of the sentence with the outcome. */
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import type { Parameters } from "../../host/protocol.ts";
@@ -6,7 +6,10 @@ import { firstPageOf } from "../pages/index.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 
-/** The question belongs to the entry as the gallery opens it, so another page or a changed run has none. */
+/**
+ * Returns the scenario's question while the run is as the gallery opened it: on its first page (`lens` is the open page), with its
+ * preset parameters, and without a seeded bug or an action. Otherwise it returns undefined.
+ */
 export function useQuestion(session: Session, run: RunAssigns): string | undefined {
   const isAsked = useUi(
     ({ isFresh, lens, lesson }) => isFresh && lesson === null && lens === firstPageOf(run.scenario),
@@ -19,7 +22,7 @@ export function endQuestion(): void {
   uiStore.setState({ isFresh: false });
 }
 
-/** `given` are the parameters that the run was opened with. */
+/** Whether the run differs in nothing from its preset. `given` are the parameters in its link; `parameters` include the defaults. */
 function hasPreset({ scenario, parameters }: RunAssigns, given: Parameters): boolean {
   const outline = SCENARIO_OUTLINES.find(({ id }) => id === scenario);
   if (outline === undefined) return false;

@@ -1,4 +1,4 @@
-/** The one live region in which a screen reader hears the cards of the open page. The narration is silent beside them. */
+/** The one live region in which a screen reader hears the cards of the open page. While a page has cards, the narration line's own live region is muted. */
 
 import { type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
@@ -9,8 +9,8 @@ export interface SpokenCard {
   readonly detail: string;
 }
 
-/** `tellers` counts the lists of cards that speak through it. */
-const spokenStore = createStore(() => ({ text: "", tellers: 0 }));
+/** The live region's text, and the number of mounted lists of cards that use the region. */
+const spokenStore = createStore(() => ({ text: "", cardLists: 0 }));
 
 export function Announcer(): ReactNode {
   return (
@@ -21,19 +21,19 @@ export function Announcer(): ReactNode {
 }
 
 export function useHasSpokenCards(): boolean {
-  return useStore(spokenStore, ({ tellers }) => tellers > 0);
+  return useStore(spokenStore, ({ cardLists }) => cardLists > 0);
 }
 
 /**
  * Announces each card when its title appears, so a count in its detail is not read again as it grows. The cards that a page
- * opens with are no news. `read` is called after each render.
+ * opens with are not announced. `read` is called after each render.
  */
 export function useSpokenCards(isSpoken: boolean, read: () => readonly SpokenCard[]): void {
   const titles = useRef<readonly string[]>(undefined);
   useEffect(() => {
     if (!isSpoken) return undefined;
-    spokenStore.setState(({ tellers }) => ({ tellers: tellers + 1 }));
-    return () => spokenStore.setState(({ tellers }) => ({ tellers: tellers - 1, text: "" }));
+    spokenStore.setState(({ cardLists }) => ({ cardLists: cardLists + 1 }));
+    return () => spokenStore.setState(({ cardLists }) => ({ cardLists: cardLists - 1, text: "" }));
   }, [isSpoken]);
   useEffect(() => {
     const [cards, known] = [read(), titles.current];

@@ -7,7 +7,7 @@ defmodule :elixir_match_spec do
   @not_in_shell ~w(function called with real fun should be transformed with parse_transform or called with a fun
                    generated in the shell)a
 
-  # Returns quoted code. Erlang reads the source of a function only if the shell has made it.
+  # Returns quoted code. As on the BEAM, it works only in the shell (no module), and otherwise exits with OTP's own reason.
   def expand(_fun, module) when module != nil,
     do: quote(do: exit(unquote(Macro.escape({:badarg, {:ets, :fun2ms, @not_in_shell}}))))
 

@@ -1,4 +1,7 @@
-/** The gallery's entries that use a conflict of interests to show a protocol, and so draw the count instead of the trade-off. */
+/**
+ * Chooses the picture of Decisions for two scenarios that explain a voting protocol. The page usually draws the trade-off between
+ * the agents' interests. These two draw how the ballots are counted: with their weights, or under each of several protocols.
+ */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
@@ -8,10 +11,13 @@ import { hasContestedWeights } from "../scenarios/scripts.ts";
 import type { ComparedVote, Focus } from "./assigns.ts";
 import { recount } from "./recount.ts";
 
-/** One vote has only two verdicts, so it takes two to tell three protocols apart. */
+/** A vote is either accepted or rejected, so two votes are needed to show that majority, negotiation and auction all differ. */
 const VOTES_COMPARED = 2;
 
-/** `proposals` are newest first. Null wherever the usual picture is right, as for a vote that a veto has decided. */
+/**
+ * The picture that replaces the trade-off, or null to keep the trade-off. `proposals` are the recent votes, newest first, and
+ * `isChosen` says that the visitor has selected one of them.
+ */
 export function readFocus(run: Run, proposals: readonly SessionReading[], isChosen: boolean): Focus | null {
   const { scenario } = run.world;
   const parameters: PlatformParameters = run.world.parameters;
@@ -24,7 +30,10 @@ export function readFocus(run: Run, proposals: readonly SessionReading[], isChos
   return { kind: "recount", votes: compared.toReversed() };
 }
 
-/** Null unless the protocol decides it between interests, or may still do so. */
+/**
+ * A vote with each interest's ballots, and its result under every protocol. Null if the agents voted without interests, if the
+ * change was rolled back, or if a rule such as a veto decided instead of the count, since all protocols would then agree.
+ */
 function comparedVote(
   { world }: Run,
   { id, changes, state, byInterest }: SessionReading,

@@ -1,5 +1,6 @@
 /**
- * The observers' record of messages between agents. It is outside the hash, and is rewound with the run.
+ * Records the messages between a user's agents, for pages and exports. The record is written with `ctx.observe`, so it is
+ * rewound with the run but is no part of the simulated state. Simulated code must never read it.
  *
  * A message is lost if it was sent, has not been delivered, and is nowhere in the cluster any longer.
  */
@@ -25,6 +26,7 @@ const PERIOD_US = 500_000;
 const PERIODS_KEPT = 5;
 const KEPT_FOR_AN_AGENT = 8;
 
+// A log files facts under numeric keys, and keeps its newest `keysKept` keys. With `reduce`, a key holds one summary instead of a list.
 const TOTALS: ObservationLog = {
   name: "agent_message_totals",
   keysKept: 2,
@@ -55,8 +57,9 @@ export interface AgentMessage {
   readonly to: string;
   readonly body: Term;
   readonly sentUs: number;
-  /** The nodes tell the two copies of an agent apart. `toNode` is null unless it was delivered. */
+  /** The sender's node. During a partition an agent can run on both sides, and the node says which copy is meant. */
   readonly fromNode: number;
+  /** The recipient's node; null unless the message was delivered. */
   readonly toNode: number | null;
   readonly state: "under_way" | "delivered" | "lost";
 }
@@ -81,11 +84,12 @@ export function recordDelivered(ctx: Context, envelope: Envelope): void {
   ctx.observe(BY_AGENT, indexOfAgent(envelope.to), [false, envelope]);
 }
 
+/** A stamp is the sender's incarnation and sequence number, so it is unique among that sender's messages. */
 function idOf({ from, stamp, to, sentUs }: Envelope): string {
   return `${from}/${stamp?.join(".") ?? sentUs}/${to}`;
 }
 
-/** The ids of the messages that can still arrive. */
+/** The ids of the messages that can still arrive: in the network or a mailbox, in a clogged link's buffer, or with their sender. */
 function idsUnderWay({ nodes, network }: Cluster): ReadonlySet<string> {
   const clogged = nodes.flatMap((from) =>
     nodes.flatMap((to) => (from === to ? [] : (network?.peek(from.index, to.index).clog?.held ?? []))),
@@ -96,6 +100,7 @@ function idsUnderWay({ nodes, network }: Cluster): ReadonlySet<string> {
 
 /** The messages that a node's agents hold back, because they do not know yet where the recipient runs. */
 function heldOn(node: Node): readonly Envelope[] {
+  // A slot is the part of an agent's state that one feature owns: here, the user's team.
   const slot = messageSlot(ownTeamOf(node)?.feature ?? "");
   return [...node.names.keys()].flatMap((name) => {
     const agent = /^agent_\d+$/.test(name) ? readServerState<AgentState>(node, name) : undefined;

@@ -1,4 +1,7 @@
-/** The levels of tuned metrics and constraints in words. */
+/**
+ * Formats the measured value (the level) of a goal. A goal is either the metric that the agents tune, which has no limit, or a
+ * constraint, which has one. A breach is a period in which a constraint was past its limit by more than the margin of error.
+ */
 
 import type { GoalLevel, NamedGoal } from "./goal-levels.ts";
 
@@ -16,7 +19,7 @@ export function levelText({ unit, limit }: Limited, level: number | null): strin
   return withUnit(rounded.find(isDistinct) ?? (rounded[0] as number), unit);
 }
 
-/** "at least 90%". Empty for a tuned metric. */
+/** A constraint's limit, as in "at least 90%". Empty for a goal without a limit. */
 export function limitText({ unit, limit, isMaximized }: Limited): string {
   return limit === null ? "" : `at ${isMaximized ? "least" : "most"} ${withUnit(limit, unit)}`;
 }
@@ -25,7 +28,7 @@ function beyondText({ unit, limit, isMaximized }: Limited): string {
   return `${isMaximized ? "below" : "above"} the limit of ${withUnit(limit ?? 0, unit)}`;
 }
 
-/** Whether a level is on the wrong side of the limit, if only by chance. */
+/** Whether a level is on the wrong side of the limit. Within the margin of error, that is not yet a breach. */
 export function isBeyondLimit({ limit, isMaximized }: Limited, level: number | null): boolean {
   return limit !== null && level !== null && (isMaximized ? level < limit : level > limit);
 }
@@ -35,18 +38,18 @@ export function breachText(goal: Limited, level: number | null): string {
   return `${levelText(goal, level)}, ${beyondText(goal)}`;
 }
 
-/** The level to show. That of a long span can be within the limit despite a breach, so a breach gives its own. */
+/** The level during the newest breach, or else that of the whole time span. An average over a long span could hide a breach. */
 export function shownLevel(goal: GoalLevel): number | null {
   return goal.breaches.at(-1)?.level ?? goal.level;
 }
 
-/** "mean cost 0.0018 USD", "share of good answers 93% (at least 90%)", or "share of good answers 86% (below the limit of 90%)". */
+/** A goal's name and level, as in "mean cost 0.0018 USD". A constraint adds how it stands to its limit: "93% (limit: at least 90%)". */
 export function goalLevelText(goal: GoalLevel): string {
   const level = shownLevel(goal);
   const figure = `${goal.name} ${levelText(goal, level)}`;
   if (goal.limit === null) return figure;
   if (goal.breaches.length > 0) return `${figure} (${beyondText(goal)})`;
-  return `${figure} (${isBeyondLimit(goal, level) ? `within chance of the limit of ${withUnit(goal.limit, goal.unit)}` : `limit: ${limitText(goal)}`})`;
+  return `${figure} (${isBeyondLimit(goal, level) ? `within the margin of error of the limit of ${withUnit(goal.limit, goal.unit)}` : `limit: ${limitText(goal)}`})`;
 }
 
 /** Of the newest breach: "since 31 s" or "from 31 to 40 s". Empty without one. */

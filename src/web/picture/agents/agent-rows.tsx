@@ -12,7 +12,7 @@ import { middleOf, placeRows, READABLE_HEIGHT, type RowPlace, withRoomForText } 
 import "./agent-rows.css";
 
 export interface AgentRow {
-  /** Arrows name it. A second copy of an agent is a row with an id of its own. */
+  /** Arrows refer to the row by this id. An agent that runs on both sides of a partition has two rows, with different ids. */
   readonly id: string;
   /** Up to three characters. */
   readonly badge: string;
@@ -20,7 +20,7 @@ export interface AgentRow {
   readonly label: string;
   /** A `copy` is outlined with dashes. A `server` is no agent: it has a square badge, and cannot be selected. */
   readonly kind?: "copy" | "server" | undefined;
-  /** Of the badge. */
+  /** The badge's colour. */
   readonly tone?: Tone | undefined;
   readonly fill?: Fill | undefined;
   readonly note?: { readonly text: string; readonly tone: Tone } | null | undefined;
@@ -53,6 +53,7 @@ export interface AgentRowsProps<Row extends AgentRow> {
   readonly arrowWidth?: number;
 }
 
+/** The props of a picture that has no animation. */
 const STILL = { playing: false, drawTimeUs: (): number => 0 } as const;
 const [WIDE, NARROW] = [
   { width: 720, height: 380 },
@@ -61,7 +62,7 @@ const [WIDE, NARROW] = [
 /** In an upright picture below this width, a note goes under its row's body. */
 const NARROW_BELOW = 480;
 const [HEADING_HEIGHT, NOTE_HEIGHT, ROW_MAX] = [28, 15, 56];
-/** The texts of a thin last row reach below it. */
+/** Padding below the last row, because the text of a thin row is higher than the row. */
 const BOTTOM = 5;
 const NOTE_ORDER: readonly Tone[] = ["bad", "warning", "good", "accent"];
 
@@ -123,7 +124,7 @@ function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly can
       selected,
     );
     if (next === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
-    // These keys would also scroll the page and move the run.
+    // These keys would also scroll the page and seek on the run's timeline.
     event.preventDefault();
     event.stopPropagation();
     onSelect(next.id);

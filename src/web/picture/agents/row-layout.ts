@@ -10,7 +10,7 @@ export const READABLE_HEIGHT = 18;
 const SELECTED_HEIGHT_MIN = 26;
 const TEXT_HEIGHT = 14;
 
-/** `isFull` marks the rows that must stay readable. */
+/** Divides `height` among the rows. `isFull` marks those that must stay readable, and `rowMax` is the greatest height of a row. */
 export function placeRows(
   isFull: readonly boolean[],
   top: number,
@@ -34,7 +34,7 @@ export function middleOf({ top, height }: RowPlace): number {
   return top + height / 2;
 }
 
-/** Of the rows that want a text, the most important first, those whose texts do not overlap. */
+/** Chooses the rows whose texts fit without overlapping. `wanted` lists the candidates' indexes, the most important first. */
 export function withRoomForText(places: readonly RowPlace[], wanted: readonly number[]): ReadonlySet<number> {
   const taken = new Map<number, number>();
   for (const index of wanted) {

@@ -32,6 +32,6 @@ test("a score gives each constraint beside its limit, and a broken one takes the
     detail: expect.stringContaining("Quality 67% (below the limit of 90%)"),
   });
   expect(scoreCard("You", score(0, 89.7), "good").detail).toContain(
-    "89.7% (within chance of the limit of 90%)",
+    "89.7% (within the margin of error of the limit of 90%)",
   );
 });
