@@ -1,4 +1,4 @@
-/** Public API: what an agent's callbacks use to reach other agents, to set a timer and to propose. None of it waits. */
+/** Public API: the functions with which an agent's callbacks reach other agents, set a timer and propose a value. None of them blocks. */
 
 import {
   indexOfAgent,

@@ -1,9 +1,9 @@
-/** The lines of the short summary on a user's own agents: their fields and their messages. */
+/** Writes the lines of the command line's run summary about a user's own agents: their fields and their messages. */
 
 import type { TeamSummary } from "../platform/cluster/index.ts";
 import { wrappedLines } from "./summary-text.ts";
 
-/** In a larger team only the statistics are shown; `--details` has every agent. */
+/** The largest team for which each agent's value is listed. A larger one gets only statistics; `--details` has every agent. */
 const AGENTS_LISTED_MAX = 20;
 
 /** Six significant digits show a small difference between agents, and no rounding error. */

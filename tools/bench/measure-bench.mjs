@@ -1,5 +1,6 @@
-// `npm run bench:measure -- [SECONDS]`: one `mabeam measure` against the same 16 runs as `mabeam run` commands in turn, and its
-// peak memory as the number of runs grows. SECONDS shortens the runs, to try the benchmark. Exit code 1 if a goal is missed.
+// `npm run bench:measure -- [SECONDS]`: compares the time of one `mabeam measure` with that of the same 16 runs as successive
+// `mabeam run` commands, and checks that its peak memory does not grow with the number of runs. SECONDS shortens the runs, to try
+// the benchmark. The exit code is 1 if a goal is missed.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
@@ -12,7 +13,10 @@ const goals = { timeRatio: 0.7, memoryRatio: 1.15 };
 const seconds = Number(process.argv[2] ?? 20);
 const SIZES = [2, 4, 8, 12, 16, 24, 32];
 const SEEDS = [1, 2];
-/** The heaps have reached their working size by the smaller number of runs. */
+/**
+ * The seed counts of the two sweeps whose peak memory is compared. Even the smaller is long enough for the heaps to reach their
+ * working size.
+ */
 const MEMORY_SEEDS = [8, 32];
 const MEMORY_UNTIL = "2s";
 const SURGE = "at 10 s: generate 1000 inference requests per second\n";
@@ -20,7 +24,7 @@ const PRINT_PEAK = `import { isMainThread } from "node:worker_threads";
 if (isMainThread) process.on("exit", () => console.error("peak", process.resourceUsage().maxRSS));`;
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-measure-"));
-// With the bundle named, no command hashes the sources, as in an installed package.
+// MABEAM_BUNDLE saves each command from hashing the sources to find its bundle, which an installed package does not do either.
 const env = { ...process.env, MABEAM_BUNDLE: await cachedCliBundle() };
 
 /**

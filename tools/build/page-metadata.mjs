@@ -20,7 +20,8 @@ export function siteOfBuild(given = process.env["MABEAM_SITE"] ?? "") {
 }
 
 /**
- * A preview's picture and a canonical link need absolute addresses, so they are left out where the site's is not known.
+ * The meta tags of a page. A preview's picture and a canonical link need absolute URLs, so they are left out if the site's URL is
+ * not known.
  *
  * @param {{ title: string, description: string, path: string, image?: string | undefined }} page with paths in the site's folder
  * @param {URL | undefined} [site]
@@ -47,7 +48,8 @@ export function metadataTags({ title, description, path, image = SITE_IMAGE }, s
 }
 
 /**
- * Lists the pages that have a canonical link. Crawlers look for robots.txt only at the top of a host.
+ * Writes a sitemap of the pages that have a canonical link. It adds robots.txt only for a site at the root of its host, where
+ * crawlers look for it.
  *
  * @param {string} dist absolute
  * @param {URL} site
@@ -79,7 +81,7 @@ export function siteMetadata() {
       html.replace(/<meta\s+name="description"\s+content="([^"]*)"\s*\/>/, (_, description) =>
         metadataTags({ title: "MABEAM Live", description, path: "" }),
       ),
-    // It comes after all pages, and after the service worker, which need not cache a sitemap.
+    // The sitemap is written after all pages, and after the service worker, which need not cache it.
     writeBundle: {
       order: "post",
       sequential: true,

@@ -1,5 +1,6 @@
-// `node prerender.mjs ENTRY CHAPTER…`: starts the built page from its entry script, and prints the course's first page and
-// the handouts of these chapters, as JSON. It needs a process of its own, because it replaces the globals.
+// `node prerender.mjs ENTRY CHAPTER…`: starts the built app from its entry script in a simulated browser, and prints the HTML of
+// the course's first page and of these chapters' printable versions, as JSON. It needs a process of its own, because it replaces
+// the globals.
 import { pathToFileURL } from "node:url";
 import { idle, openFrozenBrowser } from "../first-screen/frozen-browser.mjs";
 import { staticMarkup } from "./static-markup.mjs";

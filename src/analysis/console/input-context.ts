@@ -1,4 +1,4 @@
-/** What an input of a session depends on besides its time, so that a run of edited code can give it at the matching moment. */
+/** Records the context of a Playground input (a console entry, a kill), so that a run of edited code can repeat it at the matching moment. */
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { parsePid } from "../../engine/world/faults/targets.ts";
@@ -8,13 +8,13 @@ import { type ProcessPlace, placeOf } from "./process-place.ts";
 import { readTranscript } from "./transcript.ts";
 
 export interface InputContext {
-  /** How many entries of all consoles were running or queued. */
+  /** The number of entries (expressions typed into a console) that were running or queued on all nodes. */
   readonly unanswered: number;
-  /** Of the process that the input names by its pid. */
+  /** The node and name of the process that the input targets by pid. A pid may differ in another run. */
   readonly place?: ProcessPlace;
 }
 
-/** It has no context if its run never got to it. */
+/** An input with its context. The context is absent if the run never reached the input. */
 export interface InputInContext extends InputRecord, Partial<InputContext> {}
 
 export function countUnanswered(nodes: readonly Node[]): number {

@@ -10,7 +10,7 @@ export interface FailedRestart {
   readonly atUs: number;
   /** The last attempt's error as OTP prints it, from the innermost child that failed to start. */
   readonly reason: string;
-  /** For `already_started`, the process that held the name. An old one is a part of the crashed branch that was still shutting down. */
+  /** For `already_started`, the process that held the name. `isOld`: it was part of the crashed subtree, which was still shutting down. */
   readonly holder?: { readonly name: string; readonly isOld: boolean } | undefined;
   /** Whether an earlier attempt failed for another reason. */
   readonly isMixed: boolean;

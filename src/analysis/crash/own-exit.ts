@@ -1,11 +1,11 @@
-/** Tells a child's own exit from a stop by its supervisor, for exits that are older than the crashes that a run keeps. */
+/** Tells whether a child exited by itself or was stopped by its supervisor. It also works for exits whose crash record has been dropped. */
 
 import { EVENT_KIND, isTagged, Pid } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { whyChain } from "../narration/why.ts";
 import type { Run } from "../run/run.ts";
 
-/** Whether the child exited without being stopped by its supervisor. The reason decides once the trace has lost the causes. */
+/** Whether the child exited without being stopped by its supervisor. If the trace no longer has the causes, the exit reason decides. */
 export function isOwnExit({ world }: Run, { node, seq, data }: DomainEvent<"otp.child_terminated">): boolean {
   const { pid, supervisor, reason } = data;
   if (!(pid instanceof Pid) || (reason !== "shutdown" && reason !== "killed")) return true;

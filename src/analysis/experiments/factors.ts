@@ -1,4 +1,7 @@
-/** What a sweep can vary in a run: its variables, settings and parameters. A factor is plain data, so a worker can list them for a page. */
+/**
+ * Lists the factors of a run: the variables, settings and parameters that a sweep can vary. They are plain data, so a worker can
+ * send them.
+ */
 
 import { err, ok, type Result, SECOND_US } from "../../engine/base/index.ts";
 import { defaultOf, editionIn, isTooNew } from "../../engine/world/edition.ts";
@@ -28,7 +31,7 @@ const TRAINING_VARIABLES = [
 ] as const;
 const BOOT_STEP_US = SECOND_US / 100;
 
-/** The most likely choice comes first: the variables of a service, then the scenario's own parameters. */
+/** Lists the factors, with the likeliest choice first: the variables, then the scenario's parameters, then the settings. */
 export function readFactors(
   scenario: Scenario,
   given: Parameters,
@@ -62,7 +65,7 @@ export function readFactors(
   ]);
 }
 
-/** Only a running config server knows all settings. */
+/** Runs the world until its config server has started, because only that server knows all settings. */
 function bootedWorld(scenario: Scenario, parameters: Parameters, resources: Resources): World {
   const world = new World({ scenario, parameters, resources, seed: 1, isLean: true });
   while (world.nowUs < HOLD_AT_US && readConfig(world.nodes).settings.length === 0)
@@ -104,7 +107,7 @@ function domainOf(spec: SettingSpec | FeatureVariable["spec"]): Domain {
   return "choices" in spec ? { current, choices: spec.choices } : { current };
 }
 
-/** A variable without a setting is held by `force`, which edition 1 lacks. */
+/** The factors for the features' variables. A variable without a setting is fixed by the action `force`, which edition 1 lacks. */
 function featureFactors({ nodes, scenario, parameters }: World): readonly Factor[] {
   const leading = readClientFigures(nodes)?.tradeOff?.variable;
   return nodes

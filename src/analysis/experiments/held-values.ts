@@ -1,6 +1,6 @@
 /**
- * Observes whether the values that a sweep holds fixed stay in force. The plan removes the inputs that name them, but a crash,
- * a console line, a rollback or a user's code can still change one.
+ * Checks that the values which a sweep holds fixed stay in force. The plan removes the inputs that would change them, but a crash,
+ * a console entry, a rollback or a user's code can still change one.
  */
 
 import type { World } from "../../engine/world/world.ts";
@@ -9,7 +9,7 @@ import { variableOf } from "../../platform/mabeam/variables/index.ts";
 import type { HeldValue, LostValue } from "./order.ts";
 import { HOLD_AT_US } from "./sweep.ts";
 
-/** A value that is set on a healthy cluster is in force after this long. */
+/** The time that a new value needs to take effect on a healthy cluster. */
 const ARRIVAL_US = 1_000_000;
 
 export class HeldValues {
@@ -32,12 +32,12 @@ export class HeldValues {
     }
   }
 
-  /** For each value that did not stay, the first moment at which another was seen. */
+  /** The held values that changed, each with the first time at which another value was seen. */
   lost(): readonly LostValue[] {
     return [...this.#lost.values()];
   }
 
-  /** Undefined while no server that knows it is running. */
+  /** The current value; undefined while no server that knows it is running. */
   #valueOf({ kind, name }: HeldValue): HeldValue["value"] | undefined {
     const { nodes } = this.#world;
     return kind === "setting"

@@ -1,4 +1,4 @@
-/** Round values to try for a number, which the form and the command line fill in. */
+/** Suggests round values for a numeric factor of a sweep. The form and the command line use them as defaults. */
 
 interface NumberRange {
   /** The value that the run starts with. It is always among the suggestions. */
@@ -9,17 +9,18 @@ interface NumberRange {
 }
 
 export const SUGGESTED_MAX = 8;
-/** A range whose ends differ by this factor is divided by ratios, not by differences. */
+/** A range whose ends differ by at least this factor gets logarithmic steps instead of linear ones. */
 const WIDE_RATIO = 16;
 /** Without a search range, the values stay within this factor of the current one. */
 const NEAR_RATIO = 8;
 const POWERS_OF_TWO = Array.from({ length: 31 }, (_, exponent) => 1 << exponent);
-/** 1, 2, 5, 10, 20 … from a billionth on. */
+/** The series 1, 2, 5, 10, 20 …, starting at 1e-9. */
 const DECADES = Array.from({ length: 19 }, (_, i) => [1, 2, 5].map((m) => Number(`${m}e${i - 9}`))).flat();
 
 /**
- * `isSearchRange`: the limits are those that somebody chose to search, so all of the range is of interest. The limits of a
- * parameter are only what is legal, and its far ends can make a run very slow.
+ * Returns the values to try, in ascending order. With `isSearchRange`, somebody chose the limits as a search range, so the values
+ * span all of it. Otherwise the limits only say what is legal, and the values stay near the current one, because extreme ones can
+ * make a run very slow.
  */
 export function suggestedValues(range: NumberRange, isSearchRange: boolean): readonly number[] {
   const { current, isWhole = false } = range;
@@ -43,7 +44,7 @@ function nearCurrent({
   return [Math.max(min, low), Math.min(max, reach)];
 }
 
-/** Small counts double, and the widest gaps between them get a value of their own. */
+/** Logarithmic steps. A range of small integers gets the powers of two, and midpoints in the widest gaps if there is room. */
 function byRatios(low: number, high: number, { current, isWhole }: NumberRange): readonly number[] {
   const isInside = (value: number): boolean => value >= low && value <= high;
   if (!isWhole || high > 512) return DECADES.filter(isInside);
@@ -65,7 +66,7 @@ function byDifferences(low: number, high: number, isWhole: boolean): readonly nu
   return [...new Set([low, ...multiples.filter((value) => value >= low && value <= high), high])];
 }
 
-/** Evenly spaced, with both ends. */
+/** Picks at most `count` evenly spaced values, including the first and the last. */
 function thinned(values: readonly number[], count: number): readonly number[] {
   if (values.length <= count) return values;
   const gap = (values.length - 1) / (count - 1);

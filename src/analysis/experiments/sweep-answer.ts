@@ -1,10 +1,11 @@
 /**
- * The answer of a sweep, as data: which values met the limits, and which did best.
+ * Computes the answer of a sweep as data: which points (combinations of the varied values) met the limits, and which did best. A
+ * limit is a service-level objective or a constraint.
  *
  * Invariants
- * - A point meets the limits only if a comparable run of every seed did.
+ * - A point meets the limits only if, on every seed, its run was comparable (see `isComparable`) and met them.
  * - A point is the best only if no rival beat it on any seed, and only once all runs have finished.
- * - Every finished run is in the answer, with its marks.
+ * - Every finished run is in the answer, with its marks, which say what went wrong in it.
  */
 
 import {
@@ -18,9 +19,9 @@ import { isComparable, marksOf, type RunMark, resultsOf, type SweepRun } from ".
 
 export interface AnsweredRun {
   readonly seed: number;
-  /** Of the answer's result; null if the run has none. */
+  /** The run's value of `SweepAnswer.result`; null if it has none. */
   readonly value: number | null;
-  /** The objectives and constraints that it missed, with their values. `isTemporary`: only for part of the run. */
+  /** The objectives and constraints that the run missed, with their values. `isTemporary`: it missed one for only part of the run. */
   readonly missed: readonly {
     readonly id: string;
     readonly value: number | null;
@@ -31,9 +32,9 @@ export interface AnsweredRun {
 
 export interface AnsweredPoint {
   readonly values: SweepPoint;
-  /** The finished ones, in the order of the seeds. */
+  /** The point's finished runs, in the order of the seeds. */
   readonly runs: readonly AnsweredRun[];
-  /** On how many seeds it kept all limits. `unknown`: some seed has no comparable run. Without limits, it keeps them. */
+  /** On how many seeds the point met all limits. `unknown`: some seed has no comparable run. With no limits, every run meets them. */
   readonly verdict: "every_seed" | "some_seeds" | "no_seed" | "unknown";
   /** Several points are the best if they tie on every seed. */
   readonly isBest: boolean;
@@ -43,9 +44,9 @@ export interface SweepAnswer {
   readonly factors: readonly Factor[];
   readonly seeds: readonly number[];
   readonly isComplete: boolean;
-  /** Those that some run has a value for, the scenario's own first. */
+  /** The results for which some run has a value, the scenario's own first. */
   readonly results: readonly ResultSpec[];
-  /** The one that points are compared by; null while no run has any. */
+  /** The result by which points are compared; null while no run has a result. */
   readonly result: ResultSpec | null;
   /** The objectives and constraints. */
   readonly limits: readonly ResultSpec[];
@@ -68,7 +69,7 @@ interface Judged extends Pick<AnsweredPoint, "values" | "verdict"> {
   readonly runs: readonly (Measured & Pick<AnsweredRun, "missed">)[];
 }
 
-/** Without `resultId`, or if no run has that result, it compares by the first result that tells the candidates apart. */
+/** Builds the answer. Points are compared by `resultId`, or, if no run has that result, by the first result in which they differ. */
 export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId?: string): SweepAnswer {
   const { seeds } = plan.sweep;
   const byPoint = groupByPoint(plan, runs);
@@ -146,7 +147,7 @@ function judge(
   return { values: point.values, runs, verdict: comparable.length < seeds ? "unknown" : verdict };
 }
 
-/** A limit can depend on what is varied, so each run is held to its own. A run without a value has not shown that it keeps it. */
+/** The run's miss of one limit, if any. Each run has its own limit, which can depend on the varied values. A null value is a miss. */
 function missOf(results: readonly RunResult[], { id }: ResultSpec): AnsweredRun["missed"] {
   const own = results.find((one) => one.id === id);
   if (own === undefined) return [];
@@ -155,7 +156,7 @@ function missOf(results: readonly RunResult[], { id }: ResultSpec): AnsweredRun[
   return own.wasBreached ? [{ id, value, isTemporary: true }] : [];
 }
 
-/** A result that can be ranked comes before one that cannot. */
+/** Picks the first result in which the points differ, preferring one that says whether higher or lower is better. */
 function tellingResult(results: readonly ResultSpec[], points: readonly Judged[]): ResultSpec | null {
   const differing = results.filter(
     (spec) =>
@@ -164,7 +165,7 @@ function tellingResult(results: readonly ResultSpec[], points: readonly Judged[]
   return differing.find(({ better }) => better !== undefined) ?? differing[0] ?? results[0] ?? null;
 }
 
-/** Runs are compared seed by seed, because a seed that is hard for one value is usually hard for all. */
+/** The best points for each seed. Runs are paired by seed, because a seed that is hard for one value is usually hard for all. */
 function winnersBySeed(rivals: readonly Judged[], result: ResultSpec): readonly (readonly Judged[])[] {
   const columns = rivals.map(({ runs }) => runs.map(({ results }) => resultValue(results, result)));
   if (result.better === undefined || columns.some((values) => values.includes(null))) return [];

@@ -10,7 +10,7 @@ import type { SweepJob, SweepPoint } from "./sweep.ts";
 export interface SweepRun {
   readonly values: SweepPoint;
   readonly seed: number;
-  /** Null if the run failed. */
+  /** What the run measured; null if it failed. */
   readonly outcome: TrialOutcome | null;
   readonly error: string | null;
 }
@@ -36,7 +36,7 @@ export function marksOf({ outcome, error }: SweepRun): readonly RunMark[] {
   ];
 }
 
-/** Whether a run with these marks says something about its values: it reached its end, and had them throughout. */
+/** Whether a run with these marks can be compared with others: it reached its end, and kept its fixed values throughout. */
 export function isComparable(marks: readonly RunMark[]): boolean {
   return marks.every(({ kind }) => kind === "missed_input");
 }

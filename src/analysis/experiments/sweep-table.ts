@@ -9,16 +9,16 @@ import { isComparable, markText, type RunMark, resultsOf, type SweepRun } from "
 export interface SweepRow {
   readonly values: SweepPoint;
   readonly seed: number;
-  /** In the order of the answer's `results`. */
+  /** The run's value for each of the answer's `results`, in their order. */
   readonly results: readonly (number | null)[];
-  /** Null without objectives and constraints, and for a run that cannot be compared. */
+  /** Whether the run met all objectives and constraints; null if there are none, or if the run is not comparable. */
   readonly meetsLimits: boolean | null;
   readonly marks: readonly RunMark[];
-  /** Null if the run failed. */
+  /** The digest of the run's history, by which a replay is verified; null if the run failed. */
   readonly hash: string | null;
 }
 
-/** Point by point, each on all seeds. The agents' runs come last. */
+/** One row for each finished run, ordered by point and then by seed. The runs in which the agents chose the values come last. */
 export function sweepRows(answer: SweepAnswer, runs: readonly SweepRun[]): readonly SweepRow[] {
   const outcomes = new Map(
     runs.map(({ values, seed, outcome }) => [JSON.stringify([values, seed]), outcome]),

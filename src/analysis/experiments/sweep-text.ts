@@ -16,7 +16,7 @@ export interface AnswerText {
 }
 
 const NAMED_MAX = 8;
-/** More seeds than this give a range instead of each value. */
+/** With more values than this, the text gives their range instead of listing them. */
 const VALUES_LISTED_MAX = 3;
 
 export function answerText(answer: SweepAnswer): AnswerText {
@@ -24,14 +24,14 @@ export function answerText(answer: SweepAnswer): AnswerText {
   return { headline: headlineOf(answer), detail: detail.filter((text) => text !== "").join(" ") };
 }
 
-/** A count is written in full. */
+/** Formats a result's value. A count is written with all its digits and without its unit. */
 export function resultText({ kind, unit }: ResultSpec, value: number | null): string {
   return kind === "total" && Number.isInteger(value) && isCounted(unit)
     ? formatCount(value)
     : formatNumber(value, unit);
 }
 
-/** "a batch size of 12", or "the agents". */
+/** Names a point (a combination of values): "a batch size of 12", or "the agents" where they chose the value. */
 export function pointText(factors: readonly Factor[], values: SweepPoint): string {
   const parts = factors.flatMap((factor, at) =>
     values[at] === null ? [] : settingText(factor, String(values[at])),
@@ -39,7 +39,7 @@ export function pointText(factors: readonly Factor[], values: SweepPoint): strin
   return [...(values.includes(null) ? ["the agents"] : []), ...parts].join(" with ") || "the run";
 }
 
-/** A unit such as "requests" repeats the title, unlike "ms" or "%". */
+/** Whether the unit is empty or only names what is counted, as "requests" does. Unlike "ms" or "%", such a unit repeats the title. */
 function isCounted(unit: string): boolean {
   return unit === "" || /^[a-z]{3,}s$/.test(unit);
 }
@@ -72,14 +72,14 @@ function headlineOf(answer: SweepAnswer): string {
   return sentence(answer, ranking === undefined ? `${who} ${met} ${figures}` : `${who} ${met}; ${ranking}`);
 }
 
-/** A name without a title keeps its case. */
+/** Makes a sentence of the text. It is capitalised, unless it begins with a factor's identifier. */
 function sentence({ isComplete, factors }: SweepAnswer, text: string): string {
   if (!isComplete) return `So far, ${text}.`;
   const startsWithName = factors.some(({ name }) => text.startsWith(`${name} = `));
   return `${startsWithName ? text : upperFirst(text)}.`;
 }
 
-/** Undefined if the points cannot be ranked. With `isFirstMention`, it names the factor and the seeds. */
+/** Says which points did best; undefined if they cannot be ranked. With `isFirstMention`, it names the factor as well as its values. */
 function rankingText(answer: SweepAnswer, isFirstMention: boolean): string | undefined {
   const { points, bestBySeed, result, limits } = answer;
   if (bestBySeed.length === 0 || result === null) return undefined;
@@ -128,12 +128,15 @@ function agentsText(answer: SweepAnswer): string {
   return `The agents, who started from ${listed(starts)}, had ${valuesText(result, [point])}${title}${met}.`;
 }
 
-/** The agents have several points if something else is varied too. Those are left to the table. */
+/**
+ * The point in which the agents chose the values, if there is exactly one. With a second factor there are several, and only the
+ * table has them.
+ */
 function agentsPoint({ agents }: SweepAnswer): AnsweredPoint | undefined {
   return agents.length === 1 ? agents.find(({ verdict }) => verdict !== "unknown") : undefined;
 }
 
-/** One sentence for each limit that was missed. The headline covers a single point. */
+/** One sentence for each limit that was missed. A sweep's only fixed point is left out, because the headline covers it. */
 function missesText(answer: SweepAnswer): readonly string[] {
   const agents = agentsPoint(answer);
   const byLimit = new Map<string, readonly AnsweredPoint[]>();
@@ -159,7 +162,7 @@ function isMissing({ verdict }: AnsweredPoint): boolean {
   return verdict === "no_seed" || verdict === "some_seeds";
 }
 
-/** The first limit that all of the failing runs missed, or else those that any of them did. */
+/** Names the first limit that all of the point's failing runs missed, or else the limits that any of them missed. */
 function missedText({ limits }: SweepAnswer, { runs }: AnsweredPoint): string {
   const failing = runs.filter(({ missed }) => missed.length > 0);
   const countOf = (spec: ResultSpec): number =>
@@ -198,7 +201,7 @@ function marksText({ points, agents, inputsLeftOut, factors }: SweepAnswer): rea
   ];
 }
 
-/** "batch sizes of 8 and 12". */
+/** Names the points with their factor: "batch sizes of 8 and 12". */
 function subject(answer: SweepAnswer, points: readonly AnsweredPoint[]): string {
   const [factor, ...others] = answer.factors;
   if (factor !== undefined && others.length === 0 && points.length <= NAMED_MAX)
@@ -207,7 +210,7 @@ function subject(answer: SweepAnswer, points: readonly AnsweredPoint[]): string 
   return listedUpTo(VALUES_LISTED_MAX, texts);
 }
 
-/** "8 and 12", once the factor has been named. */
+/** Names the points by their values alone, for use after the factor has been named: "8 and 12". */
 function shortNames(answer: SweepAnswer, points: readonly AnsweredPoint[]): string {
   if (answer.factors.length !== 1) return subject(answer, points);
   return listedUpTo(
@@ -242,7 +245,7 @@ function superlative({ title, kind, unit, better }: ResultSpec): string {
   return `the ${better === "lower" ? lower : higher} ${title.includes(":") ? `“${title}”` : lowerFirst(title)}`;
 }
 
-/** An abbreviation, such as "GPU time", keeps its case. */
+/** Lowers the first letter, unless the title begins with an abbreviation, as "GPU time" does. */
 function lowerFirst(title: string): string {
   return title.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase());
 }

@@ -2,7 +2,7 @@
  * A parameter sweep: one run, repeated with each combination of some values on each of several seeds.
  *
  * Invariants
- * - Every refusal comes from `planSweep`, before any run.
+ * - Every validation error comes from `planSweep`, before any run.
  * - A job is an ordinary run, described by its parameters and inputs alone. So any worker gives the same result, and the page
  *   can open it.
  * - The jobs in which the agents choose have the same seeds and faults as those with a fixed value.
@@ -21,12 +21,12 @@ export type SweepValue = ParameterValue;
 
 /** Something that a sweep can vary. */
 export interface Factor extends VariableWords {
-  /** The agents may change a variable, so their result stands beside those of its fixed values. */
+  /** A variable is a value that the agents may tune, so its sweep has extra runs in which they choose it. */
   readonly kind: "parameter" | "setting" | "variable";
-  /** The parameter or the setting that takes the value. A variable with neither is forced and frozen. */
+  /** The parameter or the setting that takes the value. A variable with neither is fixed by the actions `force` and `freeze`. */
   readonly parameter?: string | undefined;
   readonly setting?: string | undefined;
-  /** Whether `tuning=off` keeps the agents from changing it. */
+  /** Whether the sweep sets `tuning=off` to keep the agents from changing the value. */
   readonly turnsTuningOff?: boolean;
   /** The value that the run starts with. */
   readonly current: SweepValue;
@@ -41,7 +41,7 @@ export interface Sweep extends Omit<RunOrder, "seed"> {
   readonly inputs: readonly InputRecord[];
   readonly untilUs: number;
   readonly seeds: readonly number[];
-  /** Values may be given as text. Without any, the suggested ones are used. */
+  /** The factors to vary. Values may be given as text. A factor without values gets its suggested ones. */
   readonly vary: readonly { readonly name: string; readonly values?: readonly SweepValue[] | undefined }[];
 }
 
@@ -55,11 +55,11 @@ export interface SweepJob {
 
 export interface SweepPlan {
   readonly sweep: Sweep;
-  /** Numbers are in ascending order. */
+  /** The varied factors with their validated values. Numbers are in ascending order. */
   readonly varied: readonly { readonly factor: Factor; readonly values: readonly SweepValue[] }[];
   /** The run's own inputs that would change a varied setting or variable. No job has them. */
   readonly leftOut: readonly InputRecord[];
-  /** Point by point, each on all seeds. Those of the agents come last. */
+  /** One job for each point and seed, ordered by point. The jobs in which the agents choose the values come last. */
   readonly jobs: readonly SweepJob[];
 }
 
@@ -68,7 +68,7 @@ export interface SweepPlan {
  * @limit Sweeps
  */
 export const SWEEP_RUNS_MAX = 1_000;
-/** When a setting or a variable gets its value. The cluster has started by then. */
+/** The virtual time at which a varied setting or variable gets its value. The cluster has started by then. */
 export const HOLD_AT_US = SECOND_US;
 
 export function planSweep(sweep: Sweep, factors: readonly Factor[]): Result<SweepPlan> {
@@ -110,7 +110,7 @@ export function planSeeds(run: Omit<Sweep, "vary">): SweepPlan {
   return { sweep, varied: [], leftOut: [], jobs };
 }
 
-/** A variable is also known by the path of its setting. */
+/** Finds a factor by its name, or a variable by the path of its setting. */
 export function findFactor(factors: readonly Factor[], name: string): Result<Factor> {
   const found = factors.find((one) => one.name === name) ?? factors.find(({ setting }) => setting === name);
   const names = factors.flatMap((one) => [one.name, one.setting ?? one.name]);
@@ -174,7 +174,7 @@ function combinations(grid: readonly SweepPoint[]): readonly SweepPoint[] {
   );
 }
 
-/** A proposal for several variables is atomic, so it counts as a whole. */
+/** Whether the action changes the factor. A proposal of several variables is atomic, so one match counts for all of it. */
 function changes(action: Action, { kind, name, setting }: Factor): boolean {
   if (kind === "parameter") return false;
   const together = action.kind === "propose" || action.kind === "force" ? (action.also ?? []) : [];
@@ -214,7 +214,7 @@ function orderOf(run: Sweep, factors: readonly Factor[], point: SweepPoint, seed
   };
 }
 
-/** A reset of the configuration may be meant for other settings, so it stays, and the value is set again after it. */
+/** The inputs that fix a value. A `reset_config` input may be meant for other settings, so it stays, and the value is set again after it. */
 function holdingInputs(
   { inputs }: Sweep,
   { name, setting, current }: Factor,

@@ -1,4 +1,7 @@
-/** The results that a run offers: its scenario's own, and then the lines of its charts. They need no samples, so a lean run has them. */
+/**
+ * Reads a run's results: its scenario's own, then one for each line of its charts. They need no samples, so lean (unrecorded) runs
+ * have them too.
+ */
 
 import { SECOND_US } from "../../engine/base/index.ts";
 import { labelOf } from "../../engine/world/messages.ts";
@@ -9,7 +12,7 @@ import type { Sample } from "./samples.ts";
 
 const PER_SECOND = / ?per s$/;
 
-/** As they stand at this moment, the most important first. */
+/** The results at the world's current time, the most important first. */
 export function readResults(world: World): readonly RunResult[] {
   const charts = Object.fromEntries(
     (world.scenario.charts ?? []).map(({ id, read }) => [id, read(world.nodes)]),
@@ -17,7 +20,7 @@ export function readResults(world: World): readonly RunResult[] {
   return resultsIn(world, { atUs: world.nowUs, charts, results: world.scenario.results?.(world) ?? [] });
 }
 
-/** As they stood at a whole second. */
+/** The results at the time of a sample, which a run takes at each whole virtual second. */
 export function resultsIn(
   world: World,
   { atUs, charts, results = [] }: Pick<Sample, "atUs" | "charts" | "results">,
@@ -34,7 +37,7 @@ function chartResults(
   lines: Readonly<Record<string, number>>,
   atUs: number,
 ): readonly RunResult[] {
-  // A count whose slope has a unit of its own, such as a load in %, has no meaningful total.
+  // A counter is normally reported as its total. If its rate has a unit of its own, such as a load in %, the mean rate is reported.
   const isMean = kind === "count" && !PER_SECOND.test(unit);
   return Object.entries(lines)
     .filter(([line]) => !limits.includes(line))

@@ -1,4 +1,7 @@
-/** What has followed the user's newest change of the traffic or of a variable. The former wording of the Overview is made from it. */
+/**
+ * Reads what has followed the user's newest change of the traffic or of a variable. The checks of teachers' chapters rebuild the
+ * Overview's former wording from it.
+ */
 
 import type { Action } from "../../engine/world/input.ts";
 import {
@@ -20,7 +23,7 @@ import { isAccepted } from "./vote-wording.ts";
 
 export interface TuningRequest {
   readonly action: Action;
-  /** Whether an objective's alert was raised afterwards, or the agents began to cure a missed objective. */
+  /** Whether an objective's alert was raised afterwards, or the agents began trials to restore a missed objective. */
   readonly hasMissedObjective: boolean;
   /** The trials that have begun since, and that some nodes are running now. */
   readonly trials: readonly (Pick<Trial, "leased" | "purpose"> & { readonly changes: readonly Change[] })[];
@@ -30,7 +33,7 @@ export interface TuningRequest {
 export interface RequestedDecision {
   readonly proposal: ProposalReading;
   readonly changes: readonly Change[];
-  /** What its last trial has measured with the old and with the new values. */
+  /** What the proposal's last trial measured with the old and with the new values. */
   readonly measured: {
     readonly name: string;
     readonly unit: string;
@@ -40,7 +43,7 @@ export interface RequestedDecision {
   } | null;
 }
 
-/** A proposal that the agents open later than this is no response to the traffic. */
+/** A proposal counts as a response to a change of the traffic only if the agents open it within this time. */
 const RESPONSE_WITHIN_US = 40_000_000;
 
 export function readRequest(run: Run): TuningRequest | null {

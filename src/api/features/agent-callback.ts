@@ -1,5 +1,5 @@
 /**
- * Runs one callback of a user's behaviour in an agent's process.
+ * Runs one callback of a user's behaviour (the callbacks and state that the user wrote for an agent) in the agent's process.
  *
  * Invariant: a callback takes effect whole or not at all. Its messages leave only after it has returned, together with the
  * save of its state.
@@ -26,17 +26,21 @@ import {
 } from "../../platform/cluster/index.ts";
 
 /**
- * Messages and timers of one of your agents in a virtual second. More count as an endless exchange, which fails the run.
+ * Messages and timers that one of your agents may send or set in a virtual second. More are taken for an endless exchange, which
+ * fails the run.
  * @limit Your code
  */
 const MESSAGES_PER_SECOND_MAX = 2_000;
-/** The pause before an agent looks again for its team, or for the recipients of held messages. */
+/** The delay before an agent checks again whether its team has joined, or tries again to send messages whose recipient it could not find. */
 export const RETRY_US = 20_000;
 export const RETRY = "$agent_retry";
 
 const EMPTY_OUTBOX: Outbox = { sequence: 0, held: [], second: 0, countInSecond: 0 };
 
-/** A mistake whose place and callback another language knows better than a JavaScript stack does. */
+/**
+ * An error in a user's callback that carries its own file, line and callback name, for Elixir code, which a JavaScript stack cannot
+ * locate.
+ */
 export class AgentMistake extends Error {
   readonly reason: string;
   readonly file: string | undefined;
@@ -59,7 +63,7 @@ interface Running {
   outbox: Outbox | undefined;
 }
 
-/** Callbacks cannot wait, so at most one runs at a time, and none is running when a world is captured. */
+/** The callback that is running now. Callbacks are synchronous, so there is at most one, and none while a snapshot of the world is taken. */
 let running: Running | undefined;
 
 export function isInCallback(): boolean {
@@ -79,7 +83,7 @@ export function countTraffic(ctx: Context): void {
     );
 }
 
-/** Throws for a state or a message of a user's own agent that is not plain data, which would otherwise stop the run at its next hash. */
+/** Throws if a state or message of a user's own agent is not plain data. Otherwise the run would stop later, when it hashes the value. */
 export function requireTerm(value: Term): Term {
   if (running?.agent.spec.kind !== undefined) mixTerm(createLanes(), value);
   return value;
@@ -94,7 +98,7 @@ export interface Callback<T> {
   readonly name: string;
   readonly feature: string;
   readonly run: (ctx: Context) => T;
-  /** Puts the result into the agent, before its messages leave. */
+  /** Stores the callback's result in the agent's state. It is called before the callback's messages are sent. */
   readonly commit: (result: T) => AgentState;
 }
 
@@ -117,13 +121,13 @@ export function runCallback<T>(ctx: Context, agent: AgentState, callback: Callba
     return { from: agent.spec.id, stamp, feature: own.feature, to, body, sentUs: ctx.now() };
   });
   for (const envelope of envelopes) recordSent(ctx, envelope);
-  // While some are held, later ones queue behind them to keep the order.
+  // While earlier messages wait for their recipient's address, later ones queue behind them to keep the order.
   const waiting = held.length > 0 ? [...held, ...envelopes] : sendOrHold(ctx, own.feature, envelopes);
   const outbox = { ...own.outbox, sequence: sequence + envelopes.length, held: waiting };
   return messageSlot(own.feature).withLive(next, outbox);
 }
 
-/** Returns the messages that have to wait. */
+/** Sends the messages, and returns those that must wait because this node does not know yet where their recipient runs. */
 function sendOrHold(ctx: Context, feature: string, envelopes: readonly Envelope[]): readonly Envelope[] {
   const held = envelopes.filter((envelope) => !sendEnvelope(ctx, envelope));
   if (held.length > 0) ctx.sendAfter(RETRY_US, ctx.self, [RETRY, feature]);
@@ -138,7 +142,7 @@ export function sendHeld(ctx: Context, feature: string, agent: AgentState): Agen
     : slot.withLive(agent, { ...outbox, held: sendOrHold(ctx, feature, outbox.held) });
 }
 
-/** A context whose `send` refuses an agent's name with an error that has a line. The kernel would crash the sender without a word. */
+/** Wraps a context so that `send` to an agent's name throws an error that explains itself. The kernel would only crash the sender. */
 const checkingNames = memoizeByObject((ctx: Context): Context => {
   const send = (to: Address, message: Term): void => {
     const isOwn = running?.agent.spec.kind !== undefined;
@@ -151,7 +155,10 @@ const checkingNames = memoizeByObject((ctx: Context): Context => {
   return Object.create(ctx, { send: { value: send } });
 });
 
-/** Crashes a user's own agent with the mistake. For a learning agent it returns what to throw, which stops the run. */
+/**
+ * Handles what a callback threw. A user's own agent crashes and records the mistake. For a built-in learning agent, it returns what
+ * to rethrow.
+ */
 function named(ctx: Context, { spec }: AgentState, callback: string, thrown: unknown): unknown {
   const isMistake = thrown instanceof Error || (thrown instanceof Raise && thrown.class !== "exit");
   if (spec.kind === undefined || !isMistake) {

@@ -1,4 +1,4 @@
-/** Calls the hooks of one behaviour at the right moments, and keeps its state. A hook sees only that state and a few facts. */
+/** Calls the hooks (callbacks) of one user-defined agent behaviour, and keeps its state. A hook sees only that state and the `AgentFacts`. */
 
 import { type Context, isTagged, type Ref, type Term } from "../../engine/kernel/index.ts";
 import { isJunk } from "../../engine/world/faults/process-actions.ts";
@@ -26,14 +26,14 @@ import { behaviourField } from "./agent-states.ts";
 import { voteOf } from "./agent-vote.ts";
 import { nextState, withoutWaiting } from "./options.ts";
 
-/** The agent's messages to itself. Each is followed by the id of the feature. */
+/** The tags of the agent's messages to itself. In a message, the feature's id follows the tag. */
 const [BEGIN, STEP] = ["$agent_begin", "$agent_step"];
 /** Wraps a message that must reach `onMessage` even if it looks like one of the platform's. */
 export const FOR_BEHAVIOUR = "$agent_own";
 
 const DEFAULT_EVERY_MS = 500;
 
-/** Sends a message to the running callback's own `onMessage`. */
+/** Sets a timer whose message goes to the `onMessage` of the agent whose callback is running. */
 export function startOwnTimer(ctx: Context, afterMs: number, message: Term): Ref {
   countTraffic(ctx);
   return ctx.sendAfter(Math.round(1_000 * afterMs), ctx.self, [FOR_BEHAVIOUR, message]);
@@ -43,12 +43,12 @@ export class BehaviourHooks {
   readonly #feature: string;
   readonly #behaviour: Behaviour;
   readonly #isSaved: boolean;
-  /** Whether it has no state until the team has joined. */
+  /** Whether the behaviour begins, and gets its first state, only once all agents of the team have joined. */
   readonly #waitsForTeam: boolean;
   readonly #slot: ReturnType<typeof roleState<Term, Term>>;
-  /** Of a behaviour that waits for the team: null from the start of its process until it begins, and then the number of its steps. */
+  /** The number of steps that a behaviour which waits for the team has taken in this process; null until the behaviour begins. */
   readonly #progress: ReturnType<typeof roleState<number | null>>;
-  /** Begins the message of an error. A mistake of a user's own agent names the agent instead. */
+  /** The prefix of error messages. It is empty for a user's own agents, whose errors name the agent instead. */
   readonly #where: string;
 
   constructor(where: string, feature: string, behaviour: Behaviour, isKind: boolean) {
@@ -61,7 +61,7 @@ export class BehaviourHooks {
     this.#progress = roleState(`steps:${feature}`);
   }
 
-  /** Undefined in an agent that has not begun. */
+  /** The behaviour's state; undefined in an agent that has not begun. */
   #read(agent: AgentState): Term {
     return this.#isSaved ? this.#slot.saved(agent.learnt) : this.#slot.live(agent);
   }
@@ -110,7 +110,10 @@ export class BehaviourHooks {
     return this.#call(ctx, "onStart", ready);
   }
 
-  /** Once in each process, before any other callback. */
+  /**
+   * Runs `init` (unless a state was restored) and `onStart`, and schedules the first step. It acts once in each process, before
+   * other callbacks.
+   */
   #begin(ctx: Context, agent: AgentState): AgentState {
     if (this.#progress.live(agent) !== null) return agent;
     const { init, state = null, step } = this.#behaviour;
@@ -125,7 +128,7 @@ export class BehaviourHooks {
               requireTerm(nextState(`${this.#where}init`, init?.(own, factsOf(ctx, agent)), state)),
             commit: (first) => this.#store(ctx, marked, first),
           });
-    // The agents take their steps in a random order.
+    // A random first delay makes the agents take their steps in a random order.
     if (step !== undefined)
       this.#scheduleStep(ctx, ctx.drawBetween(`step:${agent.spec.id}`, 1, this.#everyUs), 0);
     return this.#call(ctx, "onStart", ready);
@@ -139,7 +142,7 @@ export class BehaviourHooks {
     ctx.sendAfter(afterUs, ctx.self, [STEP, this.#feature, steps]);
   }
 
-  /** A timer that a fault has doubled must not start a second series of steps. */
+  /** Takes a step and schedules the next. A timer message with an old step count is ignored, so a duplicate cannot start a second series. */
   #step(ctx: Context, steps: number, before: AgentState): AgentState {
     if (steps !== this.#progress.live(before)) return before;
     const agent = this.#progress.withLive(before, steps + 1);
@@ -147,7 +150,7 @@ export class BehaviourHooks {
     return agent.isSuspended ? agent : this.#call(ctx, "step", agent);
   }
 
-  /** Undefined for a message that is neither a timer of this behaviour nor another agent's message to it. */
+  /** Handles a timer of this behaviour, or another agent's message to it. Returns undefined for any other message. */
   onOwnMessage(ctx: Context, message: Term, agent: AgentState): AgentState | undefined {
     const envelope = envelopeIn(message);
     if (envelope?.feature === this.#feature) return this.#receive(ctx, envelope, agent);
@@ -167,7 +170,10 @@ export class BehaviourHooks {
     }
   }
 
-  /** A peer's message shows that the team has joined, even if this node does not know that yet. */
+  /**
+   * Delivers a message unless it is a duplicate or was overtaken. It also begins the behaviour: a peer's message shows that the
+   * team has joined.
+   */
   #receive(ctx: Context, envelope: Envelope, before: AgentState): AgentState {
     const { from, stamp, body } = envelope;
     const slot = messageSlot(this.#feature);
@@ -197,7 +203,8 @@ export class BehaviourHooks {
     if (envelope !== undefined)
       return envelope.feature === null ? this.#receive(ctx, envelope, agent) : agent;
     if (isTagged(message, FOR_BEHAVIOUR)) return this.#deliver(ctx, message[1], agent, null);
-    // The agent traps exits, and the platform links helpers to it. A fault's junk is no part of the user's model either.
+    // A user's own agent ignores the EXIT messages of the helpers that the platform links to it, and the junk messages that faults
+    // inject.
     if (agent.spec.kind !== undefined && (isTagged(message, "EXIT") || isJunk(message))) return agent;
     if (!isActionRequest(message)) return this.#deliver(ctx, message, agent, null);
     const { actions } = this.#behaviour;
@@ -231,7 +238,7 @@ export class BehaviourHooks {
 function factsOf(ctx: Context, { spec, learnt }: AgentState, from: string | null = null): AgentFacts {
   const { id: name, index, kind = null, teamSize } = spec;
   const { tasks, lastAccuracy: accuracy, validationLoss } = learnt;
-  // A read of a table can enter the hash, so the released editions know only the first agents.
+  // Reading a table can change a run's hash, so editions 1 to 4, whose runs must replay exactly, list only the initial agents.
   const names = hasReplicatedBehaviours(ctx)
     ? teamNames(ctx, teamSize)
     : Array.from({ length: teamSize }, (_, at) => agentName(at));

@@ -1,4 +1,4 @@
-/** Checks the options `agent` and `agents` of a feature, and makes a team of the kinds in `agents`. */
+/** Validates the options `agent` and `agents` of `defineFeature`, and builds a team from the kinds of agent in `agents`. */
 
 import type { Term } from "../../engine/kernel/index.ts";
 import type { ParameterSpec } from "../../engine/world/scenario.ts";
@@ -19,7 +19,7 @@ const VIEWS = ["fields", "formatMessage"];
  */
 const TEAM_SIZE_MAX = 200;
 const EVERY_MS = { min: 10, max: 3_600_000 } as const;
-/** The size of a team of one kind that names none. */
+/** The number of agents in a team that has one kind and gives no `count`. */
 const DEFAULT_COUNT = 10;
 
 export type Behaviour = AgentBehaviour<Term>;
@@ -38,7 +38,7 @@ function checkShared(where: string, behaviour: Behaviour): void {
   if (typeof state === "function") throw new Error(`${where}: state must be data; to compute it, use init`);
 }
 
-/** A behaviour that is added to the learning agents. */
+/** Validates the option `agent`: a behaviour that is added to the built-in learning agents. */
 export function checkBehaviour(where: string, behaviour: Behaviour): void {
   const [misplaced] = ["count", ...VIEWS].filter((name) => Object.hasOwn(behaviour ?? {}, name));
   if (misplaced !== undefined)
@@ -65,7 +65,10 @@ function checkKind(where: string, behaviour: Behaviour, parameters: readonly Par
     throw new Error(`${where}: count names "${count}", which is not among the feature's parameters`);
 }
 
-/** The team throws if a run's parameters give it an impossible size. */
+/**
+ * Validates the option `agents`, and returns a function that builds the team from a run's parameters. That function throws for an
+ * invalid size.
+ */
 export function teamOf(
   where: string,
   feature: string,

@@ -8,7 +8,7 @@ import type { Behaviour } from "./agent-options.ts";
 import { requireTypes, withoutWaiting } from "./options.ts";
 
 const DECISIONS: readonly unknown[] = ["accept", "reject", "abstain"];
-/** The log refuses a vote with a longer reason. */
+/** The maximum length of a vote's reason. The Raft log refuses a vote with a longer one. */
 const REASON_LENGTH_MAX = 200;
 
 type BeforeVote = NonNullable<AgentRole["beforeVote"]>;

@@ -1,4 +1,4 @@
-/** Decides when a checker with `fromMs` or `healthyForMs` may compare. */
+/** Decides when a user's checker with `fromMs` or `healthyForMs` may run. The gate is "open" at the moments when it may. */
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { serverStateOf } from "../../engine/otp/index.ts";
@@ -8,7 +8,7 @@ import { Cell, type Memory } from "../../engine/world/checkers/memory/memory.ts"
 import { endOfInputUs } from "../../engine/world/input.ts";
 
 const LOOK_EVERY_US = 100_000;
-/** The table in which each node of the platform keeps what the user wants of each agent. */
+/** The table in which each node keeps the desired status of each agent, such as "stopped". */
 const ROSTER_TABLE = "agent_manager";
 
 export interface CheckTimes {
@@ -25,7 +25,7 @@ export function wantedAgents(nodes: readonly Node[]): readonly string[] {
   return [...new Set(wanted)].sort();
 }
 
-/** The pids of the platform's agents as one text, if each agent that should run does so exactly once. */
+/** The pids of the platform's agents, joined into one string; undefined unless each agent that should run has exactly one process. */
 function agentProcesses(nodes: readonly Node[]): string | undefined {
   const copies = wantedAgents(nodes).map((name) =>
     nodes.flatMap((node) => {
@@ -41,7 +41,7 @@ export class CheckerGate {
   readonly #world: WorldView;
   readonly #times: CheckTimes;
   readonly #nextLookUs = new Cell(0);
-  /** Since when the cluster has been free of faults with these processes of agents. */
+  /** The agents' pids (see `agentProcesses`), and the time since which the cluster has been free of faults with those same pids. */
   readonly #healthy = new Cell<{ readonly agents: string; readonly sinceUs: number } | undefined>(undefined);
   readonly #openedUs = new Cell(-1);
   readonly memory: readonly Memory[] = [this.#nextLookUs, this.#healthy, this.#openedUs];
@@ -51,7 +51,7 @@ export class CheckerGate {
     this.#times = times;
   }
 
-  /** To be called after every event. It is true at most ten times a second. */
+  /** Whether the checker may run now. Call it after every event; it returns true at most ten times in a virtual second. */
   isOpen(): boolean {
     const { nowUs } = this.#world;
     if (nowUs < this.#nextLookUs.value) return false;
@@ -63,7 +63,7 @@ export class CheckerGate {
     return true;
   }
 
-  /** Why it has not been open since the last input, or undefined if it has. */
+  /** Why the checker has not run yet, or with `healthyForMs` not since the last input (such as a fault); undefined if it has. */
   whyWaiting(): string | undefined {
     const { fromMs = 0, healthyForMs } = this.#times;
     if (this.#openedUs.value >= (healthyForMs === undefined ? 0 : this.#lastInputUs())) return undefined;

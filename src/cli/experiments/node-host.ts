@@ -1,4 +1,4 @@
-/** The page's experiment host, with Node's files and clock. */
+/** Creates the host that runs experiments in Node. It is the browser's host, with Node's files and clock. */
 
 import { createExperimentHost, type ExperimentHost, type Progress } from "../../host/experiment-host.ts";
 import { readResource } from "../../host/node/resources.ts";

@@ -1,4 +1,4 @@
-/** Turns the options of `measure` into a sweep. Every refusal of the command comes from here, before any run. */
+/** Turns the options of `measure` into a sweep. Every usage error of the command comes from here, before any run. */
 
 import { availableParallelism } from "node:os";
 import { readFactors } from "../../analysis/experiments/factors.ts";
@@ -29,7 +29,7 @@ export interface MeasurePlan {
   /** The run that is repeated, on the first seed. */
   readonly run: RunPlan;
   readonly sweep: SweepPlan;
-  /** A number of threads, or the server of the workers. */
+  /** Where the jobs run: on this many local threads, or on the workers behind a NATS server. */
   readonly where: number | NatsServer;
   readonly resultId: string | undefined;
   readonly csvPath: string | undefined;
@@ -89,7 +89,10 @@ function sweepOf(run: RunPlan, vary: Sweep["vary"], count: number): Result<Sweep
   return plan;
 }
 
-/** A chart gets its lines, and an agent its fields, only as the run goes on. So of those, only the first word can be checked. */
+/**
+ * Why `--result` names no result of the run, if so. The ids of charts' lines and agents' fields appear only during a run, so only
+ * their prefix is checked.
+ */
 function whyNoResult(run: RunPlan, wanted: string): string | undefined {
   const { world } = openPlan(run, { checks: false, isLean: true });
   const charts = (world.scenario.charts ?? []).filter(({ hasNoResults }) => !hasNoResults);

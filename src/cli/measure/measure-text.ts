@@ -18,7 +18,7 @@ const KIND_WORDS: Readonly<Record<ResultKind, string>> = {
   mean: "mean",
   final: "final value",
 };
-/** More results than this make the table of values too wide for a terminal. */
+/** The maximum number of result columns. More make the table too wide for a terminal. */
 const COLUMNS_MAX = 3;
 /** More seeds than this give a median and a range instead of each value. */
 const SEEDS_LISTED_MAX = 3;
@@ -75,7 +75,7 @@ function pointLines(answer: SweepAnswer, rows: readonly SweepRow[]): readonly st
   ]);
 }
 
-/** The compared result, the tuned metric, and the limits that some run missed. A run with neither shows its first results. */
+/** The results that get a column: the compared one, then the tuned metrics and missed limits, or without any of those the first results. */
 function columnsOf({ result, results, points, agents }: SweepAnswer): readonly ResultSpec[] {
   const missed = [...points, ...agents].flatMap(({ runs }) => runs.flatMap((run) => run.missed));
   const goals = results.filter(({ id, isTuned }) => isTuned || missed.some((one) => one.id === id));
@@ -104,7 +104,7 @@ function meaningOf(spec: ResultSpec): string {
   return `${spec.title} (${notes.filter(Boolean).join("; ")})`;
 }
 
-/** A run that cannot be compared gives no value, and leaves a dash or a count. */
+/** The cell for one result: each run's value, or their median and range. A run that is not comparable shows as a dash, or is not counted. */
 function cellOf({ results }: SweepAnswer, rows: readonly SweepRow[], spec: ResultSpec): string {
   const at = results.findIndex(({ id }) => id === spec.id);
   const values = rows.map((row) => (isComparable(row.marks) ? (row.results[at] ?? null) : null));
@@ -117,7 +117,7 @@ function cellOf({ results }: SweepAnswer, rows: readonly SweepRow[], spec: Resul
   return known.length < rows.length ? `${range} in ${pluralize(known.length, "run")}` : range;
 }
 
-/** The marks that make a run useless come first. */
+/** One line for each mark (something that went wrong in a run). The runs that are not comparable come first. */
 function markLines({ factors }: SweepAnswer, rows: readonly SweepRow[]): readonly string[] {
   const lines = rows
     .toSorted((a, b) => Number(isComparable(a.marks)) - Number(isComparable(b.marks)))

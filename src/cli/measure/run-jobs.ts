@@ -17,7 +17,7 @@ import { createNodeHost } from "../experiments/node-host.ts";
 import { startExperimentThread } from "../experiments/threads.ts";
 import { runOnWorkers } from "../nats/remote.ts";
 
-/** Takes the number of finished runs, with the finished share of those under way. */
+/** Receives the number of finished runs, plus the finished fraction of those still running. */
 type OnProgress = (done: number) => void;
 
 export async function runJobs(plan: SweepPlan, where: number | NatsServer): Promise<readonly SweepRun[]> {

@@ -1,4 +1,4 @@
-/** Finds what a notebook's cell takes from the cells before it, and what it gives to those after it. */
+/** Finds which variables, modules and aliases a notebook's cell takes from earlier cells, and which it defines for later ones. */
 
 import type { CellDependencies } from "../../engine/world/console.ts";
 import type { Scope } from "../compiler/scope.ts";
@@ -8,7 +8,10 @@ import { findModule } from "../runtime/modules.ts";
 import { type Ast, atomIn, isCall, mapChildren, type Variable } from "../syntax/ast.ts";
 import type { Directives } from "./entries.ts";
 
-/** The first line of such a cell (web/notebook/cell-entries.ts). Release 0.5.0 wrote another. */
+/**
+ * Whether a console entry is a cell whose dependencies are tracked, by its heading (web/notebook/cell-entries.ts). Cells of 0.5.0
+ * are not.
+ */
 export const isDependentCell = (text: string): boolean => /^# Cell \d+ \(/.test(text);
 
 /** What is known of a cell once its code is compiled. */
@@ -27,7 +30,7 @@ export interface CellNames {
 
 const DIRECTIVES = "aliases and imports";
 
-/** An alias changes only a name's beginning, so a module goes by its last segment. */
+/** The last segment of a module's name. Modules are matched by it, because an alias changes only the beginning of a name. */
 const lastSegment = (name: string): string => name.slice(name.lastIndexOf(".") + 1);
 
 const versionOf = (statements: readonly Ast[]): string =>
@@ -41,13 +44,13 @@ const isDirective = (ast: Ast): boolean =>
   ["alias", "import", "require", "use"].some((name) => isCall(ast, name));
 
 interface CompiledCell {
-  /** After the cell's code. */
+  /** The scope after the cell's code. */
   readonly scope: Scope;
   /** The variables that it starts with, and those among them that its code has read. */
   readonly given: readonly Variable[];
   readonly read: ReadonlySet<Variable>;
   readonly before: Directives;
-  /** Those of a new console. */
+  /** The aliases, imports and requires of a new console. */
   readonly initial: Directives;
 }
 
@@ -77,7 +80,10 @@ export function namesOfCell(ast: Ast, { scope, given, read, before, initial }: C
   };
 }
 
-/** As in Livebook, a variable has a new version after each evaluation, and a module only after a change of its code. */
+/**
+ * What the cell uses, and what it defines with a version of each. As in Livebook, a variable gets a new version at each evaluation,
+ * and a module only when its code changes.
+ */
 export function dependenciesOf(
   cell: CellNames,
   { modules, isRedirected }: { readonly modules: readonly string[]; readonly isRedirected: boolean },

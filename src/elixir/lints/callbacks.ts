@@ -4,7 +4,7 @@ import { activeProgram, type ElixirModule, findModule } from "../runtime/modules
 import { moduleText } from "../terms/kinds.ts";
 import type { Lint, WrittenDefinition } from "./linter.ts";
 
-/** The library's behaviours whose callbacks are all known. Each has those listed here besides the ones that the library declares. */
+/** The standard library's behaviours whose callbacks are all known, each with the callbacks that our library does not declare for it. */
 const FURTHER_CALLBACKS: ReadonlyMap<string, readonly string[]> = new Map([
   ["Elixir.Access", []],
   ["Elixir.Application", ["config_change/3", "start_phase/3"]],
@@ -18,7 +18,7 @@ const FURTHER_CALLBACKS: ReadonlyMap<string, readonly string[]> = new Map([
   ["Elixir.Supervisor", []],
 ]);
 
-/** Undefined if they are not all known. */
+/** The callbacks of a behaviour, as `name/arity`; undefined if they are not all known. */
 function callbacksOf(behaviour: string): readonly string[] | undefined {
   const further = FURTHER_CALLBACKS.get(behaviour);
   if (further !== undefined) return [...(findModule(behaviour)?.callbacks ?? []), ...further];
@@ -26,7 +26,7 @@ function callbacksOf(behaviour: string): readonly string[] | undefined {
   return module?.functions.has("behaviour_info/1") === true ? module.callbacks : undefined;
 }
 
-/** Call it when the module has compiled, and its result when all have. */
+/** Returns the `@impl` check for a module's definitions. Create it when the module has compiled, and call it when all modules have. */
 export function callbackChecker({
   behaviours = [],
 }: ElixirModule): (written: WrittenDefinition) => Lint | [] {

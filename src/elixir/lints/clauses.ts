@@ -6,7 +6,7 @@ import type { Lint } from "./linter.ts";
 export interface ClauseHead {
   readonly patterns: readonly Ast[];
   readonly guard: Ast | undefined;
-  /** Undefined for a function's head that only gives defaults. */
+  /** The clause's body; undefined for a function head that only gives defaults. */
   readonly body: Ast | undefined;
   readonly line: number;
 }
@@ -21,14 +21,14 @@ function lastLineOf(ast: Ast | undefined): number {
   return children.reduce((last, child) => Math.max(last, lastLineOf(child)), "line" in ast ? ast.line : 0);
 }
 
-/** Undefined unless the pattern consists of variables. */
+/** The variable names in a pattern that consists only of variables, such as `a = b`; undefined for any other pattern. */
 function namesIn(pattern: Ast): readonly string[] | undefined {
   if (pattern.kind === "variable") return /^__[A-Z]+__$/.test(pattern.name) ? undefined : [pattern.name];
   const [left, right] = isCall(pattern, "=", 2) ? pattern.args.map(namesIn) : [];
   return left && right && [...left, ...right];
 }
 
-/** A name that occurs twice requires equal values. */
+/** Whether the clause matches any arguments: it has no guard, and only variables. A repeated variable would require equal values. */
 function matchesEverything({ patterns, guard }: ClauseHead): boolean {
   const names = patterns
     .flatMap<string | undefined>((pattern) => namesIn(pattern) ?? [undefined])
@@ -36,7 +36,7 @@ function matchesEverything({ patterns, guard }: ClauseHead): boolean {
   return guard === undefined && !names.includes(undefined) && new Set(names).size === names.length;
 }
 
-/** Only a clause on a later line counts, because all clauses that a macro generates have the line of its call. */
+/** The clauses after the first catch-all one. They must be on a later line, because all clauses that a macro generates share one line. */
 export function unreachableClauses(all: readonly ClauseHead[], subject: string): UnreachableClause[] {
   const clauses = all.filter(({ body }) => body !== undefined);
   const index = clauses.findIndex(matchesEverything);
@@ -48,7 +48,7 @@ export function unreachableClauses(all: readonly ClauseHead[], subject: string):
     .flatMap(({ line, body }) => (line > first ? { line, message, lastLine: lastLineOf(body) } : []));
 }
 
-/** Elixir does not look into a clause that cannot match. */
+/** Drops the warnings that lie inside another unreachable clause, because Elixir does not report those. */
 export function outermost(clauses: readonly UnreachableClause[]): Lint[] {
   const isInside = (line: number): boolean =>
     clauses.some((outer) => outer.line < line && line <= outer.lastLine);

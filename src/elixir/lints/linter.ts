@@ -1,9 +1,10 @@
 /**
- * Collects Elixir's warnings about code that compiles but is probably wrong. The compiler tells it what it has bound, read,
- * defined and called.
+ * Collects lints: Elixir's warnings about code that compiles but is probably wrong. The compiler tells the linter what it has
+ * bound, read, defined and called.
  *
- * Invariants: no lint is false, so generated code and modules that use something unsupported get none. A lint is no part of a
- * run, and collecting it compiles nothing further, because the order of compilation decides the ids of closures.
+ * Invariants
+ * - There are no false positives, so generated code and modules that use something unsupported get no lints.
+ * - Linting does not affect a run. It compiles nothing further, because the order of compilation decides the ids of closures.
  */
 
 /**
@@ -35,7 +36,7 @@ export interface WrittenDefinition extends ClauseHead {
   readonly hasUnquote: boolean;
 }
 
-/** Elixir or ExUnit defines these, and the library may not. */
+/** The attributes that Elixir or ExUnit defines. They are never reported as undefined, even if our library lacks them. */
 const BUILT_IN_ATTRIBUTE =
   /^(_.*|ex_unit_.*|(module|type|short)?doc|spec|typep?|opaque|(macro)?callback|impl|(module|describe)?tag|vsn|file|nifs)$/;
 
@@ -43,16 +44,19 @@ const IF_SHADOWING =
   "there is a variable with the same name in the context, use the pin operator (^) to match on it or prefix this variable with underscore if it is not meant to be used";
 const IF_NEW = "if the variable is not meant to be used, prefix it with an underscore";
 
-/** A macro returns copies of its arguments, so a variable that has passed through one is known only by its line and name. */
+/**
+ * The key under which a variable's uses are tracked. A macro copies its arguments, so a variable that passed through one is keyed
+ * by line and name.
+ */
 const identityOf = (variable: Variable): unknown =>
   variable.meta === undefined ? variable : `${variable.line} ${variable.name}`;
 
-/** One of the user's source files. */
+/** The lints of one of the user's source files. */
 export class FileLints {
   readonly file: string;
-  /** For the code outside its modules. */
+  /** The linter of the code outside the file's modules. */
   readonly topLevel: Linter = new Linter(this);
-  /** Of the modules that have compiled. They are asked last, because a behaviour may come after its implementation. */
+  /** For each compiled module, a function that returns its lints. They are called last, because a behaviour may follow its implementation. */
   readonly modules: (() => Lint[])[] = [];
   private readonly names = new Set<string>();
 
@@ -60,18 +64,18 @@ export class FileLints {
     this.file = file;
   }
 
-  /** Takes each node of the source. */
+  /** Records the name and line of a variable or call. It is called for each node of the source's syntax tree. */
   noteWritten(ast: Ast): void {
     if (ast.kind === "variable") this.names.add(`${ast.line} ${ast.name}`);
     if (ast.kind === "call" && typeof ast.target === "string") this.names.add(`${ast.line} ${ast.target}`);
   }
 
-  /** Generated code has the line of its macro's call, where this name is unlikely to stand. */
+  /** Whether the source has this name on this line. That excludes most generated code, which has the line of its macro's call. */
   isWritten(name: string, line: number): boolean {
     return this.names.has(`${line} ${name}`);
   }
 
-  /** By line. Call it once, while the program is active. */
+  /** Returns the file's lints, sorted by line. Call it once, while the compiled program is the active one. */
   collect(): Problem[] {
     const all = [...this.modules.splice(0).flatMap((lints) => lints()), ...this.topLevel.inBody()];
     const distinct = new Map(
@@ -81,14 +85,14 @@ export class FileLints {
   }
 }
 
-/** One module, or the code outside any. */
+/** Collects the lints of one module, or of the code outside any module. */
 export class Linter {
   readonly source: FileLints;
-  /** False once something was unsupported. Code may then have been left out, with its uses of variables and functions. */
+  /** False once the compiler has met something unsupported. It may then have skipped code that uses variables and functions. */
   isComplete = true;
   /** Attributes that may be read without a value. */
   readonly registered = new Set<string>();
-  /** Null for one that was read. */
+  /** The "unused" lint of each bound variable; null once the variable has been read. */
   private readonly variables = new Map<unknown, Lint | null>();
   private readonly attributes: Lint[] = [];
   private readonly definitions: WrittenDefinition[] = [];
@@ -129,7 +133,7 @@ export class Linter {
       this.callees.set(caller, (this.callees.get(caller) ?? new Set<Definition>()).add(callee));
   }
 
-  /** Of a `case`, `fn`, `receive` or `with`. Elixir checks them only in a function. */
+  /** Checks the clauses of a `case`, `fn`, `receive` or `with`. Elixir checks them only inside a function. */
   noteClauses(owner: Definition | undefined, clauses: readonly ClauseHead[]): void {
     if (owner === undefined) return;
     for (const lint of unreachableClauses(clauses, "this clause")) this.clauses.push([owner, lint]);
@@ -141,7 +145,10 @@ export class Linter {
       : [];
   }
 
-  /** `calledByName` are private functions that need no caller: that of `@on_load`, and overridable ones. */
+  /**
+   * Finishes the module's lints. `calledByName` lists the private functions that need no caller: that of `@on_load`, and
+   * overridable ones.
+   */
   finishModule(module: ElixirModule, calledByName: readonly string[]): void {
     if (!this.isComplete) return;
     const reached = new Set(
@@ -150,7 +157,7 @@ export class Linter {
       ),
     );
     for (const caller of reached) for (const callee of this.callees.get(caller) ?? []) reached.add(callee);
-    // Elixir drops other functions before it checks their clauses.
+    // Elixir drops unused private functions and private macros before it checks clauses.
     const isKept = (one: Definition): boolean => reached.has(one) && one.kind !== "defmacrop";
     const unreachable = this.clauses.flatMap(([owner, clause]) => (isKept(owner) ? clause : []));
     const lints = [...this.inBody(), ...ungroupedClauses(this.definitions, this.source.file)];
@@ -177,7 +184,7 @@ function byDefinition(all: readonly WrittenDefinition[]): Map<Definition, Writte
   return groups;
 }
 
-/** As in Elixir, a definition with `unquote` neither separates clauses nor belongs to a group. */
+/** Warns of clauses of one function that are not adjacent. As in Elixir, a definition with `unquote` is ignored. */
 function ungroupedClauses(all: readonly WrittenDefinition[], file: string): Lint[] {
   const latest = new Map<Definition, WrittenDefinition>();
   let previous: Definition | undefined;

@@ -1,4 +1,4 @@
-/** The native half of `:elixir_advice` (library/console/advice.ex). */
+/** The functions of `:elixir_advice` that are written in TypeScript. The others are in library/console/advice.ex. */
 
 import { isKnownPartOfElixir } from "../runtime/elixir-modules.ts";
 import { raiseMessage } from "../runtime/errors.ts";

@@ -1,4 +1,7 @@
-/** The public names of functions that came with edition 5. They stay unsupported in earlier editions, as stored runs found them. */
+/**
+ * Elixir functions that exist from edition 5 on. An edition is a frozen set of rules: in earlier ones they stay unsupported, so
+ * saved runs replay.
+ */
 
 import { sinceEdition } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
@@ -10,7 +13,7 @@ function added(name: string, helper: string, targets: Readonly<Record<string, st
   return { name, blocking: delegatesIf(isAvailable, [name, helper], targets) };
 }
 
-/** Each takes a label, and then options if there are any. */
+/** The `Kino.Input` functions that take a label and optional options. */
 const KINO_INPUTS =
   "text textarea password number url checkbox range utc_datetime utc_time date color image audio file";
 

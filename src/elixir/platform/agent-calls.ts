@@ -1,4 +1,7 @@
-/** The functions that `use MABEAM.Agent` imports. They act through the host of the callback or invariant that is running. */
+/**
+ * The functions that `use MABEAM.Agent` imports. They reach the platform through a host object, which `withHost` sets for each
+ * callback or invariant.
+ */
 
 /**
  * `use MABEAM.Agent` imports the following functions, none of which waits. A function of your own with the same name hides the imported one, which is then
@@ -31,7 +34,7 @@ import { toPlain } from "../terms/plain-data.ts";
 import type { Team } from "./agent-team.ts";
 import { nameOf } from "./native.ts";
 
-/** What both a callback and an invariant can read. A kind has the name of its module, as it is written. */
+/** What both a callback and an invariant can read. A kind of agent is named after its module, as the source writes it. */
 export interface TeamReader {
   readonly agents: (kind?: string) => readonly string[];
   readonly parameter: (name: string) => Term;
@@ -40,7 +43,7 @@ export interface TeamReader {
 
 /** The platform, as a callback sees it. Values of parameters and variables are plain data. */
 export interface AgentHost extends TeamReader {
-  /** Also true for an agent that `agents` does not list, because it has retired or has not joined yet. */
+  /** Whether the agent exists. That includes one that `agents` does not list, because it has retired or has not joined yet. */
   readonly isOnRoster: (name: string) => boolean;
   readonly send: (to: string, message: Term) => void;
   /** Returns the timer's reference. */
@@ -82,7 +85,7 @@ function inCallback(name: string): Caller & { readonly host: AgentHost } {
   return { team: caller.team, host: caller.host };
 }
 
-/** The name that an atom or a string gives, if it is one of `names`. */
+/** Converts an atom or a string to one of `names`. It raises an `ArgumentError` for any other name. */
 function known(what: string, given: Term, names: readonly string[]): string {
   const name = nameOf(given);
   if (names.includes(name)) return name;

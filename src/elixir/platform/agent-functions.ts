@@ -28,7 +28,7 @@ const FOREIGN: readonly (readonly [RegExp, Callback])[] = [
   [/^(on_)?start$/, "handle_start"],
   [/^(handle|on)_step$/, "step"],
 ];
-/** A name of this length may have two mistakes. In a shorter one, two give another word. */
+/** A callback's name of at least this length is recognised with two typos. In a shorter name, two typos can give a different word. */
 const LONG_NAME = 10;
 
 const headOf = (name: Callback): string => `${name}(${CALLBACKS[name].join(", ")})`;
@@ -48,7 +48,7 @@ export function refuseAt(
 const isModule = (ast: Ast): boolean =>
   isCall(ast, "__aliases__") || (ast.kind === "variable" && ast.name === "__MODULE__");
 
-/** The functions that one call names. A variable, an atom or a field of the same name, such as `state.vote`, names none. */
+/** The names of the functions that one syntax node may call. A variable, an atom or a field such as `state.vote` does not count. */
 function namesIn({ target, args, meta }: Call): (string | undefined)[] {
   const [left, right] = args.map((one) => (one.kind === "variable" ? one.name : undefined));
   if (typeof target !== "string") return meta?.["no_parens"] === true ? [] : atomsIn(target);
@@ -79,7 +79,7 @@ function isTypoOf(typed: string, name: string): boolean {
   return editDistance(typed, name) <= allowed;
 }
 
-/** For a function that nothing calls: the head that its author has probably meant. */
+/** For a function that nothing calls, the signature of the callback or invariant that its author probably meant, if any. */
 function meantBy(name: string): string | undefined {
   const callback =
     FOREIGN.find(([names]) => names.test(name))?.[1] ?? NAMES.find((one) => isTypoOf(name, one));
@@ -101,13 +101,16 @@ function problemWith(module: ElixirModule, { name, arity, kind }: Definition): s
     : `must be def ${headOf(callback)}`;
 }
 
-/** Throws a `CompileError`. Returns a warning for each other function that nothing calls. */
+/**
+ * Throws a `CompileError` for a missing, misspelt or wrongly declared callback. Returns a warning for each other function that
+ * nothing calls.
+ */
 export function checkFunctions(module: ElixirModule, used: ReadonlySet<string>): string[] {
   const warnings: string[] = [];
   for (const definition of module.functions.values()) {
     const { name, arity, line, kind } = definition;
     if (line === undefined || name.startsWith("_") || kind.startsWith("defmacro")) continue;
-    // A helper may be called `fields`, as long as it is one.
+    // A function `fields` of another arity is a valid helper if something calls it.
     const isHelper = name === "fields" && arity !== 1 && used.has(name);
     const problem = isHelper ? undefined : problemWith(module, definition);
     if (problem !== undefined) refuseAt(module, `${name}/${arity} ${problem}`, line);

@@ -47,7 +47,7 @@ export function ballotTerms({ variables }: Team, { proposer, changes }: Ballot):
   }));
 }
 
-/** The outcome of a proposal is the only message that Elixir code has not made. */
+/** Converts the outcome of a proposal to an Elixir term. Every other message was made by Elixir code, and is returned as it is. */
 export function messageTerm({ variables }: Team, message: Term): Term {
   const outcome = isTagged(message, "decided") ? (message[1] as Partial<Outcome> | null) : undefined;
   if (typeof outcome?.isAccepted !== "boolean") return message;
@@ -63,7 +63,7 @@ export function messageTerm({ variables }: Team, message: Term): Term {
   ];
 }
 
-/** Whether the result is that of an `if`, a `send_to`, a timer or a `for` in the callback's last line. */
+/** Whether the callback probably forgot to return its state: the result looks like that of a final `if`, `send_to`, timer or `for`. */
 function isForgottenState(next: Term, before: Term): boolean {
   if (before === undefined) return false;
   if (next === null || next === "ok") return true;
@@ -72,7 +72,7 @@ function isForgottenState(next: Term, before: Term): boolean {
   return itemsOf(before) === undefined && itemsOf(next)?.every((one) => one === "ok" || isRef(one)) === true;
 }
 
-/** Returns `next`, unless it cannot be meant as a state. `before` is undefined for `init/1`. Throws a `CallbackError`. */
+/** Returns the next state, or throws a `CallbackError` if `next` cannot be meant as one. `before` is undefined for `init/1`. */
 export function checkedState(
   { program }: Team,
   kind: AgentKind,
@@ -89,7 +89,7 @@ export function checkedState(
   throw callbackError(kind, name, `it returned ${printed(next, program)}; ${advice}`);
 }
 
-/** Throws a `CallbackError`. */
+/** Converts the result of `handle_vote/3` to a vote. Throws a `CallbackError` if it is not one. */
 export function voteOf(
   { program }: Team,
   kind: AgentKind,

@@ -1,15 +1,15 @@
-/** The group leaders of a node's processes, from edition 5 on. A process without a row has the node's `:user`. */
+/** Stores the group leaders of a node's processes, from edition 5 on. The leader of a process without a row is the node's `:user`. */
 
 import type { Context, Pid } from "../../engine/kernel/index.ts";
 import { editionOf } from "./execution.ts";
 
-/** By a process's serial: its pid and its leader. It exists once a process has a leader of its own. */
+/** The table from a pid's serial number to `[pid, leader]`. It is created when the first process gets a leader of its own. */
 const TABLE = "$group_leaders";
 const EDITION = 5;
-/** An exit leaves its row behind, so each process with such a serial removes those of the dead. */
+/** An exit leaves its row behind, so the rows of dead processes are removed whenever a serial that is a multiple of this gets a row. */
 const SWEEP_SERIALS = 256;
 
-/** Earlier editions must read nothing here, because what a process has read enters their hashes. */
+/** Whether the table exists. Earlier editions must not even look, because a read would change the hashes by which saved runs are verified. */
 const hasLeaders = (ctx: Context): boolean => editionOf(ctx) >= EDITION && ctx.tableExists(TABLE);
 
 export function leaderOf(ctx: Context, { serial }: Pid): Pid | undefined {
@@ -28,7 +28,7 @@ export function setLeader(ctx: Context, pid: Pid, leader: Pid | undefined): void
   ctx.tablePut(TABLE, pid.serial, [pid, leader]);
 }
 
-/** Gives a process that has just been spawned the leader of the running one, and returns it. */
+/** Gives a newly spawned process the group leader of the running one. Returns the child. */
 export function inheritLeader(ctx: Context, child: Pid): Pid {
   const leader = leaderOf(ctx, ctx.self);
   if (leader !== undefined) setLeader(ctx, child, leader);

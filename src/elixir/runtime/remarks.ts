@@ -1,4 +1,4 @@
-/** Advice in the Playground's console. A remark is no part of the run, so stored runs get it and keep their hashes. */
+/** Prints advice in the Playground's console. A remark is not part of the simulation, so it does not change the replay of a saved run. */
 
 import { listed } from "../../engine/base/index.ts";
 import { CONSOLE_SESSION, REMARK_LOG } from "../../engine/world/console.ts";
@@ -9,7 +9,7 @@ export function remark(text: string): void {
   if (context?.code.get(CONSOLE_SESSION) !== undefined) context.observe(REMARK_LOG, "now", text);
 }
 
-/** By the name of an unsupported function or module. */
+/** What to use instead of an unsupported function or module, by a pattern for its name. */
 const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
   [
     /^(:(debugger|int|dbg)\b|IEx\.(pry|break!))/,
@@ -30,7 +30,7 @@ export function remarkOnUnsupported(what: string): void {
   if (text !== undefined) remark(text);
 }
 
-/** `names` are those of all nodes. */
+/** Says that a node does not exist, and which ones do. `names` lists all nodes of the run. */
 export function remarkOnUnknownNode(name: string, names: readonly string[]): void {
   const atomText = (atom: string): string => (/^[a-z_][\w@]*$/i.test(atom) ? `:${atom}` : `:"${atom}"`);
   const known = names.map(atomText);

@@ -1,7 +1,8 @@
 /**
- * Adds the user's callers to a stack trace while a raise passes through them, so that a call costs nothing for it.
+ * Adds the user's calling functions to a stack trace while an exception unwinds through them, so calls that do not raise pay nothing.
  *
- * A stack trace is part of an exit reason, and so of a run's hash. Before edition 5 it has only the user's last line.
+ * A stack trace is part of an exit reason, so it affects the hash by which a replay is verified. Editions before 5 therefore keep
+ * their trace, which has only the user's last line.
  */
 
 /**
@@ -27,7 +28,10 @@ export function raiseWithStack(raiseClass: RaiseClass, reason: Term, stack: Term
   throw new RaiseWithGivenStack(raiseClass, reason, stack);
 }
 
-/** What to throw on, after a call at the place `caller` has thrown. As on the BEAM, direct recursion gives one entry. */
+/**
+ * Returns what to rethrow after a call at `caller` has thrown: the error with one more entry. As on the BEAM, direct recursion
+ * gives one entry.
+ */
 export function withCaller<Thrown>(thrown: Thrown, caller: Term): Thrown | TracedRaise {
   if (thrown instanceof RaiseWithGivenStack || !sinceEdition(5)) return thrown;
   const raised = traced(thrown);

@@ -16,16 +16,16 @@ const TOKEN = new RegExp(
   ].join("|"),
   "gu",
 );
-/** What cannot end an expression. */
+/** The tokens after which an expression must continue, such as an operator or a comma. */
 const CONTINUES = /^(?:and|or|not|in|when|::|[^:?].*:|(?!\.\.\.?$|>>$)[-+*/=|&^!~\\@.,%<>]+)$/;
 
 export interface Token {
-  /** Of a quoted text, only its opener; of the rest of one after an interpolation, only the `}`. */
+  /** The token's text. For a string or sigil it is only the opening delimiter, and for the part after an interpolation only the `}`. */
   readonly text: string;
   readonly start: number;
-  /** A quoted text ends after its closer, or after the `#{` that interrupts it. */
+  /** The offset after the token. A string or sigil ends after its closing delimiter, or after the `#{` that interrupts it. */
   readonly end: number;
-  /** The innermost bracket or block that is open before it. */
+  /** The token that opened the innermost bracket or block around this one. */
   readonly inside: Token | undefined;
   readonly quoted?: Quoted;
 }
@@ -36,9 +36,9 @@ interface Quoted {
 }
 
 export interface Scan {
-  /** Without comments. */
+  /** The source's tokens, without comments. */
   readonly tokens: readonly Token[];
-  /** `mismatched`: the last token closes nothing that is open, and the scan has stopped there. */
+  /** How the scan ended. `mismatched`: the last token is a closer that does not match the open bracket, and the scan stopped there. */
   readonly ending: "balanced" | "open" | "open text" | "mismatched";
 }
 
@@ -69,7 +69,7 @@ function quotedBy({ sigil, opener, quote }: Partial<Record<string, string>>): Qu
 
 export function scanTokens(source: string): Scan {
   const tokens: Token[] = [];
-  /** A quoted text is open during an interpolation, which `}` closes. */
+  /** The stack of open brackets and blocks. A string is on it during an interpolation, which `}` closes. */
   const open: Token[] = [];
   TOKEN.lastIndex = 0;
   for (let match = TOKEN.exec(source); match !== null; match = TOKEN.exec(source)) {

@@ -1,8 +1,9 @@
 /**
- * Advice on common typing mistakes. The grammar reads most of them as something else, so its error, or the compiler's, is
- * about a consequence and often on another line.
+ * Explains common typing mistakes in Elixir source. The grammar reads most of them as something else, so the parser's or the
+ * compiler's error is about a consequence, and often on another line.
  *
- * Invariant: Elixir refuses each text in which a mistake is found. It is asked only after a failure, so it refuses nothing itself.
+ * Invariant: whatever is reported here is an error in real Elixir too. The rules run only after compilation has failed, so they
+ * never reject code themselves.
  */
 
 import { CompileError } from "./compile-error.ts";
@@ -20,7 +21,7 @@ interface Place {
   readonly before: Token | undefined;
 }
 
-/** These take an argument before their block. */
+/** The keywords that take an argument before their `do` block. */
 const HEAD = /^(def(p|macrop?|module|protocol|impl)?|if|unless|case|for|with)$/;
 const BARE_HEAD = /^(cond|try|receive|quote)$/;
 const RESERVED = /^(do|end|else|after|rescue|catch|when|and|or|not|in)$/;
@@ -39,7 +40,7 @@ const indentOf = (source: string, token: Token): number =>
 const areOnOneLine = (source: string, first: Token, second: Token): boolean =>
   !source.slice(first.end, second.start).includes("\n");
 
-/** Unlike a name, it cannot be a call that takes what follows as its argument. */
+/** Whether the token ends a literal or a bracket. Unlike a name, such a value cannot be a call that takes what follows as its argument. */
 function endsValue({ text, quoted, end }: Token, source: string): boolean {
   if (quoted !== undefined) return source.endsWith(quoted.closer, end);
   return LITERAL.test(text) || /^([)\]}]|true|false|nil)$/.test(text);
@@ -50,7 +51,7 @@ function beginsValue({ text, quoted }: Token): boolean {
   return LITERAL.test(text) || KEY.test(text) || text === "%" || (NAME.test(text) && !RESERVED.test(text));
 }
 
-/** Whether a word such as `def` or `if` stands before it in its line and brackets, and has no body yet. */
+/** Whether a keyword such as `def` or `if` precedes the token in the same line and brackets, and has no body yet. */
 function followsHead({ source, tokens, index, token }: Place): boolean {
   const lineStart = lineStartOf(source, token);
   for (let at = index - 1; (tokens[at]?.start ?? -1) >= lineStart; at--) {
@@ -136,7 +137,7 @@ function endWithoutBody(source: string, tokens: readonly Token[], first: number)
   return undefined;
 }
 
-/** The `end` that was meant for a block which begins here, as the indentation tells. */
+/** Finds the `end` that, by its indentation, was meant for a block that begins at `head`. */
 function endMeantFor(source: string, tokens: readonly Token[], head: Token, last: number): Token | undefined {
   const indent = indentOf(source, head);
   const next = tokens.slice(last + 1).find((token) => {
@@ -147,7 +148,10 @@ function endMeantFor(source: string, tokens: readonly Token[], head: Token, last
   return next?.text === "end" && indentOf(source, next) === indent ? next : undefined;
 }
 
-/** An `end` has no `do`. A word that needs a block is blamed first, and then any call with an indented body and an `end`. */
+/**
+ * Finds the line that lacks the `do` of a surplus `end`. It suspects a keyword that needs a block first, and then any call with an
+ * indented body.
+ */
 function forgottenDo(source: string, tokens: readonly Token[]): Mistake | undefined {
   const heads = tokens.flatMap((head, index) => {
     const isKnown = HEAD.test(head.text) || BARE_HEAD.test(head.text);
@@ -172,13 +176,16 @@ function forgottenDo(source: string, tokens: readonly Token[]): Mistake | undefi
 }
 
 function findMistake(source: string, { tokens, ending }: Scan): Mistake | undefined {
-  // After a missing quote, code and text have changed places.
+  // After a missing quote, strings are read as code and code as strings, so the tokens are useless.
   if (ending === "open text") return undefined;
   const hasSpareEnd = ending === "mismatched" && tokens.at(-1)?.text === "end";
   return firstWrongToken(source, tokens) ?? (hasSpareEnd ? forgottenDo(source, tokens) : undefined);
 }
 
-/** In place of a `CompileError`, the advice on a mistake in the file that it names. Anything else is returned as it is. */
+/**
+ * Replaces a `CompileError` with one that explains a typing mistake in the same file, if there is one. Anything else is returned as
+ * it is.
+ */
 export function withAdvice(thrown: unknown, sources: readonly SourceFile[]): unknown {
   if (!(thrown instanceof CompileError) || thrown.withoutAdvice !== undefined) return thrown;
   const { file, text } = sources.find(({ file }) => file === thrown.problems[0]?.file) ?? {};

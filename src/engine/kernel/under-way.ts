@@ -1,4 +1,4 @@
-/** Finds the messages that are still somewhere on a node, so that an observer can tell a late message from a lost one. */
+/** Finds the messages that are still in transit or queued on a node, so that a page or a checker can tell a late message from a lost one. */
 
 import { TIMER } from "./later.ts";
 import type { Node } from "./node.ts";

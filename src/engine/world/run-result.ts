@@ -1,6 +1,6 @@
-/** A figure that says how a run went, as plain data. Measure, the samples' CSV and the goals of chapters read these. */
+/** A result is a number that says how a run went, as plain data. Sweeps, the CSV of samples and the goals of course chapters read results. */
 
-/** A sum over the run so far, a mean over it, or the value at its end. */
+/** How a result is aggregated: as a sum over the run so far, a mean over it, or the value at its end. */
 export type ResultKind = "total" | "mean" | "final";
 
 export interface ResultLimit {
@@ -9,32 +9,32 @@ export interface ResultLimit {
 }
 
 export interface ResultSpec {
-  /** Stable across releases, unlike the title, because users' files name it. */
+  /** The result's id. Unlike the title, it is stable across releases, because users' files name it. */
   readonly id: string;
   readonly title: string;
-  /** Empty for a plain number. */
+  /** The unit, such as "ms"; empty for a plain number. */
   readonly unit: string;
   readonly kind: ResultKind;
-  /** Absent where neither direction is known to be better. */
+  /** Which direction is better; absent if that is not known. */
   readonly better?: "lower" | "higher";
-  /** Of an objective or a constraint, in the result's unit. */
+  /** The bound that an objective or a constraint sets on the result, in the result's unit. */
   readonly limit?: ResultLimit;
   /** If the result is the attainment of an objective, the title of that objective. */
   readonly objectiveTitle?: string;
   /** Marks the metric that the agents optimise. */
   readonly isTuned?: boolean;
-  /** A count that a run lists only while it is above zero, such as that of the agents in some state. */
+  /** Marks a count that a run lists only while it is above zero, such as the number of agents in some state. */
   readonly isZeroIfAbsent?: boolean;
 }
 
 export interface RunResult extends ResultSpec {
-  /** Null while the run has none. */
+  /** The result's value; null while the run has none. */
   readonly value: number | null;
-  /** A constraint was broken for some time, beyond chance. Its value over the whole run may still be within the limit. */
+  /** Whether a constraint was significantly violated for part of the run. The value over the whole run may still be within the limit. */
   readonly wasBreached?: boolean;
 }
 
-/** Runs of one scenario may list different results, because a chart gets its lines as the run goes on. */
+/** The union of the runs' results, without values. Runs of one scenario may list different ones, because a chart gains lines during a run. */
 export function mergeResultSpecs(runs: Iterable<readonly RunResult[]>): readonly ResultSpec[] {
   const specs = new Map<string, ResultSpec>();
   for (const results of runs)

@@ -1,4 +1,7 @@
-/** Starting and stopping the sharing of models. Parsers load this file for every scenario, so it imports only names. */
+/**
+ * The actions that start and stop the sharing of models. The parsers of plans and links always load this file, so it imports no
+ * model code.
+ */
 
 import { setCondition } from "../../engine/kernel/index.ts";
 import { type ActionSpec, type Affected, defineAction } from "../../engine/world/faults/action-spec.ts";

@@ -1,4 +1,4 @@
-/** The invariant of learning alone. */
+/** Checks the invariant that agents ask for no peer's model while sharing is off. */
 
 import type { Node, Pid } from "../../engine/kernel/index.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
@@ -9,7 +9,10 @@ import { firstProblem, variablesChecker } from "../../platform/mabeam/checkers/i
 import { COMMS } from "../../platform/mabeam/comms/index.ts";
 import { SHARING } from "./model/names.ts";
 
-/** An agent's process, and its tasks when it was first seen with sharing off. The last of those may still be exchanging. */
+/**
+ * An agent's pid and its count of finished tasks when it was first seen with sharing off. The last of those tasks may still
+ * exchange a model.
+ */
 interface FirstSeen {
   readonly pid: Pid | null;
   readonly tasks: number;

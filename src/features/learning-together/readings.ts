@@ -21,7 +21,7 @@ function readSharing([node]: readonly Node[]): Sharing {
   return condition === undefined ? "not_started" : condition === true ? "on" : "stopped";
 }
 
-/** The labels in each agent's training rows, by its name, also while it is down. They are empty for regression. */
+/** The class labels in each agent's training rows, by its name, also while it is down. The lists are empty for regression. */
 export function readTrainedClasses(nodes: readonly Node[]): Readonly<Record<string, readonly number[]>> {
   const classes = specialitiesOf(taskOf(nodes[0]).train).map(classesIn);
   const members = readTeam(nodes).roster.filter(({ desired }) => desired !== "retired");
@@ -30,12 +30,12 @@ export function readTrainedClasses(nodes: readonly Node[]): Readonly<Record<stri
   );
 }
 
-/** A run keeps one for every virtual second. */
+/** The figures of this feature, which a run records at every virtual second. */
 export interface TogetherSample {
   readonly sharing: Sharing;
   /** The mean validation score of the running agents, from 0 to 1; null when none is running. */
   readonly accuracy: number | null;
-  /** The same for the models that they never share. */
+  /** The same score for the agents' baseline models, which they never share. */
   readonly aloneAccuracy: number | null;
 }
 
@@ -58,7 +58,7 @@ export function togetherResults(nodes: readonly Node[]): readonly RunResult[] {
   ];
 }
 
-/** Its section of the summary. `tasks` counts those of the running agents, all on their own rows. */
+/** This feature's section of the run summary. `tasks` is the number of training tasks of the running agents. */
 export function summarizeTogether(nodes: readonly Node[]): object {
   const tasks = [...readAgentStates(nodes).values()].reduce((sum, { learnt }) => sum + learnt.tasks, 0);
   return { ...takeTogetherSample(nodes), tasks, trainsOn: readTrainedClasses(nodes) };

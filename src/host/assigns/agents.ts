@@ -2,7 +2,7 @@
 
 export interface RowNote {
   readonly text: string;
-  /** `quiet` is routine work, which gives way to any other note. */
+  /** The note's colour. `quiet` marks routine work, which gives way to any other note. */
   readonly tone: "quiet" | "neutral" | "accent" | "good" | "warning" | "bad" | "vote";
 }
 
@@ -15,7 +15,7 @@ export interface TeamRow {
   readonly score: number | null;
   /** For each class, the whole percentage of its validation rows that the agent gets right; null for a class without rows. */
   readonly recall: readonly (number | null)[];
-  /** The title of what it speaks for in votes. */
+  /** The title of the interest that the agent represents in votes, if it has one. */
   readonly interest: string | null;
   readonly note: RowNote | null;
 }
@@ -29,15 +29,15 @@ export interface TeamArrow {
 export interface TeamData {
   /** What the rows show: a cell for each class, a bar for R², or beside a user's service each agent's interest. */
   readonly shows: "classes" | "r2" | "interests";
-  /** The column of the user's table; null for the digits. */
+  /** The name of the column that the agents predict in the user's table; null for the digits. */
   readonly target: string | null;
   readonly classes: readonly string[];
   readonly rows: readonly TeamRow[];
   /** What the agents exchange messages with, other than each other, such as "the federation server". */
   readonly servers: readonly string[];
-  /** A sample: those of the selected agent, and a few others. */
+  /** A sample of the recent messages: those of the selected agent, and a few others. */
   readonly arrows: readonly TeamArrow[];
-  /** Whether every arrow is an agent's model. */
+  /** Whether every arrow stands for an agent's model being sent. */
   readonly sendsModels: boolean;
   readonly selected: string | null;
 }
@@ -45,12 +45,12 @@ export interface TeamData {
 export interface AgentsAdditions {
   /** Added by a feature that serves a model. `source` is an agent's name or a description, and null before the first release. */
   readonly served?: { readonly source: string | null };
-  /** By agent, the labels of the classes that it trains on, where those are not all. */
+  /** The labels of the classes that each agent trains on, by its name. It is absent for regression, and if all train on every class. */
   readonly trainsOn?: Readonly<Record<string, readonly number[]>>;
-  /** The agents have exchanged nothing yet, so a right answer on another class is a guess. */
+  /** Whether the agents have exchanged no model yet. A right answer on a class that an agent does not train on is then a guess. */
   readonly hasNeverShared?: boolean;
   readonly curve?: {
-    /** In place of "agents". */
+    /** The label of the team's line, in place of "mean". */
     readonly label?: string;
     /** Dashed lines by their labels. A point is a time in seconds and a score from 0 to 1. */
     readonly references?: Readonly<Record<string, readonly (readonly [atS: number, score: number])[]>>;

@@ -1,9 +1,9 @@
 /**
- * Gives a paused session the inputs of an earlier run.
+ * Repeats the inputs of an earlier run (console entries, kills and other actions) in a paused Playground session.
  *
  * Invariants
  * - If the code behaves as before, each input takes effect in the same microsecond, so the run is the same.
- * - Otherwise an input waits for the answers that it followed before, and the later ones keep their distance from it.
+ * - Otherwise an input waits for the console answers that preceded it in the earlier run, and later inputs are delayed as much.
  */
 
 import { countUnanswered, type InputInContext } from "../../analysis/console/input-context.ts";
@@ -14,7 +14,7 @@ import type { Driver } from "../driver.ts";
 import type { RepeatedInput, Reply } from "../protocol.ts";
 import { timesToAnswer } from "./requests.ts";
 
-/** An entry that waits for longer than a session skips counts as answered. */
+/** Yields the times to advance to until an input is due, with at most `unanswered` entries pending. It gives up on a very slow entry. */
 function* timesToInput(run: Run, atUs: number, unanswered: number | undefined): Generator<number> {
   const { world } = run;
   // An input takes effect 1 µs after it is given.
@@ -35,7 +35,10 @@ function give({ run: { world }, timeline }: Driver, { action, place }: InputInCo
   return given.ok ? { atUs } : { atUs, whyMissed: given.error };
 }
 
-/** Goes as far as one slice allows, and tells what became of each input that it got to. `delayUs` is that of the input before. */
+/**
+ * Repeats as many inputs as fit into one time slice of the worker, and returns the outcome of each. `delayUs`: how late the
+ * previous input was.
+ */
 export function repeatInputs(
   driver: Driver,
   inputs: readonly InputInContext[],
@@ -47,7 +50,7 @@ export function repeatInputs(
     let lateUs = delayUs;
     for (const input of inputs) {
       yield* timesToInput(driver.run, input.atUs + lateUs, input.unanswered);
-      // The driver goes on after the slice, but the next request gives this input.
+      // The driver resumes this generator after the reply, but this input is left for the next request.
       if (hasReplied) return;
       const one = give(driver, input);
       repeated.push(one);

@@ -4,12 +4,12 @@ import type { Exit } from "../../analysis/crash/crash.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Restart, RestartStep } from "../assigns/supervision.ts";
 
-/** How a picture draws an exit. A supervisor that gave up has that kind, whatever is given here. */
+/** An exit, with how the picture draws it. The exit of a supervisor that gave up gets the kind `gave_up`, whatever is given here. */
 export type DrawnExit = readonly [exit: Exit, step: Pick<RestartStep, "row" | "kind" | "reason" | "cause">];
 
 interface TimedStep {
   readonly atUs: number;
-  /** Decides between steps of the same time. */
+  /** Breaks ties between steps of the same time. */
   readonly rank: number;
   readonly step: RestartStep;
 }
@@ -33,7 +33,7 @@ function stepsOf([exit, end]: DrawnExit, place: number): TimedStep[] {
   ];
 }
 
-/** `drawn` begins with the crash's first exit. */
+/** Puts the exits and the starts that followed them in order of time. `drawn` must begin with the crash's first exit. */
 export function restartOf(drawn: readonly DrawnExit[]): Restart {
   const [{ pid, seq, atUs }] = drawn[0] as DrawnExit;
   const timed = drawn.flatMap(stepsOf).sort((a, b) => a.atUs - b.atUs || a.rank - b.rank);

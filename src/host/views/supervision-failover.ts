@@ -1,4 +1,4 @@
-/** The children that the distributed supervisor has just started again, which no exit tells when their node was lost. */
+/** Finds the children that the distributed supervisor has just restarted. It reads start events, because a lost node reports no exits. */
 
 import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import type { Run } from "../../analysis/run/run.ts";
@@ -18,7 +18,7 @@ export function readFailover({ domain, crashes, world }: Run): Failover | undefi
     const from = nodes.get(child);
     nodes.set(child, to);
     if (from === undefined || world.nowUs - atUs >= SHOWN_US + TOGETHER_US) continue;
-    // A restart on the same node belongs to the story of its crash.
+    // A restart on the same node is shown with its crash, not as a failover.
     if (from === to && data.pid instanceof Pid && crashes.nameOf(data.pid) !== undefined) continue;
     const others = moves.filter((move) => move.child !== child && atUs - move.atUs < TOGETHER_US);
     moves = [...others, { child, pid: String(data.pid), from, to, atUs }];

@@ -6,7 +6,7 @@ import type { World } from "../../engine/world/world.ts";
 import type { AssignsByView } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";
 
-/** A list with commas cannot hold free text, so the page offers only what has values to suggest. */
+/** Only factors with several suggested values are offered. That leaves out free text, which the form's comma-separated list cannot hold. */
 const assignsOf = memoizeByObject(({ scenario, parameters, resources }: World): AssignsByView["sweep"] => {
   const factors = readFactors(scenario, parameters, resources);
   return { factors: factors.ok ? factors.value.filter(({ suggested }) => suggested.length > 1) : [] };

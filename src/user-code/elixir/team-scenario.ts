@@ -1,4 +1,7 @@
-/** The scenario of a file whose modules have `use MABEAM.Agent`: each becomes a kind in the `agents` of one feature. */
+/**
+ * Builds the scenario for Elixir modules with `use MABEAM.Agent`. Each module becomes a kind of agent in the option `agents` of one
+ * feature.
+ */
 
 import { listAgents, propose, sendToAgent } from "../../api/agents.ts";
 import { readParameter } from "../../api/configuration.ts";
@@ -75,7 +78,7 @@ function behaviourOf(team: Team, kind: AgentKind): AgentBehaviour<Term> {
     namingMistakes(() => {
       const before = args.at(-1);
       const next = checkedState(team, kind, name, { before, next: call(ctx, name, args, agent) });
-      // Pages call it outside the run, where a mistake could not fail it.
+      // `fields/1` is also called here, so that an error in it fails the run. The pages call it outside the run, where it could not.
       if (kind.callback("fields") && next !== before) fieldsOf(team, kind, next);
       return next;
     });
@@ -94,7 +97,7 @@ function behaviourOf(team: Team, kind: AgentKind): AgentBehaviour<Term> {
           const votes = ballotTerms(team, ballot).map((one) =>
             voteOf(team, kind, call(ctx, "handle_vote", [one, state], agent)),
           );
-          // A proposal of several changes gets the first objection.
+          // For a proposal of several changes, the first vote that is not `accept` counts.
           return votes.find(({ decision }) => decision !== "accept") ?? votes[0];
         }),
     }),
@@ -103,10 +106,13 @@ function behaviourOf(team: Team, kind: AgentKind): AgentBehaviour<Term> {
   };
 }
 
-/** The last evaluation of an invariant. It is a pure function of what it has read, so it is repeated only when that changes. */
+/**
+ * The last evaluation of an invariant. An invariant is a pure function of what it has read, so it is evaluated again only when that
+ * changes.
+ */
 type Evaluation = {
   readonly states: Readonly<Record<string, States>>;
-  /** Null unless it has read the time. */
+  /** The time that the invariant read; null if it did not read the time. */
   readonly nowMs: number | null;
   readonly memory: Term;
 };
@@ -126,7 +132,7 @@ function namesOn(node: Node | undefined, kind?: string): string[] {
   return indexes.filter((index) => kind === undefined || kindAt(team, index).name === kind).map(agentName);
 }
 
-/** An agent that was stopped or retired is not waited for, or the invariant would never be checked. */
+/** Whether every agent has its first state. One that was stopped or retired is not waited for, or the invariant would never be checked. */
 function hasTeamBegun(cluster: Cluster, nodes: readonly Node[]): boolean {
   const begun = Object.keys(cluster.agentStates(FEATURE)).length;
   return begun > 0 && begun >= wantedAgents(nodes).length;
@@ -164,7 +170,7 @@ function checkerOf(team: Team, invariant: AgentInvariant): Checker {
         return undefined;
       },
     });
-  // Every node's code has the team and the parameters of its run.
+  // The checker gets the world's nodes, because it reads the team and the run's parameters from a node's code.
   return { ...on(), source: "MABEAM.Agent", create: (world) => on(world.nodes).create(world) };
 }
 
@@ -199,7 +205,7 @@ function build(project: CompiledProject, team: Team): Scenario {
   }));
 }
 
-/** Throws a `CompileError`, which names the options as Elixir spells them. */
+/** Builds the team's scenario. For an invalid option it throws a `CompileError`, which names the option as Elixir spells it. */
 export function teamScenario(project: CompiledProject, team: Team): Scenario {
   try {
     return build(project, team);

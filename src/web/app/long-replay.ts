@@ -11,7 +11,7 @@ interface Page {
   readonly uiStore: UiStore;
 }
 
-/** A shorter replay is over before the notice could be read. */
+/** The notice appears only after this delay. A shorter replay would be over before the notice could be read. */
 const NOTICE_AFTER_MS = 2_000;
 const REPLAYING = "Replaying this run from its start, up to the saved moment.";
 const STARTED_AGAIN = "The run has started again, without its earlier actions.";
@@ -28,7 +28,10 @@ export function withReplayNotice(page: Page): Session {
   };
 }
 
-/** `open` resolves when the worker has begun to replay. A journal has no `link`. */
+/**
+ * Calls `open`, which resolves when the worker has begun to replay, and shows the notice if that takes long. `link` is absent for a
+ * journal file.
+ */
 async function explain(page: Page, open: () => Promise<void>, link?: string): Promise<void> {
   const { runStore, uiStore } = page;
   const { opened } = runStore.getState();
@@ -55,12 +58,12 @@ async function explain(page: Page, open: () => Promise<void>, link?: string): Pr
   });
 }
 
-/** A lesson and a quiz ask about the actions of their run, and a link may have locked those or the time. */
+/** Whether to offer "Start again". Lessons and quizzes ask about their run's actions, and a link may have locked the faults or the time. */
 function mayStartAgain({ lesson, carried, display }: UiState): boolean {
   return !lesson?.id && !carried.ask && !display.lock.some((lock) => lock === "time" || lock === "faults");
 }
 
-/** A link may be the only record of the run's actions, so a notice offers the way back while the new run is open. */
+/** Opens the run anew, without its actions. The link may be their only record, so a notice offers Undo while the new run is open. */
 async function startAgain(page: Page, link: string | undefined): Promise<void> {
   const { session, runStore, uiStore } = page;
   const [runId, hadActions] = [runStore.getState().opened?.id, session.client.inputs().length > 0];

@@ -1,7 +1,8 @@
 /**
- * The code of a user's own agents, beside their page. It stays mounted while Run opens the next run, so the cursor and the undo history stay.
+ * The editor for a user's own agents, beside their page. It stays mounted while Run opens the next run, to keep the cursor and the
+ * undo history.
  *
- * Invariant: the code of a run that a link or a journal opens never replaces a draft.
+ * Invariant: the code of a run that a link or a journal opens never overwrites a draft (a file that the user is editing).
  */
 
 import { type ReactNode, useEffect, useLayoutEffect, useState } from "react";
@@ -23,7 +24,10 @@ import { draftStore, importDraft, openDraft, requestRun, templateOf } from "./dr
 import "./editor.css";
 import "./code-beside-page.css";
 
-/** Under this name a tab remembers its draft and the code that runs, so that edits outlast a reload and a visit to another page. */
+/**
+ * The key under which a tab remembers which draft belongs to the running code, so that edits outlast a reload and a visit to
+ * another page.
+ */
 const TAB_RUN = "agents.code";
 
 function openDraftOfRun(code: string): void {
@@ -68,7 +72,7 @@ function fileGroups(): readonly MenuGroup[] {
   return [{ title: open, entries }];
 }
 
-/** Where the code is below the page, a new run brings the page into view. */
+/** Scrolls to the top when a run starts, because in a narrow window the editor is below the page. */
 function showPage(): void {
   document.getElementById("page")?.scrollTo(0, 0);
 }
@@ -93,7 +97,7 @@ export function CodeBesidePage(): ReactNode {
     <section
       className="code-beside-page"
       aria-label="Code"
-      // Before CodeMirror, which would insert the files as text.
+      // The capture phase handles a drop before CodeMirror does, which would insert the files as text.
       onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}
     >
       {hasDraft && (

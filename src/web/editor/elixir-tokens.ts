@@ -3,16 +3,16 @@
 import { type IndentContext, StreamLanguage, StringStream } from "@codemirror/language";
 import type { Text } from "@codemirror/state";
 
-/** What is open at a position: a block or bracket, or a text. */
+/** A block, bracket or string that is open at a position. */
 interface Context {
   readonly outer: Context | undefined;
   readonly close: string;
-  /** Of the statement that opened it. */
+  /** The indentation of the statement that opened it. */
   readonly indent: number;
   readonly text?: "plain" | "interpolated";
-  /** Of a tuple, map or list whose first item is on the opening line: that item's column. */
+  /** For a tuple, map or list whose first item is on the opening line, the column of that item. */
   readonly itemColumn?: number;
-  /** Set after a `->` on a line below the opening one, whose body is indented once more. */
+  /** Whether a `->` has occurred below the opening line. The bodies of such clauses are indented by one more level. */
   readonly hasClauses?: boolean;
 }
 
@@ -21,7 +21,10 @@ interface State {
   /** The context in which the current line began. */
   lineContext: Context | undefined;
   lineIndent: number;
-  /** Differs from `lineIndent` in the further lines of a `with`, or of arguments without parentheses. */
+  /**
+   * The indentation of the statement's first line. It differs from `lineIndent` in later lines of a `with`, or of arguments without
+   * parentheses.
+   */
   statementIndent: number;
   /** The last token of code. */
   previous: string;
@@ -118,7 +121,10 @@ function token(stream: StringStream, state: State): string | null {
   return style;
 }
 
-/** After a comma, or inside a block, a bracket is one that the editor has added, and code is about to go before it. */
+/**
+ * Whether the line closes the context or begins its next section. A closing bracket after a comma or inside a block does not count:
+ * the editor has inserted it, and the user is about to type before it.
+ */
 function closes(line: string, { context, previous }: State): boolean {
   return (
     SECTION_LINE.test(line) ||
@@ -145,7 +151,7 @@ function startState(): State {
   return { context: undefined, lineContext: undefined, lineIndent: 0, statementIndent: 0, previous: "" };
 }
 
-/** What closes each block, bracket and text that is open after `typed` at this position, innermost first. */
+/** The closing delimiters of the blocks, brackets and strings that are open once `typed` is inserted at this position, innermost first. */
 export function closersAt(doc: Text, at: number, typed = ""): string[] {
   const lines = (doc.sliceString(0, at) + typed).split("\n");
   const state = startState();

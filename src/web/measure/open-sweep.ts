@@ -1,9 +1,12 @@
-/** The way from other pages to the Sweep page. It holds none of that page's code. */
+/** Lets other pages open the Sweep page without importing its code. */
 
 import { uiStore } from "../state/hooks.ts";
 import { setPage, setParams } from "../state/ui-store.ts";
 
-/** Sweeps a variable over its suggested values at once, with the open run's inputs. Without a name it takes the run's first. */
+/**
+ * Opens the Sweep page, and starts a sweep of the open run over a variable's suggested values. Without a name, it varies the run's
+ * first factor.
+ */
 export function startSweepOf(variable: string | undefined, untilS?: number): void {
   setParams(uiStore, "sweep", { vary: variable, until: untilS, starts: true });
   setPage(uiStore, "sweep");

@@ -15,7 +15,7 @@ interface CellProps extends CellState {
   readonly counts: ReturnType<typeof useMessageCounts>;
   readonly selected: EntryGroup | undefined;
   readonly select: (group: EntryGroup) => void;
-  /** Returns why the code was not saved. */
+  /** Saves edited code. Returns the reason if that fails. */
   readonly onEdit: (code: string) => string | undefined;
   readonly onRun: () => void;
 }
@@ -28,7 +28,7 @@ const VALIDITY_WORDS = {
   stale: "Stale: an earlier cell that it uses was run after it",
 } as const;
 
-/** A notebook may have thousands of cells, so the later ones get their editor when they come into view. */
+/** The number of cells that get an editor at once. A notebook may have thousands, so later cells get theirs when they scroll into view. */
 const EDITORS_AT_ONCE = 40;
 
 export function CellView(props: CellProps): ReactNode {

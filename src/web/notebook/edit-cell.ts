@@ -7,11 +7,11 @@
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { cellsIn, readNotebook } from "./read-notebook.ts";
 
-/** Splits after each line end that the reader knows. */
+/** Splits after each kind of line end that the notebook's parser accepts. */
 const AFTER_LINE_END = /(?<=\n|\r(?!\n)|[\u2028\u2029])/;
 const LINE_END = /\r\n?|[\n\u2028\u2029]/;
 
-/** The error says why the notebook could not be read with this code. */
+/** Returns the notebook's text with one cell's code replaced, or an error if the result would not parse into the same cells. */
 export function withCellCode(text: string, number: number, code: string): Result<string> {
   const cells = cellsIn(text);
   const cell = cells[number - 1];

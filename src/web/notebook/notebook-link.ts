@@ -1,4 +1,7 @@
-/** Puts the cells that were edited but not run into a link. A notebook's code is only a comment, so the run stays the same. */
+/**
+ * Adds to a link the notebook's cells that were edited but not run. A run holds the notebook's text only as a comment, so the run
+ * stays the same.
+ */
 
 import { contentHashOf } from "../../engine/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
@@ -9,7 +12,10 @@ import { writeLinkFiles } from "../state/link-files.ts";
 import type { Address } from "../state/url-state.ts";
 import { NOTEBOOK_ENDING } from "./notebook-file.ts";
 
-/** `code` is the reference of the run's code. Any other link is returned unchanged. */
+/**
+ * Returns the link's fragment `hash` with the edits. `code` is the reference to the run's stored code. A link without such edits is
+ * unchanged.
+ */
 export function withUnrunEdits(hash: string, code: string, { inputs }: Address): string {
   const [draft, { fileName }] = [openDraftOf(), draftOfSession(code)];
   const isOfRun = playgroundStore.getState().lastRun.code === code && NOTEBOOK_ENDING.test(fileName);

@@ -4,7 +4,7 @@ import type { Action } from "../../host/protocol.ts";
 import type { StoryCard } from "../parts/story-cards.tsx";
 
 export interface AgentsSlots {
-  /** In place of the page's introduction, primary button and three cards. `buttons` stand before the primary one. */
+  /** Replaces the page's introduction, primary button and three cards. `buttons` stand before the primary button. */
   readonly story?: {
     readonly question: string;
     readonly primary: { readonly title: string; readonly description: string; readonly action: Action };
@@ -19,5 +19,5 @@ export interface AgentsSlots {
     | undefined;
 }
 
-/** Provided by the feature's extension of the page. Its view's extension adds data as `AgentsAdditions`. */
+/** The context that a feature's extension of the page provides. To add data instead, the feature extends the view with `AgentsAdditions`. */
 export const AgentsSlots = createContext<AgentsSlots>({});

@@ -32,14 +32,14 @@ export function EnlargeButton({ pane }: { readonly pane: Pane }): ReactNode {
   );
 }
 
-/** The attributes of the element that holds the panes, and whether the page, which is the main landmark, is hidden. */
+/** Returns the attributes of the element that holds the panes, and `hidesPage`: whether the page, which is the main landmark, is hidden. */
 export function useEnlarged() {
   const pane = useStore(enlargedStore, (state) => state.pane);
   const opened = useRunState((state) => state.opened);
   const page = useUi((state) => state.lens);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new run or another page must not stay out of sight.
   useEffect(() => showAll, [opened, page]);
-  // The console's key gives the focus to the prompt, which must be shown by then.
+  // The console's shortcut focuses the prompt, so the console must be visible by then.
   useEffect(() => uiStore.subscribe(({ consoleOpen }) => consoleOpen && showAll()), []);
   const onKeyDown = (event: KeyboardEvent): void => {
     const isInside = event.currentTarget.contains(event.target as Node);

@@ -1,4 +1,4 @@
-/** The inputs of a file's last run, as the browser keeps them and as the console describes them. */
+/** Stores and describes the inputs of a Playground file's last run: console entries (typed expressions), kills and other actions. */
 
 import type { InputInContext } from "../../analysis/console/input-context.ts";
 import type { Action, InputRecord } from "../../host/protocol.ts";
@@ -6,7 +6,7 @@ import { FIRST_NODE, queuedAtStart } from "../editor/run-elixir.ts";
 import { fieldsOf, isText } from "../storage/stored-record.ts";
 
 export interface RecordedInput extends InputInContext {
-  /** It was to be repeated, but the run could not take it. It is kept for the next repetition. */
+  /** Why the input could not be repeated in this run, if so. It is kept for the next repetition. */
   readonly whyMissed?: string;
 }
 
@@ -22,7 +22,7 @@ export const entryTextsOf = (inputs: readonly InputRecord[]): readonly string[] 
 export const startsWith = (inputs: readonly InputRecord[], start: readonly InputRecord[]): boolean =>
   start.every((input, index) => isSameAction(input, inputs[index]));
 
-/** Whether they are only entries that came with the code, as those of an example or a notebook do. */
+/** Whether the inputs are only the console entries that came with the code, as those of an example or a notebook do. */
 export const areQueuedAtStart = (inputs: readonly InputRecord[]): boolean =>
   startsWith(queuedAtStart(entryTextsOf(inputs)), inputs) &&
   inputs.every(({ atUs }, index) => atUs === index + 1);
@@ -34,7 +34,10 @@ function isInput(json: unknown): json is RecordedInput {
   return Number.isInteger(atUs) && isAction && (place === undefined || isText(fieldsOf(place)["name"]));
 }
 
-/** Leaves out damaged items. Release 0.5.0 stored an entry as its text alone, and a kill with the time until the next input. */
+/**
+ * Parses stored inputs, and leaves out damaged ones. It also reads the format of 0.5.0: an entry as plain text, and a kill with
+ * `untilNextUs`.
+ */
 export function readInputs(items: readonly unknown[]): readonly RecordedInput[] {
   let nextUs = 1;
   return items.flatMap((item): readonly RecordedInput[] => {
@@ -51,8 +54,8 @@ export function readInputs(items: readonly unknown[]): readonly RecordedInput[] 
 }
 
 /**
- * A run's inputs with their contexts. `before` is the record so far: it has the contexts that a rewound run has not got
- * to, and the missed inputs, which are none of the run's.
+ * Returns a run's inputs with their contexts (see `InputContext`). `before` is the previous record. It supplies the contexts of
+ * inputs that a rewound run has not reached yet, and the inputs that could not be repeated, which the run itself lacks.
  */
 export function recordOf(
   inputs: readonly InputRecord[],
@@ -90,7 +93,7 @@ export function missedNotice(input: RecordedInput): string {
   return `${isKill(input) ? `The kill of ${targetName(input)}` : `“${text}”`} was skipped: ${whyMissed}.`;
 }
 
-/** The label of the button that repeats them. An interrupt counts as a part of its entry. */
+/** The label of the button that repeats the inputs. An interrupt counts as a part of the entry that it interrupts. */
 export function repeatLabel(inputs: readonly InputRecord[]): string {
   const counted = ({ length }: readonly InputRecord[], one: string, many: string): readonly string[] =>
     length === 0 ? [] : [length === 1 ? `the ${one}` : `the ${length} ${many}`];

@@ -15,13 +15,13 @@ import { entryTextsOf, type RecordedInput, recordOf } from "./recorded-inputs.ts
 /** The run in which inputs are being repeated. */
 export const repeatStore = createStore<{ readonly opened?: RunState["opened"] }>(() => ({}));
 
-/** Undefined until the first frame of the run that was opened last. */
+/** The open run's inputs; undefined until the worker has sent the first frame of that run. */
 export function inputsOf(state: RunState): readonly InputRecord[] | undefined {
   const { timeline } = liveAssigns(state);
   return timeline?.runId === state.opened?.id ? timeline?.inputs : undefined;
 }
 
-/** Undefined for a run that names no number. */
+/** The run's parameter `nodes`; undefined if it is not set. */
 export function nodeCountOf({ client }: Session): number | undefined {
   const { nodes } = client.settings().parameters ?? {};
   return nodes === undefined ? undefined : Number(nodes);
@@ -39,7 +39,7 @@ export function rememberInputs(session: Session): void {
   );
 }
 
-/** Resolves to the missed inputs, or to undefined if the run did not get to the last one. */
+/** Sends the inputs to the worker. Resolves to those that could not be repeated, or to undefined if the run did not reach the last one. */
 async function giveAll(
   { client }: Session,
   inputs: readonly RecordedInput[],
@@ -59,7 +59,10 @@ async function giveAll(
   return missed;
 }
 
-/** Gives `lastRun.earlier` to the run that has just opened, and then plays it. They stay on offer until all are given. */
+/**
+ * Repeats the previous run's inputs in the run that has just opened, and then plays it. The console offers them until all have been
+ * repeated.
+ */
 export async function repeatEarlier(session: Session): Promise<void> {
   const [{ opened }, { openings, lastRun }] = [runStore.getState(), playgroundStore.getState()];
   const isWanted = (): boolean => {
@@ -77,7 +80,7 @@ export async function repeatEarlier(session: Session): Promise<void> {
     const node = last?.action.target ?? FIRST_NODE;
     consoleStore.setState({ node });
     await session.console.stepToAnswer(node);
-    // The missed inputs go between the others, so the page must know those.
+    // The missed inputs are merged with the run's own by time, so this waits until the page has received the run's own.
     const count = inputs.length - missed.length;
     const isKnown = (state: RunState): boolean => !isWanted() || (inputsOf(state)?.length ?? -1) >= count;
     if (await untilState(runStore, isKnown).then(isWanted, () => false)) {

@@ -1,6 +1,6 @@
 /**
- * A control can disappear while it has the focus, as "Resume" does once it has worked. The focus then goes to the part of the
- * page around it. It never goes to another control, which a repeated key would press.
+ * Keeps the keyboard focus from being lost when the focused control disappears, as "Resume" does once it has worked. The focus
+ * moves to the enclosing region of the page, and never to another control, which a repeated key would press.
  */
 
 import { takeFocus } from "../widgets/panel-focus.ts";
@@ -22,7 +22,10 @@ function focusPart(ancestors: readonly HTMLElement[]): void {
   takeFocus(part, { preventScroll: true });
 }
 
-/** Returns how to stop. It watches only the focused element's ancestors, so a playing picture costs nothing. */
+/**
+ * Starts watching, and returns a function that stops it. Only the focused element's ancestors are observed, so an animation costs
+ * nothing.
+ */
 export function rescueFocus(): () => void {
   let observer: MutationObserver | undefined;
   const watch = ({ target }: FocusEvent): void => {

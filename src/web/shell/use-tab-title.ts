@@ -2,7 +2,7 @@
 
 import { useEffect } from "react";
 
-/** Without a title, another screen names the tab. */
+/** Sets the tab's title. With undefined it does nothing, so that another screen can set it. */
 export function useTabTitle(title: string | undefined): void {
   useEffect(() => {
     if (title !== undefined) document.title = `${title} · MABEAM Live`;

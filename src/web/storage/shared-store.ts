@@ -2,8 +2,8 @@
  * A store that is kept in one record of local storage, which several tabs write.
  *
  * Invariants
- * - A tab writes only the fields that it has changed, and takes over the others.
- * - Taking over writes nothing, so two tabs never answer each other's writes.
+ * - A tab writes only the fields that it has changed, and adopts the stored values of the others.
+ * - Adopting another tab's values writes nothing, so two tabs never trigger each other's writes in a loop.
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
@@ -14,14 +14,14 @@ export interface Versions<T> {
   /** This tab's state before its change. */
   readonly base: T;
   readonly own: T;
-  /** It differs from `base` if another tab has written, and this one has not heard of that yet. */
+  /** The state in local storage. It differs from `base` if another tab has written, and this tab has not been notified yet. */
   readonly stored: T;
 }
 
 interface SharedStoreOptions<T> {
   readonly initial: T;
   readonly salvage: (json: unknown) => T | undefined;
-  /** Fields that are stored for the next visit, but that an open tab does not take over. */
+  /** Fields that are stored for the next visit, but that an open tab does not adopt from other tabs. */
   readonly perTab: readonly (keyof T)[];
   /** Combines the fields that both tabs have changed. For any that it leaves out, this tab's change wins. */
   readonly merge: (versions: Versions<T>) => Partial<T>;

@@ -1,4 +1,4 @@
-// The processor time of the traders for each virtual second, as a ratio to that of the landing run.
+// Measures the processor time of the traders example for each virtual second, as a ratio to that of the landing page's run.
 // The exit code is 1 when a ratio misses its goal.
 import { readFileSync } from "node:fs";
 import { Run } from "../../../src/analysis/run/run.ts";
@@ -9,7 +9,7 @@ import { loadSimd } from "../../../src/host/load-simd.ts";
 import { scenarioOfElixir } from "../../../src/user-code/elixir/load-elixir.ts";
 import { loadCode } from "../../../src/user-code/load.ts";
 
-/** The start is left out, and the traders trade throughout. */
+/** The span of virtual time that is measured. It leaves out the cluster's start, and the traders trade throughout it. */
 const [FROM_US, UNTIL_US] = [2_000_000, 18_000_000];
 const PASSES = 3;
 const TEAMS = [
@@ -18,7 +18,7 @@ const TEAMS = [
 ];
 
 /**
- * A run with its invariants, as the page plays it.
+ * Prepares a run with its invariants checked, as the page plays it.
  *
  * @param {Parameters<typeof openScenario>[0]} scenario
  * @param {Record<string, string | number | boolean>} parameters

@@ -3,7 +3,7 @@
 import type { Node } from "../../kernel/index.ts";
 import type { WorldView } from "./checker.ts";
 
-/** It runs at full speed, its links are intact, and none of its processes is suspended or hung. */
+/** Whether the node is up at full speed, its links are intact, and none of its processes is suspended or hung. */
 export function isFaultFree(node: Node, { nodes, network }: WorldView): boolean {
   if (!node.up || node.paused || node.slowness !== 1 || node.connected.size < nodes.length - 1) return false;
   const links = nodes.flatMap((other) =>

@@ -1,4 +1,4 @@
-/** The export of the fields of a user's own agents. */
+/** Declares the CSV export of the state fields of a user's own agents. */
 
 import type { FeatureFormat } from "../../../analysis/exports/formats.ts";
 

@@ -26,7 +26,7 @@ export type Section = "Predictions" | "Votes";
 interface AgentCardProps extends Pick<PageProps<"agents">, "act" | "select"> {
   readonly data: AgentsData;
   readonly detail: AgentDetail;
-  /** What is open below the picture. */
+  /** The section that is open below the picture, if any. */
   readonly section: Section | null;
   readonly onSection: (section: Section | null) => void;
 }

@@ -14,7 +14,7 @@ import { PredictionWall } from "./prediction-wall.tsx";
 
 const BALLOT_WORDS = { ...VOTE_WORDS, accept: "in favour", reject: "against", abstain: "abstained" };
 
-/** A late ballot is in no tally, so it must not read like a counted one. */
+/** An agent's vote in words. A ballot that arrived after the decision was not counted, so the text says so. */
 function ballotText(vote: AgentVote["vote"]): string {
   return `${BALLOT_WORDS[voteKind(vote)]}${vote.stage === "late" ? ", after the decision" : ""}`;
 }

@@ -83,7 +83,7 @@ export const AgentsCurve = memo(function AgentsCurve({ curve, metric, added }: A
   );
 });
 
-/** The plot has room for one label, which the newest mark gets. */
+/** Draws a vertical line for each mark. The plot has room for one label, which the newest mark gets. */
 function TimeMarks({
   marks,
   scales: { xOf, yOf },

@@ -1,7 +1,7 @@
 /**
- * A readable sample of the agents' routine work and of the messages between them.
+ * Picks the few messages between agents that the Agents page draws as arrows, from the agents' recorded steps.
  *
- * Invariant: it is the state at the last whole second, so it changes once a second however fast the agents work.
+ * Invariant: only steps before the last whole second count, so the sample changes once a second however fast the agents work.
  */
 
 import { SECOND_US } from "../../../engine/base/index.ts";
@@ -12,11 +12,11 @@ export type StepsByAgent = ReadonlyMap<string, readonly TimedStep[]>;
 
 export interface Exchange extends TeamArrow {
   readonly atUs: number;
-  /** Null for a model that its receiver averaged into its own. */
+  /** What was sent, in words; null for a model that its receiver averaged into its own. */
   readonly what: string | null;
 }
 
-/** A step or a message counts as present for so long. */
+/** How long a step or a message counts as recent. */
 export const RECENT_US = 3_000_000;
 const OTHER_ARROWS = 3;
 
@@ -24,7 +24,7 @@ export function wholeSecondUs(nowUs: number): number {
   return nowUs - (nowUs % SECOND_US);
 }
 
-/** Those that the record holds from before the last whole second, oldest first. */
+/** The messages in the agents' recorded steps up to the last whole second, oldest first. */
 export function exchangesIn(steps: StepsByAgent, nowUs: number): readonly Exchange[] {
   const untilUs = wholeSecondUs(nowUs);
   const exchanges: Exchange[] = [];
@@ -37,7 +37,10 @@ export function exchangesIn(steps: StepsByAgent, nowUs: number): readonly Exchan
   return exchanges.sort((a, b) => a.atUs - b.atUs);
 }
 
-/** The newest to and from the selected agent, and the newest few between others that share no agent with those. */
+/**
+ * Picks the newest message to and from the selected agent, and a few more between other agents. Those few share no agent with
+ * another arrow.
+ */
 export function sampleOf(
   recent: readonly Exchange[],
   selected: string | null,

@@ -1,6 +1,6 @@
 /**
- * An agent's newest messages in the inspector, in words. A request for a model passes through Comms and a helper process, so
- * it is drawn between the two agents that it concerns.
+ * Describes an agent's newest messages for the inspector's sequence diagram. A request for a model passes through the Comms service
+ * and a helper process, but it is drawn directly between the two agents that it concerns.
  */
 
 import { unwrap } from "../../../analysis/console/sequence.ts";
@@ -15,10 +15,13 @@ import { MODELS, SLICE_OVER } from "../../../platform/cluster/index.ts";
 import type { Submission } from "../../../platform/mabeam/comms/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 
-/** Services send and get many more messages, which would push out those of other agents. */
+/**
+ * The maximum number of arrows. Those of services have a lower limit, because they are so many that they would push out those of
+ * other agents.
+ */
 const SHOWN_MAX = { all: 12, services: 4 } as const;
 const TEXT_LENGTH_MAX = 120;
-/** From a helper's call back to the agent that asked for it. */
+/** How many causes are followed back from a helper process's call to find the agent that asked for it. */
 const CAUSES_MAX = 12;
 const [SELF, AGENTS, SERVICES] = [0, 1, 2];
 
@@ -64,7 +67,7 @@ export function agentMessages(run: Run, agent: string, pid: Pid, team: readonly 
   };
 }
 
-/** How an agent paces its own work. */
+/** Whether it is one of the messages with which an agent schedules its own work. */
 function isInternal(message: Term): boolean {
   return [SLICE_OVER, "validate", "trial"].includes(message as string) || isTagged(message, "timeout");
 }
@@ -106,7 +109,10 @@ function askedPeerIn(message: Term): string | undefined {
   return request === MODELS ? String(fieldOf(to, "name")) : undefined;
 }
 
-/** Follows the causes of a helper's call, or of its answer, back to the submission. The traces may no longer hold that. */
+/**
+ * Names the agent that asked for a model, by following the causes of a helper's call or reply. If the traces have lost them, it
+ * names the node.
+ */
 function askerOf(run: Run, record: TraceRecord): string {
   const { nodes } = run.world;
   let at: TraceRecord | undefined = record;

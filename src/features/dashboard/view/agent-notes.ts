@@ -23,9 +23,9 @@ type Settings = readonly { readonly variable: string; readonly value: unknown }[
 /** What the notes of all agents are read from. */
 export interface NoteContext {
   readonly run: Run;
-  /** The last few that were put to the vote, newest first. */
+  /** The last few proposals that were put to the vote, newest first. */
   readonly proposals: readonly ProposalReading[];
-  /** By node, the values that it runs for a live trial. */
+  /** For each node in a live trial, the candidate values that it runs. */
   readonly leases: ReadonlyMap<number, Settings>;
 }
 
@@ -66,14 +66,14 @@ export function readNoteContext(run: Run): NoteContext {
   };
 }
 
-/** "a batch size of 8". */
+/** Settings as a phrase for a sentence: "a batch size of 8". */
 export function settingsText({ world }: Run, settings: Settings): string {
   return variableNames(world.scenario).settings(
     settings.map(({ variable, value }) => ({ variable, value: formatVariableValue(value) })),
   );
 }
 
-/** "batch size 8", for a note, which has little room. */
+/** Settings in short, for a row's note, which has little room: "batch size 8". */
 function shortText(run: Run, settings: Settings): string {
   if (settings.some(({ value }) => typeof value === "string")) return settingsText(run, settings);
   const { title } = variableNames(run.world.scenario);
@@ -86,13 +86,13 @@ function trialsIn({ world }: Run, steps: readonly TimedStep[]) {
     .filter(({ variable }) => !isTrainingBesideService(world.nodes, variable));
 }
 
-/** Its newest start, unless that was its first, with the node that it came from if that is another. */
+/** The agent's newest restart, if any. `from` is the node on which it ran before, or null if that is the same node. */
 function restartIn(steps: readonly TimedStep[]) {
   const [before, start] = steps.filter((step) => step.kind === "started").slice(-2);
   return before && start && { ...start, from: before.node === start.node ? null : nodeName(before.node) };
 }
 
-/** Trouble comes first, then a restart, a vote, and a trial. */
+/** The note on an agent's row. In order of priority, it tells of a problem, a restart, a vote or a trial. */
 export function noteOf(
   reading: AgentReading,
   steps: readonly TimedStep[],
@@ -122,7 +122,7 @@ export function noteOf(
   return lease ? { text: `${nodeName(node)} tries ${shortText(run, lease)}`, tone: "quiet" } : null;
 }
 
-/** In the order of a task, so that the lines keep their places. A step that is no longer routine gets its time. */
+/** Sentences on what the agent last trained on, received and sent, always in that order. A step that is no longer recent gets its time. */
 export function routineSentences(
   agent: string,
   steps: readonly TimedStep[],
@@ -152,7 +152,7 @@ export function routineSentences(
   ].filter((one) => one !== undefined);
 }
 
-/** Its newest restart, trial, proposal and vote, newest first. */
+/** Sentences on the agent's newest restart, trial, proposal and vote, newest first. */
 export function rareSentences(
   agent: string,
   steps: readonly TimedStep[],

@@ -21,15 +21,15 @@ import { KEEPS_SHARING, SHARING } from "./names.ts";
 import { specialityName } from "./specialities.ts";
 
 type Specialist = {
-  /** The model that is never shared, and where it stands in the agent's rows. */
+  /** The model that is never shared, and its position in the agent's training rows. */
   readonly alone: { readonly model: Plain<PackedModel>; readonly cursor: Plain<BatchCursor> };
-  /** As it was after the last task. */
+  /** Whether sharing was on at the end of the last task. */
   readonly isSharing: boolean;
 };
 
-/** Of the agent's last validation. */
+/** What the agent keeps from its last validation. */
 type Validated = {
-  /** Between validations, a model leans towards the agent's own classes after each task and back after each averaging. */
+  /** The validated weights. The current ones lean towards the agent's own classes after each task, and back after each averaging. */
   readonly model: Plain<PackedModel>;
   readonly aloneAccuracy: number;
 };
@@ -65,7 +65,7 @@ export function specialistRole(specialityCount: number): AgentRole {
   };
 }
 
-/** The platform's trials and votes read the same dataset, so they see no other rows either. */
+/** Restricts the agent to its own rows. The platform's trials and votes use the same dataset, so they see no other rows either. */
 function specialise(ctx: Context, agent: AgentState, dataset: string): AgentState {
   const { spec, learnt } = agent;
   const placed = { ...agent, spec: { ...spec, config: { ...spec.config, dataset } } };

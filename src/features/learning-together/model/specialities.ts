@@ -1,13 +1,14 @@
 /**
- * Which rows each agent trains on. Rows fall into at most ten groups, and an agent has three of them.
- * A group is a digit, the classes of a table with the same last digit in their number, or a tenth of a regression's rows by target.
+ * Chooses the rows that each agent trains on. The rows are divided into at most ten groups, and an agent gets three of them. For
+ * the digits, a group is one digit. For a table, it is the classes whose label is the same modulo ten, and for a regression a
+ * decile of the target.
  */
 
 import { memoizeByObject } from "../../../engine/base/index.ts";
 import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
 
 const GROUPS_MAX = 10;
-/** With uneven offsets, no two of ten agents have more than one digit in common. */
+/** Agent `i` gets the groups `i` plus these offsets. They are uneven, so that no two of ten agents have more than one digit in common. */
 const OFFSETS = [0, 1, 3];
 
 function groupCount({ targets, classCount }: Dataset): number {
@@ -26,7 +27,7 @@ function groupOfEachRow({ rows, labels, targets }: Dataset): Uint8Array {
   return groups;
 }
 
-/** The rows of the first agents; further agents repeat them. One whose groups are all empty gets every row. */
+/** The training sets of the first agents, as many as there are groups; further agents reuse them. An empty set gets every row instead. */
 export const specialitiesOf = memoizeByObject((train: Dataset): readonly Dataset[] => {
   const groups = groupOfEachRow(train);
   return Array.from({ length: groupCount(train) }, (_, index) => {

@@ -10,7 +10,7 @@ export const SCENARIOS: readonly Scenario[] = [
   platformPreset({
     summary: summaryIn(manifest, "learning-together"),
     features: [FEATURE],
-    // One step between two averagings keeps a model from drifting towards its own digits.
+    // A task of one gradient step between two averagings keeps a model from drifting towards its own digits.
     defaults: {
       learningRate: 0.3,
       momentum: 0.5,

@@ -1,4 +1,4 @@
-/** The Agents page in a run with this feature: its story, its button and the drawing pad. Figures show its picture. */
+/** Extends the Agents page with this feature's text, button and drawing pad. `topicOf` gives the short form that figures in chapters show. */
 
 import { type ReactNode, useState } from "react";
 import type { ExtensionProps } from "../../../web/page.ts";

@@ -1,4 +1,7 @@
-/** The user draws a digit, and every agent's row shows what it reads. The view computes that, so the run does not change. */
+/**
+ * A pad on which the user draws a digit for every agent to classify. The view runs the models outside the simulation, so the run
+ * does not change.
+ */
 
 import { type ReactNode, useRef, useState } from "react";
 import { pixelsOf, type Stroke } from "../../../platform/drawing.ts";
@@ -9,12 +12,12 @@ import { answersText } from "./story.ts";
 import "./drawing-card.css";
 
 interface DrawingCardProps {
-  /** Null until a drawing is finished. */
+  /** The digit that each agent reads; null until a drawing is finished. */
   readonly answers: readonly number[] | null;
   readonly onDrawing: (pixels: readonly number[] | null) => void;
 }
 
-/** On a phone the card is below the picture, so this also scrolls to it. */
+/** Focuses the pad. On a phone the card is below the picture, so this also scrolls to it. */
 function focusPad(card: HTMLElement | null): void {
   card?.querySelector<HTMLElement>("[role=application]")?.focus();
 }

@@ -14,10 +14,10 @@ interface Card extends StoryCard {
   readonly detail?: string;
 }
 
-/** The mean score moves by a few points from one validation to the next. */
+/** The smallest change of the mean score that counts as real. The score varies by a few points from one validation to the next. */
 const NOISE = 0.05;
 
-/** A table of two classes cannot be divided, so only the digits are said to be. */
+/** The page's question. Only for the digits does it say that the classes are divided, because a table may have too few classes for that. */
 export function questionOf({ target }: Team): string {
   return target === null
     ? "Each agent trains on only three digits. Can they learn the others from each other?"
@@ -42,7 +42,7 @@ function scoreText({ shows }: Team, score: number): string {
   return shows === "r2" ? score.toFixed(3) : FIGURES.accuracy.format(score);
 }
 
-/** "reads 30% of the digits". */
+/** A score as a predicate: "reads 30% of the digits". */
 function achieves(team: Team, score: number): string {
   const text = scoreText(team, score);
   if (team.shows === "r2") return `has an R² of ${text}`;

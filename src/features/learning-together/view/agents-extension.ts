@@ -10,13 +10,13 @@ import { manifest } from "../manifest.ts";
 import { readAnswers, readTrainedClasses, type TogetherSample, takeTogetherSample } from "../readings.ts";
 
 export interface TogetherData extends TogetherSample {
-  /** In the last whole second before sharing stopped; null unless it has. */
+  /** The mean score at the last whole second before sharing stopped; null unless it has stopped. */
   readonly accuracyAtStop: number | null;
   /** Whether the handwriting has changed since that score was measured, which lowers the accuracy too. */
   readonly hasHandwritingChanged: boolean;
   /** The agent that has just started again from a checkpoint, and the tasks that were in it. */
   readonly resumed: { readonly agent: string; readonly tasks: number } | null;
-  /** By agent, for the pixels in the parameter `drawing`; null without those. */
+  /** The digit that each agent reads in the pixels of the view parameter `drawing`; null without a drawing. */
   readonly answers: Readonly<Record<string, number>> | null;
 }
 
@@ -27,7 +27,7 @@ declare module "../../../host/assigns/agents.ts" {
 }
 
 const RESUMED_SHOWN_US = 6_000_000;
-/** The score at a stop is that of the last whole second, and its validations are up to a second older. */
+/** The maximum age of the score at a stop: it is sampled at the last whole second, from validations that are up to a second older. */
 const SCORE_AGE_MAX_S = 2;
 
 type Point = TogetherSample & { readonly atS: number };

@@ -1,4 +1,7 @@
-/** What Measure offers of the voting scenarios: the cost of a decision. Nodes trace only their newest votes, so these are no totals. */
+/**
+ * The results that a sweep can compare in the voting scenarios: the cost of a decision. Nodes keep only recent votes, so these are
+ * medians.
+ */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { RunResult } from "../../../engine/world/run-result.ts";

@@ -2,14 +2,14 @@
 
 import { editionOf, featureIdsIn, type PlatformParameters } from "../../../platform/cluster/index.ts";
 
-/** Whether the agents serve a model, and speak for fast answers or for headroom. */
+/** Whether the agents serve a model and vote by their interests: fast answers, or spare capacity (headroom). */
 function hasInterests(parameters: PlatformParameters): boolean {
   return editionOf(parameters).votes === "by_interest";
 }
 
 /**
- * From a batch size of 16, each protocol ends at another value: majority at 2, negotiation at 16, and an auction at 6.
- * A live trial takes just over 4 s.
+ * The script that compares protocols. From a batch size of 16, each protocol ends at a different value: majority at 2, negotiation
+ * at 16, and an auction at 6. The proposals are 5 s apart, because a live trial takes just over 4 s.
  */
 export function comparisonScript(parameters: PlatformParameters): string {
   if (!hasInterests(parameters)) return "";
@@ -17,7 +17,7 @@ export function comparisonScript(parameters: PlatformParameters): string {
           at 7.5 s: propose inference_batch_size = 6`;
 }
 
-/** Whether the script of `weighted-voting` sets the experienced agents against the new ones. That takes `serving`. */
+/** Whether the script of `weighted-voting` sets the experienced agents against the new ones. That needs the feature `serving`. */
 export function hasContestedWeights(parameters: PlatformParameters): boolean {
   return (
     editionOf(parameters).votingScripts === "honest" && featureIdsIn(parameters.with).includes("serving")

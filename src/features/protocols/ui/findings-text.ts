@@ -14,7 +14,7 @@ export function causeText(incident: Incident | null | undefined): string | undef
   return incident ? incidentCards(incident)[0]?.title : undefined;
 }
 
-/** What follows "The agents". */
+/** What the agents did with the proposal, as the rest of a sentence that begins with "The agents". */
 function deedText({ state, by }: ShownProposal, findings: Findings): string {
   const values = `${by === "user" ? "your proposal of " : ""}${settingsText(findings.changes)}`;
   if (state === "open") return `are voting on ${values}`;
@@ -51,7 +51,7 @@ export function findingsOutcome({ shown, findings, occasion }: CoordinationData)
   const sentences = [
     causeText(cause) ?? (findings.isCure && "The service missed an objective."),
     `The agents ${earlierCure ? changeText(earlierCure) : deed}.`,
-    // The picture has the figures of a cure.
+    // If the change restored an objective, the picture already shows the trial's figures.
     (hasFailed || (result === null && !findings.isCure)) && trialText(shown, findings),
     result && resultCard(result, []).title,
     earlierCure && `${shown.state === "open" ? "Now" : "Later"} they ${deed}.`,

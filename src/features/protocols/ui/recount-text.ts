@@ -1,4 +1,4 @@
-/** The sentence of the entry that compares protocols: what each of them makes of the same ballots. */
+/** Writes the headline of the scenario that compares protocols: how each of them would decide on the same ballots. */
 
 import { valueText } from "../../../web/pages/variables/variable-values.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
@@ -7,7 +7,7 @@ import { titleOf } from "./activity-text.ts";
 
 type Compared = keyof Recount["verdicts"];
 
-/** In the order in which the primary button goes through them. */
+/** The protocols' names, in the order in which the primary button cycles through them. */
 const NAMES: Readonly<Record<Compared, string>> = {
   majority: "majority",
   auction: "an auction",
@@ -31,7 +31,7 @@ function acceptedBy(protocol: Compared, recounts: readonly Recount[]): string {
   return first ? "only the first" : "only the second";
 }
 
-/** Undefined while the only vote is open. */
+/** The headline; undefined while the first vote is still open. */
 export function recountOutcome(
   data: CoordinationData,
   votes: readonly ComparedVote[],

@@ -1,7 +1,8 @@
 /**
- * The values that were tried before a vote that nobody contested, and what each gave. The figures are those of the Trials plot.
+ * Reads the findings of an uncontested vote: the values that were tried before it, and what each gave. The figures are those of the
+ * Trials plot.
  *
- * Invariant: a vote with opposed or false ballots has no findings, because the page must then show who voted how.
+ * Invariant: a vote with opposed or forged ballots has no findings, because the page must then show who voted how.
  */
 
 import { changesOf } from "../../../analysis/incident/decisions.ts";
@@ -25,7 +26,10 @@ function isUncontested({ byInterest, voters, lie, state }: ShownProposal): boole
   return hasVerdict && voters.length > 0 && !isByInterest(byInterest) && !hasLiar && sides.size < 2;
 }
 
-/** A cure keeps the page although it leaves an interest past its limit, and although the search goes on. */
+/**
+ * Whether the page should still show these findings rather than newer activity. A cure (a change that restored an objective) stays
+ * even if it leaves an interest past its limit.
+ */
 function isCurrent({ activity, conflict, occasion, interests, unopened }: Page, isCure: boolean): boolean {
   if (unopened !== null || conflict?.isOrderPending || conflict?.hasVote === false) return false;
   if (activity === null) return true;
@@ -55,7 +59,7 @@ export function readFindings(run: Run, page: Page): Findings | null {
   };
 }
 
-/** In the order of the values, always with the two of the vote. `failing` is the one of these that the trial has found at fault. */
+/** The rows, sorted by value. They always include the old and the proposed value; `failing` names the one that the trial found at fault. */
 function rowsOf(
   { points, base, candidate, target, quantity }: SearchData,
   failing: TriedRow["role"] | null,

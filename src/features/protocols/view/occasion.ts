@@ -1,7 +1,8 @@
 /**
- * The change of the traffic that a vote on a live variable answers.
+ * Finds the occasion of a vote on a live variable (a tuned setting of the running service): the change of the traffic that it
+ * responds to.
  *
- * Invariant: the end of the harm is credited only to the decision that the Overview's cards credit.
+ * Invariant: a decision is credited with ending the harm only if the Overview's cards credit it too.
  */
 
 import { findResponse, type Incident } from "../../../analysis/incident/incident.ts";
@@ -20,7 +21,7 @@ export function readOccasion(run: Run, proposal: SessionReading | undefined): Oc
   const openedUs = proposal.openedUs ?? run.world.nowUs;
   const incidents = readIncidents(run);
   const before = incidents.filter((one) => changesTraffic(one) && one.atUs <= openedUs);
-  // The vote on a surge's cure may come just after the user has ended the surge.
+  // The vote that fixes a surge may open just after the user has ended the surge.
   const newest =
     before.find((one) => findResponse(one, "decision")?.proposal === proposal.number) ?? before.at(-1);
   if (newest?.impact == null) return null;
@@ -32,7 +33,7 @@ export function readOccasion(run: Run, proposal: SessionReading | undefined): Oc
     return isCredited ? occasion : null;
   if (isCredited || newest.endUs === null) return { ...occasion, result: newest };
   if (openedUs <= newest.endUs) return occasion;
-  // Agents without interests go on refining their cure. Only an action shows that the traffic is still the same.
+  // Agents without interests go on refining their fix. The traffic is known to be unchanged only if an action had set it.
   const isRefinement =
     newest.cause.kind === "action" &&
     proposal.by !== "user" &&

@@ -1,9 +1,10 @@
 /**
- * What observers keep of each agent's newest steps, filed under its index. It is neither traced nor hashed, so every edition has it.
+ * Records each agent's newest steps for the pages. The record is an observation log, which is outside the simulation's state and
+ * hash, so it changes no run.
  *
  * Invariants
- * - Its size does not depend on the run's length or pace: of a routine step it keeps the last of each of a few seconds.
- * - Recording makes no system call, which a blocked handler's hash would show. The time is added when the step is filed.
+ * - Its size does not depend on the run's length or pace: of each kind of routine step, it keeps one a second for the last few.
+ * - Recording makes no system call, such as reading the clock, because that could change the run's hash. The log adds the time.
  */
 
 import { SECOND_US } from "../../../engine/base/index.ts";
@@ -18,13 +19,13 @@ import { MEMBERS_MAX } from "./roster.ts";
  * that follows "Sent" or "Received". Between two agents it must suit both, as "a model" does.
  */
 export type AgentStep =
-  /** `tasks` is null without a checkpoint. */
+  /** `tasks` is the number of tasks in the restored checkpoint; null if there was none. */
   | { readonly kind: "started"; readonly node: number; readonly tasks: number | null }
   | { readonly kind: "trained"; readonly examples: number }
-  /** Without a peer, it is the one that the agent last sent something to. */
+  /** Without `peer`, the peer is the one to which the agent last sent something. */
   | { readonly kind: "averaged"; readonly peer?: string }
   | { readonly kind: "sent" | "received"; readonly peer: string; readonly what: string }
-  /** The class or value that it predicts for each validation row. */
+  /** `predictions` has the predicted class or value for each validation row. */
   | {
       readonly kind: "validated";
       readonly predictions: Uint8Array | Float32Array;
@@ -65,7 +66,7 @@ export const AGENT_STEPS: ObservationLog = {
     withStep(record as StepRecord | undefined, step as AgentStep, nowUs) as Term,
 };
 
-/** Tells the Agents page what the agent has just done. A role calls it for its own exchanges. */
+/** Records for the Agents page what the agent has just done. A role (a feature's extension of the agent) calls it for its own messages. */
 export function observeAgentStep(ctx: Context, { spec }: Pick<AgentState, "spec">, step: AgentStep): void {
   ctx.observe(AGENT_STEPS, spec.index, step);
 }

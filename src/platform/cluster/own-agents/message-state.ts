@@ -3,13 +3,13 @@
 import { type RoleState, roleState } from "../model/role.ts";
 import type { Envelope, Stamp } from "./messages.ts";
 
-/** It ends with the process. */
+/** The sender's bookkeeping. It is not checkpointed, so it ends with the process. */
 export type Outbox = {
-  /** Of the last message. */
+  /** The sequence number of the last message sent. */
   readonly sequence: number;
   /** The messages that wait until this node knows where their recipients run, oldest first. */
   readonly held: readonly Envelope[];
-  /** The whole second of the last message or timer, and their number in it. */
+  /** The virtual second of the last message or timer, and how many there were in that second, for the rate limit. */
   readonly second: number;
   readonly countInSecond: number;
 };

@@ -14,17 +14,17 @@ import { desiredStatus } from "../model/roster-server.ts";
 
 const TAG = "$agent_message";
 
-/** About as long as the network takes, so that a model does not depend on which agents share a node. */
+/** The delay of a message within one node. It is about that of the network, so that results do not depend on which agents share a node. */
 const LOCAL_DELAY_US = 10_000;
 
 /** Orders the messages of one sender, also across its restarts. */
 export type Stamp = readonly [incarnation: number, sequence: number];
 
 export type Envelope = {
-  /** Null if the sender is no agent. Such a message has no stamp and no feature. */
+  /** The sending agent; null if the sender is not an agent. Such a message has no stamp and no feature. */
   readonly from: string | null;
   readonly stamp: Stamp | null;
-  /** The id of the feature whose behaviour sent it, and takes it. */
+  /** The id of the feature whose behaviour sent the message. The same behaviour receives it in the recipient. */
   readonly feature: string | null;
   readonly to: string;
   readonly body: Term;
@@ -35,7 +35,10 @@ export function envelopeIn(message: Term): Envelope | undefined {
   return isTagged(message, TAG) ? (message[1] as Envelope) : undefined;
 }
 
-/** False if the message must wait, because this node does not know yet where its recipient runs. One to an agent that was stopped before it joined is lost. */
+/**
+ * Sends a message. Returns false if it must wait, because this node does not know yet where the recipient runs. A message to an
+ * agent that was stopped before it joined is dropped.
+ */
 export function sendEnvelope(ctx: Context, envelope: Envelope): boolean {
   const node = agentOf(localView(ctx), envelope.to)?.node;
   if (node === undefined) return isDismissed(ctx, envelope.to);
@@ -68,7 +71,7 @@ export function teamNames(ctx: Context, teamSize: number): readonly string[] {
   return retired.length === 0 ? names : names.filter((name) => !retired.includes(name));
 }
 
-/** Whether this node knows where each of the first agents has started. One that a user stopped before is not waited for. */
+/** Whether this node knows where each agent of the team runs. An agent that a user stopped before it joined is not waited for. */
 export function hasTeamJoined(ctx: Context, teamSize: number): boolean {
   const view = localView(ctx);
   return teamNames(ctx, teamSize).every(
@@ -81,7 +84,7 @@ function isDismissed(ctx: Context, name: string): boolean {
   return desired === "stopped" || desired === "retired";
 }
 
-/** Also true for an agent that has retired, or that was added and has not joined yet. */
+/** Whether an agent of this name exists. That includes one that has retired, or that was added and has not joined yet. */
 export function isOnRoster(ctx: Context, name: Term): boolean {
   return typeof name === "string" && desiredStatus(ctx, name) !== undefined;
 }

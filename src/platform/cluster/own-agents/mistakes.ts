@@ -1,4 +1,4 @@
-/** A failed callback of a user's agent. The agent crashes, and an invariant names the mistake. */
+/** Handles a mistake: an error in a callback of a user's agent. The agent crashes, and the invariant `agents_run` reports the error. */
 
 import {
   type Context,
@@ -19,13 +19,16 @@ export type Mistake = {
   readonly kind: string;
   readonly callback: string;
   readonly reason: string;
-  /** Both are null where the place is not known. */
+  /** Where in the user's code it failed; null where that is not known. */
   readonly file: string | null;
   readonly line: number | null;
   readonly atUs: number;
 };
 
-/** Each node keeps its first mistake. The reason is not in the exit reason, because JavaScript engines word their errors differently. */
+/**
+ * Each node's first mistake. The error's text is kept here and not in the exit reason, which is hashed, because JavaScript engines
+ * word errors differently.
+ */
 const MISTAKES: ObservationLog = {
   name: "agent_mistakes",
   keysKept: 1,
@@ -37,7 +40,7 @@ export function crashWith(ctx: Context, mistake: Mistake): never {
   return exit([EXIT_TAG, mistake.callback]);
 }
 
-/** The first of the run. */
+/** The run's first mistake, if any. */
 export function readMistake(nodes: readonly Node[]): Mistake | undefined {
   return readObservations<Mistake>(nodes, MISTAKES, 0).toSorted((a, b) => a.atUs - b.atUs)[0];
 }

@@ -17,10 +17,10 @@ const ONE_ROW: Dataset = {
   labels: new Uint8Array(1),
 };
 
-/** Every checkpoint has a model. With this task it has a few weights, which never change. */
+/** The placeholder task. Every agent's checkpoint must have a model; with this task that has only a few weights, which never change. */
 export const NO_TASK: LearningTask = { name: "none", train: ONE_ROW, heldOut: ONE_ROW };
 
-/** These stand in for the parameters that such a run does not have. The task timer then only renews the agent's registrations. */
+/** Placeholders for the training parameters, which such a run lacks. The agent's task timer then only renews its registrations. */
 const NO_TRAINING = {
   agentsPerNode: 2,
   learningRate: 0.01,
@@ -37,7 +37,10 @@ export const TRAINING_ONLY: readonly string[] = [
   "configPush",
 ];
 
-/** The parameters as the platform's own code reads them. A user's parameter may have one of these names, such as `data`. */
+/**
+ * The parameters for the platform's own code, with placeholders for those of training. A user's parameter of the same name, such as
+ * `data`, is removed.
+ */
 export function withTrainingOff(parameters: Parameters): Parameters {
   const others = Object.entries(parameters).filter(([name]) => !TRAINING_ONLY.includes(name));
   return { ...Object.fromEntries(others), ...NO_TRAINING };

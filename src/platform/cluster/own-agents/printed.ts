@@ -1,4 +1,7 @@
-/** What the TypeScript callbacks of a user's own agents have printed. It is outside the hash, and is rewound with the run. */
+/**
+ * Keeps what the TypeScript callbacks of a user's own agents have printed. Printing does not change the run, and a rewind also
+ * rewinds the output.
+ */
 
 import {
   type Context,
@@ -21,7 +24,7 @@ export function recordPrinted(ctx: Context, text: string): void {
   ctx.observe(PRINTED, 0, text.slice(0, LINE_LENGTH_MAX));
 }
 
-/** The newest lines, oldest first. Each begins with its node, as those of Elixir do. */
+/** The newest printed lines, oldest first. Each begins with its node's name, as Elixir's output does. */
 export function readPrinted(nodes: readonly Node[]): readonly string[] {
   return nodes
     .flatMap((node) =>

@@ -14,13 +14,13 @@ const FIELDS_MAX = 24;
 export interface OwnAgentReading
   extends Pick<AgentReading, "agent" | "status" | "node" | "home" | "restarts"> {
   readonly kind: string;
-  /** Null until it has begun. An agent without a process has those of its newest replica, from which it will go on. */
+  /** The fields of its state; null until it has one. For an agent without a process, they come from the newest replica of its checkpoint. */
   readonly fields: Fields | null;
-  /** Copies that still act on a node that is cut off. Their work is discarded when the partition heals. */
+  /** Old processes of the agent that still run on a partitioned node. Their work is discarded when the partition heals. */
   readonly isolatedCopies: readonly { readonly node: number; readonly fields: Fields | null }[];
 }
 
-/** Empty where the agents learn. */
+/** Reads each of the user's own agents. The list is empty in a run with the built-in learning agents. */
 export function readOwnAgents(
   nodes: readonly Node[],
   agents = readAgents(nodes),
@@ -74,7 +74,7 @@ function shown(value: Term): Fields[string] {
   return (typeof value === "string" ? value : textOf(value, TEXT_LENGTH_MAX)).slice(0, TEXT_LENGTH_MAX);
 }
 
-/** As TypeScript writes it, up to about `room` characters. The texts of Elixir's terms come from the kind's own functions. */
+/** Formats a value as a TypeScript literal of up to about `room` characters. Elixir agents format their terms themselves. */
 function textOf(value: Term, room: number): string {
   if (typeof value === "string") return JSON.stringify(value);
   if (!Array.isArray(value) && !isRecord(value))
@@ -98,7 +98,7 @@ function fieldsOf({ fields }: AgentKind, state: Term): Fields {
   }
 }
 
-/** A message as the kind of its sender writes it, or else that of its recipient. */
+/** Formats a message with the `formatMessage` of its sender's kind, or of its recipient's kind if the sender is not an agent. */
 export function messageText(
   nodes: readonly Node[],
   { from, to, body }: { readonly from: string | null; readonly to: string; readonly body: Term },

@@ -10,7 +10,7 @@ import { agentsRun } from "./mistakes.ts";
 import { type OwnAgentReading, readOwnAgents } from "./readings.ts";
 import type { Fields } from "./team.ts";
 
-/** A longer text is no category that a chart could count. */
+/** A field counts as a category only if its values are this short, and there are at most `CATEGORIES_MAX` of them. */
 export const CATEGORY_LENGTH_MAX = 24;
 export const CATEGORIES_MAX = 8;
 
@@ -27,7 +27,10 @@ function sampleOwnAgents(nodes: readonly Node[]): OwnAgentsSample {
   );
 }
 
-/** A part that every run with such a team has. Its `sample` is an `OwnAgentsSample`, and its `sampleTelemetry` the `MessageCounts`. */
+/**
+ * The feature that every run with a user's own team gets. Its `sample` is an `OwnAgentsSample`, and its `sampleTelemetry` the
+ * `MessageCounts`.
+ */
 export const TEAM_RESULTS: PlatformFeature = {
   id: "shared:own_agents",
   title: "Your own agents",
@@ -38,7 +41,7 @@ export const TEAM_RESULTS: PlatformFeature = {
   results: fieldResults,
 };
 
-/** From the `custom` field of a sample of such a run. */
+/** Reads the agents' fields from the `custom` part of one of the run's samples. */
 export function ownAgentsIn(custom: unknown): OwnAgentsSample {
   return featureSample(custom, TEAM_RESULTS.id);
 }

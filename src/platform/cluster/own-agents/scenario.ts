@@ -12,13 +12,13 @@ import type { OwnTeamIn } from "./team.ts";
 
 const TRAINING_ACTIONS = [...DATA_ACTIONS, ...HANDWRITING_ACTIONS, ...INTEREST_ACTIONS];
 
-/** The descriptions of actions that mention training for the learning agents. */
+/** Replacements for the descriptions of actions that would mention training. */
 const EFFECTS: ReadonlyMap<string, string> = new Map([
   ["suspend_agent", "The agent stays alive, but takes no steps and does not vote."],
   ["resume_agent", "A suspended agent takes steps and votes again."],
 ]);
 
-/** The platform without features, for such a team. */
+/** Adapts the bare platform scenario, which has no features yet, to a user's own team. */
 export function withoutTraining(platform: Scenario, teamIn: OwnTeamIn): Scenario {
   const { baselines: _baselines, trainedModel: _trainedModel, ...rest } = platform;
   return {
@@ -33,7 +33,8 @@ export function withoutTraining(platform: Scenario, teamIn: OwnTeamIn): Scenario
     },
     resources: [],
     variables: [],
-    // A campaign draws none of the platform's requests, because adding or stopping an agent would change the user's model.
+    // A campaign (a search with random faults) must not draw the platform's commands: adding or stopping an agent would change the
+    // user's model.
     actions: (platform.actions ?? [])
       .filter((spec) => !TRAINING_ACTIONS.includes(spec))
       .map((spec) => ({ ...spec, what: EFFECTS.get(spec.kind) ?? spec.what }))

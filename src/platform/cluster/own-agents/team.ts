@@ -10,7 +10,7 @@ export type Fields = Readonly<Record<string, number | string | boolean>>;
 export interface AgentKind {
   readonly name: string;
   readonly count: number;
-  /** Both are a user's functions. They run in observers, so they cannot change a run. */
+  /** The user's functions that format a state and a message for display. They run outside the simulation, so they cannot change a run. */
   readonly fields?: ((state: Term) => Readonly<Record<string, Term>>) | undefined;
   readonly formatMessage?: ((message: Term) => string) | undefined;
 }
@@ -20,16 +20,16 @@ export interface OwnTeam {
   readonly feature: string;
   /** The field of a checkpoint that holds the user's state. */
   readonly stateField: string;
-  /** The agents are numbered in this order. */
+  /** The kinds of agent. The agents are numbered in this order. */
   readonly kinds: readonly AgentKind[];
 }
 
-/** The team of a run with these parameters. */
+/** Builds the team for a run with these parameters. */
 export type OwnTeamIn = (parameters: Parameters) => OwnTeam;
 
 export const OWN_TEAM = defineHook<OwnTeam>("own_team");
 
-/** Undefined where the agents learn. Takes a process's context, or any node. */
+/** The run's user-defined team; undefined if it has the built-in learning agents. Takes a process's context, or any node. */
 export function ownTeamOf(where: Pick<Context, "code"> | undefined): OwnTeam | undefined {
   return where && OWN_TEAM.valuesIn(where)[0];
 }

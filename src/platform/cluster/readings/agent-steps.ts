@@ -9,7 +9,10 @@ import { VALIDATION_SET } from "../setup/cluster.ts";
 import type { AgentReading } from "./agents.ts";
 import { classesOf } from "./predictions.ts";
 
-/** By name, oldest first. What a stale copy has done since its agent started elsewhere is left out. */
+/**
+ * The steps of each agent by its name, oldest first. What an old process on a partitioned node did after the agent restarted
+ * elsewhere is left out.
+ */
 export function readAgentSteps(
   nodes: readonly Node[],
   agents: readonly AgentReading[],
@@ -40,15 +43,15 @@ function merged(records: readonly StepRecord[]): readonly TimedStep[] {
 }
 
 export interface ClassReading {
-  /** The column of the user's table; null for the digits. */
+  /** The name of the column that the agents predict in the user's table; null for the digits. */
   readonly target: string | null;
-  /** Their names by label; none for regression. */
+  /** The classes' names, indexed by label; empty for regression. */
   readonly classes: readonly string[];
   /** For each class, the share of its validation rows that the agent gets right; null for a class without rows. Empty before a validation. */
   recallOf(steps: readonly TimedStep[]): readonly (number | null)[];
 }
 
-/** One validation differs much from the next, so the recall is the mean of the last few. Old ones would hide a change. */
+/** Recall is averaged over this many recent validations, because a single one is noisy. Older ones would hide a change. */
 const SMOOTHING = { validations: 3, withinUs: 3_500_000 } as const;
 
 const recallOn = memoizeByObject((labels: ArrayLike<number>) =>

@@ -1,6 +1,7 @@
 /**
- * The observed level of each tuned metric and constraint, and the periods in which a constraint was broken. It needs only the
- * nodes, so it suits a lean run and a run without tuning. Spans and breaches reach ten minutes back.
+ * Reads the goals of live tuning, which are the tuned metrics and their constraints: the measured value ("level") of each, and the
+ * periods in which a constraint was violated ("breaches"). It needs only the nodes, so it also works in a lean (unrecorded) run and
+ * without tuning. The history reaches ten minutes back.
  */
 
 import { type Node, readObservations } from "../../../engine/kernel/index.ts";
@@ -19,44 +20,47 @@ import { isBeyondLimit } from "./goal-wording.ts";
 import { loopOn } from "./proposals.ts";
 import { quantityOf } from "./quantity.ts";
 
-/** A tuned metric or a constraint. Its limit and its levels are in `unit`, so a share is in per cent. */
+/** A tuned metric or a constraint. Its limit and its levels are in `unit`, so a fraction is given in per cent. */
 export interface NamedGoal {
   readonly id: string;
-  /** The id of the metric that it reads, and what it takes of that. */
+  /** The id of the metric that the goal reads. `statistic` says how that is aggregated, such as "p95". */
   readonly metric: string;
   readonly statistic: Goal["statistic"];
-  /** For use within a sentence: "share of good answers". */
+  /** The goal's name for use within a sentence: "share of good answers". */
   readonly name: string;
   readonly unit: string;
   readonly isMaximized: boolean;
-  /** Null for a tuned metric. */
+  /** The constraint's bound; null for a tuned metric. */
   readonly limit: number | null;
-  /** The names of the variables that it judges. */
+  /** The names of the variables whose values are judged by this goal. */
   readonly variables: readonly string[];
 }
 
-/** A period in which the nodes with the agreed values broke a constraint beyond chance. */
+/** A period in which a constraint was violated with statistical significance, on the nodes that ran the agreed values and not a trial's. */
 interface Breach {
   readonly fromUs: number;
-  /** When there was enough evidence. */
+  /** The time at which the violation became significant. */
   readonly provedUs: number;
-  /** Null while it lasts. */
+  /** The end of the period; null while it lasts. */
   readonly toUs: number | null;
-  /** Over the period. */
+  /** The measured value over the period. */
   readonly level: number;
 }
 
 export interface GoalLevel extends NamedGoal {
-  /** Null without events. It can be beyond the limit by chance, so only `breaches` says whether a constraint was broken. */
+  /**
+   * The measured value; null without events. Noise can put it beyond the limit, so only `breaches` says whether a constraint was
+   * violated.
+   */
   readonly level: number | null;
-  /** Those that overlap the span, oldest first. */
+  /** The breaches that overlap the requested span, oldest first. */
   readonly breaches: readonly Breach[];
 }
 
 export interface GoalSpan {
   readonly fromUs: number;
   readonly toUs: number;
-  /** The level includes the nodes that ran a trial's values, as a comparison of whole runs must. */
+  /** Whether the level includes the nodes that ran a trial's values. A comparison of whole runs must include them. */
   readonly hasTrials?: boolean;
 }
 
@@ -80,10 +84,13 @@ interface Reading {
   current?: readonly GoalLevel[];
 }
 
-/** The current level of a tuned metric is that of so long a time. */
+/** The window over which the current level of a tuned metric is measured. */
 const RECENT_US = 5_000_000;
 
-/** Pages ask in every frame, and the nodes' logs change twice a second. A log that was read is never changed. */
+/**
+ * A cache, because pages read in every frame and the nodes' logs change only twice a second. Logs are copy-on-write, so identity
+ * shows a change.
+ */
 const newestReading = new WeakMap<Loop, Reading>();
 
 function roundsOf(nodes: readonly Node[]): readonly Round[] {
@@ -159,8 +166,8 @@ function read(nodes: readonly Node[]): Reading {
 }
 
 /**
- * Each tuned metric, followed by its constraints. Over a span, the levels are those of the nodes with the agreed values. Without
- * one they are those of all nodes in the whole run.
+ * Reads each tuned metric, followed by its constraints. With `span`, the levels are those of that time, by default on the nodes
+ * that ran the agreed values. Without it, they are those of all nodes in the whole run.
  */
 export function readGoalLevels(nodes: readonly Node[], span?: GoalSpan): readonly GoalLevel[] {
   const totals = readObservations<readonly Tally[]>(nodes, GOAL_TOTALS, 0);
@@ -173,7 +180,7 @@ export function readGoalLevels(nodes: readonly Node[], span?: GoalSpan): readonl
   }));
 }
 
-/** What was known of all nodes just before a time, however far the run has gone since. */
+/** The goals of all nodes as they were known just before `untilUs`, however far the run has gone since. */
 export function readGoalsUntil(nodes: readonly Node[], untilUs: number): readonly GoalLevel[] {
   return readGoalLevels(nodes, { fromUs: 0, toUs: untilUs - 1, hasTrials: true }).map((goal) => ({
     ...goal,
@@ -182,8 +189,9 @@ export function readGoalsUntil(nodes: readonly Node[], untilUs: number): readonl
 }
 
 /**
- * The levels with the values that are in force: a tuned metric's in the last seconds, and a constraint's since those values or its
- * verdict last changed. `breaches` has only the one that lasts, and then the level is beyond the limit.
+ * Reads the current levels. That of a tuned metric covers the last seconds. That of a constraint covers the time since the
+ * variables last changed, or since a breach began or ended. `breaches` has only an ongoing breach, and the level is then beyond the
+ * limit.
  */
 export function readCurrentGoals(nodes: readonly Node[]): readonly GoalLevel[] {
   const reading = read(nodes);

@@ -7,14 +7,14 @@ import { type Goal, goalText } from "../../tuning/model/index.ts";
 import { includesPenalty } from "./edition-2-latency.ts";
 import { withRatioTitle } from "./metric-titles.ts";
 
-/** What an axis shows. */
+/** A metric with its unit, as the axis of a plot shows it. */
 export interface Quantity extends VariableMetric {
   readonly unit: string;
-  /** It is pooled by its logarithm, as a quantile is. */
+  /** Whether measurements are averaged on a logarithmic scale, as those of a quantile are. */
   readonly isLog: boolean;
 }
 
-/** `named` is the label that a variable has given to its objective, such as "read time (ms)". */
+/** The name and unit of a goal's metric. `named` is the label that a variable has given to its objective, such as "read time (ms)". */
 export function quantityOf(nodes: readonly Node[], goal: Goal, named = goal.key): Quantity {
   const { name, unit } = goalText(goal);
   const isUnnamed = [goal.key, goal.metric.id].includes(named) || includesPenalty(nodes, goal);

@@ -9,7 +9,7 @@ import { readClientFigures } from "./client-figures.ts";
 import { readGoalLevels } from "./goal-levels.ts";
 import { readMetric } from "./sample.ts";
 
-/** A quantile of the whole run is no mean, so it counts as a final value. */
+/** The statistics that are quantiles. A quantile over the whole run is not a mean, so its result has the kind `final`. */
 const QUANTILES: readonly string[] = ["p50", "p90", "p95", "p99"];
 
 export function requestResults(nodes: readonly Node[]): readonly RunResult[] {
@@ -27,7 +27,7 @@ export function requestResults(nodes: readonly Node[]): readonly RunResult[] {
   ];
 }
 
-/** The tuned metrics and the constraints, over all nodes and the whole run. A further one of the same metric gets a number. */
+/** A result for each tuned metric and constraint, over all nodes and the whole run. A repeated id gets a number as its suffix. */
 export function goalResults(nodes: readonly Node[]): readonly RunResult[] {
   const goals = readGoalLevels(nodes);
   const ids = goals.map(({ metric, limit }) => `${limit === null ? "tuned" : "constraint"}/${metric}`);
@@ -48,7 +48,7 @@ export function goalResults(nodes: readonly Node[]): readonly RunResult[] {
   });
 }
 
-/** The share of good events of each objective that a feature has added. Every run has those of training, so they tell none apart. */
+/** The attainment (share of good events) of each SLO that a feature has added. The training SLOs, which every run has, are left out. */
 export function objectiveResults(nodes: readonly Node[]): readonly RunResult[] {
   const totals = readOutcomeTotals(nodes);
   return nodes
@@ -83,7 +83,7 @@ export function scoreResult(
     : { ...shared, title: `Accuracy ${whose}`, unit: "%", value: score === null ? null : percentOf(score) };
 }
 
-/** Rounded far below what is shown, so that 0.57 gives 57 and a share that equals its target meets it. */
+/** Converts a fraction to per cent without floating-point error, so that 0.57 gives 57 and a share that equals its target meets it. */
 function percentOf(share: number): number {
   return Math.round(share * 1e12) / 1e10;
 }

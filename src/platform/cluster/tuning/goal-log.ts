@@ -1,4 +1,7 @@
-/** What each node has counted towards the tuned metrics and their constraints. Only observers read it. */
+/**
+ * Logs what each node has measured of the goals: the tuned metrics and their constraints. Pages and reports read it, and simulated
+ * code never does.
+ */
 
 import type { Context, ObservationLog } from "../../../engine/kernel/index.ts";
 import { mergeTallies, type Tally, tallyIn } from "../../tuning/measure/index.ts";
@@ -6,15 +9,15 @@ import { type Goal, type LiveStudy, type Loop, type LoopView, TUNING } from "../
 import { CLIENT_FIGURES } from "../readings/client-figures.ts";
 import type { Recorder } from "./node/windows.ts";
 
-/** One window of one node. */
+/** What one node measured in one window of half a second. */
 export type GoalFact = {
-  /** In the order of `watchedGoals`. */
+  /** One tally for each goal, in the order of `watchedGoals`. */
   readonly tallies: readonly Tally[];
   /** The values of the live variables, as JSON; null if the node ran a trial's values. */
   readonly values: string | null;
 };
 
-/** The windows of ten minutes, by the time of their end. */
+/** The `GoalFact`s of the last ten minutes, keyed by the end time of their window. */
 export const GOAL_LOG: ObservationLog = { name: "goal_windows", keysKept: 1_200 };
 
 /** The tallies of the whole run. */
@@ -33,8 +36,8 @@ export interface WatchedGoal {
 }
 
 /**
- * Each study's objective, and then its constraints. The latency and the failures of the built-in service are left out, because
- * every page has the clients' own count of them.
+ * The goals that are logged: each study's objective, and then its constraints. The latency and the failures of the built-in service
+ * are left out, because the pages already have the clients' own count of them.
  */
 export function watchedGoals(where: Pick<Context, "code">, { studies }: Loop): readonly WatchedGoal[] {
   const builtIn = CLIENT_FIGURES.valuesIn(where).filter(({ service }) => service === undefined);
@@ -49,12 +52,12 @@ export function watchedGoals(where: Pick<Context, "code">, { studies }: Loop): r
   return all.filter(({ goal }, at) => ids.indexOf(goalId(goal)) === at);
 }
 
-/** "app.good per app.calls at least 0.9". Several variables can declare the same constraint. */
+/** A goal's id, such as "app.good per app.calls at least 0.9". Variables that declare the same constraint get the same id. */
 export function goalId({ key, limit, isMaximized }: Goal): string {
   return limit === null ? key : `${key} at ${isMaximized ? "least" : "most"} ${limit}`;
 }
 
-/** Files the window that was closed between two states of a node's recorder. */
+/** Logs the measurement window that has just ended, given the node's recorder before (`open`) and after (`closed`) its end. */
 export function observeGoals(
   ctx: Context,
   loop: Loop,

@@ -1,4 +1,4 @@
-/** How far a refinement has come. Its result reaches the Raft log only at the end, so the session leaves this for observers. */
+/** Records the progress of an iterative refinement for the pages. The Raft log gets only the final result, so they cannot read it there. */
 
 import {
   type Context,
@@ -10,9 +10,9 @@ import { SESSIONS_TRACED } from "../coordination/index.ts";
 import type { Round } from "./stop-rules.ts";
 
 export type RefinementProgress = {
-  /** Those that have ended. */
+  /** The rounds that have ended. */
   readonly rounds: readonly Pick<Round, "values" | "quality">[];
-  /** No further round follows. */
+  /** Whether the rounds are over and the vote has begun. */
   readonly isVoting: boolean;
 };
 
@@ -21,7 +21,7 @@ type Stamped = RefinementProgress & { readonly atUs: number };
 const PROGRESS: ObservationLog = {
   name: "refinement_progress",
   keysKept: SESSIONS_TRACED,
-  // The log adds the time, because a session's own reading of the clock would change the hash.
+  // The log adds the time, because reading the clock in the session's process would change the hash by which a replay is verified.
   reduce: (_earlier, newest, atUs) => ({ ...(newest as RefinementProgress), atUs }),
 };
 
@@ -34,7 +34,7 @@ export function observeProgress(
   ctx.observe(PROGRESS, number, { rounds: ended, isVoting });
 }
 
-/** Of the proposal's newest session: after a change of leader, the rounds begin again. Undefined before the first session. */
+/** The progress of a proposal's newest session, if it has one. After a change of leader, a new session begins the rounds again. */
 export function readRefinementProgress(
   nodes: readonly Node[],
   number: number,

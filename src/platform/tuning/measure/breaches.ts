@@ -1,7 +1,7 @@
 /**
- * The periods in which a constraint was broken beyond chance. The test is a CUSUM: it adds up the excess over the limit since
- * that sum was last zero, and weighs it as a likelihood ratio. The end of a period needs evidence of its own, so a level near
- * the limit does not flicker.
+ * Finds breaches: the periods in which a constraint was violated with statistical significance. The test is a CUSUM: it adds up the
+ * excess over the limit since that sum was last zero, and weighs it as a likelihood ratio. Ending a breach needs evidence too, so
+ * the verdict on a value near the limit does not flicker.
  */
 
 import { ln, sumBy } from "../../../engine/numeric/index.ts";
@@ -9,14 +9,14 @@ import type { Goal } from "../model/index.ts";
 import { isLogarithmic } from "./samples.ts";
 import { rankOf, type Tally } from "./tallies.ts";
 
-/** Half a second, with the tally of each node. */
+/** One measurement round of half a second, with the tally of each node. */
 export interface TalliedRound {
   readonly tallies: readonly Tally[];
-  /** The variables have other values than in the round before. */
+  /** Whether the tuned variables have other values than in the round before. */
   readonly hasNewValues: boolean;
 }
 
-/** Indices of rounds: the first with the excess, the one that proved it, and the last with the excess so far. */
+/** A breach as indices of rounds: the first with an excess, the one that made it significant, and the last with an excess so far. */
 export interface BreachRounds {
   readonly first: number;
   readonly proved: number;
@@ -24,17 +24,18 @@ export interface BreachRounds {
   readonly isOver: boolean;
 }
 
-/** The logarithm of the likelihood ratio that begins or ends a breach. It is about 3.7 standard deviations. */
+/** The log-likelihood ratio that is needed to begin or end a breach. It equals about 3.7 standard deviations. */
 const EVIDENCE_MIN = 7;
-/** A variance needs this many rounds. */
+/** The least number of rounds from which a variance is estimated. */
 const ROUNDS_MIN = 6;
 /**
- * A level that is only just within the limit never proves it, so it ends a breach once it has lasted for this many rounds, and
- * for as many events as proved the breach. With unchanged values it is more likely to be luck, and needs several times those.
+ * A value that is only just within the limit never gives significant evidence. So a breach also ends once the value has stayed
+ * within the limit for this many rounds, and for as many events as it took to prove the breach. If the variables have not changed,
+ * a recovery is more likely to be noise, and needs `SAME_VALUES_FACTOR` times as many events.
  */
 const KEPT_ROUNDS = 20;
 const SAME_VALUES_FACTOR = 4;
-/** Sums of fractions miss a limit that they meet exactly by less than this share. */
+/** The relative tolerance for floating-point error, within which a sum counts as exactly at the limit. */
 const ROUNDING = 1e-9;
 
 /** The rounds since the sum of their excess last changed its sign. */
@@ -55,7 +56,7 @@ function boundOf(goal: Goal, limit: number): { readonly bound: number; readonly 
   return { bound: goal.isMaximized ? rankOf(goal) : 1 - rankOf(goal), sign: 1 };
 }
 
-/** Against a level that is exactly at the bound: a binomial test for a share of events, and otherwise a t-test of the rounds. */
+/** The log-likelihood ratio of a streak against a true value exactly at the bound: a binomial test for a share of events, else a t-test. */
 function evidenceOf(goal: Goal, bound: number, { rounds, amount, weight, excess, squares }: Streak): number {
   if (excess === 0) return 0;
   const isShare =
@@ -72,7 +73,7 @@ function evidenceOf(goal: Goal, bound: number, { rounds, amount, weight, excess,
   return unexplained <= 0 ? Infinity : ((1 - rounds) / 2) * ln(unexplained);
 }
 
-/** Oldest first. Empty for a goal without a limit. */
+/** The goal's breaches, oldest first. A goal without a limit has none. */
 export function findBreaches(goal: Goal, rounds: readonly TalliedRound[]): readonly BreachRounds[] {
   if (goal.limit === null) return [];
   const { bound, sign } = boundOf(goal, goal.limit);

@@ -1,4 +1,7 @@
-/** What a goal has counted in a window, in a form that adds up over nodes and time. A window's own value has no weight. */
+/**
+ * Tallies: the measurements of a goal (a tuned metric or a constraint) as sums, which can be added over nodes and time, unlike
+ * means or quantiles.
+ */
 
 import { barsOf, sumBy } from "../../../engine/numeric/index.ts";
 import type { Goal, LogHistogram } from "../model/index.ts";
@@ -6,7 +9,10 @@ import { mergeLogHistograms, quantileOf, toLogHistogram } from "./histograms.ts"
 import { isLogarithmic } from "./samples.ts";
 import { addedTo, amountAdded, type Totals, valueIn } from "./window-values.ts";
 
-/** The level is `amount / weight`. A quantile's is in its histogram, and its `amount` counts the events beyond its limit. */
+/**
+ * The goal's value is `amount / weight`. For a quantile it comes from `histogram` instead, and `amount` counts the events beyond
+ * the limit.
+ */
 export type Tally = { readonly amount: number; readonly weight: number; readonly histogram?: LogHistogram };
 
 export function tallyIn(goal: Goal, before: Totals, after: Totals, seconds: number): Tally {
@@ -44,7 +50,7 @@ export function rankOf({ statistic }: Goal): number {
   return Number(statistic.slice(1)) / 100;
 }
 
-/** In the metric's unit; null without events. */
+/** The goal's value over all these tallies, in the metric's unit; null without events. */
 export function levelOfTallies(goal: Goal, all: readonly Tally[]): number | null {
   const { amount, weight, histogram } = mergeTallies(all);
   if (weight === 0) return null;

@@ -1,4 +1,7 @@
-/** How each release's gallery opened its scenarios. A chapter's figures start from those of its edition, so these tables never change. */
+/**
+ * The page and parameters with which each release's gallery opened each scenario. A course chapter names an edition (a frozen set
+ * of defaults), and its figures start from that edition's table, so these tables never change.
+ */
 
 import type { Parameters } from "../../../engine/world/scenario.ts";
 
@@ -9,7 +12,7 @@ interface Opening {
 
 type Openings = Readonly<Record<string, Opening>>;
 
-/** Release 0.5.0. Chapters of earlier editions use it too. */
+/** The table of release 0.5.0. Chapters of editions before 4 use it too. */
 const EDITION_4: Openings = {
   "agent-memory": {
     page: "agent-memory",
@@ -149,10 +152,10 @@ const EDITION_4: Openings = {
   "who-noticed": { page: "restarts" },
 };
 
-/** Oldest first. */
+/** Each release's newest edition with its table, oldest first. */
 const RELEASES: readonly (readonly [edition: number, openings: Openings])[] = [[4, EDITION_4]];
 
-/** Undefined for the newest edition, and for a scenario that came with it. */
+/** How the gallery opened a scenario in an edition. Undefined for the unreleased edition, and for a scenario that no release had. */
 export function releasedOpening(scenario: string, edition: number): Opening | undefined {
   const found = RELEASES.find(([last, openings]) => edition <= last && Object.hasOwn(openings, scenario));
   return found?.[1][scenario];

@@ -3,14 +3,14 @@
  * scroll offset changes whenever a figure loads or a question is answered.
  */
 
-/** The blocks are in the order of preference. None stands for the page's top. */
+/** Blocks of the page with their distances from the window's top, the best anchor first. An empty list stands for the page's top. */
 export type ReadingPosition = readonly (readonly [block: string, topPx: number])[];
 
 const BLOCKS = ".chapter > :not(.chapter-section), .chapter-section > *, .course-overview > li";
 const NAME_LENGTH = 40;
 const INPUTS = ["wheel", "touchstart", "pointerdown", "keydown"];
 
-/** A block has the same name in the static page and in the live one, and whatever the reader has answered. */
+/** The page's blocks by name. A name is the same in the static page and in the live one, and does not depend on the reader's answers. */
 function blocksIn(page: Element): ReadonlyMap<string, HTMLElement> {
   const blocks = new Map<string, HTMLElement>();
   for (const block of page.querySelectorAll<HTMLElement>(BLOCKS)) {
@@ -24,7 +24,7 @@ function blocksIn(page: Element): ReadonlyMap<string, HTMLElement> {
   return blocks;
 }
 
-/** The blocks that begin in view come first. Those above them, back to their heading, serve if the others are gone. */
+/** Measures the position. The blocks that begin in view come first; those above them, back to their heading, are fallbacks. */
 export function measurePosition(page: Element): ReadingPosition {
   const viewTop = Math.max(0, page.getBoundingClientRect().top);
   const all = [...blocksIn(page)].map(([name, block]) => ({
@@ -39,7 +39,7 @@ export function measurePosition(page: Element): ReadingPosition {
   return chosen.map(({ name, top }) => [name, top]);
 }
 
-/** Returns the block by which it has scrolled. */
+/** Scrolls to the first block of the position that still exists, and returns that block. */
 function scrollToPosition(page: Element, position: ReadingPosition): HTMLElement | undefined {
   const blocks = blocksIn(page);
   const [name = "", topPx = 0] = position.find(([one]) => blocks.has(one)) ?? [];
@@ -49,8 +49,8 @@ function scrollToPosition(page: Element, position: ReadingPosition): HTMLElement
 }
 
 /**
- * Scrolls and moves the focus to the position, and stays there while the page is still growing. The reader's first input
- * ends that, and so does `signal`. Returns a function that tells whether it still stays.
+ * Scrolls and moves the focus to the position, and keeps the page there while its content grows. The reader's first input ends
+ * that, and so does `signal`. Returns a function that tells whether the position is still held.
  */
 export function holdPosition(page: Element, position: ReadingPosition, signal: AbortSignal): () => boolean {
   let isHeld = true;

@@ -1,4 +1,4 @@
-/** The app's side of the course's static pages, such as `course-raft.html`, which tools/course-pages builds. */
+/** Lets the app take over from a prerendered page of the course, such as `course-raft.html`, which tools/course-pages builds. */
 
 import { measurePosition, type ReadingPosition } from "./reading-position.ts";
 
@@ -15,8 +15,8 @@ export function takeOverStaticPage(): ReadingPosition | undefined {
 }
 
 /**
- * The addresses of runs and labs belong to the site's folder, not to a chapter's path. A search engine gives no input, and
- * so sees no change that it could take for a redirect.
+ * At the reader's first input, replaces the chapter's path in the address with the site's folder, on which the addresses of runs
+ * and labs are based. A search engine's crawler gives no input, and so sees no change that it could take for a redirect.
  */
 function leavePathAtFirstInput(): void {
   const path = location.pathname;
@@ -26,7 +26,7 @@ function leavePathAtFirstInput(): void {
   const leave = (): void => {
     left.abort();
     moveEntry();
-    // An earlier entry may still have the path, and going to another path fires no `hashchange`.
+    // An earlier history entry may still have the chapter's path, and going to another path fires no `hashchange`.
     addEventListener("popstate", () => {
       if (location.pathname !== path) return;
       moveEntry();

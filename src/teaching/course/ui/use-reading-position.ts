@@ -9,8 +9,8 @@ import { takeOverStaticPage } from "./static-page.ts";
 const SAVE_DELAY_MS = 100;
 
 /**
- * The storage key of the current entry, or undefined while the address does not show `link`. Without the Navigation API,
- * the entries of one link share a key, and one that was just followed is known by its lack of state.
+ * The storage key of the current history entry, or undefined while the address does not show `link`. Without the Navigation API,
+ * all entries of one link share a key, and a newly followed link, which has no `history.state`, gets none.
  */
 function entryKey(link: string): string | undefined {
   if (location.hash.split("?")[0] !== link) return undefined;
@@ -35,7 +35,10 @@ function writePosition(key: string | undefined, position: ReadingPosition): void
   }
 }
 
-/** `article` is the child of the element that scrolls. `goToPlace` is called for each new `place` that has no position. */
+/**
+ * Restores and saves the position. `article` is the child of the scrolling element. `goToPlace` is called for a `place` with no
+ * saved position.
+ */
 export function useReadingPosition(
   article: RefObject<HTMLElement | null>,
   place: CoursePlace,

@@ -1,4 +1,4 @@
-/** The files of a sweep: its plot, like any other figure, and its runs as a table. */
+/** The Export menu of a sweep: its plot as an image, and its runs as CSV. */
 
 import type { SweepAnswer } from "../../../analysis/experiments/sweep-answer.ts";
 import { sweepCsv } from "../../../analysis/experiments/sweep-table.ts";

@@ -16,10 +16,10 @@ export interface BaseRun extends RunOrder {
 
 export const SEED_COUNTS = ["1", "2", "3", "5", "10", "20"] as const;
 const DEFAULT_SEEDS = "2";
-/** How long the runs go on after the last input. A page that has been open for long does not make them longer than the most. */
+/** By default the runs last as long as the open run has, but at least `least` and at most `most` seconds beyond its last input. */
 const AFTER_INPUT_S = { least: 10, most: 30 } as const;
 
-/** What the parameters leave out is filled in. An empty field that the user is editing stays empty. */
+/** Reads the form from the page's parameters, with defaults for missing fields. A field that the user has emptied stays empty. */
 export function formOf(params: Params, factors: readonly Factor[], base: BaseRun, nowUs: number): SweepForm {
   const given = (name: keyof SweepForm): string | undefined =>
     params[name] === undefined ? undefined : String(params[name]);
@@ -38,7 +38,7 @@ export function formOf(params: Params, factors: readonly Factor[], base: BaseRun
   };
 }
 
-/** The seeds begin with the run's own. */
+/** Validates the form and plans the sweep. Its seeds count up from the open run's seed. */
 export function planOf(form: SweepForm, factors: readonly Factor[], base: BaseRun): Result<SweepPlan> {
   const untilUs = parseTime("the end", form.until);
   if (typeof untilUs === "string") return err(untilUs);

@@ -11,14 +11,14 @@ import { addNotice, addRunProblem, dismissNotice, isLocked } from "../../state/u
 
 const BACK_LABEL = "Back to the sweep";
 
-/** The page that the user came from, or else the run's first. */
+/** The page on which to show a run: the one that the user came from, or else the run's first page. */
 export function pageOfRun(): PageId {
   const { lensBefore } = uiStore.getState();
   const { run = { scenario: "" } } = runStore.getState().assigns;
   return lensBefore === undefined || lensBefore === "sweep" ? firstPageOfRun(run) : lensBefore;
 }
 
-/** It opens paused where it was measured. A failed run plays from its start, so that its failure shows. */
+/** Opens a run of the sweep, paused at the time at which it was measured. A failed run plays from its start, so that its failure shows. */
 export async function openSweepRun(
   session: Session,
   plan: SweepPlan,
@@ -30,7 +30,7 @@ export async function openSweepRun(
     return;
   const { scenario, seed, parameters, defects, inputs, untilUs } = job.order;
   const [link, runId] = [session.linkHash(), runStore.getState().opened?.id];
-  // The address of a playing run has no time, so Back finds that in the saved run.
+  // The address of a playing run has no time, so the browser's Back button must take the time from the saved run.
   if (runId !== undefined && plan.sweep.inputs.length > 0) markRunSaved(runId);
   const { outcome } = run;
   const address = {

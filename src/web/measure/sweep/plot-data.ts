@@ -17,9 +17,9 @@ export interface PlottedRun {
   readonly run: AnsweredRun;
   /** "A batch size of 12, seed 1". */
   readonly name: string;
-  /** The limits that it missed, and its marks. */
+  /** The limits that the run missed, and what else went wrong in it. */
   readonly remarks: readonly string[];
-  /** All of it in sentences. */
+  /** The name, the result and the remarks, as sentences. */
   readonly caption: string;
 }
 
@@ -29,11 +29,11 @@ export const DOT_COLOURS = {
   agents: "var(--series-4)",
   marked: "var(--warning)",
 } as const;
-/** The share of a column that its seeds are spread over, at most, and the distance between two of them. */
+/** How the dots of a column's seeds are spread: at most over this share of its width, and at most this many pixels apart. */
 const SPREAD = { share: 0.6, px: 14 } as const;
 const Y_STEPS = 4;
 
-/** In the order of the columns. An index in this list is the id of a dot. */
+/** All finished runs, in the order of the plot's columns. An index in this list is the id of a dot. */
 export function plottedRuns(answer: SweepAnswer): readonly PlottedRun[] {
   const { result, limits, factors } = answer;
   return [...answer.points, ...answer.agents].flatMap((point) =>

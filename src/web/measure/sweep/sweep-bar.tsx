@@ -10,7 +10,7 @@ interface SweepBarProps {
   readonly form: SweepForm;
   readonly factors: readonly Factor[];
   readonly isRunning: boolean;
-  /** An undefined field returns to its default. */
+  /** Reports changed fields. A field set to undefined returns to its default. */
   readonly onChange: (fields: { readonly [K in keyof SweepForm]?: string | undefined }) => void;
   /** Starts the sweep, or stops the one that is running. */
   readonly onSubmit: () => void;

@@ -84,7 +84,10 @@ export function PageComponent({ assigns: { factors }, params, setParams }: PageP
   );
 }
 
-/** The key is the same after the run has been reopened from its link, which may reorder fields and drops default values. */
+/**
+ * The open run, and a key that identifies it. The key survives reopening the run from its link, which may reorder fields and drop
+ * default values.
+ */
 function useBaseRun(): { readonly base: BaseRun; readonly baseKey: string } {
   const { client } = useSession();
   const scenario = useRun((run) => run.scenario) ?? "";
@@ -133,7 +136,7 @@ function Results({ sweep, answer, onResult }: ResultsProps): ReactNode {
   );
 }
 
-/** Green only if there is a value to set. */
+/** The colour of the answer. It is green only if the sweep has found a value to recommend. */
 function toneOf({ isComplete, points, limits }: SweepAnswer): "good" | "problem" | undefined {
   if (!isComplete) return undefined;
   if (points.every(({ verdict }) => verdict !== "every_seed")) return "problem";

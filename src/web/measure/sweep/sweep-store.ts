@@ -1,4 +1,4 @@
-/** The newest sweep. It goes on while another page or one of its runs is open, and its results stay until the next one. */
+/** Runs and stores the newest sweep. It goes on while another page or one of its runs is open, and its results stay until the next sweep. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { SweepPlan } from "../../../analysis/experiments/sweep.ts";

@@ -1,4 +1,7 @@
-/** Fits a node's tree into a box: it indents as few top levels as the width demands, and folds what the height cannot hold. */
+/**
+ * Fits a node's supervision tree into a box. It draws as few top levels as an indented list as the width demands, and collapses
+ * what is too tall.
+ */
 
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { type FoldOptions, foldTree, linesOf } from "./tree-fold.ts";
@@ -6,12 +9,12 @@ import { layOutTree, type TreeLayout } from "./tree-layout.ts";
 
 export type FitOptions = Omit<FoldOptions, "linesMax" | "indentedLevels">;
 
-/** Lines are `tight` only where that saves the tree from being folded. */
+/** The heights of a line. `tight` is used only where it saves the tree from being collapsed. */
 const LINE_PX = { tight: 26, min: 30, max: 46 } as const;
 const LINES_MIN = { page: 8, compact: 4 } as const;
-/** The padding, with the lanes of the relations or their legend. */
+/** The padding around the tree, including the room for the lines of links and monitors or for their legend. */
 const MARGIN_PX = { x: 48, y: 44, compactY: 36 } as const;
-/** No window holds more. */
+/** The most lines that a window can show. A tree with more is always collapsed. */
 const WHOLE_LINES_MAX = 40;
 
 const marginPxOf = ({ isCompact }: FitOptions): number => (isCompact ? MARGIN_PX.compactY : MARGIN_PX.y);
@@ -31,7 +34,7 @@ function layOutInWidth(
     const evenPx = 2 * Math.floor(heightPx / linesOf(roots, indentedLevels) / 2);
     const linePx = Math.max(room.linePx, Math.min(LINE_PX.max, evenPx));
     const layout = layOutTree(roots, indentedLevels, linePx, isCompact ? widthPx - MARGIN_PX.x : undefined);
-    // Notes come and go, so only the boxes decide.
+    // The notes beside the boxes come and go, so only the boxes decide whether the tree fits.
     const fits = layout.items.every(({ x, width }) => x + width + 2 * MARGIN_PX.x <= widthPx);
     if (fits || layout.items.every(({ level }) => level <= indentedLevels)) return layout;
   }
@@ -50,15 +53,15 @@ export function layOutToFit(
 }
 
 export interface TreeNeed {
-  /** The least height of a box in which nothing is folded. Infinite for a tree that no window holds. */
+  /** The least height of a box in which nothing is collapsed. It is infinite for a tree that no window can hold. */
   readonly leastPx: number;
-  /** The height at which its lines are not tight. */
+  /** The least height at which the lines have their normal spacing. */
   readonly easyPx: number;
-  /** Whether no name is cut off. */
+  /** Whether the tree fits the width without cutting off a name. */
   readonly fitsWidth: boolean;
 }
 
-/** What a compact tree needs in a box of this width. */
+/** The space that a compact tree, which has only the program's own processes, needs in a box of this width. */
 export function needOfTree(assigns: SupervisionAssigns, node: string, widthPx: number): TreeNeed {
   const options = { node, subject: undefined, isSelected: false, isCompact: true, opened: [] };
   const linePx = LINE_PX.tight;

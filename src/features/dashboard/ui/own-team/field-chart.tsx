@@ -13,17 +13,17 @@ type Charted = Exclude<ChosenField, { readonly type: "text" }>;
 
 interface FieldChartProps extends Pick<OwnTeamData, "spanS" | "faults"> {
   readonly field: Charted;
-  /** Its line stands out from those of the other agents. */
+  /** The selected agent, whose line stands out from those of the others. */
   readonly agent: string | undefined;
 }
 
-/** None of them means trouble. */
+/** The colours of the categories' lines. Warning and error colours are left out, because a category is not a problem. */
 const TONES: readonly Tone[] = ["accent", "second", "good", "vote", "neutral"];
-/** A sum spans at least this share of its level, so that a message under way is a small dip. */
+/** The y-axis spans at least this fraction of the largest value, so that an amount in a message in transit shows as only a small dip. */
 const SPAN_MIN_SHARE = 0.25;
 const LABEL_WIDTH_MAX = 110;
 
-/** The same for a category's line and for its agents' rows. False is grey. */
+/** The colour and dash of a category, shared by its line and its agents' rows. The value `false` is grey. */
 export function categoryStyle(
   lines: readonly FieldLine[],
   name: string,
@@ -94,7 +94,7 @@ export const FieldChart = memo(function FieldChart(props: FieldChartProps): Reac
   );
 });
 
-/** A fault that lasts is a band. Where two labels would overlap, the newer one is shown. */
+/** Draws each fault as a line, with a band for its duration. Where two labels would overlap, the newer one is shown. */
 function FaultMarks({
   faults,
   spanS,

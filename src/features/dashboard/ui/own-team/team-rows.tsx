@@ -13,16 +13,16 @@ interface Row extends AgentRow {
   readonly member: OwnRow;
 }
 
-/** A lower body has no room for text. */
+/** The least height of a row, in pixels, that has room for text. */
 const TEXT_HEIGHT_MIN = 12;
 const [VALUE_WIDTH, KIND_WIDTH_MAX, SWATCH_WIDTH, BAR_HEIGHT_MAX] = [58, 84, 26, 24];
-/** In a narrower body or a larger team, the other fields are left to the selected agent's card. */
+/** A row also lists the agent's other fields only from this width on, and up to this many rows. The selected agent's card always has them. */
 const [OTHERS_FROM_WIDTH, OTHERS_UP_TO_ROWS] = [240, 24];
 
 interface TeamRowsProps {
   readonly data: OwnTeamData;
   readonly onSelect: (id: string) => void;
-  /** The page names the field in its menu. A figure has no menu. */
+  /** Whether a heading names the chosen field. A figure in a chapter needs that; the page names the field in its menu. */
   readonly namesField?: boolean;
 }
 

@@ -9,7 +9,7 @@ import type { OwnTeamData } from "../../view/own-team/assigns.ts";
 
 export function introduction({ kinds, rows }: OwnTeamData): string {
   const size = kinds.reduce((sum, { count }) => sum + count, 0);
-  // Several kinds are named in the rows.
+  // If there are several kinds of agent, the rows name them instead.
   const kind = kinds.length === 1 ? ` ${kinds[0]?.name}` : "";
   const working = rows.filter(({ isWorking, isCopy }) => isWorking && !isCopy);
   if (rows.every(({ fields }) => fields === null))
@@ -20,7 +20,7 @@ export function introduction({ kinds, rows }: OwnTeamData): string {
   return `${share}${pluralize(size, "agent")} ${working.length === 1 ? "runs" : "run"}${kind} on ${nodes}.`;
 }
 
-/** Whole numbers are exact, and others have four significant digits. */
+/** Formats a field's value. Integers are exact, and other numbers are rounded, mostly to four significant digits. */
 export function valueText(value: Fields[string]): string {
   if (typeof value !== "number" || Number.isSafeInteger(value)) return String(value);
   const rounded =
@@ -44,7 +44,7 @@ function mistakeSentence({ agent, kind, callback, line, reason }: Mistake): stri
   return `${agent} (${kind}) failed in ${callback}${line === null ? "" : `, line ${line}`}: ${reason}`;
 }
 
-/** A failed callback, or else the invariant that broke first. */
+/** The sentence about a failed callback, or else about the invariant that broke first; undefined if nothing has failed. */
 export function failureText(
   mistake: Mistake | null,
   invariants: RunAssigns["invariants"],

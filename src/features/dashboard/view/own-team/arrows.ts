@@ -9,7 +9,7 @@ import type { World } from "../../../../engine/world/world.ts";
 import { type AgentMessage, messageText, readRecentMessages } from "../../../../platform/cluster/index.ts";
 import type { OwnArrow, OwnRow } from "./assigns.ts";
 
-/** The sample has the first message of each period. */
+/** Time is divided into periods of this length, and the sample has the first message of each. */
 const PERIOD_US = 300_000;
 const PERIODS_SHOWN = 4;
 const LOST_SHOWN_US = 2_000_000;
@@ -19,7 +19,7 @@ export function copyId(agent: string, node: string): string {
   return `${agent}@${node}`;
 }
 
-/** A message as its agents write it, with long fractions rounded to four digits. */
+/** A message as its kind of agent formats it, with long fractions rounded to four significant digits. */
 export function shortText(...given: Parameters<typeof messageText>): string {
   return messageText(...given).replace(/\d+\.\d{7,}/g, (digits) =>
     String(Number(Number(digits).toPrecision(4))),
@@ -32,7 +32,7 @@ function firstOfEachPeriod(messages: readonly AgentMessage[]): readonly AgentMes
   return messages.filter(({ sentUs }, at) => periodOf(sentUs) !== periodOf(messages[at - 1]?.sentUs ?? -1));
 }
 
-/** Those of the selected row first, then lost ones, then the others from old to new. */
+/** The arrows to draw: the selected row's messages first, then lost messages, then the others from old to new. */
 export function readArrows(world: World, rows: readonly OwnRow[], selected?: string): readonly OwnArrow[] {
   const ids = new Set(rows.map(({ id }) => id));
   const rowOf = (agent: string | null, node: number | null): string => {

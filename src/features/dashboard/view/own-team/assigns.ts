@@ -7,7 +7,7 @@ import type { Offers } from "../offers.ts";
 
 declare module "../../../../host/assigns/views.ts" {
   interface AssignsByView {
-    /** Null where the agents learn. */
+    /** The page's data; null in a run with the built-in learning agents. */
     readonly team: { readonly data: OwnTeamData | null };
   }
 }
@@ -16,9 +16,9 @@ export interface OwnTeamData {
   readonly kinds: readonly { readonly name: string; readonly count: number }[];
   readonly rows: readonly OwnRow[];
   readonly arrows: readonly OwnArrow[];
-  /** The names that can be chosen. */
+  /** The names of the state fields that the user can choose to chart. */
   readonly fields: readonly string[];
-  /** Null until an agent has begun, and for a state without fields. */
+  /** The charted field; null until an agent has begun, and for a state without fields. */
   readonly field: ChosenField | null;
   readonly spanS: readonly [from: number, to: number];
   readonly faults: readonly FaultSpan[];
@@ -29,7 +29,10 @@ export interface OwnTeamData {
 }
 
 export interface OwnRow {
-  /** The agent's name, or "agent_09@n5" for its isolated copy. */
+  /**
+   * The agent's name, or "agent_09@n5" for an old copy of it that still runs on a partitioned node after the agent was restarted
+   * elsewhere.
+   */
   readonly id: string;
   readonly agent: string;
   readonly kind: string;
@@ -37,12 +40,12 @@ export interface OwnRow {
   readonly isCopy: boolean;
   /** False while it takes no steps: it is down, stopped, suspended, frozen or hung. */
   readonly isWorking: boolean;
-  /** Null until it has begun. */
+  /** The fields of the agent's state; null until it has a state. */
   readonly fields: Fields | null;
   readonly note: RowNote | null;
 }
 
-/** Both ends are the ids of rows. */
+/** A message between two agents. `from` and `to` are ids of rows. */
 export interface OwnArrow {
   readonly from: string;
   readonly to: string;
@@ -53,7 +56,7 @@ export interface OwnArrow {
 export type Statistic = "sum" | "mean" | "each";
 
 export interface FieldLine {
-  /** A statistic, an agent or a category. */
+  /** The name of the statistic, the agent or the category that the line shows. */
   readonly name: string;
   readonly points: readonly CurvePoint[];
 }
@@ -62,22 +65,22 @@ export type ChosenField = { readonly name: string } & (
   | {
       readonly type: "number";
       readonly statistic: Statistic;
-      /** The chart has a sum, which has fallen at a second when messages were under way. */
+      /** Whether the chart shows a sum that has fallen at a second when messages were in transit. A caption then explains the dip. */
       readonly mayDip: boolean;
-      /** What the bars span. It includes 0 and the values of the last seconds, so that it seldom changes. */
+      /** The scale of the rows' bars. It includes 0 and the values of the last seconds, so that it seldom changes. */
       readonly range: readonly [low: number, high: number];
       readonly lines: readonly FieldLine[];
     }
   /** Each line counts the agents with one value. The values are in the order of their first appearance. */
   | { readonly type: "category"; readonly lines: readonly FieldLine[] }
-  /** It has too many values, or too long ones, for a chart. */
+  /** The field has too many different values, or too long ones, for a chart. */
   | { readonly type: "text" }
 );
 
 export interface SelectedAgent {
-  /** Of its row. */
+  /** The id of the agent's row. */
   readonly id: string;
-  /** Newest first. `peer` is null if the sender is no agent. */
+  /** The agent's last messages, newest first. `peer` is null if the sender is not an agent. */
   readonly messages: readonly {
     readonly atUs: number;
     readonly isSent: boolean;

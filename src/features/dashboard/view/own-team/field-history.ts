@@ -26,13 +26,13 @@ interface Second {
 }
 
 const STATISTICS: readonly Statistic[] = ["sum", "mean", "each"];
-/** Of all the lines of single agents together. */
+/** The maximum number of points in all the single agents' lines together. */
 const POINTS_MAX = 4_000;
 const RANGE_SECONDS = 10;
 
 const isNumber = (value: Value | undefined): value is number => typeof value === "number";
 
-/** Those of the most numerous kind first. */
+/** The names of all the agents' fields, beginning with those of the most numerous kind of agent. */
 export function fieldNamesOf(rows: readonly OwnRow[]): readonly string[] {
   const sizes = new Map<string, number>();
   for (const { kind, isCopy } of rows) sizes.set(kind, (sizes.get(kind) ?? 0) + Number(!isCopy));
@@ -56,13 +56,16 @@ function secondsOf(samples: readonly Sample[], name: string): readonly Second[] 
     .filter(({ values }) => values.length > 0);
 }
 
-/** A list or a map is a text, so it is the default only if there is nothing else. */
+/** The field that is charted by default: the first with numbers, booleans or simple words. A printed list or map is the last resort. */
 function defaultField(rows: readonly OwnRow[], names: readonly string[]): string | undefined {
   const isPlain = (value: Value): boolean => typeof value !== "string" || /^:?[\w -]*$/.test(value);
   return names.find((name) => rows.flatMap(({ fields }) => valueIn(fields, name)).every(isPlain)) ?? names[0];
 }
 
-/** An unknown field or statistic gives the default. The lines end at the present, so they agree with the rows. */
+/**
+ * Reads a field's history for the chart. An unknown field or statistic gives the default. The lines end at the present, so they
+ * match the rows.
+ */
 export function readField(
   { samples, world }: Pick<Run, "samples" | "world">,
   rows: readonly OwnRow[],
@@ -75,7 +78,7 @@ export function readField(
   const past = secondsOf(shownSamples(samples), name).filter(({ atS }) => atS < world.nowUs / SECOND_US);
   const present: Second = {
     atS: world.nowUs / SECOND_US,
-    // Only whole seconds decide on the caption, so that it does not come and go.
+    // Only whole seconds count towards `mayDip`, so that the chart's caption does not flicker.
     hasMessagesUnderWay: false,
     values: rows.flatMap(({ agent, isCopy, fields }) =>
       isCopy ? [] : valueIn(fields, name).map((value) => [agent, value] as const),
@@ -114,7 +117,10 @@ function categoryOf(name: string, seconds: readonly Second[], all: readonly Valu
   return { name, type: "category", lines: words.map((word) => ({ name: word, points: countsOf(word) })) };
 }
 
-/** What a message carries is in no agent's state, so a sum that falls while messages are under way needs a caption. */
+/**
+ * The line of a field's sum or mean. An amount in a message in transit is in no agent's state, so the sum can dip, which `mayDip`
+ * reports.
+ */
 function totalOf(
   statistic: "sum" | "mean",
   seconds: readonly Second[],

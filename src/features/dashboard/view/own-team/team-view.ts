@@ -1,4 +1,7 @@
-/** The Agents page of a user's own team: a row for each agent and each isolated copy, their messages, and one field over time. */
+/**
+ * The view for the Agents page of a user's own team: the agents' rows, their messages, and one field over time. An old copy of an
+ * agent, which still runs on a partitioned node after the agent was restarted elsewhere, has a row of its own.
+ */
 
 import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
 import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
@@ -96,7 +99,10 @@ function noteOf({ agent, status, node }: OwnAgentReading, picture: ClusterPictur
   return isRestarted ? { text: "restarted", tone: "good" } : null;
 }
 
-/** While an agent has two copies, each tells only its own messages. */
+/**
+ * The selected row's last messages. If the agent also has an old copy on a partitioned node, each row shows only its own process's
+ * messages.
+ */
 function detailOf({ world: { nodes } }: Run, row: OwnRow, rows: readonly OwnRow[]): SelectedAgent {
   const isolated = rows.flatMap(({ agent, isCopy, node }) => (isCopy && agent === row.agent ? node : []));
   const own = nodes.filter(({ name }) => (row.isCopy ? name === row.node : !isolated.includes(name)));

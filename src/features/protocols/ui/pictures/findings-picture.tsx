@@ -22,7 +22,7 @@ interface FindingsProps {
 const SIZES = { wide: { width: 720, height: 300 }, narrow: { width: 360, height: 340 } };
 const FAILING = "misses an objective or a constraint";
 const ROWS = { top: 52, pitchMax: 96 } as const;
-/** The room beside the longest bar, for its sign and its figure. */
+/** The room beside the longest bar for its failure badge and its number. */
 const FIGURE_WIDTH = 100;
 
 function headingOf({ data, search: { specs, titles } }: FindingsProps): string {
@@ -41,7 +41,7 @@ function roleText({ role }: TriedRow, { state }: ShownProposal): string {
   return state === "rejected" ? "rejected" : state === "rolled_back" ? "rolled back" : "chosen";
 }
 
-/** Why there was nothing to argue about. */
+/** The legend's sentence, which says why nobody contested the vote. */
 function ruleText({ byInterest, decidedUs }: ShownProposal): string {
   const vote = decidedUs === null ? "" : `The vote at ${formatSeconds(decidedUs / 1e6)} was not contested. `;
   if (byInterest?.decidedBy === "slo")
@@ -88,7 +88,7 @@ function Bars(props: FindingsProps & { readonly canvas: Canvas }): ReactNode {
   const right = canvas.width - FIGURE_WIDTH;
   const figures = [0, target ?? 0, ...rows.map(({ mean }) => mean).filter(Number.isFinite)];
   const [least, most] = [Math.min(...figures), Math.max(...figures)];
-  // A value without a figure is worse than all others.
+  // A value whose measurement is infinite is worse than all others, so it gets the longest bar.
   const end = rows.every(({ mean }) => Number.isFinite(mean)) ? most : 1.5 * most;
   const xOf = (figure: number): number =>
     left + ((right - left) * (Math.min(figure, end) - least)) / (end - least || 1);

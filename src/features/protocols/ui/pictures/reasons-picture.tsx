@@ -66,7 +66,7 @@ function describe(heading: string, sides: readonly Side[]): string {
   );
 }
 
-/** Side by side, or on a phone one below the other, each with a height by its rows. */
+/** The box of each side of the vote: side by side, or on a phone stacked, each with a height that suits its rows. */
 function areasOf(sides: readonly Side[], { width, height }: Canvas): readonly Area[] {
   if (width >= STACKED_BELOW) {
     const pitch = (width - 2 + GAP) / sides.length;

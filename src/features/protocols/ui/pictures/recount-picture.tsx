@@ -1,4 +1,7 @@
-/** The newest two votes between interests as columns, and what majority, negotiation and auction make of each as rows. */
+/**
+ * A table of the two newest votes between agents with opposed interests (columns), and how majority, negotiation and auction decide
+ * each (rows).
+ */
 
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
@@ -53,7 +56,7 @@ function describe({ data, votes }: RecountProps): string {
   return texts.join(" ") || "The agents wait for a proposal.";
 }
 
-/** On a phone, a protocol's name stands above its verdicts instead of beside them. */
+/** The table's geometry. On a phone, a protocol's name stands above its verdicts instead of beside them. */
 function layoutOf({ width, height, isNarrow }: Canvas) {
   const [left, top] = isNarrow ? [GAP, 126] : [240, 128];
   const [pitchX, pitchY] = [(width - left) / 2, (height - top) / CONTRASTED.length];
@@ -149,7 +152,7 @@ function Ballots({ canvas, data, column, vote }: BallotsProps): ReactNode {
   );
 }
 
-/** The middle of an interest's line. */
+/** The y-coordinate of the middle of one interest's line of agents. */
 function sideY(canvas: Canvas, row: number, rows: number): number {
   return 32 + ((layoutOf(canvas).top - 38) * (row + 0.5)) / rows;
 }

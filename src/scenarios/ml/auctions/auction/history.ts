@@ -1,4 +1,7 @@
-/** The newest rounds, for observers. The auctioneer and the bidders themselves remember only the last one. */
+/**
+ * Keeps the auction's newest rounds for the pages, outside the simulation. The auctioneer and the bidders themselves remember only
+ * the last one.
+ */
 
 import {
   type Context,
@@ -23,12 +26,12 @@ export function observeClosed(ctx: Context, closed: ClosedRound): void {
   ctx.observe(CLOSED, closed.round, closed);
 }
 
-/** For an agent that bids below its values in this round. */
+/** Records that an agent shades its bids (bids below its true values) in this round. */
 export function observeShader(ctx: Context, round: number, shader: Shader): void {
   ctx.observe(SHADERS, round, shader);
 }
 
-/** For the jobs that an agent still had when it heard the round's result. */
+/** Records the jobs that an agent still had when it received the round's result. */
 export function observeJobs(ctx: Context, round: number, jobs: Jobs): void {
   ctx.observe(JOBS, round, jobs);
 }
@@ -40,7 +43,7 @@ export interface PastRound {
   readonly values: readonly Bid[];
 }
 
-/** Undefined for a round that was not held, or is no longer kept. */
+/** Reads a round from the logs; undefined if it was not held, or is no longer kept. */
 export function readPastRound(nodes: readonly Node[], round: number): PastRound | undefined {
   const [closed] = readObservations<ClosedRound>(nodes, CLOSED, round);
   if (closed === undefined) return undefined;

@@ -2,7 +2,7 @@
 
 import type { HoursRow, HoursSale, UnitBid } from "./market-assigns.ts";
 
-/** The jobs that did not run although a less valuable one did. `bids` are the highest first. */
+/** The number of jobs that did not run although a less valuable one did. `bids` must be sorted from the highest down. */
 export function passedOver(bids: readonly UnitBid[]): number {
   const lowest = bids.findLast(({ won }) => won)?.credits ?? Number.POSITIVE_INFINITY;
   return bids.filter(({ won, credits }) => !won && credits > lowest).length;

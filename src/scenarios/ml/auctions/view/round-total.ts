@@ -1,4 +1,4 @@
-/** The sum of the newest rounds that had the same rule and the same shading, which are those since the user's last change. */
+/** Sums the figures of the newest auction rounds that had the same rule and the same bid shading: those since the user's last change. */
 
 import type { Node } from "../../../../engine/kernel/index.ts";
 import { sumBy } from "../../../../engine/numeric/index.ts";
@@ -29,7 +29,7 @@ const NOTHING = {
 
 type Figures = Readonly<typeof NOTHING>;
 
-/** A view's cache. It has all rounds but the newest, whose result the bidders may not have heard yet. */
+/** A view's cache of each round's figures. The newest round is not cached, because the bidders may not have received its result yet. */
 export type KnownRounds = WeakMap<ClosedRound, Figures>;
 
 function figuresOf({ closed, shaders, values }: PastRound): Figures {
@@ -55,7 +55,7 @@ function isAlike(a: PastRound, b: PastRound): boolean {
   return a.closed.rule === b.closed.rule && JSON.stringify(a.shaders) === JSON.stringify(b.shaders);
 }
 
-/** Null before the first round. */
+/** The total of the rounds since the last change; null before the first round. */
 export function totalOf(
   nodes: readonly Node[],
   market: MarketReading,
@@ -65,7 +65,7 @@ export function totalOf(
   if (!last) return null;
   const { closed, shaders } = last;
   const all = [figuresOf({ ...last, values: trueValues(market, closed) })];
-  // Stopping short of the log's limit, because the bidders' logs are trimmed at other moments than the auctioneer's.
+  // The oldest kept round is left out, because the bidders' logs are trimmed at other moments than the auctioneer's.
   for (let age = 1; age < ROUNDS_KEPT - 1; age++) {
     const round = readPastRound(nodes, closed.round - age);
     if (round === undefined) continue;

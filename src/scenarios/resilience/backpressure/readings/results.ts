@@ -1,4 +1,4 @@
-/** What Measure offers of the queueing scenarios. */
+/** The results that a sweep can compare in the queueing scenarios. */
 
 import type { RunResult } from "../../../../engine/world/run-result.ts";
 import type { World } from "../../../../engine/world/world.ts";
@@ -7,7 +7,7 @@ import { type LaneReading, lostIn, readLanes } from "./lanes.ts";
 const COUNT = { unit: "", kind: "total" } as const;
 const WAIT = { unit: "ms", kind: "mean", better: "lower" } as const;
 
-/** Of the messages whose service has begun. */
+/** The mean wait of the messages whose service has begun; null if there are none. */
 function meanWaitMs(lane: LaneReading | undefined): number | null {
   return lane?.waits.count ? lane.waits.sum / lane.waits.count / 1_000 : null;
 }
@@ -22,7 +22,7 @@ export function bottleneckResults({ nodes }: World): readonly RunResult[] {
   ];
 }
 
-/** What a bounded mailbox saves, and what that costs. */
+/** The results of `overload`: the wait with and without a bounded mailbox, and the messages that the bounded one drops. */
 export function overloadResults({ nodes }: World): readonly RunResult[] {
   const lanes = readLanes(nodes);
   const [open, shedding] = ["unbounded", "drop"].map((policy) =>
