@@ -19,7 +19,7 @@ export function ValueAxis({ left, right, top, bottom, texts }: ValueAxisProps): 
   return [bottom, top].map((y, index) => (
     <g key={y}>
       <Link from={{ x: left, y }} to={{ x: right, y }} width={index === 0 ? 1 : 0.5} />
-      <Label at={{ x: left - 4, y }} anchor="end" size={11} tone="quiet">
+      <Label at={{ x: left - 4, y }} anchor="end" size={12} tone="quiet">
         {texts[index]}
       </Label>
     </g>
@@ -33,11 +33,11 @@ interface TimeAxisProps extends Span {
   readonly textSize?: number;
 }
 
-const TICK_GAP_MIN = 46;
+const TICK_GAP_MIN = 50;
 const STEPS_S = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_800];
 
 /** Round times, as many as fit. It takes 16 units below `y`. */
-export function TimeAxis({ left, right, y, fromS, toS, textSize = 11 }: TimeAxisProps): ReactNode {
+export function TimeAxis({ left, right, y, fromS, toS, textSize = 12 }: TimeAxisProps): ReactNode {
   const unitsPerS = (right - left) / (toS - fromS);
   const leastS = TICK_GAP_MIN / unitsPerS;
   const stepS = STEPS_S.find((step) => step >= leastS) ?? 3_600 * Math.ceil(leastS / 3_600);

@@ -20,7 +20,7 @@ interface LogEntryProps {
   /** The centre. */
   readonly at: Point;
   readonly look: EntryLook;
-  /** Null for an entry that a snapshot has replaced. */
+  /** Null if it is not shown, as for an entry that a snapshot has replaced. */
   readonly term: number | null;
   readonly size?: number;
 }
@@ -32,7 +32,7 @@ export function LogEntry({ at, look, term, size = 19 }: LogEntryProps): ReactNod
       {term === null ? null : (
         <Label
           at={{ x: half, y: half }}
-          size={term > 99 ? 9 : 11}
+          size={term > 99 ? 9 : 12}
           tone={look === "dropped" ? "bad" : undefined}
           isBold
         >

@@ -37,7 +37,7 @@ interface SpanProps {
   readonly texts?: readonly string[];
 }
 
-const TEXT_SIZE = 11;
+const TEXT_SIZE = 12;
 const CHARACTER_WIDTH = 0.58 * TEXT_SIZE;
 
 export function Span({ left, right, y, height = 18, texts = [], tone, fill }: SpanProps): ReactNode {
