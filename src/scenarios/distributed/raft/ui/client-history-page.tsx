@@ -49,7 +49,7 @@ export function topicOf({
         label="Calls by node"
         description={outcome.text}
         legend={LEGEND}
-        wide={{ width: 720, height: 380 }}
+        wide={{ width: 720, height: 362 }}
         narrow={{ width: 360, height: 430 }}
         {...{ playing, drawTimeUs }}
       >
@@ -111,16 +111,19 @@ function Verdict({
 }): ReactNode {
   const stale = having(calls, "stale");
   const oldest = stale.toSorted((a, b) => (b.ageUs ?? 0) - (a.ageUs ?? 0))[0];
+  const isHarmed = !isLag(stale);
   const [verdict, detail] =
     oldest === undefined
       ? ["No stale read so far", "A client on each node reads and writes shared values."]
       : [
-          `Not linearizable: ${counted(stale.length, "stale read")}`,
+          isHarmed
+            ? `Not linearizable: ${counted(stale.length, "stale read")}`
+            : `Only a short lag: ${counted(stale.length, "stale read")}`,
           `${nodeName(oldest.node)} read a value that was ${formatDuration(oldest.ageUs ?? 0)} old${isNarrow ? "" : ", although a newer write had been acknowledged"}.`,
         ];
   return (
     <>
-      <Label at={{ x: 2, y: 10 }} anchor="start" size={14} tone={oldest && "bad"} isBold>
+      <Label at={{ x: 2, y: 10 }} anchor="start" size={14} tone={isHarmed ? "bad" : undefined} isBold>
         {verdict}
       </Label>
       <Label at={{ x: 2, y: 28 }} anchor="start" size={12}>
@@ -169,7 +172,7 @@ function Lanes({ history, run, canvas }: LanesProps): ReactNode {
   const [left, right, bottom] = [canvas.isNarrow ? 104 : 136, canvas.width - 10, canvas.height - 20];
   const pitch = bottom / nodes.length;
   const xOf = timeScale(history, left, right);
-  const yOf = (node: number, isLocal: boolean): number => (node + (isLocal ? 0.51 : 0.21)) * pitch;
+  const yOf = (node: number, isLocal: boolean): number => (node + (isLocal ? 0.49 : 0.2)) * pitch;
   return (
     <>
       {nodes.map(({ name, isCutOff }, node) => (
@@ -177,7 +180,7 @@ function Lanes({ history, run, canvas }: LanesProps): ReactNode {
           <Box
             at={{ x: 1, y: node * pitch + 1 }}
             width={canvas.width - 2}
-            height={pitch - 7}
+            height={pitch - 4}
             tone={isCutOff ? "warning" : "quiet"}
             fill={isCutOff ? "dashed" : "plain"}
           />
@@ -185,7 +188,7 @@ function Lanes({ history, run, canvas }: LanesProps): ReactNode {
             {name}
           </Label>
           {isCutOff ? (
-            <Label at={{ x: 8, y: (node + 0.77) * pitch }} anchor="start" size={11} tone="warning">
+            <Label at={{ x: 8, y: (node + 0.77) * pitch }} anchor="start" size={12} tone="warning">
               cut off
             </Label>
           ) : null}
@@ -194,7 +197,7 @@ function Lanes({ history, run, canvas }: LanesProps): ReactNode {
               key={String(isLocal)}
               at={{ x: left - 8, y: yOf(node, isLocal) }}
               anchor="end"
-              size={canvas.isNarrow ? 11 : 13}
+              size={canvas.isNarrow ? 11 : 12}
               tone="quiet"
             >
               {isLocal ? "local read" : "via Raft"}

@@ -16,17 +16,17 @@ import { Server, VERBS } from "./raft-picture.tsx";
 
 const HEAD = 36;
 /** The x of each part of a row. In the narrow layout, role, term and vote stand above the log. */
-const WIDE = { isNarrow: false, width: 720, row: 58, node: 290, log: 512, pitch: 41 };
+const WIDE = { isNarrow: false, width: 720, row: 58, node: 290, log: 498, pitch: 44 };
 const NARROW = { isNarrow: true, width: 360, row: 74, node: 148, log: 170, pitch: 37.5 };
-const [ROLE_X, TERM_X, VOTE_X] = [316, 442, 484];
+const [ROLE_X, TERM_X, VOTE_X] = [316, 438, 476];
 const VALUE_LENGTH_MAX = 6;
 
 type Layout = typeof WIDE;
 
 const ORIGIN = { x: 0, y: 0 };
 const LEGEND: readonly LegendEntry[] = [
-  { mark: <LogEntry at={ORIGIN} look="uncommitted" term={1} />, text: "entry, with its term" },
-  { mark: <LogEntry at={ORIGIN} look="committed" term={1} />, text: "known to be committed" },
+  { mark: <LogEntry at={ORIGIN} look="uncommitted" term={null} />, text: "entry (shows its term)" },
+  { mark: <LogEntry at={ORIGIN} look="committed" term={null} />, text: "known to be committed" },
   { mark: <Ring at={ORIGIN} radius={7} share={0.6} tone="vote" />, text: "election timeout" },
   ...MESSAGE_LEGEND,
 ];
@@ -105,7 +105,7 @@ interface PartProps {
 
 function Headings({ data: { columns }, layout }: PartProps): ReactNode {
   const heading = (x: number, y: number, text: string): ReactNode => (
-    <Label at={{ x, y }} size={11} tone="neutral">
+    <Label at={{ x, y }} size={12} tone="neutral">
       {text}
     </Label>
   );
@@ -152,7 +152,7 @@ function Status({ data, server, row: { votes }, layout }: RowProps): ReactNode {
       <Label
         at={isNarrow ? { x: log + 2, y: -25 } : { x: ROLE_X, y: note ? -8 : 0 }}
         anchor="start"
-        size={isNarrow ? 11 : 13}
+        size={isNarrow ? 12 : 13}
         isBold={server.role === "leader"}
       >
         {roleOf(server) + (isNarrow ? `, term ${term}, ${votedFor ? `vote ${votedFor}` : "no vote"}` : "")}
@@ -160,7 +160,7 @@ function Status({ data, server, row: { votes }, layout }: RowProps): ReactNode {
       <Label
         at={isNarrow ? { x: log + 2, y: 27 } : { x: ROLE_X, y: 12 }}
         anchor="start"
-        size={11}
+        size={12}
         tone={tally ? "vote" : "warning"}
         isBold
       >
@@ -181,7 +181,7 @@ function Status({ data, server, row: { votes }, layout }: RowProps): ReactNode {
 function Log({ data: { columns }, server, row: { entries }, layout }: RowProps): ReactNode {
   if (server.lastIndex > 0 && entries.every((entry) => entry === null))
     return (
-      <Label at={{ x: layout.log + 2, y: 0 }} anchor="start" size={11} tone="warning">
+      <Label at={{ x: layout.log + 2, y: 0 }} anchor="start" size={12} tone="warning">
         {`its log ends at index ${server.lastIndex}`}
       </Label>
     );
@@ -192,7 +192,7 @@ function Log({ data: { columns }, server, row: { entries }, layout }: RowProps):
     return (
       <g key={columns[column]}>
         <LogEntry at={{ x, y: -5 }} size={23} look={isCommitted ? "committed" : "uncommitted"} term={term} />
-        <Label at={{ x, y: 15 }} size={layout.isNarrow ? 10.5 : 11}>
+        <Label at={{ x, y: 15 }} size={layout.isNarrow ? 11 : 12}>
           {value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX - 2)}…` : value}
         </Label>
       </g>
@@ -229,7 +229,7 @@ function Message(
       <Label
         at={{ x: layout.isNarrow ? 20 : 34, y: y + (isReply ? 11 : -12) }}
         anchor="start"
-        size={11.5}
+        size={layout.isNarrow ? 11.5 : 12}
         isBold={isOfStep}
         tone={isOfStep ? undefined : "neutral"}
       >

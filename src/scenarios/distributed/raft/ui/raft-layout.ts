@@ -7,13 +7,16 @@ import { isAside } from "./raft-words.ts";
 
 export const NODE_RADIUS = 14;
 export const COLUMN_PITCH = 22;
-const ROW = 56;
+/** Of a server with a line of text above its log and one below, and of one with only the first. */
+const [ROW, TIGHT_ROW] = [52, 40];
+/** Of the column of followers, in the wide layout. */
+const FULL_ROWS_MAX = 4;
 /** Of a side's title and of its verdict. */
 const MARGIN = 28;
 const STACK_GAP = 28;
 const SIDE_WIDTH = 322;
 /** Of the faults and the leaders over time. */
-const HISTORY_HEIGHT = 72;
+const HISTORY_HEIGHT = 68;
 
 interface Area {
   readonly at: Point;
@@ -27,6 +30,8 @@ export interface Place {
   readonly logX: number;
   /** The direction in which there is room for links: 1 is to the right. */
   readonly open: 1 | -1;
+  /** There is room for only one line of text. */
+  readonly isTight: boolean;
 }
 
 export interface RaftLayout {
@@ -40,15 +45,19 @@ export interface RaftLayout {
 
 /** They depend on the number of servers alone, so the picture keeps its size throughout a run. */
 export function sizesOf(servers: number): Readonly<Record<"wide" | "narrow", Omit<Canvas, "isNarrow">>> {
+  const rows = Math.max(2, servers - 1);
   return {
-    wide: { width: 720, height: 2 * MARGIN + Math.max(2, servers - 1) * ROW + HISTORY_HEIGHT },
+    wide: {
+      width: 720,
+      height: 2 * MARGIN + rows * (rows > FULL_ROWS_MAX ? TIGHT_ROW : ROW) + HISTORY_HEIGHT,
+    },
     narrow: { width: 360, height: 4 * MARGIN + servers * ROW + STACK_GAP + HISTORY_HEIGHT },
   };
 }
 
 export function layOut({ servers, leader }: RaftData, { width, height, isNarrow }: Canvas): RaftLayout {
   const historyY = height - HISTORY_HEIGHT;
-  const whole = { at: { x: 1, y: 1 }, width: width - 2, height: historyY - 2 };
+  const whole = { at: { x: 1, y: 1 }, width: width - 2, height: historyY };
   const apart = servers.filter(isAside);
   const head = servers.find(({ name }) => name === leader) ?? servers.find(({ role }) => role === "leader");
   // Without a second side, the leader has the left half to itself.
@@ -95,5 +104,6 @@ function placesIn(
   const logWidth = LOG_COLUMNS * COLUMN_PITCH;
   const logX = open === 1 ? area.at.x + 10 : area.at.x + area.width - 10 - logWidth;
   const x = open === 1 ? logX + logWidth + 26 : logX - 26;
-  return rows.map(({ name }, row) => [name, { node: { x, y: top + row * pitch }, logX, open }]);
+  const isTight = pitch < ROW;
+  return rows.map(({ name }, row) => [name, { node: { x, y: top + row * pitch }, logX, open, isTight }]);
 }

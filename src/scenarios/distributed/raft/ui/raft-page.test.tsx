@@ -56,7 +56,7 @@ test.each([
   [
     "flapping-link",
     0.55,
-    /^The link n1–n2 is cut, but n1 reaches a majority, so it stays the leader of term 1/,
+    /^The link n1-n2 flaps, but n1 reaches a majority, so it stays the leader of term 1/,
     "asks for votes, is refused",
   ],
   [
@@ -87,18 +87,48 @@ test.each([
   expect(figure.read().outcome.text).toContain(`${sentence} The first server`);
 });
 
+test("a flapping link has one sentence, whether it is up or down, until it stops flapping", async () => {
+  const figure = await openFigure({ scenario: "flapping-link", startUs: 3_000_000 });
+  await figure.press(0);
+  const readings = [3.3, 4, 4.5, 5.2, 14.9].map((seconds) => figure.seek(1e6 * seconds));
+  expect(new Set(readings.map((one) => serversOf(one).n1.cannotReach.length))).toEqual(new Set([0, 1]));
+  expect([...new Set(readings.map(({ outcome }) => outcome.text))]).toEqual([
+    "The link n1-n2 flaps, but n1 reaches a majority, so it stays the leader of term 1.",
+  ]);
+  expect(figure.seek(15_500_000).outcome.text).toMatch(/^The fault is over, and n1 stayed the leader/);
+});
+
+test("a torn write is drawn on the disk of a crashed server, and as discarded after its restart", async () => {
+  const figure = await openFigure({ scenario: "torn-write", startUs: 3_010_000 });
+  const count = (reading, text) => textsOf(reading).filter((one) => one === `torn write, ${text}`).length;
+  const torn = count(await figure.press(500_000), "half on its disk");
+  expect(torn).toBeGreaterThan(0);
+  const after = figure.seek(8_000_000);
+  expect(count(after, "found and discarded")).toBe(torn);
+  expect(after.outcome.text).toMatch(/^5 nodes crashed, and .+ had to discard a half-written record/);
+});
+
+test("the seven trainers are drawn with their batch sizes, and without logs", async () => {
+  const figure = await openFigure({ scenario: "seven-trainers", startUs });
+  const sizesIn = (reading) => textsOf(reading).filter((text) => /^(batch size )?\d+$/.test(text));
+  expect(sizesIn(await figure.press(1_200_000))).toEqual(Array(4).fill("batch size 128"));
+});
+
 test("the entry of figure 8 is on a majority without being committed, and is then dropped", async () => {
   const figure = await openFigure({ scenario: "figure-8", startUs: 3_230_000 });
   expect(textsOf(figure.read())).toContain("3 copies, but of an old term");
   const after = await figure.press(500_000);
   expect(serversOf(after).n3.dropped).toEqual([{ index: 2, term: 1, copies: 3, wasOfOldTerm: true }]);
-  expect(after.outcome.text).toMatch(/^An entry of term 1 had 3 copies, .* n5 could overwrite it/);
+  expect(after.outcome.text).toMatch(/^A new leader overwrote an entry that 3 of 5 servers had/);
 });
 
 test("the button of joint-consensus replaces two members, once", async () => {
   const figure = await openFigure({ scenario: "joint-consensus", startUs: 500_000 });
   expect(textsOf(figure.read())).toContain("Not members: n6 and n7");
-  const after = await figure.press(3_000_000);
+  expect((await figure.press(100_000)).outcome.text).toMatch(
+    /^In this run, n6 and n7 will replace n1 and n2/,
+  );
+  const after = figure.seek(3_000_000);
   expect(after.outcome.text).toMatch(/^n6 and n7 joined, and n1 and n2 left/);
   expect(textsOf(after)).toEqual(
     expect.arrayContaining(["Removed: n1 and n2", "the old and the new majority agreed"]),
@@ -107,6 +137,7 @@ test("the button of joint-consensus replaces two members, once", async () => {
 
 test("the client history counts the stale reads, and names the oldest", async () => {
   const figure = await openFigure({ scenario: "registers", startUs });
+  expect(textsOf(figure.read()).join()).not.toContain("Not linearizable");
   const after = await figure.press(1_500_000);
   const stale = after.assigns.calls.filter(({ outcome }) => outcome === "stale");
   // The copies of n4 and n5 stop at the cut, so by the end they are more than a second old.
@@ -125,7 +156,13 @@ test("the client history counts the stale reads, and names the oldest", async ()
 
 test("with the seeded bug, the entry that was committed without a majority is marked", async () => {
   const figure = await openFigure({ scenario: "green-for-years", seed: 1, startUs: 0 });
-  const after = await figure.press(2_000_000);
+  const before = figure.seek(3_000_000);
+  expect(before.outcome.text).toMatch(/^The test crashes three servers in turn, and passes/);
+  expect(textsOf(before)).toContain("test passes");
+  await figure.press(0);
+  const after = figure.seek(2_000_000);
+  expect(after.outcome.text).toMatch(/the test catches the seeded bug: .* with 2 copies instead of 3\.$/);
+  expect(textsOf(after)).toContain("test fails");
   expect(after.assigns.data.unsafe.holders).toEqual(["n1", "n2"]);
   expect(after.outcome.tone).toBe("bad");
   expect(textsOf(after)).toEqual(

@@ -8,6 +8,7 @@ import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { actionOf, toggleOf } from "./raft-action.ts";
 import { RaftPicture } from "./raft-picture.tsx";
+import { isTest, storyOf } from "./raft-story.ts";
 import { outcomeOf } from "./raft-words.ts";
 
 export function topicOf(input: TopicInput<"raft">): TopicParts | null {
@@ -17,11 +18,12 @@ export function topicOf(input: TopicInput<"raft">): TopicParts | null {
   const violated = Object.values(run.invariants).find(({ violation }) => violation !== null)?.title;
   const isViolated = violated !== undefined;
   return {
-    outcome: outcomeOf(data, violated),
+    outcome: storyOf(data, run, isViolated) ?? outcomeOf(data, violated),
     action: actionOf(input, data, isViolated),
     picture: (
       <RaftPicture
         {...{ data, isViolated, playing, drawTimeUs }}
+        isTest={isTest(run)}
         speed={run.speed}
         onServer={(server) => act(toggleOf(server))}
       />

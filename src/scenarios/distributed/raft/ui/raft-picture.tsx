@@ -7,6 +7,7 @@ import { Ring } from "../../../../web/picture/gauges.tsx";
 import { betweenRims, type Path, type Point } from "../../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../../web/picture/links.tsx";
 import { type EntryLook, LogEntry } from "../../../../web/picture/log.tsx";
+import { Pill, type Verdict } from "../../../../web/picture/panel.tsx";
 import { PartitionGap, Side } from "../../../../web/picture/partition.tsx";
 import {
   type Canvas,
@@ -16,7 +17,7 @@ import {
 } from "../../../../web/picture/picture.tsx";
 import { Lane, Span, timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
-import type { RaftData, RaftEntry, RaftServer } from "../view/raft-assigns.ts";
+import { LOG_COLUMNS, type RaftData, type RaftEntry, type RaftServer } from "../view/raft-assigns.ts";
 import { COLUMN_PITCH, layOut, NODE_RADIUS, type Place, type RaftLayout, sizesOf } from "./raft-layout.ts";
 import {
   asideWordsOf,
@@ -28,34 +29,48 @@ import {
   mainWordsOf,
   openWayOf,
   remarkOf,
+  roleOf,
 } from "./raft-words.ts";
 
 const ORIGIN = { x: 0, y: 0 };
+/** From the middle of a log to that of the text above or below it. */
+const LINE = 18;
+const PILL_WIDTH = 108;
 
-const keyOf = (look: EntryLook, text: string, term: number | null = 1): LegendEntry => ({
-  mark: <LogEntry at={ORIGIN} {...{ look, term }} />,
+const keyOf = (look: EntryLook, text: string): LegendEntry => ({
+  mark: <LogEntry at={ORIGIN} look={look} term={null} />,
   text,
 });
+
+const hasTrainers = ({ servers }: RaftData): boolean => servers.some(({ batchSize }) => batchSize !== null);
+
+/** Until there has been a second term, the entries' terms tell nothing. */
+const showsTerms = ({ servers }: RaftData): boolean => servers.some(({ term }) => term > 1);
 
 /** Unsafe and dropped entries are labelled where they stand. */
 function legendOf(data: RaftData): readonly LegendEntry[] {
   const { servers } = data;
-  const hasTrainers = servers.some(({ batchSize }) => batchSize !== null);
-  const hasChanges = hasTrainers || servers.some(({ isFounder }) => !isFounder);
+  const timeout = { mark: <Ring at={ORIGIN} radius={7} share={0.6} tone="vote" />, text: "election timeout" };
+  if (hasTrainers(data)) return [timeout];
   const hasSnapshot = servers.some(({ entries }) => entries.some((entry) => entry?.term === null));
   return [
-    keyOf("committed", "committed entry, with its term"),
+    keyOf("committed", "committed entry"),
     keyOf("uncommitted", "uncommitted"),
-    { mark: <Ring at={ORIGIN} radius={7} share={0.6} tone="vote" />, text: "election timeout" },
-    hasChanges && keyOf("change", hasTrainers ? "new batch size" : "change of members"),
-    hasNewLeader(data) && keyOf("recent", "by the new leader", data.term),
-    hasSnapshot && keyOf("committed", "in a snapshot", null),
+    servers.some(({ isFounder }) => !isFounder) && keyOf("change", "change of members"),
+    hasNewLeader(data) && keyOf("recent", "by the new leader"),
+    timeout,
+    showsTerms(data) && {
+      mark: null,
+      text: `An entry shows its term${hasSnapshot ? ", unless it is in a snapshot" : ""}.`,
+    },
   ].filter((entry) => entry !== false);
 }
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
   readonly data: RaftData;
   readonly isViolated: boolean;
+  /** It also says whether the run, taken as a test, passes. */
+  readonly isTest: boolean;
   readonly speed: number;
   /** Crashes a running server, and brings back a stopped one. */
   readonly onServer: (server: RaftServer) => void;
@@ -63,7 +78,7 @@ interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
 
 export const VERBS = { up: "Crash", paused: "Resume", down: "Restart" } as const;
 
-export function RaftPicture({ data, isViolated, speed, onServer, ...clock }: Props): ReactNode {
+export function RaftPicture({ data, isViolated, isTest, speed, onServer, ...clock }: Props): ReactNode {
   const { servers } = data;
   const [main, apart] = [mainWordsOf(data, isViolated), asideWordsOf(data)];
   const sides = servers.some(isAside) ? [apart, main] : [main];
@@ -72,6 +87,7 @@ export function RaftPicture({ data, isViolated, speed, onServer, ...clock }: Pro
     ...servers.map((server) => `${server.name}: ${captionOf(data, server)}.`),
   ].join(" ");
   const legend = legendOf(data);
+  const Row = hasTrainers(data) ? Trainer : Log;
   return (
     <Picture
       label="Raft servers and their logs"
@@ -85,13 +101,23 @@ export function RaftPicture({ data, isViolated, speed, onServer, ...clock }: Pro
           <>
             {layout.apart && <Side {...layout.apart} {...apart} />}
             <Side {...layout.main} {...main} />
+            {isTest && (
+              <Pill
+                at={{ x: canvas.width - 58, y: layout.main.at.y + 17 }}
+                width={100}
+                fill="solid"
+                {...(isViolated
+                  ? { text: "test fails", tone: "bad" }
+                  : { text: "test passes", tone: "good" })}
+              />
+            )}
             <Partition {...{ data, layout, canvas }} />
             <Messages {...{ data, layout, speed }} />
             {servers.map((server) => {
               const place = layout.places.get(server.name) as Place;
               return (
                 <g key={server.name}>
-                  <Log {...{ data, server, place }} />
+                  <Row {...{ data, server, place }} />
                   <Control label={`${VERBS[server.status]} ${server.name}`} onPress={() => onServer(server)}>
                     <Server server={server} at={place.node} />
                   </Control>
@@ -107,6 +133,7 @@ export function RaftPicture({ data, isViolated, speed, onServer, ...clock }: Pro
 }
 
 interface ServerProps {
+  readonly data: RaftData;
   readonly server: RaftServer;
   readonly place: Place;
 }
@@ -143,30 +170,50 @@ function lookOf(data: RaftData, { state, term, isChange }: RaftEntry): EntryLook
   return hasNewLeader(data) && term === data.term ? "recent" : "committed";
 }
 
-function Log({ data, server, place: { node, logX } }: ServerProps & { readonly data: RaftData }): ReactNode {
+/** A trainer's log holds little but the time, so its batch size takes the log's place. */
+function Trainer({ data, server, place: { node, logX, open } }: ServerProps): ReactNode {
+  const { batchSize } = server;
+  const end = open === 1 ? logX + LOG_COLUMNS * COLUMN_PITCH : logX;
+  const pill = batchSize === null || server.status !== "up" ? 0 : PILL_WIDTH;
+  return (
+    <>
+      {pill === 0 ? null : (
+        <Pill
+          at={{ x: end - (open * pill) / 2, y: node.y }}
+          width={pill}
+          text={batchSize === 0 ? "not training" : `batch size ${batchSize}`}
+          tone={batchSize === 0 ? "warning" : "neutral"}
+        />
+      )}
+      <Label
+        at={{ x: end - open * (pill && pill + 8), y: node.y }}
+        anchor={open === 1 ? "end" : "start"}
+        size={12}
+        isBold={server.role === "leader"}
+      >
+        {roleOf(data, server)}
+      </Label>
+    </>
+  );
+}
+
+function Log({ data, server, place }: ServerProps): ReactNode {
   const { columns } = data;
-  const { entries, dropped } = server;
+  const { node, logX } = place;
   const xOf = (column: number): number => logX + (column + 0.5) * COLUMN_PITCH;
   const gaps = columns.flatMap((index, column) =>
     index === null && server.lastIndex > (columns[column - 1] ?? 0) ? column : [],
   );
-  const remark = remarkOf(data, server);
-  // The first few stand under the start of the log, where the words fit beside them.
-  const struck = dropped.filter(({ index }) => columns.includes(index)).slice(0, 4);
-  const struckX = (i: number): number => xOf(Math.min(columns.indexOf(struck[0]?.index ?? -1), 3) + i);
   return (
     <>
-      <Label at={{ x: logX + 1, y: node.y - 19 }} anchor="start" size={12} isBold={server.role === "leader"}>
-        {captionOf(data, server)}
-      </Label>
-      {entries.map(
+      {server.entries.map(
         (entry, column) =>
           entry && (
             <LogEntry
               key={columns[column]}
               at={{ x: xOf(column), y: node.y }}
               look={lookOf(data, entry)}
-              term={entry.term}
+              term={showsTerms(data) ? entry.term : null}
             />
           ),
       )}
@@ -175,25 +222,47 @@ function Log({ data, server, place: { node, logX } }: ServerProps & { readonly d
           …
         </Label>
       ))}
-      {struck.map(({ index, term }, i) => (
-        <LogEntry key={index} at={{ x: struckX(i), y: node.y + 19 }} look="dropped" size={14} term={term} />
-      ))}
-      {struck.length > 0 ? (
+      <LogWords {...{ data, server, place }} />
+    </>
+  );
+}
+
+/** The caption above a log, and its trouble below. In a tight row, trouble takes the caption's place. */
+function LogWords({ data, server, place: { node, logX, isTight } }: ServerProps): ReactNode {
+  const { columns } = data;
+  // The first few stand under the start of the log, where the words fit beside them.
+  const struck = server.hasTornWrite
+    ? []
+    : server.dropped.filter(({ index }) => columns.includes(index)).slice(0, 4);
+  const firstColumn = Math.min(columns.indexOf(struck[0]?.index ?? -1), 3);
+  const struckX = (i: number): number => logX + (firstColumn + i + 0.5) * COLUMN_PITCH;
+  const remark: Verdict | undefined =
+    struck.length > 0 ? { tone: "bad", text: droppedTextOf(data, server) } : remarkOf(data, server);
+  const isReplacing = isTight && remark !== undefined && remark.tone !== "neutral";
+  const y = node.y + (isReplacing ? -LINE : LINE);
+  const textX = struck.length > 0 ? struckX(struck.length) - 10 : logX + (server.hasTornWrite ? 19 : 1);
+  return (
+    <>
+      {isReplacing ? null : (
         <Label
-          at={{ x: struckX(struck.length) - 10, y: node.y + 19 }}
+          at={{ x: logX + 1, y: node.y - LINE }}
           anchor="start"
-          size={11}
-          tone="bad"
-          isBold
+          size={12}
+          isBold={server.role === "leader"}
         >
-          {droppedTextOf(data, server)}
+          {captionOf(data, server)}
         </Label>
-      ) : (
-        remark && (
-          <Label at={{ x: logX + 1, y: node.y + 19 }} anchor="start" size={11} tone={remark.tone} isBold>
-            {remark.text}
-          </Label>
-        )
+      )}
+      {struck.map(({ index, term }, i) => (
+        <LogEntry key={index} at={{ x: struckX(i), y }} look="dropped" size={14} term={term} />
+      ))}
+      {server.hasTornWrite ? (
+        <path className="picture-fill" data-tone="bad" d={`M${logX + 2} ${y - 6}h12l-5 3 4 3-6 3 3 3h-8z`} />
+      ) : null}
+      {remark === undefined || (isTight && !isReplacing) ? null : (
+        <Label at={{ x: textX, y }} anchor="start" size={12} tone={remark.tone} isBold={struck.length === 0}>
+          {remark.text}
+        </Label>
       )}
     </>
   );
@@ -275,8 +344,8 @@ function History({
   const xOf = timeScale(data, left, right);
   return (
     <>
-      <Lane name="fault" y={y + 18} {...{ left, right }} />
-      <Lane name="leader" y={y + 42} {...{ left, right }} />
+      <Lane name="fault" y={y + 16} {...{ left, right }} />
+      <Lane name="leader" y={y + 38} {...{ left, right }} />
       {outages.map(({ label, kind, ...span }, i) => {
         // A fault that is still there when the next begins ends there in the drawing, and the next has a plus.
         const endUs = Math.min(span.toUs ?? nowUs, outages[i + 1]?.fromUs ?? nowUs);
@@ -286,7 +355,7 @@ function History({
             key={`${span.fromUs} ${label}`}
             left={xOf(span.fromUs)}
             right={xOf(endUs)}
-            y={y + 18}
+            y={y + 16}
             tone="warning"
             fill={kind === "link flaps" ? "dashed" : "tint"}
             texts={[label, kind].map((text) => (isAdded ? `+ ${text}` : text))}
@@ -298,13 +367,13 @@ function History({
           key={term}
           left={xOf(span.fromUs)}
           right={xOf(span.toUs)}
-          y={y + 42}
+          y={y + 38}
           tone="accent"
           fill="solid"
           texts={[`${leader}, term ${term}`, leader]}
         />
       ))}
-      <TimeAxis {...{ left, right }} y={y + 54} fromS={fromUs / 1e6} toS={toUs / 1e6} />
+      <TimeAxis {...{ left, right }} y={y + 49} fromS={fromUs / 1e6} toS={toUs / 1e6} />
     </>
   );
 }

@@ -6,7 +6,7 @@ import type { Verdict } from "../../../../web/picture/panel.tsx";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { RaftData, RaftServer } from "../view/raft-assigns.ts";
 
-const namesOf = (servers: readonly RaftServer[]): string => listed(servers.map(({ name }) => name));
+export const namesOf = (servers: readonly RaftServer[]): string => listed(servers.map(({ name }) => name));
 const entries = (count: number, kind = ""): string => counted(count, `${kind}entry`, `${kind}entries`);
 const isVoter = ({ membership }: RaftServer): boolean => membership === "voter";
 const isUp = ({ status }: RaftServer): boolean => status === "up";
@@ -17,7 +17,7 @@ const isOutsider = ({ membership }: RaftServer): boolean => membership === "none
 export const isAside = (server: RaftServer): boolean => server.isApart || isOutsider(server);
 
 /** An entry that a majority had, and that a leader of a later term has replaced, as in figure 8 of the Raft paper. */
-function overwrittenOf({ servers, needed }: RaftData): RaftServer["dropped"][number] | undefined {
+export function overwrittenOf({ servers, needed }: RaftData): RaftServer["dropped"][number] | undefined {
   return servers
     .flatMap(({ dropped }) => dropped)
     .find(({ copies, wasOfOldTerm }) => wasOfOldTerm && copies >= needed);
@@ -45,7 +45,7 @@ function innerCutsOf({ servers }: RaftData): readonly string[] {
 }
 
 /** How the voters differ from those at the start, such as "n6 joined, and n1 left"; "" if they do not. */
-function voterChangeOf({ servers }: RaftData): string {
+export function voterChangeOf({ servers }: RaftData): string {
   const joined = servers.filter((server) => isVoter(server) && !server.isFounder);
   const left = servers.filter((server) => !isVoter(server) && server.isFounder);
   return [joined.length > 0 && `${namesOf(joined)} joined`, left.length > 0 && `${namesOf(left)} left`]
@@ -142,6 +142,14 @@ function connectedOutcomeOf(data: RaftData, leader: string): TopicOutcome {
     return { tone: "good", text };
   }
   const cuts = innerCutsOf(data);
+  const flapping = outages.findLast(({ kind, toUs }) => kind === "link flaps" && toUs === null);
+  if (flapping !== undefined && cuts.length <= 1)
+    return {
+      tone: "warning",
+      text: hasNewLeader(data)
+        ? `The ${flapping.label}, and ${leader} was elected for term ${term}.`
+        : `The ${flapping.label}, but ${leader} reaches a majority, so it stays the leader of term ${term}.`,
+    };
   if (cuts.length > 0)
     return {
       tone: "warning",
@@ -283,7 +291,7 @@ export function captionOf(data: RaftData, server: RaftServer): string {
   return `${role}; ${batchSize === 0 ? "not training" : `batch size ${batchSize}`}`;
 }
 
-function roleOf(data: RaftData, server: RaftServer): string {
+export function roleOf(data: RaftData, server: RaftServer): string {
   const { name, status, role, term, membership, follows, isApart, isFounder, batchSize } = server;
   if (status === "down") return "crashed; its log is on disk";
   if (role === "leader") {
@@ -313,7 +321,7 @@ export function droppedTextOf({ needed }: RaftData, { dropped }: RaftServer): st
     : `${dropped.length} dropped`;
 }
 
-/** The line under a server's log: why its newest entries are not committed. */
+/** The line under a server's log: what is wrong with its disk, or why its newest entries are not committed. */
 export function remarkOf(data: RaftData, server: RaftServer): Verdict | undefined {
   const { name, role, waiting, isApart } = server;
   const copies = (count: number): string => counted(count, "copy", "copies");
@@ -321,6 +329,11 @@ export function remarkOf(data: RaftData, server: RaftServer): Verdict | undefine
     return {
       tone: "bad",
       text: `committed with ${copies(data.unsafe.holders.length)}, ${data.needed} needed`,
+    };
+  if (server.hasTornWrite)
+    return {
+      tone: "bad",
+      text: `torn write, ${server.status === "down" ? "half on its disk" : "found and discarded"}`,
     };
   if (waiting === null || !(role === "leader" || (isApart && isUp(server)))) return undefined;
   if (isHeldBack(data, server))

@@ -45,6 +45,8 @@ export interface RaftServer {
     /** A leader of a later term had written an entry while it waited. */
     readonly wasOfOldTerm: boolean;
   }[];
+  /** A crash in the window tore a write, and left a half-written record on its disk. */
+  readonly hasTornWrite: boolean;
   /** The batch size of its trainer, which is 0 while it skips steps; null without a trainer. */
   readonly batchSize: number | null;
 }

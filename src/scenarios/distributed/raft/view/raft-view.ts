@@ -1,14 +1,16 @@
 /** The view of the Raft picture, which all Raft scenarios share. */
 
+import type { InputNote } from "../../../../analysis/run/input-note.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Timeline } from "../../../../analysis/timeline/timeline.ts";
 import { nodeName } from "../../../../engine/base/index.ts";
-import type { Node } from "../../../../engine/kernel/index.ts";
+import { isDamaged, type Node } from "../../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../../engine/otp/index.ts";
 import { clusterNodes } from "../../../../engine/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { type OutageWindow, outageWindowOf } from "../../../../host/views/outages.ts";
 import { isServerHung } from "../../../../platform/foundation/consensus/index.ts";
+import { readErrors } from "../../../../platform/foundation/errors/index.ts";
 import type { Trainer } from "../scenarios/seven-trainers.ts";
 import { type Context, contextOf } from "./consensus-context.ts";
 import { historyOf } from "./consensus-history.ts";
@@ -56,6 +58,7 @@ export function raftDataOf(run: Run, lanes: readonly Lane[], timeline: Timeline 
       isApart: main.length > 0 && !main.includes(node),
       entries: columns.map((index) => (index === null ? null : entryOf(lanes, lane, index, unsafe))),
       dropped: dropped[node] ?? [],
+      hasTornWrite: hasTornWrite(lane.node, notes),
     })),
     columns,
     state: quorum?.state ?? (window.outages.length === 0 ? "electing" : "lost"),
@@ -105,7 +108,7 @@ function groupsOf({ lanes, situation: { network, quorum } }: Context): {
 function serverOf(
   { run, lanes, situation }: Context,
   lane: Lane,
-): Omit<RaftServer, "isApart" | "entries" | "dropped"> {
+): Omit<RaftServer, "isApart" | "entries" | "dropped" | "hasTornWrite"> {
   const { node, raft, term, votedFor } = lane;
   const { network, nowUs } = run.world;
   const membership = membershipOf(situation.configuration, node.index);
@@ -128,6 +131,16 @@ function serverOf(
     waiting: waitingOf(lanes, lane),
     batchSize: batchSizeOn(node),
   };
+}
+
+/** The record is on the disk until the node restarts, and then its server reports it. */
+function hasTornWrite(node: Node, notes: readonly InputNote[]): boolean {
+  const crash = notes.findLast(
+    ({ record: { action } }) => action.kind === "crash_node" && action.target === node.name,
+  )?.record;
+  if (crash?.action.kind !== "crash_node" || crash.action.storage !== "torn") return false;
+  if (!node.up) return [...node.disk.files.values()].some(isDamaged);
+  return readErrors([node]).some(({ type, atUs }) => type === "data_corruption" && atUs >= crash.atUs);
 }
 
 function batchSizeOn(node: Node): number | null {
