@@ -67,6 +67,9 @@ test("the lifelines agree with the processes, also for a worker that was killed"
   expect(shown(after)).toContain(`| ${alive?.["merely spawned"]} of 19 running |`);
   expect(shown(after)).toContain(`| 19 of 19 running, ${noticed?.["supervised"]} restarts |`);
   expect(shown(after)).toContain("crashed by you");
+  expect(said(after)).toMatch(
+    /^Without a supervisor, .* on n1 stays down.* on n2 was restarted: 19 of 19 run/,
+  );
   const counters = await (await open("who-noticed", 7.5, { counters: true })).press(2.2 * SECOND_US);
   expect(shown(counters)).toMatch(/crashed at 7, stays down.*crashed at 7, back from 0.* 0 \| 1 \| 2 /);
 });
@@ -191,7 +194,17 @@ test("the marks of each alert rule add up to its score", async () => {
   for (const { marks, firing } of (figure.read().assigns as AssignsByView["alarms"]).record?.rules ?? [])
     for (const { kind, atS } of marks)
       expect(firing.some(({ fromS, toS }) => fromS <= atS && atS <= toS)).toBe(kind !== "missed");
-  expect(said(figure.read())).toMatch(/^The best alert, on p99 above \d+ ms, caught [1-4] of 4 incidents/);
+  expect(said(figure.read())).toMatch(
+    /^In 2 minutes, the best alert, on p99 above \d+ ms, caught [1-4] of 4 incidents/,
+  );
+});
+
+test("no alert rule is ranked before an incident has been scored", async () => {
+  const reading = (await openFigure({ scenario: "wake-me", seed: 42, startUs: 120 * SECOND_US })).read();
+  expect(said(reading)).toBe(
+    "Four alert rules watch how long calls take. They are scored when the first incident is over.",
+  );
+  expect(shown(reading)).not.toMatch(/0 of 0|best/);
 });
 
 test("a suspended server shows its symptoms, raises the alert, and can be repaired", async () => {

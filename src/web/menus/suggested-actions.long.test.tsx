@@ -82,7 +82,10 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   "cluster-services": CUT_OFF,
   "bully-election": CUT_OFF,
   "split-heal-registry": CUT_OFF,
-  "who-noticed": says(/^Crash a worker on each node$/, /n2 has 19 of its 19 running, after \d+ restart/),
+  "who-noticed": says(
+    /^Crash a worker on each node$/,
+    /on n1 stays down.* on n2 was restarted: 19 of 19 run/,
+  ),
   bottleneck: says(/^Double the traffic$/, /handles only 10/),
   overload: says(/^Double the traffic$/, /^Without a limit/, 4),
   "read-elsewhere": says(/^Double the traffic$/, /^Reads through the server wait/),
@@ -90,7 +93,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   "fail-fast": says(/^Hang the review service$/, /the breaker stops calling/, 2),
   "rate-limiting": says(/^Send bursts of 40$/, /^Fixed window allowed 20/, 2),
   "true-tests": says(/^Sleep 25 ms instead$/, /^The test that sleeps 25 ms fails/),
-  "wake-me": says(/^Skip ahead/, /^The best alert/),
+  "wake-me": says(/^Skip ahead/, /^In 15 minutes, the best alert/),
   "on-call": says(/^Suspend the server on n3$/, /calls to it time out/, 2),
   million: {
     label: /^Kill a district/,
@@ -165,7 +168,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   security: { label: /^Forge votes$/, effect: logs(/^security.denied/) },
   // These two give no input: one adds a lane to its picture, and the other skips ahead.
   straggler: says(/^Compare with a backup worker$/, /^With a backup worker/, 2),
-  "figure-8": says(/^Skip to the overwrite$/, /could overwrite it/, 0.4),
+  "figure-8": says(/^Skip to the overwrite$/, /^A new leader overwrote an entry/, 0.4),
   "compute-market": {
     label: /^Let agent_01 bid double$/,
     effect: () => expect(sentence()).toMatch(/^agent_01 bids twice its value, which cost it \d+ credits/),

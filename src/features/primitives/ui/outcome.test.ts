@@ -26,6 +26,14 @@ test("the page tells what the safeguards have prevented", () => {
   expect([clocks.tone, budget.tone]).toEqual(["neutral", "neutral"]);
 });
 
+test("the result of a late write stays after the write has left the picture", () => {
+  expect(verdictsAt(24, STALL)[0].text).toMatch(/^The store has refused 1 late write, so all \d+ models/);
+  expect(verdictsAt(24, `at 1 s: switch the safeguard fencing off\n${STALL}`)[0]).toMatchObject({
+    tone: "bad",
+    text: "Without fencing, 1 late write replaced a newer model with an older one.",
+  });
+});
+
 test("with all safeguards off, it shows each of the four failures", () => {
   const off = Object.keys(VERDICT_OF).map((safeguard) => `at 1 s: switch the safeguard ${safeguard} off`);
   expect(verdictsAt(10, [...off, STALL].join("\n")).map(({ tone }) => tone)).toEqual([

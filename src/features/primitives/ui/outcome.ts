@@ -61,6 +61,20 @@ function lockVerdict(data: PrimitivesData): Verdict {
     };
   if (published === null)
     return { tone: "pending", brief: "no model yet", text: "No model has been published yet." };
+  // The result of a late write stays after the write has left the picture.
+  const isFenced = !data.off.includes("fencing");
+  if (isFenced && writeCounts.refused > 0 && writeCounts.overwrote === 0)
+    return {
+      tone: "good",
+      brief: "late write refused",
+      text: `The store has refused ${pluralize(writeCounts.refused, "late write")}, so all ${pluralize(writeCounts.published, "model")} were published in order.`,
+    };
+  if (!isFenced && writeCounts.overwrote > 0)
+    return {
+      tone: "bad",
+      brief: "newer model lost",
+      text: `Without fencing, ${pluralize(writeCounts.overwrote, "late write")} replaced a newer model with an older one.`,
+    };
   return {
     tone: "neutral",
     brief: `model ${published.round} published`,

@@ -25,6 +25,7 @@ interface PressRecord {
   readonly pauses: readonly Pause[];
 }
 
+/** Of pauses, and of writes. Stale writes are kept beyond that. */
 const KEPT = 200;
 const EMPTY: PressRecord = { state: undefined, newest: 0, writes: [], pauses: [] };
 
@@ -53,7 +54,9 @@ export function recordPress(world: World): PressRecord {
       ...record,
       state,
       newest: Math.max(record.newest, token),
-      writes: [...record.writes, ...written].slice(-KEPT),
+      writes: [...record.writes, ...written].filter(
+        ({ isStale }, i, all) => isStale || i >= all.length - KEPT,
+      ),
     };
   }
   for (const { index, up, paused } of nodes) {

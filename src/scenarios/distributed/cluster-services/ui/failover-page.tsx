@@ -8,7 +8,7 @@ import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/pictu
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
-import { secondsText } from "../../../../web/widgets/words.ts";
+import { counted, secondsText } from "../../../../web/widgets/words.ts";
 import type { ClusterAssigns } from "../view/cluster-assigns.ts";
 import type { FailoverHistory } from "../view/failover-view.ts";
 import { clusterAction } from "./cluster-action.ts";
@@ -58,7 +58,7 @@ function outcomeOf(cluster: ClusterAssigns, history: FailoverHistory): TopicOutc
     const names = listed(open.map(({ node }) => node));
     return {
       tone: "warning",
-      text: `${observer} hears nothing from ${names} and suspects ${them}${truth}. ${jobs}`.trim(),
+      text: `${observer} hears nothing from ${names} and suspects ${them}${truth}. ${takeoverOf(cluster, history) ?? jobs}`.trim(),
     };
   }
   if (cluster.cuts.length > 0 || Object.values(cluster.nodes).some(({ status }) => status !== "up"))
@@ -76,6 +76,17 @@ function outcomeOf(cluster: ClusterAssigns, history: FailoverHistory): TopicOutc
     tone: "neutral",
     text: `Heartbeats arrive from every node, and ${leaders[0]} leads. ${jobs}`.trim(),
   };
+}
+
+/** Undefined until every job runs again on a node that is not suspected, and one has moved for that. */
+function takeoverOf({ jobs }: ClusterAssigns, history: FailoverHistory): string | undefined {
+  const suspects = history.silences.flatMap(({ node, untilUs }) => (untilUs === null ? node : []));
+  const hosts = jobs.map(({ copies }) => Object.keys(copies).filter((node) => copies[node] === "running"));
+  const isSettled = hosts.every((own) => own.length === 1 && !suspects.includes(own[0] ?? ""));
+  const hasMoved = history.jobChanges.some(({ kind }) => kind === "started");
+  return history.showsJobs && isSettled && hasMoved
+    ? `The other nodes took over, and run all ${counted(jobs.length, "job")}.`
+    : undefined;
 }
 
 export function PageComponent(page: PageProps<"failover">): ReactNode {

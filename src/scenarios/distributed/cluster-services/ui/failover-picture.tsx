@@ -311,7 +311,7 @@ function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
           key={fromUs}
           left={xOf(fromUs)}
           right={xOf(toUs)}
-          y={y - 16}
+          y={y - 17.5}
           height={14}
           tone="accent"
           fill="solid"
@@ -366,8 +366,8 @@ function JobMark({ change: { kind, count }, verb, at, end }: JobMarkProps): Reac
   return (
     <>
       <Badge at={at} radius={6} sign={isStart ? "tick" : "cross"} />
-      <Label at={{ x: at.x + 9, y: at.y }} anchor="start" size={11} tone={isStart ? "good" : "bad"}>
-        {texts.find(({ length }) => at.x + 9 + 6.2 * length <= end)}
+      <Label at={{ x: at.x + 9, y: at.y }} anchor="start" size={12} tone={isStart ? "good" : "bad"}>
+        {texts.find(({ length }) => at.x + 9 + 6.8 * length <= end)}
       </Label>
     </>
   );

@@ -126,14 +126,16 @@ function windowOf({ nowUs, pauses }: FencingAssigns): { readonly fromUs: number;
 
 function outcomeOf(data: FencingAssigns): TopicOutcome {
   const { names, holdings, writes, refusals, pauses } = data;
-  const isShown = ({ atUs }: { readonly atUs: number }): boolean => atUs > windowOf(data).fromUs;
-  const stale = writes.filter(isShown).findLast(({ isStale }) => isStale);
+  // The result of the newest pause stays after it has left the picture.
+  const sinceUs = Math.min(windowOf(data).fromUs, pauses.at(-1)?.fromUs ?? Number.POSITIVE_INFINITY);
+  const isTold = ({ atUs }: { readonly atUs: number }): boolean => atUs > sinceUs;
+  const stale = writes.filter(isTold).findLast(({ isStale }) => isStale);
   if (stale !== undefined)
     return {
       tone: "bad",
       text: `The store accepted a write with the stale token ${stale.token}, after newer holders had written.`,
     };
-  const refused = refusals.findLast(isShown);
+  const refused = refusals.findLast(isTold);
   if (refused !== undefined)
     return {
       tone: "good",
@@ -227,7 +229,7 @@ function Turn({ holding, data, scale: { xOf, yOf } }: PartProps & { readonly hol
     <>
       <Box at={{ x: start, y }} width={held} height={BAR} radius={2} tone="accent" fill="tint">
         {/* A token that does not fit into its bar stands above it. */}
-        <Label at={{ x: held / 2, y: held < 8 * String(token).length ? -7 : BAR / 2 }} size={11}>
+        <Label at={{ x: held / 2, y: held < 8.5 * String(token).length ? -7 : BAR / 2 }} size={12}>
           {held < 90 ? token : `token ${token}`}
         </Label>
       </Box>

@@ -11,7 +11,7 @@ const startUs = 1_500_000;
 test("nodes that are cut off are suspected, and their jobs start elsewhere only after their leases end", async () => {
   const after = await (await openFigure({ scenario: "cluster-services", startUs })).press(4_000_000);
   expect(after.outcome.text).toMatch(
-    /^n1 hears nothing from n4 and n5 and suspects them, although they are only cut off. 6 of 6 jobs/,
+    /^n1 hears nothing from n4 and n5 and suspects them, although they are only cut off. The other nodes took over, and run all 6 jobs\.$/,
   );
   const { silences, jobChanges } = after.assigns.history;
   for (const { heardUs, suspectedUs } of silences) {
@@ -44,7 +44,8 @@ test("the paused holder's late write is refused, and accepted when the run is re
   expect(textsOf(fenced)).toEqual(
     expect.arrayContaining([`stale token ${token} refused`, `the store has already seen token ${newest}`]),
   );
-  expect(fenced.action.label).toBe("Repeat without fencing");
+  const later = figure.seek(45_000_000);
+  expect([later.outcome, later.action.label]).toEqual([fenced.outcome, "Repeat without fencing"]);
   await figure.press(0);
   const unfenced = figure.seek(fenced.run.nowUs);
   expect(textsOf(unfenced)).toEqual(

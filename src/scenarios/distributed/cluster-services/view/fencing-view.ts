@@ -1,6 +1,6 @@
 /** Who has held the press's lock lately, and what the press did with each write. */
 
-import { recentEventsOfNames } from "../../../../analysis/run/event-index.ts";
+import { eventsOfNames, recentEventsOfNames } from "../../../../analysis/run/event-index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { PRESS_NODE } from "../model/press.ts";
@@ -33,21 +33,19 @@ declare module "../../../../host/assigns/views.ts" {
   }
 }
 
-const LOCK_EVENTS = ["lock.acquired", "lock.freed", "press.refused", "client.invoked"] as const;
+const LOCK_EVENTS = ["lock.acquired", "lock.freed", "client.invoked"] as const;
 
-function locksIn(events: readonly DomainEvent[]): Pick<FencingAssigns, "holdings" | "refusals"> {
+function holdingsIn(events: readonly DomainEvent[]): readonly Holding[] {
   const holdings = new Map<unknown, Holding>();
-  const refusals = [];
   for (const { name, data, node, atUs } of events) {
     if (name === "lock.acquired") holdings.set(data.token, { node, token: data.token, fromUs: atUs });
-    if (name === "press.refused") refusals.push({ atUs, token: data.token, newest: data.newest });
     if (name !== "client.invoked" && name !== "lock.freed") continue;
     const holding = holdings.get(name === "client.invoked" ? data.value : data.token);
     if (holding === undefined) continue;
     if (name === "client.invoked" || data.cause === "released") holding.untilUs ??= atUs;
     else if (data.cause === "expired") holding.expiredUs ??= atUs;
   }
-  return { holdings: [...holdings.values()], refusals };
+  return [...holdings.values()];
 }
 
 export function createFencingView(): LiveView<"fencing"> {
@@ -64,7 +62,10 @@ export function createFencingView(): LiveView<"fencing"> {
         names,
         writes,
         pauses,
-        ...locksIn(isPress ? recentEventsOfNames(domain, ...LOCK_EVENTS) : []),
+        holdings: holdingsIn(isPress ? recentEventsOfNames(domain, ...LOCK_EVENTS) : []),
+        refusals: (isPress ? eventsOfNames(domain, "press.refused") : []).map(
+          ({ atUs, data: { token, newest } }) => ({ atUs, token, newest }),
+        ),
       };
     },
   };

@@ -191,7 +191,7 @@ function Diagram({ data, scene, wrong }: PartProps & { readonly wrong: readonly 
               hasArrow
             />
             {isWrong ? (
-              <Label at={{ x: to.x, y: to.y + 17 }} size={isNarrow ? 10 : 11} tone="bad" isBold>
+              <Label at={{ x: to.x, y: to.y + 17 }} size={isNarrow ? 11 : 12} tone="bad" isBold>
                 {`−${wallMsOf(sent) - wallMsOf(received)}${isNarrow ? "" : " ms"}`}
               </Label>
             ) : null}
@@ -205,7 +205,14 @@ function Diagram({ data, scene, wrong }: PartProps & { readonly wrong: readonly 
 function Offsets({ data: { nodes }, scene }: PartProps): ReactNode {
   return nodes.map(({ name, offsetUs }, node) =>
     offsetUs === 0 ? null : (
-      <Label key={name} at={{ x: 9, y: laneY(node) + 17 }} anchor="start" size={11} tone="warning" isBold>
+      <Label
+        key={name}
+        at={{ x: 9, y: laneY(node) + 17 }}
+        anchor="start"
+        size={scene.isNarrow ? 11 : 12}
+        tone="warning"
+        isBold
+      >
         {`${scene.isNarrow ? "" : "clock "}${Math.abs(offsetUs) / 1_000} ms ${offsetUs > 0 ? "ahead" : "behind"}`}
       </Label>
     ),

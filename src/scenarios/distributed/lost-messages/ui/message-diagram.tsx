@@ -8,7 +8,7 @@ import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { MessagesData, SentMessage } from "../view/messages-view.ts";
 import { isStale, knowledgeOf, labelOf, nameOf } from "./words.ts";
 
-const [HEAD, ROW] = [72, 28];
+const [HEAD, ROW] = [64, 24];
 const CHARACTER_WIDTH = 7;
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
@@ -26,7 +26,7 @@ export function MessageDiagram({ data, columns, rows, wrong, ...clock }: Props):
   const shown = data.messages
     .filter(({ from, to }) => columns.includes(from) && columns.includes(to))
     .slice(-rows);
-  const height = yOf(rows - 1) + 12;
+  const height = yOf(rows - 1) + 8;
   const description = [
     ...shown.map(
       ({ from, to, message, fate }) =>
@@ -61,7 +61,7 @@ export function MessageDiagram({ data, columns, rows, wrong, ...clock }: Props):
             {shown.map((sent, row) => (
               <g key={sent.key}>
                 {isNarrow || sent.sentUs === shown[row - 1]?.sentUs ? null : (
-                  <Label at={{ x: left, y: yOf(row) }} anchor="end" size={11} tone="neutral">
+                  <Label at={{ x: left, y: yOf(row) }} anchor="end" size={12} tone="neutral">
                     {`${Math.round(sent.sentUs / 1_000)} ms`}
                   </Label>
                 )}
@@ -94,7 +94,7 @@ function Column({ data, shown, node, x, width, height, isWrong }: ColumnProps): 
     : height;
   const lines = isDown ? ["crashed"] : knowledgeOf(data, node);
   const name = nameOf(data, node).replace(/^the /, "");
-  const top = (HEAD - 14 * lines.length) / 2 - 1;
+  const top = (HEAD - 14 * lines.length) / 2 - 0.5;
   return (
     <>
       <Link from={{ x, y: HEAD }} to={{ x, y }} width={0.5} />
@@ -110,7 +110,7 @@ function Column({ data, shown, node, x, width, height, isWrong }: ColumnProps): 
           {name}
         </Label>
         {lines.map((line, index) => (
-          <Label key={line} at={{ x: width / 2, y: top + 16 + 14 * index }} size={11.5}>
+          <Label key={line} at={{ x: width / 2, y: top + 15 + 14 * index }} size={width < 100 ? 11.5 : 12}>
             {line}
           </Label>
         ))}
@@ -150,7 +150,7 @@ function Row({ data, sent, y, xOf, width }: RowProps): ReactNode {
       />
       {fate === "under way" && <Token {...path} {...{ sentUs, arrivesUs }} />}
       <Label
-        at={{ x, y: y - 12 }}
+        at={{ x, y: y - 10 }}
         anchor={isRightwards ? "start" : "end"}
         size={12}
         isBold={isOfStep}

@@ -10,7 +10,11 @@ import { scriptOf } from "../../../../engine/world/fault-script.ts";
 test.each([
   ["lost-reply", /has charged 240/, "done (to the shop, lost)"],
   ["partial-broadcast", /known to n2, but not to n3 and n4/, "seat 7 is sold (to n4, lost)"],
-  ["stale-primary", /n1 told Bob that seat 9 is free.*could not sell/, "seat 9 is free (wrong)"],
+  [
+    "stale-primary",
+    /^Cut off and replaced.* seat 9 is free.*refused a second sale/,
+    "seat 9 is free (wrong)",
+  ],
 ])("%s fails only with its fault, and is stepped through in full", async (scenario, sentence, label) => {
   const figure = await openFigure({ scenario, endUs: 700_000 });
   expect(figure.seek(700_000).outcome.tone).toBe("good");

@@ -168,11 +168,12 @@ export function judgePrimaryBackup(data: MessagesData): Judgement {
     const isRefused = data.messages.some(
       ({ message, fate }) => message.kind === "refused" && fate === "delivered",
     );
-    const text = `${nodeName(stale.from)} told ${nameOf(data, stale.to)} that ${labelOf(data, stale.message)} after it had been sold.`;
+    const lead = data.participants[stale.from]?.isCut ? "Cut off and replaced without knowing it, " : "";
+    const text = `${lead}${nodeName(stale.from)} told ${nameOf(data, stale.to)} that ${labelOf(data, stale.message)} after it had been sold.`;
     return {
       tone: "bad",
       wrong: [stale.from],
-      text: isRefused ? `${text} It could not sell the seat again, because its old backup refused.` : text,
+      text: isRefused ? `${text} Its old backup refused a second sale.` : text,
     };
   }
   const replicas = statesOf(data, "replica");

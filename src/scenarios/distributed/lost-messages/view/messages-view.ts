@@ -19,6 +19,8 @@ export interface Participant {
   readonly state: ParticipantState | null;
   /** When its node crashed; null while that is up. */
   readonly crashedUs: number | null;
+  /** At least one of its links is cut. */
+  readonly isCut: boolean;
 }
 
 export interface SentMessage {
@@ -80,13 +82,14 @@ function processOn(node: Node): ReturnType<Node["find"]> {
   return pid === undefined ? undefined : node.find(pid);
 }
 
-function participantOn({ notes }: Run, node: Node): Participant {
+function participantOn({ notes, world }: Run, node: Node): Participant {
   const process = processOn(node);
   const crash = notes.findLast(
     ({ record: { action } }) => action.kind === "crash_node" && action.target === node.name,
   );
   return {
     state: ((process && serverStateOf(process)?.state) ?? null) as ParticipantState | null,
+    isCut: world.nodes.some(({ index }) => world.network.isCut(index, node.index)),
     crashedUs: node.up ? null : (crash?.record.atUs ?? null),
   };
 }

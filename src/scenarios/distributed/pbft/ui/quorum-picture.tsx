@@ -20,7 +20,7 @@ const ORIGIN = { x: 0, y: 0 };
 
 const LEGEND: readonly LegendEntry[] = [
   {
-    text: "backs A, the trainer's newest model",
+    text: "backs A, the real model",
     mark: <NodeShape at={ORIGIN} radius={8} tone="accent" fill="solid" />,
   },
   { text: "backs B, a false value", mark: <NodeShape at={ORIGIN} radius={8} tone="second" fill="solid" /> },
@@ -122,7 +122,7 @@ function Lies({ assigns: { claims, waitingS }, layout: { places }, canvas }: Sce
         <Link {...path} tone={TONES[value]} width={isProposal ? 2 : 1.2} hasArrow />
         <Flow {...path} count={isProposal && !canvas.isNarrow && waitingS < STALLED_S ? 1 : 0}>
           <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={3} tone={TONES[value]} fill="solid">
-            <Label at={{ x: 8, y: 8 }} size={11} isBold>
+            <Label at={{ x: 8, y: 8 }} size={13} isBold>
               {value}
             </Label>
           </Box>
@@ -175,7 +175,7 @@ function Replica({ row, claims, at, radius, isNarrow }: ReplicaProps): ReactNode
         ) : null}
         {isByzantine(row) ? <circle className="quorum-liar" r={radius + (isLarge ? 4 : 2)} /> : null}
         {radius < 11 ? null : (
-          <Label at={{ x: 0, y: isLarge && value !== "" ? -0.34 * radius : 0 }} size={isLarge ? 12 : 9}>
+          <Label at={{ x: 0, y: isLarge && value !== "" ? -0.34 * radius : 0 }} size={isLarge ? 13 : 9}>
             {row.node}
           </Label>
         )}
@@ -188,7 +188,7 @@ function Replica({ row, claims, at, radius, isNarrow }: ReplicaProps): ReactNode
       {isLarge ? (
         <Label
           at={{ x: at.x, y: at.y + captionY }}
-          size={isNarrow ? 10 : 12}
+          size={isNarrow ? 11 : 13}
           isBold
           tone={isByzantine(row) ? "bad" : undefined}
         >

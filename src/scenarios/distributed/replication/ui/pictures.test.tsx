@@ -25,9 +25,19 @@ test("in a partition, Raft refuses the minority's buyers and the counters overse
     `refuse ${refused} buyers, or go on selling: ${oversold} seats oversold`,
   );
   expect(textsOf(after)).toContain(`refused ${minority.refused.raft_log}`);
-  // Each seat that is sold twice is marked with a 2, as is the one in the legend.
-  expect(textsOf(after).filter((text) => text === "2")).toHaveLength(oversold + 1);
+  // Each seat that is sold twice is marked with a 2.
+  expect(textsOf(after).filter((text) => text === "2")).toHaveLength(oversold);
   expect((await figure.press(100_000)).action.label).toBe("Start again, and cut off n4 and n5");
+});
+
+test("before any fault, a buyer who gave up waiting is no warning", async () => {
+  const reading = (await openFigure({ scenario: "last-seats", seed: 42, startUs: 6_000_000 })).read();
+  expect(reading.assigns.majority.refused.raft_log).toBe(1);
+  expect(reading.outcome).toEqual({
+    tone: "neutral",
+    text: "5 connected box offices sell 16 seats, and neither design has oversold. With Raft, 1 buyer gave up waiting.",
+  });
+  expect(textsOf(reading)).not.toContain("1 buyer refused");
 });
 
 test("whenever it is pressed, the button leaves all participants locked; the restart aborts the sale", async () => {

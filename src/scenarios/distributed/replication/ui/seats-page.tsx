@@ -16,17 +16,18 @@ import { Sales } from "./sales.tsx";
 import { hallOf, SeatsPicture } from "./seats-picture.tsx";
 
 export function topicOf(input: TopicInput<"seats">): TopicParts | null {
-  const { assigns, playing, drawTimeUs } = input;
+  const { assigns, run, playing, drawTimeUs } = input;
   const { sales } = assigns;
   if (sales === null) return null;
+  const isUndisturbed = (run.faults ?? []).length === 0;
   return {
-    outcome: outcomeOf(assigns, sales),
+    outcome: outcomeOf(assigns, sales, isUndisturbed),
     action: partitionAction(input, sales),
-    picture: <SeatsPicture {...{ assigns, sales, playing, drawTimeUs }} />,
+    picture: <SeatsPicture {...{ assigns, sales, isUndisturbed, playing, drawTimeUs }} />,
   };
 }
 
-function outcomeOf(assigns: SeatsAssigns, sales: SalesAssigns): TopicOutcome {
+function outcomeOf(assigns: SeatsAssigns, sales: SalesAssigns, isUndisturbed: boolean): TopicOutcome {
   const [strict, loose] = [hallOf(assigns, sales, "raft_log"), hallOf(assigns, sales, "merged_counters")];
   const [refuse, oversell] = [counted(strict.refused, "buyer"), counted(loose.oversold, "seat")];
   const minority = listed(assigns.minority.names);
@@ -46,11 +47,15 @@ function outcomeOf(assigns: SeatsAssigns, sales: SalesAssigns): TopicOutcome {
       : "Merging takes time even without a partition.";
     return { tone: "bad", text: `${when} Raft refused ${refuse}; selling first oversold ${oversell}.` };
   }
-  if (strict.refused > 0)
+  if (strict.refused > 0 && !isUndisturbed)
     return { tone: "warning", text: `Raft refused ${refuse} while it had no majority for them.` };
+  const result =
+    strict.refused > 0
+      ? `neither design has oversold. With Raft, ${refuse} gave up waiting`
+      : "so far both designs work equally well";
   return {
     tone: "neutral",
-    text: `${sales.offices.length} connected box offices sell ${counted(sales.stock, "seat")}, and so far both designs work equally well.`,
+    text: `${sales.offices.length} connected box offices sell ${counted(sales.stock, "seat")}, and ${result}.`,
   };
 }
 

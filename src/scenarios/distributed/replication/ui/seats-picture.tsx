@@ -41,10 +41,10 @@ const ORIGIN = { x: 0, y: 0 };
 
 const LEGEND: readonly LegendEntry[] = [
   { mark: <Buyer at={ORIGIN} tone="accent" />, text: "buyer with a ticket" },
-  { mark: <Buyer at={ORIGIN} tone="warning" />, text: "refused" },
+  { mark: <Badge at={ORIGIN} sign="cross" tone="warning" />, text: "refused" },
   { mark: <Seat at={ORIGIN} size={16} tickets={0} />, text: "free seat" },
   { mark: <Seat at={ORIGIN} size={16} tickets={1} />, text: "sold once" },
-  { mark: <Seat at={ORIGIN} size={16} tickets={2} />, text: "sold twice" },
+  { mark: <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={4} {...SEATS[2]} />, text: "sold twice" },
 ];
 
 export interface Hall {
@@ -72,18 +72,20 @@ export function hallOf(
   };
 }
 
-function verdictOf({ oversold, refused, sold }: Hall, stock: number): Verdict {
+function verdictOf({ oversold, refused, sold }: Hall, stock: number, isUndisturbed: boolean): Verdict {
   if (oversold > 0) return { tone: "bad", text: `${counted(oversold, "seat")} oversold` };
-  if (refused > 0) return { tone: "warning", text: `${counted(refused, "buyer")} refused` };
+  if (refused > 0 && !isUndisturbed) return { tone: "warning", text: `${counted(refused, "buyer")} refused` };
   return { tone: "neutral", text: `${sold[0] + sold[1]} of ${stock} sold` };
 }
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
   readonly assigns: SeatsAssigns;
   readonly sales: SalesAssigns;
+  /** The run has had no fault, so a buyer who has left is no result of one. */
+  readonly isUndisturbed: boolean;
 }
 
-export function SeatsPicture({ assigns, sales, ...clock }: Props): ReactNode {
+export function SeatsPicture({ assigns, sales, isUndisturbed, ...clock }: Props): ReactNode {
   const { stock } = sales;
   const halls = DESIGNS.map((design) => ({ ...design, hall: hallOf(assigns, sales, design.protocol) }));
   const description = halls
@@ -93,6 +95,7 @@ export function SeatsPicture({ assigns, sales, ...clock }: Props): ReactNode {
     )
     .join(" ");
   const perMark = Math.ceil(stock / MARKS_MAX);
+  const refusalTone: Tone = isUndisturbed ? "neutral" : "warning";
   return (
     <Picture
       label="One hall, sold consistently and sold without coordination"
@@ -112,10 +115,10 @@ export function SeatsPicture({ assigns, sales, ...clock }: Props): ReactNode {
               width={canvas.width - 2}
               {...{ height, title }}
               note={notes[canvas.isNarrow ? 1 : 0]}
-              verdict={verdictOf(hall, stock)}
+              verdict={verdictOf(hall, stock, isUndisturbed)}
             >
-              <Offices {...{ assigns, hall, canvas }} isStrict={protocol === "raft_log"} />
-              <Seats {...{ hall, canvas, stock, perMark }} />
+              <Offices {...{ assigns, hall, canvas, refusalTone }} isStrict={protocol === "raft_log"} />
+              <Seats {...{ hall, canvas, stock, perMark, refusalTone }} />
             </Panel>
           );
         })
@@ -127,6 +130,7 @@ export function SeatsPicture({ assigns, sales, ...clock }: Props): ReactNode {
 interface PartProps {
   readonly hall: Hall;
   readonly canvas: Canvas;
+  readonly refusalTone: Tone;
 }
 
 const seatsYOf = ({ isNarrow }: Canvas): number => (isNarrow ? 96 : 82);
@@ -136,6 +140,7 @@ function Offices({
   hall,
   canvas,
   isStrict,
+  refusalTone,
 }: PartProps & { readonly assigns: SeatsAssigns; readonly isStrict: boolean }): ReactNode {
   const { isCut, sold, refusedBy } = hall;
   const [top, bottom] = [assigns.majority, assigns.minority].map(({ names }) => names.join(", ")) as [
@@ -184,7 +189,7 @@ function Offices({
             anchor="start"
             size={12}
           >{`sold ${sold[side]}`}</Label>
-          <Label at={{ x: 110, y: rowY + 7 }} anchor="start" size={12} tone="warning">
+          <Label at={{ x: 110, y: rowY + 7 }} anchor="start" size={12} tone={refusalTone}>
             {refusals[side]}
           </Label>
         </g>
@@ -201,6 +206,7 @@ function Seats({
   canvas,
   stock,
   perMark,
+  refusalTone,
 }: PartProps & { readonly stock: number; readonly perMark: number }): ReactNode {
   const marks = Math.ceil(stock / perMark);
   const marksOf = (count: number): number => Math.min(marks, Math.ceil(count / perMark));
@@ -228,8 +234,8 @@ function Seats({
         <Seat at={{ x, y }} size={Math.min(22, pitch - 3)} tickets={sides.length as 0 | 1 | 2} />
         {refusing.map((side) => (
           <g key={side}>
-            <Buyer at={{ x, y: y + 33 * side }} tone="warning" />
-            <Badge at={{ x: x + 7, y: y + 33 * side - 6 }} radius={5} sign="cross" tone="warning" />
+            <Buyer at={{ x, y: y + 33 * side }} tone={refusalTone} />
+            <Badge at={{ x: x + 7, y: y + 33 * side - 6 }} radius={5} sign="cross" tone={refusalTone} />
           </g>
         ))}
       </g>
@@ -255,7 +261,7 @@ function Seat({
       {...SEATS[tickets]}
     >
       {tickets === 2 ? (
-        <Label at={{ x: size / 2, y: size / 2 }} size={11} isBold>
+        <Label at={{ x: size / 2, y: size / 2 }} size={12} isBold>
           2
         </Label>
       ) : null}

@@ -62,17 +62,29 @@ function tallyOf({ running, workers, restarts }: Team): string {
 
 const hasLosses = ({ running, workers }: Team): boolean => running.length < workers.length;
 
-function outcomeOf(teams: readonly Team[]): TopicOutcome {
+/** What became of the last worker of this node that the visitor has crashed; undefined if there is none. */
+function fateOf(
+  { node, isSupervised, workers, running }: Team,
+  killed: readonly string[],
+): string | undefined {
+  const pid = killed.findLast((one) => workers.some((lives) => lives.some((life) => life.pid === one)));
+  const lives = workers.find((own) => own.some((life) => life.pid === pid));
+  if (lives === undefined) return undefined;
+  const fate = lives.at(-1)?.pid !== pid ? "was restarted" : isSupervised ? "is down" : "stays down";
+  return `${isSupervised ? "With" : "Without"} a supervisor, your crashed worker on ${node} ${fate}: ${running.length} of ${workers.length} run.`;
+}
+
+function outcomeOf(teams: readonly Team[], killed: readonly string[]): TopicOutcome {
   if (!teams.some((team) => hasLosses(team) || team.restarts > 0))
     return { tone: "neutral", text: "The same workers run on both nodes, and none has crashed yet." };
+  const tone = teams.some(hasLosses) ? "warning" : "good";
+  const fates = teams.map((team) => fateOf(team, killed));
+  if (!fates.includes(undefined)) return { tone, text: fates.join(" ") };
   const clauses = teams.map(
     (team) =>
       `${team.isSupervised ? "With" : "Without"} a supervisor, ${team.node} has ${team.running.length} of its ${team.workers.length} running${team.restarts > 0 ? `, after ${counted(team.restarts, "restart")}` : ""}.`,
   );
-  return {
-    tone: teams.some(hasLosses) ? "warning" : "good",
-    text: `Workers keep crashing. ${clauses.join(" ")}`,
-  };
+  return { tone, text: `Workers keep crashing. ${clauses.join(" ")}` };
 }
 
 interface RowProps {
@@ -174,7 +186,7 @@ export function workersTopic(lives: readonly WorkerLife[], input: TopicInput<"re
   const crash = (): void => {
     for (const { pid } of victims) act({ kind: "kill_process", target: pid, reason: "crash" });
   };
-  const outcome = outcomeOf(teams);
+  const outcome = outcomeOf(teams, killed);
   return {
     outcome,
     action: {

@@ -19,8 +19,8 @@ const SKIP_MINUTES = 15;
 const ORIGIN = { x: 0, y: 0 };
 const SIGNS = { detected: "tick", missed: "cross", masked: "wait", false: "alert" } as const;
 const CURVES = [
-  { measure: "p99", tone: "accent", text: "p99: only 1 call in 100 is slower" },
-  { measure: "mean", tone: "vote", text: "mean: the many fast calls keep it low" },
+  { measure: "p99", tone: "accent", text: "p99: 1 call in 100 is slower" },
+  { measure: "mean", tone: "vote", text: "mean" },
 ] as const;
 
 const LEGEND: readonly LegendEntry[] = [
@@ -30,7 +30,7 @@ const LEGEND: readonly LegendEntry[] = [
   })),
   {
     mark: <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={0} tone="quiet" fill="tint" />,
-    text: "incident: a slow server",
+    text: "incident",
   },
   {
     mark: <Box at={{ x: -10, y: -4 }} width={20} height={8} radius={2} tone="warning" fill="tint" />,
@@ -38,7 +38,7 @@ const LEGEND: readonly LegendEntry[] = [
   },
   { mark: <Badge at={ORIGIN} sign="tick" />, text: "caught" },
   { mark: <Badge at={ORIGIN} sign="cross" />, text: "missed" },
-  { mark: <Badge at={ORIGIN} sign="wait" />, text: "missed: still firing from before" },
+  { mark: <Badge at={ORIGIN} sign="wait" />, text: "missed: still firing" },
   { mark: <Badge at={ORIGIN} sign="alert" />, text: "false alarm" },
 ];
 
@@ -49,14 +49,19 @@ const mistakesOf = (rule: RuleRow): number => missesOf(rule) + countOf(rule, "fa
 const titleOf = ({ measure, thresholdMs }: RuleRow): string =>
   `${measure} above ${formatCount(thresholdMs)} ms`;
 
-const caughtOf = (rule: RuleRow): string =>
-  `${countOf(rule, "detected")} of ${countOf(rule, "detected") + missesOf(rule)}`;
+const scoredOf = (rule: RuleRow): number => countOf(rule, "detected") + missesOf(rule);
+const caughtOf = (rule: RuleRow): string => `${countOf(rule, "detected")} of ${scoredOf(rule)}`;
 const falseAlarmsOf = (rule: RuleRow): string =>
   countOf(rule, "false") === 0 ? "no false alarm" : counted(countOf(rule, "false"), "false alarm");
-const tallyOf = (rule: RuleRow): string => `caught ${caughtOf(rule)}, ${falseAlarmsOf(rule)}`;
+const tallyOf = (rule: RuleRow): string =>
+  scoredOf(rule) === 0 ? falseAlarmsOf(rule) : `caught ${caughtOf(rule)}, ${falseAlarmsOf(rule)}`;
 
-/** Undefined while all rules have made equally many mistakes. */
+/** Whether each rule has caught or missed an incident. */
+const areScored = (rules: readonly RuleRow[]): boolean => rules.every((rule) => scoredOf(rule) > 0);
+
+/** Undefined until an incident has been scored, and while all rules have made equally many mistakes. */
 function bestAndWorst(rules: readonly RuleRow[]): readonly [RuleRow, RuleRow] | undefined {
+  if (!areScored(rules)) return undefined;
   const ranked = rules.toSorted(
     (a, b) => mistakesOf(a) - mistakesOf(b) || countOf(b, "detected") - countOf(a, "detected"),
   );
@@ -70,18 +75,21 @@ function flawOf(rule: RuleRow): string {
   return `missed ${missesOf(rule)}${countOf(rule, "masked") > 0 ? "" : `: ${cause}`}`;
 }
 
-function outcomeOf({ rules, incidents }: RuleRecord): TopicOutcome {
+function outcomeOf({ rules, incidents, fromS, toS }: RuleRecord): TopicOutcome {
   const [best, worst] = bestAndWorst(rules) ?? [];
   if (best === undefined || worst === undefined) {
     const progress =
-      incidents.length > 0
-        ? "So far, each has made as many mistakes as the others"
-        : "No server has been slow yet";
+      incidents.length === 0
+        ? "No server has been slow yet"
+        : areScored(rules)
+          ? "So far, each has made as many mistakes as the others"
+          : "They are scored when the first incident is over";
     return { tone: "neutral", text: `Four alert rules watch how long calls take. ${progress}.` };
   }
+  const minutes = counted(Math.round((toS - fromS) / 60), "minute");
   return {
     tone: "warning",
-    text: `The best alert, on ${titleOf(best)}, caught ${caughtOf(best)} incidents with ${falseAlarmsOf(best)}. The one on ${titleOf(worst)} ${flawOf(worst)}.`,
+    text: `In ${minutes}, the best alert, on ${titleOf(best)}, caught ${caughtOf(best)} incidents with ${falseAlarmsOf(best)}. The one on ${titleOf(worst)} ${flawOf(worst)}.`,
   };
 }
 
@@ -161,7 +169,7 @@ function Timeline({
           fill="tint"
         >
           {xOf(incident.toS) - xOf(incident.fromS) < 42 || isNarrow ? null : (
-            <Label at={{ x: (xOf(incident.toS) - xOf(incident.fromS)) / 2, y: -9 }} size={11} tone="neutral">
+            <Label at={{ x: (xOf(incident.toS) - xOf(incident.fromS)) / 2, y: -9 }} size={12} tone="neutral">
               incident
             </Label>
           )}
@@ -170,7 +178,7 @@ function Timeline({
       {[...new Set(rules.map(({ thresholdMs }) => thresholdMs))].map((ms) => (
         <g key={ms}>
           <Link from={{ x: left, y: yOf(ms) }} to={{ x: right, y: yOf(ms) }} width={1} isDashed />
-          <Label at={{ x: left - 4, y: yOf(ms) }} anchor="end" size={11} tone="neutral">
+          <Label at={{ x: left - 4, y: yOf(ms) }} anchor="end" size={isNarrow ? 11 : 12} tone="neutral">
             {`${formatCount(ms)} ms`}
           </Label>
         </g>
@@ -204,7 +212,7 @@ export function rulesTopic(
 ): TopicParts {
   const skip = (): void => transport({ kind: "seek", us: run.nowUs + SKIP_MINUTES * 60_000_000 });
   return {
-    outcome: { ...outcomeOf(record), isSteady: true },
+    outcome: outcomeOf(record),
     action: {
       label: `Skip ahead ${SKIP_MINUTES} minutes`,
       onPress: run.seekPercent === null ? skip : undefined,

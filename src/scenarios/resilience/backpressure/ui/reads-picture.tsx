@@ -75,7 +75,7 @@ function Design({ lane, width }: { readonly lane: QueueLane; readonly width: num
           tone={hasBacklog(lane) ? "warning" : "accent"}
         />
       )}
-      <Label at={{ x: width / 2, y: READ_PATH_HEIGHT - 11 }} size={12} tone={own.tone}>
+      <Label at={{ x: width / 2, y: READ_PATH_HEIGHT - 11 }} tone={own.tone}>
         {own.text}
       </Label>
     </>
