@@ -18,10 +18,10 @@ test("a user compares the strategies, and crashes an agent that must be started 
     page,
     "#/run/agent-pools?seed=1&t=1&set=poolSize:3;trialEveryTasks:0;restartPolicy:manual",
   );
+  await openDetails(page, "strategies");
   await page.getByRole("slider", { name: "Load" }).fill("12");
   await expect(page).toHaveURL(/set_job_rate/);
   await advanceUntil(page.locator(".topic-outcome"), { text: "At 12 jobs a second", stepSeconds: 2 });
-  await openDetails(page, "strategies");
   await openDetails(page, "quotas");
   await page.getByRole("button", { name: "Compare the strategies" }).press("Enter");
   const comparison = page.getByRole("region", { name: "Strategy comparison" });

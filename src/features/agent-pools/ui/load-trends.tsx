@@ -76,7 +76,7 @@ function Trend({ title, values, text, tick, timeS, markS, width, height, isNarro
     return atS < fromS || value === null ? [] : { atS, value };
   });
   const top = Math.max(1, ...points.map(({ value }) => value));
-  const [left, right] = [isNarrow && tick === undefined ? 26 : 42, width - 10];
+  const [left, right] = [isNarrow && tick === undefined ? 28 : 44, width - 10];
   const xOf = (atS: number): number => left + ((right - left) * (atS - fromS)) / (endS - fromS);
   const yOf = (value: number): number => height - 20 - ((height - 62) * value) / top;
   const latest = points.at(-1)?.value;
@@ -115,7 +115,7 @@ function Trend({ title, values, text, tick, timeS, markS, width, height, isNarro
           />
           <Label
             at={{ x: Math.min(width - 46, Math.max(46, xOf(markS))), y: isNarrow ? height - 10 : 31 }}
-            size={11}
+            size={12}
             tone="warning"
           >
             load changed

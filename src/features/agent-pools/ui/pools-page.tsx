@@ -111,11 +111,11 @@ export function PageComponent(props: PageProps<"pools">): ReactNode {
         reason="They need a running node of the scenario “Load balancing and auto-scaling”."
       />
     );
-  const slider = <LoadSlider rate={data.settings.jobsPerSecond} act={act} />;
   return (
     <Page label="Pools">
-      <PageTopic of={topicOf} page={props} controls={slider} />
-      <Details title="Charts, strategies and orchestration variables">
+      <PageTopic of={topicOf} page={props} />
+      <Details title="Load, charts, strategies and orchestration variables">
+        <LoadSlider rate={data.settings.jobsPerSecond} act={act} />
         <Measurements data={data} act={act} />
       </Details>
       <Details title="Agents, quotas and settings">

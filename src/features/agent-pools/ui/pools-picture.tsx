@@ -27,6 +27,7 @@ const TITLES: Readonly<Record<AgentType, string>> = {
   evaluator: "Evaluators",
 };
 const ROWS_MAX = 3;
+const BALANCER_WIDTH = 108;
 const WAITING_DRAWN_MAX = 32;
 
 const WIDE = { balancer: { x: 124, y: 156 }, poolX: 320, poolWidth: 330, poolHeight: 122, rowHeight: 30 };
@@ -110,7 +111,7 @@ function Balancer(props: {
     layout: { balancer: at },
     isNarrow,
   } = props;
-  const centre = at.x + 50;
+  const centre = at.x + BALANCER_WIDTH / 2;
   const inflow = isNarrow
     ? { from: { x: centre, y: 40 }, to: { x: centre, y: at.y } }
     : { from: { x: 4, y: at.y + 36 }, to: { x: at.x, y: at.y + 36 } };
@@ -123,19 +124,19 @@ function Balancer(props: {
       </Label>
       <Link {...inflow} />
       <Flow {...inflow} count={Math.min(6, Math.ceil(traffic.arrivedPerSecond / 8))} />
-      <Box at={at} width={100} height={72} tone="accent" fill="tint">
-        <Label at={{ x: 50, y: 16 }} isBold>
+      <Box at={at} width={BALANCER_WIDTH} height={72} tone="accent" fill="tint">
+        <Label at={{ x: BALANCER_WIDTH / 2, y: 16 }} isBold>
           Load
         </Label>
-        <Label at={{ x: 50, y: 32 }} isBold>
+        <Label at={{ x: BALANCER_WIDTH / 2, y: 32 }} isBold>
           balancer
         </Label>
-        <Label at={{ x: 50, y: 56 }} size={11} tone={pinned.poolSize > 0 ? "bad" : "neutral"}>
+        <Label at={{ x: BALANCER_WIDTH / 2, y: 56 }} size={12} tone={pinned.poolSize > 0 ? "bad" : "neutral"}>
           {`auto-scaling ${pinned.poolSize > 0 ? "off" : "on"}`}
         </Label>
       </Box>
       {waiting.slice(0, WAITING_DRAWN_MAX).map((kind, index) => {
-        const place = { x: at.x + 5 + 13 * (index % 8), y: at.y + 110 + 13 * Math.floor(index / 8) };
+        const place = { x: at.x + 9 + 13 * (index % 8), y: at.y + 110 + 13 * Math.floor(index / 8) };
         return <Job key={`${place.x} ${place.y}`} at={place} kind={kind} isLate />;
       })}
       <Label
@@ -168,7 +169,10 @@ function Pool({ pool, y, data, act, layout }: PoolProps): ReactNode {
     before === serving.length
       ? undefined
       : `${before < serving.length ? "grew" : "shrank"} ${before} → ${serving.length}`;
-  const path = { from: { x: balancer.x + 100, y: balancer.y + 36 }, to: { x: poolX, y: y + height / 2 } };
+  const path = {
+    from: { x: balancer.x + BALANCER_WIDTH, y: balancer.y + 36 },
+    to: { x: poolX, y: y + height / 2 },
+  };
   // A large pool shows its busiest agents.
   const shown =
     members.length > ROWS_MAX
@@ -238,7 +242,7 @@ function AgentRow(
         return <Job key={x} at={{ x, y }} kind={kind} />;
       })}
       <AgentShape at={{ x: queueWidth + 28, y }} radius={13} tone={isServing ? "accent" : tone} fill={fill}>
-        <Label at={ORIGIN} size={11} isBold>
+        <Label at={ORIGIN} size={12} isBold>
           {agent.replace("agent_", "")}
         </Label>
       </AgentShape>

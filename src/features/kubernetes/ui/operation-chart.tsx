@@ -11,7 +11,7 @@ import type { Step, VoterState } from "../timeline.ts";
 import type { OperationRow } from "../view/pods-view.ts";
 import { causeOfLoss, probeOf } from "./rollout.ts";
 
-const LEFT = 58;
+const LEFT = 62;
 
 const TITLES: Readonly<Record<Probe, string>> = {
   port: "Port probe: Ready once the port is open",
@@ -85,11 +85,11 @@ interface BarProps {
 
 function Bar({ span: { fromUs, toUs }, unitsPerUs, y, height, texts, ...look }: BarProps): ReactNode {
   const width = (toUs - fromUs) * unitsPerUs;
-  const text = height < 12 ? undefined : texts.find((one) => one.length * 6 + 10 < width);
+  const text = height < 13 ? undefined : texts.find((one) => one.length * 6.6 + 6 < width);
   return (
     <Box at={{ x: LEFT + fromUs * unitsPerUs, y }} {...{ width, height }} radius={2} {...look}>
       {text === undefined ? null : (
-        <Label at={{ x: width / 2, y: height / 2 }} size={11}>
+        <Label at={{ x: width / 2, y: height / 2 }} size={12}>
           {text}
         </Label>
       )}
@@ -109,7 +109,7 @@ interface Props {
 export function OperationChart({ operation, at, width, height, spanUs }: Props): ReactNode {
   const probe = probeOf(operation);
   const ordinals = [...(operation.steps[0]?.voters.keys() ?? [])];
-  const row = Math.min(30, (height - 92) / Math.max(1, ordinals.length));
+  const row = Math.min(30, (height - 95) / Math.max(1, ordinals.length));
   const quorumY = 22 + ordinals.length * row + 2;
   const unitsPerUs = (width - LEFT) / spanUs;
   return (
@@ -121,11 +121,11 @@ export function OperationChart({ operation, at, width, height, spanUs }: Props):
       </Label>
       {ordinals.map((ordinal) => (
         <g key={ordinal}>
-          {row < 12 && ordinal % 2 === 1 ? null : (
+          {row < 13 && ordinal % 2 === 1 ? null : (
             <Label
               at={{ x: LEFT - 6, y: 22 + (ordinal + 0.5) * row - 1.5 }}
               anchor="end"
-              size={11}
+              size={12}
               tone="neutral"
             >
               {`pod ${ordinal}`}
@@ -143,7 +143,7 @@ export function OperationChart({ operation, at, width, height, spanUs }: Props):
           ))}
         </g>
       ))}
-      <Label at={{ x: LEFT - 6, y: quorumY + 8 }} anchor="end" size={11} isBold>
+      <Label at={{ x: LEFT - 6, y: quorumY + 8 }} anchor="end" size={12} isBold>
         Quorum
       </Label>
       {spansOf(operation, ({ hasQuorum }) => hasQuorum).map((span) => (
@@ -158,7 +158,7 @@ export function OperationChart({ operation, at, width, height, spanUs }: Props):
         />
       ))}
       <TimeAxis left={LEFT} right={width} y={quorumY + 17} fromS={0} toS={spanUs / 1_000_000} />
-      <Verdict operation={operation} y={quorumY + 44} />
+      <Verdict operation={operation} y={quorumY + 47} />
     </g>
   );
 }

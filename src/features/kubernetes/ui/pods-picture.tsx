@@ -1,7 +1,6 @@
 /** The pods now, and below them the latest rollout or drain over time, beside the last one with another safeguard. */
 
 import type { ReactNode } from "react";
-import { Gauge } from "../../../web/picture/gauges.tsx";
 import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
 import { QuorumBar } from "../../../web/picture/quorum-bar.tsx";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
@@ -12,7 +11,7 @@ import { countUpdated } from "./rollout.ts";
 import { Workers } from "./workers.tsx";
 
 const SPAN_MIN_US = 7_000_000;
-const WIDE = { width: 820, height: 400 };
+const WIDE = { width: 820, height: 392 };
 /** Where the progress and the quorum stand in the wide layout. */
 const ASIDE_X = WIDE.width - 254;
 
@@ -49,7 +48,7 @@ function History({ data, isNarrow }: { readonly data: PodsData; readonly isNarro
   const shown = shownOperations(data);
   const area = isNarrow
     ? { x: 2, y: 236, width: 356, height: 284 }
-    : { x: 2, y: 160, width: WIDE.width - 4, height: 236 };
+    : { x: 2, y: 148, width: WIDE.width - 4, height: 240 };
   if (shown.length === 0) {
     const x = area.width / 2;
     return (
@@ -78,7 +77,6 @@ function History({ data, isNarrow }: { readonly data: PodsData; readonly isNarro
 }
 
 function Scene({ data, toggleDrain, isNarrow }: Pick<Props, "data" | "toggleDrain"> & Canvas): ReactNode {
-  const share = data.revision === 1 ? 0 : data.isRollingOut ? countUpdated(data) / data.replicas : 1;
   const text = isNarrow ? { x: 2, y: 10 } : { x: ASIDE_X, y: 14 };
   return (
     <>
@@ -90,13 +88,8 @@ function Scene({ data, toggleDrain, isNarrow }: Pick<Props, "data" | "toggleDrai
       <Label at={text} anchor="start" isBold>
         {progressText(data)}
       </Label>
-      <Gauge
-        at={isNarrow ? { x: 240, y: 5 } : { x: ASIDE_X, y: 30 }}
-        width={isNarrow ? 118 : 252}
-        share={share}
-      />
       <QuorumBar
-        at={isNarrow ? { x: 2, y: 166 } : { x: ASIDE_X, y: 70 }}
+        at={isNarrow ? { x: 2, y: 166 } : { x: ASIDE_X, y: 50 }}
         width={isNarrow ? 356 : 252}
         {...data.voters}
       />

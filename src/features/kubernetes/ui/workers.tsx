@@ -56,7 +56,7 @@ function PodShape({
       </Label>
       <Label
         at={{ x: centre, y: 35 }}
-        size={width < 80 ? 11 : 12}
+        size={isTerse ? 11 : 12}
         tone={note === "new" ? "accent" : undefined}
         isBold={note === "new"}
       >
@@ -124,7 +124,7 @@ export function Workers({ data, at, width, isNarrow, toggleDrain }: Props): Reac
             tone={isCordoned || worker === null ? "warning" : "quiet"}
             fill={isCordoned || worker === null ? "dashed" : "tint"}
           >
-            <Label at={{ x: boxWidth / 2, y: 12 }} size={11}>
+            <Label at={{ x: boxWidth / 2, y: 12 }} size={isTerse ? 11 : 12}>
               {workerTitle(worker, isCordoned, isTerse)}
             </Label>
             {own.map((pod, place) => (

@@ -118,8 +118,9 @@ export function PageComponent(page: PageProps<"regions">): ReactNode {
   const invoke = (): void => act({ kind: "request_on_demand_tasks", target: "network", count: 3 });
   return (
     <Page label="Regions">
-      <PageTopic of={topicOf} page={page} controls={<Placements data={data} />} />
+      <PageTopic of={topicOf} page={page} />
       <Details title="Latency, availability and cost">
+        <Placements data={data} />
         <StatCards label="This placement" stats={statsOf(data)} />
         <ComparisonCard data={data} parameters={parameters} />
         <Grid>

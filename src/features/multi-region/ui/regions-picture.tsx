@@ -33,6 +33,7 @@ const IRELAND = "M846 16L882 10L906 34L894 60L900 100L862 120L818 128L806 108L83
 
 /** With more regions, only the links of the leader's region are drawn. */
 const ALL_LINKS_MAX = 3;
+const WIDE = { width: 960, height: 394 };
 const LABEL = { width: 58, height: 20 };
 
 interface Arc {
@@ -110,7 +111,7 @@ function Client({ data, box }: { readonly data: RegionsData; readonly box: Rect 
         <Label at={{ x, y: 14 }} size={14} isBold>
           Client
         </Label>
-        <Label at={{ x, y: 31 }} size={11} tone="neutral">
+        <Label at={{ x, y: 31 }} size={12} tone="neutral">
           {`near ${shortened(placeName(data.clientRegion), 12)}`}
         </Label>
         <Label at={{ x, y: 48 }} size={12} isBold tone={isFailing ? "bad" : "accent"}>
@@ -131,7 +132,7 @@ function Scene({ data, toggle, isNarrow, width }: Pick<Props, "data" | "toggle">
   const map = layOutMap(domainsIn(data.nodes, "region"), area, isNarrow);
   const strip = isNarrow
     ? { x: 4, y: 356, width: 352, height: 84 }
-    : { x: 330, y: 312, width: 626, height: 86 };
+    : { x: 330, y: 306, width: 626, height: 86 };
   const { reached, voters } = data.quorum;
   const hasNoSpare = reached < voters && reached === Math.floor(voters / 2) + 1;
   return (
@@ -147,9 +148,9 @@ function Scene({ data, toggle, isNarrow, width }: Pick<Props, "data" | "toggle">
         <RegionShape key={one.region.name} {...one} toggle={toggle} />
       ))}
       <Client data={data} box={map.client} />
-      <QuorumBar at={{ x: 4, y: isNarrow ? 286 : 312 }} width={isNarrow ? 352 : 270} {...data.quorum} />
+      <QuorumBar at={{ x: 4, y: isNarrow ? 286 : 306 }} width={isNarrow ? 352 : 270} {...data.quorum} />
       {isNarrow || !hasNoSpare ? null : (
-        <Label at={{ x: 4, y: 388 }} anchor="start" size={12} tone="warning" isBold>
+        <Label at={{ x: 4, y: 382 }} anchor="start" size={12} tone="warning" isBold>
           Each commit waits for the farthest one.
         </Label>
       )}
@@ -173,7 +174,7 @@ function describe({ nodes, quorum, entry }: RegionsData): string {
 
 export function RegionsPicture({ data, toggle, ...clock }: Props): ReactNode {
   return (
-    <Picture label="Map of the regions" description={describe(data)} legend={LEGEND} {...clock}>
+    <Picture wide={WIDE} label="Map of the regions" description={describe(data)} legend={LEGEND} {...clock}>
       {(canvas) => <Scene {...{ data, toggle }} {...canvas} />}
     </Picture>
   );
