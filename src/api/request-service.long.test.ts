@@ -145,6 +145,16 @@ test.each([
     ["at 7 s: suspend n2:backend for 3 s"],
     /^You resumed backend\. Earlier, at 7 s, you suspended backend\./,
   ],
+  [
+    "a surge names the nodes that it has reached, and not the capacity of all",
+    ["at 4 s: cut off n4, n5", "at 9 s: configure app.traffic = 5"],
+    /^Traffic went to 5 times the normal rate on 3 nodes\. The agents/,
+  ],
+  [
+    "a setting that may have done harm is named",
+    ["at 10.4 s: crash n3", "at 10.6 s: configure app.workers = 64"],
+    /during the outage of n3(,| and) the change of “Workers”/,
+  ],
 ])("%s", async (_what, plan, text) => {
   const { run, goTo } = await open(loadCode(example("request-service.ts")), plan);
   goTo(15);

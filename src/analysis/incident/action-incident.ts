@@ -9,6 +9,7 @@ import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 import { describeCause } from "./action-words.ts";
 import { readDecision } from "./decisions.ts";
+import { KILLS } from "./faults.ts";
 import { endUsOf } from "./harm.ts";
 import { type FollowedAction, findStanding, type History, suspectedActions } from "./history.ts";
 import { harmEndUsOf, readImpact } from "./impact.ts";
@@ -43,7 +44,10 @@ export function readActionIncident(whole: History, action: FollowedAction): Inci
     ({ kind }) => kind !== "tuning_off" || cluster.responses.length === 0,
   );
   const responses = completeResponses(run, action, [...cluster.responses, ...tuned], retunes);
-  const before = actions.slice(0, actions.indexOf(action));
+  // The kill of a hung process ends the hang.
+  const before = actions
+    .slice(0, actions.indexOf(action))
+    .filter((one) => !KILLS.test(note.record.action.kind) || one.note.pid !== note.pid);
   const facts = {
     ...{ id: `input ${note.number}`, atUs, cause, nodes, responses, earlier: [], remaining: [] },
     // A cure has ended its fault, and a second step of a surge has replaced the first.
@@ -94,7 +98,8 @@ function followTuning(
   if (sinceUs === Infinity) return { responses: [], phase: null };
   return followAgents(run, proposals, {
     sinceUs,
-    untilUs: next?.record.atUs ?? Infinity,
+    // The search never rests, so a proposal after the score has recovered is routine.
+    untilUs: Math.min(next?.record.atUs ?? Infinity, action.dip?.recovered?.atUs ?? Infinity),
     harmEndUs,
     retunes,
   });

@@ -23,19 +23,23 @@ const MISBEHAVIOURS: Readonly<Record<string, string>> = {
 
 /** `sent` is the clients' rate before the action. */
 export function describeCause(run: Run, fault: Fault, sent: number): ActionCause {
-  const { note, role, lostNodes, endedUs } = fault;
+  const { note, role, nodes, lostNodes, endedUs } = fault;
   const { action } = note.record;
   const spec = observedSpec(run.world, action);
+  const opening = spec?.opening?.(action, run.world.parameters, sent).text;
+  // The clients of a user's service run on the nodes, and only those that the setting reaches change their rate.
+  const reached = [...nodes.keys()].filter((node) => nodes[node] === "up");
+  const where =
+    action.kind === "set_config" && reached.length > 0 && reached.length < nodes.length
+      ? ` on ${nodesText(reached)}`
+      : "";
   return {
     kind: "action",
     input: note.number,
     action,
     role,
     retunes: spec?.retunes ?? null,
-    text:
-      spec?.opening?.(action, run.world.parameters, sent).text ??
-      faultText(run, fault) ??
-      declaredText(run, note),
+    text: opening ? opening + where : (faultText(run, fault) ?? declaredText(run, note)),
     noun: nounOf(run, fault),
     endedUs: role === "fault" && endedUs !== Infinity ? endedUs : null,
     agentsLost: [...note.placed.values()].filter((node) => lostNodes.includes(node ?? -1)).length,
@@ -125,7 +129,8 @@ export function nounOf({ world }: Run, { note, role, lostNodes }: Fault): string
   if (HANGS.test(kind)) return `the hang of ${processOf(note)}`;
   if (kind === "restart_node" || kind === "resume_node") return `the return of ${target}`;
   if (kind === "force") return "the forced value";
-  if (kind === "set_config") return "the change of a setting";
+  if (action.kind === "set_config")
+    return `the change of ${variableNames(world.scenario).setting(String(action.path))}`;
   if (kind === "propose") return "the trial of the proposal";
   return `the ${role === "fault" ? "fault" : "action"} “${spec?.title ?? kind}”`;
 }

@@ -60,9 +60,10 @@ function isTooLittle({ cause }: Incident, { capacityBefore, isBeyondCapacity }: 
 function problemCard(incident: Incident, hasResult: boolean): IncidentCard {
   const { cause, impact, dip, status, earlier } = incident;
   const others = othersSentence(incident, hasResult);
-  const symptom = impact?.failed ? "Requests began to fail" : "Answers became slow";
   const capacity =
     impact?.capacityBefore != null &&
+    // The sum includes the nodes that a service's new traffic does not reach.
+    !(cause.kind === "action" && cause.action.kind === "set_config" && incident.nodes.includes("cut_off")) &&
     `The cluster could answer ${isTooLittle(incident, impact) ? "only " : ""}${formatCount(impact.capacityBefore)} requests a second.`;
   switch (cause.kind) {
     case "action": {
@@ -105,9 +106,15 @@ function problemCard(incident: Incident, hasResult: boolean): IncidentCard {
           : `Some agents wanted ${inLowerCase(cause.interest)}.`,
       ]);
     case "suspects":
-      return card("problem", [`${symptom} during ${nounsText(impact?.suspects)}.`]);
+      return card("problem", [
+        `${impact?.failed ? "Requests failed" : "Answers were slow"} during ${nounsText(impact?.suspects)}.`,
+      ]);
     case "unknown":
-      return card("problem", [`${symptom}.`, "The cause is unknown.", others]);
+      return card("problem", [
+        impact?.failed ? "Requests began to fail." : "Answers became slow.",
+        "The cause is unknown.",
+        others,
+      ]);
   }
 }
 
@@ -118,8 +125,14 @@ function standsFor(own: Response, earlier: Response): boolean {
   return own.kind === earlier.kind && (own.atUs === earlier.atUs || own.kind === "trials");
 }
 
+function trainingSentence({ dip, responses, cause }: Incident): string | undefined {
+  return dip?.fell && (responses.length === 0 || (cause.kind === "action" && cause.retunes === "training"))
+    ? (dip.reason ?? `The models ${dip.recovered ? "were" : "are being"} retrained on the new data.`)
+    : undefined;
+}
+
 function responseCard(incident: Incident): IncidentCard {
-  const { responses, dip, cause, earlier } = incident;
+  const { responses, earlier } = incident;
   const isRepaired = responses.some(({ kind }) => /^(election|failover|restart|no_majority)$/.test(kind));
   const hasDecision = responses.some(({ kind }) => kind === "decision");
   // Where several things happened, the decision matters more than the trials before it.
@@ -128,14 +141,14 @@ function responseCard(incident: Incident): IncidentCard {
     ...incident,
     responses: responses.filter(({ kind }) => !(omitsTrials && kind === "trials")),
   };
-  const training =
-    dip?.fell && (responses.length === 0 || (cause.kind === "action" && cause.retunes === "training"))
-      ? [dip.reason ?? `The models ${dip.recovered ? "were" : "are being"} retrained on the new data.`]
-      : [];
-  const toEarlier = earlier.flatMap((record) =>
-    record.responses.flatMap((one) =>
-      responses.some((own) => standsFor(own, one)) ? [] : (sentenceBesideOthers(one, record) ?? []),
-    ),
+  const training = [trainingSentence(incident) ?? []].flat();
+  // A training setting of an earlier record would read as the response to this problem.
+  const toEarlier = earlier.flatMap(
+    (record) =>
+      (record.dip?.reason || training.length > 0 ? undefined : trainingSentence(record)) ??
+      record.responses.flatMap((one) =>
+        responses.some((own) => standsFor(own, one)) ? [] : (sentenceBesideOthers(one, record) ?? []),
+      ),
   );
   const whole = [...training, ...told.responses.flatMap((one) => responseSentences(one, told))];
   if (whole.length + toEarlier.length === 0) return card("neutral", [idleSentence(incident)]);

@@ -10,7 +10,7 @@ import { nounOf, standingWords } from "./action-words.ts";
 import { followCluster } from "./cluster-responses.ts";
 import { readTimedProposals, type TimedProposal } from "./decisions.ts";
 import { type Fault, readFaults } from "./faults.ts";
-import type { Clients } from "./harm.ts";
+import { type Clients, endUsOf } from "./harm.ts";
 import { type Cause, findResponse, type StandingFault, type Suspect } from "./incident.ts";
 import { explainHarm } from "./measured-causes.ts";
 import { type NodeObservation, type NodeStates, readNodeHistory } from "./node-history.ts";
@@ -42,6 +42,9 @@ export interface FollowedAction extends Fault, Awaited {
   /** False once a long run has dropped the samples of its time. Its cost is then unknown. */
   readonly isSampled: boolean;
 }
+
+/** Below this share of the earlier capacity, the agents' training may have taken the processors. */
+const CAPACITY_LEFT = 0.75;
 
 /** Several views read it in each frame. */
 const newest = new WeakMap<Run, { readonly state: readonly unknown[]; readonly history: History }>();
@@ -166,7 +169,15 @@ export function explainPeriod(
   };
   const { cause, suspects } = explainHarm(run, period, clients?.seconds ?? [], known);
   const ofActions = actions.map((one) => ({ noun: nounOf(run, one), input: one.note.number }));
-  return { cause, suspects: [...ofActions, ...suspects] };
+  const isRetraining = history.actions.some(({ atUs, dip }) => {
+    if (!dip?.fell || atUs >= period.toUs || (dip.recovered?.atUs ?? Infinity) <= period.fromUs) return false;
+    const before = clients?.seconds.findLast((one) => endUsOf(one) <= atUs)?.agreedCapacity ?? 0;
+    return period.seconds.some(({ agreedCapacity }) => (agreedCapacity ?? before) < CAPACITY_LEFT * before);
+  });
+  return {
+    cause,
+    suspects: [...ofActions, ...(isRetraining ? [{ noun: "the retraining" }] : []), ...suspects],
+  };
 }
 
 /** The faults that these actions have left standing at a time. `nodes` are the states at that time. */

@@ -35,6 +35,15 @@ function changesUsOf({ proposals }: History): readonly number[] {
     .sort((a, b) => a - b);
 }
 
+/** The part of a period that can have caused its failed requests. Where some failures are normal, its cost includes the late answers. */
+export function untilLastFailure(
+  { clients }: History,
+  period: Period<FollowedAction>,
+): Period<FollowedAction> {
+  const last = period.seconds.findLast(({ failed }) => failed > 0);
+  return last && !clients?.errorBudget ? { ...period, toUs: endUsOf(last) } : period;
+}
+
 function suspectsOf(
   history: History,
   periods: ImpactSpan["counted"],
@@ -42,9 +51,11 @@ function suspectsOf(
   const failing = periods.filter(({ seconds }) => seconds.some(({ failed }) => failed > 0));
   const listOf = (some: typeof periods): readonly Suspect[] =>
     some.flatMap((one) => explainPeriod(history, one).suspects);
-  const suspects = listOf(failing.length > 0 ? failing : periods);
-  const others = failing.length > 0 ? listOf(periods.filter((one) => !failing.includes(one))) : [];
-  return { suspects, lateSuspects: others.filter(({ noun }) => !suspects.some((one) => one.noun === noun)) };
+  const suspects = listOf(
+    failing.length > 0 ? failing.map((one) => untilLastFailure(history, one)) : periods,
+  );
+  const lateSuspects = listOf(periods).filter(({ noun }) => !suspects.some((one) => one.noun === noun));
+  return { suspects, lateSuspects };
 }
 
 function isRenewed(history: History, [first]: ImpactSpan["counted"]): boolean {

@@ -110,11 +110,11 @@ export interface Impact {
   readonly late: number | null;
   /** The seconds in which a request failed or the latency objective was missed. */
   readonly harmedSeconds: number;
-  /** Everything that stood during those periods and can affect clients. If requests failed, it is of the periods in which they did. */
+  /** Everything that stood during those periods and can affect clients. If requests failed, it is of the periods in which they did, up to the last failure. */
   readonly suspects: readonly Suspect[];
   /** Whether requests had already failed in an earlier period of one of its suspects. */
   readonly isRenewed: boolean;
-  /** What stood only during its other periods, in which answers were just late. */
+  /** What stood only at other times, when answers were just late. */
   readonly lateSuspects: readonly Suspect[];
   /** Present if clients were harmed meanwhile in a period that it does not count. */
   readonly otherHarm?: {

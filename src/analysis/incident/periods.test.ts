@@ -22,7 +22,7 @@ function clientsWith(...counts: readonly (number | "late" | "full")[]) {
 }
 
 const action = (name: string, atS: number, more = {}) => ({
-  ...{ name, atUs: atS * 1e6, doneUs: atS * 1e6, affectsClients: true, isSurge: false },
+  ...{ name, atUs: atS * 1e6, doneUs: atS * 1e6, endedUs: Infinity, affectsClients: true, isSurge: false },
   ...more,
 });
 const surge = (atS: number) => action("surge", atS, { isSurge: true });
@@ -95,6 +95,18 @@ test("a blip is no incident of its own", () => {
     3e6,
     2e6,
   ]);
+});
+
+const loss = action("loss", 0, { watchedUntilUs: Infinity });
+
+test.each([
+  ["is told as the first harm of a surge", [0, 0, "late", 0, "late"], surge(0), [3e6, undefined]],
+  ["is not told after the surge has its cost", [50, 0, "late"], surge(0), [1e6, undefined]],
+  ["is not told after the surge has ended", [0, 0, "late"], { ...surge(0), endedUs: 1e6 }, [undefined]],
+  ["is told if a request fails under packet loss", [50, 0, 1, 0, "late"], loss, [1e6, 3e6, undefined]],
+  ["is not told after a crash has been repaired", [0, 0, 1], crash(0, 1), [undefined]],
+])("a blip %s", (_name, counts, fault, expected) => {
+  expect(divide(counts, [fault]).periods.map(({ notableUs }) => notableUs)).toEqual(expected);
 });
 
 test("one second whose answers are mostly late is an incident, although nothing failed", () => {

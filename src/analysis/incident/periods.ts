@@ -16,6 +16,8 @@ export interface Awaited {
   /** When the cluster had finished its response. It is infinite while that is awaited. */
   readonly doneUs: number;
   readonly affectsClients: boolean;
+  /** It is infinite while the fault stands. */
+  readonly endedUs: number;
   /** Harm that shows when a fault ends belongs to that fault, and not to its cure. */
   readonly isCure: boolean;
   /** A surge waits for the end of any harm, and has the first claim to a period. */
@@ -29,6 +31,8 @@ export interface Period<A> extends Harm {
   readonly open: readonly A[];
   /** The one of them whose record counts it. Without one, it is an incident of its own or too small to tell. */
   readonly owner: A | undefined;
+  /** When it became worth telling. Undefined while it is too small. */
+  readonly notableUs?: number | undefined;
 }
 
 export interface Division<A> {
@@ -43,6 +47,7 @@ interface Growing<A> {
   seconds: TrafficSecond[];
   open: readonly A[];
   owner: A | undefined;
+  notableUs?: number | undefined;
 }
 
 /** Harm that is still too small to tell continues its period if it returns within this time. */
@@ -68,13 +73,15 @@ export function divideHarm<A extends Awaited>(
     for (let one = actions[next]; one !== undefined && one.atUs < endUs; one = actions[++next])
       open = [...open, one];
     const isBad = isHarmed(clients, second);
-    if (isBad)
-      addSecond(
+    if (isBad) {
+      const period = addSecond(
         periods,
         second,
         open.filter((one) => one.affectsClients),
-        clients.errorBudget,
       );
+      const isNews = actions.some((one) => isNewsAbout(one, second, periods, clients));
+      period.notableUs ??= isNews ? endUs : notableSinceUs(period, clients.errorBudget);
+    }
     open = open.filter((action) => {
       const { atUs, affectsClients, isSurge, watchedUntilUs = 0 } = action;
       const isOwnHarm = isBad && (isSurge || periods.at(-1)?.owner === action);
@@ -91,20 +98,37 @@ export function divideHarm<A extends Awaited>(
   return { periods, settledUs };
 }
 
+/**
+ * Whether a harmed second is worth telling however small, because the cards of a standing fault would deny it: the first harm
+ * during a surge, and a failure during a fault that the cluster does not repair.
+ */
+function isNewsAbout<A extends Awaited>(
+  { atUs, endedUs, isSurge, watchedUntilUs }: A,
+  second: TrafficSecond,
+  periods: readonly Growing<A>[],
+  { errorBudget }: Clients,
+): boolean {
+  if (atUs >= endUsOf(second) || endedUs < endUsOf(second)) return false;
+  return isSurge
+    ? !periods.some(({ toUs, owner, notableUs }) => toUs > atUs && (owner ?? notableUs))
+    : watchedUntilUs !== undefined && second.failed > 0 && !errorBudget;
+}
+
 function addSecond<A extends Awaited>(
   periods: Growing<A>[],
   second: TrafficSecond,
   open: readonly A[],
-  errorBudget: number | undefined,
-): void {
+): Growing<A> {
   const [last, toUs] = [periods.at(-1), endUsOf(second)];
   const fromUs = toUs - SECOND_US;
   const owner = open.find(({ isSurge }) => isSurge) ?? open.findLast(({ isCure }) => !isCure) ?? open.at(-1);
-  const isUntold = last !== undefined && !last.owner && notableSinceUs(last, errorBudget) === undefined;
+  const isUntold = last !== undefined && !last.owner && last.notableUs === undefined;
   // A few late answers just before an action are not that action's cost.
   const continues = isUntold ? !owner && fromUs - last.toUs <= RELAPSE_US : last?.toUs === fromUs;
-  if (last !== undefined && continues) {
-    last.toUs = toUs;
-    last.seconds.push(second);
-  } else periods.push({ fromUs, toUs, seconds: [second], open, owner });
+  const period: Growing<A> =
+    last !== undefined && continues ? last : { fromUs, toUs, seconds: [], open, owner };
+  if (period !== last) periods.push(period);
+  period.toUs = toUs;
+  period.seconds.push(second);
+  return period;
 }

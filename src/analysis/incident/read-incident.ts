@@ -13,7 +13,7 @@ import { isBackground } from "../tuning/in-play.ts";
 import { missedAt } from "../tuning/returns.ts";
 import { findEnded, readActionIncident } from "./action-incident.ts";
 import { changesOf, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
-import { isMostlyLate, isOver, MEASURED_AFTER_US, notableSinceUs } from "./harm.ts";
+import { isMostlyLate, isOver, MEASURED_AFTER_US } from "./harm.ts";
 import {
   explainPeriod,
   type FollowedAction,
@@ -22,7 +22,7 @@ import {
   type History,
   readHistory,
 } from "./history.ts";
-import { harmEndUsOf, readImpact } from "./impact.ts";
+import { harmEndUsOf, readImpact, untilLastFailure } from "./impact.ts";
 import {
   type Cause,
   type Change,
@@ -149,7 +149,7 @@ function chooseInTurn(candidates: readonly Candidate[], nowUs: number): Candidat
 
 function unpromptedHarms(history: History): readonly (Candidate & { readonly fromUs: number })[] {
   return history.periods.flatMap((harm) => {
-    const dueUs = harm.owner ? undefined : notableSinceUs(harm, history.clients?.errorBudget);
+    const dueUs = harm.owner ? undefined : harm.notableUs;
     if (dueUs === undefined) return [];
     const isUrgent = harm.seconds.some((second) => second.failed > 0 || isMostlyLate(second));
     const [fromUs, finalUs] = [harm.fromUs, harm.toUs + SECOND_US];
@@ -161,7 +161,7 @@ function readHarm(history: History, harm: Period<FollowedAction>): Incident {
   const { run, actions, proposals, observations } = history;
   const [atUs, harmEndUs = Infinity] = [harm.fromUs, harmEndUsOf(history, [harm])];
   const settledUs = harmEndUs + SECOND_US;
-  const { cause: measured, suspects } = explainPeriod(history, harm);
+  const { cause: measured, suspects } = explainPeriod(history, untilLastFailure(history, harm));
   const retunes = measured.kind === "load" ? "live" : null;
   const { responses, phase, changedUs } = followAgents(run, proposals, {
     sinceUs: atUs,
@@ -204,9 +204,7 @@ function readHarm(history: History, harm: Period<FollowedAction>): Incident {
 
 /** The agents' changes and rollbacks, except those that an incident tells as its response. */
 function changes(history: History): readonly Candidate[] {
-  const told = history.periods.filter(
-    (harm) => notableSinceUs(harm, history.clients?.errorBudget) !== undefined,
-  );
+  const told = history.periods.filter(({ notableUs }) => notableUs !== undefined);
   const candidate = (atUs: number | undefined, read: (atUs: number) => Incident): Candidate | [] => {
     if (atUs === undefined || told.some(({ fromUs, toUs }) => atUs >= fromUs && atUs <= toUs)) return [];
     const dueUs = Math.ceil((atUs + MEASURED_AFTER_US) / SECOND_US) * SECOND_US + 1;

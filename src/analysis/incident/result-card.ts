@@ -288,7 +288,7 @@ function isFixedByAgents(incident: Incident): boolean {
 }
 
 function endSentences(incident: Incident, isBesideHarm: boolean): Sentences {
-  const { atUs, endUs, repairedUs, impact, dip, responses, cause } = incident;
+  const { atUs, endUs, repairedUs, impact, dip, responses, cause, earlier } = incident;
   if (dip?.recovered && dip.recovered.atUs === endUs) return [recoverySentence(incident)];
   // Beside harm that another record counts, "Fixed" would read as the end of that harm.
   const rolledBackUs = findResponse(incident, "rollback")?.atUs;
@@ -313,6 +313,9 @@ function endSentences(incident: Incident, isBesideHarm: boolean): Sentences {
     !findResponse(incident, "failover");
   if (isBesideHarm || impact?.otherHarm || stayedFrozen) return [repairSentence(incident)];
   const isRestart = !impact?.harmedSeconds && responses.length === 1 && findResponse(incident, "restart");
+  // "Recovered" would also cover the repairs of an earlier fault, which take longer.
+  if (!isRestart && earlier.some((one) => awaitsRepair(one) || (one.repairedUs ?? 0) > repairedUs))
+    return [repairSentence(incident)];
   return [`${isRestart ? "Back at work" : "Recovered"} in ${formatRoundedDuration(repairedUs - atUs)}.`];
 }
 

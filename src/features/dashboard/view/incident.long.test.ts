@@ -239,3 +239,60 @@ test("a restart beside earlier failures does not say that none failed", () => {
     /^2 agents ran on n3 again after 1\.2 s\. \d+ requests/,
   );
 });
+
+/** The cards at the end of a plan on the landing preset. */
+function cardsAfter(plan: readonly string[], untilS: number, seed: number) {
+  const inputs = scriptOf(plan.join("\n"), ALL_ACTIONS.specs);
+  const run = new Run({ ...optionsFor("platform", seed, DEFAULT_SCENARIO.preset), checks: false, inputs });
+  run.advance(untilS * 1e6, Number.POSITIVE_INFINITY);
+  return incidentCards(readIncident(run)).map(cardText);
+}
+
+test("a cure does not announce a recovery while the agents of a crashed node are still down", () => {
+  const plan = [
+    "at 10.400001 s: cut off n4, n5",
+    "at 15.700001 s: crash n2",
+    "at 27.300001 s: heal every link",
+  ];
+  const [, response, result] = cardsAfter(plan, 29.5, 58);
+  expect(response).toContain("5 agents can restart elsewhere");
+  expect(result).toMatch(/^1 agent ran on n4 again after 843 ms\./);
+});
+
+test("retraining that takes the capacity of three nodes is named, and its settings answer no rise in traffic", () => {
+  const plan = [
+    "at 8.300001 s: crash n4",
+    "at 14.400001 s: crash n2",
+    "at 21.700001 s: change the handwriting",
+  ];
+  const [, response, result] = cardsAfter(plan, 30, 271);
+  expect(response).toBe("The models are being retrained on the new data.");
+  expect(result).toContain("the outage of n2, the retraining and the rise in traffic.");
+});
+
+test("a trial that began after the last failure is named only for the late answers", () => {
+  const plan = [
+    "at 7.400001 s: generate 1000 inference requests per second",
+    "at 18.800001 s: force inference_batch_size = 1",
+    "at 24.300001 s: kill n1:agent_01",
+  ];
+  const [problem, , result] = cardsAfter(plan, 40, 1234);
+  expect(problem).toBe("Requests failed during the surge.");
+  expect(result).toMatch(
+    /1 more request failed\. Answers were also late during a trial of a batch size of 23\.$/,
+  );
+});
+
+test("a training setting that is proposed after the accuracy has recovered is no response", () => {
+  const plan = [
+    "at 6.600001 s: change the handwriting",
+    "at 9.400001 s: make agent_01 forging",
+    "at 17.900001 s: restore the handwriting",
+  ];
+  expect(cardsAfter(plan, 27, 8)[1]).toBe("The models were retrained on the new data.");
+});
+
+test("the kill of a hung service does not say that the hang went on", () => {
+  const plan = ["at 4 s: hang n1:config_server", "at 5 s: kill n1:config_server"];
+  expect(cardsAfter(plan, 7, 4)[0]).toBe("config_server was killed.");
+});
