@@ -1,4 +1,4 @@
-/** The words for an action: the sentence of the first card, and the names that it has in other incidents. */
+/** Describes an action in words: the sentence on its incident's first card, and the phrases by which other incidents refer to it. */
 
 import { nodeName } from "../../engine/base/index.ts";
 import { describeInput } from "../narration/action-descriptions.ts";
@@ -21,7 +21,7 @@ const MISBEHAVIOURS: Readonly<Record<string, string>> = {
   correct: "became honest again",
 };
 
-/** `sent` is the clients' rate before the action. */
+/** Describes the action as the cause of an incident. `sent` is the clients' request rate before the action. */
 export function describeCause(run: Run, fault: Fault, sent: number): ActionCause {
   const { note, role, nodes, lostNodes, endedUs } = fault;
   const { action } = note.record;
@@ -115,7 +115,7 @@ function declaredText({ world }: Run, note: InputNote): string {
   });
 }
 
-/** It completes "during …". */
+/** The action as a noun phrase that completes "during …", such as "the outage of n2". */
 export function nounOf({ world }: Run, { note, role, lostNodes }: Fault): string {
   const { action } = note.record;
   const { kind, target } = action;
@@ -135,7 +135,10 @@ export function nounOf({ world }: Run, { note, role, lostNodes }: Fault): string
   return `the ${role === "fault" ? "fault" : "action"} “${spec?.title ?? kind}”`;
 }
 
-/** Undefined for a fault that the state of its nodes tells, either in `nodes` or now. */
+/**
+ * The clauses that say a fault was, or still is, in effect. Undefined if the state of its nodes already says so, either in `nodes`
+ * or now.
+ */
 export function standingWords(
   { world }: Run,
   { note, lostNodes, after }: Fault,

@@ -1,6 +1,6 @@
 /**
- * What each action broke, and until when. A fault stands until the state shows that it is over: its nodes are back, its process
- * runs, or the traffic has fallen.
+ * Finds what each action broke, and until when. A fault "stands" (is in effect) until the state shows that it is over: its nodes
+ * are back, its process runs, or the traffic has fallen.
  */
 
 import { nodeName } from "../../engine/base/index.ts";
@@ -14,19 +14,19 @@ import type { Run } from "../run/run.ts";
 import type { ActionCause } from "./incident.ts";
 import type { NodeHistory, NodeObservation, NodeStates } from "./node-history.ts";
 
-/** An action with what it broke. A cure or a command has one too, which never stands. */
+/** An action with what it broke. A cure (an action that ends a fault) or a command also gets this record, but never stands. */
 export interface Fault extends ActionEffects {
   readonly role: ActionCause["role"];
-  /** The kept events since the action, whatever was done later. */
+  /** The events that the run has kept since the action, including those after later actions. */
   readonly events: readonly DomainEvent[];
   /** The later actions, oldest first. */
   readonly later: readonly InputNote[];
-  /** The observations since the action. The first shows the nodes as it has left them. */
+  /** The nodes' states since the action. The first observation shows them as the action left them. */
   readonly after: readonly NodeObservation[];
   readonly nodes: NodeStates;
   /** The nodes that it crashed, froze, cut off or made stop. */
   readonly lostNodes: readonly number[];
-  /** It is infinite while the fault stands, and the action's own time if that leaves nothing standing. */
+  /** When the fault ended. It is infinite while the fault stands, and the action's own time if the action has no lasting effect. */
   readonly endedUs: number;
   readonly affectsClients: boolean;
 }
@@ -38,7 +38,7 @@ export const HANGS = /^(hang|suspend)_process$/;
 const VOTING_ACTIONS = /^(set_(agent|coordinator)_behaviour|freeze|release|class_tally)$/;
 const AGENT_ACTIONS = /^(add|start|stop|suspend|resume|retire|migrate)_agent$/;
 
-/** One for each of the run's `actionEffects`. */
+/** Returns one `Fault` for each of the run's `actionEffects`. */
 export function readFaults(run: Run, { observations, placesAfter }: NodeHistory): readonly Fault[] {
   const notes = run.actionEffects.map(({ note }) => note);
   const faults: Fault[] = [];
@@ -67,7 +67,7 @@ function roleIn({ world }: Run, { record: { action } }: InputNote): ActionCause[
   return opening ? (opening.lasting ? "fault" : "cure") : roleOf(action, world.actions);
 }
 
-/** Agents train and vote, and are not on a request's path. Any action that is not known to stay off that path may be on it. */
+/** Whether the action may affect requests. It may, unless it is known to concern only the agents, their votes or their training. */
 export function canAffectClients({ world }: Run, { note, dip }: ActionEffects): boolean {
   const { kind, target } = note.record.action;
   const isOfAgent = note.placed.has(note.processLabel ?? "") || AGENT_ACTIONS.test(kind);
@@ -142,7 +142,10 @@ function findEnd(run: Run, fault: Omit<Fault, "endedUs" | "affectsClients">): nu
   );
 }
 
-/** When the lost nodes had left the state that the fault put them in. An action since the observation before has done that. */
+/**
+ * When the lost nodes had recovered from the fault. If an action directly preceded the first observation of that, it is that
+ * action's time.
+ */
 function findReturn({ note, after, later, lostNodes }: Omit<Fault, "endedUs" | "affectsClients">): number {
   const { kind } = note.record.action;
   const absence = kind === "pause_node" ? "paused" : "down";
@@ -155,7 +158,7 @@ function findReturn({ note, after, later, lostNodes }: Omit<Fault, "endedUs" | "
   return later.find(({ record }) => record.atUs === beforeUs)?.record.atUs ?? after[backAt]?.atUs ?? Infinity;
 }
 
-/** A hung or killed process is no fault any more once it has a successor, or has gone down with its node. */
+/** When the fault of a hung or killed process ended: once the process had a successor, or had gone down with its node. */
 function findProcessEnd({ world }: Run, fault: Omit<Fault, "endedUs" | "affectsClients">): number {
   const { note, after } = fault;
   const { action, atUs } = note.record;
@@ -164,7 +167,8 @@ function findProcessEnd({ world }: Run, fault: Omit<Fault, "endedUs" | "affectsC
   const endedUs = Math.min(findRestart(fault)?.atUs ?? Infinity, downUs);
   if (endedUs !== Infinity) return endedUs;
   if (HANGS.test(action.kind)) return findProcess(world, note.pid ?? "") ? Infinity : atUs;
-  // Without an event of its own, a process may have come back with its supervisor. Nobody waits for one without a name.
+  // A process without a restart event may have come back with its supervisor, so its name decides. The fault of an unnamed one ends
+  // at once.
   const name = note.killed?.name ?? (note.placed.has(note.processLabel ?? "") ? note.processLabel : null);
   return name == null || world.nodes[node]?.names.has(name) ? atUs : Infinity;
 }

@@ -1,4 +1,4 @@
-/** What the clients got during an incident, with the capacity of the agreed values before it and after its response. */
+/** Measures an incident's impact: what the clients got during it, and the cluster's capacity before it and after the response. */
 
 import { SECOND_US } from "../../engine/base/index.ts";
 import { endUsOf, isOver, MEASURED_AFTER_US, measureImpact } from "./harm.ts";
@@ -9,15 +9,15 @@ import type { Period } from "./periods.ts";
 export interface ImpactSpan {
   readonly atUs: number;
   readonly settledUs: number;
-  /** The periods that the incident counts. */
+  /** The periods of harm whose cost is attributed to this incident. */
   readonly counted: readonly Period<FollowedAction>[];
-  /** The periods in which it may have had a part, with those that it counts. */
+  /** The periods in which the incident may have had a part, including the `counted` ones. */
   readonly involved: readonly Period<FollowedAction>[];
   /** When a value was changed in response. */
   readonly changedUs?: number | undefined;
 }
 
-/** When the last of the periods ended. It is infinite while that goes on, and undefined without any. */
+/** When the last of the periods ended; infinite while it goes on, and undefined if there are no periods. */
 export function harmEndUsOf(
   { clients }: History,
   periods: readonly Period<FollowedAction>[],
@@ -88,7 +88,7 @@ export function readImpact(history: History, span: ImpactSpan): Impact | null {
   const harmEndUs = harmEndUsOf(history, involved) ?? Infinity;
   return {
     ...measureImpact(clients, { atUs, settledUs, harms: counted, changed }),
-    // A training setting has no part in the capacity, which a live one may have changed meanwhile.
+    // The capacity afterwards is reported only for a change of a live variable. A training setting has no effect on it.
     ...(!changesUs.includes(changedUs) && { capacityAfter: null }),
     ...suspectsOf(history, counted),
     isRenewed: isRenewed(history, counted),

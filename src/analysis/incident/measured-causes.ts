@@ -1,4 +1,4 @@
-/** The causes of harm that are no actions: a rise of the traffic, and the agents' own trials and changes. */
+/** Finds the causes of harm other than actions: a rise of the traffic, and the agents' own trials and changes. */
 
 import { SECOND_US } from "../../engine/base/index.ts";
 import { sumBy } from "../../engine/numeric/index.ts";
@@ -11,7 +11,7 @@ import type { Cause, Suspect } from "./incident.ts";
 import { settingsText } from "./words.ts";
 
 export interface MeasuredCauses {
-  /** The one that explains the harm's beginning, or `unknown`. */
+  /** The cause that explains the harm's beginning, or `unknown`. */
   readonly cause: Cause;
   readonly suspects: readonly Suspect[];
 }
@@ -25,7 +25,7 @@ const RATE_SECONDS = 3;
 /** A user's service may have long queues, which hide an overload for a while. */
 const BACKLOG_SECONDS = 12;
 
-/** The change of the clients' rate between two times, unless it is small or may be chance. */
+/** The change of the clients' request rate between two times; undefined if it is small, or within the noise of random arrivals. */
 export function findLoadChange(
   seconds: readonly TrafficSecond[],
   fromUs: number,
@@ -41,7 +41,7 @@ export function findLoadChange(
   return isClear ? { kind: "load", fromPerSecond: from, toPerSecond: to } : undefined;
 }
 
-/** The rise of the traffic to near the capacity with which the harm began. */
+/** Finds a rise of the traffic to near the capacity, if the harm began with one. */
 function findOverload({ world }: Run, harm: Harm, seconds: readonly TrafficSecond[]): Cause | undefined {
   const { fromUs } = harm;
   const changeWithin = (spanS: number) =>
@@ -55,9 +55,9 @@ function findOverload({ world }: Run, harm: Harm, seconds: readonly TrafficSecon
 
 interface Known {
   readonly proposals?: readonly TimedProposal[];
-  /** An action had just set the traffic or a value, so a routine trial at that time explains nothing. */
+  /** Whether an action had just set the traffic or a value. A routine trial at that time is then not a suspect. */
   readonly isJustSet?: boolean;
-  /** An action has set the traffic, so its rise is no cause of its own. */
+  /** Whether an action has set the traffic. Its rise is then not a separate cause. */
   readonly isSteady?: boolean;
 }
 
@@ -78,7 +78,8 @@ export function explainHarm(
       proposal.probation === "failed" &&
       overlaps(harm.toUs, activeUs, rolledBackUs),
   );
-  // A trial can delay answers on its few nodes, and still end without the verdict "harmful". Trials at once answer the harm.
+  // A trial can delay answers on its nodes without being judged "harmful". Wide trials (several at once) respond to harm, and are
+  // not suspects.
   const mayBeAnyTrial = !isJustSet && load === undefined && harm.seconds[0]?.failed === 0;
   const trials = readLiveTrials(run).filter(
     ({ verdict, isWide, startedUs, endedUs }) =>

@@ -16,7 +16,7 @@ export interface NodeObservation {
 export interface NodeHistory {
   /** In order of time, up to the present. */
   readonly observations: readonly NodeObservation[];
-  /** For each of the run's `actionEffects`, the place of the first observation after it. */
+  /** For each of the run's `actionEffects`, the index of the first observation after it. */
   readonly placesAfter: readonly number[];
 }
 

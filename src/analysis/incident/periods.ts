@@ -1,8 +1,9 @@
 /**
- * Divides the clients' seconds into periods of harm, and finds when each action's result became final.
+ * Groups the seconds in which clients were harmed (requests failed or were late) into periods, and finds when each action's result
+ * became final.
  *
  * Invariants
- * - Each harmed second is in one period, and one record counts that period.
+ * - Each harmed second is in exactly one period, and its cost is attributed to one incident.
  * - A later second never changes a final result: harm that returns is a new period.
  */
 
@@ -10,34 +11,37 @@ import { SECOND_US } from "../../engine/base/index.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 import { type Clients, endUsOf, type Harm, isHarmed, isOverloaded, notableSinceUs } from "./harm.ts";
 
-/** What the division needs to know of an action. */
+/** What `divideHarm` needs to know of an action. */
 export interface Awaited {
   readonly atUs: number;
-  /** When the cluster had finished its response. It is infinite while that is awaited. */
+  /** When the cluster had finished its response to the action; infinite until then. */
   readonly doneUs: number;
   readonly affectsClients: boolean;
-  /** It is infinite while the fault stands. */
+  /** When the action's fault ended; infinite while it is in effect. */
   readonly endedUs: number;
   /** Harm that shows when a fault ends belongs to that fault, and not to its cure. */
   readonly isCure: boolean;
-  /** A surge waits for the end of any harm, and has the first claim to a period. */
+  /** Whether it is a traffic surge. A surge's result stays open until any harm has ended, and it is the preferred owner of a period. */
   readonly isSurge: boolean;
-  /** For a fault that the cluster does not repair, such as packet loss: the second after its end. Until then it waits for its first harm. */
+  /**
+   * For a fault that the cluster does not repair, such as packet loss: the second after its end. Without harm, its result stays
+   * open until then.
+   */
   readonly watchedUntilUs?: number | undefined;
 }
 
 export interface Period<A> extends Harm {
   /** The actions that can affect clients and whose result was open when it began, oldest first. */
   readonly open: readonly A[];
-  /** The one of them whose record counts it. Without one, it is an incident of its own or too small to tell. */
+  /** The open action to which the period's cost is attributed. Without one, the period is an incident of its own, or too small to report. */
   readonly owner: A | undefined;
-  /** When it became worth telling. Undefined while it is too small. */
+  /** When the period became large enough to report; undefined while it is too small. */
   readonly notableUs?: number | undefined;
 }
 
 export interface Division<A> {
   readonly periods: readonly Period<A>[];
-  /** It lacks the actions whose result is still open. */
+  /** When each action's result became final. Actions whose result is still open are absent. */
   readonly settledUs: ReadonlyMap<A, number>;
 }
 
@@ -50,7 +54,7 @@ interface Growing<A> {
   notableUs?: number | undefined;
 }
 
-/** Harm that is still too small to tell continues its period if it returns within this time. */
+/** A period that is still too small to report is continued if harm returns within this time. */
 const RELAPSE_US = 2 * SECOND_US;
 
 /** The end of the first whole second after an action. Only that can show that the action has done no harm. */
@@ -58,7 +62,7 @@ export function measuredUs(atUs: number): number {
   return (Math.ceil(atUs / SECOND_US) + 1) * SECOND_US;
 }
 
-/** `actions` are in order of time. */
+/** Finds the periods of harm, and when each action's result became final. `actions` must be in order of time. */
 export function divideHarm<A extends Awaited>(
   clients: Clients,
   actions: readonly A[],
@@ -99,8 +103,8 @@ export function divideHarm<A extends Awaited>(
 }
 
 /**
- * Whether a harmed second is worth telling however small, because the cards of a standing fault would deny it: the first harm
- * during a surge, and a failure during a fault that the cluster does not repair.
+ * Whether a harmed second must be reported however small, because an ongoing fault's cards would otherwise claim no harm. That
+ * holds for the first harm during a surge, and for a failure during a fault that the cluster does not repair.
  */
 function isNewsAbout<A extends Awaited>(
   { atUs, endedUs, isSurge, watchedUntilUs }: A,

@@ -8,7 +8,7 @@ import { readDecision, type TimedProposal } from "./decisions.ts";
 import type { Fault } from "./faults.ts";
 import { findOwnProposal, followProposal, type Reaction } from "./tuning-responses.ts";
 
-/** Undefined for any other action. */
+/** Follows such an action to its outcome. Returns undefined for any other action. */
 export function followRequest(
   run: Run,
   proposals: readonly TimedProposal[],
@@ -24,7 +24,7 @@ export function followRequest(
   if (action.kind !== "propose" && action.kind !== "force") return undefined;
   const { status } = statusOf(run, fault.note);
   const own = findOwnProposal(proposals, action, atUs);
-  // A refused request has opened nothing, so the proposal is that of a second press.
+  // A refused request opens no proposal, so the one found may belong to a later, identical request.
   const isOfLaterAction = fault.later.some(
     ({ record }) => status === "refused" && findOwnProposal(proposals, record.action, record.atUs) === own,
   );
@@ -39,7 +39,7 @@ export function followRequest(
   return { responses: isQueued ? [{ kind: "probation", atUs: null, isQueued }] : [], phase: "searching" };
 }
 
-/** The first proposal of the user's that was opened before the next entry, and that no other action has asked for. */
+/** The proposal that a console entry made: the user's first one between this entry and the next action that could make one. */
 function findConsoleProposal(
   proposals: readonly TimedProposal[],
   { note, later }: Fault,
@@ -51,7 +51,10 @@ function findConsoleProposal(
   );
 }
 
-/** A Byzantine agent shows only in a vote. Votes overlap, so its ballot is looked up in the vote that is told. */
+/**
+ * Follows a Byzantine agent to the first vote that is decided during its fault. Votes overlap, so its ballot is looked up in that
+ * same vote.
+ */
 function followLiar(
   run: Run,
   proposals: readonly TimedProposal[],

@@ -1,9 +1,10 @@
 /**
- * The third card of an incident: its end, its cost, and the faults that still stand.
+ * Writes the last of an incident's three cards (cause, response, result): how it ended, its cost, and the faults that are still in
+ * effect.
  *
  * Invariants
- * - A cost stands without a name only if the incident's own cause was its only possible one.
- * - The card is green only while no fault stands and no harm goes on.
+ * - A cost is given without naming its causes only if the incident's own cause was the only possible one.
+ * - The card is green only while no fault is in effect and no harm goes on.
  */
 
 import { listed, percentText, pluralize, SECOND_US } from "../../engine/base/index.ts";
@@ -31,14 +32,15 @@ const CAPACITY_CHANGE_MIN = 0.05;
 const OVERLOAD = "Requests arrive faster than the cluster can answer them.";
 const BY_SEVERITY: readonly Tone[] = ["good", "neutral", "warning", "problem"];
 
-/** `remaining` are the standing faults to name. */
+/** The result card. `remaining` has a clause for each fault that is still in effect, such as "n1 is still down". */
 export function resultCard(incident: Incident, remaining = incident.remaining): IncidentCard {
   const { status, alongside, earlier } = incident;
   const harmed = earlier.filter(countsHarm);
   const own = ownResult(incident, harmed.length > 0);
   const hasVerdict = own[1].some(Boolean);
   const others = harmed.map((record, at) => earlierResult(incident, record, hasVerdict || at > 0));
-  // While the response to a fault is awaited, the other two cards show that this fault stands. Beside another verdict, they do not suffice.
+  // While a response is pending, the other two cards already show this fault. It is repeated only if an earlier incident's harm is
+  // reported too.
   const standing = remaining.filter(
     (clause) => status !== "pending" || harmed.length > 0 || alongside.some(({ is }) => is === clause),
   );
@@ -76,7 +78,7 @@ export function resultCard(incident: Incident, remaining = incident.remaining): 
   );
 }
 
-/** Whether an action has ended the fault of an earlier record. */
+/** Whether this incident's action is the one that ended the fault of `earlier`. */
 export function isCureOf({ atUs, cause }: Incident, earlier: Incident): boolean {
   return (
     cause.kind === "action" &&
@@ -86,16 +88,16 @@ export function isCureOf({ atUs, cause }: Incident, earlier: Incident): boolean 
   );
 }
 
-/** "the surge and the outage of n2". */
+/** Lists the suspected causes: "the surge and the outage of n2". */
 export function nounsText(suspects: readonly Suspect[] = []): string {
   return listed([...new Set(suspects.map(({ noun }) => noun))]);
 }
 
-/** " during the surge and the outage of n2", unless the first card has named the only possible cause. */
+/** The phrase that names a cost's causes, such as " during the surge". It is empty if the first card has named the only possible cause. */
 function duringText(record: Incident, told: Incident): string {
   const nouns = new Set(record.impact?.suspects.map(({ noun }) => noun));
   const { cause } = record;
-  // A cure may count the last harm of its fault, which its own first card does not name.
+  // The last harm of a fault may be attributed to its cure, whose first card does not name that fault.
   const isOwn = cause.kind === "action" ? nouns.has(cause.noun) : cause.kind !== "unknown";
   const isNamed =
     record === told
@@ -107,12 +109,12 @@ function duringText(record: Incident, told: Incident): string {
   return record === told ? "" : ` in the trouble that began at ${Math.round(record.atUs / SECOND_US)} s`;
 }
 
-/** Whether requests pile up, and have harmed nobody yet. */
+/** Whether requests are piling up, although none has been late or failed yet. */
 function isOverloading({ status, impact }: Incident): boolean {
   return status === "pending" && impact !== null && impact.isOverloaded && !impact.otherHarm;
 }
 
-/** `isBesideHarm` says that the cards go on with the harm of an earlier record. */
+/** The verdict on the incident itself. `isBesideHarm`: the card also reports the harm of an earlier incident. */
 function ownResult(incident: Incident, isBesideHarm: boolean): Result {
   const { status, impact, cause, earlier } = incident;
   // "No request failed" would contradict the earlier cost that follows it.
@@ -181,14 +183,14 @@ function harmlessResult(
   if (decision && isOrder) return ["neutral", ["Nothing changed.", costText]];
   if (isBesideHarm) return [tone, []];
   const earlier = failedEarlier > 0 && `${formatCount(failedEarlier)} requests had failed before.`;
-  // That nothing broke does not show that a command has done what it should.
+  // A command's result is neutral, not green: that nothing broke does not show that it did what it should.
   return [
     isOrder && tone === "good" ? "neutral" : tone,
     [costText ?? "Nothing had to be repaired.", earlier],
   ];
 }
 
-/** The harm of an earlier record. After another verdict, only its cost is told, with its causes. */
+/** Reports the harm of an earlier incident. With `isBrief`, a verdict precedes it, so it gives only the cost and its causes. */
 function earlierResult(told: Incident, record: Incident, isBrief: boolean): Result {
   const { status, dip, impact } = record;
   const isOpen = record.endUs === null;
@@ -254,7 +256,7 @@ function openSentences(
   return [title, cost(true)];
 }
 
-/** The time of its own repairs, with their subject, for a card that also tells harm which outlasts them. */
+/** Says what was repaired and how long that took, for a card on which a bare "Recovered" would also seem to cover other harm. */
 function repairSentence(incident: Incident): string | undefined {
   if (incident.repairedUs === null) return undefined;
   const time = formatRoundedDuration(incident.repairedUs - incident.atUs);
@@ -268,12 +270,12 @@ function repairSentence(incident: Incident): string | undefined {
     : `The cluster had a leader again after ${time}.`;
 }
 
-/** The clients count in whole seconds. */
+/** The time until the harm ended, in whole seconds, because the clients' figures have that resolution. */
 function harmTimeText({ atUs, endUs, impact }: Incident): string {
   return `${Math.max(1, Math.round(((impact?.harmEndUs ?? endUs ?? atUs) - atUs) / SECOND_US))} s`;
 }
 
-/** Only a change of a value is said to have fixed something. Harm may also just end, or end with its fault. */
+/** Whether the agents get the credit, which needs a change or a rollback of a value. Harm may also end by itself, or with its fault. */
 function isFixedByAgents(incident: Incident): boolean {
   const { cause, endUs } = incident;
   const hasEnded =
@@ -349,7 +351,10 @@ function harmText(
   return `${formatCount(late)} ${late === 1 ? "answer" : "answers"} came late${suffix}`;
 }
 
-/** What a change has gained, and what it has cost. The tuned metric of a user's service comes first, and otherwise the capacity, which the chart shows. */
+/**
+ * Sentences on what a change gained and what it cost. The gain is the tuned metric of a user's service, or else the capacity if
+ * that rose.
+ */
 function gainAndCost(incident: Incident): Sentences {
   const { effects = [], isOfOwnService } = findResponse(incident, "decision") ?? {};
   const { capacityBefore: before, capacityAfter: after = null } = incident.impact ?? {};

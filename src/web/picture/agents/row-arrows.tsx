@@ -7,25 +7,25 @@ export interface RowArrow {
   /** The ids of two rows. An arrow with an unknown end is not drawn. */
   readonly from: string;
   readonly to: string;
-  /** Shown on a few arrows: the selected row's first, and then in their order while there is room. Equal texts are shown once. */
+  /** The arrow's label. Only a few are shown: the selected row's first, then others while there is room. Equal labels are shown once. */
   readonly text?: string | undefined;
-  /** It ends in a cross, short of its receiver. */
+  /** Whether the message was lost. Its arrow ends in a cross, short of the receiver. */
   readonly isLost?: boolean | undefined;
 }
 
 interface ArrowsProps {
   readonly arrows: readonly RowArrow[];
   readonly selected: string | null;
-  /** Where the arcs begin and end. */
+  /** The x-coordinate at which the arcs begin and end. */
   readonly right: number;
-  /** The middle of each row, by its id. */
+  /** The y-coordinate of the middle of each row, by its id. */
   readonly heights: ReadonlyMap<string, number>;
 }
 
 /** An arc leaves a little beside the middle of its row, so that it does not hide the head of one that arrives there. */
 const APART = 5;
 const [TEXTS_MAX, TEXT_HEIGHT] = [3, 20];
-/** Arcs with texts keep to this reach, which leaves the rest of the room to the texts. With less room, there are no texts. */
+/** How far labelled arcs may bulge, which leaves the rest of the width to the labels, and the least width at which labels are drawn. */
 const [REACH_BESIDE_TEXT, TEXT_ROOM_MIN] = [62, 56];
 
 export function Arrows({ arrows, selected, right, heights }: ArrowsProps): ReactNode {
@@ -84,7 +84,7 @@ export function Arrows({ arrows, selected, right, heights }: ArrowsProps): React
   );
 }
 
-/** For a legend. */
+/** A small arrow for a legend. */
 export const ARROW_MARK: ReactNode = (
   <g className="agent-arrows">
     <g data-tone="quiet">

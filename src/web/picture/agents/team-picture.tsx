@@ -19,12 +19,12 @@ export interface TeamPictureProps extends Pick<AgentsSlots, "answers"> {
 }
 
 interface Row extends AgentRow {
-  /** Absent for a server. */
+  /** The agent's data; absent in a server's row. */
   readonly member?: TeamRow;
 }
 
 const SCORE_WIDTH = 54;
-/** A lower body has no room for text, and a lower cell fills from the left instead of from the bottom. */
+/** The least height of a row that has room for text. In a shorter row, a cell also fills from the left instead of from the bottom. */
 const TEXT_HEIGHT_MIN = 12;
 const SERVED: RowNote = { text: "clients get its snapshot", tone: "accent" };
 
@@ -122,7 +122,7 @@ function Heading({ team, answers, width, height }: TeamPictureProps & BodySize):
   const step = (width - SCORE_WIDTH) / team.classes.length;
   const isDigits = team.target === null;
   const [y, longest] = [height / 2, Math.max(...team.classes.map(({ length }) => length))];
-  // Names that are cut to a letter or two say nothing, so narrow cells are only counted.
+  // A name that is cut to a letter or two is useless, so narrow cells get a heading with the number of classes instead.
   const hasNames = step >= 8 * Math.min(4, longest) + 2;
   return (
     <>
