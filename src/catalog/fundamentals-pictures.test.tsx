@@ -199,12 +199,16 @@ test("the marks of each alert rule add up to its score", async () => {
   );
 });
 
-test("no alert rule is ranked before an incident has been scored", async () => {
-  const reading = (await openFigure({ scenario: "wake-me", seed: 42, startUs: 120 * SECOND_US })).read();
+test("no alert rule is ranked before an incident has been scored, and equal scores share the first place", async () => {
+  const figure = await openFigure({ scenario: "wake-me", seed: 42, startUs: 120 * SECOND_US });
+  const reading = figure.read();
   expect(said(reading)).toBe(
     "Four alert rules watch how long calls take. They are scored when the first incident is over.",
   );
   expect(shown(reading)).not.toMatch(/0 of 0|best/);
+  const later = figure.seek(980 * SECOND_US);
+  expect(said(later)).toMatch(/^In 15 minutes, the 2 best alerts each caught 5 of 6 incidents/);
+  expect(shown(later).match(/: best \| caught 5 of 6/g)).toHaveLength(2);
 });
 
 test("a suspended server shows its symptoms, raises the alert, and can be repaired", async () => {

@@ -93,7 +93,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   "fail-fast": says(/^Hang the review service$/, /the breaker stops calling/, 2),
   "rate-limiting": says(/^Send bursts of 40$/, /^Fixed window allowed 20/, 2),
   "true-tests": says(/^Sleep 25 ms instead$/, /^The test that sleeps 25 ms fails/),
-  "wake-me": says(/^Skip ahead/, /^In 15 minutes, the best alert/),
+  "wake-me": says(/^Skip ahead/, /^In 15 minutes, the (\d )?best alert/),
   "on-call": says(/^Suspend the server on n3$/, /calls to it time out/, 2),
   million: {
     label: /^Kill a district/,

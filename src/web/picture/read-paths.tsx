@@ -41,7 +41,7 @@ function Ends(props: PathProps & { readonly callers: Tone; readonly server: Tone
       {CALLER_YS.map((y) => (
         <NodeShape key={y} at={{ x: CALLERS_X, y }} radius={7} tone={props.callers} fill="tint" />
       ))}
-      <Label at={{ x: 10, y: 108 }} anchor="start" tone="neutral">
+      <Label at={{ x: 10, y: 108 }} anchor="start" size={12} tone="neutral">
         {`${formatCount(readsPerSecond)} requests/s`}
       </Label>
       <NodeShape
@@ -50,11 +50,11 @@ function Ends(props: PathProps & { readonly callers: Tone; readonly server: Tone
         tone={props.server}
         fill={isServerDown ? "down" : "tint"}
       >
-        <Label at={ORIGIN} isBold>
+        <Label at={ORIGIN} size={12} isBold>
           {isServerDown ? "down" : "server"}
         </Label>
       </NodeShape>
-      <Label at={{ x: width - 8, y: 102 }} anchor="end" tone="neutral">
+      <Label at={{ x: width - 8, y: 102 }} anchor="end" size={12} tone="neutral">
         {serverNote}
       </Label>
     </>
@@ -114,12 +114,12 @@ export function TablePath(props: PathProps & { readonly callsPercent?: number })
         );
       })}
       <Box at={table} width={72} height={72} radius={3} tone="good" fill="tint">
-        <Label at={{ x: 36, y: 36 }} isBold>
+        <Label at={{ x: 36, y: 36 }} size={12} isBold>
           ETS table
         </Label>
       </Box>
       <Link from={server} to={{ x: table.x + 74, y: MIDDLE }} tone="neutral" isDashed hasArrow />
-      <Label at={{ x: middleX + 3, y: MIDDLE - 13 }} tone={waiting > 9 ? "warning" : "neutral"}>
+      <Label at={{ x: middleX + 3, y: MIDDLE - 13 }} size={12} tone={waiting > 9 ? "warning" : "neutral"}>
         {waiting > 9 ? `${formatCount(waiting)} wait` : "writes"}
       </Label>
       {callsPercent > 0 ? (
@@ -131,7 +131,7 @@ export function TablePath(props: PathProps & { readonly callsPercent?: number })
             width={1}
             hasArrow
           />
-          <Label at={{ x: middleX, y: 89 }} tone="accent">
+          <Label at={{ x: middleX, y: 89 }} size={12} tone="accent">
             {`${callsPercent}% ${width < 400 ? "call" : "call the server"}`}
           </Label>
         </>

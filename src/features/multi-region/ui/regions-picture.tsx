@@ -131,7 +131,7 @@ function Scene({ data, toggle, isNarrow, width }: Pick<Props, "data" | "toggle">
   const area = { x: 2, y: 4, width: width - 4, height: isNarrow ? 270 : 292 };
   const map = layOutMap(domainsIn(data.nodes, "region"), area, isNarrow);
   const strip = isNarrow
-    ? { x: 4, y: 356, width: 352, height: 84 }
+    ? { x: 4, y: 352, width: 352, height: 84 }
     : { x: 330, y: 306, width: 626, height: 86 };
   const { reached, voters } = data.quorum;
   const hasNoSpare = reached < voters && reached === Math.floor(voters / 2) + 1;
@@ -148,7 +148,7 @@ function Scene({ data, toggle, isNarrow, width }: Pick<Props, "data" | "toggle">
         <RegionShape key={one.region.name} {...one} toggle={toggle} />
       ))}
       <Client data={data} box={map.client} />
-      <QuorumBar at={{ x: 4, y: isNarrow ? 286 : 306 }} width={isNarrow ? 352 : 270} {...data.quorum} />
+      <QuorumBar at={{ x: 4, y: isNarrow ? 282 : 306 }} width={isNarrow ? 352 : 270} {...data.quorum} />
       {isNarrow || !hasNoSpare ? null : (
         <Label at={{ x: 4, y: 382 }} anchor="start" size={12} tone="warning" isBold>
           Each commit waits for the farthest one.

@@ -94,7 +94,8 @@ function Column({ data, shown, node, x, width, height, isWrong }: ColumnProps): 
     : height;
   const lines = isDown ? ["crashed"] : knowledgeOf(data, node);
   const name = nameOf(data, node).replace(/^the /, "");
-  const top = (HEAD - 14 * lines.length) / 2 - 0.5;
+  const nameLines = width < 100 ? name.split(" ") : [name];
+  const top = (HEAD - 14 * (nameLines.length - 1 + lines.length)) / 2 - 0.5;
   return (
     <>
       <Link from={{ x, y: HEAD }} to={{ x, y }} width={0.5} />
@@ -106,11 +107,17 @@ function Column({ data, shown, node, x, width, height, isWrong }: ColumnProps): 
         tone={isWrong || isDown ? "bad" : "neutral"}
         fill={isDown ? "down" : isWrong ? "tint" : "plain"}
       >
-        <Label at={{ x: width / 2, y: top }} size={Math.min(13, (1.65 * width) / name.length)} isBold>
-          {name}
-        </Label>
+        {nameLines.map((line, index) => (
+          <Label key={line} at={{ x: width / 2, y: top + 14 * index }} isBold>
+            {line}
+          </Label>
+        ))}
         {lines.map((line, index) => (
-          <Label key={line} at={{ x: width / 2, y: top + 15 + 14 * index }} size={width < 100 ? 11.5 : 12}>
+          <Label
+            key={line}
+            at={{ x: width / 2, y: top + 1 + 14 * (nameLines.length + index) }}
+            size={width < 100 ? 11.5 : 12}
+          >
             {line}
           </Label>
         ))}

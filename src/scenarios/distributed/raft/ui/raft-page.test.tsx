@@ -110,6 +110,9 @@ test("a torn write is drawn on the disk of a crashed server, and as discarded af
 
 test("the seven trainers are drawn with their batch sizes, and without logs", async () => {
   const figure = await openFigure({ scenario: "seven-trainers", startUs });
+  expect(textsOf(figure.read())).toEqual(
+    expect.arrayContaining(["7 trainers", "a new batch size needs 4 of the 7"]),
+  );
   const sizesIn = (reading) => textsOf(reading).filter((text) => /^(batch size )?\d+$/.test(text));
   expect(sizesIn(await figure.press(1_200_000))).toEqual(Array(4).fill("batch size 128"));
 });

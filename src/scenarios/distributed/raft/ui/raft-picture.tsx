@@ -24,6 +24,7 @@ import {
   captionOf,
   droppedTextOf,
   hasNewLeader,
+  hasTrainers,
   hubOf,
   isAside,
   mainWordsOf,
@@ -41,8 +42,6 @@ const keyOf = (look: EntryLook, text: string): LegendEntry => ({
   mark: <LogEntry at={ORIGIN} look={look} term={null} />,
   text,
 });
-
-const hasTrainers = ({ servers }: RaftData): boolean => servers.some(({ batchSize }) => batchSize !== null);
 
 /** Until there has been a second term, the entries' terms tell nothing. */
 const showsTerms = ({ servers }: RaftData): boolean => servers.some(({ term }) => term > 1);

@@ -13,6 +13,9 @@ const isUp = ({ status }: RaftServer): boolean => status === "up";
 
 const isOutsider = ({ membership }: RaftServer): boolean => membership === "none";
 
+export const hasTrainers = ({ servers }: RaftData): boolean =>
+  servers.some(({ batchSize }) => batchSize !== null);
+
 /** Whether it is drawn on the side that does not commit. */
 export const isAside = (server: RaftServer): boolean => server.isApart || isOutsider(server);
 
@@ -247,7 +250,7 @@ export function mainWordsOf(data: RaftData, isViolated: boolean): SideWords {
   const share = `${servers.filter((one) => !one.isApart && isUp(one) && isVoter(one)).length} of ${voters}`;
   const isDivided = servers.some(({ isApart }) => isApart);
   const whole = servers.every(isVoter)
-    ? `${voters} servers and their logs`
+    ? `${voters} ${hasTrainers(data) ? "trainers" : "servers and their logs"}`
     : `Members: ${counted(voters, "voter")}`;
   const title = state === "lost" ? `No majority: ${share}` : isDivided ? `Majority: ${share}` : whole;
   if (!isViolated) return { title, verdict: mainVerdictOf(data) };
@@ -267,6 +270,8 @@ function mainVerdictOf(data: RaftData): Verdict {
     return { tone: "vote", text: "the old and the new majority must agree" };
   if (data.hasSmallQuorum && !servers.some(({ isApart }) => isApart))
     return { tone: "warning", text: `bug, unnoticed: commits with ${counted(needed - 1, "copy", "copies")}` };
+  if (sinceOutage === null && hasTrainers(data))
+    return { tone: "neutral", text: `a new batch size needs ${needed} of the ${voters}` };
   if (sinceOutage === null)
     return voterChangeOf(data) === ""
       ? {

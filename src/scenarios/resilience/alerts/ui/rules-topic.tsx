@@ -87,9 +87,11 @@ function outcomeOf({ rules, incidents, fromS, toS }: RuleRecord): TopicOutcome {
     return { tone: "neutral", text: `Four alert rules watch how long calls take. ${progress}.` };
   }
   const minutes = counted(Math.round((toS - fromS) / 60), "minute");
+  const tied = rules.filter((rule) => tallyOf(rule) === tallyOf(best)).length;
+  const subject = tied > 1 ? `the ${tied} best alerts each` : `the best alert, on ${titleOf(best)},`;
   return {
     tone: "warning",
-    text: `In ${minutes}, the best alert, on ${titleOf(best)}, caught ${caughtOf(best)} incidents with ${falseAlarmsOf(best)}. The one on ${titleOf(worst)} ${flawOf(worst)}.`,
+    text: `In ${minutes}, ${subject} caught ${caughtOf(best)} incidents with ${falseAlarmsOf(best)}. The one on ${titleOf(worst)} ${flawOf(worst)}.`,
   };
 }
 
@@ -197,7 +199,7 @@ function Timeline({
         <RuleLine
           key={rule.id}
           y={PLOT.bottom + index * ROW + 35}
-          isBest={rule === best}
+          isBest={best !== undefined && tallyOf(rule) === tallyOf(best)}
           {...{ rule, left, right, xOf, isNarrow }}
         />
       ))}

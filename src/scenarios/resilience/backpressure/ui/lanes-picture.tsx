@@ -96,9 +96,12 @@ function Overflow({
     );
   if (!isDropping(lane)) return null;
   const dropsOldest = lane.policy === "drop_oldest";
-  const bin = { x: dropsOldest ? head.x + 12 : tail.x - 14, y };
+  // The caption under a short mailbox is wider than the mailbox, and the mark stands clear of both.
+  const middleX = (tail.x + head.x) / 2;
+  const reach = Math.max(head.x - middleX, 3.6 * captionOf(lane).length) + 13;
+  const bin = { x: middleX + (dropsOldest ? reach : -reach), y };
   const isRight = dropsOldest && !isNarrow;
-  const textX = isRight ? bin.x + 11 : Math.min(tail.x - 25, (tail.x + head.x) / 2 - 45);
+  const textX = isRight ? bin.x + 11 : middleX - reach - 11;
   return (
     <>
       <Link

@@ -21,8 +21,9 @@ const TITLES: Readonly<Record<string, readonly [title: string, note: string]>> =
   read_versions: ["Table and versions", "a writer calls the server if the table is behind"],
 };
 
-const STEP = READ_PATH_HEIGHT + 5;
-const HEIGHT = 3 * STEP;
+/** Of a panel. In the wide layout, its last line stands beside the labels of the path, so it needs less. */
+const HEIGHTS = { wide: READ_PATH_HEIGHT - 4, narrow: READ_PATH_HEIGHT };
+const GAP = 4;
 
 const usesTable = ({ id }: QueueLane): boolean => id !== "ask_server";
 
@@ -56,7 +57,12 @@ export function readsOutcome([asked]: readonly QueueLane[]): TopicOutcome {
   };
 }
 
-function Design({ lane, width }: { readonly lane: QueueLane; readonly width: number }): ReactNode {
+function Design(props: {
+  readonly lane: QueueLane;
+  readonly width: number;
+  readonly height: number;
+}): ReactNode {
+  const { lane, width, height } = props;
   const { waiting, offeredPerSecond: readsPerSecond, ceilingPerSecond } = lane;
   const path = { width, waiting, readsPerSecond, isServerDown: lane.pid === null };
   const own = ownWritesOf(lane);
@@ -75,7 +81,7 @@ function Design({ lane, width }: { readonly lane: QueueLane; readonly width: num
           tone={hasBacklog(lane) ? "warning" : "accent"}
         />
       )}
-      <Label at={{ x: width / 2, y: READ_PATH_HEIGHT - 11 }} tone={own.tone}>
+      <Label at={{ x: width / 2, y: height - 11 }} size={12} tone={own.tone}>
         {own.text}
       </Label>
     </>
@@ -88,20 +94,22 @@ export function ReadsPicture({
 }: Pick<TopicInput<"queues">, "playing" | "drawTimeUs"> & {
   readonly lanes: readonly QueueLane[];
 }): ReactNode {
-  const draw = ({ width, isNarrow }: Canvas): ReactNode =>
-    lanes.map((lane, index) => (
+  const draw = ({ width, isNarrow }: Canvas): ReactNode => {
+    const height = isNarrow ? HEIGHTS.narrow : HEIGHTS.wide;
+    return lanes.map((lane, index) => (
       <Panel
         key={lane.id}
-        at={{ x: 1, y: 1 + index * STEP }}
+        at={{ x: 1, y: 1 + index * (height + GAP) }}
         width={width - 2}
-        height={READ_PATH_HEIGHT}
+        height={height}
         title={TITLES[lane.id]?.[0] ?? lane.id}
         note={isNarrow ? undefined : TITLES[lane.id]?.[1]}
         verdict={readVerdictOf(lane)}
       >
-        <Design lane={lane} width={width - 2} />
+        <Design lane={lane} width={width - 2} height={height} />
       </Panel>
     ));
+  };
   return (
     <Picture
       label="Calls or an ETS table"
@@ -109,8 +117,8 @@ export function ReadsPicture({
         .map((lane) => `${TITLES[lane.id]?.[0]}: ${readVerdictOf(lane).text}; ${ownWritesOf(lane).text}.`)
         .join(" ")}
       legend={READ_PATH_LEGEND}
-      wide={{ width: 720, height: HEIGHT }}
-      narrow={{ width: 360, height: HEIGHT }}
+      wide={{ width: 720, height: 3 * (HEIGHTS.wide + GAP) }}
+      narrow={{ width: 360, height: 3 * (HEIGHTS.narrow + GAP) }}
       {...clock}
     >
       {draw}

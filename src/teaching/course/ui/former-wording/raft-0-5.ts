@@ -15,6 +15,12 @@ export function formerWords({ assigns: { data }, run }: FormerInput<"raft">): Fo
       ? droppedTextOf(data, server)
       : (remarkOf(data, server) ?? []),
   );
+  const { servers, sinceOutage, leader, needed, voters } = data;
+  if (servers.some(({ batchSize }) => batchSize !== null) && !servers.some(({ isApart }) => isApart)) {
+    shows.push(`${voters} servers and their logs`);
+    if (sinceOutage === null && leader !== null)
+      shows.push(`an entry is committed with ${needed} of ${voters} copies`);
+  }
   return { outcome: outcomeOf(data, violated), shows };
 }
 

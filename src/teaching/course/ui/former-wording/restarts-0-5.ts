@@ -5,7 +5,8 @@ import { counted } from "../../../../web/widgets/words.ts";
 import type { FormerInput, FormerWords } from "./releases.ts";
 
 export function formerWords({ assigns: { lives, killed }, run }: FormerInput<"restarts">): FormerWords {
-  if (lives === null || killed.length === 0 || run.parameters["counters"]) return {};
+  const { counters }: { readonly counters?: boolean } = run.parameters;
+  if (lives === null || killed.length === 0 || counters) return {};
   const clauses = [0, 1].map((node) => {
     const own = lives.filter((life) => life.node === node);
     const newest = [...new Map(own.map((life) => [life.name, life])).values()];
