@@ -19,6 +19,7 @@ const CUTS = REPLAY_ORDER.length;
 /** Checkers that apply only beside another feature. They must have something to look at in that combination. */
 const IN_COMBINATION = [
   { scenario: "serving", added: "kubernetes", checker: "serving_drains_before_stop" },
+  { scenario: "voting-protocols", added: "kubernetes", checker: "serving_drains_before_stop" },
   { scenario: "security", added: "federated", checker: "security_updates_authentic" },
 ];
 
