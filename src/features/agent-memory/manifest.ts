@@ -19,6 +19,7 @@ export const manifest = {
       chapter: "tuning",
       summary:
         "Agents store past trials as vectors and retrieve the nearest before they propose or vote. How many trials does that save?",
+      question: "How many trials do agents save by remembering which changes have failed before?",
       keywords: ["vector database", "nearest neighbours", "retrieval", "RAG"],
       position: 24,
       defaultSpeed: 4,

@@ -14,6 +14,7 @@ export const manifest = {
       chapter: "tuning",
       summary:
         "Agents improve a pipeline of preprocessing and a model, one step at a time. Do they beat random search on an unseen test split?",
+      question: "Can agents improve a weak model one change at a time, and beat a random search?",
       keywords: ["model selection", "random forest", "PCA", "data leakage"],
       position: 23,
       mainParameters: ["searchStrategy", "selection", "rounds"],

@@ -14,6 +14,7 @@ export const manifest = {
       title: "Distributed gradient boosting",
       chapter: "training",
       summary: "Agents grow trees from their shards' histograms. Kill one: is the model still the same?",
+      question: "Six agents train one model of decision trees. Is it still the same if a node crashes?",
       keywords: ["XGBoost", "LightGBM"],
       position: 23.5,
       mainParameters: ["treeDepth", "treeLearningRate", "boostingRounds"],

@@ -19,6 +19,7 @@ export const manifest = {
       chapter: "agents",
       summary:
         "Learning agents bid for training time, trade models and bet on proposals. What they win changes their accuracy.",
+      question: "Agents bid for time to train. Does it pay to bid more than that time is worth?",
       keywords: ["call market", "market maker", "reverse auction", "ledger"],
       position: 175,
       mainParameters: ["auction", "bidPercent", "slots"],

@@ -19,6 +19,7 @@ export const manifest = {
       chapter: "training",
       summary:
         "Clients with different data train one model by FedAvg. Poison two of them, and compare robust aggregation with the plain mean.",
+      question: "Ten clients train one model without sharing data. Can two bad clients ruin it?",
       keywords: ["FedAvg", "Krum", "median", "poisoning", "non-IID"],
       position: 21,
       mainParameters: ["aggregator", "poisoned", "stragglers"],

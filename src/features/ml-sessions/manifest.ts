@@ -18,6 +18,7 @@ export const manifest = {
       variantOf: "federated",
       summary:
         "Pick one agent's model in a tournament, or let all answer together as an ensemble. Which reads more digits correctly?",
+      question: "Each agent trains its own model. Is it better to pick one, or to ask them all?",
       keywords: ["ML session", "tournament", "fusion", "search", "reasoning", "tool workflow"],
       position: 17,
       defaultSpeed: 1,

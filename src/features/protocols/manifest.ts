@@ -35,6 +35,7 @@ export const manifest = {
       chapter: "agents",
       summary:
         "Ten honest agents want different batch sizes. Majority, negotiation and auction turn the same ballots into different decisions.",
+      question: "Do the same ten ballots give another decision under another voting rule?",
       keywords: ["coordination protocols", "majority vote", "unanimity", "utilitarian", "social choice"],
       position: 11,
       mainParameters: ["protocol", "requestsPerSecond", "latencyObjectiveMs"],
@@ -49,6 +50,7 @@ export const manifest = {
       variantOf: "voting-protocols",
       summary:
         "Votes are weighted by measured expertise, so three experienced agents can outvote four new ones. A cap keeps two liars from winning.",
+      question: "Experts' votes count more. Can two agents win a vote by lying about their expertise?",
       keywords: ["expertise", "Gini", "entropy"],
       position: 13,
       mainParameters: ["weightCapPercent", "protocol"],
@@ -69,6 +71,7 @@ export const manifest = {
       variantOf: "voting-protocols",
       summary:
         "Agents improve a proposed value in rounds of suggestions and feedback, until a stop rule holds.",
+      question: "Can agents improve a proposed learning rate, round by round, before they vote on it?",
       keywords: ["convergence", "stop rule", "negotiation"],
       position: 14,
       mainParameters: ["protocolRounds", "qualityPercent", "convergence"],
@@ -83,6 +86,7 @@ export const manifest = {
       variantOf: "voting-protocols",
       summary:
         "Nine agents vote in three clusters, so that no process has to receive all ballots. A representative that stops is replaced.",
+      question: "Nine agents vote through three representatives, who share the counting. What if two stop?",
       keywords: ["representative", "delegation", "hierarchy"],
       position: 15,
       mainParameters: ["clusterSize", "nodes", "agentsPerNode"],

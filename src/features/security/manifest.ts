@@ -18,6 +18,7 @@ export const manifest = {
       chapter: "agents",
       summary:
         "Roles and Ed25519 signatures guard the agents' proposals and votes. An insider forges votes: switch signatures off, and they count.",
+      question: "An insider forges the agents' votes. What happens if nobody checks the signatures?",
       keywords: [
         "security",
         "signed votes",

@@ -19,6 +19,7 @@ export const manifest = {
       chapter: "training",
       summary:
         "Agents publish models, and replicas serve them. Ask for a prediction, or deploy a bad version and watch it roll back.",
+      question: "How many users get wrong answers when a bad model is released?",
       keywords: ["inference", "KServe", "model registry", "ONNX", "MLflow"],
       position: 22,
       mainParameters: ["requestsPerSecond", "canaryPercent", "canaryTest"],

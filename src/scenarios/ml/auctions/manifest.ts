@@ -13,6 +13,7 @@ export const manifest = {
       chapter: "agents",
       summary:
         "Six agents demand twice the available GPU time. Compare auctions with simple allocation rules, with truthful and strategic bidders.",
+      question: "Six agents bid for GPU time. Does it pay to bid less than that time is worth?",
       keywords: [
         "auction",
         "Vickrey",
@@ -35,6 +36,7 @@ export const manifest = {
       variantOf: "who-gets-the-gpu",
       summary:
         "Each training job needs a block of consecutive GPU hours. Compare selling the hours separately with selling them as bundles.",
+      question: "A job needs several GPU hours in a row. Is it better to auction them as bundles?",
       keywords: ["VCG", "bundle", "exposure problem", "winner determination"],
       position: 160,
       defaultSpeed: 1,
@@ -47,6 +49,8 @@ export const manifest = {
       variantOf: "who-gets-the-gpu",
       summary:
         "Eight agents trade GPU hours through an order book, half of them at random prices. Does the price converge to equilibrium?",
+      question:
+        "Traders buy and sell GPU hours. If all adapt their offers, do they find the equilibrium price?",
       keywords: [
         "order book",
         "exchange",

@@ -13,6 +13,7 @@ export const manifest = {
       chapter: "training",
       summary:
         "One of eight workers is four times slower. Compare synchronous SGD, backup workers and asynchronous SGD.",
+      question: "One of eight workers is slow. Does training get faster if the others do not wait for it?",
       keywords: ["straggler", "parameter server", "data parallelism", "stale gradient", "asynchronous SGD"],
       position: 140,
       defaultSpeed: 1,

@@ -36,6 +36,7 @@ export const manifest = {
       chapter: "tuning",
       summary:
         "Propose a much larger learning rate. It wins the vote, then degrades training, and the rollback guard reverts it.",
+      question: "Agents vote on their training settings. What if they accept a change that does harm?",
       keywords: ["rollback", "guard", "regression", "learning rate", "universal variables"],
       position: 210,
       mainParameters: ["learningRate", "agentsPerNode"],

@@ -13,6 +13,7 @@ export const manifest = {
       chapter: "tuning",
       summary:
         "Three teams search for the best learning rate: at random, independently, or by sharing results. Which needs the fewest trials?",
+      question: "Does sharing results find the best learning rate sooner, even in a smaller team?",
       keywords: ["random search", "hill climbing", "cooperative search", "learning rate", "agent teams"],
       position: 20,
       defaultSpeed: 0.05,

@@ -12,6 +12,7 @@ export const manifest = {
       chapter: "tuning",
       summary:
         "Six agents run the trials of a study on a digit classifier. A sampler suggests hyperparameters and a pruner stops poor trials early.",
+      question: "How much training does a search for settings save if it stops poor trials early?",
       keywords: [
         "hyperparameter",
         "TPE",
@@ -35,6 +36,7 @@ export const manifest = {
       onlyIn: "search",
       summary:
         "Ten agents train with too small a learning rate while four others run a study. The best trial's hyperparameters go to a vote.",
+      question: "A study finds a better learning rate. Do the training agents accept it, and does it help?",
       keywords: ["rollout", "tuning", "study", "proposal", "voting"],
       position: 190,
       defaultSpeed: 0.5,

@@ -13,6 +13,7 @@ export const manifest = {
       chapter: "own",
       summary:
         "Build a tree in a form, paste Elixir code or import a running application, and see what each crash restarts.",
+      question: "Which other processes of an application restart when one of them crashes?",
       keywords: ["import", "paste Elixir", "children", "max_restarts", "blast radius", "dump"],
       position: 7,
       defaultSpeed: 1,

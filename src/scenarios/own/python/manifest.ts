@@ -12,6 +12,7 @@ export const manifest = {
       title: "Voting policy in Python",
       chapter: "own",
       summary: "Write the rule by which the platform's agents vote in Python, and run it in this tab.",
+      question: "Agents vote on their training settings. Can a Python function cast their votes?",
       keywords: ["Python", "Pyodide"],
       position: 186,
       mainParameters: ["nodes", "agentsPerNode"],
@@ -27,6 +28,7 @@ export const manifest = {
       onlyIn: "search",
       summary:
         "Optimise a Python function. When it raises or never returns, a supervisor restarts its worker.",
+      question: "Three workers search for a function's lowest value. Can that function be in Python?",
       keywords: ["Python", "traceback"],
       position: 187,
       defaultSpeed: 1,
