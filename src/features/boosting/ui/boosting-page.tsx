@@ -7,6 +7,7 @@ import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx
 import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { ModelReportView } from "../../../web/report/model-report.tsx";
+import { IncidentLine } from "../../../web/shell/incident-line.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { setPage } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -75,7 +76,12 @@ function Boosting(props: Props): ReactNode {
   const { data } = props;
   return (
     <Page label="Boosting">
-      <PageTopic of={topicOf} page={props} controls={<Controls {...props} />} />
+      <PageTopic of={topicOf} page={props} incident={<IncidentLine omit={["nodes"]} />} />
+      <Card title="Training">
+        <div className="boosting-controls">
+          <Controls {...props} />
+        </div>
+      </Card>
       <Grid>
         <LossChart data={data} />
         <Variables data={data} />
@@ -100,10 +106,7 @@ function Controls({ data, params, setParams }: Props): ReactNode {
           </li>
         ))}
       </ol>
-      <span className="boosting-values">
-        {hyperparametersText(data.hyperparameters)}
-        {fingerprint === null ? null : `; model ${fingerprint.slice(0, 8)}`}
-      </span>
+      <span className="boosting-values">{fingerprint && `Model ${fingerprint.slice(0, 8)}`}</span>
       {classes.length <= 2 ? null : (
         <select
           className="boosting-class"

@@ -1,16 +1,16 @@
-/** The mechanism in four steps: the shards' histograms, their sum, the tree that grows from it, and the Raft log. */
+/** The mechanism in three steps: the shards' histograms, their sum, and the tree that grows from it. */
 
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
-import { Box, Label } from "../../../web/picture/shapes.tsx";
+import { Label } from "../../../web/picture/shapes.tsx";
 import { counted } from "../../../web/widgets/words.ts";
 import type { BoostingData, ShardRow } from "../view/boosting-view.ts";
 import type { Area } from "./histogram.tsx";
 import { NodeStrip } from "./node-strip.tsx";
 import type { Comparison } from "./outcome.ts";
-import { LogPanel, ScorePanel, SumPanel, TrialsPanel } from "./panels.tsx";
+import { ComparisonLine, ScorePanel, SumPanel, TrialsPanel } from "./panels.tsx";
 import { isTakenOver, ShardCards } from "./shard-cards.tsx";
 import { TreeDrawing } from "./tree-drawing.tsx";
 import { conditionOf, fitted } from "./wording.ts";
@@ -24,19 +24,17 @@ interface Props extends Pick<PageProps<"boosting">, "playing" | "drawTimeUs"> {
 const area = (x: number, y: number, width: number, height: number): Area => ({ at: { x, y }, width, height });
 
 const WIDE = {
-  shards: area(1, 60, 306, 338),
-  sum: area(350, 60, 196, 244),
-  tree: area(580, 60, 378, 244),
-  trials: area(350, 60, 608, 338),
-  log: area(350, 340, 608, 58),
+  shards: area(1, 60, 290, 248),
+  sum: area(326, 60, 170, 248),
+  tree: area(530, 60, 348, 248),
+  trials: area(326, 60, 552, 248),
 };
 
 const NARROW = {
   shards: area(1, 54, 358, 114),
   sum: area(1, 196, 104, 190),
   tree: area(112, 196, 247, 190),
-  trials: area(1, 196, 358, 266),
-  log: area(1, 414, 358, 48),
+  trials: area(1, 196, 358, 222),
 };
 
 const swatch = (tone: string): ReactNode => (
@@ -44,14 +42,10 @@ const swatch = (tone: string): ReactNode => (
 );
 
 const LEGEND: readonly LegendEntry[] = [
-  { mark: swatch("quiet"), text: "sum of residuals in a bin" },
+  { mark: swatch("quiet"), text: "the model's errors, by the value of one column" },
   { mark: swatch("accent"), text: "goes left" },
   { mark: swatch("second"), text: "goes right" },
-  {
-    mark: <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={3} tone="warning" fill="tint" />,
-    text: "taken over, and the first round after that",
-  },
-  { mark: null, text: "Click a shard to kill its agent." },
+  { mark: null, text: "Click an agent to kill it." },
 ];
 
 export function BoostingPicture({ playing, drawTimeUs, ...props }: Props): ReactNode {
@@ -60,7 +54,8 @@ export function BoostingPicture({ playing, drawTimeUs, ...props }: Props): React
       label="Gradient boosting"
       description={describe(props.data)}
       legend={LEGEND}
-      narrow={{ width: 360, height: 464 }}
+      wide={{ width: 880, height: 340 }}
+      narrow={{ width: 360, height: 420 }}
       {...{ playing, drawTimeUs }}
     >
       {(canvas) => (
@@ -86,16 +81,13 @@ function Scene({
   comparison,
   onKill,
   isNarrow,
+  height,
 }: Omit<Props, "playing" | "drawTimeUs"> & Canvas): ReactNode {
   const areas = isNarrow ? NARROW : WIDE;
   const { phase, tree, report, hyperparameters, growing } = data;
   const shards = (
     <>
-      <Heading over={areas.shards}>
-        {tree?.histograms
-          ? `1. Shards: histograms of ${tree.histograms.column}`
-          : "1. Each agent holds a shard"}
-      </Heading>
+      <Heading over={areas.shards}>1. Each agent holds some of the rows</Heading>
       <ShardCards {...areas.shards} {...{ data, onKill }} />
     </>
   );
@@ -109,25 +101,22 @@ function Scene({
     );
   const scores = phase === "done" ? report : null;
   const drawn = data.previousTree ?? tree;
-  const toSum = { from: { x: 312, y: 182 }, to: { x: 346, y: 182 } };
+  const toSum = { from: { x: 296, y: 184 }, to: { x: 322, y: 184 } };
   return (
     <>
       {shards}
       <Heading over={areas.sum}>
-        {scores ? "2. Test score" : isNarrow ? "2. Their sum" : "2. Their sum picks a split"}
+        {scores ? "2. Test score" : isNarrow ? "2. Their sum" : "2. Their errors, added"}
       </Heading>
       {scores ? <ScorePanel {...areas.sum} report={scores} /> : <SumPanel {...areas.sum} data={data} />}
       <Heading over={areas.tree}>{treeTitle(data)}</Heading>
       {drawn === null ? null : <TreeDrawing {...areas.tree} tree={drawn} depth={hyperparameters.depth} />}
-      <Heading
-        over={areas.log}
-      >{`4. Raft log, ${data.coordinator === null ? "no leader" : `led by ${data.coordinator}`}: rounds and their hashes`}</Heading>
-      <LogPanel {...areas.log} {...{ data, comparison, isNarrow }} />
+      {data.log.length > 0 && <ComparisonLine y={height - 12} {...{ comparison, isNarrow }} />}
       {isNarrow || growing === null ? null : (
         <>
           <Link {...toSum} hasArrow />
           <Flow {...toSum} count={data.shards.some(({ hasAnswered }) => hasAnswered) ? 1 : 0} />
-          <Link from={{ x: 550, y: 182 }} to={{ x: 576, y: 182 }} hasArrow />
+          <Link from={{ x: 500, y: 184 }} to={{ x: 526, y: 184 }} hasArrow />
         </>
       )}
     </>

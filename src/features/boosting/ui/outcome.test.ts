@@ -61,18 +61,19 @@ test.each([
   expect(giveInput(run.world, next.action).ok).toBe(true);
   const moved = until(({ takeover }) => takeover !== null);
   expect(moved.shards.some(({ owner, holder }) => owner !== holder)).toBe(true);
-  expect(outcomeOf(moved, "same").text).not.toContain("back");
+  const [{ from, to }] = moved.takeover.moves;
   const after = until(({ takeover }) => takeover.rounds > 0);
+  expect(outcomeOf(after, "same").text).toMatch(new RegExp(`${to}.* took over the rows of .*${from}`));
   expect(outcomeOf(after, "same")).toEqual({
     tone: "good",
-    text: expect.stringMatching(/took over .* unchanged/),
+    text: expect.stringMatching(/took over .* still exactly/),
   });
-  expect(outcomeOf(after, "none").text).not.toContain("unchanged");
+  expect(outcomeOf(after, "none").text).not.toContain("exactly");
   expect(outcomeOf(after, "different").tone).toBe("bad");
   const undisturbed = open(team).until(({ log }) => log.at(-1)?.round === after.log.at(-1).round);
   expect(after.log).toEqual(undisturbed.log);
   const returned = until(({ shards }) => shards.every(({ owner, holder }) => owner === holder));
-  expect(outcomeOf(returned, "same").text).toMatch(/took over .* and gave (it|them) back/);
+  expect(outcomeOf(returned, "same").text).toBe(outcomeOf(after, "same").text);
   const bare = until(({ tree, growing }) => growing !== null && tree.rules.every((rule) => rule === null));
   expect(bare.previousTree.rules.some((rule) => rule !== null)).toBe(true);
 });

@@ -23,20 +23,14 @@ function named(agents: readonly string[]): string {
   return distinct.length > NAMES_MAX ? counted(distinct.length, "agent") : listed(distinct);
 }
 
-function takeoverOutcome(
-  { moves, rounds }: Takeover,
-  shards: BoostingData["shards"],
-  comparison: Comparison,
-): TopicOutcome {
-  const [first] = moves;
-  const what = moves.length === 1 ? `the shard of ${first?.from}` : counted(moves.length, "shard");
-  // Events count shards from 1.
-  const isBack = moves.every(({ shard }) => shards[shard - 1]?.holder === shards[shard - 1]?.owner);
-  const back = isBack ? ` and gave ${moves.length === 1 ? "it" : "them"} back` : "";
-  const cause = `${named(moves.map(({ to }) => to))} took over ${what}${back}`;
+function takeoverOutcome({ moves, rounds }: Takeover, comparison: Comparison): TopicOutcome {
+  const cause = `${named(moves.map(({ to }) => to))} took over the rows of ${named(moves.map(({ from }) => from))}`;
   return rounds === 0 || comparison === "none"
     ? { tone: "warning", text: `${cause}, and training goes on.` }
-    : { tone: "good", text: `${cause}, and the model is unchanged: bit for bit that of one learner.` };
+    : {
+        tone: "good",
+        text: `${cause}, and the model is still exactly the one that a single machine would train.`,
+      };
 }
 
 export function outcomeOf(data: BoostingData, comparison: Comparison): TopicOutcome {
@@ -66,7 +60,7 @@ export function outcomeOf(data: BoostingData, comparison: Comparison): TopicOutc
     };
   }
   if (takeover === null) return phaseOutcome(data);
-  const outcome = takeoverOutcome(takeover, shards, comparison);
+  const outcome = takeoverOutcome(takeover, comparison);
   const down = data.nodes.flatMap(({ name, isUp }) => (isUp ? [] : name));
   return down.length === 0 ? outcome : { ...outcome, text: `${listed(down)} crashed; ${outcome.text}` };
 }

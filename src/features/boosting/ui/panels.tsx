@@ -1,4 +1,4 @@
-/** The smaller parts of the picture: the summed histogram, the test score, the trials and the Raft log. */
+/** The smaller parts of the picture: the summed histogram, the test score, the trials and the comparison with one machine. */
 
 import type { ReactNode } from "react";
 import {
@@ -117,61 +117,22 @@ export function TrialsPanel({ data, at, width, height }: PanelProps): ReactNode 
   );
 }
 
-const ENTRY = { width: 66, gap: 4 };
-
-export function LogPanel(
-  props: PanelProps & { readonly comparison: Comparison; readonly isNarrow: boolean },
-): ReactNode {
-  const { data, comparison, at, width, height, isNarrow } = props;
-  const { log, growing, takeover } = data;
-  const verdictWidth = isNarrow ? 146 : 186;
-  const slots = Math.floor((width - verdictWidth) / (ENTRY.width + ENTRY.gap));
-  const entries = log.slice(growing === null ? -slots : 1 - slots);
-  const firstAfterTakeover = takeover === null ? -1 : (log.at(-1)?.round ?? 0) - takeover.rounds + 1;
-  const entry = (index: number, round: number, text: string, isCommitted: boolean): ReactNode => (
-    <Box
-      key={round}
-      at={{ x: index * (ENTRY.width + ENTRY.gap), y: 0 }}
-      {...{ width: ENTRY.width, height }}
-      radius={5}
-      tone={round === firstAfterTakeover ? "warning" : "neutral"}
-      fill={isCommitted ? "tint" : "dashed"}
-    >
-      <Label at={{ x: ENTRY.width / 2, y: height / 2 - 9 }} size={11} isBold>
-        {round < 100 ? `round ${round}` : round}
-      </Label>
-      <Label at={{ x: ENTRY.width / 2, y: height / 2 + 9 }} size={12}>
-        {text}
-      </Label>
-    </Box>
-  );
+/** What the invariant has found that grows the same trees again from all rows. */
+export function ComparisonLine(props: {
+  readonly comparison: Comparison;
+  readonly y: number;
+  readonly isNarrow: boolean;
+}): ReactNode {
+  const { comparison, y, isNarrow } = props;
+  if (comparison === "none") return null;
   const isSame = comparison === "same";
-  const lines = isSame
-    ? isNarrow
-      ? ["Same trees as", "one learner's,", "bit for bit"]
-      : ["Same sums, so the", "same trees as one", "learner's, bit for bit"]
-    : ["Not the trees of", "one learner with", "all the rows"];
+  const machine = isNarrow ? "one machine's" : "those that one machine grows from all the rows";
   return (
-    <g transform={translate(at)}>
-      {entries.map(({ round, fingerprint }, index) => entry(index, round, fingerprint.slice(0, 6), true))}
-      {growing &&
-        entry(entries.length, growing.round, growing.stage === "commit" ? "commit…" : "growing", false)}
-      {comparison === "none" || log.length === 0 ? null : (
-        <Box
-          at={{ x: width - verdictWidth, y: 0 }}
-          width={verdictWidth}
-          height={height}
-          tone={isSame ? "good" : "bad"}
-          fill="tint"
-        >
-          <Badge at={{ x: 16, y: height / 2 }} sign={isSame ? "tick" : "cross"} />
-          {lines.map((text, line) => (
-            <Label key={text} at={{ x: 31, y: height / 2 + 14 * (line - 1) }} anchor="start" size={12} isBold>
-              {text}
-            </Label>
-          ))}
-        </Box>
-      )}
-    </g>
+    <>
+      <Badge at={{ x: 11, y }} sign={isSame ? "tick" : "cross"} />
+      <Label at={{ x: 27, y }} anchor="start" tone={isSame ? "good" : "bad"} isBold>
+        {`The trees ${isSame ? "are exactly" : "differ from"} ${machine}`}
+      </Label>
+    </>
   );
 }

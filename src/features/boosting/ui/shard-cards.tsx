@@ -49,10 +49,10 @@ export function ShardCards({
 }: ShardCardsProps): ReactNode {
   const { columns, rows, cells } = gridOf(shards.length, width, height);
   // Events count shards from 1.
-  const helperOf = ({ shard }: ShardRow): string | undefined =>
-    takeover?.moves.find((move) => move.shard === shard + 1)?.to;
+  const wasMoved = ({ shard }: ShardRow): boolean =>
+    takeover?.moves.some((move) => move.shard === shard + 1) ?? false;
   const isTroubled = (shard: ShardRow): number =>
-    Number(shard.isLost || isTakenOver(shard) || helperOf(shard) !== undefined);
+    Number(shard.isLost || isTakenOver(shard) || wasMoved(shard));
   const shown = [...shards]
     .sort((a, b) => isTroubled(b) - isTroubled(a))
     .slice(0, cells < shards.length ? cells - 1 : cells)
@@ -83,7 +83,7 @@ export function ShardCards({
             label={`Kill ${shard.holder ?? "the agent"}, which holds shard ${shard.shard + 1}`}
             onPress={() => onKill(shard)}
           >
-            <Card at={placeOf(index)} {...size} shard={shard} helper={helperOf(shard)}>
+            <Card at={placeOf(index)} {...size} shard={shard} wasMoved={wasMoved(shard)}>
               {bars ? (
                 <Histogram {...plot} {...{ bars, leftBars, range }} />
               ) : (
@@ -109,14 +109,13 @@ export function ShardCards({
 function Card(
   props: Area & {
     readonly shard: ShardRow;
-    readonly helper: string | undefined;
+    readonly wasMoved: boolean;
     readonly children: ReactNode;
   },
 ): ReactNode {
-  const { shard, helper, at, width, height, children } = props;
+  const { shard, wasMoved, at, width, height, children } = props;
   const { owner, holder, holderNode, rows, isLost } = shard;
   const hasMoved = isTakenOver(shard);
-  const wasMoved = helper !== undefined;
   const tone = isLost ? "bad" : hasMoved || wasMoved ? "warning" : "neutral";
   const textX = hasMoved ? 72 : 32;
   const place = `${holderNode === null ? "" : `${holderNode}, `}${counted(rows, "row")}`;
@@ -143,11 +142,6 @@ function Card(
       >
         {texts.find((text) => 6.8 * text.length < width - textX - 2)}
       </Label>
-      {wasMoved && !hasMoved && !isLost && width > 130 && height > 80 && (
-        <Label at={{ x: width - 6, y: 33 }} anchor="end" size={12} tone="warning">
-          {`${agentNumber(helper)} stood in for it`}
-        </Label>
-      )}
       {isLost ? (
         <Label at={{ x: width / 2, y: (height + CARD.header - 4) / 2 }} isBold tone="bad">
           lost
@@ -171,11 +165,11 @@ function Agent({
   return (
     <AgentShape
       at={{ x, y: 15 }}
-      radius={12}
+      radius={13}
       tone={isGone ? "bad" : "accent"}
       fill={isGone ? "down" : "tint"}
     >
-      <Label at={{ x: 0, y: 0 }} size={11} isBold>
+      <Label at={{ x: 0, y: 0 }} size={12} isBold>
         {agentNumber(agent)}
       </Label>
     </AgentShape>

@@ -85,7 +85,7 @@ function TreeNode({ tree, placed: { node, x, y, width }, height, isFocus }: Tree
         <Label
           key={line}
           at={{ x: width / 2, y: boxHeight / 2 + (line - (lines.length - 1) / 2) * 14 }}
-          size={rule ? size : Math.min(11, size)}
+          size={size}
           isBold={line === 1}
         >
           {text}
