@@ -21,13 +21,13 @@ test("forged votes count only with signatures off, and an edited audit log is de
   });
   await pressToPlay(page.getByRole("button", { name: "Switch signatures off and forge" }));
   await advanceUntil(outcome, { text: "the proposal passed" });
+  await openDetails(page, "The audit log and its hash chain");
   await page
     .getByRole("button", { name: /^Edit entry/ })
     .first()
     .press("Enter");
   await expect(page.getByText(/was edited, so the chain breaks: (\w{4}) ≠ (?!\1)/)).toBeVisible();
 
-  await openDetails(page, "The whole audit log");
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download", exact: true }).press("Enter");
   const log = readFileSync(await (await download).path(), "utf8");

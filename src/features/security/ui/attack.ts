@@ -50,8 +50,8 @@ export function formatScore(score: number, isRegression: boolean): string {
   return isRegression ? score.toFixed(2) : percentText(score);
 }
 
-function damageOf({ history: { forgery, agents }, isRegression }: SecurityData): string {
-  const [before, now] = [forgery?.accuracy ?? null, agents.at(-1) ?? null];
+function damageOf({ scores, isRegression }: SecurityData): string {
+  const { beforeForgery: before, agents: now } = scores;
   if (before === null || now === null) return "";
   const [from, to] = [formatScore(before, isRegression), formatScore(now, isRegression)];
   return from === to
@@ -66,7 +66,7 @@ export function outcomeOf(data: SecurityData): TopicOutcome {
       return { tone: "warning", text: "Signatures are off, so the guard believes any name on a ballot." };
     const passed = {
       accepted: `and the proposal passed${damageOf(data)}`,
-      rolled_back: "and the proposal passed. It did harm, so it was rolled back",
+      rolled_back: `and the proposal passed. ${data.harmful.includes(attack.proposal) ? "It did harm, so it was" : "It was later"} rolled back`,
     };
     const result =
       attack.outcome === "accepted" || attack.outcome === "rolled_back"

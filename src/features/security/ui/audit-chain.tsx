@@ -3,8 +3,9 @@
 import { type ReactNode, useState } from "react";
 import { type AuditEntry, hashOfEntry } from "../../../platform/security/audit/index.ts";
 import { Control } from "../../../web/picture/control.tsx";
-import { type Point, translate } from "../../../web/picture/geometry.ts";
+import { translate } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
+import { Picture } from "../../../web/picture/picture.tsx";
 import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import { FORGER } from "../model/names.ts";
 
@@ -82,11 +83,27 @@ function Entry({
 
 interface Props {
   readonly audit: readonly AuditEntry[];
-  readonly at: Point;
-  readonly isNarrow: boolean;
 }
 
-export function AuditChain({ audit, at, isNarrow }: Props): ReactNode {
+const STILL = { playing: false, drawTimeUs: (): number => 0 } as const;
+
+export function AuditChain({ audit }: Props): ReactNode {
+  return (
+    <div className="security-chain">
+      <Picture
+        label="Hash chain"
+        description="Each entry of the audit log holds the hash of the one before."
+        wide={{ width: 960, height: 124 }}
+        narrow={{ width: 360, height: 124 }}
+        {...STILL}
+      >
+        {({ isNarrow }) => <Chain {...{ audit, isNarrow }} />}
+      </Picture>
+    </div>
+  );
+}
+
+function Chain({ audit, isNarrow }: Props & { readonly isNarrow: boolean }): ReactNode {
   const [editedHash, setEditedHash] = useState<string | null>(null);
   const [count, step, gap] = isNarrow ? [3, 119, 20] : [5, 191, 34];
   const width = step - gap;
@@ -94,7 +111,7 @@ export function AuditChain({ audit, at, isNarrow }: Props): ReactNode {
   const original = entries.find(({ hash }) => hash === editedHash);
   const copy = original && edited(original);
   return (
-    <g transform={translate(at)}>
+    <g transform="translate(2 0)">
       <Label at={{ x: 0, y: 8 }} anchor="start" isBold>
         Audit log
       </Label>

@@ -23,7 +23,7 @@ interface Columns {
   readonly size: number;
 }
 
-const WIDE: Columns = { sourceX: 36, guardX: 320, tallyX: 430, tallyWidth: 190, size: 13 };
+const WIDE: Columns = { sourceX: 36, guardX: 370, tallyX: 510, tallyWidth: 208, size: 13 };
 const NARROW: Columns = { sourceX: 28, guardX: 184, tallyX: 228, tallyWidth: 130, size: 11 };
 
 function Ballot({ at, tone }: { readonly at: Point; readonly tone: Tone }): ReactNode {
@@ -52,12 +52,13 @@ function Ballots(props: {
 function Tally({
   attack,
   columns,
-  voters,
+  data: { agents, harmful },
 }: {
-  readonly voters: number;
+  readonly data: SecurityData;
   readonly attack: ForgeryReading | undefined;
   readonly columns: Columns;
 }): ReactNode {
+  const voters = agents.length;
   const { tallyX, tallyWidth: width, size } = columns;
   const { realFor = 0, realAgainst = 0, forgedCounted = 0, outcome } = attack ?? {};
   const tone = forgedCounted > 0 ? "bad" : outcome === "rejected" ? "good" : "neutral";
@@ -98,7 +99,7 @@ function Tally({
       {outcome === undefined ? null : (
         <Box at={{ x: 5, y: 131 }} width={width - 10} height={28} radius={5} tone={tone} fill="solid">
           <Label at={{ x: width / 2 - 5, y: 14 }} size={size} isBold>
-            {size > 11 && outcome === "rolled_back"
+            {size > 11 && attack && harmful.includes(attack.proposal)
               ? "Did harm: rolled back"
               : `${size > 11 ? "Proposal " : ""}${outcome.replace("_", " ")}`}
           </Label>
@@ -224,7 +225,7 @@ export function GuardScene({ data, isNarrow, act }: Props): ReactNode {
       <Control label={`Switch signatures ${isOn ? "off" : "on"}`} onPress={() => act(switchSignatures(data))}>
         <Guard isOn={isOn} x={guardX} hasDenied={(attack?.forgedDenied ?? 0) > 0} />
       </Control>
-      <Tally {...{ attack, columns }} voters={data.agents.length} />
+      <Tally {...{ attack, columns, data }} />
       {wanted === undefined ? null : (
         <Label at={{ x: 2, y: isNarrow ? 206 : 216 }} anchor="start" size={size}>
           {`${isNarrow ? "She wants" : `${FORGER}, an insider, proposed`} ${wanted}`}

@@ -16,6 +16,7 @@ import type { SecurityData } from "../view/security-view.ts";
 import { AccessForms, RolesCard } from "./access-cards.tsx";
 import { attackOf, nextStep, outcomeOf } from "./attack.ts";
 import { AuditCard } from "./audit-card.tsx";
+import { AuditChain } from "./audit-chain.tsx";
 import { SecurityPicture } from "./security-picture.tsx";
 import { UpdatesCard } from "./updates-card.tsx";
 import "./security-page.css";
@@ -102,6 +103,10 @@ export function PageComponent(page: PageProps<"security">): ReactNode {
   return (
     <Page label="Security">
       <PageTopic of={topicOf} page={page} />
+      <Details title="The audit log and its hash chain">
+        <AuditChain audit={data.audit} />
+        <AuditCard audit={data.audit} />
+      </Details>
       <Details title="All attacks">
         <StatCards label="Summary" stats={statsOf(data)} />
         <Card
@@ -119,9 +124,6 @@ export function PageComponent(page: PageProps<"security">): ReactNode {
           />
         </Card>
         {data.hasRounds ? <UpdatesCard attacks={data.forgedUpdates} act={act} /> : null}
-      </Details>
-      <Details title="The whole audit log">
-        <AuditCard audit={data.audit} />
       </Details>
       <Details title="Roles and requests">
         <RolesCard principals={data.principals} />

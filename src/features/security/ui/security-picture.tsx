@@ -1,21 +1,14 @@
-/** The guard, the damage to the model and the audit log in one picture. */
+/** The guard and the ballots that it lets through, with their text alternative. */
 
 import type { ReactNode } from "react";
 import { pluralize } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
-import { Link } from "../../../web/picture/links.tsx";
 import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
 import type { SecurityData } from "../view/security-view.ts";
 import { formatScore, lastAttack } from "./attack.ts";
-import { AuditChain } from "./audit-chain.tsx";
-import { DamageChart } from "./damage-chart.tsx";
 import { GuardScene } from "./guard-scene.tsx";
 
 const LEGEND: readonly LegendEntry[] = [
-  {
-    mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone="neutral" isDashed />,
-    text: "control: keeps the initial settings",
-  },
   { mark: null, text: "Click the guard to switch it, or mallory to forge." },
 ];
 
@@ -26,7 +19,7 @@ function describe(data: SecurityData): string {
       ? []
       : `With signatures ${signatures}, ${pluralize(attack.forgedDenied, "forged ballot was", "forged ballots were")} denied and ${attack.forgedCounted} counted; ${attack.change} is ${attack.outcome}.`;
   });
-  const now = data.history.agents.at(-1) ?? null;
+  const now = data.scores.agents;
   const score = now === null ? [] : [`The agents score ${formatScore(now, data.isRegression)}.`];
   return [
     `Signatures are ${data.signatures}.`,
@@ -44,24 +37,14 @@ interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
 export function SecurityPicture({ data, act, ...clock }: Props): ReactNode {
   return (
     <Picture
-      label="Ballots, the model and the audit log"
+      label="Ballots at the guard"
       description={describe(data)}
       legend={LEGEND}
-      narrow={{ width: 360, height: 480 }}
+      wide={{ width: 720, height: 250 }}
+      narrow={{ width: 360, height: 232 }}
       {...clock}
     >
-      {({ isNarrow }) => (
-        <>
-          <GuardScene {...{ data, isNarrow, act }} />
-          <DamageChart
-            data={data}
-            {...(isNarrow
-              ? { at: { x: 2, y: 236 }, width: 356, height: 112 }
-              : { at: { x: 656, y: 0 }, width: 302, height: 240 })}
-          />
-          <AuditChain audit={data.audit} at={{ x: 2, y: isNarrow ? 358 : 272 }} isNarrow={isNarrow} />
-        </>
-      )}
+      {({ isNarrow }) => <GuardScene {...{ data, isNarrow, act }} />}
     </Picture>
   );
 }

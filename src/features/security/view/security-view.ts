@@ -9,10 +9,12 @@ import type { AuditEntry } from "../../../platform/security/audit/index.ts";
 import type { Role } from "../model/names.ts";
 import { principalsOf, readSecured, roleOf, type SecuredState } from "../model/state.ts";
 import { readSecurity, type SecurityReading } from "../readings.ts";
-import { type AccuracyHistory, readAccuracyHistory } from "./accuracy-history.ts";
+import { readScores, type Scores } from "./scores.ts";
 
 export interface SecurityData extends SecurityReading {
-  readonly history: AccuracyHistory;
+  readonly scores: Scores;
+  /** The numbers of the proposals that were rolled back for the harm that they did, and not by hand. */
+  readonly harmful: readonly number[];
   readonly isRegression: boolean;
   readonly values: Readonly<Record<string, string>>;
   readonly variables: readonly VariableSpec[];
@@ -27,6 +29,13 @@ declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
     readonly security: { readonly data: SecurityData | null };
   }
+}
+
+function harmfulIn({ variables, proposals }: SecuredState): readonly number[] {
+  const undone = Object.values(variables).flatMap(({ history }) =>
+    history.flatMap(({ proposal, rollback }) => (rollback?.reason === "guard" ? proposal : [])),
+  );
+  return proposals.flatMap(({ id, number }) => (undone.includes(id) ? number : []));
 }
 
 export function createSecurityView(): LiveView<"security"> {
@@ -51,7 +60,8 @@ export function createSecurityView(): LiveView<"security"> {
           ? null
           : {
               ...reading,
-              history: readAccuracyHistory(samples),
+              scores: readScores(samples),
+              harmful: harmfulIn(state),
               isRegression: readMetric(nodes) === "r2",
               values: Object.fromEntries(
                 Object.entries(state.variables).map(([name, { value }]) => [name, String(value)]),
