@@ -11,7 +11,7 @@ test("the exchange is killed, and no order is lost", async ({ page }) => {
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 5_000_000 && !playing);
   const market = page.getByRole("region", { name: "Market", exact: true });
   const book = market.getByRole("figure", { name: "Trades and order book" });
-  await expect(book).toContainText(/the latest are \d+\.\d from equilibrium/);
+  await expect(book).toContainText(/equilibrium price: \d+/);
   await openDetails(page, "Agents and their strategies");
   expect(await axeFindings(page)).toEqual([]);
 

@@ -12,7 +12,7 @@ import {
 } from "../../../../web/picture/picture.tsx";
 import { Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { ExchangeAssigns } from "../view/market-assigns.ts";
-import { randomTraders, recentGap } from "./outcome.ts";
+import { randomTraders } from "./outcome.ts";
 
 const dot = ({ x, y }: Point, key?: number): ReactNode => (
   <circle key={key} className="picture-dot" data-tone="neutral" cx={x.toFixed(1)} cy={y.toFixed(1)} r={3.5} />
@@ -42,7 +42,7 @@ function highestPrice({ trades, equilibria }: ExchangeAssigns): number {
 export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
   const { trades, equilibria, fromUs, toUs, changesUs, order } = exchange;
   const most = highestPrice(exchange);
-  const [gap, random, latest] = [recentGap(exchange), randomTraders(exchange), equilibria.at(-1)];
+  const [random, latest] = [randomTraders(exchange), equilibria.at(-1)];
   const draw = ({ width, height, isNarrow }: Canvas): ReactNode => {
     const [right, bottom] = [width - (isNarrow ? 84 : 150), height - 20];
     const xOf = (atUs: number): number => LEFT + ((right - LEFT) * (atUs - fromUs)) / (toUs - fromUs);
@@ -58,7 +58,7 @@ export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
             : `${random} of ${order.length} traders quote at random`}
         </Label>
         <Label at={{ x: 2, y: 27 }} anchor="start" size={12} tone="neutral">
-          {`Credits per GPU hour${gap === null ? "" : `; the latest are ${gap.toFixed(1)} from equilibrium`}`}
+          Price of each trade, in credits per GPU hour
         </Label>
         <ValueAxis left={LEFT} top={TOP} texts={["0", `${most}`]} {...{ right, bottom }} />
         <TimeAxis left={LEFT} right={right} y={bottom} fromS={fromUs / 1_000_000} toS={toUs / 1_000_000} />
@@ -82,7 +82,7 @@ export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
         ))}
         <Polyline points={steps} tone="good" width={2} />
         {latest && (
-          <Label at={{ x: right, y: yOf(latest.price) + 12 }} anchor="end" size={12} tone="good" isBold>
+          <Label at={{ x: right, y: yOf(latest.price) - 10 }} anchor="end" size={12} tone="good" isBold>
             {`equilibrium price: ${latest.price}`}
           </Label>
         )}

@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
 import { isWasted, passedOver, worthOfSale } from "../view/round-figures.ts";
-import { recentGap } from "./outcome.ts";
 
 test("equal shares pass jobs over, an auction does not, shading pays until the prices are those of VCG", async () => {
   const parameters = { mechanism: "equal_share" };
@@ -87,7 +86,19 @@ test("the exchange's picture has every trade of its window, and marks the change
   expect(trades.map(({ id }) => id)).toEqual(trades.map((_, index) => index + 1));
   expect(trades.at(-1).equilibrium).toBe(competitivePrice);
   expect(changesUs.map(({ text }) => text)).toEqual(["traders adapt"]);
+  const gap = trades.slice(-10).reduce((sum, { price }) => sum + Math.abs(price - competitivePrice), 0) / 10;
+  expect(outcome.text).toContain(`All traders adapt their prices. The latest trades were ${gap.toFixed(1)}`);
+});
+
+test("after new jobs the sentence keeps the finished period's result, until the traders change again", async () => {
+  const figure = await openFigure({ scenario: "open-all-hours", seed: 42, startUs: 6_000_000 });
+  const atEnd = (await figure.press(8_990_000)).assigns.exchange;
+  expect(atEnd.gainShare).toBeGreaterThan(0.995);
+  const { assigns, outcome } = figure.seek(15_500_000);
+  expect(assigns.exchange.gainShare).toBeLessThan(0.1);
   expect(outcome.text).toContain(
-    `All traders adapt their prices. The latest trades were ${recentGap(assigns.exchange).toFixed(1)}`,
+    `trades were ${atEnd.gap.toFixed(1)} credits from the equilibrium price and had made 100% of the possible gain. Then new jobs`,
   );
+  expect(figure.seek(25_000_000).outcome).toEqual(outcome);
+  expect((await figure.press(1_000_000)).outcome.text).toMatch(/^8 of 8 traders quote at random.* so far\.$/);
 });

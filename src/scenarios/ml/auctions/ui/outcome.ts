@@ -4,7 +4,7 @@ import { percentText } from "../../../../engine/base/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
-import { counted } from "../../../../web/widgets/words.ts";
+import { counted, secondsText } from "../../../../web/widgets/words.ts";
 import { isPackageRule } from "../auction/rule-names.ts";
 import type { ExchangeAssigns, MarketAssigns, MarketRound, RoundTotal } from "../view/market-assigns.ts";
 import { roundSentence, ruleWords } from "./market-messages.ts";
@@ -65,16 +65,6 @@ function hoursOutcome({ rule }: MarketRound, total: RoundTotal): TopicOutcome {
   };
 }
 
-const RECENT_TRADES = 10;
-
-/** The mean distance of the newest trades from the equilibrium price of their time. */
-export function recentGap({ trades }: ExchangeAssigns): number | null {
-  const gaps = trades
-    .slice(-RECENT_TRADES)
-    .flatMap(({ price, equilibrium }) => (equilibrium === null ? [] : Math.abs(price - equilibrium)));
-  return gaps.length === 0 ? null : gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length;
-}
-
 export function randomTraders({ traders }: ExchangeAssigns): number {
   return Object.values(traders).filter(({ strategy }) => strategy === "zero_intelligence").length;
 }
@@ -82,20 +72,26 @@ export function randomTraders({ traders }: ExchangeAssigns): number {
 function exchangeOutcome(exchange: ExchangeAssigns): TopicOutcome {
   if (exchange.pid === null)
     return { tone: "warning", text: "The exchange is down. Its order book is on disk." };
-  const gap = recentGap(exchange);
-  if (gap === null)
-    return {
-      tone: "pending",
-      text: "The traders post offers to buy and to sell. A trade happens where two meet.",
-    };
+  const { finished, gap, gainShare } = exchange;
   const random = randomTraders(exchange);
   const who =
     random === 0
       ? "All traders adapt their prices"
       : `${random} of ${exchange.order.length} traders quote at random`;
+  // New jobs put the gain back to 0, so a period that has just begun says little about the traders.
+  if (finished !== null)
+    return {
+      tone: "neutral",
+      text: `${who}. By ${secondsText(finished.endUs)}, trades were ${finished.gap.toFixed(1)} credits from the equilibrium price and had made ${percentText(finished.gainShare)} of the possible gain. Then new jobs moved that price.`,
+    };
+  if (gap === null)
+    return {
+      tone: "pending",
+      text: "The traders post offers to buy and to sell. A trade happens where two meet.",
+    };
   return {
     tone: "neutral",
-    text: `${who}. The latest trades were ${gap.toFixed(1)} credits from the equilibrium price, and trading has made ${percentText(exchange.gainShare)} of the possible gain.`,
+    text: `${who}. The latest trades were ${gap.toFixed(1)} credits from the equilibrium price, and trading has made ${percentText(gainShare)} of the possible gain so far.`,
   };
 }
 

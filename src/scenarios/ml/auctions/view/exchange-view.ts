@@ -36,10 +36,33 @@ function exchangeOf(reading: ExchangeReading, run: Run): ExchangeAssigns {
     ...historyOf(run, figures?.competitivePrice),
     competitivePrice: figures?.competitivePrice ?? null,
     gainShare: figures?.gainShare ?? null,
+    gap: gapIn(run, Math.floor(run.world.nowUs / TRADING_PERIOD_US), figures?.competitivePrice),
+    finished: finishedPeriod(run),
     order: seats.map(({ name }) => name),
     traders: Object.fromEntries(seats.map((seat) => [seat.name, traderOf(reading, seat)])),
     strategies: TRADING_STRATEGIES,
   };
+}
+
+const RECENT_TRADES = 10;
+
+function gapIn({ domain }: Run, period: number, equilibrium: number | undefined): number | null {
+  const trades = eventsNamed(eventsFrom(domain, period * TRADING_PERIOD_US), "exchange.traded")
+    .filter(({ atUs }) => atUs < (period + 1) * TRADING_PERIOD_US)
+    .slice(-RECENT_TRADES);
+  if (trades.length === 0 || equilibrium === undefined) return null;
+  return trades.reduce((sum, { data }) => sum + Math.abs(data.price - equilibrium), 0) / trades.length;
+}
+
+function finishedPeriod(run: Run): ExchangeAssigns["finished"] {
+  const period = Math.floor(run.world.nowUs / TRADING_PERIOD_US) - 1;
+  const endUs = (period + 1) * TRADING_PERIOD_US;
+  const charts = run.samples.findLast(({ atUs }) => atUs < endUs)?.charts;
+  const gainShare = charts?.["gains"]?.["gained ÷ possible"];
+  if (gainShare === undefined) return null;
+  const gap = gapIn(run, period, charts?.["price"]?.["competitive"]);
+  const hasChanged = eventsNamed(eventsFrom(run.domain, endUs), "exchange.strategy_changed").length > 0;
+  return gap === null || hasChanged ? null : { endUs, gainShare, gap };
 }
 
 type History = Pick<ExchangeAssigns, "fromUs" | "toUs" | "trades" | "equilibria" | "changesUs">;

@@ -140,6 +140,10 @@ export interface ExchangeAssigns {
   readonly competitivePrice: number | null;
   /** The gains from trade since the jobs changed, as a fraction of the maximum possible. */
   readonly gainShare: number | null;
+  /** The mean distance of the running period's newest trades from its equilibrium price; null before its first trade. */
+  readonly gap: number | null;
+  /** The period before the running one, at its end. Null in the first period, and if a strategy has changed since. */
+  readonly finished: { readonly endUs: number; readonly gainShare: number; readonly gap: number } | null;
   readonly order: readonly string[];
   readonly traders: Readonly<Record<string, TraderRow>>;
   readonly strategies: readonly string[];

@@ -1,4 +1,4 @@
-/** What the market page of 0.5.0 said about an auction's last round. */
+/** What the market page of 0.5.0 said about an auction's last round, and about an exchange. */
 
 import { listed, percentText } from "../../../../engine/base/index.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
@@ -21,10 +21,32 @@ const RULES: Readonly<Record<string, string>> = {
 
 export function formerWords({ assigns: market }: FormerInput<"market">): FormerWords {
   const { exchange, rule, round } = market;
-  if (exchange !== null || rule === null || round === null || round.voidReason !== null) return {};
+  if (exchange !== null) return exchangeWords(exchange);
+  if (rule === null || round === null || round.voidReason !== null) return {};
   const outcome = outcomeOf(market, round);
   // The outcome was also the picture's text alternative.
   return { outcome, shows: [outcome, ...shadingLines(round)] };
+}
+
+function exchangeWords({
+  pid,
+  trades,
+  traders,
+  order,
+  gainShare,
+}: NonNullable<Market["exchange"]>): FormerWords {
+  const gaps = trades
+    .slice(-10)
+    .flatMap(({ price, equilibrium }) => (equilibrium === null ? [] : Math.abs(price - equilibrium)));
+  if (gaps.length === 0) return { shows: ["Credits per GPU hour"] };
+  const gap = (gaps.reduce((sum, one) => sum + one, 0) / gaps.length).toFixed(1);
+  const label = `Credits per GPU hour; the latest are ${gap} from equilibrium`;
+  if (pid === null) return { shows: [label] };
+  const random = Object.values(traders).filter(({ strategy }) => strategy === "zero_intelligence").length;
+  const who =
+    random === 0 ? "All traders adapt their prices" : `${random} of ${order.length} traders quote at random`;
+  const outcome = `${who}. The latest trades were ${gap} credits from the equilibrium price, and trading has made ${percentText(gainShare)} of the possible gain.`;
+  return { outcome, shows: [label, outcome] };
 }
 
 function outcomeOf({ agents }: Market, round: Round): string {
