@@ -3,7 +3,7 @@
 import { percentText } from "../../../../engine/base/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { StoryStep, TopicOutcome } from "../../../../web/picture/contract.ts";
-import { counted, spelled } from "../../../../web/widgets/words.ts";
+import { counted, secondsText, spelled } from "../../../../web/widgets/words.ts";
 import type { RolloutAssigns, ShownProposal } from "../view/rollout-view.ts";
 
 const VARIABLE = "learning_rate";
@@ -29,6 +29,12 @@ export function complainersIn({ watch }: ShownProposal): readonly string[] {
   return Object.keys(watch.agents).filter((agent) => watch.agents[agent]?.some((rise) => rise > watch.limit));
 }
 
+/** What the accuracy says about this proposal alone. */
+export function accuracyOf({ accuracy, successor, sharesGain }: ShownProposal): ShownProposal["accuracy"] {
+  if (accuracy === null || successor !== null) return null;
+  return sharesGain ? { ...accuracy, before: null } : accuracy;
+}
+
 export function outcomeOf({ shown, learningRate, agents, study }: RolloutAssigns): TopicOutcome {
   if (learningRate === null) return { tone: "pending", text: "The cluster is electing a leader." };
   if (shown === null) {
@@ -40,7 +46,7 @@ export function outcomeOf({ shown, learningRate, agents, study }: RolloutAssigns
       text: `${counted(agents.length, "agent")} train with learning rate ${valueText(learningRate.value)}. ${meanwhile}`,
     };
   }
-  const { status, versions, accuracy, votes } = shown;
+  const { status, versions, successor, votes } = shown;
   const change = changeText(shown).replace(/^./, (first) => first.toUpperCase());
   switch (status) {
     case "open":
@@ -52,6 +58,12 @@ export function outcomeOf({ shown, learningRate, agents, study }: RolloutAssigns
         text: `${change} won the vote, and the guard now watches each agent's loss.`,
       };
     case "settled": {
+      if (successor !== null)
+        return {
+          tone: "neutral",
+          text: `${change} won the vote and passed its probation. Another proposal replaced it with ${valueText(successor.value)} at ${secondsText(successor.atUs)}.`,
+        };
+      const accuracy = accuracyOf(shown);
       const gain =
         accuracy &&
         ` Accuracy ${accuracy.before === null ? "is" : `went from ${percentText(accuracy.before)} to`} ${percentText(accuracy.now)}.`;

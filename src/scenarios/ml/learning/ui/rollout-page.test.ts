@@ -23,3 +23,13 @@ test.each([2.2, 10.5])("a press at %d s ends in a rollback too", async (atS) => 
   expect(assigns.shown.status).toBe("rolled_back");
   expect(assigns.shown.openedAtUs).toBeLessThan(2_500_000);
 });
+
+test("a value that the study has replaced does not stay, and its gain is not credited to its successor", async () => {
+  const figure = await openFigure({ scenario: "tune-together", seed: 42, startUs: 3_010_000 });
+  const { outcome, assigns } = await figure.press(6_000_000);
+  expect(assigns.learningRate.value).toBeCloseTo(0.337, 3);
+  expect(outcome.text).toMatch(
+    /^Learning rate 0.0834 .* Another proposal replaced it with 0.337 at 5.7\ss\.$/,
+  );
+  expect(figure.seek(15_500_000).outcome.text).toMatch(/^Learning rate 0.337 .* stays\. Accuracy is 9\d%\.$/);
+}, 30_000);

@@ -15,7 +15,7 @@ import { AgentShape, Badge, type Fill, Label } from "../../../../web/picture/sha
 import type { Tone } from "../../../../web/picture/tone.ts";
 import { secondsText, spelled } from "../../../../web/widgets/words.ts";
 import type { RolloutAssigns, ShownProposal } from "../view/rollout-view.ts";
-import { complainersIn, valueText, votesFor } from "./outcome.ts";
+import { accuracyOf, complainersIn, valueText, votesFor } from "./outcome.ts";
 
 const ORIGIN = { x: 0, y: 0 };
 const LEGEND: readonly LegendEntry[] = [
@@ -79,13 +79,14 @@ interface ValueBox {
   readonly fill: Fill;
 }
 
-/** The value before, the proposed one, and the restored one, as far as the proposal has come. */
+/** The value before, the proposed one, and the one that followed it, as far as the proposal has come. */
 function boxesOf(
   shown: ShownProposal | null,
   current: number | undefined,
 ): readonly (ValueBox | undefined)[] {
   const [change] = shown?.changes ?? [];
   const [active, restored] = shown?.versions ?? [];
+  const next = restored ?? shown?.successor ?? undefined;
   const isKept = shown?.status === "settled";
   return [
     {
@@ -104,10 +105,10 @@ function boxesOf(
       tone: restored?.rollback?.reason === "guard" ? "bad" : isKept ? "good" : "accent",
       fill: active ? "tint" : "dashed",
     },
-    restored && {
-      value: restored.value,
-      note: `rolled back at ${secondsText(restored.atUs)}`,
-      tone: "warning",
+    next && {
+      value: next.value,
+      note: `${restored ? "rolled back" : "replaced"} at ${secondsText(next.atUs)}`,
+      tone: restored ? "warning" : "neutral",
       fill: "tint",
     },
   ];
@@ -119,6 +120,7 @@ function Values({
 }: Pick<Props, "assigns"> & Pick<Area, "width">): ReactNode {
   const [change] = shown?.changes ?? [];
   const boxes = boxesOf(shown, learningRate?.value);
+  const accuracy = shown?.status === "settled" ? accuracyOf(shown) : null;
   const step = width / 3;
   const pillWidth = Math.min(120, step - 36);
   const others = (shown?.changes ?? [])
@@ -161,15 +163,15 @@ function Values({
           )
         );
       })}
-      {shown?.status === "settled" && shown.accuracy && (
+      {accuracy && (
         <>
           <Label at={{ x: 2.5 * step, y: 38 }} tone="good" size={15} isBold>
-            {[shown.accuracy.before, shown.accuracy.now]
+            {[accuracy.before, accuracy.now]
               .flatMap((one) => (one === null ? [] : percentText(one)))
               .join(" → ")}
           </Label>
           <Label at={{ x: 2.5 * step, y: 62 }} size={12} tone="neutral">
-            {shown.accuracy.before === null ? "accuracy now" : "accuracy"}
+            {accuracy.before === null ? "accuracy now" : "accuracy"}
           </Label>
         </>
       )}

@@ -13,6 +13,10 @@ export interface ShownProposal extends Pick<ProposalRow, "changes" | "status" | 
   /** The versions of its first variable that it and its rollback made. */
   readonly versions: readonly VersionRow[];
   readonly openedAtUs: number;
+  /** The version in force, if a later proposal has put another value in the place of this one's. */
+  readonly successor: VersionRow | null;
+  /** It replaced another proposal's value. Agents validate seldom, so a gain in accuracy may still be that one's. */
+  readonly sharesGain: boolean;
   /** The agents' mean accuracy before the decision and now; null before they have measured it. */
   readonly accuracy: { readonly before: number | null; readonly now: number } | null;
 }
@@ -61,9 +65,7 @@ export function createRolloutView(): LiveView<"rollout"> {
               decision: proposal.votes.find((vote) => vote.agent === agent)?.decision ?? null,
             }))
             .sort((a, b) => (a.agent < b.agent ? -1 : 1)),
-          versions: history.filter(
-            (one) => one.proposal === row.id && one.variable === row.changes[0]?.variable,
-          ),
+          ...placeInHistory(row, history),
           accuracy: now ? { before: before?.mean ?? null, now: now.mean } : null,
         };
       return {
@@ -72,6 +74,21 @@ export function createRolloutView(): LiveView<"rollout"> {
         shown: shown ?? null,
       };
     },
+  };
+}
+
+function placeInHistory(
+  { id, changes }: ProposalRow,
+  history: readonly VersionRow[],
+): Pick<ShownProposal, "versions" | "successor" | "sharesGain"> {
+  const all = history.filter(({ variable }) => variable === changes[0]?.variable);
+  const versions = all.filter(({ proposal }) => proposal === id);
+  const [own, newest] = [versions.at(-1), all.at(-1)];
+  const previous = all.find(({ version }) => version + 1 === versions[0]?.version);
+  return {
+    versions,
+    successor: own && newest && newest.value !== own.value ? newest : null,
+    sharesGain: previous !== undefined && previous.proposal !== null && previous.rollback === null,
   };
 }
 
