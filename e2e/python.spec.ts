@@ -42,6 +42,14 @@ test.describe("in another time zone and locale", () => {
   });
 });
 
+test("the main button runs Python, and then offers the topic's own action", async ({ page }) => {
+  await openPaused(page, START);
+  await pressToPlay(page.getByRole("button", { name: "Run an objective in Python" }));
+  await advanceUntil(page.locator(".topic-outcome"), { text: /now runs in Python.* value of \d+ trial/ });
+  await expect(page.getByRole("main")).toContainText("to objective.py");
+  await expect(page.getByRole("button", { name: "Kill a worker" })).toBeVisible();
+});
+
 test("a file that does not load shows its line, and the clock stops one that takes no steps", async ({
   page,
 }) => {
@@ -109,6 +117,7 @@ test.describe("offline", () => {
     await page.goto(address);
     await page.reload();
     await pressToPlay(page.getByRole("button", { name: "Run the voting policy" }));
+    await expect(page.locator(".topic-outcome")).toContainText("A policy in Python now casts");
     await advanceUntil(page.getByRole("main"), { text: "chance of a gain", stepSeconds: 2 });
 
     const open = (name: RegExp) => page.getByRole("navigation").getByRole("button", { name }).click();

@@ -14,7 +14,7 @@ const NONE =
   "This run has no voting policy in Elixir. The template opens in the editor, where you can change it.";
 
 export function topicOf(input: TopicInput<"policy">): TopicParts | null {
-  return input.assigns.calls && votesTopic(input.assigns.calls, input);
+  return input.assigns.calls && votesTopic(input.assigns.calls, input, "Elixir");
 }
 
 export function PageComponent(page: PageProps<"policy">): ReactNode {

@@ -63,11 +63,18 @@ function outcomeOf(votes: readonly Vote[]): TopicOutcome {
   };
 }
 
-/** `isBuiltIn` while the scenario's stand-in answers, because no file has been run yet. */
-export function votesTopic(calls: CallsAssigns, input: Input, isBuiltIn = false): TopicParts {
+/** What answers the calls. It is the scenario's stand-in until a file has been run. */
+type Policy = "built-in" | "Python" | "Elixir";
+
+export function votesTopic(calls: CallsAssigns, input: Input, policy: Policy): TopicParts {
   const { run, act, plan, playing, drawTimeUs } = input;
   const votes = votesIn(calls, run.nowUs);
-  const outcome = outcomeOf(votes);
+  const isBuiltIn = policy === "built-in";
+  const { tone, text } = outcomeOf(votes);
+  const outcome = {
+    tone,
+    text: isBuiltIn ? text : `A policy in ${policy} now casts each agent's vote. ${text}`,
+  };
   const action = { kind: "propose", target: "learning_rate", value: PROPOSED_RATE } as const;
   const onPress = (): void =>
     run.nowUs < FIRST_VOTE_US ? plan([{ atUs: FIRST_VOTE_US, action }]) : act(action);
@@ -78,7 +85,7 @@ export function votesTopic(calls: CallsAssigns, input: Input, isBuiltIn = false)
       <Picture
         label="Calls of the voting policy"
         description={outcome.text}
-        wide={{ width: 720, height: 300 }}
+        wide={{ width: 620, height: 320 }}
         narrow={{ width: 360, height: 380 }}
         {...{ playing, drawTimeUs }}
       >
@@ -95,12 +102,7 @@ const BADGES: Readonly<Record<string, { readonly sign: Sign; readonly tone: Tone
   error: { sign: "alert", tone: "bad" },
 };
 
-const BUILT_IN = [
-  "Until you run your own,",
-  "it returns the default:",
-  "accept if the team",
-  "measured a gain.",
-];
+const BUILT_IN = ["Not Python yet:", "a built-in rule", "accepts if the team", "measured a gain."];
 
 interface VotesProps extends Canvas {
   readonly votes: readonly Vote[];
@@ -112,13 +114,13 @@ function lossText({ loss }: Ballot, isNarrow: boolean): string {
   const { current, proposed, margin } = loss;
   const change = `${current.toPrecision(3)} → ${proposed.toPrecision(3)}`;
   if (isNarrow) return change;
-  const trend =
-    Math.abs(proposed - current) <= margin ? "within the noise" : proposed > current ? "worse" : "better";
-  return `loss ${change}: ${trend}`;
+  const trend = Math.abs(proposed - current) <= margin ? "unclear" : proposed > current ? "worse" : "better";
+  return `${change}: ${trend}`;
 }
 
 function Votes({ votes, isBuiltIn, width, height, isNarrow }: VotesProps): ReactNode {
-  const box = isNarrow ? { x: 176, width: 56 } : { x: 284, width: 166 };
+  const box = isNarrow ? { x: 176, width: 56 } : { x: 214, width: 150 };
+  const size = isNarrow ? 12 : 13;
   const rowHeight = (height - TOP - 2) / Math.max(3, votes.length);
   const [first] = votes;
   return (
@@ -126,24 +128,19 @@ function Votes({ votes, isBuiltIn, width, height, isNarrow }: VotesProps): React
       <Label at={{ x: 2, y: 9 }} anchor="start" isBold>
         {first ? shortened(`Proposed: ${changeText(first.ballot)}`, width / 8) : "No proposal yet"}
       </Label>
-      <Label at={{ x: 2, y: 34 }} anchor="start" size={12} tone="neutral">
+      <Label at={{ x: 2, y: 34 }} anchor="start" size={size} tone="neutral">
         1. Agents measure the loss
       </Label>
-      <Label at={{ x: box.x, y: 34 }} anchor="start" size={12} tone="neutral">
-        {isNarrow ? "2. Policy" : "2. Each calls the policy"}
+      <Label at={{ x: box.x, y: 34 }} anchor="start" size={size} tone="neutral">
+        {isNarrow ? "2. Policy" : "2. They call the policy"}
       </Label>
-      <Label at={{ x: box.x + box.width + 24, y: 34 }} anchor="start" size={12} tone="neutral">
-        {isNarrow ? "3. Their votes" : "3. What it returns is the vote"}
+      <Label at={{ x: box.x + box.width + 24, y: 34 }} anchor="start" size={size} tone="neutral">
+        {isNarrow ? "3. Their votes" : "3. Its result is the vote"}
       </Label>
       <Box at={{ x: box.x, y: TOP }} width={box.width} height={height - TOP - 2} tone="accent" fill="tint">
         {[isNarrow ? "vote()" : "vote(ballot, state)", ...(isBuiltIn && !isNarrow ? BUILT_IN : [])].map(
           (text, line) => (
-            <Label
-              key={text}
-              at={{ x: box.width / 2, y: 90 + 20 * line }}
-              size={line === 0 ? 13 : 12}
-              isBold={line === 0}
-            >
+            <Label key={text} at={{ x: box.width / 2, y: 90 + 20 * line }} size={size} isBold={line === 0}>
               {text}
             </Label>
           ),
@@ -158,11 +155,11 @@ function Votes({ votes, isBuiltIn, width, height, isNarrow }: VotesProps): React
               radius={Math.min(15, rowHeight / 2)}
               fill={vote.isFailure ? "down" : "tint"}
             >
-              <Label at={{ x: 0, y: 0 }} size={11} isBold>
+              <Label at={{ x: 0, y: 0 }} size={size} isBold>
                 {vote.caller.replace(/^\D+/, "")}
               </Label>
             </AgentShape>
-            <Label at={{ x: 38, y }} anchor="start" size={12}>
+            <Label at={{ x: 38, y }} anchor="start" size={size}>
               {lossText(vote.ballot, isNarrow)}
             </Label>
             <Link from={{ x: box.x - 26, y }} to={{ x: box.x - 3, y }} hasArrow />
@@ -171,10 +168,10 @@ function Votes({ votes, isBuiltIn, width, height, isNarrow }: VotesProps): React
             <Label
               at={{ x: endX + 48, y }}
               anchor="start"
-              size={12}
+              size={size}
               tone={vote.isFailure ? "bad" : undefined}
             >
-              {isNarrow ? decision : shortened(vote.result, 33)}
+              {isNarrow ? decision : shortened(vote.result, 30)}
             </Label>
           </g>
         );
