@@ -49,6 +49,11 @@ const RELEASES: readonly Release[] = [
       seats: () => loadCode(() => import("./seats-0-5.ts")),
       coordination: () => loadCode(() => import("./tallies-0-5.ts")),
       market: () => loadCode(() => import("./market-0-5.ts")),
+      boosting: () => loadCode(() => import("./boosting-0-5.ts")),
+      rollout: () => loadCode(() => import("./rollout-0-5.ts")),
+      security: () => loadCode(() => import("./security-0-5.ts")),
+      python: () => loadCode(() => import("./python-0-5.ts")),
+      policy: () => loadCode(() => import("./python-0-5.ts")),
     },
   },
   {
