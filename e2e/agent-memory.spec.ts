@@ -10,7 +10,9 @@ import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 test("a memory is exported and imported, and a bad file leaves the run alone", async ({ page }) => {
   await tryTopic(page, "agent-memory");
-  await expect(page.locator(".topic-outcome")).toContainText(/memory cut \d+ trials|Memory saved nothing/);
+  await expect(page.locator(".topic-outcome")).toContainText(
+    /ran \d+ trials instead of|Memory saved nothing/,
+  );
 
   await openPaused(page, "#/run/agent-memory?t=1");
   await openDetails(page, "Lookups before trials and votes");

@@ -46,6 +46,7 @@ export function MemoryPicture({ data, lookup, comparison, chosen, onChoose, ...c
       label="Remembered trials"
       description={description}
       legend={LEGEND}
+      wide={{ width: 960, height: 360 }}
       narrow={{ width: 360, height: 460 }}
       {...clock}
     >
@@ -57,11 +58,11 @@ export function MemoryPicture({ data, lookup, comparison, chosen, onChoose, ...c
               points={data.points}
               {...{ lookup, chosen, onChoose }}
               width={isNarrow ? 360 : 572}
-              height={isNarrow ? 208 : 400}
+              height={isNarrow ? 208 : 360}
               card={{ x, y: 100 }}
             />
             <Decision {...{ data, lookup, width, isNarrow }} at={{ x, y: isNarrow ? 212 : 2 }} />
-            <Savings {...{ data, comparison, width, isNarrow }} at={{ x, y: isNarrow ? 338 : 222 }} />
+            <Savings {...{ data, comparison, width, isNarrow }} at={{ x, y: isNarrow ? 338 : 206 }} />
           </>
         );
       }}
@@ -70,7 +71,7 @@ export function MemoryPicture({ data, lookup, comparison, chosen, onChoose, ...c
 }
 
 function Decision({ data, lookup, at, width, isNarrow }: Area & Pick<Props, "data" | "lookup">): ReactNode {
-  const [row, size] = isNarrow ? [19.5, 11.5] : [32, 13];
+  const [row, size] = isNarrow ? [19.5, 11.5] : [31, 13];
   const height = 6 * row + 2;
   const yOf = (index: number): number => 1 + (index + 0.5) * row;
   if (lookup === undefined)
@@ -134,7 +135,7 @@ function Savings({
   width,
   isNarrow,
 }: Area & Pick<Props, "data" | "comparison">): ReactNode {
-  const area = { at, width, rowHeight: isNarrow ? 33 : 46 };
+  const area = { at, width, rowHeight: isNarrow ? 33 : 44 };
   const { trialsRun, trialsSkipped } = data.summary;
   if (comparison === undefined) {
     const barOf = (label: string, count: number) => ({
@@ -160,21 +161,14 @@ function Savings({
   });
   const hasThird = stoppedEarly !== undefined || nextArms(comparison).length > 0;
   return (
-    <>
-      <Bars
-        {...area}
-        title={`Trials needed in a replay of the first ${seconds} s`}
-        bars={[
-          barOf("No memory", withoutMemory),
-          { ...barOf("With memory", withMemory), tone: "accent" },
-          ...(hasThird ? [barOf("No memory, stopped early", stoppedEarly)] : []),
-        ]}
-      />
-      {stoppedEarly && !isNarrow && (
-        <Label at={{ x: at.x, y: at.y + 166 }} anchor="start" size={12} tone="neutral">
-          Stopping early needs someone who knows when.
-        </Label>
-      )}
-    </>
+    <Bars
+      {...area}
+      title={`Trials needed in a replay of the first ${seconds} s`}
+      bars={[
+        barOf("No memory", withoutMemory),
+        { ...barOf("With memory", withMemory), tone: "accent" },
+        ...(hasThird ? [barOf("No memory, stopped early", stoppedEarly)] : []),
+      ]}
+    />
   );
 }

@@ -42,7 +42,7 @@ test("the preset skips known failures, and needs fewer trials than no memory, wh
   expect(Math.abs(stoppedEarly.trials - withMemory.trials)).toBeLessThan(3);
   expect(outcomeOf(data, lookup, { seconds: 12, ...arms, problem: null })).toEqual({
     tone: "neutral",
-    text: expect.stringContaining("Stopping early ties"),
+    text: expect.stringContaining(`Just stopping after ${stoppedEarly.trials} trials does as well`),
   });
 
   const erased = at(run, 12.01, ...data.agents.map((target) => ({ kind: "erase_memory", target })));
@@ -53,11 +53,11 @@ test.each([
   ["pending", "Running the first 12 s", undefined, ["withMemory", "withoutMemory"]],
   [
     "good",
-    "cut 50 trials to 30, and scores 90.0% against 90.0%.$",
+    "ran 30 trials instead of 50. Their model scores 90.0% with memory and 90.0% without.$",
     { trials: 30, accuracy: 0.9 },
     ["stoppedEarly"],
   ],
-  ["warning", "scores 80.0% against 90.0%", { trials: 30, accuracy: 0.8 }, ["stoppedEarly"]],
+  ["warning", "scores 80.0% with memory and 90.0% without", { trials: 30, accuracy: 0.8 }, ["stoppedEarly"]],
   ["warning", "saved nothing", { trials: 50, accuracy: 0.9 }, []],
 ])("before its third run, a comparison is %s: %s", (tone, text, withMemory, next) => {
   const comparison = { seconds: 12, problem: null, withMemory, withoutMemory: { trials: 50, accuracy: 0.9 } };

@@ -42,18 +42,16 @@ function savingOutcome(
     };
   const isWorse = withMemory.accuracy < withoutMemory.accuracy - SCATTER;
   const tone = isWorse ? "warning" : withMemory.trials < 0.9 * withoutMemory.trials ? "good" : "neutral";
-  const saving = `By skipping known failures, memory cut ${pluralize(withoutMemory.trials, "trial")} to ${withMemory.trials}, and scores ${score(withMemory.accuracy)} against ${score(withoutMemory.accuracy)}.`;
+  const saving = `By skipping known failures, the agents ran ${pluralize(withMemory.trials, "trial")} instead of ${withoutMemory.trials}. Their model scores ${score(withMemory.accuracy)} with memory and ${score(withoutMemory.accuracy)} without.`;
   if (stoppedEarly === undefined) return { tone, text: saving };
   const lead = withMemory.accuracy - stoppedEarly.accuracy;
-  const other = score(stoppedEarly.accuracy);
-  if (lead > SCATTER) return { tone, text: `${saving} Simply stopping early does worse: ${other}.` };
+  const told = (verdict: string): string =>
+    `${saving} Just stopping after ${pluralize(stoppedEarly.trials, "trial")} does ${verdict}: ${score(stoppedEarly.accuracy)}.`;
+  if (lead > SCATTER) return { tone, text: told("worse") };
   // Only beating the simplest way to save the same work is a success.
   return lead < -SCATTER
-    ? { tone: "warning", text: `${saving} Simply stopping early does better: ${other}.` }
-    : {
-        tone: tone === "good" ? "neutral" : tone,
-        text: `${saving} Stopping early ties (${other}), if one knows when to stop.`,
-      };
+    ? { tone: "warning", text: told("better") }
+    : { tone: tone === "good" ? "neutral" : tone, text: told("as well") };
 }
 
 export function outcomeOf(
