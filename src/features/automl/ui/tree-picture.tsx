@@ -80,6 +80,7 @@ export function TreePicture({ data, onVary, ...clock }: Props): ReactNode {
       label="Family tree of pipelines"
       description={describe(data)}
       legend={[...LEGEND, ...hint]}
+      wide={{ width: 960, height: 376 }}
       narrow={{ width: 360, height: 484 }}
       {...clock}
     >
@@ -100,8 +101,8 @@ function Tree({ data, onVary, canvas: { isNarrow } }: DrawingProps): ReactNode {
   const lanes = [...new Set(blocks.map(({ lane }) => lane))].sort();
   const size = isNarrow
     ? { width: 109, height: 76 }
-    : { width: generations > 5 ? 122 : 142, height: [176, 136][lanes.length - 1] ?? 92 };
-  const top = 186 - (lanes.length * (size.height + LANE_GAP)) / 2;
+    : { width: generations > 5 ? 122 : 142, height: [176, 136][lanes.length - 1] ?? 86 };
+  const top = 176 - (lanes.length * (size.height + LANE_GAP)) / 2;
   const cornerOf = ({ generation, lane }: Block): Point =>
     isNarrow
       ? { x: 2 + lane * (size.width + LANE_GAP), y: 20 + generation * 96 }
@@ -175,7 +176,7 @@ function PipelineBlock({ data, block, hasArrow, at, width, height }: BlockProps)
   const { round, parentRound, score } = block;
   const isBest = round === data.search.best?.round && data.selected.length > 1;
   const rowHeight = (height - 6) / 5;
-  const size = height < 90 ? 10.5 : 12;
+  const size = height < 80 ? 10.5 : 12;
   const full = score === null ? "training" : scoreText(score, data.search.metric === "r2");
   // A narrow block has no room for the metric's name beside the round.
   const text = width > 130 ? full : full.replace("R² ", "");

@@ -50,6 +50,7 @@ export function AuctionPicture({ data, toggleBid, playing, drawTimeUs }: Auction
       label="Auction of training slots"
       description={`Auction ${data.shown.round}. ${rule.join(" ")} ${won.slice(0, 10).join(" ")} ${pluralize(bids.length - won.length, "bid")} lost.`}
       legend={data.shown.rule === "combinatorial" ? BUNDLE_LEGEND : LEGEND}
+      wide={{ width: 960, height: 340 }}
       {...{ playing, drawTimeUs }}
     >
       {({ isNarrow }) => (
@@ -74,7 +75,7 @@ export function AuctionPicture({ data, toggleBid, playing, drawTimeUs }: Auction
   );
 }
 
-const WIDE = { width: 640, topY: 66, baseY: 338 };
+const WIDE = { width: 640, topY: 66, baseY: 280 };
 const NARROW = { width: 356, topY: 78, baseY: 220 };
 
 /** Where there are too many: those around the margin between winning and losing, and the subject's best. */

@@ -18,7 +18,7 @@ export function DataMark(at: Point): ReactNode {
 export function Wanted({ wanted, x, y }: Point & Pick<SlotBid, "wanted">): ReactNode {
   if (typeof wanted === "string")
     return (
-      <Label at={{ x, y }} size={11} tone="neutral">
+      <Label at={{ x, y }} size={12} tone="neutral">
         {wanted}
       </Label>
     );

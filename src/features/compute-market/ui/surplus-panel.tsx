@@ -14,7 +14,7 @@ interface PanelProps {
   readonly isNarrow: boolean;
 }
 
-const WIDE = { at: { x: 672, y: 2 }, width: 286, height: 394, firstY: 96, stepY: 76, verdictY: 262 };
+const WIDE = { at: { x: 672, y: 2 }, width: 286, height: 336, firstY: 86, stepY: 66, verdictY: 222 };
 const NARROW = { at: { x: 2, y: 282 }, width: 356, height: 156, firstY: 52, stepY: 39, verdictY: 140 };
 
 export function signed(credits: number): string {
@@ -96,7 +96,7 @@ function BadDeal({ subject, bids }: PanelProps): ReactNode {
     `worth ${formatCount(deal.value)} to it.`,
   ];
   return lines.map((text, index) => (
-    <Label key={text} at={{ x: 16, y: 306 + 20 * index }} anchor="start" size={14}>
+    <Label key={text} at={{ x: 16, y: 256 + 20 * index }} anchor="start" size={14}>
       {text}
     </Label>
   ));

@@ -93,7 +93,7 @@ export function Bracket({ tournament, top, width, height }: Props): ReactNode {
         {next !== undefined && next.round > entry.round + 1 ? (
           <Label
             at={{ x: leftOf({ ...entry, round: entry.round + 1 }).x + boxWidth / 2, y: y - 7 }}
-            size={11}
+            size={size}
             tone="neutral"
           >
             {boxWidth < 90 ? "bye" : "bye: no opponent"}

@@ -53,6 +53,7 @@ export function ContestPicture({
     <Picture
       label="Tournament and ensemble"
       description={describe(data)}
+      wide={{ width: 960, height: 376 }}
       narrow={{ width: 360, height: bracketHeight + 348 }}
       {...clock}
     >
@@ -64,14 +65,14 @@ export function ContestPicture({
             <Label at={{ x: 2, y: 9 }} anchor="start" size={size}>
               <tspan fontWeight={700}>Tournament:</tspan> the lower loss (error) wins a match
             </Label>
-            <Label at={{ x: 2, y: 25 }} anchor="start" size={11} tone="neutral">
+            <Label at={{ x: 2, y: 25 }} anchor="start" size={size - 1} tone="neutral">
               Each round tests on another sample, so the losses change
             </Label>
             <Bracket
               tournament={tournament}
               top={34}
               width={isNarrow ? 356 : 456}
-              height={isNarrow ? bracketHeight : 292}
+              height={isNarrow ? bracketHeight : 272}
             />
             <Label at={{ x: right.x, y: right.y + 9 }} anchor="start" size={size}>
               <tspan fontWeight={700}>Ensemble:</tspan> all answer, and their answers are averaged
@@ -80,7 +81,7 @@ export function ContestPicture({
               data={data}
               at={{ x: right.x, y: right.y + 22 }}
               width={width - right.x - 2}
-              height={isNarrow ? 194 : 304}
+              height={isNarrow ? 194 : 286}
             />
             <Bars
               at={{ x: 2, y: height - (isNarrow ? 88 : 56) }}

@@ -55,7 +55,7 @@ export function Guesses({ data, at, width, height }: Props): ReactNode {
         true: {shortened(shown.truth, Math.floor(side / 7) - 3)}
       </Label>
       <Votes {...{ data, shown, width }} left={side + 14} height={top - 4} />
-      <Label at={{ x: 0, y: top + 6 }} anchor="start" size={11} tone="neutral">
+      <Label at={{ x: 0, y: top + 6 }} anchor="start" size={width > 400 ? 12 : 11} tone="neutral">
         {data.isRegression
           ? "Click another row"
           : `Click another ${isDisputed ? "disputed " : ""}${noun}; the mark is the ensemble's`}
@@ -127,7 +127,7 @@ function Votes({ data, shown: { guesses, answer }, left, width, height }: VotesP
                 <tspan fontWeight={700}>{shortened(guess.text, isWide ? 12 : 9)}</tspan>
               </Label>
               {guess.confidence === null ? null : (
-                <Label at={{ x: boxWidth - 6, y: middle }} anchor="end" size={size - 1} tone="neutral">
+                <Label at={{ x: boxWidth - 6, y: middle }} anchor="end" size={size} tone="neutral">
                   {percentText(guess.confidence)}
                   {data.isDigits ? " sure" : ""}
                 </Label>
@@ -149,7 +149,7 @@ function Votes({ data, shown: { guesses, answer }, left, width, height }: VotesP
         <Label at={{ x: answerWidth / 2, y: 38 }} size={answer.text.length > 2 ? 12 : 26} isBold>
           {shortened(answer.text, isWide ? 11 : 9)}
         </Label>
-        <Label at={{ x: answerWidth / 2, y: 61 }} size={11}>
+        <Label at={{ x: answerWidth / 2, y: 61 }} size={12}>
           {answer.isRight === null ? "the mean" : answer.isRight ? "right" : "wrong"}
         </Label>
       </Box>

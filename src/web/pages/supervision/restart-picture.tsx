@@ -30,7 +30,7 @@ interface RestartPictureProps extends Pick<PictureProps, "playing" | "drawTimeUs
   readonly onChoose: (id: string) => void;
 }
 
-const ROWS_MAX = 12;
+export const ROWS_MAX = 12;
 const ROW = { wide: 40, narrow: 46 } as const;
 const TOP = 34;
 /** About the width of a letter in the picture's type. */

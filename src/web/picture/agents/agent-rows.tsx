@@ -281,7 +281,7 @@ function RowBadge({
     </>
   ) : (
     <AgentShape {...{ at, radius, tone, fill }}>
-      <Label at={{ x: 0, y: 0 }} size={badge.length > 2 ? 11 : 12} isBold>
+      <Label at={{ x: 0, y: 0 }} size={badge.length > 2 ? 11 : radius < 13 ? 12 : 13} isBold>
         {badge}
       </Label>
     </AgentShape>

@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import type { Result } from "../../../../engine/base/index.ts";
 import { attach } from "../../../../host/attachments/attach.ts";
 import type { PageProps } from "../../../../web/page.ts";
+import { ROWS_MAX } from "../../../../web/pages/supervision/restart-picture.tsx";
 import { Choice } from "../../../../web/parts/choice.tsx";
 import { Card, Page } from "../../../../web/parts/page.tsx";
 import { PlainTable } from "../../../../web/parts/plain-table.tsx";
@@ -31,15 +32,17 @@ export function PageComponent(page: PageProps<"tree-editor">): ReactNode {
     void session.openRun({ parameters: { tree: attach("tree.json", JSON.stringify(changed.value)) } });
     return undefined;
   };
+  const processes = processesOf(tree);
   // The picture of a large tree leaves processes out.
-  const picker = (
-    <Choice
-      label="Selected process"
-      value={id}
-      options={processesOf(tree).map(({ spec }) => [spec.id, spec.id])}
-      onChange={(chosen) => setParams(paramsChoosing(chosen, page))}
-    />
-  );
+  const picker =
+    processes.length <= ROWS_MAX ? undefined : (
+      <Choice
+        label="Selected process"
+        value={id}
+        options={processes.map(({ spec }) => [spec.id, spec.id])}
+        onChange={(chosen) => setParams(paramsChoosing(chosen, page))}
+      />
+    );
   return (
     <Page label="Tree editor">
       <PageTopic of={topicOf} page={page} controls={picker} />
