@@ -15,6 +15,22 @@ test("every scenario is an entry or a variant of one, once", () => {
   expect(ids(entries.flatMap(scenariosOf))).toEqual(ids(SUMMARIES));
 });
 
+test("every listed scenario has a question, except the two whose pages have an introduction of their own", () => {
+  const without = LISTED.filter(({ question }) => question === undefined).map(({ id }) => id);
+  expect(without).toEqual(["platform", "learning-together"]);
+});
+
+test("ten duplicates are left out of the chapters, and the filter still finds each by its title", () => {
+  const unlisted = SUMMARIES.filter((scenario) => !LISTED.includes(scenario));
+  expect(unlisted).toHaveLength(10);
+  for (const scenario of unlisted) expect(findScenarios(scenario.title)).toContain(scenario);
+});
+
+test("the compute market and the search by teams have cards", () => {
+  const cards = entries.map(({ scenario }) => scenario.id);
+  expect(cards).toEqual(expect.arrayContaining(["compute-market", "eight-agents"]));
+});
+
 test.each([
   ["hierarchy", "hierarchical-consensus"],
   ["coordination protocols", "voting-protocols"],

@@ -61,7 +61,7 @@ function findChoices(filter: string): readonly Choice[] {
 }
 
 function entriesIn({ id, entries }: GallerySection): EntriesProps["entries"] {
-  const listed = entries.map(({ scenario, variants }) => ({
+  const listed: EntriesProps["entries"] = entries.map(({ scenario, variants }) => ({
     scenario,
     variants: variants.filter((variant) => LISTED.includes(variant)),
   }));
