@@ -48,11 +48,11 @@ export function TrialsPicture({ study, nowUs, ...frame }: Props): ReactNode {
       .filter(({ value }) => value !== null)
       .sort((a, b) => sign * ((a.value ?? 0) - (b.value ?? 0)));
     const good = new Set(ranked.slice(0, Math.ceil(ranked.length / 4)).map(({ number }) => number));
-    const size = isNarrow ? { width: 358, height: 216 } : { width: 408, height: 286 };
+    const size = isNarrow ? { width: 358, height: 216 } : { width: 352, height: 286 };
     return (
       <>
         <Label at={{ x: 2, y: 10 }} anchor="start" isBold>
-          {shortened(goalText(study), isNarrow ? 44 : 90)}
+          {shortened(goalText(study), isNarrow ? 44 : 82)}
         </Label>
         <Space {...{ study, good }} at={{ x: 1, y: 25 }} height={size.height} width={isNarrow ? 358 : 302} />
         <Workers {...{ study, good, nowUs }} at={isNarrow ? { x: 1, y: 247 } : { x: 311, y: 25 }} {...size} />
@@ -63,7 +63,7 @@ export function TrialsPicture({ study, nowUs, ...frame }: Props): ReactNode {
     <Picture
       label="Trials"
       legend={LEGEND}
-      wide={{ width: 720, height: 312 }}
+      wide={{ width: 664, height: 312 }}
       narrow={{ width: 360, height: 464 }}
       {...frame}
     >
