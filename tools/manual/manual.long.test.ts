@@ -54,10 +54,12 @@ const blocksOf = (page: string, language: string) =>
 const mabeam = (...args: string[]) => runCommand(folder, args);
 
 const commands = PAGES.flatMap((page) =>
-  blocksOf(page, "sh")
-    .flatMap((block) => block.split("\n"))
-    .flatMap((line) => COMMAND.exec(line.trim())?.[1]?.trim() ?? [])
-    .map((command) => [page, command]),
+  blocksOf(page, "sh").flatMap((block) =>
+    block
+      .split("\n")
+      .flatMap((line) => COMMAND.exec(line.trim())?.[1]?.trim() ?? [])
+      .map((command) => [page, command, block]),
+  ),
 );
 
 /** What the reader of the protocol tutorial has at its end: the journal of a failure, and the fixed file. */
@@ -74,7 +76,6 @@ async function followProtocolTutorial() {
 runPythonInProcess();
 beforeAll(async () => {
   cpSync("examples", join(folder, "examples"), { recursive: true });
-  writeFileSync(join(folder, "plan.txt"), "at 1 s: crash n2 for 500 ms\n");
   writeFileSync(join(folder, "rules.yml"), (await mabeam("alerts", "--export")).stdout);
   cpSync("examples", folder, { recursive: true });
   const [typescript, elixir] = JSON.parse((await mabeam("lab", "list", "--json")).stdout).labs[0].starters;
@@ -91,7 +92,10 @@ test("the manual has commands, among them each that is expected to fail", () => 
   expect(FAILING.filter(([start]) => !commands.some(([, command]) => command.startsWith(start)))).toEqual([]);
 });
 
-test.each(commands)("%s: %s", async (_page, command) => {
+test.each(commands)("%s: %s", async (_page, command, block) => {
+  writeFileSync(join(folder, "plan.txt"), "at 1 s: crash n2 for 500 ms\n");
+  for (const [, text, file] of block.matchAll(/^echo ["'](.*)["'] > (\S+)$/gm))
+    writeFileSync(join(folder, file), `${text}\n`);
   const [name = "", ...args] = command.match(/"[^"]*"|\S+/g)?.map((word) => word.replaceAll('"', "")) ?? [];
   const isWholeCatalog = name === "campaign" && (args.length === 0 || args.includes("all"));
   if (OPTIONS_ONLY.includes(name) || isWholeCatalog) {

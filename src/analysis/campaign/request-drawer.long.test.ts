@@ -32,6 +32,11 @@ it("every request of every scenario is drawn, with a target and values that the 
     const run = openRun(scenario.id, 1, { isLean: true, checks: false });
     run.advance(1_500_000, Infinity);
     for (const kind of drawnKinds(run.world, 200)) drawn.add(kind);
+    // Sharing can be stopped only once it has started.
+    if (scenario.id !== "learning-together") continue;
+    giveInput(run.world, { kind: "start_sharing", target: "network" });
+    run.advance(1_600_000, Infinity);
+    for (const kind of drawnKinds(run.world, 200)) drawn.add(kind);
   }
   const kinds = new Set(SCENARIOS.flatMap((scenario) => requestsOf({ scenario }).map(({ kind }) => kind)));
   expect([...kinds]).toEqual(expect.arrayContaining(["stop_agent", "set_config", "roll_back_model"]));
