@@ -153,7 +153,9 @@ for (const [half, theme] of (["light", "dark"] as const).entries())
       await expectIdle(page, id);
       if (!OPENINGS.includes(id) || (await page.locator(PICTURES).count()) === 0) continue;
       // A button that leaves the run as it is may open a dialog instead.
-      if (await primaryButton(page).isVisible()) await primaryButton(page).click();
+      // The one that starts Python would replace a later scenario's run.
+      const button = primaryButton(page).filter({ hasNotText: "Python" });
+      if (await button.isVisible()) await button.click();
       await page.keyboard.press("Escape");
       await advance(page, 1);
       await test.step(id, () => expectFaithfulSvg(page.locator(PICTURES).first()));
