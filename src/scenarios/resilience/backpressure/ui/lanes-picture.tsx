@@ -100,7 +100,8 @@ function Overflow({
   const middleX = (tail.x + head.x) / 2;
   const reach = Math.max(head.x - middleX, 3.6 * captionOf(lane).length) + 13;
   const bin = { x: middleX + (dropsOldest ? reach : -reach), y };
-  const isRight = dropsOldest && !isNarrow;
+  // Further right, the note would run into the consumer's rate.
+  const isRight = dropsOldest && !isNarrow && bin.x < head.x + 20;
   const textX = isRight ? bin.x + 11 : middleX - reach - 11;
   return (
     <>
