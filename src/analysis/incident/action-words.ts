@@ -26,7 +26,9 @@ export function describeCause(run: Run, fault: Fault, sent: number): ActionCause
   const { note, role, nodes, lostNodes, endedUs } = fault;
   const { action } = note.record;
   const spec = observedSpec(run.world, action);
-  const opening = spec?.opening?.(action, run.world.parameters, sent).text;
+  // Until a setting takes effect, the user has only asked for it.
+  const opening =
+    fault.delayedUntilUs === Infinity ? undefined : spec?.opening?.(action, run.world.parameters, sent).text;
   // The clients of a user's service run on the nodes, and only those that the setting reaches change their rate.
   const reached = [...nodes.keys()].filter((node) => nodes[node] === "up");
   const where =
@@ -137,17 +139,21 @@ export function nounOf({ world }: Run, { note, role, lostNodes }: Fault): string
 
 /**
  * The clauses that say a fault was, or still is, in effect. Undefined if the state of its nodes already says so, either in `nodes`
- * or now.
+ * or now. `nodes` are the states at `atUs`.
  */
 export function standingWords(
   { world }: Run,
-  { note, lostNodes, after }: Fault,
+  { note, lostNodes, after, delayedUntilUs = 0 }: Fault,
   nodes: NodeStates,
+  atUs: number,
 ): StandingFault | undefined {
   const { action } = note.record;
   const spec = observedSpec(world, action);
   const lasting = spec?.opening?.(action, world.parameters, 0).lasting;
-  if (lasting !== undefined) return { was: lasting, is: null };
+  if (lasting !== undefined)
+    return delayedUntilUs > atUs
+      ? { was: "the surge was delayed", is: "the surge has not begun" }
+      : { was: lasting, is: null };
   const state = (subject: string, text: string): StandingFault => ({
     was: `${subject} was ${text}`,
     is: `${subject} is still ${text}`,

@@ -10,7 +10,9 @@ import { readSource } from "../../platform/cluster/index.ts";
 import type { ActionEffects } from "../run/action-effects.ts";
 import { isEndOf, observedSpec, roleOf } from "../run/action-role.ts";
 import type { InputNote } from "../run/input-note.ts";
+import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
+import { MEASURED_AFTER_US } from "./harm.ts";
 import type { ActionCause } from "./incident.ts";
 import type { NodeHistory, NodeObservation, NodeStates } from "./node-history.ts";
 
@@ -28,6 +30,8 @@ export interface Fault extends ActionEffects {
   readonly lostNodes: readonly number[];
   /** When the fault ended. It is infinite while the fault stands, and the action's own time if the action has no lasting effect. */
   readonly endedUs: number;
+  /** Present for a setting that had to wait for the config server: when that accepted it. It is infinite until then. */
+  readonly delayedUntilUs: number | undefined;
   readonly affectsClients: boolean;
 }
 
@@ -51,6 +55,7 @@ export function readFaults(run: Run, { observations, placesAfter }: NodeHistory)
       later: notes.slice(at + 1),
       after,
       nodes: after[0]?.nodes ?? [],
+      delayedUntilUs: findDelay(run, effects.note),
     };
     const isRefused = run.reports.about(effects.note.number)?.refusal !== undefined;
     const isFault = known.role === "fault" && !isRefused;
@@ -60,6 +65,14 @@ export function readFaults(run: Run, { observations, placesAfter }: NodeHistory)
     faults.unshift({ ...known, lostNodes, endedUs, affectsClients });
   }
   return faults;
+}
+
+function findDelay(run: Run, note: InputNote): number | undefined {
+  const { action, atUs } = note.record;
+  if (action.kind !== "set_config") return undefined;
+  const isPending = statusOf(run, note).status === "pending";
+  const untilUs = isPending ? Infinity : (run.reports.about(note.number)?.atUs ?? atUs);
+  return Math.min(untilUs, run.world.nowUs) - atUs > MEASURED_AFTER_US ? untilUs : undefined;
 }
 
 function roleIn({ world }: Run, { record: { action } }: InputNote): ActionCause["role"] {

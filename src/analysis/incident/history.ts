@@ -113,7 +113,12 @@ function follow(
     [...fault.note.placed.values()].some((node) => fault.lostNodes.includes(node ?? -1)) &&
     !responses.some(({ kind }) => kind === "failover");
   const isUnrepaired = isCutShort || (fault.affectsClients && !isJudged && repairedUsOf(responses) === null);
-  const timesUs = [answeredUs, isCutShort ? fault.endedUs : 0, ...responses.map((one) => one.atUs ?? 0)];
+  const timesUs = [
+    // A delayed setting shows its effect only after it has been accepted.
+    fault.delayedUntilUs === undefined ? answeredUs : measuredUs(fault.delayedUntilUs),
+    isCutShort ? fault.endedUs : 0,
+    ...responses.map((one) => one.atUs ?? 0),
+  ];
   return {
     ...{ ...fault, atUs, cluster, request, setsTraffic },
     isSurge: setsTraffic && fault.role === "fault",
@@ -188,7 +193,9 @@ export function findStanding(
   atUs: number,
 ): readonly StandingFault[] {
   const present = absenceClauses(nodes, ["is still", "are still"]);
-  const others = actions.flatMap((one) => (one.endedUs > atUs ? (standingWords(run, one, nodes) ?? []) : []));
+  const others = actions.flatMap((one) =>
+    one.endedUs > atUs ? (standingWords(run, one, nodes, atUs) ?? []) : [],
+  );
   return [
     ...absenceClauses(nodes, ["was", "were"]).map((was, at) => ({ was, is: present[at] ?? null })),
     ...others.filter((one, at) => others.findIndex(({ was }) => was === one.was) === at),

@@ -203,7 +203,13 @@ export type Response = { readonly atUs: number | null } & (
     }
   /** What became of a Byzantine agent's ballot in the first vote that ended. */
   | { readonly kind: "false_vote"; readonly ballot: "missing" | "outvoted" | "counted" }
-  | { readonly kind: "trials"; readonly words: readonly VariableWords[]; readonly count: number }
+  | {
+      readonly kind: "trials";
+      readonly words: readonly VariableWords[];
+      /** The number of values that have run on a node, and of the trials that still do. */
+      readonly count: number;
+      readonly running: number;
+    }
   | Decision
   | { readonly kind: "probation"; readonly isQueued: boolean }
   | { readonly kind: "rollback"; readonly changes: readonly Change[]; readonly isHarmful: boolean }

@@ -113,11 +113,14 @@ function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: 
   ];
 }
 
-function trialsSentence({ words, count }: ResponseOf<"trials">, { phase }: Incident): string {
+function trialsSentence(trials: ResponseOf<"trials">, { phase }: Incident): string {
+  const { words, running } = trials;
+  const isRacing = phase === "racing" && running > 0;
+  const count = isRacing ? running : trials.count;
   const only = words.length === 1 ? words[0] : undefined;
   const [noun, subject] = only?.isLabel ? ["value", ` for ${only.title}`] : [only?.title || "setting", ""];
   const values = (count === 1 ? `another ${noun}` : pluralize(count, noun)) + subject;
-  return phase === "racing"
+  return isRacing
     ? `The agents are trying ${values}${count > 1 ? " at once" : ""}.`
     : `The agents tried ${values}.`;
 }

@@ -270,9 +270,14 @@ function repairSentence(incident: Incident): string | undefined {
     : `The cluster had a leader again after ${time}.`;
 }
 
-/** The time until the harm ended, in whole seconds, because the clients' figures have that resolution. */
-function harmTimeText({ atUs, endUs, impact }: Incident): string {
-  return `${Math.max(1, Math.round(((impact?.harmEndUs ?? endUs ?? atUs) - atUs) / SECOND_US))} s`;
+/**
+ * The time until the harm ended, in whole seconds, because the clients' figures have that resolution. A harmful value is not fixed
+ * before its rollback, even if the last seconds with it met the objective.
+ */
+function harmTimeText(incident: Incident): string {
+  const { atUs, endUs, impact } = incident;
+  const overUs = Math.max(impact?.harmEndUs ?? endUs ?? atUs, findResponse(incident, "rollback")?.atUs ?? 0);
+  return `${Math.max(1, Math.round((overUs - atUs) / SECOND_US))} s`;
 }
 
 /** Whether the agents get the credit, which needs a change or a rollback of a value. Harm may also end by itself, or with its fault. */

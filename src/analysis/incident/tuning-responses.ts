@@ -144,9 +144,10 @@ function isTuningOff({ world: { parameters } }: Run): boolean {
 
 /** The trials that the agents run at once because an objective is missed. Any other trial is routine, and no response. */
 function findRescue(run: Run, fromUs: number, toUs: number): Reaction | undefined {
-  const trials = readLiveTrials(run).filter(
-    ({ isWide, startedUs }) => isWide && startedUs >= fromUs && startedUs < toUs,
-  );
+  const trials = readLiveTrials(run)
+    .filter(({ isWide, startedUs }) => isWide && startedUs >= fromUs && startedUs < toUs)
+    // A candidate for which no node was left has not been tried.
+    .filter(({ verdict, leased }) => verdict !== "cancelled" || leased.length > 0);
   const [first] = trials;
   if (first === undefined) return undefined;
   const names = new Set(trials.flatMap(({ changes }) => changes.map(({ variable }) => variable)));
@@ -154,11 +155,10 @@ function findRescue(run: Run, fromUs: number, toUs: number): Reaction | undefine
   const words = [...names].map((name) => variableWords(run.world.scenario, name));
   const { nowUs } = run.world;
   // The winner's proposal follows within a few message delays.
-  const isRacing =
-    trials.every(({ startedUs }) => startedUs - first.startedUs < SPREADING_US) &&
-    trials.some(({ endedUs }) => nowUs - (endedUs ?? nowUs) < 2 * SPREADING_US);
+  const running = trials.filter(({ endedUs }) => nowUs - (endedUs ?? nowUs) < 2 * SPREADING_US).length;
+  const isRacing = running > 0 && trials.every(({ startedUs }) => startedUs - first.startedUs < SPREADING_US);
   return {
-    responses: [{ kind: "trials", atUs: first.startedUs, words, count: values.size }],
+    responses: [{ kind: "trials", atUs: first.startedUs, words, count: values.size, running }],
     phase: isRacing ? "racing" : null,
   };
 }
