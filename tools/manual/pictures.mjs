@@ -30,7 +30,7 @@ import { serve } from "../static-server.mjs";
  * @property {number} [height] of the window
  * @property {number} [heightMax] of the picture, whose lower part is cut off
  *
- * @typedef {{ scenario: string }} ScenarioRecipe the scenario's outcome and picture, after its primary button
+ * @typedef {{ scenario: string, width?: number }} ScenarioRecipe the scenario's outcome and picture, after its primary button
  * @typedef {CommandRecipe | PageRecipe | ScenarioRecipe} Recipe
  * @typedef {Readonly<Record<string, Recipe>>} Recipes by the name of the file
  */

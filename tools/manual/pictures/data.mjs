@@ -44,7 +44,7 @@ export const RECIPES = {
     },
     show: '.model-report :is(.topic-bar, [aria-label="Accuracy"])',
   },
-  "search-spaces.png": { scenario: "objective" },
+  "search-spaces.png": { scenario: "objective", width: 478 },
   "tutorial.svg": {
     command:
       "mabeam run examples/request-service.ts --faults examples/surge.txt --until 35s --summary --compare-untuned",
