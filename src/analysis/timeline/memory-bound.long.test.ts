@@ -6,11 +6,11 @@ import { reachableBytes } from "./capture-bytes.ts";
 import { firstOf } from "./past.ts";
 import { Timeline } from "./timeline.ts";
 
-/** Everything that the checkpoints refer to, apart from what the first one and the present moment hold anyway. */
-function retainedBytes({ branch, run }: Timeline): number {
+/** Everything that the checkpoints refer to, apart from what the first one and `heldAnyway` hold. */
+function retainedBytes({ branch }: Timeline, heldAnyway?: object): number {
   const seen = new Set<object>();
   const first = firstOf(branch);
-  reachableBytes([first, run.capture()], seen);
+  reachableBytes([first, heldAnyway], seen);
   let bytes = 0;
   for (let at = branch.checkpoints.next(first); at !== undefined; at = branch.checkpoints.next(at))
     bytes += reachableBytes(at, seen);
@@ -38,8 +38,9 @@ test.each([
       timeline.advance(factor * seconds * 1e6, Number.POSITIVE_INFINITY);
       expect(timeline.recording().thinned).toBeGreaterThan(0);
       // The recorder works with an estimate.
-      expect(retainedBytes(timeline)).toBeLessThan(1.25 * budgetBytes);
-      expect(retainedBytes(timeline)).toBeGreaterThan(0.4 * budgetBytes);
+      expect(retainedBytes(timeline, timeline.run.capture())).toBeLessThan(1.25 * budgetBytes);
+      // The budget also pays for the history that the checkpoints share with the present, such as an auction's last rounds.
+      expect(retainedBytes(timeline)).toBeGreaterThan(0.6 * budgetBytes);
     }
   },
 );
