@@ -56,6 +56,8 @@ interface Growing<A> {
 
 /** A period that is still too small to report is continued if harm returns within this time. */
 const RELAPSE_US = 2 * SECOND_US;
+/** The share of late answers that is worth telling during a surge. It is twice what a p95 objective allows. */
+const LATE_SHARE = 0.1;
 
 /** The end of the first whole second after an action. Only that can show that the action has done no harm. */
 export function measuredUs(atUs: number): number {
@@ -104,7 +106,8 @@ export function divideHarm<A extends Awaited>(
 
 /**
  * Whether a harmed second must be reported however small, because an ongoing fault's cards would otherwise claim no harm. That
- * holds for the first harm during a surge, and for a failure during a fault that the cluster does not repair.
+ * holds during a surge for the first harm, and for a second in which a tenth of the answers are late, as in a harmful trial. It
+ * also holds for a failure during a fault that the cluster does not repair.
  */
 function isNewsAbout<A extends Awaited>(
   { atUs, endedUs, isSurge, watchedUntilUs }: A,
@@ -114,7 +117,8 @@ function isNewsAbout<A extends Awaited>(
 ): boolean {
   if (atUs >= endUsOf(second) || endedUs < endUsOf(second)) return false;
   return isSurge
-    ? !periods.some(({ toUs, owner, notableUs }) => toUs > atUs && (owner ?? notableUs))
+    ? (second.late ?? 0) >= LATE_SHARE * second.sent ||
+        !periods.some(({ toUs, owner, notableUs }) => toUs > atUs && (owner ?? notableUs))
     : watchedUntilUs !== undefined && second.failed > 0 && !errorBudget;
 }
 

@@ -63,6 +63,15 @@ test("a harmful value is not fixed before its rollback", () => {
   expect(eventsNamed(events, "variables.rolled_back")[0].atUs / 1e6 - 10.5).toBeCloseTo(5, 0);
 }, 120_000);
 
+test("a trial that makes many answers late after a surge has been cured is an incident", () => {
+  const { run, press, textAt } = landing(64);
+  press(6, SURGE);
+  press(18, { kind: "force", target: "inference_batch_size", value: 1 });
+  expect(textAt(28)).toMatch(/^Answers were slow during the surge and a trial of a batch size of 25\./);
+  expect(incidentTone(readIncident(run))).toBe("warning");
+  expect(textAt(29)).toContain("128 answers came late.");
+}, 120_000);
+
 test("a service's surge begins when the config server has accepted it", () => {
   const fileName = "request-service.ts";
   const scenario = loadCode({ fileName, text: readFileSync(`examples/${fileName}`, "utf8") });
