@@ -93,7 +93,7 @@ async function expectResults(page: Page, { answers, scores }: ReleasedLink): Pro
   const counts = [scores.you, scores.agents, scores.untuned];
   // The agents' run and the untuned one have to be computed.
   await expect(page.getByRole("list", { name: worded("Scores") }).getByRole("listitem")).toContainText(
-    counts.map((count) => new RegExp(`: ${count.toLocaleString("en")}\\b`)),
+    counts.map((count) => new RegExp(`: ${count.toLocaleString("en").replaceAll(",", "\\s")}\\b`)),
     { timeout: 240_000 },
   );
 }

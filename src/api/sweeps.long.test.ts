@@ -57,7 +57,7 @@ test("an Elixir service's variable is held at each value", async () => {
   const [[starved], [ample]] = valuesOf(sweep.points, "late_or_failed");
   expect(starved).toBeGreaterThan(10 * (ample + 1));
   expect(sweep.points.flatMap(({ marked }) => marked)).toEqual([]);
-  expect(sweep.detail).toContain("Left out: 1 input");
+  expect(sweep.detail).toContain("These runs leave out 1 change");
 });
 
 test("a variable without a setting stays fixed, although the user's agents propose other values", async () => {

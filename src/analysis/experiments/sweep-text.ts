@@ -65,8 +65,10 @@ function headlineOf(answer: SweepAnswer): string {
   }
   const met = `met ${limitsText(limits)} ${seedsText(answer)}`;
   const ranking = meeting.length === 1 ? undefined : rankingText(answer, meeting.length === 0);
+  // A value whose runs have not all finished may still meet the limits.
+  const none = isComplete ? "none of these values" : "no value whose runs have finished";
   if (meeting.length === 0)
-    return sentence(answer, `none of these values ${met}${ranking === undefined ? "" : `; ${ranking}`}`);
+    return sentence(answer, `${none} ${met}${ranking === undefined ? "" : `; ${ranking}`}`);
   const who = `${meeting.length === 1 && known.length > 1 ? "of these values, only " : ""}${subject(answer, meeting)}`;
   const figures = `(${lowerFirst(result.title)}: ${valuesText(result, meeting)})`;
   return sentence(answer, ranking === undefined ? `${who} ${met} ${figures}` : `${who} ${met}; ${ranking}`);
@@ -172,7 +174,8 @@ function missedText({ limits }: SweepAnswer, { runs }: AnsweredPoint): string {
   return listed(named.map(limitText), "or");
 }
 
-function limitText(spec: ResultSpec): string {
+/** Names an objective or a constraint: “Late requests” (at most 100). */
+export function limitText(spec: ResultSpec): string {
   if (spec.objectiveTitle !== undefined) return `the objective “${spec.objectiveTitle}”`;
   const { atLeast, atMost = null } = spec.limit ?? {};
   const bound =
@@ -197,7 +200,9 @@ function marksText({ points, agents, inputsLeftOut, factors }: SweepAnswer): rea
   return [
     causes.length > 0 ? `${listed(causes)}; such a run does not count.` : "",
     incomplete > 0 ? `In ${pluralize(incomplete, "run")}, an action was skipped or refused.` : "",
-    inputsLeftOut > 0 ? `Left out: ${pluralize(inputsLeftOut, "input")} that would change “${names}”.` : "",
+    inputsLeftOut > 0
+      ? `These runs leave out ${pluralize(inputsLeftOut, "change")} that you made to “${names}”.`
+      : "",
   ];
 }
 

@@ -204,6 +204,9 @@ describe("the answer", () => {
     const { headline, best } = answerTo({ 8: [1, 1], 12: [2, 2], 16: [0] }, limited);
     expect(best).toEqual([]);
     expect(headline).toMatch(/^So far, batch sizes of 8 and 12 met/);
+    expect(answerTo({ 4: [900, 800], 16: [0] }, limited).headline).toMatch(
+      /^So far, no value whose runs have finished met/,
+    );
   });
 
   it("keeps marked runs, and lets none that ended early or lost its value win", () => {

@@ -13,7 +13,7 @@ interface Page {
 
 /** The notice appears only after this delay. A shorter replay would be over before the notice could be read. */
 const NOTICE_AFTER_MS = 2_000;
-const REPLAYING = "Replaying this run from its start, up to the saved moment.";
+const REPLAYING = "Replaying this run from its start.";
 const STARTED_AGAIN = "The run has started again, without its earlier actions.";
 
 export function withReplayNotice(page: Page): Session {

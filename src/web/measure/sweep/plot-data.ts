@@ -7,7 +7,7 @@ import {
   type SweepAnswer,
 } from "../../../analysis/experiments/sweep-answer.ts";
 import { markText } from "../../../analysis/experiments/sweep-runs.ts";
-import { pointText, resultText } from "../../../analysis/experiments/sweep-text.ts";
+import { limitText, pointText, resultText } from "../../../analysis/experiments/sweep-text.ts";
 import { variableTitle, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
 import { median } from "../../../engine/numeric/index.ts";
 import type { XyData, XyDot } from "../../charts/chart-types.ts";
@@ -43,10 +43,10 @@ export function plottedRuns(answer: SweepAnswer): readonly PlottedRun[] {
       const missed = run.missed.map(({ id, value, isTemporary }) => {
         const spec = limits.find((one) => one.id === id);
         const isPlotted = spec === undefined || spec === result;
-        const what = isPlotted ? "missed its limit" : `missed “${spec.title}”`;
+        const what = isPlotted ? "missed its limit" : `missed ${limitText(spec)}`;
         return isTemporary
           ? `${what} for some time`
-          : isPlotted
+          : isPlotted || spec.objectiveTitle !== undefined
             ? what
             : `${what} with ${resultText(spec, value)}`;
       });

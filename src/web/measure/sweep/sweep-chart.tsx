@@ -120,7 +120,7 @@ function Legend({ runs }: Pick<RunsProps, "runs">): ReactNode {
     },
     {
       text: "the agents’ range",
-      isUsed: runs.some(({ point }) => point.values.includes(null)),
+      isUsed: runs.filter(({ point }) => point.values.includes(null)).length > 1,
       mark: <rect x={-7} y={-4} width={14} height={8} fill={DOT_COLOURS.agents} fillOpacity={0.3} />,
     },
     {

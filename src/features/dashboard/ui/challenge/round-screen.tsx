@@ -72,7 +72,7 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
   return (
     <Page label="Tune it yourself">
       <div className="overview challenge">
-        <PageIntro text={`A surge is coming. Choose the ${name}, and lose as few requests as you can.`}>
+        <PageIntro text={`Choose the ${name}, and lose as few requests as you can in a surge.`}>
           <RoundButtons
             {...{ rules, isOver, onPress }}
             isPlaying={page.playing}
