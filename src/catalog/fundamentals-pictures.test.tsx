@@ -119,7 +119,7 @@ test("reads from a table do not queue, and only versions keep a writer from read
   const after = await (await open("read-elsewhere", 2)).press(5 * SECOND_US);
   expect(said(after)).toMatch(/^Reads through the server wait 1.8 s/);
   expect(shown(after)).toMatch(
-    /ETS table: no wait; (\d+) of \1 writers.*versions: no wait for 9\d%; every writer saw/,
+    /ETS table: no wait; (\d+) of \1 reads right after a write.*versions: no wait for 9\d%; every writer saw/,
   );
 });
 
@@ -199,7 +199,7 @@ test("the marks of each alert rule add up to its score", async () => {
   );
 });
 
-test("no alert rule is ranked before an incident has been scored, and equal scores share the first place", async () => {
+test("no alert rule is ranked before an incident has been scored, and a false alarm counts while it is in the picture", async () => {
   const figure = await openFigure({ scenario: "wake-me", seed: 42, startUs: 120 * SECOND_US });
   const reading = figure.read();
   expect(said(reading)).toBe(
@@ -207,8 +207,16 @@ test("no alert rule is ranked before an incident has been scored, and equal scor
   );
   expect(shown(reading)).not.toMatch(/0 of 0|best/);
   const later = figure.seek(980 * SECOND_US);
-  expect(said(later)).toMatch(/^In 15 minutes, the 2 best alerts each caught 5 of 6 incidents/);
-  expect(shown(later).match(/: best \| caught 5 of 6/g)).toHaveLength(2);
+  expect(said(later)).toMatch(/^In 15 minutes, the best alert, on p99 above 400 ms, caught 5 of 6 incidents/);
+  expect(shown(later)).toContain("p99 above 85 ms: caught 5 of 6, 1 false alarm.");
+  expect(shown(later)).toContain("mean above 400 ms: caught 0 of 6, no false alarm.");
+});
+
+test("alert rules with equal scores share the first place", async () => {
+  const parameters = { illEveryS: 30, illForS: 10, windowS: 10, callsPerSecond: 10, lightMs: 400 };
+  const reading = (await open("wake-me", 120, parameters)).read();
+  expect(said(reading)).toMatch(/^In 2 minutes, the 2 best alerts each caught/);
+  expect(shown(reading).match(/: best \| caught/g)).toHaveLength(2);
 });
 
 test("a suspended server shows its symptoms, raises the alert, and can be repaired", async () => {

@@ -44,8 +44,8 @@ function summaryParts(lights: readonly InvariantLight[]): string[] {
   const expected = countOf(lights, "expected");
   const allHold = holding === lights.length - inapplicable;
   const counts: readonly (readonly [count: number, words: string])[] = [
-    [allHold ? 0 : holding, "hold"],
     [expected, expected === 1 ? "expected failure" : "expected failures"],
+    [allHold ? 0 : holding, "hold"],
     [countOf(lights, "unchecked"), "unchecked"],
     [inapplicable, "not applicable"],
   ];

@@ -10,6 +10,7 @@ import { type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
 import { AgentShape, Box, Label } from "../../../web/picture/shapes.tsx";
 import { AGENT_TYPES, type AgentType } from "../model/agent-types.ts";
 import { JOBS_MAX } from "../model/directory.ts";
+import { RECENT_US } from "../model/job-book.ts";
 import type { JobKind } from "../model/jobs.ts";
 import type { Pools } from "../view/pools-view.ts";
 import type { AgentQueue } from "../view/queues.ts";
@@ -120,7 +121,7 @@ function Balancer(props: {
     <>
       <Label at={caption} size={15} isBold>{`${Math.round(traffic.arrivedPerSecond)} jobs/s`}</Label>
       <Label at={{ x: caption.x, y: caption.y + 17 }} tone="neutral">
-        arrive now
+        {`in the last ${RECENT_US / 1_000_000} s`}
       </Label>
       <Link {...inflow} />
       <Flow {...inflow} count={Math.min(6, Math.ceil(traffic.arrivedPerSecond / 8))} />

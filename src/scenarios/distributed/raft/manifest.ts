@@ -130,7 +130,7 @@ export const manifest = {
       variantOf: "two-halves",
       summary:
         "Five servers follow the basic rules of Raft on a slow network. Crash the leader, and step through each request, vote and entry.",
-      question: "Five servers follow one leader. How do they agree on another when it crashes?",
+      question: "One of five servers leads. How do the rest choose another when it crashes?",
       keywords: ["RequestVote", "AppendEntries", "step by step"],
       position: 371,
       defaultSpeed: 0.1,

@@ -225,11 +225,16 @@ function Turn({ holding, data, scale: { xOf, yOf } }: PartProps & { readonly hol
   const [start, lapse, end] = [xOf(fromUs), xOf(Math.min(untilUs, expiredUs ?? untilUs)), xOf(untilUs)];
   if (end === LEFT) return null;
   const [y, held] = [yOf(node) - BAR / 2, lapse - start];
+  const fits = held >= 8.5 * String(token).length;
   return (
     <>
       <Box at={{ x: start, y }} width={held} height={BAR} radius={2} tone="accent" fill="tint">
-        {/* A token that does not fit into its bar stands above it. */}
-        <Label at={{ x: held / 2, y: held < 8.5 * String(token).length ? -7 : BAR / 2 }} size={12}>
+        {/* A token that does not fit into its bar stands above it, and ends with it, clear of the next write. */}
+        <Label
+          at={fits ? { x: held / 2, y: BAR / 2 } : { x: held, y: -7 }}
+          anchor={fits ? "middle" : "end"}
+          size={12}
+        >
           {held < 90 ? token : `token ${token}`}
         </Label>
       </Box>

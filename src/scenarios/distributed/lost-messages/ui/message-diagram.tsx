@@ -157,7 +157,7 @@ function Row({ data, sent, y, xOf, width }: RowProps): ReactNode {
       />
       {fate === "under way" && <Token {...path} {...{ sentUs, arrivesUs }} />}
       <Label
-        at={{ x, y: y - 10 }}
+        at={{ x, y: y - 12 }}
         anchor={isRightwards ? "start" : "end"}
         size={12}
         isBold={isOfStep}

@@ -204,7 +204,9 @@ function Verdict({ assigns, canvas: { width, height, isNarrow } }: SceneProps): 
   const [text, tone] = verdictOf(assigns);
   const [liars, tolerated] = [replicas.filter(isByzantine).length, toleratedFaults(replicas.length)];
   const limit = `${faultyText(replicas.filter(isByzantine))}; the limit is f = ${tolerated}, under a third.`;
-  const why = ` Any two quorums share ${overlapOf(assigns)} replicas, and one of those must be honest.`;
+  const overlap = overlapOf(assigns);
+  const why =
+    liars < overlap ? ` Any two quorums share ${overlap} replicas, and one of those must be honest.` : "";
   return (
     <>
       <Label at={{ x: width / 2, y: height - 29 }} size={isNarrow ? 13 : 17} tone={tone} isBold>

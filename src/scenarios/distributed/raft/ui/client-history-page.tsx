@@ -116,9 +116,7 @@ function Verdict({
     oldest === undefined
       ? ["No stale read so far", "A client on each node reads and writes shared values."]
       : [
-          isHarmed
-            ? `Not linearizable: ${counted(stale.length, "stale read")}`
-            : `Only a short lag: ${counted(stale.length, "stale read")}`,
+          `Not linearizable: ${counted(stale.length, "stale read")}`,
           `${nodeName(oldest.node)} read a value that was ${formatDuration(oldest.ageUs ?? 0)} old${isNarrow ? "" : ", although a newer write had been acknowledged"}.`,
         ];
   return (

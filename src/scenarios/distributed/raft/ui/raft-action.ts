@@ -21,7 +21,7 @@ export function actionOf(input: Input, data: RaftData, isViolated: boolean): Top
   if (run.scenario === "green-for-years" && run.defects.length === 0) {
     const inputs = [{ atUs: 1_000_000, action: { kind: "partition", target, group: ["n1", "n2"] } }] as const;
     return {
-      label: "Seed a bug and cut the network",
+      label: "Start again with a bug and a partition",
       onPress: () => rerun({}, { defects: [SEEDED_BUG], inputs }),
     };
   }
@@ -35,7 +35,7 @@ export function actionOf(input: Input, data: RaftData, isViolated: boolean): Top
   }
   if (run.scenario === "joint-consensus" && (run.parameters as JointParameters).changes === "none")
     return {
-      label: "Replace n1 and n2 by n6 and n7",
+      label: "Start again, and replace n1 and n2",
       onPress: () => rerun({ changes: "once" }, { inputs: [] }),
     };
   if (run.scenario === "seven-trainers" && data.state !== "lost") return trainersActionOf(input, data);

@@ -276,7 +276,7 @@ function mainVerdictOf(data: RaftData): Verdict {
     return voterChangeOf(data) === ""
       ? {
           tone: "neutral",
-          text: `an entry is committed with ${needed} of ${counted(voters, "copy", "copies")}`,
+          text: `an entry of this term commits with ${needed} of ${counted(voters, "copy", "copies")}`,
         }
       : { tone: "good", text: "the old and the new majority agreed" };
   const { committedSince, committedBefore } = sinceOutage;
@@ -320,10 +320,8 @@ export function roleOf(data: RaftData, server: RaftServer): string {
 
 /** The words beside the entries that a log has lost. */
 export function droppedTextOf({ needed }: RaftData, { dropped }: RaftServer): string {
-  const overwritten = dropped.find(({ copies, wasOfOldTerm }) => wasOfOldTerm && copies >= needed);
-  return overwritten && dropped.length < 3
-    ? `dropped; ${counted(overwritten.copies, "copy", "copies")} of term ${overwritten.term}`
-    : `${dropped.length} dropped`;
+  const isOverwritten = dropped.some(({ copies, wasOfOldTerm }) => wasOfOldTerm && copies >= needed);
+  return isOverwritten && dropped.length < 3 ? "overwritten" : `${dropped.length} dropped`;
 }
 
 /** The line under a server's log: what is wrong with its disk, or why its newest entries are not committed. */

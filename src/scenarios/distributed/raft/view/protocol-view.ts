@@ -123,7 +123,7 @@ function entryOf({ baseIndex, commitIndex, entryAt }: Lane, index: number): Prot
   const entry = entryAt(index);
   if (entry === undefined) return null;
   const command = entry.command as Term;
-  const kind = entry.kind === "noop" ? "empty" : entry.kind === "configuration" ? "voters" : "";
+  const kind = entry.kind === "noop" ? "no-op" : entry.kind === "configuration" ? "voters" : "";
   const written = isTagged(command, "write") ? command.at(-1) : undefined;
   const value = typeof written === "string" || typeof written === "number" ? String(written) : kind;
   return { term: entry.term, value, isCommitted: index <= commitIndex };

@@ -16,7 +16,7 @@ test("in a partition, Raft refuses the minority's buyers and the counters overse
   });
   const after = await figure.press(4_000_000);
   const { majority, minority, sales } = after.assigns;
-  const refused = minority.refused.raft_log + majority.refused.raft_log;
+  const refused = minority.refused.raft_log;
   const oversold = majority.sold.merged_counters + minority.sold.merged_counters - 8;
   expect(minority.names).toEqual(["n4", "n5"]);
   expect(Math.min(minority.refused.raft_log, oversold)).toBeGreaterThan(1);
@@ -38,6 +38,13 @@ test("before any fault, a buyer who gave up waiting is no warning", async () => 
     text: "5 connected box offices sell 16 seats, and neither design has oversold. With Raft, 1 buyer gave up waiting.",
   });
   expect(textsOf(reading)).not.toContain("1 buyer refused");
+});
+
+test("the partition is not blamed for a buyer whom the majority refused", async () => {
+  const after = await (await openFigure({ ...options, seed: 42 })).press(8_500_000);
+  const { majority, minority } = after.assigns;
+  expect([majority.refused.raft_log, minority.refused.raft_log]).toEqual([1, 6]);
+  expect(after.outcome.text).toContain("those offices either refuse 6 buyers");
 });
 
 test("whenever it is pressed, the button leaves all participants locked; the restart aborts the sale", async () => {

@@ -31,21 +31,24 @@ function outcomeOf(assigns: SeatsAssigns, sales: SalesAssigns, isUndisturbed: bo
   const [strict, loose] = [hallOf(assigns, sales, "raft_log"), hallOf(assigns, sales, "merged_counters")];
   const [refuse, oversell] = [counted(strict.refused, "buyer"), counted(loose.oversold, "seat")];
   const minority = listed(assigns.minority.names);
+  // The majority can refuse a buyer without any partition, such as before its first election.
+  const [, refusedApart] = strict.refusedBy;
+  const refuseApart = counted(refusedApart, "buyer");
   if (strict.isCut && loose.oversold > 0)
     return {
       tone: "bad",
-      text: `With ${minority} cut off, the offices either refuse ${refuse}, or go on selling: ${oversell} oversold.`,
+      text: `With ${minority} cut off, those offices either refuse ${refuseApart}, or go on selling: ${oversell} oversold.`,
     };
   if (strict.isCut)
     return {
       tone: "warning",
-      text: `With ${minority} cut off, the offices either refuse buyers (${strict.refused} so far), or sell without knowing what is left.`,
+      text: `With ${minority} cut off, those offices either refuse buyers (${refusedApart} so far), or sell without knowing what is left.`,
     };
   if (loose.oversold > 0) {
-    const when = assigns.wasCut
-      ? "The partition is over, but its cost stays."
-      : "Merging takes time even without a partition.";
-    return { tone: "bad", text: `${when} Raft refused ${refuse}; selling first oversold ${oversell}.` };
+    const start = assigns.wasCut
+      ? `The partition is over, but its cost stays. Raft refused ${refuseApart} on ${minority}`
+      : `Merging takes time even without a partition. Raft refused ${refuse}`;
+    return { tone: "bad", text: `${start}; selling first oversold ${oversell}.` };
   }
   if (strict.refused > 0 && !isUndisturbed)
     return { tone: "warning", text: `Raft refused ${refuse} while it had no majority for them.` };

@@ -28,7 +28,10 @@ const BAR_HEIGHT = 86;
 const SLEEPS_MS: readonly [number, ...number[]] = [25, 200, 50];
 
 const LEGEND: readonly LegendEntry[] = [
-  { mark: <Message tone="accent" />, text: "one run: how long the service took to start" },
+  {
+    mark: <Message tone="accent" />,
+    text: `one of the last ${SLOTS} runs: how long the service took to start`,
+  },
   {
     mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone="neutral" isDashed />,
     text: "the test wakes up and checks",
@@ -49,7 +52,7 @@ function verdictOf(variant: Variant): Verdict {
     };
   return tests === 0
     ? { text: "no test yet", tone: "neutral" }
-    : { text: `none fails, ${msText(meanUs)} each`, tone: "good" };
+    : { text: `none fails, mean ${msText(meanUs)}`, tone: "good" };
 }
 
 function outcomeOf([sleeping, told]: readonly Variant[], sleepMs: number): TopicOutcome {
@@ -58,7 +61,7 @@ function outcomeOf([sleeping, told]: readonly Variant[], sleepMs: number): Topic
       tone: "neutral",
       text: "Two tests run again and again: one sleeps, and one waits for a message.",
     };
-  const other = `waiting for a message takes ${msText(told.meanUs)} and ${told.failed === 0 ? "has never failed" : `fails in ${percentFailed(told)}`}`;
+  const other = `waiting for a message takes ${msText(told.meanUs)} on average and ${told.failed === 0 ? "has never failed" : `fails in ${percentFailed(told)}`}`;
   if (sleeping.failed === 0)
     return {
       tone: "neutral",

@@ -7,7 +7,7 @@ import { Lifeline } from "../../../../web/picture/lifeline.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
 import { Pill } from "../../../../web/picture/panel.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
+import { Badge, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import { counted } from "../../../../web/widgets/words.ts";
 import { FAULTY } from "../model/faulty.ts";
 import type { LetItCrashParameters } from "../scenarios/let-it-crash.ts";
@@ -201,8 +201,7 @@ function Branch({
   const xs = crashes.map(({ atUs }) => xOf(atUs));
   const exits = exit === null ? [] : [xOf(exit.atUs)];
   const line = { left, right: xOf(nowUs), isRunning: data.isSupervisorRunning };
-  const boxLeft = Math.max(left, (xs[0] ?? left) - 24);
-  const boxWidth = Math.max(160, (xs.at(-1) ?? 0) + 36 - boxLeft);
+  const notesX = Math.max(left, (xs[0] ?? left) - 16);
   return (
     <>
       <Link from={{ x: pill / 2, y: ROWS.root }} to={{ x: pill / 2, y: ROWS.worker }} />
@@ -215,20 +214,12 @@ function Branch({
           {...(name === "worker" && { tone: "accent", fill: "tint" })}
         />
       ))}
-      <Box
-        at={{ x: boxLeft, y: 84 }}
-        width={boxWidth}
-        height={148}
-        tone={xs.length > 0 ? "warning" : "quiet"}
-        fill={xs.length > 0 ? "tint" : "plain"}
-      >
-        <Label at={{ x: 8, y: 14 }} anchor="start" size={canvas.isNarrow ? 11 : 12}>
-          {`limit: ${counted(limit, "restart")} in ${periodS} s`}
-        </Label>
-        <Label at={{ x: boxWidth / 2, y: 136 }} size={12} isBold>
-          {`${counted(crashes.at(-1)?.counted ?? 0, "crash", "crashes")} within ${periodS} s`}
-        </Label>
-      </Box>
+      <Label at={{ x: notesX, y: 98 }} anchor="start" size={canvas.isNarrow ? 11 : 12}>
+        {`limit: ${counted(limit, "restart")} in ${periodS} s`}
+      </Label>
+      <Label at={{ x: notesX, y: 220 }} anchor="start" size={12} isBold>
+        {`${counted(crashes.at(-1)?.counted ?? 0, "crash", "crashes")} within ${periodS} s`}
+      </Label>
       <Life {...line} y={ROWS.root} exits={data.isRootRunning ? [] : exits} isRunning={data.isRootRunning} />
       <Life {...line} y={ROWS.supervisor} exits={exits} />
       <Life {...line} y={ROWS.worker} exits={xs.length > 0 ? xs : exits} />

@@ -113,11 +113,27 @@ function Row({ lives, killed, y, fromUs, nowUs, xOf }: RowProps): ReactNode {
       ))}
       {endUs === null ? null : <Lifeline from={at(endUs)} to={at(nowUs)} life="down" />}
       {shown.map(({ pid, toUs }) =>
-        toUs === null ? null : (
-          <Badge key={pid} at={at(toUs)} sign="cross" radius={killed.includes(pid) ? 9 : 5} />
+        toUs === null || killed.includes(pid) ? null : (
+          <Badge key={pid} at={at(toUs)} sign="cross" radius={5} />
         ),
       )}
     </>
+  );
+}
+
+/** The visitor's crashes. They are larger than a row, so they are drawn over all rows. */
+function Kills({
+  team,
+  killed,
+  fromUs,
+  xOf,
+}: Pick<RowProps, "killed" | "fromUs" | "xOf"> & { readonly team: Team }): ReactNode {
+  return team.workers.flatMap((lives, row) =>
+    lives.map(({ pid, toUs }) =>
+      toUs === null || toUs < fromUs || !killed.includes(pid) ? null : (
+        <Badge key={pid} at={{ x: xOf(toUs), y: 31 + row * ROW }} sign="cross" radius={9} />
+      ),
+    ),
   );
 }
 
@@ -164,6 +180,7 @@ function Teams({
               <Row {...{ lives, killed, fromUs, nowUs, xOf }} y={31 + row * ROW} />
             </g>
           ))}
+          <Kills {...{ team, killed, fromUs, xOf }} />
           {team.isSupervised ? (
             <Pill at={owner} width={80} text="supervisor" />
           ) : (

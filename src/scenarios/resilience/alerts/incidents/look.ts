@@ -7,7 +7,7 @@ import { type Asked, CALL_TIMEOUT_US, DESK, PROBE, readAsked, SERVER_NODES } fro
 import { ALL_CALLS, type LookId, type Side, WELL } from "./suspects.ts";
 
 /** The window of an inspection. It is short, so that data from before the fault does not dilute it. */
-const BACK_S = 3;
+export const BACK_S = 3;
 const MS_US = 1_000;
 /** A healthy server has almost no queue and takes about 12 ms per call. */
 const WAITING_MAX = 5;

@@ -67,7 +67,7 @@ interface ServerProps {
 }
 
 function Server({ server, faults, y, canvas: { width, isNarrow } }: ServerProps): ReactNode {
-  const { node, asked, lost, waiting, signs } = server;
+  const { node, periodS, asked, lost, waiting, signs } = server;
   // A fault that is over is shown only while no other lasts or has followed it.
   const own = mainOf(
     faults.filter((fault) => fault.node === node && (fault.cure || fault === mainOf(faults))),
@@ -88,6 +88,9 @@ function Server({ server, faults, y, canvas: { width, isNarrow } }: ServerProps)
         isBold={lost > 0}
       >
         {lost > 0 ? `${lost} of ${asked}${isNarrow ? "" : " calls"} time out` : "no timeouts"}
+      </Label>
+      <Label at={{ x: (frontEnd + tail) / 2, y: y + 32 }} size={12} tone="bad">
+        {lost > 0 ? `in the last ${periodS} s` : ""}
       </Label>
       <Queue
         head={{ x: head, y }}

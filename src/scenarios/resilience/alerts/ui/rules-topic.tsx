@@ -10,6 +10,15 @@ import { formatCount } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { Mark, RuleRecord, RuleRow } from "../view/read-rule-record.ts";
 
+interface ShownRule extends RuleRow {
+  /** All that the picture shows, including one that still lasts. */
+  readonly incidents: number;
+}
+
+interface ShownRecord extends RuleRecord {
+  readonly rules: readonly ShownRule[];
+}
+
 const PLOT = { top: 22, bottom: 150, lowMs: 12, highMs: 2_000 } as const;
 const ROW = 44;
 const AXIS_Y = PLOT.bottom + 4 * ROW + 8;
@@ -38,7 +47,7 @@ const LEGEND: readonly LegendEntry[] = [
   },
   { mark: <Badge at={ORIGIN} sign="tick" />, text: "caught" },
   { mark: <Badge at={ORIGIN} sign="cross" />, text: "missed" },
-  { mark: <Badge at={ORIGIN} sign="wait" />, text: "missed: still firing" },
+  { mark: <Badge at={ORIGIN} sign="wait" />, text: "missed: was already firing" },
   { mark: <Badge at={ORIGIN} sign="alert" />, text: "false alarm" },
 ];
 
@@ -50,17 +59,17 @@ const titleOf = ({ measure, thresholdMs }: RuleRow): string =>
   `${measure} above ${formatCount(thresholdMs)} ms`;
 
 const scoredOf = (rule: RuleRow): number => countOf(rule, "detected") + missesOf(rule);
-const caughtOf = (rule: RuleRow): string => `${countOf(rule, "detected")} of ${scoredOf(rule)}`;
+const caughtOf = (rule: ShownRule): string => `${countOf(rule, "detected")} of ${rule.incidents}`;
 const falseAlarmsOf = (rule: RuleRow): string =>
   countOf(rule, "false") === 0 ? "no false alarm" : counted(countOf(rule, "false"), "false alarm");
-const tallyOf = (rule: RuleRow): string =>
+const tallyOf = (rule: ShownRule): string =>
   scoredOf(rule) === 0 ? falseAlarmsOf(rule) : `caught ${caughtOf(rule)}, ${falseAlarmsOf(rule)}`;
 
 /** Whether each rule has caught or missed an incident. */
 const areScored = (rules: readonly RuleRow[]): boolean => rules.every((rule) => scoredOf(rule) > 0);
 
 /** Undefined until an incident has been scored, and while all rules have made equally many mistakes. */
-function bestAndWorst(rules: readonly RuleRow[]): readonly [RuleRow, RuleRow] | undefined {
+function bestAndWorst(rules: readonly ShownRule[]): readonly [ShownRule, ShownRule] | undefined {
   if (!areScored(rules)) return undefined;
   const ranked = rules.toSorted(
     (a, b) => mistakesOf(a) - mistakesOf(b) || countOf(b, "detected") - countOf(a, "detected"),
@@ -75,7 +84,7 @@ function flawOf(rule: RuleRow): string {
   return `missed ${missesOf(rule)}${countOf(rule, "masked") > 0 ? "" : `: ${cause}`}`;
 }
 
-function outcomeOf({ rules, incidents, fromS, toS }: RuleRecord): TopicOutcome {
+function outcomeOf({ rules, incidents, fromS, toS }: ShownRecord): TopicOutcome {
   const [best, worst] = bestAndWorst(rules) ?? [];
   if (best === undefined || worst === undefined) {
     const progress =
@@ -102,7 +111,7 @@ function yOf(ms: number): number {
 }
 
 interface RuleLineProps {
-  readonly rule: RuleRow;
+  readonly rule: ShownRule;
   readonly y: number;
   readonly left: number;
   readonly right: number;
@@ -111,7 +120,10 @@ interface RuleLineProps {
   readonly isNarrow: boolean;
 }
 
-/** `y` is its line. Its name and score stand to the left of that, or above it in the narrow layout. */
+/**
+ * Its name and score stand to the left of `y`, or above it in the narrow layout.
+ * The marks stand above the bars, where they cannot hide the short gap between two alerts.
+ */
 function RuleLine({ rule, y, left, right, xOf, isBest, isNarrow }: RuleLineProps): ReactNode {
   return (
     <>
@@ -127,20 +139,25 @@ function RuleLine({ rule, y, left, right, xOf, isBest, isNarrow }: RuleLineProps
       >
         {tallyOf(rule)}
       </Label>
-      <Link from={{ x: left, y }} to={{ x: right, y }} width={0.5} />
+      <Link from={{ x: left, y: y + 11 }} to={{ x: right, y: y + 11 }} width={0.5} />
       {rule.firing.map(({ fromS, toS }) => (
         <Box
           key={fromS}
-          at={{ x: xOf(fromS), y: y - 5 }}
+          at={{ x: xOf(fromS), y: y + 7 }}
           width={xOf(toS) - xOf(fromS)}
-          height={10}
+          height={8}
           radius={2}
           tone="warning"
           fill="tint"
         />
       ))}
       {rule.marks.map(({ atS, kind }) => (
-        <Badge key={`${kind} ${atS}`} at={{ x: xOf(atS), y }} sign={SIGNS[kind]} radius={isNarrow ? 7 : 8} />
+        <Badge
+          key={`${kind} ${atS}`}
+          at={{ x: xOf(atS), y: y - 3 }}
+          sign={SIGNS[kind]}
+          radius={isNarrow ? 7 : 8}
+        />
       ))}
     </>
   );
@@ -150,7 +167,7 @@ function Timeline({
   record,
   canvas: { width, isNarrow },
 }: {
-  readonly record: RuleRecord;
+  readonly record: ShownRecord;
   readonly canvas: Canvas;
 }): ReactNode {
   const { fromS, points, incidents, rules } = record;
@@ -208,10 +225,22 @@ function Timeline({
   );
 }
 
+/** A false alarm counts for as long as a part of its bar is in the picture. */
+function shownOf(record: RuleRecord): ShownRecord {
+  const earlier: Mark = { atS: record.fromS, kind: "false" };
+  const rules = record.rules.map((rule) => ({
+    ...rule,
+    marks: rule.beginsInFalseAlarm ? [earlier, ...rule.marks] : rule.marks,
+    incidents: record.incidents.length,
+  }));
+  return { ...record, rules };
+}
+
 export function rulesTopic(
-  record: RuleRecord,
+  recorded: RuleRecord,
   { run, transport, playing, drawTimeUs }: TopicInput<"alarms">,
 ): TopicParts {
+  const record = shownOf(recorded);
   const skip = (): void => transport({ kind: "seek", us: run.nowUs + SKIP_MINUTES * 60_000_000 });
   return {
     outcome: outcomeOf(record),

@@ -3,13 +3,14 @@
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Action } from "../../../../engine/world/faults/action.ts";
 import { readAlertServers } from "../../../../platform/foundation/alerts/index.ts";
-import { lookInto } from "../incidents/look.ts";
+import { BACK_S, lookInto } from "../incidents/look.ts";
 import { ALL_CALLS, type Side, WELL } from "../incidents/suspects.ts";
 import { SERVER, SERVER_NODES } from "../model/on-call-shop.ts";
 
 export interface ServerSymptoms {
   readonly node: string;
-  /** The front end's calls of the last seconds, and those of them that timed out. */
+  readonly periodS: number;
+  /** The front end's calls of the last `periodS`, and those of them that timed out. */
   readonly asked: number;
   readonly lost: number;
   readonly waiting: number;
@@ -52,7 +53,7 @@ function symptomsOf(run: Run): readonly ServerSymptoms[] {
     const waiting = lookInto(run, `${server}.mail`).rows[0]?.figures["waiting"] ?? 0;
     // In the first seconds there is no history, which an inspection would take for a symptom.
     const signs = lost === 0 ? [] : (["work", "line"] as const).flatMap(signOf);
-    return { node: server, asked: figures["asked"] ?? 0, lost, waiting, signs };
+    return { node: server, periodS: BACK_S, asked: figures["asked"] ?? 0, lost, waiting, signs };
   });
 }
 

@@ -21,6 +21,8 @@ export interface RuleRow {
   readonly thresholdMs: number;
   readonly marks: readonly Mark[];
   readonly firing: readonly Span[];
+  /** A false alarm was raised before the record begins, and is still open then. It has no mark. */
+  readonly beginsInFalseAlarm: boolean;
 }
 
 export interface RuleRecord {
@@ -79,16 +81,22 @@ function marksOf(rule: string, samples: readonly Sample[]): readonly Mark[] {
   });
 }
 
+/** Whether the rule's alert at the last of these samples is a false alarm. */
+function endsInFalseAlarm(rule: string, samples: readonly Sample[]): boolean {
+  const quiet = samples.findLast((sample) => !(sample.custom as DrillSample).firing.includes(rule));
+  const countAt = (sample: Sample | undefined): number => drillIn(sample)?.scores[rule]?.falseCalls ?? 0;
+  return countAt(samples.at(-1)) > countAt(quiet);
+}
+
 export function readRuleRecord({ samples: all, world }: Run): RuleRecord {
   const last = all.at(-1) as Sample;
   const toS = secondOf(last);
   // The record does not begin within an incident, whose detection would be cut off.
-  const samples = all.slice(
-    Math.max(
-      0,
-      all.findLastIndex((sample) => secondOf(sample) <= toS - SHOWN_S && !drillIn(sample)?.current),
-    ),
+  const first = Math.max(
+    0,
+    all.findLastIndex((sample) => secondOf(sample) <= toS - SHOWN_S && !drillIn(sample)?.current),
   );
+  const samples = all.slice(first);
   const incidents = new Map<number, number>();
   for (const sample of samples) {
     const fromUs = drillIn(sample)?.current?.fromUs;
@@ -114,7 +122,8 @@ export function readRuleRecord({ samples: all, world }: Run): RuleRecord {
       const marks = marksOf(id, samples).map(
         (mark): Mark => (isMasked(mark) ? { ...mark, kind: "masked" } : mark),
       );
-      return { id, measure, thresholdMs, marks, firing };
+      const beginsInFalseAlarm = endsInFalseAlarm(id, all.slice(0, first + 1));
+      return { id, measure, thresholdMs, marks, firing, beginsInFalseAlarm };
     }),
   };
 }

@@ -41,7 +41,10 @@ function ownWritesOf({ ownWrites }: QueueLane): Verdict {
   const { count = 0, missed = 0 } = ownWrites ?? {};
   if (missed === 0)
     return { text: count === 0 ? "no write yet" : "every writer saw its own change", tone: "neutral" };
-  return { text: `${missed} of ${counted(count, "writer")} still read the old value`, tone: "warning" };
+  return {
+    text: `${missed} of ${counted(count, "read")} right after a write got the old value`,
+    tone: "warning",
+  };
 }
 
 export function readsOutcome([asked]: readonly QueueLane[]): TopicOutcome {
@@ -61,8 +64,9 @@ function Design(props: {
   readonly lane: QueueLane;
   readonly width: number;
   readonly height: number;
+  readonly isNarrow: boolean;
 }): ReactNode {
-  const { lane, width, height } = props;
+  const { lane, width, height, isNarrow } = props;
   const { waiting, offeredPerSecond: readsPerSecond, ceilingPerSecond } = lane;
   const path = { width, waiting, readsPerSecond, isServerDown: lane.pid === null };
   const own = ownWritesOf(lane);
@@ -82,7 +86,7 @@ function Design(props: {
         />
       )}
       <Label at={{ x: width / 2, y: height - 11 }} size={12} tone={own.tone}>
-        {own.text}
+        {own.tone === "warning" && !isNarrow ? `${own.text}: the write was not yet applied` : own.text}
       </Label>
     </>
   );
@@ -106,7 +110,7 @@ export function ReadsPicture({
         note={isNarrow ? undefined : TITLES[lane.id]?.[1]}
         verdict={readVerdictOf(lane)}
       >
-        <Design lane={lane} width={width - 2} height={height} />
+        <Design {...{ lane, height, isNarrow }} width={width - 2} />
       </Panel>
     ));
   };

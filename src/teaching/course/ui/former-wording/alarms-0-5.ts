@@ -13,7 +13,7 @@ export function formerWords({ assigns: { record } }: FormerInput<"alarms">): For
   const description = record.rules.map((rule) => `${titleOf(rule)}: ${tallyOf(rule)}.`).join(" ");
   return {
     outcome: outcomeOf(record),
-    shows: best ? [description, `${titleOf(best)}: best`] : [description],
+    shows: [description, ...(best ? [`${titleOf(best)}: best`] : []), "missed: still firing"],
   };
 }
 

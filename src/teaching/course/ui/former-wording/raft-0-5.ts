@@ -16,11 +16,11 @@ export function formerWords({ assigns: { data }, run }: FormerInput<"raft">): Fo
       : (remarkOf(data, server) ?? []),
   );
   const { servers, sinceOutage, leader, needed, voters } = data;
-  if (servers.some(({ batchSize }) => batchSize !== null) && !servers.some(({ isApart }) => isApart)) {
+  if (servers.some(({ batchSize }) => batchSize !== null) && !servers.some(({ isApart }) => isApart))
     shows.push(`${voters} servers and their logs`);
-    if (sinceOutage === null && leader !== null)
-      shows.push(`an entry is committed with ${needed} of ${voters} copies`);
-  }
+  const isUsual = violated === undefined && !data.hasSmallQuorum && voterChangeOf(data) === "";
+  if (isUsual && sinceOutage === null && leader !== null)
+    shows.push(`an entry is committed with ${needed} of ${counted(voters, "copy", "copies")}`);
   return { outcome: outcomeOf(data, violated), shows };
 }
 
