@@ -1,4 +1,7 @@
-/** On a phone, a picture stops shrinking where its smallest text has 10 px. The page then scrolls down, and the picture sideways. */
+/**
+ * On a phone, a picture stops shrinking where its smallest text has 10 px. It then takes its narrow layout, and if that is too
+ * wide as well, it scrolls sideways.
+ */
 import { type RefObject, useLayoutEffect, useState } from "react";
 
 interface Size {
@@ -20,19 +23,26 @@ export const SCROLLING = {
 } as const;
 
 /**
- * The least size in pixels of the picture in `container`; null without a canvas or a text. It only grows while the canvas
- * keeps its width, so that the page does not jump as labels come and go.
+ * The first of the `layouts` that is legible at a width of `widthPx`, or else the last, and its least size in pixels. That size
+ * is null without a text. It only grows, so that the page does not jump as labels come and go.
  */
-export function useLegibleSize(container: RefObject<HTMLElement | null>, canvas: Size | null): Size | null {
-  const [known, setKnown] = useState({ width: 0, scale: 0 });
-  const scale = known.width === canvas?.width ? known.scale : 0;
+export function useLegibleLayout<L extends Size>(
+  container: RefObject<HTMLElement | null>,
+  layouts: readonly L[],
+  widthPx: number,
+): { readonly layout?: L; readonly least: Size | null } {
+  const [scalesByWidth, setScales] = useState<Readonly<Record<number, number>>>({});
+  const scaleOf = ({ width }: Size): number => scalesByWidth[width] ?? 0;
+  const layout = layouts.find((one) => one.width * scaleOf(one) <= widthPx) ?? layouts.at(-1);
+  const scale = layout === undefined ? 0 : scaleOf(layout);
   useLayoutEffect(() => {
-    if (canvas === null) return;
+    if (layout === undefined) return;
     // Attributes are read without a layout, which matters at ten renders a second.
     const labels = [...(container.current?.querySelectorAll("text[font-size]:not(:empty)") ?? [])];
     const needed = TEXT_MIN_PX / Math.min(...labels.map((label) => Number(label.getAttribute("font-size"))));
-    if (needed > scale && Number.isFinite(needed)) setKnown({ width: canvas.width, scale: needed });
+    if (needed > scale && Number.isFinite(needed)) setScales({ ...scalesByWidth, [layout.width]: needed });
   });
-  if (canvas === null || scale === 0) return null;
-  return { width: Math.ceil(canvas.width * scale), height: Math.ceil(canvas.height * scale) };
+  if (layout === undefined) return { least: null };
+  const least = { width: Math.ceil(layout.width * scale), height: Math.ceil(layout.height * scale) };
+  return { layout, least: scale === 0 ? null : least };
 }

@@ -13,7 +13,7 @@ import {
 import { useAnimationFrame } from "../widgets/use-animation-frame.ts";
 import { useContainerSize } from "../widgets/use-container-size.ts";
 import { useMedia } from "../widgets/use-media.ts";
-import { SCROLLING, SMALL_SCREEN, useLegibleSize } from "./legible-size.ts";
+import { SCROLLING, SMALL_SCREEN, useLegibleLayout } from "./legible-size.ts";
 import { type Draw, IsOffScreen, MotionContext } from "./motion.ts";
 import { Pace } from "./pace.ts";
 import "./picture.css";
@@ -86,11 +86,11 @@ export function Picture(props: PictureProps): ReactNode {
   }, [isEmbedded]);
   const isFigure = widthPx !== null || isEmbedded;
   const isOnPhone = useMedia(SMALL_SCREEN) && !isFigure && !props.isFluid;
-  // On a phone the container's height follows the layout, so the layout must not follow the height.
-  const room = box && isOnPhone ? naturalSize(box.width, wide, narrow) : box;
-  const canvas =
-    room && (props.isFluid ? fluidCanvas(room, isFigure ? wide : room) : canvasFor(room, wide, narrow));
-  const least = useLegibleSize(container, isOnPhone ? canvas : null);
+  const layouts = box && isOnPhone ? phoneLayouts(box.width, wide, narrow) : [];
+  const { layout, least } = useLegibleLayout(container, layouts, box?.width ?? 0);
+  const fitted =
+    box && (props.isFluid ? fluidCanvas(box, isFigure ? wide : box) : canvasFor(box, wide, narrow));
+  const canvas = layout ?? fitted;
   const style =
     widthPx === null
       ? { minHeight: least?.height }
@@ -199,6 +199,12 @@ function naturalSize(width: number, wide: Size, narrow: Size): Size {
     width,
     height: Math.ceil(wideScale < SCALE_MIN ? narrow.height * narrowScale : wide.height * wideScale),
   };
+}
+
+/** The preferred one first. On a phone the container's height follows the layout, so the layout must not follow the height. */
+function phoneLayouts(widthPx: number, wide: Size, narrow: Size): readonly Canvas[] {
+  const first = canvasFor(naturalSize(widthPx, wide, narrow), wide, narrow);
+  return first.width > narrow.width ? [first, { ...narrow, isNarrow: true }] : [first];
 }
 
 /** Chooses the wide layout while its text stays readable in the container, and otherwise the one that scales larger. */
