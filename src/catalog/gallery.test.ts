@@ -40,6 +40,16 @@ test.each([
   ["idempotency", "lost-reply"],
   ["backend abstraction", "unused-setting"],
   ["supervision gaps", "who-noticed"],
+  ["task supervision", "who-noticed"],
+  ["LiveView dashboard", "platform"],
+  ["Prometheus", "platform"],
+  ["economics", "compute-market"],
+  ["resource allocation", "compute-market"],
+  ["container orchestration", "kubernetes"],
+  ["cloud provider", "multi-region"],
+  ["Python bridge", "python-policy"],
+  ["ML pipelines", "automl"],
+  ["distributed training", "straggler"],
 ])("the filter finds %j first in %s", (term, id) => {
   expect(findScenarios(term)[0]?.id).toBe(id);
 });

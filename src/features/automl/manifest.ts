@@ -15,7 +15,7 @@ export const manifest = {
       summary:
         "Agents improve a pipeline of preprocessing and a model, one step at a time. Do they beat random search on an unseen test split?",
       question: "Can agents improve a weak model one change at a time, and beat a random search?",
-      keywords: ["model selection", "random forest", "PCA", "data leakage"],
+      keywords: ["model selection", "random forest", "PCA", "data leakage", "ML pipelines"],
       position: 23,
       mainParameters: ["searchStrategy", "selection", "rounds"],
       defaultSpeed: 2,

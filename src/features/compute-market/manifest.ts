@@ -20,7 +20,14 @@ export const manifest = {
       summary:
         "Learning agents bid for training time, trade models and bet on proposals. What they win changes their accuracy.",
       question: "Agents bid for time to train. Does it pay to bid more than that time is worth?",
-      keywords: ["call market", "market maker", "reverse auction", "ledger"],
+      keywords: [
+        "call market",
+        "market maker",
+        "reverse auction",
+        "ledger",
+        "economics",
+        "resource allocation",
+      ],
       position: 175,
       mainParameters: ["auction", "bidPercent", "slots"],
       defaultSpeed: 1,

@@ -24,6 +24,8 @@ export const manifest = {
         "telemetry",
         "universal variables",
         "observability",
+        "LiveView dashboard",
+        "Prometheus",
       ],
       position: 5,
       mainParameters: ["nodes", "agentsPerNode", "protocol"],

@@ -20,7 +20,7 @@ export const manifest = {
       summary:
         "The platform runs as a StatefulSet. Does its Raft quorum survive a rolling update or a drain?",
       question: "Does a cluster keep its majority while Kubernetes replaces its pods one by one?",
-      keywords: ["k8s", "readiness probe", "PodDisruptionBudget", "autoscaling"],
+      keywords: ["k8s", "readiness probe", "PodDisruptionBudget", "autoscaling", "container orchestration"],
       position: 92,
       mainParameters: ["readinessProbe", "disruptionBudget", "maxUnavailable"],
       defaultSpeed: 1,

@@ -18,7 +18,7 @@ export const manifest = {
       chapter: "replication",
       summary: "Place the platform in zones and regions, and compare commit latency, availability and cost.",
       question: "Can a client still write when a whole region of the cloud goes down?",
-      keywords: ["availability zone", "outage", "serverless", "cold start"],
+      keywords: ["availability zone", "outage", "serverless", "cold start", "cloud provider"],
       position: 93,
       mainParameters: ["placement", "clientRegion", "onDemandAgents"],
       defaultSpeed: 1,

@@ -14,7 +14,14 @@ export const manifest = {
       summary:
         "One of eight workers is four times slower. Compare synchronous SGD, backup workers and asynchronous SGD.",
       question: "One of eight workers is slow. Does training get faster if the others do not wait for it?",
-      keywords: ["straggler", "parameter server", "data parallelism", "stale gradient", "asynchronous SGD"],
+      keywords: [
+        "straggler",
+        "parameter server",
+        "data parallelism",
+        "stale gradient",
+        "asynchronous SGD",
+        "distributed training",
+      ],
       position: 140,
       defaultSpeed: 1,
       opensWith: "stragglers",

@@ -48,7 +48,7 @@ export const manifest = {
       summary:
         "Nineteen workers crash at random, unsupervised on n1 and supervised on n2. How many are alive after five minutes?",
       question: "What becomes of a worker that crashes, with a supervisor and without one?",
-      keywords: ["spawn", "link", "silent failure", "supervisor", "supervision gaps"],
+      keywords: ["spawn", "link", "silent failure", "supervisor", "supervision gaps", "task supervision"],
       position: 50,
       defaultSpeed: 10,
       opensWith: "restarts",

@@ -13,7 +13,7 @@ export const manifest = {
       chapter: "own",
       summary: "Write the rule by which the platform's agents vote in Python, and run it in this tab.",
       question: "Agents vote on their training settings. Can a Python function cast their votes?",
-      keywords: ["Python", "Pyodide"],
+      keywords: ["Python", "Pyodide", "Python bridge"],
       position: 186,
       mainParameters: ["nodes", "agentsPerNode"],
       defaultSpeed: 1,
