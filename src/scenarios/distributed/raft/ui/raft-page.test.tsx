@@ -4,6 +4,7 @@
 import { expect, test } from "vitest";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
 import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
+import { storyOf } from "./raft-story.ts";
 
 const startUs = 1_000_000;
 const serversOf = ({ assigns }) => Object.fromEntries(assigns.data.servers.map((one) => [one.name, one]));
@@ -106,6 +107,20 @@ test("a torn write is drawn on the disk of a crashed server, and as discarded af
   const after = figure.seek(8_000_000);
   expect(count(after, "found and discarded")).toBe(torn);
   expect(after.outcome.text).toMatch(/^5 nodes crashed, and .+ had to discard a half-written record/);
+});
+
+test("a torn write is not blamed on a later crash, and claims no safety after a violation", async () => {
+  const first = await openFigure({ scenario: "torn-write", startUs: 3_010_000 });
+  const { assigns, run } = await first.press(3_000_000);
+  expect(storyOf(assigns.data, run, false).text).toContain("No committed entry was lost");
+  expect(storyOf(assigns.data, run, true)).toBeUndefined();
+  const inputs = [
+    ...first.simulation().notes.map(({ record: { atUs, action } }) => ({ atUs, action })),
+    { atUs: 5_000_000, action: { kind: "crash_node", target: "n3" } },
+    { atUs: 5_200_000, action: { kind: "restart_node", target: "n3" } },
+  ];
+  const later = (await openFigure({ scenario: "torn-write", inputs, startUs: 5_900_000 })).read();
+  expect(later.outcome.text).not.toContain("half-written");
 });
 
 test("the seven trainers are drawn with their batch sizes, and without logs", async () => {

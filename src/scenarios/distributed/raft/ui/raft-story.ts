@@ -39,7 +39,8 @@ function tornStoryOf({ servers, leader, outages }: RaftData): TopicOutcome | und
   const torn = servers.filter(({ hasTornWrite }) => hasTornWrite);
   const last = outages.at(-1);
   if (torn.length === 0 || last?.kind !== "crashed" || leader === null) return undefined;
-  if (servers.some(({ isApart }) => isApart)) return undefined;
+  const isOfLast = torn.every(({ name }) => last.nodes.includes(name));
+  if (!isOfLast || servers.some(({ isApart }) => isApart)) return undefined;
   const who = torn.length > 2 && torn.length === last.nodes.length ? "each" : namesOf(torn);
   return {
     tone: "good",
