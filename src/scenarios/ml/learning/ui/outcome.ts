@@ -61,7 +61,7 @@ export function outcomeOf({ shown, learningRate, agents, study }: RolloutAssigns
       if (successor !== null)
         return {
           tone: "neutral",
-          text: `${change} won the vote and passed its probation. Another proposal replaced it with ${valueText(successor.value)} at ${secondsText(successor.atUs)}.`,
+          text: `${change} won the vote and passed its probation. It was replaced, and ${valueText(successor.value)} has been in force since ${secondsText(successor.atUs)}.`,
         };
       const accuracy = accuracyOf(shown);
       const gain =
