@@ -2,6 +2,7 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test } from "vitest";
+import { GALLERY } from "../../catalog/gallery.ts";
 import { FIXTURE_SCENARIOS } from "../../dev/testkit/assigns/facts.ts";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
@@ -232,6 +233,17 @@ describe("run", () => {
     expect(screen.queryByRole("button", { name: /^Flapping link/ })).toBeNull();
     fireEvent.change(screen.getByRole("searchbox"), { target: { value: "flapping" } });
     expect(screen.getByRole("button", { name: /^Flapping link/ })).toBeDefined();
+  });
+
+  test("the gallery's tabs are its chapters, without one for moments", async () => {
+    show();
+    fireEvent.click(screen.getByRole("button", { name: "Scenario: Learning cluster" }));
+    const tabs = (await screen.findByRole("button", { name: "6 Raft" })).parentElement;
+    const titles = within(tabs)
+      .getAllByRole("button")
+      .map(({ textContent }) => textContent.replace(/^\d*\s*/, ""));
+    expect(titles).toEqual(GALLERY.map(({ title }) => title));
+    expect(titles.join()).not.toMatch(/moments/i);
   });
 
   test("the gallery's filter opens its best match on Enter", async () => {
