@@ -99,7 +99,9 @@ function Topology({ assigns: stage, selection, select, act, width, height }: Pro
         <Tags {...{ nodes, sides, layout }} />
         {stroke && <Stroke {...{ stroke, layout, cuts }} />}
         {!stroke && pointed && !isSelfExplaining(pointed.id) && (
-          <Tooltip at={pointed.at} text={tooltipWords(pointed.id, stage)} layout={layout} />
+          <g data-hint="true">
+            <Tooltip at={pointed.at} text={tooltipWords(pointed.id, stage)} layout={layout} />
+          </g>
         )}
       </g>
       {menu && <ActionMenu {...menu} {...{ stage, act }} onClose={() => setMenu(null)} />}
