@@ -155,7 +155,7 @@ test("the button of joint-consensus replaces two members, once", async () => {
 
 test("the client history counts the stale reads, and names the oldest", async () => {
   const figure = await openFigure({ scenario: "registers", startUs });
-  expect(textsOf(figure.read()).join()).not.toContain("Not linearizable");
+  expect(textsOf(figure.read())).toContain("Not linearizable: 1 stale read");
   const after = await figure.press(1_500_000);
   const stale = after.assigns.calls.filter(({ outcome }) => outcome === "stale");
   // The copies of n4 and n5 stop at the cut, so by the end they are more than a second old.
