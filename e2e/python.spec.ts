@@ -118,7 +118,7 @@ test.describe("offline", () => {
     await page.reload();
     await pressToPlay(page.getByRole("button", { name: "Run the voting policy" }));
     await expect(page.locator(".topic-outcome")).toContainText("A policy in Python now casts");
-    await advanceUntil(page.getByRole("main"), { text: "chance of a gain", stepSeconds: 2 });
+    await advanceUntil(page.getByRole("main"), { text: "sure of 2.5% gain", stepSeconds: 2 });
 
     const open = (name: RegExp) => page.getByRole("navigation").getByRole("button", { name }).click();
     await open(/^Agents/);
@@ -128,7 +128,7 @@ test.describe("offline", () => {
     await expect.poll(() => inPage(page, "session.linkHash()")).toContain("penguins");
     await open(/^Python/);
     await advanceUntil(page.getByRole("main"), {
-      text: /to voting-policy.py.*chance of a gain/,
+      text: /to voting-policy.py.*sure of 2.5% gain/,
       stepSeconds: 2,
     });
   });

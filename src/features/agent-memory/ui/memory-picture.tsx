@@ -32,7 +32,7 @@ interface Area {
 
 const ORIGIN = { x: 0, y: 0 };
 const LEGEND: readonly LegendEntry[] = [
-  { mark: <TrialMark at={ORIGIN} hasGained radius={7} />, text: "trial that helped" },
+  { mark: <TrialMark at={ORIGIN} hasGained radius={7} />, text: "helped, in a trial or a vote" },
   { mark: <TrialMark at={ORIGIN} hasGained={false} radius={7} />, text: "no gain" },
   { mark: QUERY, text: "the next trial" },
   { mark: <NodeShape at={ORIGIN} radius={8} tone="accent" />, text: "similar to it" },

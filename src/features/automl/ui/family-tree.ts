@@ -16,7 +16,6 @@ export interface Block extends Selected {
 
 /** The path runs along the middle lane, and the other pipelines branch off to its sides. */
 const LANES = [1, 2, 0] as const;
-const SETTINGS_CHARS_MAX = 20;
 
 export function parentOf(selected: readonly Selected[], { parentRound }: Selected): Selected | undefined {
   return selected.find(({ round }) => round === parentRound);
@@ -97,8 +96,8 @@ function textsOf({
   ];
 }
 
-/** Scaler, reduction, model and hyperparameters. Only the first that differs from the parent's counts as the change. */
-export function stepsOf(one: Selected, parent: Selected | undefined): readonly Step[] {
+/** Scaler, reduction, model and hyperparameters. The first that differs from the parent's is the change; a new model brings its own hyperparameters. */
+export function stepsOf(one: Selected, parent: Selected | undefined, charsMax = 20): readonly Step[] {
   const texts = textsOf(one);
   const changed = parent === undefined ? -1 : textsOf(parent).findIndex((text, i) => text !== texts[i]);
   const settings = Object.entries(one.pipeline.hyperparameters);
@@ -106,12 +105,7 @@ export function stepsOf(one: Selected, parent: Selected | undefined): readonly S
     ([name, value]) => changed === 3 && parent?.pipeline.hyperparameters[name] !== value,
   );
   return texts.map((text, i) => ({
-    text:
-      i < 3 || text.length <= SETTINGS_CHARS_MAX
-        ? text
-        : brief
-          ? settingText(brief)
-          : `${text.split(", ")[0]}, …`,
-    isChanged: i === changed,
+    text: i < 3 || text.length <= charsMax ? text : brief ? settingText(brief) : `${text.split(", ")[0]}, …`,
+    isChanged: i === changed || (changed === 2 && i === 3),
   }));
 }

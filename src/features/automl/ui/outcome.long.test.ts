@@ -27,7 +27,9 @@ test("five rounds raise the weak pipeline one step at a time, beside a random se
   expect(path[0].score).toBeLessThan(0.7);
   expect(path.at(-1).score).toBeGreaterThan(0.95);
   for (const [i, one] of path.slice(1).entries())
-    expect(stepsOf(one, path[i]).filter(({ isChanged }) => isChanged)).toHaveLength(1);
+    expect(stepsOf(one, path[i]).filter(({ isChanged }) => isChanged)).toHaveLength(
+      one.model === path[i].model ? 1 : 2,
+    );
   expect(new Set(blocksOf(data, 6).map(({ generation, lane }) => `${generation} ${lane}`)).size).toBe(6);
   const fitsOf = ({ candidates }) =>
     candidates.length * (1 + candidates.filter(({ support }) => support !== null).length) + 1;

@@ -9,7 +9,6 @@ import { Link } from "../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
 import { scoreText } from "../../../web/picture/score.ts";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
-import { shortened } from "../../../web/widgets/words.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";
 import { type Block, blocksOf, parentOf, pathToBest, sourceOf, stepsOf } from "./family-tree.ts";
 import { standingOf } from "./outcome.ts";
@@ -101,7 +100,7 @@ function Tree({ data, onVary, canvas: { isNarrow } }: DrawingProps): ReactNode {
   const lanes = [...new Set(blocks.map(({ lane }) => lane))].sort();
   const size = isNarrow
     ? { width: 109, height: 76 }
-    : { width: generations > 5 ? 122 : 142, height: [176, 136][lanes.length - 1] ?? 86 };
+    : { width: [196, 142][generations - 4] ?? 122, height: [176, 136][lanes.length - 1] ?? 86 };
   const top = 176 - (lanes.length * (size.height + LANE_GAP)) / 2;
   const cornerOf = ({ generation, lane }: Block): Point =>
     isNarrow
@@ -202,24 +201,26 @@ function PipelineBlock({ data, block, hasArrow, at, width, height }: BlockProps)
       <Label at={{ x: width - 7, y: 2 + rowHeight / 2 }} anchor="end" size={size + 1} isBold>
         {text}
       </Label>
-      {stepsOf(block, parentOf(data.selected, block)).map(({ text: step, isChanged }, i) => (
-        <Box
-          key={step}
-          at={{ x: 4, y: 3 + rowHeight * (i + 1) }}
-          width={width - 8}
-          height={rowHeight - 2}
-          radius={4}
-          tone={isChanged ? "neutral" : "quiet"}
-          fill={isChanged ? "solid" : "plain"}
-        >
-          <Label
-            at={{ x: width / 2 - 4, y: rowHeight / 2 - 1 }}
-            size={width > 130 ? size : Math.min(size, 11)}
+      {stepsOf(block, parentOf(data.selected, block), width > 190 ? 29 : 20).map(
+        ({ text: step, isChanged }, i) => (
+          <Box
+            key={step}
+            at={{ x: 4, y: 3 + rowHeight * (i + 1) }}
+            width={width - 8}
+            height={rowHeight - 2}
+            radius={4}
+            tone={isChanged ? "neutral" : "quiet"}
+            fill={isChanged ? "solid" : "plain"}
           >
-            {step}
-          </Label>
-        </Box>
-      ))}
+            <Label
+              at={{ x: width / 2 - 4, y: rowHeight / 2 - 1 }}
+              size={width > 130 ? size : Math.min(size, 11)}
+            >
+              {step}
+            </Label>
+          </Box>
+        ),
+      )}
     </Box>
   );
 }
@@ -229,6 +230,14 @@ const VERDICTS = {
   0: ["A tie: the gap is within the sampling error", "neutral"],
   1: ["The agents are ahead", "good"],
 } as const;
+
+const PIPELINE_CHARS_MAX = 48;
+
+/** A pipeline that is too long loses its hyperparameters, and then the steps before its model. */
+function briefly(pipeline: string): string {
+  const steps = pipeline.replace(/ \(.*\)$/, "");
+  return [pipeline, steps].find(({ length }) => length <= PIPELINE_CHARS_MAX) ?? steps.replace(/.* → /, "");
+}
 
 function Comparison({ data: { search }, canvas }: Omit<DrawingProps, "onVary">): ReactNode {
   const { best, randomSearch: random, testScore, rows, metric } = search;
@@ -242,7 +251,7 @@ function Comparison({ data: { search }, canvas }: Omit<DrawingProps, "onVary">):
   });
   const where = testScore === null ? `${rows.validation} validation rows` : `${rows.test} unseen test rows`;
   const [verdict, tone] = VERDICTS[standing?.lead ?? 0];
-  const found = isNarrow || random === undefined ? "" : `: ${shortened(random.pipeline, 48)}`;
+  const found = isNarrow || random === undefined ? "" : `: ${briefly(random.pipeline)}`;
   return (
     <>
       <Bars

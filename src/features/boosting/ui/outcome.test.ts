@@ -63,17 +63,19 @@ test.each([
   expect(moved.shards.some(({ owner, holder }) => owner !== holder)).toBe(true);
   const [{ from, to }] = moved.takeover.moves;
   const after = until(({ takeover }) => takeover.rounds > 0);
-  expect(outcomeOf(after, "same").text).toMatch(new RegExp(`${to}.* took over the rows of .*${from}`));
+  expect(outcomeOf(moved, "same").text).toMatch(new RegExp(`${to}.* took over the rows of .*${from}`));
   expect(outcomeOf(after, "same")).toEqual({
     tone: "good",
-    text: expect.stringMatching(/took over .* still exactly/),
+    text: expect.stringMatching(/the model is still exactly/),
   });
   expect(outcomeOf(after, "none").text).not.toContain("exactly");
   expect(outcomeOf(after, "different").tone).toBe("bad");
   const undisturbed = open(team).until(({ log }) => log.at(-1)?.round === after.log.at(-1).round);
   expect(after.log).toEqual(undisturbed.log);
   const returned = until(({ shards }) => shards.every(({ owner, holder }) => owner === holder));
-  expect(outcomeOf(returned, "same").text).toBe(outcomeOf(after, "same").text);
+  expect(outcomeOf(returned, "same").text).toMatch(
+    new RegExp(`${to}.* stood in until .*${from}.* came back, .* still exactly`),
+  );
   const bare = until(({ tree, growing }) => growing !== null && tree.rules.every((rule) => rule === null));
   expect(bare.previousTree.rules.some((rule) => rule !== null)).toBe(true);
 });
@@ -89,7 +91,7 @@ test("the takeover is told for as long as the crashed node is down", () => {
       until(() => true),
       "same",
     ).text,
-  ).toMatch(new RegExp(`^${action.target} crashed; .* took over`));
+  ).toMatch(new RegExp(`^${action.target} crashed; .* stood in until`));
   giveInput(run.world, { kind: "restart_node", target: action.target });
   expect(until(({ nodes }) => nodes.every(({ isUp }) => isUp)).takeover).toBeNull();
 });

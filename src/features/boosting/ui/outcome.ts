@@ -23,8 +23,16 @@ function named(agents: readonly string[]): string {
   return distinct.length > NAMES_MAX ? counted(distinct.length, "agent") : listed(distinct);
 }
 
-function takeoverOutcome({ moves, rounds }: Takeover, comparison: Comparison): TopicOutcome {
-  const cause = `${named(moves.map(({ to }) => to))} took over the rows of ${named(moves.map(({ from }) => from))}`;
+function takeoverOutcome(
+  { moves, rounds }: Takeover,
+  { shards }: BoostingData,
+  comparison: Comparison,
+): TopicOutcome {
+  const [helpers, lost] = [named(moves.map(({ to }) => to)), named(moves.map(({ from }) => from))];
+  const isBack = moves.every(({ shard, from }) => shards[shard - 1]?.holder === from);
+  const cause = isBack
+    ? `${helpers} stood in until ${lost} came back`
+    : `${helpers} took over the rows of ${lost}`;
   return rounds === 0 || comparison === "none"
     ? { tone: "warning", text: `${cause}, and training goes on.` }
     : {
@@ -60,7 +68,7 @@ export function outcomeOf(data: BoostingData, comparison: Comparison): TopicOutc
     };
   }
   if (takeover === null) return phaseOutcome(data);
-  const outcome = takeoverOutcome(takeover, comparison);
+  const outcome = takeoverOutcome(takeover, data, comparison);
   const down = data.nodes.flatMap(({ name, isUp }) => (isUp ? [] : name));
   return down.length === 0 ? outcome : { ...outcome, text: `${listed(down)} crashed; ${outcome.text}` };
 }

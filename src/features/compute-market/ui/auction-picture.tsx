@@ -23,7 +23,6 @@ interface AuctionProps extends Pick<PageProps<"compute-market">, "playing" | "dr
 
 const SWATCH = { at: { x: -7, y: -7 }, width: 14, height: 14, radius: 2 };
 const LEGEND: readonly LegendEntry[] = [
-  { mark: <Box {...SWATCH} tone="accent" fill="tint" />, text: "worth to the agent" },
   { mark: <Box {...SWATCH} tone="good" fill="solid" />, text: "surplus: worth more than the price" },
   { mark: <Box {...SWATCH} tone="bad" fill="solid" />, text: "loss: worth less" },
   { mark: <Box {...SWATCH} tone="bad" fill="dashed" />, text: "overbid" },

@@ -7,7 +7,7 @@ import type { ComputeMarketData, ShownAuction } from "../view/assigns.ts";
 type Lines = readonly [name: string, rule: string];
 
 const RULE_TEXT: Readonly<Record<RuleOf<"auction">, Lines>> = {
-  vcg: ["Vickrey–Clarke–Groves (VCG) auction:", "each winner pays the losing bid that it displaced."],
+  vcg: ["Vickrey–Clarke–Groves (VCG) auction:", "a winner pays, per slot, the mean bid that it displaced."],
   uniform_price: ["Uniform-price auction:", "every winner pays the highest losing bid."],
   pay_as_bid: ["Pay-as-bid auction:", "each winner pays its own bid."],
   english: ["English auction:", "the price rises until demand fits the supply."],

@@ -152,11 +152,12 @@ export function topicOf(input: TopicInput<"devices">, deferred?: TopicAction): T
     playing,
     drawTimeUs,
   } = input;
+  const isCharging = input.run.parameters["chargeMilliwatts"] !== 0;
   return (
     data && {
       outcome: outcomeOf(data),
       action: deferred ?? actionOf(data, act),
-      picture: <DevicesPicture {...{ data, act, playing, drawTimeUs }} />,
+      picture: <DevicesPicture {...{ data, act, isCharging, playing, drawTimeUs }} />,
     }
   );
 }

@@ -21,6 +21,7 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: <NodeShape at={{ x: 0, y: 0 }} radius={8} tone="accent" fill="solid" />, text: "Raft leader" },
   { mark: null, text: "Click a link to cut it, or a device to drain its battery." },
 ];
+const CHARGING: LegendEntry = { mark: null, text: "Batteries charge all the time." };
 
 function Cloud({ data, width }: { readonly data: DevicesData; readonly width: number }): ReactNode {
   const { cloud, version, isCloudUp } = data;
@@ -157,14 +158,19 @@ function describe(devices: readonly DeviceState[], version: number): string {
   return [`The cloud's settings are at version ${version}.`, ...sentences].join(" ");
 }
 
-export function DevicesPicture({ data, act, ...clock }: Props): ReactNode {
+export function DevicesPicture({
+  data,
+  act,
+  isCharging,
+  ...clock
+}: Props & { readonly isCharging: boolean }): ReactNode {
   const devices = deviceStates(data);
   const [wide, narrow] = [gridOf(devices.length, 960, 11), gridOf(devices.length, 360, 1)];
   return (
     <Picture
       label="Cloud and devices"
       description={describe(devices, data.version)}
-      legend={LEGEND}
+      legend={isCharging ? [...LEGEND, CHARGING] : LEGEND}
       {...{ wide, narrow }}
       {...clock}
     >

@@ -18,6 +18,11 @@ test("pressed as early as the page allows, the device falls behind while it trai
   expect(deviceStates(offline).map(({ versionsBehind }) => versionsBehind)).toEqual([0, 1, 0]);
   expect(deviceStates(offline)[1].unsyncedTasks).toBeGreaterThan(5);
   expect(outcomeOf(offline).text).toBe("n5 has no link: it keeps training offline and is 1 version behind.");
+  const drained = {
+    ...offline,
+    devices: offline.devices.map((one) => (one.node === "n6" ? { ...one, trainingLacks: "battery" } : one)),
+  };
+  expect(outcomeOf(drained)).toEqual(outcomeOf(offline));
   act(...nextStep(offline).actions);
   const back = at(16).data;
   expect(deviceStates(back)[1]).toMatchObject({ versionsBehind: 0, unsyncedTasks: 0 });

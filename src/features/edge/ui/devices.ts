@@ -69,10 +69,13 @@ export function outcomeOf(data: DevicesData): TopicOutcome {
       tone: "warning",
       text: `${cut} of ${devices.length} devices have no link to the cloud, so they miss new versions of the settings.`,
     };
-  const troubles = devices
+  const all = devices
     .map(troubleOf)
     .filter((one) => one !== undefined)
     .sort((a, b) => a[0] - b[0]);
+  // An outage is told alone, so that another device's budget is not taken for its effect.
+  const outages = all.filter(([urgency]) => urgency <= 2);
+  const troubles = outages.length > 0 ? outages : all;
   if (troubles.length > 0) {
     const more = troubles.length > 2 ? ` (${troubles.length - 2} more in trouble)` : "";
     const text = `${troubles

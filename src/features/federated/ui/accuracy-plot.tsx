@@ -47,7 +47,7 @@ export function AccuracyPlot({ data, at, width, height }: Props): ReactNode {
         <Link key={x} from={{ x, y: top - 4 }} to={{ x, y: bottom }} tone="neutral" isDashed />
       ))}
       {placeLabels(marks, left - 36, width).map(({ x, label }) => (
-        <Label key={x} at={{ x, y: top - 13 }} size={11} isBold>
+        <Label key={x} at={{ x, y: top - 13 }} size={12} isBold>
           {label}
         </Label>
       ))}

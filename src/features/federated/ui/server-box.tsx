@@ -55,6 +55,7 @@ export function ServerBox({ data, at, width, height, isNarrow }: Props): ReactNo
         <Aggregate
           from={origin}
           to={tipOf(last.step)}
+          tips={updates.map(tipOf)}
           isBackwards={isPulledBackwards(data)}
           {...{ width, height, isNarrow }}
         />
@@ -66,19 +67,25 @@ export function ServerBox({ data, at, width, height, isNarrow }: Props): ReactNo
 }
 
 interface AggregateProps extends Path, Pick<Props, "width" | "height" | "isNarrow"> {
+  /** The heads of the updates' arrows. */
+  readonly tips: readonly Point[];
   readonly isBackwards: boolean;
 }
 
-/** The label touches the arrow's head, and stays between the box's title and its counts. */
-function Aggregate({ from, to, isBackwards, width, height, isNarrow }: AggregateProps): ReactNode {
+/** The label stands beyond the arrowheads in its row, or else at its own. It stays between the box's title and its counts. */
+function Aggregate({ from, to, tips, isBackwards, width, height, isNarrow }: AggregateProps): ReactNode {
   const [tone, text] = isBackwards
     ? (["bad", "aggregate pulled backwards"] as const)
     : (["good", "aggregate"] as const);
   const size = isNarrow ? 11 : 13;
   const margin = 0.33 * size * text.length + 6;
+  const side = to.x < from.x ? -1 : 1;
+  const inRow = [to, ...tips].filter(({ y }) => Math.abs(y - to.y) < size + 2);
+  const beyondX = side * (Math.max(...inRow.map(({ x }) => side * x)) + margin);
+  const hasRoom = beyondX > margin && beyondX < width - margin;
   const at = {
-    x: Math.min(width - margin, Math.max(margin, to.x + (to.x < from.x ? -16 : 16))),
-    y: Math.min(height - 36, Math.max(37, to.y + (to.y > from.y ? 16 : -16))),
+    x: hasRoom ? beyondX : Math.min(width - margin, Math.max(margin, to.x + 16 * side)),
+    y: Math.min(height - 36, Math.max(37, hasRoom ? to.y : to.y + (to.y > from.y ? 16 : -16))),
   };
   return (
     <g className="federated-aggregate">

@@ -311,6 +311,10 @@ function causeOf(shown: ShownProposal, data: CoordinationData): string {
   if (verdict === "rejected")
     return `${against} of ${pluralize(voters.length, "agent")} voted against it, so it could not get the ${pluralize(needed, "vote")} it needs`;
   const asked = shown.changes[0]?.proposedValue;
-  const amended = asked === undefined ? "" : `the agents amended the proposed ${asked}, and `;
-  return `${amended}${shown.for} of ${voters.length} voted for it, with ${needed} needed`;
+  const rule = `of ${voters.length} voted for it, with ${needed} needed`;
+  if (asked === undefined) return `${shown.for} ${rule}`;
+  const late = shown.byInterest
+    ? []
+    : voters.filter(({ stage, decision }) => stage === "late" && decision === "accept");
+  return `the agents amended the proposed ${asked}, and ${shown.for + late.length} ${rule}`;
 }

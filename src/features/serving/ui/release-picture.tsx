@@ -199,7 +199,7 @@ function Version({ release, track, isNarrow }: TrackProps): ReactNode {
   const origin =
     version.flaw === null
       ? track === "stable"
-        ? "the proven version"
+        ? "the current version"
         : "a new version, on trial"
       : `your ${version.flaw} model`;
   return (

@@ -132,7 +132,7 @@ export function SegmentBox({
   const gap = Math.min(1.5, width / 6);
   const cut = lineX > x && lineX < x + width ? lineX - x : 0;
   const [left, room] = cut > width / 2 ? [0, cut] : [cut, width - cut];
-  const size = room > 110 ? 14 : 12;
+  const size = room > 110 ? 14 : 12.2;
   const shown = lines.filter((line) => 0.62 * size * line.length < room - 2 * gap);
   return (
     <Box

@@ -21,7 +21,7 @@ const BALLOTS = { accept: "for", reject: "against", abstain: "abstain" } as cons
 const LEGEND = [
   {
     mark: null,
-    text: "All agents read the same measurements. Each ballot follows the agent's own interest.",
+    text: "All agents read the same measurements. In an auction, each bids what it would gain or lose.",
   },
 ];
 

@@ -38,17 +38,13 @@ interface WeightsProps extends SceneProps {
   readonly weights: Weights;
 }
 
-function linesOf(
-  { voter, width }: Segment,
-  whole: number | undefined,
-  note: string | undefined,
-): readonly string[] {
+function linesOf({ voter, width }: Segment, weight: string, note: string | undefined): readonly string[] {
   const vote = { accept: "for", reject: "against", abstain: "abstains" }[voter.decision ?? "abstain"];
   const [name, side] = [
     width > 130 ? voter.agent : shortName(voter.agent),
     voter.decision === null ? "no vote" : vote,
   ];
-  return [name, `${whole}%`, note !== undefined && width > 150 ? `${side}, ${note}` : side];
+  return [name, weight, note !== undefined && width > 150 ? `${side}, ${note}` : side];
 }
 
 /** What the agents on the left, who are in favour, and those on the right have to go on. */
@@ -85,7 +81,7 @@ function titlesOf({ capped, isCapped }: Weights, cap: number, isNarrow: boolean)
     ? ["Without the cap", capTitle]
     : [
         "With one vote each",
-        cap < 100 ? `By expertise, all below the ${cap}% cap` : "By expertise, with no cap",
+        cap < 100 ? `By expertise, none above the ${cap}% cap` : "By expertise, with no cap",
       ];
 }
 
@@ -93,7 +89,8 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
   const { width, isNarrow } = canvas;
   const { capped, uncapped, isCapped } = weights;
   const isTurned = isTurnedByWeights(shown);
-  const baseline = isCapped && !isTurned ? uncapped : sharesOf(shown.voters);
+  const isHeadCount = !isCapped || isTurned;
+  const baseline = isHeadCount ? sharesOf(shown.voters) : uncapped;
   const [upper, lower] = [segmentsOf(baseline, canvas), segmentsOf(capped, canvas)];
   const [upperY, lowerY] = isNarrow ? [122, 268] : [96, 238];
   const titles =
@@ -138,7 +135,11 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
               {...{ segment, fill, lineX }}
               y={upperY}
               height={HEIGHT}
-              lines={linesOf(segment, upperPercents[at], noteOf(voter, at, false))}
+              lines={linesOf(
+                segment,
+                isHeadCount ? "1 vote" : `${upperPercents[at]}%`,
+                noteOf(voter, at, false),
+              )}
             />
             <SegmentBox
               segment={other}
@@ -146,7 +147,7 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
               fill={fill}
               y={lowerY}
               height={HEIGHT}
-              lines={linesOf(other, lowerPercents[at], noteOf(voter, at, true))}
+              lines={linesOf(other, `${lowerPercents[at]}%`, noteOf(voter, at, true))}
             />
           </Control>
         );

@@ -23,10 +23,10 @@ const swatch = (tone: Tone, opacity = 1): ReactNode => (
   <rect className="picture-arrow" data-tone={tone} x={-4} y={-8} width={8} height={16} opacity={opacity} />
 );
 const PALE = 0.3;
+const PASSED_OVER: LegendEntry = { mark: swatch("bad"), text: "gets none, though worth more" };
 const LEGEND: readonly LegendEntry[] = [
   { mark: swatch("accent"), text: "job that gets GPU time" },
   { mark: swatch("quiet", PALE), text: "job that gets none" },
-  { mark: swatch("bad"), text: "gets none, though worth more" },
   { mark: swatch("second"), text: "bid below its value (pale: the true value)" },
 ];
 
@@ -55,8 +55,9 @@ export function BidsPicture({ market, ...frame }: Props): ReactNode {
       />
     </>
   );
+  const legend = passedOver(market.round?.bids ?? []) > 0 ? [...LEGEND, PASSED_OVER] : LEGEND;
   return (
-    <Picture label="Bids and allocation" legend={LEGEND} wide={{ width: 720, height: 300 }} {...frame}>
+    <Picture label="Bids and allocation" legend={legend} wide={{ width: 720, height: 300 }} {...frame}>
       {draw}
     </Picture>
   );

@@ -34,6 +34,8 @@ interface Props extends Pick<PictureProps, "playing" | "drawTimeUs" | "descripti
 
 const [LEFT, TOP, CREDITS_STEP] = [30, 62, 20];
 
+const PRICE_LABEL_WIDTH = 150;
+
 function highestPrice({ trades, equilibria }: ExchangeAssigns): number {
   const prices = [...trades.map(({ price }) => price), ...equilibria.map(({ price }) => 1.5 * price)];
   return CREDITS_STEP * Math.max(2, Math.ceil(Math.max(0, ...prices) / CREDITS_STEP));
@@ -64,11 +66,12 @@ export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
         <TimeAxis left={LEFT} right={right} y={bottom} fromS={fromUs / 1_000_000} toS={toUs / 1_000_000} />
         {changesUs.map(({ atUs, text }) => (
           <g key={`${atUs} ${text}`}>
-            <Link
-              from={{ x: xOf(atUs), y: text === "new jobs" ? TOP + 14 : TOP - 8 }}
-              to={{ x: xOf(atUs), y: bottom }}
+            <ChangeLine
+              x={xOf(atUs)}
+              top={text === "new jobs" ? TOP + 14 : TOP - 8}
+              bottom={bottom}
+              labelY={latest && xOf(atUs) > right - PRICE_LABEL_WIDTH ? yOf(latest.price) - 10 : undefined}
               tone={text === "new jobs" ? "quiet" : "vote"}
-              isDashed
             />
             <Label
               at={{ x: Math.max(LEFT + 30, xOf(atUs)), y: text === "new jobs" ? TOP + 8 : TOP - 15 }}
@@ -101,6 +104,31 @@ export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
     >
       {draw}
     </Picture>
+  );
+}
+
+interface ChangeLineProps {
+  readonly x: number;
+  readonly top: number;
+  readonly bottom: number;
+  /** The middle of a label in the line's way, for which the line leaves a gap. */
+  readonly labelY: number | undefined;
+  readonly tone: "quiet" | "vote";
+}
+
+function ChangeLine({ x, top, bottom, labelY, tone }: ChangeLineProps): ReactNode {
+  return (
+    <>
+      <Link
+        from={{ x, y: top }}
+        to={{ x, y: labelY === undefined ? bottom : labelY - 9 }}
+        tone={tone}
+        isDashed
+      />
+      {labelY !== undefined && (
+        <Link from={{ x, y: labelY + 9 }} to={{ x, y: bottom }} tone={tone} isDashed />
+      )}
+    </>
   );
 }
 
