@@ -152,7 +152,7 @@ export function topicOf(input: TopicInput<"devices">, deferred?: TopicAction): T
     playing,
     drawTimeUs,
   } = input;
-  const isCharging = input.run.parameters["chargeMilliwatts"] !== 0;
+  const isCharging = (input.run.parameters as EdgeParameters).chargeMilliwatts !== 0;
   return (
     data && {
       outcome: outcomeOf(data),
