@@ -63,7 +63,8 @@ test.each([
   expect(moved.shards.some(({ owner, holder }) => owner !== holder)).toBe(true);
   const [{ from, to }] = moved.takeover.moves;
   const after = until(({ takeover }) => takeover.rounds > 0);
-  expect(outcomeOf(moved, "same").text).toMatch(new RegExp(`${to}.* took over the rows of .*${from}`));
+  const held = { ...after, shards: moved.shards.map((shard) => ({ ...shard, isLost: false })) };
+  expect(outcomeOf(held, "same").text).toMatch(new RegExp(`${to}.* took over the rows of .*${from}`));
   expect(outcomeOf(after, "same")).toEqual({
     tone: "good",
     text: expect.stringMatching(/the model is still exactly/),

@@ -102,6 +102,7 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
     return isLiar(voter) ? "lying" : undefined;
   };
   const [upperPercents, lowerPercents] = [wholePercents(baseline), wholePercents(capped)];
+  const upperText = (at: number): string => (isHeadCount ? "1 vote" : `${upperPercents[at]}%`);
   const lineX = width / 2;
   const below = lowerY + HEIGHT;
   return (
@@ -135,11 +136,7 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
               {...{ segment, fill, lineX }}
               y={upperY}
               height={HEIGHT}
-              lines={linesOf(
-                segment,
-                isHeadCount ? "1 vote" : `${upperPercents[at]}%`,
-                noteOf(voter, at, false),
-              )}
+              lines={linesOf(segment, upperText(at), noteOf(voter, at, false))}
             />
             <SegmentBox
               segment={other}
