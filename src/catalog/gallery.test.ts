@@ -49,6 +49,8 @@ test.each([
   ["cloud provider", "multi-region"],
   ["Python bridge", "python-policy"],
   ["ML pipelines", "automl"],
+  ["marketplace", "compute-market"],
+  ["distributed consensus", "raft-basics"],
   ["distributed training", "straggler"],
 ])("the filter finds %j first in %s", (term, id) => {
   expect(findScenarios(term)[0]?.id).toBe(id);

@@ -21,6 +21,7 @@ export const manifest = {
         "Learning agents bid for training time, trade models and bet on proposals. What they win changes their accuracy.",
       question: "Agents bid for time to train. Does it pay to bid more than that time is worth?",
       keywords: [
+        "marketplace",
         "call market",
         "market maker",
         "reverse auction",

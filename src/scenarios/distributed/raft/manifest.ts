@@ -131,7 +131,7 @@ export const manifest = {
       summary:
         "Five servers follow the basic rules of Raft on a slow network. Crash the leader, and step through each request, vote and entry.",
       question: "One of five servers leads. How do the rest choose another when it crashes?",
-      keywords: ["RequestVote", "AppendEntries", "step by step"],
+      keywords: ["RequestVote", "AppendEntries", "step by step", "distributed consensus"],
       position: 371,
       defaultSpeed: 0.1,
       opensWith: "raft-messages",
