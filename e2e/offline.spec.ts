@@ -8,6 +8,7 @@ import { StaticHost } from "./static-host.ts";
 const host = new StaticHost();
 let address = "";
 test.beforeEach(async () => {
+  host.requests.length = 0;
   address = await host.start();
 });
 test.afterEach(() => host.stop());
