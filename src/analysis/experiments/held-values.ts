@@ -1,6 +1,6 @@
 /**
- * Checks that the values which a sweep holds fixed stay in force. The plan removes the inputs that would change them, but a crash,
- * a console entry, a rollback or a user's code can still change one.
+ * Checks that the settings and variables which a sweep holds fixed keep their values during a run. `planSweep` removes the
+ * scheduled actions that would change them, but a crash, a console entry, a rollback or a user's code can still change one.
  */
 
 import type { World } from "../../engine/world/world.ts";

@@ -1,4 +1,14 @@
-/** The record of an incident: its cause, its effect on clients, the response, its end and its cost. It is plain data. */
+/**
+ * The record of an incident: its cause, its effect on clients, the response, its end and its cost. It is plain data.
+ *
+ * Terms used in this folder
+ * - A fault "stands" while it is in effect: a crash, for example, stands until the node is back.
+ * - A period of harm is a stretch of seconds in which requests failed or were late.
+ * - An incident "counts" a period if the period's failed and late requests are attributed to it. At most one incident counts
+ *   each period, so overlapping incidents never report the same cost twice.
+ * - The pages "tell" an incident when they display it. They display one at a time, which `readIncident` chooses.
+ * - An incident's result is "open" until the response is done and the clients' figures show the outcome.
+ */
 
 import type { Action } from "../../engine/world/input.ts";
 import type { TelemetrySample } from "../../platform/cluster/index.ts";
@@ -11,13 +21,16 @@ export interface Incident {
   readonly id: string;
   readonly atUs: number;
   readonly cause: Cause;
-  /** The other faults that stood when it began. */
+  /** The other faults that were in effect when the incident began. */
   readonly alongside: readonly StandingFault[];
-  /** The standing faults and broken constraints, as clauses: "n1 is still down". Only the newest record has them. */
+  /** The faults still in effect and the broken constraints, as clauses: "n1 is still down". Only the newest record has them. */
   readonly remaining: readonly string[];
   /** The state of each node as its cause has left it. */
   readonly nodes: TelemetrySample["nodes"];
-  /** Its own, whatever was done later. They are in order of time, and those that have not happened come last. */
+  /**
+   * The responses to this incident's cause, even if other actions followed. They are in order of time, and those that have not
+   * happened come last.
+   */
   readonly responses: readonly Response[];
   /** When the last of its agents or processes ran again, or its election ended. Null until then, and if nothing had to be repaired. */
   readonly repairedUs: number | null;
@@ -29,9 +42,12 @@ export interface Incident {
     /** Present if the data have not changed: a sentence that explains the fall. */
     readonly reason?: string;
   };
-  /** Present at the end of a fault that tuning answers, such as a surge: the failed requests and the agents' last change during it. */
+  /** Present if this action ended a traffic surge: the failed requests and the agents' last change during the surge. */
   readonly ended?: { readonly failed: number; readonly decision: Decision | null };
-  /** The records whose result was still open when it began. Only the record that pages tell now has them. */
+  /**
+   * The earlier incidents whose result was still open when this one began. The list is filled only for an incident that is read
+   * for display, and is empty in `readIncidents`.
+   */
   readonly earlier: readonly Incident[];
   readonly status: Status;
   /** When the harm and the repairs had ended. Null until then. */
@@ -50,7 +66,7 @@ export interface StandingFault {
 }
 
 /**
- * - `pending`: it is too early to tell.
+ * - `pending`: it is too early to know the result.
  * - `ongoing`: the harm goes on, and so does the response.
  * - `unresolved`: the harm goes on, and nothing has helped.
  * - `harmless`: it harmed no client, and nothing had to be repaired.
@@ -77,9 +93,9 @@ export type Cause =
   | { readonly kind: "trial" | "change"; readonly changes: readonly Change[] }
   /** An objective was missed with the `from` values, and the agents left them for earlier ones. That does not prove them the cause. */
   | { readonly kind: "missed"; readonly changes: readonly Change[] }
-  /** The agents' search found other values without being pressed. */
+  /** The agents' routine search found other values, and was not reacting to harm. */
   | { readonly kind: "search"; readonly interest: string | null; readonly isTraining: boolean }
-  /** Faults or trials stood during the harm, and nothing shows which of them caused it. `Impact.suspects` has them. */
+  /** Faults or trials were in effect during the harm, and nothing shows which of them caused it. `Impact.suspects` lists them. */
   | { readonly kind: "suspects" }
   | { readonly kind: "unknown" };
 
@@ -94,7 +110,7 @@ export interface ActionCause {
   readonly text: string;
   /** It completes "during …", as "the crash of n2" does. */
   readonly noun: string;
-  /** When the fault was over. It is null while the fault stands, and for an action that is no fault. */
+  /** When the fault was over. It is null while the fault is in effect, and for an action that is not a fault. */
   readonly endedUs: number | null;
   /** The agents on the nodes that it took out. */
   readonly agentsLost: number;
@@ -104,24 +120,30 @@ export interface ActionCause {
 export interface Impact {
   /** False until a second has ended since the incident began. */
   readonly isMeasured: boolean;
-  /** The cost of the periods of harm that this record counts. No other record counts them. */
+  /** The number of failed requests in the periods of harm that are attributed to this incident. */
   readonly failed: number;
   /** The late answers of the harmed seconds; null where the clients do not count them. */
   readonly late: number | null;
   /** The seconds in which a request failed or the latency objective was missed. */
   readonly harmedSeconds: number;
-  /** Everything that stood during those periods and can affect clients. If requests failed, it is of the periods in which they did, up to the last failure. */
+  /**
+   * The possible causes: whatever was in effect during this incident's periods of harm and can affect clients. If requests
+   * failed, only the periods with failures are considered, each up to its last failure.
+   */
   readonly suspects: readonly Suspect[];
   /** Whether requests had already failed in an earlier period of one of its suspects. */
   readonly isRenewed: boolean;
-  /** What stood only at other times, when answers were just late. */
+  /** The possible causes that are not in `suspects`, because they were in effect only while answers were late and none failed. */
   readonly lateSuspects: readonly Suspect[];
-  /** Present if clients were harmed meanwhile in a period that it does not count. */
+  /** Present if clients were also harmed during this incident, in a period that is not attributed to it. */
   readonly otherHarm?: {
-    /** The time of the incident that counts the period, if this action may have had a part in it. */
+    /** The start of the incident to which that period is attributed. Null unless this incident may have contributed to the harm. */
     readonly countedAtUs: number | null;
   };
-  /** When the last period ended that it counts or may have had a part in. Null while it goes on, and without one. */
+  /**
+   * The end of the last period of harm that is attributed to this incident, or to which it may have contributed. Null while
+   * that period goes on, and if there is none.
+   */
   readonly harmEndUs: number | null;
   /** Whether requests have stopped failing for some seconds, in which answers were still late. */
   readonly isOnlyLate: boolean;
@@ -249,12 +271,15 @@ export function findResponse<Kind extends Response["kind"]>(
   return responses.findLast((one): one is ResponseOf<Kind> => one.kind === kind);
 }
 
-/** Whether the record counts a period of harm: failed or late requests, or a fall of the agents' score. */
+/** Whether any harm is attributed to this incident: failed or late requests, or a fall of the agents' score. */
 export function countsHarm({ impact, dip }: Incident): boolean {
   return Boolean(impact?.harmedSeconds || dip?.fell);
 }
 
-/** The record that counts the harm which pages tell now. That is an earlier one, if a later action has not caused the harm. */
+/**
+ * The incident whose harm the pages should display, out of this one and its `earlier` ones. It is the newest with harm that has
+ * not ended, or else the newest with any harm, or else `incident` itself.
+ */
 export function harmedRecord(incident: Incident): Incident {
   const harmed = [...incident.earlier, incident].filter(countsHarm);
   return harmed.findLast(({ endUs }) => endUs === null) ?? harmed.at(-1) ?? incident;

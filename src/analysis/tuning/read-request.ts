@@ -1,6 +1,8 @@
 /**
- * Reads what has followed the user's newest change of the traffic or of a variable. The checks of teachers' chapters rebuild the
- * Overview's former wording from it.
+ * Reads how the agents responded to the user's newest "request": a change of the traffic, a proposal, or a forced value.
+ *
+ * Teachers' chapters quote sentences from the Overview page of release 0.4.0. To check those quotes,
+ * `former-wording/overview-0-4.ts` rebuilds the sentences from this record.
  */
 
 import type { Action } from "../../engine/world/input.ts";
@@ -23,9 +25,12 @@ import { isAccepted } from "./vote-wording.ts";
 
 export interface TuningRequest {
   readonly action: Action;
-  /** Whether an objective's alert was raised afterwards, or the agents began trials to restore a missed objective. */
+  /**
+   * Whether a service-level objective was missed after the action. The evidence is its alert, or the agents' emergency
+   * response: they tried several values at once (`isWide`), or reused values that had ended such a miss before (`recalled`).
+   */
   readonly hasMissedObjective: boolean;
-  /** The trials that have begun since, and that some nodes are running now. */
+  /** The trials begun since the action whose values are still in use on some nodes. `leased` lists those nodes. */
   readonly trials: readonly (Pick<Trial, "leased" | "purpose"> & { readonly changes: readonly Change[] })[];
   readonly decision: RequestedDecision | null;
 }

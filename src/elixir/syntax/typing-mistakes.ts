@@ -40,7 +40,10 @@ const indentOf = (source: string, token: Token): number =>
 const areOnOneLine = (source: string, first: Token, second: Token): boolean =>
   !source.slice(first.end, second.start).includes("\n");
 
-/** Whether the token ends a literal or a bracket. Unlike a name, such a value cannot be a call that takes what follows as its argument. */
+/**
+ * Whether the token is the end of a literal, or a closing bracket. A name can be a call without parentheses, as in `foo 1`, but
+ * such a value cannot, so a comma or an operator must separate it from the next value.
+ */
 function endsValue({ text, quoted, end }: Token, source: string): boolean {
   if (quoted !== undefined) return source.endsWith(quoted.closer, end);
   return LITERAL.test(text) || /^([)\]}]|true|false|nil)$/.test(text);
@@ -67,7 +70,7 @@ function misplacedDo(place: Place): string | undefined {
   const { source, tokens, index, token, before } = place;
   if (token.text === "do" && before?.text === ",")
     return 'unexpected comma before "do". Remove it for a block with an "end", or write ", do:" with a colon';
-  // A long head has its `do:` on the next line.
+  // This uses the previous token and not `before`, because `do:` may begin the line after a long function head.
   const previous = tokens[index - 1];
   if (token.text !== "do:" || previous === undefined) return undefined;
   const isName = NAME.test(previous.text.replace(/^\./, "")) && !RESERVED.test(previous.text);
@@ -149,8 +152,11 @@ function endMeantFor(source: string, tokens: readonly Token[], head: Token, last
 }
 
 /**
- * Finds the line that lacks the `do` of a surplus `end`. It suspects a keyword that needs a block first, and then any call with an
- * indented body.
+ * Given source with one `end` too many, finds the line on which a `do` was probably forgotten. The candidates are statements
+ * without a `do`, and the lowest rank wins:
+ * - 0: a keyword such as `def` or `if`, with an unmatched `end` at the same indentation.
+ * - 1: a keyword with an argument that is never valid without a body, such as `if` or `case`.
+ * - 2: any other call, with an indented body and an unmatched `end` at the same indentation.
  */
 function forgottenDo(source: string, tokens: readonly Token[]): Mistake | undefined {
   const heads = tokens.flatMap((head, index) => {

@@ -5,7 +5,10 @@ import type { Node } from "./node.ts";
 import { SIGNAL_STRIDE } from "./signal-queue.ts";
 import type { Term } from "./term.ts";
 
-/** The position of the body in a flattened signal. */
+/**
+ * Queues and outboxes store each signal as `SIGNAL_STRIDE` consecutive array elements. This is the offset of the body among
+ * them.
+ */
 const BODY = 3;
 
 function bodiesIn(flat: readonly unknown[]): readonly Term[] {

@@ -1,4 +1,7 @@
-/** Whether the agents share, what each trains on, and how well they do together and alone. */
+/**
+ * Reads the state of the feature `learning-together`, in which each agent trains on only a part of the data: whether the agents
+ * share their models, which classes each trains on, and their validation scores with and without sharing.
+ */
 
 import type { Node } from "../../engine/kernel/index.ts";
 import type { RunResult } from "../../engine/world/run-result.ts";
@@ -21,7 +24,10 @@ function readSharing([node]: readonly Node[]): Sharing {
   return condition === undefined ? "not_started" : condition === true ? "on" : "stopped";
 }
 
-/** The class labels in each agent's training rows, by its name, also while it is down. The lists are empty for regression. */
+/**
+ * Maps each agent's name to the class labels in its training rows. Agents that are down are included, and retired ones are not.
+ * The lists are empty for regression.
+ */
 export function readTrainedClasses(nodes: readonly Node[]): Readonly<Record<string, readonly number[]>> {
   const classes = specialitiesOf(taskOf(nodes[0]).train).map(classesIn);
   const members = readTeam(nodes).roster.filter(({ desired }) => desired !== "retired");
@@ -35,7 +41,7 @@ export interface TogetherSample {
   readonly sharing: Sharing;
   /** The mean validation score of the running agents, from 0 to 1; null when none is running. */
   readonly accuracy: number | null;
-  /** The same score for the agents' baseline models, which they never share. */
+  /** The same score without sharing. As a baseline, each agent trains a second model on the same rows and never shares it. */
   readonly aloneAccuracy: number | null;
 }
 
@@ -64,7 +70,7 @@ export function summarizeTogether(nodes: readonly Node[]): object {
   return { ...takeTogetherSample(nodes), tasks, trainsOn: readTrainedClasses(nodes) };
 }
 
-/** By name, the digit that each running agent reads in these pixels, with the model that it validated last. */
+/** Maps each running agent's name to the digit that it predicts for these pixels, using the model that it validated last. */
 export function readAnswers(
   nodes: readonly Node[],
   pixels: readonly number[],

@@ -1,9 +1,11 @@
 /**
- * Repeats the inputs of an earlier run (console entries, kills and other actions) in a paused Playground session.
+ * Repeats the inputs of an earlier run in a paused Playground session. An input is a console entry (an expression typed into a
+ * console), a kill or another action.
  *
  * Invariants
  * - If the code behaves as before, each input takes effect in the same microsecond, so the run is the same.
- * - Otherwise an input waits for the console answers that preceded it in the earlier run, and later inputs are delayed as much.
+ * - If console entries now take longer, an input waits until no more of them are unfinished than at that input in the earlier
+ *   run. All later inputs are delayed by the same amount.
  */
 
 import { countUnanswered, type InputInContext } from "../../analysis/console/input-context.ts";
@@ -14,7 +16,11 @@ import type { Driver } from "../driver.ts";
 import type { RepeatedInput, Reply } from "../protocol.ts";
 import { timesToAnswer } from "./requests.ts";
 
-/** Yields the times to advance to until an input is due, with at most `unanswered` entries pending. It gives up on a very slow entry. */
+/**
+ * Yields the virtual times to which the driver should advance before the next input. The first is just before `atUs`. Further
+ * times follow until at most `unanswered` console entries are unfinished, or until `timesToAnswer` stops waiting for a slow
+ * entry.
+ */
 function* timesToInput(run: Run, atUs: number, unanswered: number | undefined): Generator<number> {
   const { world } = run;
   // An input takes effect 1 µs after it is given.
@@ -50,7 +56,8 @@ export function repeatInputs(
     let lateUs = delayUs;
     for (const input of inputs) {
       yield* timesToInput(driver.run, input.atUs + lateUs, input.unanswered);
-      // The driver resumes this generator after the reply, but this input is left for the next request.
+      // When the time slice runs out, `repeatInputs` returns and the driver resumes this generator later. An input applied then
+      // would be missing from the reply, so it is left for the next request.
       if (hasReplied) return;
       const one = give(driver, input);
       repeated.push(one);

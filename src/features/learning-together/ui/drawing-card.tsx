@@ -1,6 +1,6 @@
 /**
- * A pad on which the user draws a digit for every agent to classify. The view runs the models outside the simulation, so the run
- * does not change.
+ * A pad on which the user draws a digit for every agent to classify. The predictions are computed outside the simulation (see
+ * `readAnswers`), so drawing does not change the run.
  */
 
 import { type ReactNode, useRef, useState } from "react";
@@ -12,12 +12,12 @@ import { answersText } from "./story.ts";
 import "./drawing-card.css";
 
 interface DrawingCardProps {
-  /** The digit that each agent reads; null until a drawing is finished. */
+  /** The digit that each agent predicts; null until a drawing is finished. */
   readonly answers: readonly number[] | null;
   readonly onDrawing: (pixels: readonly number[] | null) => void;
 }
 
-/** Focuses the pad. On a phone the card is below the picture, so this also scrolls to it. */
+/** Focuses the pad. On a phone this card is below the diagram of the agents, so focusing also scrolls the card into view. */
 function focusPad(card: HTMLElement | null): void {
   card?.querySelector<HTMLElement>("[role=application]")?.focus();
 }

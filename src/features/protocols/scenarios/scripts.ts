@@ -1,15 +1,24 @@
-/** The scripts of the voting scenarios, as plans. */
+/**
+ * The scripts of the voting scenarios: timed actions, written in the text format of plans ("at 2 s: …").
+ *
+ * A script depends on the run's edition, the version of the simulated behaviour, because released editions must replay
+ * unchanged. From edition 5 on, `votingScripts` is "honest", which selects the scripts that show what each protocol is for.
+ */
 
 import { editionOf, featureIdsIn, type PlatformParameters } from "../../../platform/cluster/index.ts";
 
-/** Whether the agents serve a model and vote by their interests: fast answers, or spare capacity (headroom). */
+/**
+ * Whether each agent votes for an interest that it represents, such as fast answers (`speed`) or spare capacity (`headroom`).
+ * In older editions, all ballots follow the result of one trial. In a script, "speak for" assigns an interest to an agent.
+ */
 function hasInterests(parameters: PlatformParameters): boolean {
   return editionOf(parameters).votes === "by_interest";
 }
 
 /**
- * The script that compares protocols. From a batch size of 16, each protocol ends at a different value: majority at 2, negotiation
- * at 16, and an auction at 6. The proposals are 5 s apart, because a live trial takes just over 4 s.
+ * The script that compares protocols. From a batch size of 16, each protocol ends at a different value: majority at 2,
+ * negotiation at 16, and an auction at 6. The proposals are 5 s apart, because testing a proposed value on the running service
+ * takes just over 4 s.
  */
 export function comparisonScript(parameters: PlatformParameters): string {
   if (!hasInterests(parameters)) return "";
@@ -17,7 +26,10 @@ export function comparisonScript(parameters: PlatformParameters): string {
           at 7.5 s: propose inference_batch_size = 6`;
 }
 
-/** Whether the script of `weighted-voting` sets the experienced agents against the new ones. That needs the feature `serving`. */
+/**
+ * Whether the script of `weighted-voting` gives the three experienced agents and four new ones opposing interests, so that the
+ * weights of their votes matter. That needs the feature `serving`.
+ */
 export function hasContestedWeights(parameters: PlatformParameters): boolean {
   return (
     editionOf(parameters).votingScripts === "honest" && featureIdsIn(parameters.with).includes("serving")

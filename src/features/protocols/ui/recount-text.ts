@@ -1,4 +1,7 @@
-/** Writes the headline of the scenario that compares protocols: how each of them would decide on the same ballots. */
+/**
+ * Writes the headline of the scenario that compares voting protocols. One protocol decides each vote, and a recount works out
+ * how each of the three protocols would decide on the same ballots.
+ */
 
 import { valueText } from "../../../web/pages/variables/variable-values.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";

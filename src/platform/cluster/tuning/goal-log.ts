@@ -1,6 +1,6 @@
 /**
- * Logs what each node has measured of the goals: the tuned metrics and their constraints. Pages and reports read it, and simulated
- * code never does.
+ * Logs each node's measurements of the tuning goals. A goal is a statistic of a metric, such as a p95 latency, that the agents
+ * optimise or must keep within a limit. Pages and reports read the log, and simulated code never does.
  */
 
 import type { Context, ObservationLog } from "../../../engine/kernel/index.ts";
@@ -11,9 +11,12 @@ import type { Recorder } from "./node/windows.ts";
 
 /** What one node measured in one window of half a second. */
 export type GoalFact = {
-  /** One tally for each goal, in the order of `watchedGoals`. */
+  /** One tally for each goal, in the order of `watchedGoals`. A tally holds the sums or histogram that give the goal's value. */
   readonly tallies: readonly Tally[];
-  /** The values of the live variables, as JSON; null if the node ran a trial's values. */
+  /**
+   * The node's values of the live variables (those tuned on the running service), as a JSON array. It is null if the node took
+   * part in a trial, which tests other values than the agreed ones.
+   */
   readonly values: string | null;
 };
 
@@ -36,8 +39,9 @@ export interface WatchedGoal {
 }
 
 /**
- * The goals that are logged: each study's objective, and then its constraints. The latency and the failures of the built-in service
- * are left out, because the pages already have the clients' own count of them.
+ * The goals that are logged: the objective and then the constraints of each study (a group of variables that are tuned
+ * together). The latency and the failures of the built-in service are left out, because the pages get those from
+ * `CLIENT_FIGURES`.
  */
 export function watchedGoals(where: Pick<Context, "code">, { studies }: Loop): readonly WatchedGoal[] {
   const builtIn = CLIENT_FIGURES.valuesIn(where).filter(({ service }) => service === undefined);
@@ -52,12 +56,18 @@ export function watchedGoals(where: Pick<Context, "code">, { studies }: Loop): r
   return all.filter(({ goal }, at) => ids.indexOf(goalId(goal)) === at);
 }
 
-/** A goal's id, such as "app.good per app.calls at least 0.9". Variables that declare the same constraint get the same id. */
+/**
+ * A goal's id: its key, followed by its limit if it has one. For example, "app.good per app.calls at least 0.9" is a minimum
+ * for the ratio of two counters. A constraint has the same id whichever variable declares it, so it is logged only once.
+ */
 export function goalId({ key, limit, isMaximized }: Goal): string {
   return limit === null ? key : `${key} at ${isMaximized ? "least" : "most"} ${limit}`;
 }
 
-/** Logs the measurement window that has just ended, given the node's recorder before (`open`) and after (`closed`) its end. */
+/**
+ * Logs the measurement window that has just ended. `open` is the node's recorder with the metric totals at the window's start,
+ * and `closed` has those at its end. `loop` is the tuning configuration, and `view` is the node's copy of the tuning state.
+ */
 export function observeGoals(
   ctx: Context,
   loop: Loop,

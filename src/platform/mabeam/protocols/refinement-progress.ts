@@ -1,4 +1,7 @@
-/** Records the progress of an iterative refinement for the pages. The Raft log gets only the final result, so they cannot read it there. */
+/**
+ * Records the progress of iterative refinement, the protocol in which agents improve a proposal in rounds and then vote on it.
+ * The pages need this record because the Raft log gets only the final result.
+ */
 
 import {
   type Context,
@@ -34,7 +37,10 @@ export function observeProgress(
   ctx.observe(PROGRESS, number, { rounds: ended, isVoting });
 }
 
-/** The progress of a proposal's newest session, if it has one. After a change of leader, a new session begins the rounds again. */
+/**
+ * The progress of the proposal with this `number`, from its newest session (one attempt to decide it); undefined if none is
+ * recorded. After a change of leader, a new session begins the rounds again.
+ */
 export function readRefinementProgress(
   nodes: readonly Node[],
   number: number,
