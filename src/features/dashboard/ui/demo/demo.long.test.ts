@@ -176,7 +176,7 @@ async function skipToRewind({ director, tick }) {
 
 // With the third seed, a burst of requests slows all nodes during the trial of the visitor's proposal. With the fourth, the surge
 // meets a routine vote.
-test.each(testSeeds([LEFT_ALONE, 23_009, 910_007, 920_006], 10))(
+test.each(testSeeds([LEFT_ALONE, 23_009, 910_007, 920_006, 980_008], 10))(
   "the demo's story happens, and its captions say so (seed %i)",
   async (seed) => {
     const demo = await openDemo(seed % 2 === 0 ? 2 : 1);

@@ -25,7 +25,7 @@ export interface Facts extends Pick<OverviewData, "figures" | "offers"> {
   readonly prediction: NonNullable<AssignsByView["overview"]["prediction"]>;
   /** The record that the cards tell. */
   readonly incident: Incident | undefined;
-  /** The record that counts the harm. After the crash in the surge, it is that of the surge. */
+  /** The record that counts the most failed requests. After the crash in the surge, it is that of the surge. */
   readonly harm: Incident | undefined;
   readonly decision: ResponseOf<"decision"> | undefined;
   readonly restart: ResponseOf<"restart"> | undefined;
@@ -40,7 +40,7 @@ export function factsOf({ assigns: { run, timeline, overview } }: RunState): Fac
     return undefined;
   const { figures, offers, picture, loop, chart } = data;
   const incident = run.incident ?? undefined;
-  const harm = incident && harmedRecord(incident);
+  const harm = incident && costliestRecord(incident);
   return {
     nowUs: run.nowUs,
     frontierUs: timeline?.frontierUs ?? run.nowUs,
@@ -65,4 +65,13 @@ export function newestInput(inputs: readonly InputRecord[], kind: string): Input
 
 export function hasSpareCapacity({ lastSecond }: Facts): boolean {
   return lastSecond !== undefined && (lastSecond.capacity ?? 0) > lastSecond.sent;
+}
+
+/** A crash in the surge can have a few late answers of its own, which are not the run's worst harm. */
+function costliestRecord(incident: Incident): Incident {
+  const failedIn = ({ impact }: Incident): number => impact?.failed ?? 0;
+  return incident.earlier.reduce(
+    (worst, one) => (failedIn(one) > failedIn(worst) ? one : worst),
+    harmedRecord(incident),
+  );
 }
