@@ -29,7 +29,7 @@ const SCENES = [
   { id: "vote", frames: 1 },
   { id: "election", frames: 6 },
   { id: "log", frames: 1, until: /The vote survived/ },
-  { id: "recovery", frames: 3, until: /Fixed in/ },
+  { id: "recovery", frames: 3, until: /It is now above the traffic/ },
   { id: "rewind", frames: 1, until: /Requests/ },
   { id: "past", frames: 1, until: /Clients/ },
   { id: "end", frames: 1, until: /instead of/ },
