@@ -20,7 +20,7 @@ for the rows generated and generated-interests:
   --problems N        how many, from --first-seed on; 100 by default
   --trials            print every problem, with its live trials, its votes and the changes of its values
   --no-invariants     do not check invariants, which is faster
-for the row services, whose baselines are edition 3 and tuning=off:
+for the row services, whose baseline is tuning=off:
   --services A,B      of ${SERVICES.map(({ id }) => id).join(", ")}; all by default
   --no-invariants     as above
 for the row surges:

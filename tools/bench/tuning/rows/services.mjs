@@ -54,15 +54,17 @@ function figuresOf(score) {
 /** @type {(bench: import("./index.mjs").Bench, service: Service) => Promise<boolean[]>} */
 async function measureService(bench, { id: service, passes }) {
   const { run, seeds, baselineSeeds, edition, checksProblems: checks } = bench;
-  /** @type {(seed: number, policy?: { edition?: number, tuning?: "off" }) => Promise<Score>} */
+  /** @type {(seed: number, policy?: { tuning?: "off" }) => Promise<Score>} */
   const play = (seed, policy) =>
     run(scoreService, { service, seed, edition, checks, seconds: 120, ...policy });
   const tuned = await Promise.all(seeds.map(async (seed) => ({ seed, score: await play(seed) })));
   const results = tuned.map(({ score }) => score.violation === undefined && (passes?.(score) ?? score.isMet));
-  const baselines = baselineSeeds.map(async (seed) => [
-    { service, policy: "edition 3", seed, ...figuresOf(await play(seed, { edition: 3 })) },
-    { service, policy: "tuning=off", seed, ...figuresOf(await play(seed, { tuning: "off" })) },
-  ]);
+  const baselines = baselineSeeds.map(async (seed) => ({
+    service,
+    policy: "tuning=off",
+    seed,
+    ...figuresOf(await play(seed, { tuning: "off" })),
+  }));
   printTable([
     ...tuned.map(({ seed, score }, at) => ({
       service,
@@ -71,7 +73,7 @@ async function measureService(bench, { id: service, passes }) {
       ...figuresOf(score),
       passes: results[at] ? "yes" : "no",
     })),
-    ...(await Promise.all(baselines)).flat(),
+    ...(await Promise.all(baselines)),
   ]);
   return results;
 }
