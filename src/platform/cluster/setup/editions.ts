@@ -1,7 +1,7 @@
 /**
- * What each edition changes in the one before it. Editions 1 to 4 are released and frozen; the README gives the reason for each row.
+ * What each edition changes in the one before it. A released edition is frozen; the README gives the reason for each row.
  *
- * A fix that would change a released run joins edition 5 and gets no parameter of its own. For another default, add
+ * A fix that would change a released run joins a new edition and gets no parameter of its own. For another default, add
  * a row to `defaults`. For another implementation, add a field to `Edition` and choose by it where the run's modules are built
  * (`clusterCode`, or a feature's `cluster`), which have the parameter `edition`. Processes never see the number.
  */

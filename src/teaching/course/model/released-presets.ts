@@ -155,7 +155,7 @@ const EDITION_4: Openings = {
 /** Each release's newest edition with its table, oldest first. */
 const RELEASES: readonly (readonly [edition: number, openings: Openings])[] = [[4, EDITION_4]];
 
-/** How the gallery opened a scenario in an edition. Undefined for the unreleased edition, and for a scenario that no release had. */
+/** How the gallery opened a scenario in an edition. Undefined for the newest edition, which has the gallery's presets, and for a scenario that no release had. */
 export function releasedOpening(scenario: string, edition: number): Opening | undefined {
   const found = RELEASES.find(([last, openings]) => edition <= last && Object.hasOwn(openings, scenario));
   return found?.[1][scenario];
