@@ -210,6 +210,9 @@ test("no alert rule is ranked before an incident has been scored, and a false al
   expect(said(later)).toMatch(/^In 15 minutes, the best alert, on p99 above 400 ms, caught 5 of 6 incidents/);
   expect(shown(later)).toContain("p99 above 85 ms: caught 5 of 6, 1 false alarm.");
   expect(shown(later)).toContain("mean above 400 ms: caught 0 of 6, no false alarm.");
+  expect(said(later)).toContain("mean above 400 ms missed 5 and has not yet caught the ongoing one: fast");
+  const over = figure.seek(1_060 * SECOND_US);
+  expect(said(over)).toMatch(/caught \d of (\d) incidents .* mean above 400 ms missed \1: fast/);
 });
 
 test("alert rules with equal scores share the first place", async () => {

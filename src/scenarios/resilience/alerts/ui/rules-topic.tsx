@@ -78,10 +78,12 @@ function bestAndWorst(rules: readonly ShownRule[]): readonly [ShownRule, ShownRu
   return best && worst && mistakesOf(best) < mistakesOf(worst) ? [best, worst] : undefined;
 }
 
-function flawOf(rule: RuleRow): string {
+/** An incident counts as missed only once it is over, so the ongoing one is named separately. */
+function flawOf(rule: ShownRule): string {
   if (countOf(rule, "false") >= missesOf(rule)) return `raised ${falseAlarmsOf(rule)}`;
   const cause = rule.measure === "mean" ? "fast calls keep the mean below it" : "latency seldom gets so high";
-  return `missed ${missesOf(rule)}${countOf(rule, "masked") > 0 ? "" : `: ${cause}`}`;
+  const ongoing = scoredOf(rule) < rule.incidents ? " and has not yet caught the ongoing one" : "";
+  return `missed ${missesOf(rule)}${ongoing}${countOf(rule, "masked") > 0 ? "" : `: ${cause}`}`;
 }
 
 function outcomeOf({ rules, incidents, fromS, toS }: ShownRecord): TopicOutcome {
