@@ -121,6 +121,9 @@ interface SegmentProps {
   readonly lineX?: number;
 }
 
+/** A 1366×650 window scales the picture by about 1.07, so this is the smallest size that still gives 13 px on screen. */
+const NARROW_SEGMENT_FONT_SIZE = 12.2;
+
 export function SegmentBox({
   segment: { voter, x, width },
   y,
@@ -132,7 +135,7 @@ export function SegmentBox({
   const gap = Math.min(1.5, width / 6);
   const cut = lineX > x && lineX < x + width ? lineX - x : 0;
   const [left, room] = cut > width / 2 ? [0, cut] : [cut, width - cut];
-  const size = room > 110 ? 14 : 12.2;
+  const size = room > 110 ? 14 : NARROW_SEGMENT_FONT_SIZE;
   const shown = lines.filter((line) => 0.62 * size * line.length < room - 2 * gap);
   return (
     <Box

@@ -53,7 +53,8 @@ export function TallyScene(props: SceneProps): ReactNode {
   const pitch = (canvas.width - 2 * MARGIN) / voters.length;
   const radius = Math.min(28, 0.44 * pitch);
   const [agentY, barY] = canvas.isNarrow ? [170, 258] : [150, 238];
-  const size = pitch > 55 ? 13 : 10;
+  // On a phone, a label of size 10 makes the picture scroll sideways, so it is used only where a larger one has no room.
+  const size = pitch > 55 ? 13 : pitch > 40 ? 12 : 10;
   const isLoss = shown?.metricName.endsWith("loss") === true;
   // Weights and bids are known only once the vote is decided.
   const hasBar =
