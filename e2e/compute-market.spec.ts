@@ -13,7 +13,7 @@ test("an overbidder loses, the cheat is penalised, and cheating loses against al
   page,
 }) => {
   await tryTopic(page, "compute-market");
-  await advanceUntil(page.getByRole("figure").getByText(/^False bids cost it/));
+  await advanceUntil(page.locator(".topic-outcome"), { text: /less surplus than with truthful bids/ });
   await openDetails(page, "Bidders");
   const bid = page.getByLabel("Bid of agent_01 (% of value)");
   await bid.fill("400");

@@ -14,6 +14,7 @@ test("a device catches up after an outage, and cannot train with too little memo
   const outcome = page.locator(".topic-outcome");
   await pressToPlay(page.getByRole("button", { name: "Cut off n4 and change a setting" }));
   await advanceUntil(outcome, { text: /n4 has no link.* behind/ });
+  expect(await page.locator(".topic-bar").textContent()).not.toMatch(/n4\sis cut off/);
   // The agent has to notice the outage, or there is nothing to catch up on.
   await advanceUntil(page.getByRole("figure"), { text: /has [1-9]\d* tasks? to upload/ });
   await page.getByRole("button", { name: "Restore the link of n4" }).press("Enter");

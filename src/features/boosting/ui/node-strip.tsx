@@ -1,7 +1,6 @@
-/** The nodes in a row, and what became of the shards of those that were lost. */
+/** The nodes in a row, and how training has gone on since one was lost. */
 
 import type { ReactNode } from "react";
-import { listed } from "../../../engine/base/index.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { Pill } from "../../../web/picture/panel.tsx";
 import { Label } from "../../../web/picture/shapes.tsx";
@@ -16,15 +15,8 @@ function takeoverText({ takeover, shards }: BoostingData, isNarrow: boolean): st
   const lost = shards.filter(({ isLost }) => isLost).length;
   if (lost > 0) return `${counted(lost, "shard")} lost: training waits`;
   if (takeover === null) return "";
-  const { moves, atUs, rounds } = takeover;
-  const numbers = moves.map(({ shard }) => shard).sort((a, b) => a - b);
-  const what =
-    isNarrow || moves.length > 3
-      ? counted(moves.length, "shard")
-      : `shard${moves.length > 1 ? "s" : ""} ${listed(numbers.map(String))}`;
-  return isNarrow
-    ? `${what} taken over`
-    : `other agents took over ${what} at ${secondsText(atUs)}; ${counted(rounds, "round")} trained since`;
+  const trained = `${counted(takeover.rounds, "round")} trained since`;
+  return isNarrow ? trained : `${trained} the takeover at ${secondsText(takeover.atUs)}`;
 }
 
 export function NodeStrip(props: {

@@ -4,7 +4,6 @@ import type { ReactNode } from "react";
 import { Link } from "../../../web/picture/links.tsx";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
-import { counted } from "../../../web/widgets/words.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import { biddingText, type SlotBid } from "./auction-outcome.ts";
 
@@ -14,8 +13,8 @@ interface PanelProps {
   readonly isNarrow: boolean;
 }
 
-const WIDE = { at: { x: 672, y: 2 }, width: 286, height: 336, firstY: 86, stepY: 66, verdictY: 222 };
-const NARROW = { at: { x: 2, y: 282 }, width: 356, height: 156, firstY: 52, stepY: 39, verdictY: 140 };
+const WIDE = { at: { x: 672, y: 2 }, width: 286, height: 336, firstY: 86, stepY: 66, noteY: 222 };
+const NARROW = { at: { x: 2, y: 282 }, width: 356, height: 156, firstY: 52, stepY: 39, noteY: 140 };
 
 export function signed(credits: number): string {
   return `${credits < 0 ? "−" : "+"}${formatCount(Math.abs(credits))}`;
@@ -23,7 +22,7 @@ export function signed(credits: number): string {
 
 export function SurplusPanel(props: PanelProps): ReactNode {
   const { subject, isNarrow } = props;
-  const { at, width, height, firstY, stepY, verdictY } = isNarrow ? NARROW : WIDE;
+  const { at, width, height, firstY, stepY, noteY } = isNarrow ? NARROW : WIDE;
   const { surplus, misreportGain: gain } = subject;
   const tone = gain < 0 ? "bad" : gain > 0 ? "warning" : "neutral";
   const rows = [
@@ -71,13 +70,11 @@ export function SurplusPanel(props: PanelProps): ReactNode {
           </g>
         );
       })}
-      <Label at={{ x: 16, y: verdictY }} anchor="start" size={14} isBold tone={tone}>
-        {gain === 0
-          ? isCompared
-            ? "No difference so far"
-            : "No false bid to compare yet"
-          : `False bids ${gain < 0 ? "cost" : "gained"} it ${counted(Math.abs(gain), "credit")}`}
-      </Label>
+      {isCompared ? null : (
+        <Label at={{ x: 16, y: noteY }} anchor="start" size={14} isBold tone={tone}>
+          No false bid to compare yet
+        </Label>
+      )}
       {isNarrow ? null : <BadDeal {...props} />}
     </Box>
   );
@@ -96,7 +93,7 @@ function BadDeal({ subject, bids }: PanelProps): ReactNode {
     `worth ${formatCount(deal.value)} to it.`,
   ];
   return lines.map((text, index) => (
-    <Label key={text} at={{ x: 16, y: 256 + 20 * index }} anchor="start" size={14}>
+    <Label key={text} at={{ x: 16, y: WIDE.noteY + 20 * index }} anchor="start" size={14}>
       {text}
     </Label>
   ));

@@ -14,6 +14,7 @@ import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { useEarlyPress } from "../../../web/picture/use-early-press.ts";
 import { ScoreSeries } from "../../../web/report/score-series.tsx";
+import { IncidentLine } from "../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
@@ -21,7 +22,7 @@ import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatDuration, formatNumber } from "../../../web/widgets/format.ts";
 import type { EdgeParameters } from "../feature.ts";
 import type { DeviceRow, DevicesData } from "../view/devices-view.ts";
-import { nextStep, outcomeOf } from "./devices.ts";
+import { nextStep, outcomeOf, tellsLostNodes } from "./devices.ts";
 import { DevicesPicture } from "./devices-picture.tsx";
 
 const BUDGETS: readonly string[] = [
@@ -184,9 +185,11 @@ function Devices({
   const { devices, isRegression, timeS, battery, accuracy, team } = data;
   const [title, unit] = isRegression ? ["Validation R²", ""] : ["Validation accuracy", "%"];
   const action = useEarlyPress(actionOf(data, act), data.isStarting, "Waiting for the agents to start…");
+  const areNodesTold = useRun(({ cluster }) => tellsLostNodes(data, cluster?.nodes ?? []));
+  const incident = <IncidentLine omit={areNodesTold ? ["nodes"] : []} />;
   return (
     <Page label="Devices">
-      <PageTopic of={(input) => topicOf(input, action)} page={page} />
+      <PageTopic of={(input) => topicOf(input, action)} page={page} incident={incident} />
       <Details title="Agents, accuracy and battery">
         <StatCards label="Summary" stats={statsOf(devices)} />
         <Card title="Agents on devices" hint="Scheduled outages go on, whatever you press">

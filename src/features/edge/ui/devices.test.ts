@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { playPreset } from "../../../dev/testkit/sim/play-preset.ts";
 import { manifest } from "../manifest.ts";
 import { createDevicesView } from "../view/devices-view.ts";
-import { deviceStates, nextStep, outcomeOf } from "./devices.ts";
+import { deviceStates, nextStep, outcomeOf, tellsLostNodes } from "./devices.ts";
 
 const play = (seed, more) => playPreset(manifest.scenarios[0], createDevicesView(), seed, more);
 
@@ -18,6 +18,9 @@ test("pressed as early as the page allows, the device falls behind while it trai
   expect(deviceStates(offline).map(({ versionsBehind }) => versionsBehind)).toEqual([0, 1, 0]);
   expect(deviceStates(offline)[1].unsyncedTasks).toBeGreaterThan(5);
   expect(outcomeOf(offline).text).toBe("n5 has no link: it keeps training offline and is 1 version behind.");
+  // The line above the outcome names a lost node of the cloud, but not the device again.
+  expect(tellsLostNodes(offline, ["up", "up", "up", "up", "cut_off", "up"])).toBe(true);
+  expect(tellsLostNodes(offline, ["down", "up", "up", "up", "cut_off", "up"])).toBe(false);
   const drained = {
     ...offline,
     devices: offline.devices.map((one) => (one.node === "n6" ? { ...one, trainingLacks: "battery" } : one)),

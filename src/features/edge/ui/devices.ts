@@ -1,5 +1,6 @@
 /** Sums up the agents of each device, and says what its link and its budgets have done to it. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
@@ -97,6 +98,16 @@ export function outcomeOf(data: DevicesData): TopicOutcome {
     tone: "good",
     text: `${device.node} caught up in ${formatDuration(durationUs)} once its link was back: it got the current settings and merged ${counted(tasks, "task")} trained offline.`,
   };
+}
+
+/** Whether the outcome covers every node that is not up, so that the line above it need not. `states` is by node index. */
+export function tellsLostNodes({ isCloudUp, links }: DevicesData, states: readonly string[]): boolean {
+  const lost = states.flatMap((state, index) => (state === "up" ? [] : { state, name: nodeName(index) }));
+  const isTold = ({ state, name }: (typeof lost)[number]): boolean => {
+    const link = links.find(({ node }) => node === name);
+    return link !== undefined && (state === "cut_off" ? link.isCut : state === "down" && lost.length === 1);
+  };
+  return isCloudUp && lost.every(isTold);
 }
 
 /** Two values of a setting that the user alone may change, too small to matter. Each differs from the one before. */

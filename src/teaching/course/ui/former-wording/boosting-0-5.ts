@@ -1,7 +1,7 @@
 /** What the Boosting page of 0.5.0 said about a takeover, and the labels of its shards and its Raft log. */
 
 import { listed } from "../../../../engine/base/index.ts";
-import { counted } from "../../../../web/widgets/words.ts";
+import { counted, secondsText } from "../../../../web/widgets/words.ts";
 import type { FormerInput, FormerWords } from "./releases.ts";
 
 type Boosting = NonNullable<FormerInput<"boosting">["assigns"]["data"]>;
@@ -14,9 +14,23 @@ export function formerWords({ assigns: { data }, run }: FormerInput<"boosting">)
   const shows = [
     tree?.histograms ? `1. Shards: histograms of ${tree.histograms.column}` : "1. Each agent holds a shard",
     ...(takeover?.moves ?? []).map(({ to }) => `${to.replace("agent_", "")} stood in for it`),
+    ...takeoverLabels(data),
     ...(phase === "tune" ? [] : logLabels(data, isSame)),
   ];
   return { outcome: takeoverText(data, isSame), shows };
+}
+
+function takeoverLabels({ takeover, shards }: Boosting): readonly string[] {
+  if (takeover === null || shards.some(({ isLost }) => isLost)) return [];
+  const { moves, atUs, rounds } = takeover;
+  const numbers = moves.map(({ shard }) => shard).sort((a, b) => a - b);
+  const count = counted(moves.length, "shard");
+  const what =
+    moves.length > 3 ? count : `shard${moves.length > 1 ? "s" : ""} ${listed(numbers.map(String))}`;
+  return [
+    `other agents took over ${what} at ${secondsText(atUs)}; ${counted(rounds, "round")} trained since`,
+    `${count} taken over`,
+  ];
 }
 
 function logLabels(
