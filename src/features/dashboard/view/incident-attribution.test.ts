@@ -93,6 +93,12 @@ test("a forced value that ruins the models is not green", () => {
   expect(text()).toMatch(/accuracy fell from .* Not fixed yet\. The agents' accuracy is/);
 });
 
+test("a fall of the score is not charged to a variable that does not affect training", () => {
+  inject({ kind: "propose", target: "learning_rate", value: 0.2 }, 1);
+  inject({ kind: "force", target: "inference_batch_size", value: 4 }, 1);
+  expect(run.actionEffects.map(({ dip }) => dip !== undefined)).toEqual([true, false]);
+});
+
 test("the restart of a whole cluster is told with its election", () => {
   for (const kind of ["crash_node", "restart_node"] as const)
     for (const target of ["n1", "n2", "n3"]) inject({ kind, target }, 1);

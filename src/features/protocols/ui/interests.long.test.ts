@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { explain } from "../../../analysis/explanation/explain.ts";
 import { incidentText } from "../../../analysis/incident/cards.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
+import { outcomeOf as outcomeOfInput } from "../../../analysis/narration/outcome.ts";
 import { ballotOf } from "../../../analysis/tuning/vote-wording.ts";
 import { playFeatures, SMALL_SERVICE } from "../../../dev/testkit/sim/play-features.ts";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
@@ -129,7 +130,7 @@ test("a change that restores a limit passes against the majority, and no bid is 
 
 test("false ballots are shown as they were counted", () => {
   const liars = ["agent_01", "agent_03"].map((agent) => `at 1 s: make ${agent} forging`);
-  const { data, text } = vote("majority", [8, 3], ...liars);
+  const { run, data, text } = vote("majority", [8, 3], ...liars);
   expect([data.shown.for, data.shown.against]).toEqual([4, 6]);
   expect(text).toMatch(/was accepted: 6 for, 4 against\..* 2 missing or false ballots were replaced/);
   expect(data.shown.explanation.rows[0]).toEqual([
@@ -138,6 +139,8 @@ test("false ballots are shown as they were counted", () => {
     "Fast answers",
     expect.stringMatching(/^Counted as “for”/),
   ]);
+  const narrated = outcomeOfInput(run.world, run.notes.at(-1), run.inputEffects, { language: "en" });
+  expect(narrated.text).toMatch(/was accepted .*\(6 for, 4 against\)/);
 });
 
 test.each([
