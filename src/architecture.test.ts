@@ -10,6 +10,7 @@ import { MANIFESTS } from "./catalog/generated/manifests.ts";
 import { checkTree, renderViolation } from "./dev/testkit/architecture/check-tree.ts";
 import { drawLayers, drawThreads, LAYER_ROWS, PROGRAMS } from "./dev/testkit/architecture/diagrams.ts";
 import type { Architecture, Layer } from "./dev/testkit/architecture/layers.ts";
+import { readSource } from "./dev/testkit/architecture/syntax.ts";
 
 function layer(folder: string, imports: readonly string[], npm?: readonly string[]): Layer {
   return { files: new RegExp(`^src/${folder}`), imports, npm: npm ?? [], isPure: npm === undefined };
@@ -213,7 +214,24 @@ function sourcesIn(...folders: readonly string[]): Map<string, string> {
   return new Map(pathsIn(...folders).map((path) => [path, readFileSync(path, "utf8")]));
 }
 
+/** Each file that loading `entry` loads at once, with the file that imports it. */
+function eagerImportsOf(entry: string): ReadonlyMap<string, string> {
+  const importers = new Map([[entry, ""]]);
+  for (const path of importers.keys())
+    for (const { target, isLazy, isTypeOnly } of readSource(path, readFileSync(path, "utf8")).imports)
+      if (target?.match(/(?<!\.worker)\.tsx?$/) && !isLazy && !isTypeOnly && !importers.has(target))
+        importers.set(target, path);
+  return importers;
+}
+
 describe("the codebase", () => {
+  // One value from the platform's index adds about 30 kB to the download before the first picture.
+  it.each(["src/web/app/main.tsx", "src/host/sim.worker.ts"])("starts %s without the platform", (entry) => {
+    const importers = eagerImportsOf(entry);
+    expect(importers.size).toBeGreaterThan(50);
+    expect(importers.get("src/platform/cluster/index.ts")).toBeUndefined();
+  });
+
   it("follows its architecture", () => {
     expect(checkTree(architecture, sourcesIn("src"), sourcesIn("tools", "e2e")).map(renderViolation)).toEqual(
       [],
