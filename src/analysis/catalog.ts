@@ -24,11 +24,11 @@ export type GallerySectionId = keyof typeof GALLERY_SECTIONS;
 
 /** A scenario is an entry of the gallery, under a chapter, or a variant inside the entry of the scenario that it names. */
 type GalleryPlace =
-  | { readonly chapter: GallerySectionId; readonly variantOf?: undefined; readonly onlyIn?: undefined }
+  | { readonly chapter: GallerySectionId; readonly variantOf?: undefined; readonly listedOnlyIn?: undefined }
   | {
       readonly variantOf: string;
-      /** Keeps a near-duplicate out of the gallery's chapters. Searches find it either way. */
-      readonly onlyIn?: "variants-menu" | "search";
+      /** Where a near-duplicate is listed, in place of the gallery's chapters. Searches find it either way. */
+      readonly listedOnlyIn?: "variants-menu" | "search";
       readonly chapter?: undefined;
     };
 

@@ -1,4 +1,8 @@
-/** Public API: the functions with which an agent's callbacks reach other agents, set a timer and propose a value. None of them blocks. */
+/**
+ * Public API for users who write their own agents. An agent is a simulated process whose behaviour is given by callbacks, such as
+ * `onStart` and `onMessage`. With these functions it lists the other agents, sends messages, sets timers and proposes a new value
+ * for a shared variable. All of them return at once.
+ */
 
 import {
   indexOfAgent,
@@ -21,7 +25,8 @@ import { RUN_PARAMETERS } from "./features/values.ts";
 import type { Context, Term } from "./processes.ts";
 
 /**
- * The names of all agents in order, or of those of one kind. An agent stays in the list while it is down.
+ * Returns the names of the cluster's agents in order, including those that are down. With `kind`, a key of `agents` in `defineFeature`,
+ * it returns only the agents of that kind.
  *
  * @example
  * // In a process on the platform:
@@ -39,8 +44,8 @@ export function listAgents(ctx: Context, kind?: string): readonly string[] {
 }
 
 /**
- * Sends a message to the `onMessage` of an agent, or of each in a list, wherever that runs. From an agent's callback, it leaves when the callback
- * has returned. It arrives at most once, and [a fault can lose it](docs/agents.md#guarantees).
+ * Sends a message to one agent or to a list of agents, on any node. Each receives it in its `onMessage` callback. If the sender is an agent's
+ * callback, the message is sent after that callback has returned. It arrives at most once, and [a fault can lose it](docs/agents.md#guarantees).
  *
  * @example
  * // In a process on the platform:
@@ -67,8 +72,8 @@ function sendFromProcess(ctx: Context, name: string, message: Term): void {
 }
 
 /**
- * Sets a timer: after `afterMs`, the agent's own `onMessage` gets the message. A timer ends with the agent's process, so
- * set it again in `onStart`.
+ * Sets a timer: after `afterMs` milliseconds, the calling agent receives the message in its `onMessage` callback. The timer is lost if the
+ * agent's process ends, so set it in `onStart`, which runs again after a restart.
  *
  * @example
  * const agents = { sleeper: { count: 1, state: "asleep", onStart: (ctx: Context) => sendToSelf(ctx, 100, "awake"), onMessage: (_ctx: Context, message: Term) => message } };
@@ -84,8 +89,8 @@ export function sendToSelf(ctx: Context, afterMs: number, message: Term): void {
 }
 
 /**
- * Puts a value to the agents' vote, from an agent's callback. The proposer's `onMessage` later gets
- * `["decided", { variable, value, isAccepted, reason }]`, unless its process ends before.
+ * Proposes a new value for a shared variable, on which the agents then vote. It works only in an agent's callback. After the vote, that agent's
+ * `onMessage` receives `["decided", { variable, value, isAccepted, reason }]`, unless its process has ended in the meantime.
  *
  * @example
  * const variables = [{ name: "tax", type: "float", min: 0, max: 1, initial: 0 }] as const;

@@ -6,7 +6,7 @@ const entries = GALLERY.flatMap((section) => section.entries);
 
 test("the gallery has at most 38 cards, 58 listed scenarios, and no empty section", () => {
   expect(entries.length, "make a near-duplicate a variant, with variantOf").toBeLessThanOrEqual(38);
-  expect(LISTED.length, "keep a duplicate out of the chapters, with onlyIn").toBeLessThanOrEqual(58);
+  expect(LISTED.length, "keep a duplicate out of the chapters, with listedOnlyIn").toBeLessThanOrEqual(58);
   expect(GALLERY.filter((section) => section.entries.length === 0)).toEqual([]);
 });
 
@@ -43,6 +43,8 @@ test.each([
   ["task supervision", "who-noticed"],
   ["LiveView dashboard", "platform"],
   ["Prometheus", "platform"],
+  ["event store", "platform"],
+  ["event sourcing", "platform"],
   ["economics", "compute-market"],
   ["resource allocation", "compute-market"],
   ["container orchestration", "kubernetes"],

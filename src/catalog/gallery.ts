@@ -68,7 +68,7 @@ export function scenariosOf({ scenario, variants }: GalleryEntry): readonly Scen
 /** What the gallery's chapters show, as a card or as a variant's title. */
 export const LISTED: readonly ScenarioEntry[] = GALLERY.flatMap(({ entries }) =>
   entries.flatMap(scenariosOf),
-).filter(({ onlyIn }) => onlyIn === undefined);
+).filter(({ listedOnlyIn }) => listedOnlyIn === undefined);
 
 /** Where the gallery has a scenario; undefined for a user's own. */
 export function placeOf(

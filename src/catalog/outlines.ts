@@ -22,7 +22,8 @@ export const SCENARIO_OUTLINES: readonly ScenarioOutline[] = SUMMARIES.map(
     ...(opensWith && { opensWith }),
     ...(provides && { provides }),
     ...(preset && { preset }),
-    ...((variantOf || SUMMARIES.some((other) => other.variantOf === id && other.onlyIn !== "search")) && {
+    ...((variantOf ||
+      SUMMARIES.some((other) => other.variantOf === id && other.listedOnlyIn !== "search")) && {
       hasVariants: true,
     }),
   }),

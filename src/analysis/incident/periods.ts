@@ -85,8 +85,8 @@ export function divideHarm<A extends Awaited>(
         second,
         open.filter((one) => one.affectsClients),
       );
-      const isNews = actions.some((one) => isNewsAbout(one, second, periods, clients));
-      period.notableUs ??= isNews ? endUs : notableSinceUs(period, clients.errorBudget);
+      const mustReport = actions.some((one) => mustReportHarm(one, second, periods, clients));
+      period.notableUs ??= mustReport ? endUs : notableSinceUs(period, clients.errorBudget);
     }
     open = open.filter((action) => {
       const { atUs, affectsClients, isSurge, watchedUntilUs = 0 } = action;
@@ -109,7 +109,7 @@ export function divideHarm<A extends Awaited>(
  * holds during a surge for the first harm, and for a second in which a tenth of the answers are late, as in a harmful trial. It
  * also holds for a failure during a fault that the cluster does not repair.
  */
-function isNewsAbout<A extends Awaited>(
+function mustReportHarm<A extends Awaited>(
   { atUs, endedUs, isSurge, watchedUntilUs }: A,
   second: TrafficSecond,
   periods: readonly Growing<A>[],

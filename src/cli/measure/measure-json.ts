@@ -1,4 +1,7 @@
-/** The output of `measure --json`. Its field names are a public format. */
+/**
+ * Builds the JSON that `mabeam measure --json` prints. That command runs a parameter sweep: one scenario, with every combination
+ * of the varied values, on several seeds. Users' scripts read the field names, so they must not change.
+ */
 
 import type { SweepPlan, SweepPoint } from "../../analysis/experiments/sweep.ts";
 import type { SweepAnswer } from "../../analysis/experiments/sweep-answer.ts";
@@ -7,17 +10,18 @@ import { sweepRows } from "../../analysis/experiments/sweep-table.ts";
 import { answerText } from "../../analysis/experiments/sweep-text.ts";
 
 /**
- * `measure --json` prints one object. In it, `values` gives each varied name its value, which is null where the agents chose it.
+ * `measure --json` prints one object, which describes a parameter sweep. A point is one combination of the varied values, and a run is one
+ * point on one seed. In both, `values` maps each varied name to its value, or to null if the agents were left to tune that variable.
  *
  * | field | contents |
  * |---|---|
- * | `scenario`, `untilUs`, `seeds` | what was run |
- * | `vary` | `[{ name, kind, values }]`, where `kind` is `parameter`, `setting` or `variable` |
- * | `answer` | `{ headline, detail }`, in words that may change |
+ * | `scenario`, `untilUs`, `seeds` | the scenario's id, the virtual time in microseconds at which each run ends, and the seeds |
+ * | `vary` | `[{ name, kind, values }]` for each name that was varied, where `kind` is `parameter`, `setting` or `variable` |
+ * | `answer` | `{ headline, detail }`: the conclusion in English. Its wording may change between releases. |
  * | `results` | `[{ id, title, unit, kind, better, limit }]` for each [result](docs/measure.md#results) that some run has. `kind` is `total`, `mean` or `final`. `better` is `lower` or `higher`, and `limit` is `{ atLeast }` or `{ atMost }`; both are null where there is none. |
- * | `comparedBy` | the id of the result that `isBest` is about |
+ * | `comparedBy` | the id of the result by which the best point (`isBest`) was chosen |
  * | `points` | `[{ values, verdict, isBest }]`. `verdict` says on how many seeds all limits were met: `every_seed`, `some_seeds` or `no_seed`, and `unknown` if a run is not comparable. |
- * | `runs` | `[{ values, seed, results, meetsLimits, isComparable, marks, hash }]`. `results` has a number or null for each id. A mark is `{ kind, text }`, of the kind `failed`, `violation`, `not_held` or `missed_input`. Only the last leaves a run comparable. |
+ * | `runs` | `[{ values, seed, results, meetsLimits, isComparable, marks, hash }]`. `results` has a number or null for each id. A mark is a warning about the run, `{ kind, text }`, of the kind `failed`, `violation`, `not_held` or `missed_input`. A run is comparable with the others unless it has a mark of one of the first three kinds. |
  *
  * @format Measurement
  */

@@ -26,6 +26,8 @@ export const manifest = {
         "observability",
         "LiveView dashboard",
         "Prometheus",
+        "event store",
+        "event sourcing",
       ],
       position: 5,
       mainParameters: ["nodes", "agentsPerNode", "protocol"],

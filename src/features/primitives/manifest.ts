@@ -16,7 +16,7 @@ export const manifest = {
       id: "primitives",
       title: "Lock, barrier, vector clocks and counter",
       variantOf: "shared-press",
-      onlyIn: "variants-menu",
+      listedOnlyIn: "variants-menu",
       summary:
         "Agents average their weights at a barrier, publish under a fenced lock and share a compute budget. Break each and see why it is there.",
       question: "Can an agent that stalls while it holds the lock overwrite a newer model?",

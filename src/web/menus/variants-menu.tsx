@@ -11,7 +11,7 @@ export function VariantsMenu(overlay: OverlayProps): ReactNode {
   const current = useRun((run) => run.scenario) ?? "";
   const entry = placeOf(current)?.entry;
   const entries = (entry === undefined ? [] : scenariosOf(entry))
-    .filter(({ id, onlyIn }) => id !== current && onlyIn !== "search")
+    .filter(({ id, listedOnlyIn }) => id !== current && listedOnlyIn !== "search")
     .map(({ id, title, summary }) => ({
       title,
       description: summary,

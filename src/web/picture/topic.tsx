@@ -68,7 +68,7 @@ export function TopicBar(props: Omit<TopicProps, "children" | "onUse">): ReactNo
             {question}
           </p>
         )}
-        <OutcomeSentence outcome={outcome} isUnseen={question !== undefined} />
+        <OutcomeSentence outcome={outcome} isVisuallyHidden={question !== undefined} />
       </div>
       {controls}
       <button
@@ -92,14 +92,17 @@ export function OutcomeText({ outcome }: Pick<TopicProps, "outcome">): ReactNode
   );
 }
 
-/** `isUnseen` keeps it for screen readers only, whose users cannot read the state from the picture. */
+/** A visually hidden sentence remains for screen readers, whose users cannot read the state from the picture. */
 function OutcomeSentence({
   outcome,
-  isUnseen = false,
-}: Pick<TopicProps, "outcome"> & { readonly isUnseen?: boolean }): ReactNode {
+  isVisuallyHidden = false,
+}: Pick<TopicProps, "outcome"> & { readonly isVisuallyHidden?: boolean }): ReactNode {
   return (
     <>
-      <p className={isUnseen ? "topic-outcome visually-hidden" : "topic-outcome"} lang={outcome.language}>
+      <p
+        className={isVisuallyHidden ? "topic-outcome visually-hidden" : "topic-outcome"}
+        lang={outcome.language}
+      >
         {outcome.text}
       </p>
       {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}

@@ -32,7 +32,7 @@ export const manifest = {
       id: "asymmetric-cut",
       title: "Asymmetric partition",
       variantOf: "two-halves",
-      onlyIn: "variants-menu",
+      listedOnlyIn: "variants-menu",
       summary:
         "The leader can send but not receive, so it commits nothing. Its heartbeats hold off an election until it steps down.",
       question: "What happens when the leader can send messages, but receives none?",
@@ -46,7 +46,7 @@ export const manifest = {
       id: "flapping-link",
       title: "Flapping link",
       variantOf: "two-halves",
-      onlyIn: "variants-menu",
+      listedOnlyIn: "variants-menu",
       summary:
         "The link between the leader and its most likely successor keeps failing and recovering. Does each failure force an election?",
       question: "Does a link that keeps failing and recovering cost the leader its place?",
@@ -60,7 +60,7 @@ export const manifest = {
       id: "gc-pause-leader",
       title: "Garbage-collection pause of the leader",
       variantOf: "two-halves",
-      onlyIn: "variants-menu",
+      listedOnlyIn: "variants-menu",
       summary:
         "The leader pauses, as in a long garbage collection. It resumes as a stale leader and steps down when it sees the newer term.",
       question: "What happens when the leader freezes for a while, and does not know it?",
@@ -74,7 +74,7 @@ export const manifest = {
       id: "torn-write",
       title: "Torn writes and crash recovery",
       variantOf: "two-halves",
-      onlyIn: "variants-menu",
+      listedOnlyIn: "variants-menu",
       summary: "Disk writes take 5 ms, and nodes crash in the middle of one. Is any acknowledged write lost?",
       question: "Is a committed entry lost if all servers crash while writing to their disks?",
       keywords: ["durability", "fsync", "write-ahead log", "disk fault"],

@@ -11,7 +11,7 @@ export const manifest = {
       id: "learning-cluster",
       title: "Distributed training with Raft voting",
       variantOf: "platform",
-      onlyIn: "search",
+      listedOnlyIn: "search",
       summary:
         "Ten agents on five nodes train a digit classifier and vote on the learning rate. Kill the leader or partition the network.",
       keywords: ["learning rate", "agent", "proposal", "consensus", "leader election"],
@@ -22,7 +22,7 @@ export const manifest = {
       id: "partition-3-2",
       title: "Network partition during training",
       variantOf: "platform",
-      onlyIn: "search",
+      listedOnlyIn: "search",
       summary:
         "Ten agents train on five nodes. Cut off the leader with one follower: only the majority can commit proposals.",
       keywords: ["netsplit", "quorum", "majority", "minority"],

@@ -33,7 +33,7 @@ export const manifest = {
       id: "tune-together",
       title: "Tune, then roll out by vote",
       variantOf: "variable-rollback",
-      onlyIn: "search",
+      listedOnlyIn: "search",
       summary:
         "Ten agents train with too small a learning rate while four others run a study. The best trial's hyperparameters go to a vote.",
       question: "A study finds a better learning rate. Do the training agents accept it, and does it help?",

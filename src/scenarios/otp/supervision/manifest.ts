@@ -23,7 +23,7 @@ export const manifest = {
       id: "supervision-strategies",
       title: "Supervision strategies",
       variantOf: "supervision-basics",
-      onlyIn: "search",
+      listedOnlyIn: "search",
       summary:
         "Every restart strategy, restart type and shutdown option in one tree. Predict which children restart with b, then crash it.",
       keywords: [

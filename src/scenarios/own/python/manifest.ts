@@ -25,7 +25,7 @@ export const manifest = {
       id: "python-objective",
       title: "Objective in Python",
       variantOf: "objective",
-      onlyIn: "search",
+      listedOnlyIn: "search",
       summary:
         "Optimise a Python function. When it raises or never returns, a supervisor restarts its worker.",
       question: "Three workers search for a function's lowest value. Can that function be in Python?",
