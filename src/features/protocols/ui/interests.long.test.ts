@@ -130,7 +130,7 @@ test("a change that restores a limit passes against the majority, and no bid is 
 
 test("false ballots are shown as they were counted", () => {
   const liars = ["agent_01", "agent_03"].map((agent) => `at 1 s: make ${agent} forging`);
-  const { run, data, text } = vote("majority", [8, 3], ...liars);
+  const { data, text } = vote("majority", [8, 3], ...liars);
   expect([data.shown.for, data.shown.against]).toEqual([4, 6]);
   expect(text).toMatch(/was accepted: 6 for, 4 against\..* 2 missing or false ballots were replaced/);
   expect(data.shown.explanation.rows[0]).toEqual([
@@ -139,8 +139,14 @@ test("false ballots are shown as they were counted", () => {
     "Fast answers",
     expect.stringMatching(/^Counted as “for”/),
   ]);
-  const narrated = outcomeOfInput(run.world, run.notes.at(-1), run.inputEffects, { language: "en" });
-  expect(narrated.text).toMatch(/was accepted .*\(6 for, 4 against\)/);
+});
+
+test("the narration of a rejected proposal counts false ballots as they were corrected", () => {
+  const liars = ["agent_01", "agent_03"].map((agent) => `at 1 s: make ${agent} forging`);
+  const { run, data } = vote("majority", [3, 8], ...liars);
+  expect([data.shown.for, data.shown.against]).toEqual([6, 4]);
+  const { text } = outcomeOfInput(run.world, run.notes.at(-1), run.inputEffects, { language: "en" });
+  expect(text).toMatch(/was rejected .*\(4 for, 6 against\)/);
 });
 
 test.each([
