@@ -20,8 +20,26 @@ const NAMED_MAX = 8;
 const VALUES_LISTED_MAX = 3;
 
 export function answerText(answer: SweepAnswer): AnswerText {
-  const detail = [agentsText(answer), ...missesText(answer), ...marksText(answer)];
-  return { headline: headlineOf(answer), detail: detail.filter((text) => text !== "").join(" ") };
+  const absent = absentActionText(answer);
+  const [headline = "", ...detail] = [
+    ...(absent === undefined ? [] : [absent]),
+    headlineOf(answer),
+    agentsText(answer),
+    ...missesText(answer),
+    ...marksText(answer, absent !== undefined),
+  ];
+  return { headline, detail: detail.filter((text) => text !== "").join(" ") };
+}
+
+/** Names an action that took place in no run. It comes before the answer, because the values were then not tested against it. */
+function absentActionText({ points, agents }: SweepAnswer): string | undefined {
+  const missedByRun = [...points, ...agents]
+    .flatMap(({ runs }) => runs.filter(({ marks }) => isComparable(marks)))
+    .map(({ marks }) => marks.filter((mark) => mark.kind === "missed_input"));
+  const absent = missedByRun[0]?.find(({ action, atUs }) =>
+    missedByRun.every((missed) => missed.some((one) => one.action === action && one.atUs === atUs)),
+  );
+  return absent && `No run had the action “${absent.action}”, which was ${absent.status}: ${absent.reason}.`;
 }
 
 /** Formats a result's value. A count is written with all its digits and without its unit. */
@@ -67,11 +85,17 @@ function headlineOf(answer: SweepAnswer): string {
   const ranking = meeting.length === 1 ? undefined : rankingText(answer, meeting.length === 0);
   // A value whose runs have not all finished may still meet the limits.
   const none = isComplete ? "none of these values" : "no value whose runs have finished";
-  if (meeting.length === 0)
-    return sentence(answer, `${none} ${met}${ranking === undefined ? "" : `; ${ranking}`}`);
+  if (meeting.length === 0) {
+    const comparison = ranking ?? (known.length > 1 ? rangeText(answer, known, result) : undefined);
+    return sentence(answer, `${none} ${met}${comparison === undefined ? "" : `; ${comparison}`}`);
+  }
   const who = `${meeting.length === 1 && known.length > 1 ? "of these values, only " : ""}${subject(answer, meeting)}`;
   const figures = `(${lowerFirst(result.title)}: ${valuesText(result, meeting)})`;
-  return sentence(answer, ranking === undefined ? `${who} ${met} ${figures}` : `${who} ${met}; ${ranking}`);
+  // Without a better direction there is no ranking, so the text names the values at both ends.
+  const differs = meeting.length > 1 && new Set(meeting.flatMap(comparableValues)).size > 1;
+  const comparison =
+    ranking ?? (differs && result.better === undefined ? rangeText(answer, meeting, result) : undefined);
+  return sentence(answer, `${who} ${met}${comparison === undefined ? ` ${figures}` : `; ${comparison}`}`);
 }
 
 /** Makes a sentence of the text. It is capitalised, unless it begins with a factor's identifier. */
@@ -106,12 +130,13 @@ function rangeText(answer: SweepAnswer, points: readonly AnsweredPoint[], result
   if (points.length === 1 || values.length === 0)
     return `${subject(answer, points)} gave ${valuesText(result, points)} (${title})`;
   const [low, high] = [Math.min(...values), Math.max(...values)];
-  if (low === high) return `every value gave the same result (${title}: ${resultText(result, low)})`;
+  if (low === high)
+    return `${subject(answer, points)} gave the same result (${title}: ${resultText(result, low)})`;
   const end = (value: number): string => {
     const reaching = points.filter((point) => comparableValues(point).includes(value));
     return `${resultText(result, value)} (${subject(answer, reaching)})`;
   };
-  return `${title} ranged from ${end(low)} to ${end(high)}`;
+  return `${titleText(result)} ranged from ${end(low)} to ${end(high)}`;
 }
 
 function agentsText(answer: SweepAnswer): string {
@@ -164,14 +189,17 @@ function isMissing({ verdict }: AnsweredPoint): boolean {
   return verdict === "no_seed" || verdict === "some_seeds";
 }
 
-/** Names the first limit that all of the point's failing runs missed, or else the limits that any of them missed. */
+/** Names the limits that all of the point's failing runs missed, or else those that any of them missed. */
 function missedText({ limits }: SweepAnswer, { runs }: AnsweredPoint): string {
   const failing = runs.filter(({ missed }) => missed.length > 0);
   const countOf = (spec: ResultSpec): number =>
     failing.filter(({ missed }) => missed.some(({ id }) => id === spec.id)).length;
   const always = limits.filter((spec) => countOf(spec) === failing.length);
-  const named = always.length > 0 ? always.slice(0, 1) : limits.filter((spec) => countOf(spec) > 0);
-  return listed(named.map(limitText), "or");
+  if (always.length === 0) return listed(limits.filter((spec) => countOf(spec) > 0).map(limitText), "or");
+  const objectives = always.flatMap(({ objectiveTitle }) => (objectiveTitle ? `“${objectiveTitle}”` : []));
+  if (objectives.length < 2) return listed(always.map(limitText));
+  const constraints = always.filter(({ objectiveTitle }) => !objectiveTitle).map(limitText);
+  return listed([`the objectives ${listed(objectives)}`, ...constraints]);
 }
 
 /** Names an objective or a constraint: “Late requests” (at most 100). */
@@ -183,7 +211,8 @@ export function limitText(spec: ResultSpec): string {
   return `“${spec.title}” (${bound})`;
 }
 
-function marksText({ points, agents, inputsLeftOut, factors }: SweepAnswer): readonly string[] {
+function marksText(answer: SweepAnswer, isActionNamed: boolean): readonly string[] {
+  const { points, agents, inputsLeftOut, factors } = answer;
   const marks = [...points, ...agents].flatMap(({ runs }) => runs.map((run) => run.marks));
   const unusable = marks.filter((own) => !isComparable(own));
   const count = (kind: string): number => unusable.filter(([first]) => first?.kind === kind).length;
@@ -199,7 +228,9 @@ function marksText({ points, agents, inputsLeftOut, factors }: SweepAnswer): rea
   const names = listed(factors.filter(({ kind }) => kind !== "parameter").map(variableTitle), "or");
   return [
     causes.length > 0 ? `${listed(causes)}; such a run does not count.` : "",
-    incomplete > 0 ? `In ${pluralize(incomplete, "run")}, an action was skipped or refused.` : "",
+    incomplete > 0 && !isActionNamed
+      ? `In ${pluralize(incomplete, "run")}, an action was skipped or refused.`
+      : "",
     inputsLeftOut > 0
       ? `These runs leave out ${pluralize(inputsLeftOut, "change")} that you made to “${names}”.`
       : "",
@@ -224,12 +255,13 @@ function shortNames(answer: SweepAnswer, points: readonly AnsweredPoint[]): stri
   );
 }
 
+/** The points' results: a few in the order of the table, and more as a range. */
 function valuesText(result: ResultSpec, points: readonly AnsweredPoint[]): string {
-  const values = points.flatMap(comparableValues).toSorted((a, b) => a - b);
+  const values = points.flatMap(comparableValues);
   const texts = [...new Set(values.map((value) => resultText(result, value)))];
   if (texts.length === 0) return "no value";
   return values.length > VALUES_LISTED_MAX && texts.length > 1
-    ? `${texts[0]} to ${texts.at(-1)}`
+    ? `${resultText(result, Math.min(...values))} to ${resultText(result, Math.max(...values))}`
     : listed(texts);
 }
 
@@ -244,10 +276,16 @@ function limitsText(limits: readonly ResultSpec[]): string {
   return listed(counts.flatMap(([noun, count]) => (count === 0 ? [] : `the ${noun}${count > 1 ? "s" : ""}`)));
 }
 
-function superlative({ title, kind, unit, better }: ResultSpec): string {
+function superlative(spec: ResultSpec): string {
+  const { title, kind, unit, better } = spec;
   const isCount = kind === "total" && isCounted(unit) && /^[^:]*s$/.test(title);
   const [lower, higher] = isCount ? ["fewest", "most"] : ["lowest", "highest"];
-  return `the ${better === "lower" ? lower : higher} ${title.includes(":") ? `“${title}”` : lowerFirst(title)}`;
+  return `the ${better === "lower" ? lower : higher} ${titleText(spec)}`;
+}
+
+/** A result's title inside a sentence. One with a colon is quoted. */
+function titleText({ title }: ResultSpec): string {
+  return title.includes(":") ? `“${title}”` : lowerFirst(title);
 }
 
 /** Lowers the first letter, unless the title begins with an abbreviation, as "GPU time" does. */

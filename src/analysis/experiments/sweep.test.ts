@@ -153,7 +153,7 @@ describe("the answer", () => {
       headline:
         "Batch sizes of 8 and 12 met the constraint on both seeds; 12 had the fewest late requests on each: 7 and 9.",
       detail:
-        "The agents, who started from 2, had 400 and 500 late requests. The agents and the runs with 2 missed “Late requests” (at most 100); the runs with 16 did on some seeds.",
+        "The agents, who started from 2, had 500 and 400 late requests. The agents and the runs with 2 missed “Late requests” (at most 100); the runs with 16 did on some seeds.",
       best: [12],
     });
   });
@@ -192,7 +192,50 @@ describe("the answer", () => {
 
   it("calls no value the best if all tie", () => {
     const { headline, best } = answerTo({ 8: [0, 0], 12: [0, 0], null: [0, 0] });
-    expect([headline, best]).toEqual(["Every value gave the same result (late requests: 0).", []]);
+    expect([headline, best]).toEqual([
+      "Batch sizes of 8 and 12 gave the same result (late requests: 0).",
+      [],
+    ]);
+  });
+
+  it("names the values at both ends of a result that has no better direction", () => {
+    const spec = { ...limited, better: undefined as never };
+    expect(answerTo({ 8: [70, 90], 12: [20, 30], 16: [500, 1], null: [0, 0] }, spec).headline).toBe(
+      "Batch sizes of 8 and 12 met the constraint on both seeds; late requests ranged from 20 (a batch size of 12) to 90 (a batch size of 8).",
+    );
+  });
+
+  it("says so if the varied value had no effect on runs that all miss", () => {
+    expect(answerTo({ 8: [200, 200], 12: [200, 200], null: [0, 0] }, limited).headline).toBe(
+      "None of these values met the constraint on both seeds; batch sizes of 8 and 12 gave the same result (late requests: 200).",
+    );
+  });
+
+  it("names every objective that a value missed", () => {
+    const objective = (id) => ({ id, title: id, objectiveTitle: id, unit: "%", kind: "mean", value: 7 });
+    const results = ["Errors", "Latency"].map((id) => ({ ...objective(id), limit: { atLeast: 95 } }));
+    const run = { results } as never;
+    expect(answerTo({ 8: [run, run], null: [run, run] }).headline).toBe(
+      "A batch size of 8 missed the objectives “Errors” and “Latency” on both seeds.",
+    );
+  });
+
+  it("begins with an action that no run had, because the values were not tested against it", () => {
+    const skipped = (action) => ({
+      missedInputs: [{ atUs: 3e6, action, status: "skipped", reason: "there is no such setting" }] as const,
+    });
+    const [surge, other] = [skipped("configure traffic = 4"), skipped("crash n9")];
+    const { headline, detail } = answerTo(
+      { 8: [surge, "fails"], 12: [surge, surge], null: [surge, surge] },
+      limited,
+    );
+    expect(headline).toBe(
+      "No run had the action “configure traffic = 4”, which was skipped: there is no such setting.",
+    );
+    expect(detail).toMatch(/^A batch size of 12 met the constraint on both seeds/);
+    expect(answerTo({ 8: [surge, other], null: [surge, surge] }, limited).headline).toMatch(
+      /^A batch size of 8 met/,
+    );
   });
 
   it("counts a limit that was broken for some time as missed", () => {

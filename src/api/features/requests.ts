@@ -81,11 +81,10 @@ export function withRequestRoles(
   return {
     ...feature,
     service,
-    charts: (feature.charts ?? []).map((chart) =>
-      chart.id === roles.latency || !service.metrics.includes(chart.id)
-        ? chart
-        : { ...chart, hasNoResults: true },
-    ),
+    charts: (feature.charts ?? []).map((chart) => {
+      if (chart.id === roles.latency) return { ...chart, better: "lower" };
+      return service.metrics.includes(chart.id) ? { ...chart, hasNoResults: true } : chart;
+    }),
     exclusive: ["whose requests the dashboard shows"],
     sampleTelemetry: figures.readNow,
     warnings: (nodes) => doubleCountWarnings(roles, nodes),

@@ -20,6 +20,7 @@ test("a service's late or failed requests are the misses of its objective, besid
     ["tuned/app.latency_ms", "mean", null],
     ["objective/in_time", "mean", { atLeast: 95 }],
   ]);
+  expect(results.find(({ id }) => id === "app.latency_ms/p99").better).toBe("lower");
   expect(points.slice(0, 2)).toEqual([
     { values: { workers: 3 }, verdict: "no_seed", isBest: false },
     { values: { workers: 16 }, verdict: "every_seed", isBest: true },
