@@ -24,7 +24,7 @@ import {
 } from "../elixir/project/files.ts";
 import { type Entry, type Folder, readCheckout as readRest } from "../elixir/project/read-checkout.ts";
 import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
-import { isFolder, readBytes, userPath } from "../host/node/files.ts";
+import { isFolder, readBytes, userPath, whyUnreadable } from "../host/node/files.ts";
 import { messageOf } from "../host/node/subcommand.ts";
 
 /** A home folder that was named by mistake is refused before it has been searched. */
@@ -88,7 +88,7 @@ export function readProject(
     found = search(roots, limits);
   } catch (error) {
     const isUnreadable = (error as NodeJS.ErrnoException).code !== undefined;
-    return err(`${given}: ${isUnreadable ? "cannot read the file: " : ""}${messageOf(error)}`);
+    return err(`${given}: ${isUnreadable ? whyUnreadable(given, error) : messageOf(error)}`);
   }
   if (found.every(isErlangFile)) return err(`${given}: ${noElixirText(found.length > 0, erlangAdvice)}`);
   const top = commonFolder(roots);

@@ -1,11 +1,14 @@
 /** The options that set a run's parameters: `--preset`, `--set`, `--with` and those that name files. */
 
+import { readFactors } from "../analysis/experiments/factors.ts";
+import { findFactor } from "../analysis/experiments/sweep.ts";
 import { PLATFORM_FEATURES } from "../catalog/generated/features.ts";
 import { withFeaturesOf } from "../catalog/scenarios.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { EDITION_PARAMETER, editionIn, FIRST_EDITION, LATEST, overridesIn } from "../engine/world/edition.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { readResources } from "../host/node/resources.ts";
 import { type Configured, parseSettings } from "../host/node/run-options.ts";
 import type { ParsedOptions } from "../host/node/subcommand.ts";
 import { CODE_PARAMETER } from "../host/user-code.ts";
@@ -69,7 +72,7 @@ export async function configure(
       ? forNewRun(scenario, attached.value)
       : { ...inheritedFrom(recorded, found, scenario, settings.value), ...attached.value };
   const parameters = checkParameters(scenario, given);
-  if (!parameters.ok) return parameters;
+  if (!parameters.ok) return err(whyNotSettable(scenario, given) ?? parameters.error);
   const editionNote = editionNoteOf(scenario, { ...(recorded?.parameters ?? given), ...settings.value });
   return ok({ scenario, parameters: parameters.value, editionNote });
 }
@@ -126,6 +129,22 @@ function whyFeatureIsMissing(scenario: Scenario, given: Parameters): string | un
   if (name === undefined || scenario.withFeatures === undefined) return undefined;
   const owner = PLATFORM_FEATURES.find((feature) => hasParameter(feature, name));
   return owner && `"${name}" is a parameter of the feature ${owner.id}; add --with ${owner.id}`;
+}
+
+/** Explains `--set NAME` where NAME is no parameter but a setting or a variable, such as one that `measure` has recommended. */
+function whyNotSettable(scenario: Scenario, given: Parameters): string | undefined {
+  const entries = Object.entries(given);
+  const [name, value] = entries.find(([one]) => !hasParameter(scenario, one)) ?? [];
+  const known = Object.fromEntries(entries.filter(([one]) => hasParameter(scenario, one)));
+  if (name === undefined || !checkParameters(scenario, known).ok) return undefined;
+  const factors = readFactors(scenario, known, readResources(scenario, known));
+  const factor = factors.ok ? findFactor(factors.value, name) : factors;
+  if (!factor.ok) return undefined;
+  const { kind, parameter, setting } = factor.value;
+  if (parameter !== undefined)
+    return `"${name}" is a ${kind}; give its first value with --set ${parameter}=${value}`;
+  const action = setting === undefined ? `force ${name}` : `configure ${setting}`;
+  return `"${name}" is a ${kind}, not a parameter; give --faults a file with the line "at 1 s: ${action} = ${value}"`;
 }
 
 function hasParameter({ parameters = [] }: Partial<Pick<Scenario, "parameters">>, name: string): boolean {

@@ -1,6 +1,6 @@
 // `measure` on one thread. measure.long.test.ts has threads and users' services, and nats.long.test.ts the workers.
 
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import Papa from "papaparse";
@@ -76,6 +76,28 @@ test.each([
   const { exitCode, stdout, stderr } = await measure(`${line} --until 600min --csv refused.csv`);
   expect([exitCode, stdout, existsSync(join(folder, "refused.csv"))]).toEqual([2, "", false]);
   expect(stderr).toMatch(reason);
+});
+
+test("--set with a name that only --vary takes says how to apply the value, and that works", async () => {
+  const service = resolve("examples/request-service.ts");
+  const { exitCode, stderr } = await mabeam("run --set workers=8", service);
+  const [, line] = /the line "(.*)"/.exec(stderr);
+  expect([exitCode, line]).toEqual([2, "at 1 s: configure app.workers = 8"]);
+  writeFileSync(join(folder, "apply.txt"), line);
+  const applied = await mabeam("run --until 2s --faults apply.txt --summary", service);
+  expect(applied.stdout).toMatch(/workers\D+8\b/i);
+  expect((await mabeam("run platform --set edition=latest,learning_rate=0.1")).stderr).toContain(
+    "--set learningRate=0.1",
+  );
+});
+
+test("a missing example is found in the installed package", async () => {
+  mkdirSync(join(folder, "node_modules/mabeam-live/examples"), { recursive: true });
+  for (const file of ["examples/surge.ts", "examples/surge.ex"]) {
+    expect((await measure(file)).stderr).toContain("ENOENT");
+    writeFileSync(join(folder, "node_modules/mabeam-live", file), "");
+    expect((await measure(file)).stderr).toContain(`the package has it as node_modules/mabeam-live/${file}`);
+  }
 });
 
 test("a run that violates an invariant is marked and kept, and gives the exit code 1", async () => {

@@ -75,6 +75,13 @@ function whyUnwritable(path: string): string | undefined {
   }
 }
 
+/** The message for a file that cannot be read. The manual names `examples/…`, which an installed project has only inside the package. */
+export function whyUnreadable(file: string, error: unknown): string {
+  const packaged = `node_modules/mabeam-live/${file.replace(/^\.\//, "")}`;
+  const isPackaged = !existsSync(userPath(file)) && existsSync(userPath(packaged));
+  return `cannot read the file: ${isPackaged ? `it is not in this folder; the package has it as ${packaged}` : messageOf(error)}`;
+}
+
 /** The bytes of a file. A pipe has no size in advance, so it is read only until it passes the limit. */
 export function readBytes(file: string, bytesMax: number): Result<Uint8Array> {
   let descriptor: number | undefined;
@@ -91,7 +98,7 @@ export function readBytes(file: string, bytesMax: number): Result<Uint8Array> {
     }
     return err(tooManyBytes(bytesMax));
   } catch (error) {
-    return err(`cannot read the file: ${messageOf(error)}`);
+    return err(whyUnreadable(file, error));
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }
