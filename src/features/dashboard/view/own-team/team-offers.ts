@@ -4,7 +4,7 @@ import { partitionOf } from "../../../../analysis/cluster/partition.ts";
 import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { listedUpTo, nodeName } from "../../../../engine/base/index.ts";
-import { readStatus } from "../../../../platform/cluster/index.ts";
+import { readMistake, readOwnAgents, readStatus } from "../../../../platform/cluster/index.ts";
 import { crashOfLeader, cures, killOffer, type Offer, type Offers, workingNodes } from "../offers.ts";
 import type { OwnRow } from "./assigns.ts";
 
@@ -14,7 +14,12 @@ export function teamOffers(
   status = readStatus(run.world),
   picture = readClusterPicture(run, status),
 ): Offers {
-  const isStarting = status.word === "Starting";
+  const { nodes } = run.world;
+  // The cluster is "Starting" until its second round of health checks, which comes long after the agents have begun.
+  const isStarting =
+    status.word === "Starting" &&
+    readMistake(nodes) === undefined &&
+    readOwnAgents(nodes).every(({ fields }) => fields === null);
   const working = workingNodes(picture);
   const followers = working.filter((node) => node !== picture.leader);
   const hosts = working.filter((node) => picture.agents.some((agent) => agent.node === node));

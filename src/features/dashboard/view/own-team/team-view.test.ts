@@ -122,3 +122,22 @@ test("negative numbers, categories and texts are told apart, and a user's text s
   expect(show(run, { field: "toString" }).field?.name).toBe("level");
   expect(await exported(run, "agents-csv")).toMatch(/^2,agent_01,Cell,-1.5,false,"?'?"*=1\+1/m);
 });
+
+describe("the fault buttons in a run's first second", () => {
+  const crashAt = async (text: string, seconds: number) => {
+    const team = await playTeam(text);
+    team.agentsAt(seconds);
+    const { crash, isStarting } = show(team.run).offers;
+    return { kind: crash.action?.kind, isStarting };
+  };
+
+  test("a crash waits only until the agents have begun", async () => {
+    expect(await crashAt(TRADERS, 0.1)).toEqual({ kind: undefined, isStarting: true });
+    expect(await crashAt(TRADERS, 0.78)).toEqual({ kind: "crash_node", isStarting: false });
+  });
+
+  test("a press does not wait for agents whose init has failed", async () => {
+    const broken = "defmodule Broken do\n  use MABEAM.Agent\n  def init(agent), do: agent.missing\nend";
+    expect((await crashAt(broken, 0.78)).isStarting).toBe(false);
+  });
+});
