@@ -1,6 +1,6 @@
 /** The open draft: a toolbar, the code, and the result of the type check and of the last run. */
 
-import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { contentHashOf, fileNameOf } from "../../engine/world/attachments.ts";
@@ -174,10 +174,7 @@ function useDraftRun({ fileName, text, onStarted }: DraftProps) {
         ? connection.cause
         : undefined,
   );
-  const run = async (runner = runnerOf(fileName, shownName)): Promise<void> => {
-    if (result === "starting") return;
-    const moved = moveToItsLanguage(fileName, text);
-    if (moved !== undefined) return requestRun(moved);
+  const start = async (runner: Runner): Promise<void> => {
     setResult("starting");
     const { reference } = attachmentOf(fileName, text);
     draftStore.setState({ finding: undefined, lastRun: `${fileName} ${reference}` });
@@ -190,6 +187,11 @@ function useDraftRun({ fileName, text, onStarted }: DraftProps) {
     if (staysOpen) onStarted();
     else uiStore.setState({ editorOpen: false });
   };
+  const startInTurn = useStartInTurn();
+  const run = async (runner = runnerOf(fileName, shownName)): Promise<void> => {
+    const moved = moveToItsLanguage(fileName, text);
+    return moved === undefined ? startInTurn({ text, runner }, () => start(runner)) : requestRun(moved);
+  };
   useRunRequest(fileName, run);
   if (result === "starting") return { run, isShown: false, error: undefined, isStarting: true };
   const failed = contentHashOf(result?.reference ?? "") === hash ? result?.error : undefined;
@@ -200,6 +202,26 @@ function useDraftRun({ fileName, text, onStarted }: DraftProps) {
     error,
     missingPackages: failed === undefined ? undefined : result?.missingPackages,
     isStarting: false,
+  };
+}
+
+interface Press {
+  readonly text: string;
+  readonly runner: Runner;
+}
+
+/** Starts one run at a time. Of the presses that come during a start, the last one follows it, unless it only repeats the press before. */
+function useStartInTurn(): (press: Press, start: () => Promise<void>) => Promise<void> {
+  const last = useRef<{ readonly press: Press; readonly done: Promise<unknown> }>(undefined);
+  return async (press, start) => {
+    const earlier = last.current;
+    if (earlier?.press.text === press.text && earlier.press.runner === press.runner) return;
+    const isLast = (): boolean => last.current?.press === press;
+    const turn = earlier === undefined ? start() : earlier.done.then(() => (isLast() ? start() : undefined));
+    last.current = { press, done: Promise.allSettled([turn]) };
+    await turn.finally(() => {
+      if (isLast()) last.current = undefined;
+    });
   };
 }
 
