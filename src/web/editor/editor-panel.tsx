@@ -46,6 +46,7 @@ export function EditorPanel(): ReactNode {
       ref={panel}
       tabIndex={-1}
       aria-label="Code editor"
+      data-offer={offer !== null || undefined}
       // Before CodeMirror, which would insert the files as text.
       onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}
     >
