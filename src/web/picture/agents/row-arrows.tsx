@@ -71,11 +71,12 @@ export function Arrows({ arrows, selected, right, heights }: ArrowsProps): React
           );
         })}
       {titled.map(({ key, text = "", y, reach, isOwn, isLost }) => {
-        // A text ends at the top of its arc, or lies across the arc where there is no room beside it.
+        // A text ends at the top of its arc. Where there is no room for that, it begins at the picture's edge and may lie across the arc.
         const shown = fitted(text, right - 16);
-        const x = Math.min(right, Math.max(right - reach - 4, 0.82 * textWidth(shown)));
+        const room = right - reach - 4;
+        const [x, anchor] = textWidth(shown) <= room ? ([room, "end"] as const) : ([0, "start"] as const);
         return (
-          <Label key={key} at={{ x, y }} anchor="end" tone={isLost ? "bad" : isOwn ? "vote" : "neutral"}>
+          <Label key={key} at={{ x, y }} anchor={anchor} tone={isLost ? "bad" : isOwn ? "vote" : "neutral"}>
             {shown}
           </Label>
         );
