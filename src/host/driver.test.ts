@@ -65,6 +65,15 @@ describe("a violation", () => {
     expect(driver.run.world.nowUs).toBeLessThan(3_000_000);
   });
 
+  test("does not hold back a fault, which takes effect while the run stays paused", () => {
+    const driver = brokenRun();
+    playOn(driver);
+    const { world } = driver.run;
+    const stoppedUs = world.nowUs;
+    driver.act({ kind: "crash_node", target: "n1" });
+    expect([world.nodes[0].up, world.nowUs, driver.driving().playing]).toEqual([false, stoppedUs + 1, false]);
+  });
+
   test("lets the run go on when a person says so", () => {
     const driver = brokenRun();
     playOn(driver);

@@ -168,6 +168,7 @@ export class Driver {
     if (applied.ok && forUs !== undefined) this.#endAfter(applied.value, forUs);
     if (applied.ok && this.#hasRunOut) this.#play();
     if (applied.ok && !this.#pacer.playing) {
+      if (this.run.stopped) this.run.goOn();
       this.timeline.advance(applied.value.atUs, Number.POSITIVE_INFINITY);
       this.#rest();
     }
