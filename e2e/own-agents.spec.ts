@@ -72,6 +72,8 @@ test("a crash lowers the traders' sum, which a rewind, a link and a journal show
   const visitor = await browser.newPage({ viewport: { width: 1366, height: 650 } });
   await holdRuns(visitor);
   await visitor.goto(new URL(link, page.url()).href);
+  await expect(visitor.getByRole("heading", { name: "Run this code?" })).toBeVisible();
+  await expect(visitor.getByRole("main")).toHaveText("", { useInnerText: true });
   await visitor.getByRole("button", { name: "Run this code" }).click();
   await waitForRun(visitor, (run) => run.hash === hash);
   await expect(rowsOf(visitor)).toHaveCount(10);
