@@ -1,4 +1,4 @@
-// The figures of docs/benchmarks.md, on their sample of seeds. ui/outcome.long.test.ts makes the comparison on one seed.
+// What memory saves, on eight seeds. ui/outcome.long.test.ts makes the comparison on one seed.
 
 import { expect, test } from "vitest";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";

@@ -1,4 +1,4 @@
-// The figures of docs/benchmarks.md, on their sample of seeds.
+// The aggregators under poisoning, on twenty seeds.
 
 import { test } from "vitest";
 import { expectMultiKrumToResist } from "./testkit/poisoning.ts";

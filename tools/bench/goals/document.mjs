@@ -5,16 +5,14 @@ const NO = "**no**";
 const HEADINGS = { Goals: "## The page", Pages: "## Lighthouse" };
 
 /**
- * The document with these rows in their tables, and the machine they were measured on.
+ * The document with these rows in their tables.
  *
  * @param {string} text
  * @param {readonly import("./main.mjs").Row[]} rows
- * @param {string} machine
  * @returns {string}
  */
-export function renewed(text, rows, machine) {
-  const filled = rows.reduce(withRow, text);
-  return filled.replace(/^Last run on .*$/m, `Last run on ${machine}.`);
+export function renewed(text, rows) {
+  return rows.reduce(withRow, text);
 }
 
 /**

@@ -4,7 +4,6 @@
 //
 // Invariant: a missed goal is recorded as missed, and the exit code is then 1.
 import { readFileSync, writeFileSync } from "node:fs";
-import { cpus } from "node:os";
 import { join } from "node:path";
 import { findBrowser } from "../../browser.mjs";
 import { build, dist, isBuilt } from "../../build/build.mjs";
@@ -58,10 +57,7 @@ async function measureAll(word) {
       const rows = await measure();
       for (const row of rows)
         process.stdout.write(`  ${row.holds ? "holds " : "MISSED"}  ${row.name}: ${row.cells.join(", ")}\n`);
-      writeFileSync(
-        file,
-        renewed(readFileSync(file, "utf8"), rows, `${cpus().length} cores, ${cpus()[0]?.model ?? "unknown"}`),
-      );
+      writeFileSync(file, renewed(readFileSync(file, "utf8"), rows));
       isMissed ||= rows.some(({ holds }) => !holds);
     }
   } finally {
@@ -90,7 +86,7 @@ function measurements(browser, url) {
 }
 
 /**
- * The document has these figures in the comparison of versions.
+ * These figures are only printed; the document's table is copied from them.
  *
  * @returns {Promise<readonly Row[]>}
  */

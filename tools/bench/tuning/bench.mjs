@@ -95,6 +95,11 @@ function readOptions(args) {
   };
 }
 
+if (process.argv.includes("--help")) {
+  console.log(USAGE);
+  process.exit(0);
+}
+
 /** @type {ReturnType<typeof readOptions>} */
 let options;
 try {

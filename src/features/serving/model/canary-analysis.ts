@@ -11,7 +11,7 @@
  * | `threshold` | A canary is promoted unless its error or late share is more than 10 points higher. One that is worse than that by {@value STANDARD_ERRORS} standard errors is rolled back early. |
  * | `sequential` | The late share has the same 10 points. The error gets Wald's sequential probability ratio test, for an effect such as 10% against 5%, 4% against 1% or 28% against 20%. The test ends at the latest with 800 scored answers of the canary and 500 of the stable version, so a canary with over 60% of the requests may need more than 1,000. |
  *
- * The [benchmarks](docs/benchmarks.md#serving) say how often each test is wrong.
+ * The threshold test usually promotes a canary with 10% errors against 5%, and the sequential test rarely does.
  *
  * @reference parameters Serving: releases
  */
