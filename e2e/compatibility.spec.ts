@@ -422,6 +422,7 @@ test("the Playground's drafts and sessions of 0d05e623 are read", { tag: "@gate"
     await press("Run");
     await expect(answersOf(page).last()).toHaveText(answer);
   }
+  await expect(page.getByText(worded("Some saved work is damaged"))).toHaveCount(0);
 });
 
 test("the met goals and the tables of 0d05e623 are read", { tag: "@gate" }, async ({ page }) => {

@@ -18,10 +18,16 @@ import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { recall, remember as rememberInTab } from "../saved/tab.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice, dismissNotice, showPlayground } from "../state/ui-store.ts";
-import { fieldsOf, isText, storedRecord } from "../storage/stored-record.ts";
+import { fieldsOf, isText, type StoredRecord, storedRecord } from "../storage/stored-record.ts";
 import { readText, writeText } from "../storage/stored-text.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
-import { entryTextsOf, type RecordedInput, readInputs, startsWith } from "./recorded-inputs.ts";
+import {
+  entryTextsOf,
+  type RecordedInput,
+  readInputs,
+  startsWith,
+  upgradeLastRun,
+} from "./recorded-inputs.ts";
 
 export interface PlaygroundCode extends UserCode {
   /** Console entries, which run in order once the code has loaded. */
@@ -62,18 +68,18 @@ const NOT_RUN: LastRun = { code: "", textHash: "", entries: [], earlier: [] };
 function salvage(json: unknown): LastRun | undefined {
   const { code, textHash, nodes, entries, earlier } = fieldsOf(json);
   if (!isText(code) || !isText(textHash)) return undefined;
-  const [own = [], before = []] = [entries, earlier].map((items) => (Array.isArray(items) ? items : []));
   return {
     code,
     textHash,
     ...(typeof nodes === "number" && { nodes }),
-    entries: readInputs(own),
-    // Release 0.5.0 stored texts, and offered them on top of the run's own.
-    earlier: readInputs(before.some(isText) ? [...own, ...before] : before),
+    entries: readInputs(entries),
+    earlier: readInputs(earlier),
   };
 }
 
-const lastRunOf = (name: string): LastRun => storedRecord(RUN_KEY + name, salvage).read() ?? NOT_RUN;
+const runRecord = (name: string): StoredRecord<LastRun> =>
+  storedRecord(RUN_KEY + name, salvage, upgradeLastRun);
+const lastRunOf = (name: string): LastRun => runRecord(name).read() ?? NOT_RUN;
 
 export const hashOfText = (text: string): string => attachmentOf("", text).reference;
 
@@ -91,7 +97,7 @@ export function openDraftOf({ open }: PlaygroundState = playgroundStore.getState
 export function remember(change: Partial<LastRun>): void {
   const { open, lastRun: before } = playgroundStore.getState();
   const lastRun = { ...before, ...change };
-  storedRecord(RUN_KEY + open, salvage).write(lastRun);
+  runRecord(open).write(lastRun);
   rememberInTab(TAB_RUN, `${open} ${lastRun.code}`);
   playgroundStore.setState({ lastRun });
 }
@@ -145,7 +151,7 @@ export function openFirstExample(): void {
 export function deleteFile({ fileName, text }: UserCode): () => void {
   const lastRun = lastRunOf(fileName);
   deleteDraft(fileName);
-  storedRecord(RUN_KEY + fileName, salvage).remove();
+  runRecord(fileName).remove();
   openFirstExample();
   return () => {
     openFile(keepDraft(fileName, text));
@@ -161,7 +167,7 @@ export function renameOpenFile({ fileName, text }: UserCode, name: string): void
   playgroundStore.setState({ open });
   remember({});
   deleteDraft(fileName);
-  storedRecord(RUN_KEY + fileName, salvage).remove();
+  runRecord(fileName).remove();
 }
 
 /** What there is to run again after a new run that begins with `entries`. */

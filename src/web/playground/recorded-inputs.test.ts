@@ -2,7 +2,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { InputRecord } from "../../host/protocol.ts";
-import { areQueuedAtStart, readInputs, recordOf, repeatLabel } from "./recorded-inputs.ts";
+import { fieldsOf } from "../storage/stored-record.ts";
+import { areQueuedAtStart, readInputs, recordOf, repeatLabel, upgradeLastRun } from "./recorded-inputs.ts";
 
 const entry = (atUs: number, text: string, target = "n1"): InputRecord => ({
   atUs,
@@ -38,10 +39,23 @@ test("only entries that came with the code are queued at the start", () => {
 
 test("the entries and the kill that release 0.5.0 stored keep their order, process and distance", () => {
   const stored = JSON.parse(readFileSync("fixtures/released/0d05e623/local-storage.json", "utf8"));
-  expect(readInputs(JSON.parse(stored["mabeam.playground.run.cloakroom.exs"]).entries)).toMatchObject([
+  const { entries } = fieldsOf(upgradeLastRun(JSON.parse(stored["mabeam.playground.run.cloakroom.exs"])));
+  expect(readInputs(entries)).toMatchObject([
     entry(1, "Cloakroom.Top.start_link()"),
     { atUs: 2 },
     { atUs: 105_001, action: { kind: "kill_process" }, unanswered: 0, place: { name: "Cloakroom" } },
     entry(605_002, 'Cloakroom.hang("blue")'),
   ]);
+});
+
+test("a kill that 0.5.0 offered again follows the run's own entries, and a missed kill stays missed", () => {
+  expect(upgradeLastRun({ entries: ["a"], earlier: [kill] })).toMatchObject({
+    earlier: [entry(1, "a"), kill],
+  });
+  expect(upgradeLastRun({ entries: [{ ...kill, isMissed: true }], earlier: [] })).toEqual({
+    entries: [{ ...kill, unanswered: 0, whyMissed: "this run has no such process" }],
+    earlier: [],
+  });
+  const current = { entries: [entry(1, "a")], earlier: [entry(1, "b"), placedKill] };
+  expect(upgradeLastRun(current)).toBe(current);
 });

@@ -3,7 +3,7 @@
 import type { InputInContext } from "../../analysis/console/input-context.ts";
 import type { Action, InputRecord } from "../../host/protocol.ts";
 import { FIRST_NODE, queuedAtStart } from "../editor/run-elixir.ts";
-import { fieldsOf, isText } from "../storage/stored-record.ts";
+import { fieldsOf, isText, validItems } from "../storage/stored-record.ts";
 
 export interface RecordedInput extends InputInContext {
   /** Why the input could not be repeated in this run, if so. It is kept for the next repetition. */
@@ -34,22 +34,38 @@ function isInput(json: unknown): json is RecordedInput {
   return Number.isInteger(atUs) && isAction && (place === undefined || isText(fieldsOf(place)["name"]));
 }
 
-/**
- * Parses stored inputs, and leaves out damaged ones. It also reads the format of 0.5.0: an entry as plain text, and a kill with
- * `untilNextUs`.
- */
-export function readInputs(items: readonly unknown[]): readonly RecordedInput[] {
+/** Parses stored inputs, and leaves out damaged ones. */
+export const readInputs = (json: unknown): readonly RecordedInput[] => validItems(json, isInput);
+
+/** Release 0.5.0 stored an entry as plain text, and a kill with `untilNextUs` and `isMissed`. */
+const isOldStep = (item: unknown): boolean =>
+  isText(item) || ["untilNextUs", "isMissed"].some((name) => name in fieldsOf(item));
+
+/** Converts a file's last run from the format of 0.5.0. Any other record, and any damaged item, stays as it is. */
+export function upgradeLastRun(json: unknown): unknown {
+  const { entries, earlier } = fieldsOf(json);
+  if (!Array.isArray(entries) || !Array.isArray(earlier) || ![...entries, ...earlier].some(isOldStep))
+    return json;
+  return {
+    ...fieldsOf(json),
+    entries: upgradeSteps(entries),
+    // That release offered the earlier steps on top of the run's own.
+    earlier: earlier.length === 0 ? [] : upgradeSteps([...entries, ...earlier]),
+  };
+}
+
+function upgradeSteps(steps: readonly unknown[]): readonly unknown[] {
   let nextUs = 1;
-  return items.flatMap((item): readonly RecordedInput[] => {
-    if (isText(item))
-      return [{ atUs: nextUs++, action: { kind: "console", target: FIRST_NODE, text: item } }];
-    if (!isInput(item)) return [];
-    const { untilNextUs, isMissed } = fieldsOf(item);
-    nextUs = item.atUs + (typeof untilNextUs === "number" ? untilNextUs : 1);
-    if (!items.some(isText)) return [item];
-    const { atUs, action, place } = item;
-    const missed = isMissed === true && { whyMissed: "this run has no such process" };
-    return [{ atUs, action, unanswered: 0, ...(place && { place }), ...missed }];
+  return steps.map((step) => {
+    if (isText(step)) return { atUs: nextUs++, action: { kind: "console", target: FIRST_NODE, text: step } };
+    if (!isInput(step)) return step;
+    const { untilNextUs, isMissed, ...kill } = fieldsOf(step);
+    nextUs = step.atUs + (typeof untilNextUs === "number" ? untilNextUs : 1);
+    return {
+      unanswered: 0,
+      ...kill,
+      ...(isMissed === true && { whyMissed: "this run has no such process" }),
+    };
   });
 }
 

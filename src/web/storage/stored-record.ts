@@ -50,11 +50,16 @@ export interface StoredRecord<T> {
 /**
  * `salvage` returns the parts of the parsed JSON that the module can use, in the record's own shape, and may add defaults.
  * Whatever it leaves out or changes makes the text unreadable, so no module has to detect or report damage.
+ * An earlier release's shape is therefore converted by `upgrade`, which runs first and keeps whatever it does not know.
  */
-export function storedRecord<T>(key: string, salvage: (json: unknown) => T | undefined): StoredRecord<T> {
+export function storedRecord<T>(
+  key: string,
+  salvage: (json: unknown) => T | undefined,
+  upgrade = (json: unknown): unknown => json,
+): StoredRecord<T> {
   const parse = (text: string): { readonly value?: T | undefined; readonly isWhole: boolean } => {
     try {
-      const json: unknown = JSON.parse(text);
+      const json = upgrade(JSON.parse(text));
       const value = salvage(json);
       return { value, isWhole: isContained(json, value) };
     } catch {

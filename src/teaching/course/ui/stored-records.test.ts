@@ -16,6 +16,7 @@ async function visit(storage: Readonly<Record<string, string>>) {
     ...(await import("../../class/ui/live/class-history.ts")),
     ...(await import("../../class/phone/storage.ts")),
     ...(await import("../../../web/console/history.ts")),
+    ...(await import("../../../web/playground/playground-store.ts")),
     ...(await import("../../../web/app/preferences.ts")),
     ...(await import("../../../web/state/ui-store.ts")),
     ...(await import("../../../web/storage/stored-record.ts")),
@@ -26,13 +27,28 @@ async function visit(storage: Readonly<Record<string, string>>) {
   return { ...modules, uiStore };
 }
 
+const PLAYGROUND_RUN = "mabeam.playground.run.";
 const RELEASED = readdirSync("fixtures/released")
   .map((release) => `fixtures/released/${release}/local-storage.json`)
   .filter((file) => existsSync(file));
 
 test.each(RELEASED)("nothing in %s counts as damaged", async (file) => {
-  const { unreadableStore } = await visit(JSON.parse(readFileSync(file, "utf8")));
+  const stored: Record<string, string> = JSON.parse(readFileSync(file, "utf8"));
+  const { unreadableStore, openFile, remember } = await visit(stored);
+  await import("../../labs/ui/storage.ts");
+  (await import("./chapter-library.ts")).assembleCourse();
+  for (const key of Object.keys(stored).filter((one) => one.startsWith(PLAYGROUND_RUN))) {
+    openFile(key.slice(PLAYGROUND_RUN.length));
+    remember({});
+  }
   expect(unreadableStore.getState()).toEqual([]);
+});
+
+test("a damaged entry among those that 0.5.0's Playground stored is still set aside", async () => {
+  const text = JSON.stringify({ code: "", textHash: "", entries: ["1 + 1", null], earlier: [] });
+  const app = await visit({ [`${PLAYGROUND_RUN}a.exs`]: text, "mabeam.playground.open": "a.exs" });
+  expect(app.playgroundStore.getState().lastRun.entries).toMatchObject([{ action: { text: "1 + 1" } }]);
+  expect(app.unreadableStore.getState()).toMatchObject([{ text }]);
 });
 
 test("one bad entry in each record is set aside, and the good ones stay in use", async () => {
