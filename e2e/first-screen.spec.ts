@@ -102,6 +102,34 @@ test("an impatient double press crashes one machine", async ({ page }) => {
   expect(await crashesAfterElection(page)).toBe(1);
 });
 
+for (const way of ["a click", "Ctrl K"])
+  test(`keys that follow ${way} reach the search while the page and the search load`, async ({ page }) => {
+    const palette = withResolvers();
+    await page.route("**/assets/*palette-dialog*.js", (route) =>
+      palette.promise.then(() => route.continue()),
+    );
+    const { screen, start } = await openHeld(page);
+    const search = { name: "Search", exact: true };
+    await (way === "a click" ? screen.getByRole("button", search).click() : page.keyboard.press("Control+k"));
+    await page.keyboard.type("learning tx");
+    await page.keyboard.press("Backspace");
+    await start();
+    await page.keyboard.type("oge");
+    await expect(page.getByRole("textbox", search)).toHaveValue("learning toge");
+    palette.resolve();
+    const field = page.getByRole("combobox", { name: "Command" });
+    await expect(field).toBeFocused();
+    await page.keyboard.type("ther");
+    await expect(field).toHaveValue("learning together");
+    expect(await inPage(page, "uiStore.getState().teachOpen")).toBe(false);
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("Control+k");
+    await page.keyboard.type("raft");
+    await expect(field).toHaveValue("raft");
+    await page.keyboard.press("Escape");
+    if (way === "a click") await expect(page.getByRole("button", search)).toBeFocused();
+  });
+
 test("the three actions are kept together", async ({ page }) => {
   const { screen, start } = await openHeld(page);
   for (const name of ["10× traffic", "Kill an agent", CRASH.name])

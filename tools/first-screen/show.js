@@ -4,6 +4,7 @@
 // Invariants
 // - It does nothing for a link that names a run, a page or a frame.
 // - Each control that was pressed is pressed once in the live page, in order.
+// - What is typed after a press of Search goes to its field, and is no shortcut.
 
 /**
  * @typedef {{ texts: string[], steps: number[][] }} Template markup with gaps, and each gap's differences over the grid of sizes
@@ -14,6 +15,7 @@
 const screen = /** @type {Screen & { style: string }} */ (JSON.parse("{}"));
 
 const CONTROL = "button, a, summary, [role=button]";
+const SEARCH = '[aria-keyshortcuts="Control+K"]';
 const STARTING = "Starting the cluster…";
 
 if (/^#?\/?$/.test(location.hash)) show();
@@ -100,12 +102,38 @@ function recordInput(view) {
     if (control === null || control.ariaDisabled === "true") return;
     event.preventDefault();
     event.stopPropagation();
+    keep(control);
+  };
+  const keep = (/** @type {Element[]} */ ...controls) => {
     // A second press is impatience, and a menu gives way to whatever is pressed after it.
-    presses = [...new Set([...presses.filter((one) => !one.ariaHasPopup), control])];
+    presses = [...new Set([...presses.filter((one) => !one.ariaHasPopup), ...controls])];
     for (const one of view.querySelectorAll(CONTROL))
       one.toggleAttribute("data-pressed", presses.includes(one));
-    /** @type {Element} */ (view.lastChild).textContent = `${STARTING} “${nameOf(control)}” will follow.`;
+    const last = controls[0] ?? presses.at(-1);
+    /** @type {Element} */ (view.lastChild).textContent = last
+      ? `${STARTING} “${nameOf(last)}” will follow.`
+      : STARTING;
   };
+  const isSearching = () => presses.at(-1)?.matches(SEARCH);
+  let query = "";
+  const typeQuery = (/** @type {KeyboardEvent} */ event) => {
+    if (!view.isConnected) return;
+    const { key } = event;
+    if (event.ctrlKey || event.metaKey) {
+      if (key.toLowerCase() !== "k") return;
+      keep(...[...view.querySelectorAll(SEARCH)].filter((one) => one.getClientRects().length > 0));
+    } else if (!isSearching()) return;
+    else if (key.length === 1) query += key;
+    else if (key === "Backspace") query = query.slice(0, -1);
+    else if (key === "Escape") {
+      query = "";
+      keep();
+    } else return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  // The live page listens for its shortcuts before it takes over.
+  addEventListener("keydown", typeQuery, true);
   const hold = () => {
     release();
     released = new Promise((resolve) => {
@@ -122,7 +150,13 @@ function recordInput(view) {
   for (const type of ["pointerup", "pointercancel", "keyup", "contextmenu", "blur"])
     addEventListener(type, () => setTimeout(release));
   view.addEventListener("scroll", ({ target }) => scrolled.add(/** @type {Element} */ (target)), true);
-  return { released: () => released, presses: () => presses, scrolled, nameOf };
+  return {
+    released: () => released,
+    presses: () => presses,
+    query: () => (isSearching() ? query : ""),
+    scrolled,
+    nameOf,
+  };
 }
 
 /** @param {Element} control */

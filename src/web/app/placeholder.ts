@@ -2,6 +2,7 @@
  * Removes the skeleton in index.html once the page behind it shows the run, or the reason why it cannot. On the landing
  * page the skeleton holds the prerendered first screen, whose focus, scroll positions and presses go to the live page.
  */
+import { firstText } from "../palette/open-palette.ts";
 import { whenDrawn } from "../state/drawing.ts";
 import type { RunStore } from "../state/run-store.ts";
 import { afterPaint } from "./after-paint.ts";
@@ -14,6 +15,8 @@ interface FirstScreen {
   /** Resolves when no pointer or key is held on it. A press that began there would be lost with it. */
   readonly released: () => Promise<void>;
   readonly presses: () => readonly Element[];
+  /** What was typed after a press of Search. */
+  readonly query: () => string;
   readonly scrolled: ReadonlySet<Element>;
   readonly nameOf: (control: Element) => string;
 }
@@ -63,6 +66,7 @@ async function takeOver(first: FirstScreen | undefined): Promise<void> {
   for (const element of first.scrolled) liveOf(element)?.scrollTo(element.scrollLeft, element.scrollTop);
   removePlaceholder();
   focused?.focus({ preventScroll: true });
+  firstText.setState(first.query(), true);
   for (const control of pressed) {
     control?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
     // React renders the result of a click in a microtask.

@@ -1,4 +1,4 @@
-/** Opens the palette with a search that was begun elsewhere. */
+/** Opens the palette with a search that was begun elsewhere, and closes it. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { uiStore } from "../state/hooks.ts";
@@ -9,4 +9,9 @@ export const firstText: StoreApi<string> = createStore(() => "");
 export function openPalette(text: string): void {
   firstText.setState(text, true);
   uiStore.setState({ paletteOpen: true });
+}
+
+export function closePalette(): void {
+  firstText.setState("", true);
+  uiStore.setState({ paletteOpen: false });
 }

@@ -13,16 +13,15 @@ import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import { counted } from "../widgets/words.ts";
 import { type Command, commandsOf, needsDashboard, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
-import { firstText } from "./open-palette.ts";
+import { closePalette, firstText } from "./open-palette.ts";
+import { usePaletteFrame } from "./palette-frame.ts";
 import { useResults } from "./text-results.ts";
 import "./palette.css";
 
-const close = () => uiStore.setState({ paletteOpen: false });
-
 export function PaletteDialog() {
   const session = useSession();
-  const dialog = useRef<HTMLDialogElement>(null);
-  useCloseOnBack(close);
+  const frame = usePaletteFrame();
+  useCloseOnBack(closePalette);
   const listId = useId();
   const [text, setText] = useState(firstText.getState);
   useEffect(() => firstText.setState("", true), []);
@@ -32,10 +31,10 @@ export function PaletteDialog() {
   const all = useMemo(() => [...commandsOf(context), ...fetched], [context, fetched]);
   const results = useResults(all, text);
   const found = [...typedCommands(text), ...results.found];
-  useModal(dialog);
   const run = (command: Command | undefined) => {
     if (command === undefined) return;
-    dialog.current?.close();
+    frame.ref.current?.close();
+    closePalette();
     if (needsDashboard(command)) uiStore.setState({ course: null });
     void command.run(context);
   };
@@ -47,7 +46,7 @@ export function PaletteDialog() {
     event.preventDefault();
   };
   return (
-    <dialog ref={dialog} className="palette" aria-label="Command palette" onClose={close}>
+    <dialog {...frame} aria-label="Command palette">
       <input
         className="palette-field"
         type="text"
@@ -145,22 +144,4 @@ function stepped(key: string, chosen: number, count: number): number | undefined
     default:
       return undefined;
   }
-}
-
-/** Keeps the dialog open while mounted and restores focus afterwards. A click on the backdrop closes it. */
-function useModal(dialog: React.RefObject<HTMLDialogElement | null>): void {
-  useEffect(() => {
-    const element = dialog.current;
-    const opener = document.activeElement;
-    const onClick = (event: MouseEvent) => {
-      if (event.target === element) element?.close();
-    };
-    element?.showModal();
-    element?.addEventListener("click", onClick);
-    return () => {
-      element?.removeEventListener("click", onClick);
-      element?.close();
-      if (opener instanceof HTMLElement) opener.focus();
-    };
-  }, [dialog]);
 }
