@@ -9,7 +9,7 @@
 import { LoadError, type LoadProblem, setLoadRecovery } from "../../host/load-code.ts";
 import { isTryingAgain, retryWaiting } from "../loading/retry.ts";
 import { uiStore } from "../state/hooks.ts";
-import { addNotice } from "../state/ui-store.ts";
+import { addNotice, withNotice } from "../state/ui-store.ts";
 import { activateNewest, offerUpdate } from "./offline.ts";
 
 const LEFT_KEY = "mabeam.left-versions";
@@ -110,9 +110,10 @@ function isFirstUpdate(): boolean | undefined {
 }
 
 /** It ends only if the page has not been replaced. */
-export async function update(): Promise<void> {
-  addNotice(uiStore, "info", "Updating to the new version…");
-  if (await activateNewest()) await reload();
+export function update(): Promise<void> {
+  return withNotice(uiStore, "Updating to the new version…", async () => {
+    if (await activateNewest()) await reload();
+  });
 }
 
 async function reload(): Promise<void> {

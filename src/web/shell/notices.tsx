@@ -28,7 +28,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
   // The card takes it, and not its button, which a repeated key would press.
   useEffect(() => (takesFocus ? card.current?.focus() : undefined), [takesFocus]);
   useEffect(() => {
-    if (notice.tone === "problem" || notice.action !== undefined) return;
+    if (notice.tone === "problem" || notice.action !== undefined || notice.isPending) return;
     const timer = setTimeout(() => dismissNotice(uiStore, notice.id), INFO_SHOWN_MS);
     return () => clearTimeout(timer);
   }, [notice]);

@@ -32,6 +32,8 @@ export interface Notice {
   readonly action?: NoticeAction;
   /** Whether opening another run dismisses the notice. */
   readonly isAboutRun?: boolean;
+  /** It tells of work that is under way, so it does not time out. */
+  readonly isPending?: boolean;
   /** It is shown in place of the page, because the run behind it is not the one that was asked for. */
   readonly coversPage?: boolean;
 }
@@ -247,6 +249,19 @@ export function addNotice(store: UiStore, tone: Notice["tone"], text: string, ac
   store.setState({
     notices: [...notices, { id, tone, text, ...(action && { action }) }].slice(-NOTICES_MAX),
   });
+}
+
+/** Shows a notice for as long as `work` takes. */
+export async function withNotice(store: UiStore, text: string, work: () => Promise<void>): Promise<void> {
+  addNotice(store, "info", text);
+  store.setState(({ notices }) => ({
+    notices: notices.map((one) => (one.text === text ? { ...one, isPending: true } : one)),
+  }));
+  try {
+    await work();
+  } finally {
+    store.setState(({ notices }) => ({ notices: notices.filter((one) => one.text !== text) }));
+  }
 }
 
 /** A problem with the current run, or with opening it. */
