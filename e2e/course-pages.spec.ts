@@ -47,6 +47,7 @@ test.describe("without JavaScript", () => {
       await expect(page.locator("button, input, textarea, form, [hidden]")).toHaveCount(0);
       await expect(page.locator("[role=listbox], [role=option], .picture-control > title")).toHaveCount(0);
       await expect(page.locator(".chapter-still svg").first()).toBeVisible();
+      await expect(page.locator(".picture-legend > li:visible", { hasText: /^Click/ })).toHaveCount(0);
       const text = await page.locator("body").textContent();
       const steps = chapter.sections.flatMap(({ blocks }) => withholdAnswers(blocks));
       const answers = steps.flatMap(({ block, withheld }) => [

@@ -32,6 +32,8 @@ export interface LegendEntry {
   /** Drawn around (0, 0), within 10 units. */
   readonly mark: ReactNode;
   readonly text: string;
+  /** It only says how to operate the picture, so a still leaves it out. */
+  readonly isHint?: boolean;
 }
 
 export interface PictureProps {
@@ -112,8 +114,8 @@ export function Picture(props: PictureProps): ReactNode {
       </div>
       {legend.length === 0 ? null : (
         <ul className="picture-legend" aria-label="Legend">
-          {legend.map(({ mark, text }) => (
-            <li key={text}>
+          {legend.map(({ mark, text, isHint }) => (
+            <li key={text} className={isHint ? "picture-hint" : undefined}>
               <svg viewBox="-11 -11 22 22" aria-hidden="true">
                 {mark}
               </svg>

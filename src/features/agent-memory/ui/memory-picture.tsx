@@ -36,7 +36,7 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: <TrialMark at={ORIGIN} hasGained={false} radius={7} />, text: "no gain" },
   { mark: QUERY, text: "the next trial" },
   { mark: <NodeShape at={ORIGIN} radius={8} tone="accent" />, text: "similar to it" },
-  { mark: null, text: "Click a row to follow its lookups." },
+  { mark: null, text: "Click a row to follow its lookups.", isHint: true },
 ];
 
 export function MemoryPicture({ data, lookup, comparison, chosen, onChoose, ...clock }: Props): ReactNode {

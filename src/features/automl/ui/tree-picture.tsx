@@ -73,7 +73,9 @@ function describe(data: PipelinesData): string {
 
 export function TreePicture({ data, onVary, ...clock }: Props): ReactNode {
   const hint =
-    onVary === undefined ? [] : [{ mark: null, text: "Click a pipeline to have the agents vary it." }];
+    onVary === undefined
+      ? []
+      : [{ mark: null, text: "Click a pipeline to have the agents vary it.", isHint: true }];
   return (
     <Picture
       label="Family tree of pipelines"

@@ -30,7 +30,7 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: <Link {...SAMPLE} tone="neutral" width={2.5} />, text: "connected" },
   { mark: <Link {...SAMPLE} tone="warning" isDashed />, text: "not connected" },
   { mark: <Link {...SAMPLE} isBroken />, text: "link cut" },
-  { mark: null, text: "Click a link to cut it, or a node to inspect it" },
+  { mark: null, text: "Click a link to cut it, or a node to inspect it", isHint: true },
 ];
 
 function describe({ nodes, links, chosen }: DistributionAssigns): string {

@@ -73,6 +73,7 @@ function legendOf(
     ...(vote?.voters.some(isLiar) ? [liar] : []),
     {
       mark: null,
+      isHint: !isPastTeam,
       text: isPastTeam
         ? "The agents or limits have changed since."
         : "Click an agent to move it, or drag a limit.",
