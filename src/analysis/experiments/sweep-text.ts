@@ -1,8 +1,8 @@
 /** The answer of a sweep in words. It names only values that were run, and never a range between them. */
 
-import { listed, listedUpTo, pluralize } from "../../engine/base/index.ts";
+import { listed, listedUpTo, pluralize, SECOND_US } from "../../engine/base/index.ts";
 import type { ResultSpec } from "../../engine/world/run-result.ts";
-import { formatCount, formatNumber } from "../figures/numbers.ts";
+import { formatCount, formatNumber, formatSeconds } from "../figures/numbers.ts";
 import { settingText, variableTitle } from "../tuning/variable-wording.ts";
 import type { Factor, SweepPoint } from "./sweep.ts";
 import { type AnsweredPoint, comparableValues, type SweepAnswer } from "./sweep-answer.ts";
@@ -32,14 +32,25 @@ export function answerText(answer: SweepAnswer): AnswerText {
 }
 
 /** Names an action that took place in no run. It comes before the answer, because the values were then not tested against it. */
-function absentActionText({ points, agents }: SweepAnswer): string | undefined {
-  const missedByRun = [...points, ...agents]
-    .flatMap(({ runs }) => runs.filter(({ marks }) => isComparable(marks)))
-    .map(({ marks }) => marks.filter((mark) => mark.kind === "missed_input"));
-  const absent = missedByRun[0]?.find(({ action, atUs }) =>
-    missedByRun.every((missed) => missed.some((one) => one.action === action && one.atUs === atUs)),
-  );
-  return absent && `No run had the action “${absent.action}”, which was ${absent.status}: ${absent.reason}.`;
+export function absentActionText({ points, agents, isComplete }: SweepAnswer): string | undefined {
+  const marksByRun = [...points, ...agents].flatMap(({ runs }) => runs.map(({ marks }) => marks));
+  for (const { action, atUs, reason } of marksByRun.flat().filter((mark) => mark.kind === "missed_input")) {
+    // A run that violates an invariant after the action does count, because the action may be the cause.
+    const reaching = marksByRun.filter((marks) =>
+      marks.every((mark) => mark.kind !== "failed" && (mark.kind !== "violation" || mark.atUs >= atUs)),
+    );
+    const statuses = reaching.flatMap(
+      (marks) =>
+        marks
+          .filter((mark) => mark.kind === "missed_input")
+          .find((mark) => mark.action === action && mark.atUs === atUs)?.status ?? [],
+    );
+    if (statuses.length === 0 || statuses.length < reaching.length) continue;
+    const every = reaching.length < marksByRun.length ? " in every run that got that far" : " in every run";
+    const what = `${listed([...new Set(statuses)], "or")}${isComplete && marksByRun.length === 1 ? "" : every}`;
+    return `${isComplete ? "The" : "So far, the"} action “${action}” at ${formatSeconds(atUs / SECOND_US)} was ${what}: ${reason}.`;
+  }
+  return undefined;
 }
 
 /** Formats a result's value. A count is written with all its digits and without its unit. */
@@ -124,14 +135,17 @@ function rankingText(answer: SweepAnswer, isFirstMention: boolean): string | und
   return `${[name(best), verb, superlative(result), seeds].join(" ").trim()}: ${valuesText(result, best.slice(0, 1))}`;
 }
 
-function rangeText(answer: SweepAnswer, points: readonly AnsweredPoint[], result: ResultSpec): string {
-  const values = points.flatMap(comparableValues);
+function rangeText(answer: SweepAnswer, all: readonly AnsweredPoint[], result: ResultSpec): string {
+  const points = all.filter((point) => comparableValues(point).length > 0);
   const title = lowerFirst(result.title);
-  if (points.length === 1 || values.length === 0)
-    return `${subject(answer, points)} gave ${valuesText(result, points)} (${title})`;
+  if (points.length <= 1)
+    return `${subject(answer, points.length === 0 ? all : points)} gave ${valuesText(result, points)} (${title})`;
+  const values = points.flatMap(comparableValues);
   const [low, high] = [Math.min(...values), Math.max(...values)];
-  if (low === high)
-    return `${subject(answer, points)} gave the same result (${title}: ${resultText(result, low)})`;
+  if (new Set(points.map(({ runs }) => runs.map(({ value }) => value).join())).size === 1) {
+    const figures = `${title}: ${valuesText(result, points.slice(0, 1))}`;
+    return `${subject(answer, points)} gave the same result${low === high ? "" : " on each seed"} (${figures})`;
+  }
   const end = (value: number): string => {
     const reaching = points.filter((point) => comparableValues(point).includes(value));
     return `${resultText(result, value)} (${subject(answer, reaching)})`;

@@ -230,11 +230,54 @@ describe("the answer", () => {
       limited,
     );
     expect(headline).toBe(
-      "No run had the action “configure traffic = 4”, which was skipped: there is no such setting.",
+      "The action “configure traffic = 4” at 3.0 s was skipped in every run that got that far: there is no such setting.",
     );
     expect(detail).toMatch(/^A batch size of 12 met the constraint on both seeds/);
     expect(answerTo({ 8: [surge, other], null: [surge, surge] }, limited).headline).toMatch(
       /^A batch size of 8 met/,
+    );
+  });
+
+  describe("about a refused action", () => {
+    const refused = {
+      missedInputs: [{ atUs: 3e6, action: "kill a", status: "refused", reason: "a is down" }],
+    } as const;
+    const violatedAt = (atUs) => ({ violation: { checker: "safe", atUs, text: "" } as never });
+
+    it("speaks only of the finished runs while the sweep is running", () => {
+      expect(answerTo({ 8: [refused], 12: [] }).headline).toMatch(
+        /^So far, the action “kill a” at 3\.0 s was refused in every run: a is down\.$/,
+      );
+    });
+
+    it("counts a run that had the action and then violated an invariant, but none that stopped before it", () => {
+      const headlineWith = (run) => answerTo({ 8: [refused, refused], 12: [run, run] }).headline;
+      expect(headlineWith(violatedAt(4e6))).not.toContain("kill a");
+      expect(headlineWith(violatedAt(2e6))).toContain("was refused in every run that got that far");
+    });
+  });
+
+  it("does not say that a value without a result gave the same as another", () => {
+    const results = (value) => [
+      {
+        id: "late",
+        title: "Latency",
+        unit: "",
+        kind: "mean",
+        better: "lower",
+        value,
+        limit: { atMost: 100 },
+      },
+    ];
+    const [none, slow] = [null, 200].map((value) => ({ results: results(value) }) as never);
+    expect(answerTo({ 8: [none, none], 12: [slow, slow], null: [slow, slow] }).headline).toBe(
+      "None of these values met the constraint on both seeds; a batch size of 12 gave 200 (latency).",
+    );
+  });
+
+  it("says that the varied value had no effect, also if the seeds differ", () => {
+    expect(answerTo({ 8: [200, 300], 12: [200, 300], null: [0, 0] }, limited).headline).toBe(
+      "None of these values met the constraint on both seeds; batch sizes of 8 and 12 gave the same result on each seed (late requests: 200 and 300).",
     );
   });
 

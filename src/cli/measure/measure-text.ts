@@ -3,7 +3,12 @@
 import type { AnsweredPoint, SweepAnswer } from "../../analysis/experiments/sweep-answer.ts";
 import { isComparable, markText, type SweepRun } from "../../analysis/experiments/sweep-runs.ts";
 import { type SweepRow, sweepRows } from "../../analysis/experiments/sweep-table.ts";
-import { answerText, pointText, resultText } from "../../analysis/experiments/sweep-text.ts";
+import {
+  absentActionText,
+  answerText,
+  pointText,
+  resultText,
+} from "../../analysis/experiments/sweep-text.ts";
 import { formatSeconds, NBSP } from "../../analysis/figures/numbers.ts";
 import { pluralize, SECOND_US } from "../../engine/base/index.ts";
 import { median } from "../../engine/numeric/index.ts";
@@ -36,7 +41,7 @@ export function measureText(run: RunPlan, runs: readonly SweepRun[], answer: Swe
   const extent = `${pluralize(rows.length, "run")} of ${formatSeconds(run.untilUs / SECOND_US)}`;
   const paragraphs = [
     // With nothing to choose and no limit to meet, the headline would only repeat the table's first line.
-    [factors.length + answer.limits.length > 0 ? headline : "", detail],
+    [factors.length + answer.limits.length > 0 ? headline : (absentActionText(answer) ?? ""), detail],
     [
       `${runName(run.scenario.id, run.parameters)}: ${extent} on ${seedsText}${cells}`,
       ...(factors.length === 0 ? resultLines(answer, rows) : pointLines(answer, rows)),
