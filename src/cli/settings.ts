@@ -144,7 +144,7 @@ function whyNotSettable(scenario: Scenario, given: Parameters): string | undefin
   if (parameter !== undefined)
     return `"${name}" is a ${kind}; give its first value with --set ${parameter}=${value}`;
   const action = setting === undefined ? `force ${name}` : `configure ${setting}`;
-  return `"${name}" is a ${kind}, not a parameter; give --faults a file with the line "at 1 s: ${action} = ${value}"`;
+  return `"${name}" is a ${kind}, not a parameter; give mabeam run --faults a file with the line "at 1 s: ${action} = ${value}"`;
 }
 
 function hasParameter({ parameters = [] }: Partial<Pick<Scenario, "parameters">>, name: string): boolean {

@@ -100,6 +100,18 @@ test("a missing example is found in the installed package", async () => {
   }
 });
 
+test("a missing file of the user's is not mistaken for the package's file of that name", async () => {
+  mkdirSync(join(folder, "node_modules/mabeam-live/src"), { recursive: true });
+  writeFileSync(join(folder, "node_modules/mabeam-live/src/index.ts"), "");
+  expect((await measure("src/index.ts")).stderr).toContain("ENOENT");
+});
+
+test("without --vary or a limit, a single run's skipped action still comes first", async () => {
+  writeFileSync(join(folder, "absent.txt"), "at 0.4 s: crash n1\nat 0.5 s: crash n1\n");
+  const { stdout, stderr } = await measure(`${QUEUE} --seeds 1 --faults absent.txt`);
+  expect(stdout, stderr).toMatch(/^The action “crash node n1” at 0\.5 s was skipped: /);
+});
+
 test("a run that violates an invariant is marked and kept, and gives the exit code 1", async () => {
   writeFileSync(join(folder, "kill.txt"), "at 1 s: kill n1:dispenser\n");
   const sweep = "--vary durable --seeds 1 --until 3s --faults kill.txt --csv marks.csv";

@@ -77,8 +77,10 @@ function whyUnwritable(path: string): string | undefined {
 
 /** The message for a file that cannot be read. The manual names `examples/…`, which an installed project has only inside the package. */
 export function whyUnreadable(file: string, error: unknown): string {
-  const packaged = `node_modules/mabeam-live/${file.replace(/^\.\//, "")}`;
-  const isPackaged = !existsSync(userPath(file)) && existsSync(userPath(packaged));
+  const path = file.replace(/^\.\//, "");
+  const packaged = `node_modules/mabeam-live/${path}`;
+  const isPackaged =
+    path.startsWith("examples/") && !existsSync(userPath(file)) && existsSync(userPath(packaged));
   return `cannot read the file: ${isPackaged ? `it is not in this folder; the package has it as ${packaged}` : messageOf(error)}`;
 }
 
