@@ -72,6 +72,7 @@ describe("a violation", () => {
     const stoppedUs = world.nowUs;
     driver.act({ kind: "crash_node", target: "n1" });
     expect([world.nodes[0].up, world.nowUs, driver.driving().playing]).toEqual([false, stoppedUs + 1, false]);
+    expect(driver.run.checks.firstViolation?.atUs).toBe(stoppedUs);
   });
 
   test("lets the run go on when a person says so", () => {

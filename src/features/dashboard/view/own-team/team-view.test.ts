@@ -136,6 +136,17 @@ describe("the fault buttons in a run's first second", () => {
     expect(await crashAt(TRADERS, 0.78)).toEqual({ kind: "crash_node", isStarting: false });
   });
 
+  test("when the wait ends, both buttons have a target, so that a waiting press is not lost", async () => {
+    const team = await playTeam(TRADERS);
+    for (let ms = 100; ms <= 1_500; ms += 5) {
+      team.agentsAt(ms / 1_000);
+      const { isStarting, kill, crash } = show(team.run).offers;
+      if (!isStarting)
+        expect([ms, kill.action?.kind, crash.action?.kind]).toEqual([ms, "kill_process", "crash_node"]);
+    }
+    expect(show(team.run).offers.isStarting).toBe(false);
+  });
+
   test("a press does not wait for agents whose init has failed", async () => {
     const broken = "defmodule Broken do\n  use MABEAM.Agent\n  def init(agent), do: agent.missing\nend";
     expect((await crashAt(broken, 0.78)).isStarting).toBe(false);
