@@ -250,6 +250,11 @@ describe("the answer", () => {
       );
     });
 
+    it("tells apart two times at which a plan has the same action", () => {
+      const later = { missedInputs: [{ ...refused.missedInputs[0], atUs: 5e6 }] };
+      expect(answerTo({ 8: [refused, later] }).headline).not.toContain("kill a");
+    });
+
     it("counts a run that had the action and then violated an invariant, but none that stopped before it", () => {
       const headlineWith = (run) => answerTo({ 8: [refused, refused], 12: [run, run] }).headline;
       expect(headlineWith(violatedAt(4e6))).not.toContain("kill a");

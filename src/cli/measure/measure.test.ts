@@ -91,6 +91,14 @@ test("--set with a name that only --vary takes says how to apply the value, and 
   );
 });
 
+test("the line for a variable without a setting works too", async () => {
+  const cache = resolve("examples/own-variable.ts");
+  const [, line] = /the line "(.*)"/.exec((await mabeam("run --set cache_ttl_ms=777", cache)).stderr);
+  writeFileSync(join(folder, "force.txt"), line);
+  const { stdout, stderr } = await mabeam("run --until 2s --faults force.txt --summary", cache);
+  expect(stdout, stderr).toMatch(/^ *cache_ttl_ms\D+777\b/m);
+});
+
 test("a missing example is found in the installed package", async () => {
   mkdirSync(join(folder, "node_modules/mabeam-live/examples"), { recursive: true });
   for (const file of ["examples/surge.ts", "examples/surge.ex"]) {

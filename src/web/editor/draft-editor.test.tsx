@@ -6,15 +6,25 @@ import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import { SessionProvider } from "../shell/session-context.tsx";
 import { Draft } from "./draft-editor.tsx";
-import { runDraft } from "./run-draft.ts";
+import { diagnoseDraft, runDraft } from "./run-draft.ts";
+import { runElixir } from "./run-elixir.ts";
 
 vi.mock("./run-draft.ts", () => ({ runDraft: vi.fn(), diagnoseDraft: vi.fn() }));
+vi.mock("./run-elixir.ts", () => ({ runElixir: vi.fn() }));
+vi.mock("./elixir-bar.tsx", () => ({ ElixirBar: () => null }));
+vi.mock("../aria/menu-button.tsx", () => ({
+  MenuButton: ({ groups }) => (
+    <button type="button" onClick={() => groups()[0].entries[0].run()}>
+      Diagnose
+    </button>
+  ),
+}));
 vi.mock("./code-view.tsx", () => ({ CodeView: () => null }));
 vi.mock("./use-language.ts", () => ({ useLanguage: () => ({ languageStatus: "" }) }));
 
 afterEach(cleanup);
 
-function openEditor() {
+function openEditor(name = "team.ts") {
   const { subject: session } = recordingSession();
   const started: { text: string; finish: (error?: string) => Promise<void> }[] = [];
   vi.mocked(runDraft).mockImplementation(
@@ -28,7 +38,7 @@ function openEditor() {
   const run = async (text: string) => {
     rerender(
       <SessionProvider session={session}>
-        <Draft fileName="team.ts" text={text} onStarted={() => undefined} />
+        <Draft fileName={name} text={text} onStarted={() => undefined} />
       </SessionProvider>,
     );
     await act(async () => fireEvent.click(screen.getByRole("button", { name: /^Run/ })));
@@ -54,6 +64,16 @@ test("the later press runs although the earlier run has closed the editor", asyn
   unmount();
   await started[0].finish();
   expect(texts()).toEqual(["// one", "// two"]);
+});
+
+test("another step with the same text is no double press", async () => {
+  const { run, started } = openEditor("team.ex");
+  vi.mocked(runElixir).mockImplementation(runDraft);
+  vi.mocked(diagnoseDraft).mockImplementation(runDraft);
+  await run("# one");
+  await act(async () => fireEvent.click(screen.getByRole("button", { name: "Diagnose" })));
+  await started[0].finish();
+  expect(diagnoseDraft).toHaveBeenCalledOnce();
 });
 
 test("a double press starts one run, and a press after it another", async () => {

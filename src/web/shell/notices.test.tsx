@@ -6,6 +6,11 @@ import { uiStore } from "../state/hooks.ts";
 import { addNotice, withNotice } from "../state/ui-store.ts";
 import { Notices } from "./notices.tsx";
 
+test("the notice of work that fails goes away, and the failure is passed on", async () => {
+  await expect(withNotice(uiStore, "Updating…", () => Promise.reject(new Error("no")))).rejects.toThrow("no");
+  expect(uiStore.getState().notices).toEqual([]);
+});
+
 test("the notice of a slow update stays until the update ends, while another one times out", async () => {
   vi.useFakeTimers();
   onTestFinished(() => {
