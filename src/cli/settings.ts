@@ -140,11 +140,12 @@ function whyNotSettable(scenario: Scenario, given: Parameters): string | undefin
   const factors = readFactors(scenario, known, readResources(scenario, known));
   const factor = factors.ok ? findFactor(factors.value, name) : factors;
   if (!factor.ok) return undefined;
-  const { kind, parameter, setting } = factor.value;
+  const { kind, parameter, setting, turnsTuningOff } = factor.value;
+  const toKeep = turnsTuningOff ? ", and add --set tuning=off to keep the agents from changing it" : "";
   if (parameter !== undefined)
-    return `"${name}" is a ${kind}; give its first value with --set ${parameter}=${value}`;
+    return `"${name}" is a ${kind}; give its first value with --set ${parameter}=${value}${toKeep}`;
   const action = setting === undefined ? `force ${name}` : `configure ${setting}`;
-  return `"${name}" is a ${kind}, not a parameter; give mabeam run --faults a file with the line "at 1 s: ${action} = ${value}"`;
+  return `"${name}" is a ${kind}, not a parameter; give mabeam run --faults a file with the line "at 1 s: ${action} = ${value}"${toKeep}`;
 }
 
 function hasParameter({ parameters = [] }: Partial<Pick<Scenario, "parameters">>, name: string): boolean {

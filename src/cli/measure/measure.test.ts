@@ -84,7 +84,8 @@ test("--set with a name that only --vary takes says how to apply the value, and 
   const [, line] = /the line "(.*)"/.exec(stderr);
   expect([exitCode, line]).toEqual([2, "at 1 s: configure app.workers = 8"]);
   writeFileSync(join(folder, "apply.txt"), line);
-  const applied = await mabeam("run --until 2s --faults apply.txt --summary", service);
+  const [toKeep] = /--set tuning=off/.exec(stderr);
+  const applied = await mabeam(`run --until 2s --faults apply.txt --summary ${toKeep}`, service);
   expect(applied.stdout).toMatch(/workers\D+8\b/i);
   expect((await mabeam("run platform --set edition=latest,learning_rate=0.1")).stderr).toContain(
     "--set learningRate=0.1",

@@ -26,7 +26,7 @@ const USAGE = `usage: mabeam bench [options]
   --json            print one JSON object, {version: 2, ...}
 
 A result is the median over runs of each run's median pass, with the spread across runs. Exit code 0; 1
-when hashes differ between passes or engines, 2 for a usage error. docs/benchmarks.md says how to read the table.`;
+when hashes differ between passes or engines, 2 for a usage error. docs/benchmarks.md has a comparison with the BEAM.`;
 
 /** Time limit for a session, enough for all cases and engines. */
 const LIMIT_MS = 12 * 60_000;

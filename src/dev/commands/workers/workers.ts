@@ -49,7 +49,7 @@ const USAGE = `usage: mabeam workers [options]
   --json            one JSON object
 
 Windows are as long as the smallest delay between nodes. Shards exchange messages and share no memory. Exit code 0 when all
-hashes are equal, 1 when not, 2 for a usage error. docs/benchmarks.md has the figures.`;
+hashes are equal, 1 when not, 2 for a usage error.`;
 
 const OPTIONS = {
   values: ["seeds", "first", "scenario", "faults", "shards", "nodes", "until"],
