@@ -11,7 +11,8 @@ const SEEDS = testSeeds([42, 1]);
 const batchSizeIn = ({ variables }) =>
   variables.find(({ spec }) => spec.name === "inference_batch_size").value;
 
-test.each(testSeeds([42]))(
+// On seed 1020001, the second trial takes longer under an auction.
+test.each(testSeeds([42, 1_020_001], 1))(
   "seed %i: three protocols end at three batch sizes, as the recount says",
   LONG,
   async (seed) => {
@@ -20,7 +21,10 @@ test.each(testSeeds([42]))(
     let predicted: readonly { readonly verdicts: Record<string, string> }[] = [];
     for (const next of ["auction", "negotiation", "majority"]) {
       const options = { scenario: "voting-protocols", seed, parameters: { protocol }, startUs: 13_000_000 };
-      const { assigns, outcome, action } = (await openFigure(options)).read();
+      const figure = await openFigure(options);
+      const isOpen = () => figure.read().assigns.data.proposals.some((one) => one.outcome === "Running");
+      for (let second = 14; second <= 20 && isOpen(); second++) figure.seek(second * 1_000_000);
+      const { assigns, outcome, action } = figure.read();
       const { focus, proposals, agents } = assigns.data;
       const recounts = focus.votes.map(({ recount }) => recount);
       if (protocol === "majority") predicted = recounts;
