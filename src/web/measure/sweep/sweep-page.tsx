@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { answerSweep, type SweepAnswer } from "../../../analysis/experiments/sweep-answer.ts";
-import { answerText } from "../../../analysis/experiments/sweep-text.ts";
+import { absentActionText, answerText } from "../../../analysis/experiments/sweep-text.ts";
 import { pluralize } from "../../../engine/base/index.ts";
 import { MenuButton } from "../../aria/menu-button.tsx";
 import type { PageProps } from "../../page.ts";
@@ -137,8 +137,9 @@ function Results({ sweep, answer, onResult }: ResultsProps): ReactNode {
 }
 
 /** The colour of the answer. It is green only if the sweep has found a value to recommend. */
-function toneOf({ isComplete, points, limits }: SweepAnswer): "good" | "problem" | undefined {
-  if (!isComplete) return undefined;
+function toneOf(answer: SweepAnswer): "good" | "problem" | undefined {
+  const { isComplete, points, limits } = answer;
+  if (!isComplete || absentActionText(answer) !== undefined) return undefined;
   if (points.every(({ verdict }) => verdict !== "every_seed")) return "problem";
   return limits.length > 0 || points.some(({ isBest }) => isBest) ? "good" : undefined;
 }
