@@ -34,8 +34,8 @@ function onEach(run: Run, name: string): Action[] {
   return pids.map((pid) => ({ kind: "suspend_process", target: pid.toString() }));
 }
 
-function started(): Run {
-  const run = openRun("learning-cluster", 1);
+function started(scenario = "learning-cluster"): Run {
+  const run = openRun(scenario, 1);
   run.advance(3 * SECOND_US, Number.POSITIVE_INFINITY);
   return run;
 }
@@ -105,8 +105,8 @@ describe("it is noticed when", () => {
     expect(complaintsOf(run, SECOND_US)).toEqual(["converges_nodes"]);
   });
 
-  it("nobody leads", () => {
-    const run = started();
+  it.each(["learning-cluster", "kubernetes"])("nobody leads in %s", (scenario) => {
+    const run = started(scenario);
     act(run, ...["n1", "n2", "n3"].map((target): Action => ({ kind: "pause_node", target })));
     expect(complaintsOf(run, 4 * SECOND_US)).toContain("converges_leader");
   });

@@ -18,7 +18,7 @@ import { readTraffic } from "../../engine/world/traffic.ts";
 import type { World } from "../../engine/world/world.ts";
 import { wouldForfeitVote } from "../../platform/cluster/index.ts";
 import { readServices } from "../../platform/foundation/checkers/index.ts";
-import { isVoter, readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
+import { isQuorum, isVoter, readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
 import { readAgent, readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
 import {
@@ -113,7 +113,7 @@ function complaintsOf(world: World): readonly Complaint[] {
   return [
     ...aboutTraffic(world),
     ...world.nodes.flatMap((node) => aboutNode(world, node, RESTART_US + startUpUs)),
-    ...aboutLogs(world),
+    ...aboutLogs(world, startUpUs),
     ...world.nodes.flatMap((node) => aboutMembers(world, node)),
     ...aboutProposals(world),
     ...world.nodes.flatMap((node) => aboutVersions(world, node)),
@@ -203,7 +203,7 @@ function hasSlowLink({ nodes, network }: World, node: number): boolean {
 }
 
 /** There is a leader, and no member is stuck behind it. Removed servers are skipped because they get no entries. */
-function aboutLogs(world: World): readonly Complaint[] {
+function aboutLogs(world: World, startUpUs: number): readonly Complaint[] {
   const { nodes } = world;
   const servers = nodes.flatMap((node) => readServer(node) ?? []);
   if (servers.length === 0) return [];
@@ -213,7 +213,10 @@ function aboutLogs(world: World): readonly Complaint[] {
     const graceUs = 2 * Math.max(...servers.map(({ electionTimeoutMaxUs }) => electionTimeoutMaxUs));
     // A leader that commits its own removal may come and go between two checks.
     const key = `after entry ${Math.max(...servers.map(({ commitIndex }) => commitIndex))}`;
-    return [{ checker: "converges_leader", key, graceUs, text }];
+    // Where nodes take time to start, as pods do, no election can succeed until a majority of the servers runs.
+    const runs = (id: number): boolean => servers.some(({ node }) => node === id);
+    const isPaused = startUpUs > 0 && !servers.some(({ configuration }) => isQuorum(configuration, runs));
+    return [{ checker: "converges_leader", key, graceUs, isPaused, text }];
   }
   const { configuration } = leader;
   return servers

@@ -19,6 +19,8 @@ const REGRESSIONS = [
   "--scenario security --first 22005 --seeds 1 --preset",
   // A crash damages an agent's checkpoint, and with it the fencing tokens.
   "--scenario variable-rollback --first 27005 --seeds 1 --preset",
+  // A majority of the pods is still restarting after the heal, so no election can succeed yet.
+  "--scenario kubernetes --first 1020003 --seeds 1 --preset",
 ];
 
 afterEach(() => vi.restoreAllMocks());

@@ -36,7 +36,7 @@ export type {
 } from "./message.ts";
 export { refusalIn } from "./ordering.ts";
 export { COMMAND_RULES, type CommandRule } from "./outgoing.ts";
-export { configurationAt, isVoter, quorumIndex } from "./quorum.ts";
+export { configurationAt, isQuorum, isVoter, quorumIndex } from "./quorum.ts";
 export type { RaftOptions } from "./raft-config.ts";
 export { RAFT_BUGS } from "./raft-config.ts";
 export type { Durable, RaftState } from "./raft-state.ts";
