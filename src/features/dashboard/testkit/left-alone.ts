@@ -6,8 +6,11 @@ import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { readAlertHistory, readProposals, readTuning } from "../../../platform/cluster/index.ts";
 
-/** A whole decision reaches from the start of the winning trial to its rejection, or else to the end of its probation. */
-export function expectAliveWhenLeftAlone(seed: number, untilS: number): void {
+/**
+ * A whole decision reaches from the start of the winning trial to its rejection, or else to the end of its probation.
+ * `alerts` are all that may fire, each with the whole seconds of its start and end.
+ */
+export function expectAliveWhenLeftAlone(seed: number, untilS: number, alerts: readonly string[] = []): void {
   const options = optionsFor(DEFAULT_SCENARIO.id, seed, DEFAULT_SCENARIO.preset);
   const run = new Run({ ...options, checks: false, isLean: true });
   run.advance(untilS * 1_000_000, Number.POSITIVE_INFINITY);
@@ -32,6 +35,10 @@ export function expectAliveWhenLeftAlone(seed: number, untilS: number): void {
   expect(decisions.filter((one) => one.wasAccepted).length, said).toBeGreaterThan(0);
   const endsS = [...decisions.map((one) => one.untilS), untilS];
   expect(Math.max(...endsS.map((endS, at) => endS - (endsS[at - 1] ?? 0))), said).toBeLessThanOrEqual(60);
-  expect(readAlertHistory(run.world.nodes)).toEqual([]);
+  const fired = readAlertHistory(run.world.nodes).map(
+    ({ rule, firedAtUs, resolvedAtUs }) =>
+      `${rule} from ${Math.floor(firedAtUs / 1e6)} to ${Math.floor((resolvedAtUs ?? Infinity) / 1e6)} s`,
+  );
+  expect(fired).toEqual(alerts);
   expect(run.notes).toEqual([]);
 }
