@@ -12,7 +12,7 @@ test("a node's crash stays in view, and the finished model can be downloaded", a
   await expect(page).toHaveURL(new RegExp(`set=edition:${NEWEST_EDITION};`));
   const picture = page.getByRole("figure", { name: "Gradient boosting" });
   await page.getByRole("button", { name: /^Crash n\d and its agents$/ }).click();
-  await advanceUntil(picture, { text: /n\d crashed.*other agents took over shard/, stepSeconds: 0.5 });
+  await advanceUntil(picture, { text: /n\d crashed.*trained since the takeover/, stepSeconds: 0.5 });
   await page.getByRole("button", { name: "Skip to the finished model" }).click();
   const button = page.getByRole("button", { name: "Download the model" });
   await expect(button).toBeVisible();

@@ -120,6 +120,17 @@ test("Start from a lesson keeps the draft, also over a reload, and Restore bring
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
+  test("Back closes the search while its code is loading", async ({ page }) => {
+    await page.route("**/assets/*palette-dialog*.js", () => undefined);
+    await openPaused(page, "#/run/supervision-basics?t=1");
+    await expect(page).toHaveURL(/lens=/);
+    await page.getByRole("banner").getByRole("button", { name: "Search" }).tap();
+    await expect(page.getByPlaceholder("Loading…")).toBeVisible();
+    await page.goBack();
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+    await expect(page).toHaveURL(/supervision-basics/);
+  });
+
   test("Back closes a menu, a dialog or the inspector, and one that was closed otherwise leaves no entry", async ({
     page,
   }) => {

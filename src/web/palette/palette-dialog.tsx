@@ -9,7 +9,6 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
-import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import { counted } from "../widgets/words.ts";
 import { type Command, commandsOf, needsDashboard, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
@@ -21,7 +20,6 @@ import "./palette.css";
 export function PaletteDialog() {
   const session = useSession();
   const frame = usePaletteFrame();
-  useCloseOnBack(closePalette);
   const listId = useId();
   const [text, setText] = useState(firstText.getState);
   useEffect(() => firstText.setState("", true), []);

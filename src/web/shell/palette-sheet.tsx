@@ -4,6 +4,7 @@ import { lazyComponent } from "../loading/lazy-component.tsx";
 import { closePalette, firstText } from "../palette/open-palette.ts";
 import { usePaletteFrame } from "../palette/palette-frame.ts";
 import { useUi } from "../state/hooks.ts";
+import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 
 const Palette = lazyComponent(async () => (await import("../palette/palette-dialog.tsx")).PaletteDialog, {
   subject: "The command palette",
@@ -28,6 +29,8 @@ function WaitingField() {
 }
 
 export function PaletteSheet() {
-  if (!useUi((state) => state.paletteOpen)) return null;
-  return <Palette />;
+  const isOpen = useUi((state) => state.paletteOpen);
+  // Here and not in the dialog, so that Back also closes the waiting field.
+  useCloseOnBack(closePalette, isOpen);
+  return isOpen ? <Palette /> : null;
 }
