@@ -1,6 +1,6 @@
 /** The code editor beside the dashboard. While code from a link or journal waits for approval, it shows that instead. */
 
-import { type ReactNode, useEffect } from "react";
+import { type ReactNode, useEffect, useLayoutEffect } from "react";
 import { decodeBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
@@ -36,6 +36,11 @@ export function EditorPanel(): ReactNode {
     // Fetched now, so that the first Run is quick. A failure is reported then.
     void prefetchCode(() => import("virtual:sandbox-script"));
   }, []);
+  // An attribute of the root, because with `:has()` every change of the page would restyle all of it.
+  useLayoutEffect(() => {
+    document.documentElement.toggleAttribute("data-code-offer", offer !== null);
+    return () => document.documentElement.removeAttribute("data-code-offer");
+  }, [offer]);
   /** On a small screen the editor covers the run. */
   const makeRoom = (): void => {
     if (panel.current !== null && getComputedStyle(panel.current).position === "fixed") close();
@@ -46,7 +51,6 @@ export function EditorPanel(): ReactNode {
       ref={panel}
       tabIndex={-1}
       aria-label="Code editor"
-      data-offer={offer !== null || undefined}
       // Before CodeMirror, which would insert the files as text.
       onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}
     >
