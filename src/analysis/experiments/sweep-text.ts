@@ -34,6 +34,8 @@ export function answerText(answer: SweepAnswer): AnswerText {
 /** Names an action that took place in no run. It comes before the answer, because the values were then not tested against it. */
 export function absentActionText({ points, agents, isComplete }: SweepAnswer): string | undefined {
   const marksByRun = [...points, ...agents].flatMap(({ runs }) => runs.map(({ marks }) => marks));
+  // Without a usable run there is no answer to qualify.
+  if (!marksByRun.some(isComparable)) return undefined;
   for (const { action, atUs, reason } of marksByRun.flat().filter((mark) => mark.kind === "missed_input")) {
     // A run that violates an invariant after the action does count, because the action may be the cause.
     const reaching = marksByRun.filter((marks) =>
