@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { textsOf } from "../dev/testkit/picture-texts.tsx";
-import { createSearchView } from "../features/dashboard/view/search-view.ts";
+import { createSearchView } from "../features/dashboard/view/trials-view.ts";
 import { topicOf } from "../features/protocols/ui/decisions-page.tsx";
 import { createCoordinationView } from "../features/protocols/view/coordination-view.ts";
 import { loadCode } from "../user-code/load.ts";

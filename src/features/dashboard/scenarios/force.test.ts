@@ -9,7 +9,7 @@ import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { inspectProposal } from "../../../host/views/inspect-variable.ts";
 import { readVariableValues } from "../../../platform/cluster/index.ts";
 import { readHistory } from "../view/history.ts";
-import { createSearchReading } from "../view/search-view.ts";
+import { createSearchReading } from "../view/search-reading.ts";
 
 const SMALL = {
   nodes: 3,

@@ -11,7 +11,7 @@ import { setParams } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { secondsText } from "../../../web/widgets/words.ts";
-import type { AgentDetail, AgentsData } from "../view/assigns.ts";
+import type { AgentDetail, AgentsData } from "../view/agents-assigns.ts";
 import type { Verb } from "../view/lifecycle.ts";
 import { capitalised } from "../view/messages.ts";
 

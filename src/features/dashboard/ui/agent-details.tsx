@@ -6,7 +6,7 @@ import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { OutcomeText } from "../../../web/picture/topic.tsx";
 import { useBaselines } from "../../../web/report/use-baselines.ts";
-import type { AgentsData, AgentVote } from "../view/assigns.ts";
+import type { AgentsData, AgentVote } from "../view/agents-assigns.ts";
 import { lossChangeText, STATE_WORDS, VOTE_WORDS, voteKind } from "../view/messages.ts";
 import { agentsOutcome } from "./agents-outcome.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";

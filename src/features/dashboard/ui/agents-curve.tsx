@@ -6,7 +6,7 @@ import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import { textWidth } from "../../../web/picture/search/scales.ts";
 import { Label } from "../../../web/picture/shapes.tsx";
 import { useBaselines } from "../../../web/report/use-baselines.ts";
-import type { LearningCurve } from "../view/assigns.ts";
+import type { LearningCurve } from "../view/agents-assigns.ts";
 import { METRICS } from "../view/messages.ts";
 import { LinePlot, type PlotLine, pathOf, type Scales } from "./charts/line-plot.tsx";
 

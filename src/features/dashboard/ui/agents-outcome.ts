@@ -3,7 +3,7 @@
 import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
 import { baselinesText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import type { AgentsData } from "../view/assigns.ts";
+import type { AgentsData } from "../view/agents-assigns.ts";
 import { METRICS } from "../view/messages.ts";
 
 export function agentsOutcome({ detail, metric }: AgentsData, baselines?: TableBaselines): TopicOutcome {

@@ -2,7 +2,7 @@
 
 import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
-import type { AgentsData } from "../view/assigns.ts";
+import type { AgentsData } from "../view/agents-assigns.ts";
 import { STATE_WORDS } from "../view/messages.ts";
 
 export function agentsIntroduction({ showsModel, isTuning, team: { rows, target } }: AgentsData): string {

@@ -13,7 +13,7 @@ import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatSpeed } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
-import type { OverviewData } from "../view/assigns.ts";
+import type { OverviewData } from "../view/overview-assigns.ts";
 import { healthLineOf } from "./overview-words.ts";
 import { marksOf } from "./story/tuning-marks.ts";
 import type { SlowMotionControls } from "./story/use-slow-motion.ts";

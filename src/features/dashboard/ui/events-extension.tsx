@@ -11,7 +11,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { counted } from "../../../web/widgets/words.ts";
-import type { StoreData, StoredEventRow } from "../view/assigns.ts";
+import type { StoreData, StoredEventRow } from "../view/events-assigns.ts";
 import { ErrorsTab } from "./errors-tab.tsx";
 import { EventDigest } from "./event-digest.tsx";
 import { timeColumn } from "./page-elements.tsx";

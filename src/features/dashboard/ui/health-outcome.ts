@@ -3,8 +3,8 @@
 import { listed } from "../../../engine/base/index.ts";
 import type { AlertRecord } from "../../../platform/cluster/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import type { ServicesData } from "../view/assigns.ts";
 import { capitalised } from "../view/messages.ts";
+import type { ServicesData } from "../view/telemetry-assigns.ts";
 
 /** "config_server" becomes "config server"; "agent_01" is a name and stays. */
 export function plainWords(text: string): string {

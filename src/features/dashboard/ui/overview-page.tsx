@@ -11,7 +11,7 @@ import { Page } from "../../../web/parts/page.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
-import type { OverviewData } from "../view/assigns.ts";
+import type { OverviewData } from "../view/overview-assigns.ts";
 import { RoundScreen } from "./challenge/entry.tsx";
 import { ChartCards } from "./charts/chart-cards.tsx";
 import { ClusterCard } from "./cluster-card.tsx";

@@ -11,7 +11,7 @@ import { runStore } from "../../../web/state/hooks.ts";
 import { outcomeOf } from "../../protocols/ui/outcome.ts";
 import { readActivity } from "../../protocols/view/activity.ts";
 import { createCoordinationView } from "../../protocols/view/coordination-view.ts";
-import { createSearchReading } from "../view/search-view.ts";
+import { createSearchReading } from "../view/search-reading.ts";
 import { createTelemetryExtension } from "../view/telemetry/board.ts";
 
 /** Each node gets as many requests as on the landing page. */

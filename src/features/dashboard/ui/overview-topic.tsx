@@ -6,7 +6,7 @@ import { responseSentences } from "../../../analysis/incident/response-text.ts";
 import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
 import type { StoryStep, TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
 import { SearchPlot } from "../../../web/picture/search/search-plot.tsx";
-import type { OverviewData } from "../view/assigns.ts";
+import type { OverviewData } from "../view/overview-assigns.ts";
 import { marksOf } from "./story/tuning-marks.ts";
 
 function outcomeAtRest({ picture: { nodes, leader }, figures }: OverviewData): TopicOutcome {

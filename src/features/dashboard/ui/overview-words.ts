@@ -6,7 +6,7 @@ import { settingsText } from "../../../analysis/incident/words.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { counted, shortened } from "../../../web/widgets/words.ts";
-import type { Figures, OverviewData } from "../view/assigns.ts";
+import type { Figures, OverviewData } from "../view/overview-assigns.ts";
 
 const NUMBERS = "No One Two Three Four Five Six Seven Eight Nine Ten Eleven Twelve".split(" ");
 const FILE_NAME_MAX = 24;

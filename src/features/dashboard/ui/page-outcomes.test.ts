@@ -11,7 +11,7 @@ import { createSupervisionView } from "../../../host/views/supervision-view.ts";
 import { restartToDraw } from "../../../web/pages/supervision/restarted-part.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
 import { createAgentsView } from "../view/agents-view.ts";
-import { createServicesView } from "../view/foundation-views.ts";
+import { createServicesView } from "../view/services-view.ts";
 import { agentsOutcome } from "./agents-outcome.ts";
 import { healthOutcome } from "./health-outcome.ts";
 

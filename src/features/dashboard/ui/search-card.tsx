@@ -10,7 +10,7 @@ import { placeText } from "../../../web/picture/search/scales.ts";
 import { axesOf, quantityText } from "../../../web/picture/search/search-layout.ts";
 import { SearchPlot } from "../../../web/picture/search/search-plot.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { SearchReading } from "../view/search-view.ts";
+import type { SearchReading } from "../view/search-reading.ts";
 import type { Overlay } from "./search-menu.tsx";
 import { type Drafting, type DraftSource, useDraft } from "./use-draft.ts";
 import { ValueHandle } from "./value-handle.tsx";

@@ -5,7 +5,7 @@ import { Popover } from "../../../web/aria/popover.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { ProposeForm } from "../../../web/pages/variables/propose-form.tsx";
 import type { ProposedVariable } from "../../../web/pages/variables/variable-values.ts";
-import type { SearchReading } from "../view/search-view.ts";
+import type { SearchReading } from "../view/search-reading.ts";
 import { openPage } from "./page-elements.tsx";
 
 /** The menu of a variable, or the form that it leads to. */

@@ -10,7 +10,7 @@ import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { ServicesData } from "../view/assigns.ts";
+import type { ServicesData } from "../view/telemetry-assigns.ts";
 import { plainWords, serviceName } from "./health-outcome.ts";
 import { SupervisionCards } from "./supervision-cards.tsx";
 

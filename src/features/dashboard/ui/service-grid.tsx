@@ -4,7 +4,7 @@ import { type KeyboardEvent, type ReactNode, useState } from "react";
 import { nodeName } from "../../../engine/base/index.ts";
 import type { ServiceRow } from "../../../platform/cluster/index.ts";
 import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx";
-import type { ServicesData } from "../view/assigns.ts";
+import type { ServicesData } from "../view/telemetry-assigns.ts";
 import { plainWords, serviceName } from "./health-outcome.ts";
 
 interface ServiceGridProps {

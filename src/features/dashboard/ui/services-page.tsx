@@ -5,7 +5,7 @@ import type { ServiceRow } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
-import type { ServicesData } from "../view/assigns.ts";
+import type { ServicesData } from "../view/telemetry-assigns.ts";
 import { healthOutcome, observersOf, plainWords, subjectOf } from "./health-outcome.ts";
 import { NoPlatform, seconds } from "./page-elements.tsx";
 import { ServiceDetails } from "./service-details.tsx";

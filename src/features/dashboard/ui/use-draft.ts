@@ -7,7 +7,7 @@ import { pluralize } from "../../../engine/base/index.ts";
 import type { Forecast } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { placeText } from "../../../web/picture/search/scales.ts";
-import type { SearchReading } from "../view/search-view.ts";
+import type { SearchReading } from "../view/search-reading.ts";
 
 export interface DraftSource extends Pick<PageProps<"search">, "act" | "playing"> {
   readonly tuning: SearchReading;

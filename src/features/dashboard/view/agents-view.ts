@@ -37,7 +37,7 @@ import {
   routineSentences,
   settingsText,
 } from "./agent-notes.ts";
-import type { AgentDetail, AgentsData, AgentVote, LearningCurve } from "./assigns.ts";
+import type { AgentDetail, AgentsData, AgentVote, LearningCurve } from "./agents-assigns.ts";
 import { hasPlatform } from "./has-platform.ts";
 import { scorePointsOf } from "./history.ts";
 import { verbsFor } from "./lifecycle.ts";

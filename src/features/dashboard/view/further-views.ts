@@ -3,9 +3,10 @@
 export { createAgentsView } from "./agents-view.ts";
 export { createClusterExtension } from "./cluster-extension.ts";
 export { createDataView } from "./data-view.ts";
-export { createEventsExtension, createServicesView } from "./foundation-views.ts";
+export { createEventsExtension } from "./events-extension.ts";
 export { createInspectorExtension } from "./inspect-agent.ts";
-export { createSearchView } from "./search-view.ts";
+export { createServicesView } from "./services-view.ts";
 export { createTelemetryExtension } from "./telemetry/board.ts";
 export { declareTelemetry } from "./telemetry/service.ts";
+export { createSearchView } from "./trials-view.ts";
 export { createVariablesExtension } from "./variables-extension.ts";

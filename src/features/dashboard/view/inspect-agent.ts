@@ -19,8 +19,8 @@ import {
   readOwnService,
 } from "../../../platform/cluster/index.ts";
 import { agentMessages } from "./agent-messages.ts";
+import type { AgentVote } from "./agents-assigns.ts";
 import { recentVotes } from "./agents-view.ts";
-import type { AgentVote } from "./assigns.ts";
 import { inspectError } from "./errors.ts";
 import { verbsFor } from "./lifecycle.ts";
 import { inspectMechanism } from "./mechanism.ts";

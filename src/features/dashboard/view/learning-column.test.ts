@@ -6,7 +6,7 @@ import { readAccuracy, taskOf } from "../../../platform/cluster/index.ts";
 import { platformPreset } from "../index.ts";
 import { readHistory } from "./history.ts";
 import { referenceScores } from "./reference-learner.ts";
-import { createSearchReading } from "./search-view.ts";
+import { createSearchReading } from "./search-reading.ts";
 
 function runUntil(seconds: number, parameters = {}) {
   const run = new Run(optionsFor("platform", 1, { nodes: 3, trialEveryTasks: 0, ...parameters }));

@@ -19,14 +19,14 @@ import {
   readStatus,
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
-import type { Figures, OverviewData } from "./assigns.ts";
 import { readChallenge } from "./challenge/read-challenge.ts";
 import { readFocus } from "./focus.ts";
 import { hasPlatform } from "./has-platform.ts";
 import { readOffers } from "./offers.ts";
+import type { Figures, OverviewData } from "./overview-assigns.ts";
 import { readOverviewChart } from "./overview-chart.ts";
 import { healthFigure, predictionsOf } from "./rows.ts";
-import { createSearchReading } from "./search-view.ts";
+import { createSearchReading } from "./search-reading.ts";
 import { readTuningData } from "./tuning-data.ts";
 import { readVariableTrack } from "./variable-track.ts";
 

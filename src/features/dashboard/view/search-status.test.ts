@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { openTuned, workFeature } from "../../../dev/testkit/sim/tuned-platform.ts";
-import { createSearchReading } from "./search-view.ts";
+import { createSearchReading } from "./search-reading.ts";
 
 async function open(...plan: readonly string[]) {
   const tuned = await openTuned([workFeature()], { faults: plan.join("\n"), parameters: { nodes: 3 } });

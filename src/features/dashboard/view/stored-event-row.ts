@@ -9,7 +9,7 @@ import type { AnyEvent, DomainEvent } from "../../../engine/world/domain-log.ts"
 import type { World } from "../../../engine/world/world.ts";
 import type { NodeEvent } from "../../../platform/cluster/index.ts";
 import { describeAgentEvent, isReturn, readInterestVote } from "../../../platform/cluster/index.ts";
-import type { StoredEventRow } from "./assigns.ts";
+import type { StoredEventRow } from "./events-assigns.ts";
 
 export function storedEventRow(
   event: NodeEvent,

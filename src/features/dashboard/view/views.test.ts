@@ -9,9 +9,10 @@ import type { LiveView, ViewParams } from "../../../host/live-view.ts";
 import { readTeam, summarizePlatform } from "../../../platform/cluster/index.ts";
 import { createAgentsView } from "./agents-view.ts";
 import { createAlertsView } from "./alerts-view.ts";
-import { createEventsExtension, createServicesView } from "./foundation-views.ts";
+import { createEventsExtension } from "./events-extension.ts";
 import { createInspectorExtension } from "./inspect-agent.ts";
 import { createOverviewView } from "./overview-view.ts";
+import { createServicesView } from "./services-view.ts";
 
 const driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 const context = { driving, timeline: undefined };

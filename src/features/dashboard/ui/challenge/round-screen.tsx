@@ -15,10 +15,10 @@ import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore, useRun } from "../../../../web/state/hooks.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { usePush } from "../../../../web/widgets/use-push.ts";
-import type { OverviewData } from "../../view/assigns.ts";
 import { ROUND, type Round, type Rules } from "../../view/challenge/rules.ts";
 import { type Score, scoreOf } from "../../view/challenge/score.ts";
 import { capitalised } from "../../view/messages.ts";
+import type { OverviewData } from "../../view/overview-assigns.ts";
 import { TrafficChart } from "../charts/traffic-chart.tsx";
 import { ClusterCard } from "../cluster-card.tsx";
 import {

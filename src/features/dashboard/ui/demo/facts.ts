@@ -11,7 +11,7 @@ import {
 import type { AssignsByView } from "../../../../host/assigns/views.ts";
 import type { InputRecord } from "../../../../host/protocol.ts";
 import type { RunState } from "../../../../web/state/run-store.ts";
-import type { OverviewData } from "../../view/assigns.ts";
+import type { OverviewData } from "../../view/overview-assigns.ts";
 
 export interface Facts extends Pick<OverviewData, "figures" | "offers"> {
   readonly nowUs: number;

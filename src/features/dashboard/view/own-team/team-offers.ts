@@ -6,11 +6,16 @@ import type { Run } from "../../../../analysis/run/run.ts";
 import { listedUpTo, nodeName } from "../../../../engine/base/index.ts";
 import { readMistake, readOwnAgents, readStatus } from "../../../../platform/cluster/index.ts";
 import { crashOfLeader, cures, killOffer, type Offer, type Offers, workingNodes } from "../offers.ts";
-import type { OwnRow } from "./assigns.ts";
+
+interface SelectedAgent {
+  readonly agent: string;
+  readonly node: string | null;
+  readonly isWorking: boolean;
+}
 
 export function teamOffers(
   run: Run,
-  selected?: OwnRow,
+  selected?: SelectedAgent,
   status = readStatus(run.world),
   picture = readClusterPicture(run, status),
 ): Offers {

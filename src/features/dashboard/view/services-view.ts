@@ -1,9 +1,8 @@
-/** The Services page, and the event store for the Events page. */
+/** The Services tab: the health of every service on every node, and the configuration. */
 
-import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import { type LiveView, textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
+import { type LiveView } from "../../../host/live-view.ts";
 import type { ManagerState } from "../../../platform/cluster/index.ts";
 import {
   AGENT_MANAGER,
@@ -13,29 +12,19 @@ import {
   readAlertHistory,
   readCensus,
   readConfig,
-  readEventTotals,
   readOtherServers,
   readProposalHealth,
   readServerState,
   readStatus,
-  readStoredEvents,
-  readTeam,
 } from "../../../platform/cluster/index.ts";
 import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
 import { readNodeCounter } from "../../../platform/foundation/service/index.ts";
 import { FALLBACK_TURNS } from "../../../platform/mabeam/agents/index.ts";
-import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
-import { readErrorRows } from "./errors.ts";
-import { readDigest } from "./event-digest.ts";
 import { hasPlatform } from "./has-platform.ts";
-import { readReplay } from "./replay.ts";
 import { healthFigure } from "./rows.ts";
-import { storedEventRow } from "./stored-event-row.ts";
+import type { Fallback, ServicesData } from "./telemetry-assigns.ts";
 
 const RESOLVED_SHOWN_US = 30_000_000;
-const EVENTS_SHOWN = 200;
-/** A vote of the largest team leaves two events for each agent. */
-const CORRELATED_EVENTS_SHOWN = 600;
 
 export function createServicesView(): LiveView<"services"> {
   const read = ({ world }: Run): ServicesData => {
@@ -92,33 +81,5 @@ function readFallback(nodes: readonly Node[], config: ServicesData["config"]): F
     cache: count("cache"),
     expired: count("expired"),
     waiting: [...agents, ...managers].flatMap(({ queue }) => queue).filter((one) => one.wasQueued).length,
-  };
-}
-
-/** Parameter `correlation`: the id to follow. */
-export function createEventsExtension(): ViewExtension<"events"> {
-  return (run, params) => {
-    const isThere = hasPlatform(run);
-    if ((params["tab"] ?? "digest") === "digest") return { digest: isThere ? readDigest(run, params) : null };
-    if (params["tab"] === "errors") return { errors: isThere ? readErrorRows(run) : null };
-    if (params["tab"] === "replay") return { replay: isThere ? readReplay(run, params) : null };
-    return params["tab"] === "store" ? { store: isThere ? readStore(run, params) : null } : {};
-  };
-}
-
-function readStore(run: Run, params: ViewParams): StoreData {
-  const { nodes } = run.world;
-  const correlation = textParam(params, "correlation");
-  const newest = readStoredEvents(nodes, {
-    order: "descending",
-    ...(correlation === "" ? { limit: EVENTS_SHOWN } : { limit: CORRELATED_EVENTS_SHOWN, correlation }),
-  });
-  return {
-    totals: readEventTotals(nodes),
-    correlation,
-    isProposal: readTeam(nodes).proposals.some(({ id }) => id === correlation),
-    rows: (correlation === "" ? newest : newest.toReversed()).map((event) =>
-      storedEventRow(event, run.world, (id) => isYourProposal(run, id)),
-    ),
   };
 }

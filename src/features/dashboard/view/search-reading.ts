@@ -1,4 +1,4 @@
-/** The Trials tab of Decisions: the search on the variable in play, or on the one that the user has chosen. */
+/** Reads the search on one variable, for the Trials tab of Decisions and for the figure of the Overview. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { type InPlay, isTrainingBesideService, readInPlay } from "../../../analysis/tuning/in-play.ts";
@@ -6,7 +6,7 @@ import { readSearch } from "../../../analysis/tuning/read-search.ts";
 import type { SearchData } from "../../../analysis/tuning/search-data.ts";
 import { type VariableWords, variableWords } from "../../../analysis/tuning/variable-wording.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import { textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
   type Forecast,
   forecastProposal,
@@ -20,7 +20,6 @@ import {
   type VariableReading,
 } from "../../../platform/cluster/index.ts";
 import { variableOf } from "../../../platform/mabeam/variables/index.ts";
-import { hasPlatform } from "./has-platform.ts";
 import { readSearchStatus, type SearchStatus } from "./search-status.ts";
 
 export interface SearchReading {
@@ -35,23 +34,6 @@ export interface SearchReading {
   readonly canForce: boolean;
   /** The answer to the parameter `suggest`; `forecast` is null where the agents can measure no other value. */
   readonly suggestion: { readonly request: string; readonly forecast: Forecast | null } | null;
-}
-
-declare module "../../../host/assigns/views.ts" {
-  interface AssignsByView {
-    readonly search: { readonly data: SearchReading | null; readonly hasOwnTeam: boolean };
-  }
-}
-
-export function createSearchView(): LiveView<"search"> {
-  const read = createSearchReading();
-  return {
-    name: "search",
-    render: (run, _driving, params) => ({
-      data: hasPlatform(run) ? read(run, params) : null,
-      hasOwnTeam: ownTeamOf(run.world.nodes[0]) !== undefined,
-    }),
-  };
 }
 
 /**
