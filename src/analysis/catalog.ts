@@ -51,7 +51,7 @@ export interface PageEntry {
   /** Also the name of its view, and the value of `lens` in a link. */
   readonly id: string;
   readonly title: string;
-  /** It is listed in every run that provides all of these. Without it, a page needs the id of its own manifest. */
+  /** It is listed in every run that provides all of these. Without it, a feature's page needs the id of its manifest. */
   readonly needs?: readonly string[];
   /** One line, shown in the help and as a tooltip. */
   readonly hint: string;

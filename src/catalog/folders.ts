@@ -1,6 +1,6 @@
 /** Which folders of `features/` and `scenarios/` a run is made of. Workers use this instead of the manifests, which they do not load. */
 
-import { PLATFORM_FEATURE_FOLDERS, SCENARIO_FOLDERS } from "./generated/folders.ts";
+import { PAGE_FOLDERS, PLATFORM_FEATURE_FOLDERS, SCENARIO_FOLDERS } from "./generated/folders.ts";
 
 export interface RunOutline {
   readonly scenario: string;
@@ -25,4 +25,10 @@ export function featureOf(scenario: string): string | undefined {
 export function foldersOf({ scenario, features }: RunOutline): readonly string[] {
   const ofPlatform = features && ["dashboard", ...features.map(({ id }) => PLATFORM_FEATURE_FOLDERS.get(id))];
   return [...new Set([...(ofPlatform ?? []), featureOf(scenario)])].filter((id) => id !== undefined);
+}
+
+/** The folders whose extensions apply to a run, innermost first. Those of the pages apply to every run of the platform. */
+export function listExtenders(run: RunOutline): readonly string[] {
+  const folders = foldersOf(run);
+  return folders.includes("dashboard") ? [...PAGE_FOLDERS, ...folders] : folders;
 }

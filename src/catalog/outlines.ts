@@ -3,8 +3,9 @@
  * descriptions and search terms are fetched with the menus. It may therefore export plain data only.
  */
 
-import type { FeatureManifest, ListedScenario } from "../analysis/catalog.ts";
+import type { FeatureManifest, ListedScenario, PageEntry } from "../analysis/catalog.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
+import { PAGE_MANIFESTS } from "./generated/page-manifests.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 export interface ScenarioOutline
@@ -29,5 +30,12 @@ export const SCENARIO_OUTLINES: readonly ScenarioOutline[] = SUMMARIES.map(
   }),
 );
 
-export const FEATURE_OUTLINES: readonly Required<Pick<FeatureManifest, "id" | "pages" | "provides">>[] =
-  MANIFESTS.map(({ id, pages = [], provides = [] }) => ({ id, pages, provides }));
+export const FEATURE_OUTLINES: readonly Required<Pick<FeatureManifest, "id" | "provides">>[] = MANIFESTS.map(
+  ({ id, provides = [] }) => ({ id, provides }),
+);
+
+/** The dashboard's own pages, and then those that features add. */
+export const PAGE_OUTLINES: readonly PageEntry[] = [
+  ...PAGE_MANIFESTS.flat(),
+  ...MANIFESTS.flatMap(({ id, pages = [] }) => pages.map((page) => ({ needs: [id], ...page }))),
+];

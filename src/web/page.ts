@@ -50,11 +50,11 @@ export type PageLoaders = {
   >;
 };
 
-/** What a feature's `ui/index.ts` exports. It is part of the first load, so it holds only loaders. */
+/** What a feature's or a page's `ui/index.ts` exports. It is part of the first load, so it holds only loaders. */
 export interface FeaturePages {
   /** The pages that its manifest declares. */
   readonly pages?: PageLoaders;
-  /** What the top bar's “3-minute demo” shows. One feature provides it. */
+  /** What the top bar's “3-minute demo” shows. One folder provides it. */
   readonly demo?: () => Promise<{ readonly Demo: ComponentType }>;
   /** Its extensions apply also to runs without the feature. */
   readonly extendsEveryRun?: boolean;

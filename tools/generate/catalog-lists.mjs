@@ -1,4 +1,4 @@
-// The lists that tools/generate/catalog.mjs generates. A feature is in a list when it has the file that the list names.
+// The lists that tools/generate/catalog.mjs generates. A folder is in a list when it has the file that the list names.
 
 /**
  * @typedef {object} CatalogList
@@ -8,6 +8,7 @@
  * @property {string} exported the name that this file exports
  * @property {string} type of that export, where `T` stands for `item`
  * @property {readonly [name: string, from: string]} item a type, and its file below src/
+ * @property {"topics" | "pages" | "both"} [of] the folders that it lists; without it, the features and scenarios
  * @property {boolean} [isLazy] loaders by feature id, instead of an array of values
  * @property {boolean} [isKeyed] values by feature id, instead of an array
  */
@@ -21,6 +22,15 @@ export const catalogLists = [
     exported: "manifest",
     type: "T",
     item: ["FeatureManifest", "analysis/catalog.ts"],
+  },
+  {
+    output: "page-manifests.ts",
+    name: "PAGE_MANIFESTS",
+    file: "manifest.ts",
+    exported: "TABS",
+    type: "readonly T[]",
+    item: ["PageEntry", "analysis/catalog.ts"],
+    of: "pages",
   },
   {
     output: "scenarios.ts",
@@ -87,6 +97,7 @@ export const catalogLists = [
     exported: "VIEWS",
     type: "T",
     item: ["FeatureViews", "host/live-view.ts"],
+    of: "both",
     isKeyed: true,
   },
   {
@@ -96,6 +107,7 @@ export const catalogLists = [
     exported: "PAGES",
     type: "T",
     item: ["FeaturePages", "web/page.ts"],
+    of: "both",
     isKeyed: true,
   },
   {

@@ -21,6 +21,15 @@ export function topicFolders() {
 }
 
 /**
+ * The folders of the dashboard's pages below `src/`, such as `pages/overview`. The catalog's lists name them by this path.
+ *
+ * @returns {string[]}
+ */
+export function listPageFolders() {
+  return foldersIn("pages").sort();
+}
+
+/**
  * The id of the topic that a file belongs to, if any.
  *
  * @param {string} path from the top folder, with forward slashes

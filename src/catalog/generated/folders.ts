@@ -91,3 +91,6 @@ export const PLATFORM_FEATURE_FOLDERS: ReadonlyMap<string, string> = new Map([
   ["security", "security"],
   ["serving", "serving"],
 ]);
+
+export const PAGE_FOLDERS: readonly string[] = [
+];

@@ -3,7 +3,7 @@
  * feature may also add assigns to another's view, in the runs that it is part of.
  */
 
-import { foldersOf, type RunOutline } from "../../catalog/folders.ts";
+import { listExtenders, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_VIEWS } from "../../catalog/generated/views.ts";
 import type { ViewName } from "../assigns/views.ts";
 import type { LiveView, ViewExtension, ViewLoaders } from "../live-view.ts";
@@ -68,11 +68,11 @@ export function createView(name: ViewName): LiveView<ViewName> | undefined {
     render(run, driving, params, timeline) {
       const assigns = view.render(run, driving, params, timeline);
       const { id, features } = run.world.scenario;
-      extenders ??= foldersOf({ scenario: id, features }).flatMap(
+      extenders ??= listExtenders({ scenario: id, features }).flatMap(
         (folder) => extensions.get(folder)?.get(name)?.() ?? [],
       );
       if (extenders.length === 0) return assigns;
-      const telemetry = foldersOf({ scenario: id, features }).flatMap(
+      const telemetry = listExtenders({ scenario: id, features }).flatMap(
         (folder) => declarations.get(folder) ?? [],
       );
       const added = extenders.map((extend) => extend(run, params, { driving, timeline, telemetry, assigns }));
@@ -99,7 +99,7 @@ export function loadView(name: ViewName): Promise<void> | undefined {
 
 /** Fetches what the features of a run add to the views in use. Called before it is opened. */
 export async function loadViewExtensions(run: RunOutline): Promise<void> {
-  const folders = foldersOf(run);
+  const folders = listExtenders(run);
   for (const folder of folders) if (!extensions.has(folder)) extensions.set(folder, new Map());
   await loadExtensions(folders, [...wantedViews]);
 }

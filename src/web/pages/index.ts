@@ -2,7 +2,7 @@
 
 import type { PageEntry } from "../../analysis/catalog.ts";
 import { hasOwnTeam, type RunOutline } from "../../catalog/folders.ts";
-import { FEATURE_OUTLINES, SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
+import { PAGE_OUTLINES, SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { providedBy } from "../../catalog/provided.ts";
 import type { ViewName } from "../../host/assigns/views.ts";
 import { CLUSTER_EXAMPLE, isExampleProject } from "../../host/user-code.ts";
@@ -133,11 +133,7 @@ const SHARED_PAGES: readonly PageEntry[] = [
   },
 ];
 
-const FEATURE_PAGES = FEATURE_OUTLINES.flatMap(({ id, pages }) =>
-  pages.map((page) => ({ needs: [id], ...page })),
-);
-
-const PAGES = [...GENERIC_PAGES, ...SHARED_PAGES, ...FEATURE_PAGES].sort(
+const PAGES = [...GENERIC_PAGES, ...SHARED_PAGES, ...PAGE_OUTLINES].sort(
   (a, b) => (a.position ?? 1) - (b.position ?? 1),
 );
 

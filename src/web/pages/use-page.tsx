@@ -1,6 +1,6 @@
 /** The code of a page, fetched when it is first wanted, with what the open run's features add to it. */
 import type { ComponentType } from "react";
-import { foldersOf, type RunOutline } from "../../catalog/folders.ts";
+import { listExtenders, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
 import { type Code, type Loader, preload, useCode } from "../loading/use-code.ts";
 import type { ExtensionProps, PageLoaders, PageProps, TopicRun } from "../page.ts";
@@ -37,7 +37,7 @@ const loaders = new Map<string, Loader<AnyPage>>();
 /** The features that extend this page in this run, innermost first. It is one string, so that hooks can compare it. */
 function extendersOf(id: PageId, run: RunOutline): string {
   const always = Object.keys(FEATURE_PAGES).filter((folder) => FEATURE_PAGES[folder]?.extendsEveryRun);
-  return [...new Set([...foldersOf(run), ...always])]
+  return [...new Set([...listExtenders(run), ...always])]
     .filter((folder) => FEATURE_PAGES[folder]?.extensions?.[id] !== undefined)
     .join();
 }

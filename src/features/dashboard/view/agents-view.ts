@@ -39,10 +39,10 @@ import {
 } from "./agent-notes.ts";
 import type { AgentDetail, AgentsData, AgentVote, LearningCurve } from "./agents-assigns.ts";
 import { hasPlatform } from "./has-platform.ts";
-import { scorePointsOf } from "./history.ts";
 import { verbsFor } from "./lifecycle.ts";
 import { readOffers } from "./offers.ts";
 import { predictionsOf } from "./rows.ts";
+import { scorePointsOf } from "./score-points.ts";
 
 const PREDICTIONS_SHOWN = 15;
 const POINTS_PLOTTED = 150;

@@ -10,6 +10,7 @@ import {
   loadElixir,
   sessionStart,
 } from "../../../elixir/index.ts";
+import { ensure } from "../../../engine/base/index.ts";
 import { editionSpec } from "../../../engine/world/edition.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import type { Sequence } from "../../../host/assigns/sequence.ts";
@@ -20,7 +21,7 @@ import { Driver } from "../../../host/driver.ts";
 import { loadConsole } from "../../../host/load-console.ts";
 import { openSpec } from "../../../host/open-spec.ts";
 import { ELIXIR_APPLICATION, NEW_APPLICATION_RUN } from "../../../host/user-code.ts";
-import { createSupervisionView } from "../../../host/views/supervision-view.ts";
+import { createView, loadView } from "../../../host/views/index.ts";
 
 export interface ProgramDrawing {
   readonly sequence: Sequence;
@@ -88,8 +89,11 @@ export async function drawProgram(code: string, scriptOutput: string): Promise<P
   stepToAnswer(driver, "n1");
   const whole = driver.timeline.exchanges?.sequenceOf("", true);
   if (whole === undefined || whole.arrows.length === 0) return undefined;
-  const readProcesses = (): SupervisionAssigns =>
-    createSupervisionView().render(driver.run, driver.driving(), {}, driver.timeline);
+  await loadView("supervision");
+  const readProcesses = (): SupervisionAssigns => {
+    const view = ensure(createView("supervision"), "the view has been loaded");
+    return view.render(driver.run, driver.driving(), {}, driver.timeline) as SupervisionAssigns;
+  };
   const end = readProcesses();
   const output = scriptOutput.includes("#PID<") ? outputLike(scriptOutput, driver) : undefined;
   const arrows = whole.arrows.slice(0, ARROWS_MAX);

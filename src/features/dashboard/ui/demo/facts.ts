@@ -11,7 +11,8 @@ import {
 import type { AssignsByView } from "../../../../host/assigns/views.ts";
 import type { InputRecord } from "../../../../host/protocol.ts";
 import type { RunState } from "../../../../web/state/run-store.ts";
-import type { OverviewData } from "../../view/overview-assigns.ts";
+
+type OverviewData = NonNullable<AssignsByView["overview"]["data"]>;
 
 export interface Facts extends Pick<OverviewData, "figures" | "offers"> {
   readonly nowUs: number;
