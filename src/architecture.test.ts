@@ -241,7 +241,7 @@ describe("the codebase", () => {
   it("has every file and folder that the architecture page lists as a part of the product", () => {
     const [, section = ""] = readFileSync("docs/ARCHITECTURE.md", "utf8").split(/^## /m);
     const paths = [...section.matchAll(/`([\w-]+\/[\w./-]*)`/g)].map(([, path]) => path);
-    expect(paths).toContain("host/views/ownership-view.ts");
+    expect(paths).toContain("pages/registry/view/registry-view.ts");
     expect(paths.filter((path) => !existsSync(path) && !existsSync(`src/${path}`))).toEqual([]);
   });
 

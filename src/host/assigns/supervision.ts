@@ -1,7 +1,7 @@
 /** Assigns of the supervision page. Conventions: host/assigns/views.ts. */
 
 import type { CrashCard } from "../../analysis/crash/crash-words.ts";
-import type { NameLane } from "./ownership.ts";
+import type { NameLane } from "./registry.ts";
 
 /**
  * Every node's supervision tree, flattened for a tree grid, plus orphans and the details of the focused row. Parameters: `at`

@@ -3,9 +3,9 @@
 import { expect, it } from "vitest";
 import { processAt } from "../../analysis/console/process-place.ts";
 import { type IexSession, openIexSession } from "../../dev/testkit/iex-session.ts";
+import { createRegistryView } from "../../pages/registry/view/registry-view.ts";
 import { createEventsView } from "../views/events-view.ts";
 import { createInspectorView } from "../views/inspector-view.ts";
-import { createOwnershipView } from "../views/ownership-view.ts";
 import { createSupervisionView } from "../views/supervision-view.ts";
 
 const PROGRAM = `sleeper = fn -> spawn(fn -> Process.sleep(:infinity) end) end
@@ -59,7 +59,7 @@ it("writes a pid as the console does in the inspector, Events and Registry, and 
   expect(inspected).toMatchObject({ target, subtitle: expect.stringContaining(loose) });
   expect(inspected.actions[0].action.target).toBe(target);
   expect(inspected.sections.find(({ title }) => title === "Mailbox").rows[0].text).toBe(`{:from, ${named}}`);
-  const names = render(createOwnershipView(), { filter: named });
+  const names = render(createRegistryView(), { filter: named });
   expect(names.chosen).toMatchObject({
     holder: { pid: targetOf(session, "named") },
     periods: [{ pids: [named] }],

@@ -18,7 +18,6 @@ const HOST_VIEWS: ViewLoaders = {
   stage: async () => (await import("./stage-view.ts")).createStageView,
   supervision: async () => (await import("./supervision-view.ts")).createSupervisionView,
   processes: async () => (await import("./processes-view.ts")).createProcessesView,
-  ownership: async () => (await import("./ownership-view.ts")).createOwnershipView,
   density: async () => (await import("./density-view.ts")).createDensityView,
   variables: async () => (await import("./variables-view.ts")).createVariablesView,
   telemetry: async () => (await import("./telemetry-view.ts")).createTelemetryView,

@@ -15,7 +15,7 @@ import { termKey } from "../../engine/otp/index.ts";
 import type { World } from "../../engine/world/world.ts";
 import { backendsIn } from "../../platform/foundation/process-registry/index.ts";
 import { AGENT_NAMES } from "../../platform/mabeam/agents/index.ts";
-import type { NameLane, NamePeriod } from "../assigns/ownership.ts";
+import type { NameLane, NamePeriod } from "../assigns/registry.ts";
 
 const LABEL_LENGTH_MAX = 120;
 const PERIODS_MAX = 5;

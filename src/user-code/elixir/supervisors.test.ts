@@ -5,9 +5,9 @@ import { Run } from "../../analysis/run/run.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
 import { compareForecasts } from "../../dev/testkit/sim/compare-forecasts.ts";
 import { prepareInputs } from "../../host/load-console.ts";
-import { createOwnershipView } from "../../host/views/ownership-view.ts";
 import { createProcessesView } from "../../host/views/processes-view.ts";
 import { createSupervisionView } from "../../host/views/supervision-view.ts";
+import { createRegistryView } from "../../pages/registry/view/registry-view.ts";
 import { restartToDraw } from "../../web/pages/supervision/restarted-part.ts";
 import { foldTree } from "../../web/pages/supervision/tree-fold.ts";
 import { layOutTree } from "../../web/pages/supervision/tree-layout.ts";
@@ -398,7 +398,7 @@ test("the Registry page lists the runtime's names only in a search", async () =>
   const { enter, run } = await openConsole();
   await enter("Registry.start_link(keys: :unique, name: Names)");
   const labels = (filter: string) =>
-    createOwnershipView()
+    createRegistryView()
       .render(run, {}, { filter })
       .lanes.map(({ label }) => label);
   expect([labels(""), labels("IEx")]).toEqual([["Names"], ["IEx.Server"]]);

@@ -41,14 +41,6 @@ const GENERIC_PAGES: readonly PageEntry[] = [
     position: 2,
   },
   {
-    id: "ownership",
-    title: "Registry",
-    hint: "Which process has held each name, and what a lookup returns",
-    keywords: ["names", "whereis", "global", "via", "ProcessRegistry"],
-    page: "Registry",
-    linkedParams: ["name"],
-  },
-  {
     id: "telemetry",
     title: "Telemetry",
     hint: "Metrics of the run, one sample per virtual second",

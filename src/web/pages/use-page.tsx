@@ -17,7 +17,6 @@ const GENERIC_PAGES: PageLoaders = {
   variables: () => import("./variables/variables-page.tsx"),
   telemetry: () => import("./telemetry/telemetry-page.tsx"),
   events: () => import("./events/events-page.tsx"),
-  ownership: () => import("./ownership/ownership-page.tsx"),
   density: () => import("./density/density-page.tsx"),
   spacetime: () => import("./spacetime/spacetime-page.tsx"),
   sweep: () => import("../measure/sweep/sweep-page.tsx"),

@@ -1,7 +1,7 @@
 /** For each name, its holders from left to right. A gap may last microseconds, so widths show order and not duration. */
 
 import { Fragment, type ReactNode } from "react";
-import type { NameLane, NamePeriod } from "../../../host/assigns/ownership.ts";
+import type { NameLane, NamePeriod } from "../../../host/assigns/registry.ts";
 import { formatCount } from "../../widgets/format.ts";
 import "./name-lanes.css";
 

@@ -5,13 +5,13 @@ import { Run } from "../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { lanesFor } from "../../../host/views/name-lanes.ts";
-import { createOwnershipView } from "../../../host/views/ownership-view.ts";
 import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
+import { createRegistryView } from "../view/registry-view.ts";
 import { cardsOf } from "./name-cards.ts";
 
 const SLOW = { timeout: 120_000 };
 
-const read = (run: Run, params = {}) => createOwnershipView().render(run, {} as never, params);
+const read = (run: Run, params = {}) => createRegistryView().render(run, {} as never, params);
 const told = (run: Run): string =>
   cardsOf(read(run).chosen)
     .map(({ title }) => title)

@@ -1,21 +1,21 @@
 /** The Registry page: which process has held each name, and what a lookup returns. */
 
 import type { ReactNode } from "react";
-import type { OwnershipAssigns } from "../../../host/assigns/ownership.ts";
+import type { OwnershipAssigns } from "../../../host/assigns/registry.ts";
 import type { Action } from "../../../host/protocol.ts";
-import type { PageProps } from "../../page.ts";
-import { Choice } from "../../parts/choice.tsx";
-import { Page } from "../../parts/page.tsx";
-import { PlayButton, useRunCommands, withWhy } from "../../parts/story-actions.tsx";
-import { PageIntro, StoryCards } from "../../parts/story-cards.tsx";
-import { FilterBox } from "../../widgets/filter-box.tsx";
-import { formatCount } from "../../widgets/format.ts";
-import { usePush } from "../../widgets/use-push.ts";
-import { counted } from "../../widgets/words.ts";
+import type { PageProps } from "../../../web/page.ts";
+import { NameLanes } from "../../../web/pages/ownership/name-lanes.tsx";
+import { Choice } from "../../../web/parts/choice.tsx";
+import { Page } from "../../../web/parts/page.tsx";
+import { PlayButton, useRunCommands, withWhy } from "../../../web/parts/story-actions.tsx";
+import { PageIntro, StoryCards } from "../../../web/parts/story-cards.tsx";
+import { FilterBox } from "../../../web/widgets/filter-box.tsx";
+import { formatCount } from "../../../web/widgets/format.ts";
+import { usePush } from "../../../web/widgets/use-push.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import { LookupCard } from "./lookup-card.tsx";
 import { cardsOf, shortName } from "./name-cards.ts";
-import { NameLanes } from "./name-lanes.tsx";
-import "./ownership.css";
+import "./registry.css";
 
 const INTRO = "Processes find each other by name. A registry says which process holds each name.";
 const MORE_LANES = 50;

@@ -1,26 +1,32 @@
 /** The view of the Registry page: the lanes of the names that match a search, and the story of one name. */
 
-import { isRuntimeProcess } from "../../analysis/narration/process-name.ts";
-import type { InputNote } from "../../analysis/run/input-note.ts";
-import { type Holding, isVoluntary, NAMES_MAX } from "../../analysis/run/ownership-log.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { groupBy, nodeName } from "../../engine/base/index.ts";
-import { formatTerm, type Node, type Pid, type Term } from "../../engine/kernel/index.ts";
-import { isSupervisor } from "../../engine/otp/index.ts";
-import { clusterNodes } from "../../engine/world/scenario.ts";
-import type { World } from "../../engine/world/world.ts";
-import { readClusterNames, readRegistryStatus } from "../../platform/foundation/managed-registry/index.ts";
+import { isRuntimeProcess } from "../../../analysis/narration/process-name.ts";
+import type { InputNote } from "../../../analysis/run/input-note.ts";
+import { type Holding, isVoluntary, NAMES_MAX } from "../../../analysis/run/ownership-log.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { groupBy, nodeName } from "../../../engine/base/index.ts";
+import { formatTerm, type Node, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import { isSupervisor } from "../../../engine/otp/index.ts";
+import { clusterNodes } from "../../../engine/world/scenario.ts";
+import type { World } from "../../../engine/world/world.ts";
+import type { ChosenName, NamePeriod, NameStory, OwnershipAssigns } from "../../../host/assigns/registry.ts";
+import { type LiveView, numberParam, textParam } from "../../../host/live-view.ts";
+import { createNodeReading } from "../../../host/views/moment.ts";
+import {
+  holdersOf,
+  laneOf,
+  periodsOf,
+  type RecordedName,
+  recordedNames,
+} from "../../../host/views/name-lanes.ts";
+import { outageWindowOf } from "../../../host/views/outages.ts";
+import { withSessionPids } from "../../../host/views/session-pids.ts";
+import { readClusterNames, readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import {
   backendsIn,
   type RegistryEntry,
   readRegistry,
-} from "../../platform/foundation/process-registry/index.ts";
-import type { ChosenName, NamePeriod, NameStory, OwnershipAssigns } from "../assigns/ownership.ts";
-import { type LiveView, numberParam, textParam } from "../live-view.ts";
-import { createNodeReading } from "./moment.ts";
-import { holdersOf, laneOf, periodsOf, type RecordedName, recordedNames } from "./name-lanes.ts";
-import { outageWindowOf } from "./outages.ts";
-import { withSessionPids } from "./session-pids.ts";
+} from "../../../platform/foundation/process-registry/index.ts";
 
 const LANES = { initial: 10, max: 500 } as const;
 const NOTES_MAX = 20;
@@ -188,7 +194,7 @@ function isOfRuntime({ kind, key, label }: RecordedName): boolean {
   );
 }
 
-export function createOwnershipView(): LiveView<"ownership"> {
+export function createRegistryView(): LiveView<"ownership"> {
   return {
     name: "ownership",
     render(run, _driving, params) {

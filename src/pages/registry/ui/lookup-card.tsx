@@ -2,12 +2,12 @@
 
 import type { ReactNode } from "react";
 import { listedUpTo } from "../../../engine/base/index.ts";
-import type { ChosenName, NamePeriod } from "../../../host/assigns/ownership.ts";
-import { Card } from "../../parts/page.tsx";
-import { Details } from "../../picture/topic.tsx";
-import { formatDuration, formatTime } from "../../widgets/format.ts";
+import type { ChosenName, NamePeriod } from "../../../host/assigns/registry.ts";
+import { answerText, NOT_FOUND } from "../../../web/pages/ownership/name-lanes.tsx";
+import { Card } from "../../../web/parts/page.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
+import { formatDuration, formatTime } from "../../../web/widgets/format.ts";
 import { shortName } from "./name-cards.ts";
-import { answerText, NOT_FOUND } from "./name-lanes.tsx";
 
 const NODES_MAX = 5;
 

@@ -1,8 +1,8 @@
 /** The three cards of the Registry page: how a name lost its holder, who took it, and what a lookup finds since. */
 
-import type { ChosenName, NameStory } from "../../../host/assigns/ownership.ts";
-import type { StoryCard } from "../../parts/story-cards.tsx";
-import { counted, shortened } from "../../widgets/words.ts";
+import type { ChosenName, NameStory } from "../../../host/assigns/registry.ts";
+import type { StoryCard } from "../../../web/parts/story-cards.tsx";
+import { counted, shortened } from "../../../web/widgets/words.ts";
 
 const NAME_LENGTH_MAX = 32;
 

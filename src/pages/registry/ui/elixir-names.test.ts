@@ -6,12 +6,12 @@ import { openFigure } from "../../../dev/testkit/figure-run.ts";
 import { attach } from "../../../host/attachments/attach.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { ELIXIR_APPLICATION, NEW_APPLICATION_RUN } from "../../../host/user-code.ts";
-import { createOwnershipView } from "../../../host/views/ownership-view.ts";
+import { createRegistryView } from "../view/registry-view.ts";
 import { cardsOf } from "./name-cards.ts";
 
 const SLOW = { timeout: 120_000 };
 
-const read = (run: Run, params = {}) => createOwnershipView().render(run, {} as never, params);
+const read = (run: Run, params = {}) => createRegistryView().render(run, {} as never, params);
 const told = (run: Run): string =>
   cardsOf(read(run).chosen)
     .map(({ title }) => title)
