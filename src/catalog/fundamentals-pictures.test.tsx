@@ -9,9 +9,9 @@ import { SECOND_US } from "../engine/base/index.ts";
 import { scriptOf } from "../engine/world/fault-script.ts";
 import type { AssignsByView } from "../host/assigns/views.ts";
 import type { Parameters } from "../host/protocol.ts";
-import { lanesOf } from "../web/pages/supervision/restart-lanes.ts";
-import { RestartPicture } from "../web/pages/supervision/restart-picture.tsx";
 import { PictureWidth } from "../web/picture/picture.tsx";
+import { lanesOf } from "../web/picture/supervision/restart-lanes.ts";
+import { RestartPicture } from "../web/picture/supervision/restart-picture.tsx";
 import { ALL_ACTIONS } from "./actions.ts";
 
 const plain = (text: string): string => text.replace(/\s+/g, " ").trim();

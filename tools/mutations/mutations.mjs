@@ -97,14 +97,14 @@ export const MUTATIONS = [
     what: "the story gives absolute time as the time after the fault",
     file: "src/analysis/incident/response-text.ts",
     replace: ["atUs - incident.atUs", "atUs"],
-    tests: ["src/features/dashboard/view/incident.test.ts"],
+    tests: ["src/pages/shared/view/incident.test.ts"],
   },
   {
     id: "story-recovery",
     what: "the story reports recovery after the first moved agent",
     file: "src/analysis/incident/cluster-responses.ts",
     replace: ["missing.length === 0", "starts.length > 0"],
-    tests: ["src/features/dashboard/view/incident.test.ts"],
+    tests: ["src/pages/shared/view/incident.test.ts"],
   },
   {
     id: "grader-seed",

@@ -9,8 +9,8 @@ import { createProcessesView } from "../../host/views/processes-view.ts";
 import { createSupervisionView } from "../../host/views/supervision-view.ts";
 import { createRegistryView } from "../../pages/registry/view/registry-view.ts";
 import { restartToDraw } from "../../web/pages/supervision/restarted-part.ts";
-import { foldTree } from "../../web/pages/supervision/tree-fold.ts";
-import { layOutTree } from "../../web/pages/supervision/tree-layout.ts";
+import { foldTree } from "../../web/picture/supervision/tree-fold.ts";
+import { layOutTree } from "../../web/picture/supervision/tree-layout.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const CHAT = `defmodule Chat.Room do

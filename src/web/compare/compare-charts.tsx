@@ -6,7 +6,7 @@ import type { CompareFacts } from "../../host/compare-protocol.ts";
 import { Chart } from "../charts/chart.tsx";
 import { ChartGroup } from "../charts/chart-group.tsx";
 import type { Ghost } from "../charts/chart-types.ts";
-import { seriesData } from "../pages/telemetry/series-chart.tsx";
+import { seriesData } from "../charts/series-chart.tsx";
 
 const EMPTY = {
   title: "No sample yet",

@@ -9,7 +9,7 @@ import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import type { CompareFacts, DivergenceFacts } from "../../host/compare-protocol.ts";
 import { type ChartData, LINEAR_FROM_ZERO } from "../charts/chart-types.ts";
 import { withGhost } from "../charts/ghost.ts";
-import { SeriesChart } from "../pages/telemetry/series-chart.tsx";
+import { SeriesChart } from "../charts/series-chart.tsx";
 import { SessionProvider } from "../shell/session-context.tsx";
 import { compareStore, NO_COMPARISON } from "../state/compare-store.ts";
 import { runStore } from "../state/hooks.ts";

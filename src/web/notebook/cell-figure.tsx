@@ -4,8 +4,8 @@ import { type ReactNode, useMemo } from "react";
 import type { ConsoleFigure, FigureProcess } from "../../engine/world/console.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../host/assigns/supervision.ts";
 import { EntryDiagram } from "../messages/entry-diagram.tsx";
-import { ProcessTree } from "../pages/supervision/process-tree.tsx";
 import { PlainTable } from "../parts/plain-table.tsx";
+import { ProcessTree } from "../picture/supervision/process-tree.tsx";
 
 interface CellFigureProps {
   readonly figure: ConsoleFigure;

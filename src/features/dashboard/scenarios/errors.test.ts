@@ -5,8 +5,8 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { sendFromOutside } from "../../../engine/kernel/index.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { inspectError, readErrorRows } from "../../../pages/shared/view/errors.ts";
 import { ERROR_CODES, readErrors } from "../../../platform/foundation/errors/index.ts";
-import { inspectError, readErrorRows } from "../view/errors.ts";
 import { platform } from "./platform.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 1, trialEveryTasks: 0 };

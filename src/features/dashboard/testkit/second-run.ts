@@ -18,8 +18,8 @@ import { type DomainEvent, eventsNamed } from "../../../engine/world/domain-log.
 import { findProcess } from "../../../engine/world/find-process.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
+import { readOffers } from "../../../pages/shared/view/offers.ts";
 import { readClientFigures } from "../../../platform/cluster/index.ts";
-import { readOffers } from "../view/offers.ts";
 
 /** The titles of the buttons that are pressed in pairs. */
 export const BUTTONS = {

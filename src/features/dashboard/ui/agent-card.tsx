@@ -2,6 +2,7 @@
 
 import { type ReactNode, useRef, useState } from "react";
 import { nodeName } from "../../../engine/base/index.ts";
+import { capitalised } from "../../../pages/shared/view/messages.ts";
 import type { MenuEntry } from "../../../web/aria/menu.tsx";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
@@ -13,7 +14,6 @@ import { Icon } from "../../../web/widgets/icon.tsx";
 import { secondsText } from "../../../web/widgets/words.ts";
 import type { AgentDetail, AgentsData } from "../view/agents-assigns.ts";
 import type { Verb } from "../view/lifecycle.ts";
-import { capitalised } from "../view/messages.ts";
 
 const Menu = lazyComponent(async () => (await import("../../../web/aria/menu.tsx")).Menu, {
   subject: "The menu",

@@ -1,6 +1,7 @@
 /** The Alerts page: the objectives, the other alert rules, and every alert that they have fired. */
 
 import type { ReactNode } from "react";
+import { NoPlatform, Status, timeColumn } from "../../../pages/shared/ui/page-elements.tsx";
 import type { AlertRecord } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
@@ -11,7 +12,6 @@ import { formatDuration } from "../../../web/widgets/format.ts";
 import { counted } from "../../../web/widgets/words.ts";
 import { subjectOf } from "./health-outcome.ts";
 import { ObjectivesTable } from "./objectives-table.tsx";
-import { NoPlatform, Status, timeColumn } from "./page-elements.tsx";
 import { PrometheusRules } from "./prometheus-rules.tsx";
 
 const CONDITIONS: Readonly<Record<string, string>> = {

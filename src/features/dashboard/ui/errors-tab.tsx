@@ -1,12 +1,12 @@
 /** The Errors tab of the Events page: what the services have reported, with code and severity. */
 import type { ReactNode } from "react";
+import { timeColumn } from "../../../pages/shared/ui/page-elements.tsx";
+import type { ErrorRow } from "../../../pages/shared/view/assigns.ts";
 import { ERRORS_KEPT } from "../../../platform/foundation/errors/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import type { ErrorRow } from "../view/assigns.ts";
-import { timeColumn } from "./page-elements.tsx";
 
 const SEVERITIES = ["low", "medium", "high", "critical"];
 

@@ -1,13 +1,13 @@
 /** The incidents and decisions of the run. A row expands into its events, and an event leads to its causes. */
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
+import { openPage } from "../../../pages/shared/ui/page-elements.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { isEvent } from "../../../web/widgets/why-messages.ts";
 import type { Digest, DigestRow } from "../view/event-digest.ts";
-import { openPage } from "./page-elements.tsx";
 import "./event-digest.css";
 
 const MORE_ROWS = 20;

@@ -1,12 +1,13 @@
 /** The tabs that the platform adds to the Events page: the digest, the event store, its replay, and the errors. */
 
 import { type ReactNode, use } from "react";
+import { timeColumn } from "../../../pages/shared/ui/page-elements.tsx";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { ExtensionProps, PageProps } from "../../../web/page.ts";
-import { EventStoreSlot } from "../../../web/pages/events/event-store-slot.ts";
 import type { EventSource } from "../../../web/pages/events/events-page.tsx";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { EventStoreSlot } from "../../../web/slots/event-store-slot.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
@@ -14,7 +15,6 @@ import { counted } from "../../../web/widgets/words.ts";
 import type { StoreData, StoredEventRow } from "../view/events-assigns.ts";
 import { ErrorsTab } from "./errors-tab.tsx";
 import { EventDigest } from "./event-digest.tsx";
-import { timeColumn } from "./page-elements.tsx";
 import { Replay } from "./stored-history.tsx";
 
 /** Rows that move faster cannot be read or pressed. */

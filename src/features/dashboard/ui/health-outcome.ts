@@ -1,9 +1,9 @@
 /** The Services tab's sentence, and the plain names of services and alerts. */
 
 import { listed } from "../../../engine/base/index.ts";
+import { capitalised } from "../../../pages/shared/view/messages.ts";
 import type { AlertRecord } from "../../../platform/cluster/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import { capitalised } from "../view/messages.ts";
 import type { ServicesData } from "../view/telemetry-assigns.ts";
 
 /** "config_server" becomes "config server"; "agent_01" is a name and stays. */

@@ -2,10 +2,10 @@
 
 import { type ReactNode, useMemo } from "react";
 import { percentText } from "../../../engine/base/index.ts";
+import { Status } from "../../../pages/shared/ui/page-elements.tsx";
 import type { ObjectiveRow } from "../../../platform/cluster/index.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import { Status } from "./page-elements.tsx";
 
 function percent(share: number | null): string {
   return percentText(share, 2).replace(/\.?0+%$/, "%");

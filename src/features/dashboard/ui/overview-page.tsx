@@ -2,22 +2,22 @@
 
 import { type ReactNode, use, useCallback, useMemo, useRef } from "react";
 import type { Action } from "../../../host/protocol.ts";
+import { FaultButtons } from "../../../pages/shared/ui/fault-buttons.tsx";
+import { NoPlatform } from "../../../pages/shared/ui/page-elements.tsx";
 import { useUntuned } from "../../../web/compare/untuned-store.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
-import { PredictionSlot } from "../../../web/pages/prediction-slot.ts";
 import { IncidentCards } from "../../../web/parts/incident-cards.tsx";
 import { Page } from "../../../web/parts/page.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";
+import { PredictionSlot } from "../../../web/slots/prediction-slot.ts";
 import { useRun } from "../../../web/state/hooks.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import type { OverviewData } from "../view/overview-assigns.ts";
 import { RoundScreen } from "./challenge/entry.tsx";
 import { ChartCards } from "./charts/chart-cards.tsx";
 import { ClusterCard } from "./cluster-card.tsx";
-import { FaultButtons } from "./fault-buttons.tsx";
 import { introductionOf } from "./overview-words.ts";
-import { NoPlatform } from "./page-elements.tsx";
 import { PredictionsCard } from "./predictions-card.tsx";
 import { useSlowMotion } from "./story/use-slow-motion.ts";
 import { VariableCard } from "./variable-card.tsx";

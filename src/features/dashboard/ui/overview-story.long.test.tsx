@@ -6,12 +6,12 @@ import { expect, test } from "vitest";
 import { openLivePage } from "../../../dev/testkit/live-page.tsx";
 import { createNews } from "../../../host/views/news.ts";
 import { storyOf as whyOf } from "../../../host/views/why-story.ts";
+import { createSearchReading } from "../../../pages/shared/view/search-reading.ts";
 import { readProposals } from "../../../platform/cluster/index.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import { outcomeOf } from "../../protocols/ui/outcome.ts";
 import { readActivity } from "../../protocols/view/activity.ts";
 import { createCoordinationView } from "../../protocols/view/coordination-view.ts";
-import { createSearchReading } from "../view/search-reading.ts";
 import { createTelemetryExtension } from "../view/telemetry/board.ts";
 
 /** Each node gets as many requests as on the landing page. */

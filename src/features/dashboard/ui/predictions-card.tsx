@@ -1,15 +1,15 @@
 /** Validation samples with what an agent's model predicts for each. */
 import { memo, type ReactNode } from "react";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
+import { Digit } from "../../../pages/shared/ui/digit.tsx";
+import { openPage } from "../../../pages/shared/ui/page-elements.tsx";
+import type { Predictions } from "../../../pages/shared/view/assigns.ts";
+import { rounded } from "../../../pages/shared/view/messages.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
-import type { Predictions } from "../view/assigns.ts";
-import { rounded } from "../view/messages.ts";
-import { Digit } from "./digit.tsx";
-import { openPage } from "./page-elements.tsx";
-import "./predictions.css";
+import "../../../pages/shared/ui/predictions.css";
 
 const ROWS_SHOWN = 30;
 

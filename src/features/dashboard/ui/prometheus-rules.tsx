@@ -8,6 +8,7 @@ import {
   type PrometheusVersion,
 } from "../../../analysis/promql/version.ts";
 import { decodeText } from "../../../engine/base/index.ts";
+import { Status, seconds, timeColumn } from "../../../pages/shared/ui/page-elements.tsx";
 import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Section } from "../../../web/parts/page.tsx";
@@ -17,7 +18,6 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { counted } from "../../../web/widgets/words.ts";
 import type { AlertRow, MetricRow, PendingRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
-import { Status, seconds, timeColumn } from "./page-elements.tsx";
 import "./prometheus-rules.css";
 
 const APPLIED_HINT = "evaluated on this run's metrics for every virtual second so far";

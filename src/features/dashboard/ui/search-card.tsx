@@ -2,15 +2,15 @@
 
 import { memo, type ReactNode, useRef, useState } from "react";
 import { variableTitle } from "../../../analysis/tuning/variable-wording.ts";
+import type { SearchReading } from "../../../pages/shared/view/search-reading.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
-import { isText } from "../../../web/pages/variables/variable-values.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { placeText } from "../../../web/picture/search/scales.ts";
 import { axesOf, quantityText } from "../../../web/picture/search/search-layout.ts";
 import { SearchPlot } from "../../../web/picture/search/search-plot.tsx";
+import { isText } from "../../../web/variables/variable-values.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { SearchReading } from "../view/search-reading.ts";
 import type { Overlay } from "./search-menu.tsx";
 import { type Drafting, type DraftSource, useDraft } from "./use-draft.ts";
 import { ValueHandle } from "./value-handle.tsx";

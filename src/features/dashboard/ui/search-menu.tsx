@@ -1,12 +1,12 @@
 /** What else a user can do with the variable in the picture. It is fetched when it is first opened. */
 import type { ReactNode, RefObject } from "react";
+import { openPage } from "../../../pages/shared/ui/page-elements.tsx";
+import { ProposeForm } from "../../../pages/shared/ui/propose-form.tsx";
+import type { SearchReading } from "../../../pages/shared/view/search-reading.ts";
 import { Menu, type MenuEntry } from "../../../web/aria/menu.tsx";
 import { Popover } from "../../../web/aria/popover.tsx";
 import type { PageProps } from "../../../web/page.ts";
-import { ProposeForm } from "../../../web/pages/variables/propose-form.tsx";
-import type { ProposedVariable } from "../../../web/pages/variables/variable-values.ts";
-import type { SearchReading } from "../view/search-reading.ts";
-import { openPage } from "./page-elements.tsx";
+import type { ProposedVariable } from "../../../web/variables/variable-values.ts";
 
 /** The menu of a variable, or the form that it leads to. */
 export interface Overlay {

@@ -1,13 +1,13 @@
 /** The Services tab: every service on every node, beside the alerts that are firing. */
 
 import type { ReactNode } from "react";
+import { NoPlatform, seconds } from "../../../pages/shared/ui/page-elements.tsx";
 import type { ServiceRow } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
 import type { ServicesData } from "../view/telemetry-assigns.ts";
 import { healthOutcome, observersOf, plainWords, subjectOf } from "./health-outcome.ts";
-import { NoPlatform, seconds } from "./page-elements.tsx";
 import { ServiceDetails } from "./service-details.tsx";
 import { ServiceGrid } from "./service-grid.tsx";
 import "./services-page.css";

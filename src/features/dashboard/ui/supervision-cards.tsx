@@ -2,11 +2,11 @@
 
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
+import { Status } from "../../../pages/shared/ui/page-elements.tsx";
 import type { Census } from "../../../platform/cluster/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import { Status } from "./page-elements.tsx";
 
 type Orphan = Census["orphans"][number];
 type Suspicion = ProposalHealth["suspicions"][number];

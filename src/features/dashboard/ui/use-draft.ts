@@ -4,10 +4,10 @@ import { useEffect, useState } from "react";
 import type { Place } from "../../../analysis/tuning/search-data.ts";
 import { settingText } from "../../../analysis/tuning/variable-wording.ts";
 import { pluralize } from "../../../engine/base/index.ts";
+import type { SearchReading } from "../../../pages/shared/view/search-reading.ts";
 import type { Forecast } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { placeText } from "../../../web/picture/search/scales.ts";
-import type { SearchReading } from "../view/search-reading.ts";
 
 export interface DraftSource extends Pick<PageProps<"search">, "act" | "playing"> {
   readonly tuning: SearchReading;

@@ -2,11 +2,11 @@
 
 import { type CSSProperties, memo, type ReactNode } from "react";
 import type { VariableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { capitalised, capitalisedName } from "../../../pages/shared/view/messages.ts";
 import { goalLevelText } from "../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
 import { placeText, textWidth, variableAxis, withoutOverlap } from "../../../web/picture/search/scales.ts";
 import type { Rules } from "../view/challenge/rules.ts";
-import { capitalised, capitalisedName } from "../view/messages.ts";
 import type { TriedMark, VariableTrack } from "../view/variable-track.ts";
 import { ChallengeButton } from "./challenge/entry.tsx";
 import "./variable-card.css";

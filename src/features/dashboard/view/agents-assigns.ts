@@ -1,11 +1,11 @@
 /** The assigns of the Agents page. Accuracies are from 0 to 1. */
 
 import type { AgentsAdditions, TeamData } from "../../../host/assigns/agents.ts";
+import type { PageAssigns, Predictions } from "../../../pages/shared/view/assigns.ts";
+import type { Offers } from "../../../pages/shared/view/offers.ts";
 import type { AgentReading, ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import type { PageAssigns, Predictions } from "./assigns.ts";
 import type { Verb } from "./lifecycle.ts";
-import type { Offers } from "./offers.ts";
 
 export interface AgentsData {
   /** False beside a user's service, where the agents' own model is of no interest. */

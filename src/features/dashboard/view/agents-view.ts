@@ -7,6 +7,10 @@ import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { TeamData } from "../../../host/assigns/agents.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import { hasPlatform } from "../../../pages/shared/view/has-platform.ts";
+import { readOffers } from "../../../pages/shared/view/offers.ts";
+import { predictionsOf } from "../../../pages/shared/view/rows.ts";
+import { scorePointsOf } from "../../../pages/shared/view/score-points.ts";
 import {
   type AgentReading,
   type PlatformParameters,
@@ -38,11 +42,7 @@ import {
   settingsText,
 } from "./agent-notes.ts";
 import type { AgentDetail, AgentsData, AgentVote, LearningCurve } from "./agents-assigns.ts";
-import { hasPlatform } from "./has-platform.ts";
 import { verbsFor } from "./lifecycle.ts";
-import { readOffers } from "./offers.ts";
-import { predictionsOf } from "./rows.ts";
-import { scorePointsOf } from "./score-points.ts";
 
 const PREDICTIONS_SHOWN = 15;
 const POINTS_PLOTTED = 150;

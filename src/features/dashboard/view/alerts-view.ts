@@ -13,8 +13,8 @@ import type { Sample } from "../../../analysis/run/samples.ts";
 import { listedObjectives } from "../../../analysis/tuning/in-play.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import { hasPlatform } from "../../../pages/shared/view/has-platform.ts";
 import { alertRulesIn, readAlertHistory, readObjectiveRows } from "../../../platform/cluster/index.ts";
-import { hasPlatform } from "./has-platform.ts";
 import type { MetricRow, PrometheusData, RuleRow } from "./prometheus-assigns.ts";
 
 const ALERTS_SHOWN = 200;

@@ -1,7 +1,7 @@
 /** What the platform adds to the assigns of the Events page. */
 
+import type { ErrorRow } from "../../../pages/shared/view/assigns.ts";
 import type { EventTotals } from "../../../platform/cluster/index.ts";
-import type { ErrorRow } from "./assigns.ts";
 
 export interface StoredEventRow {
   readonly id: string;

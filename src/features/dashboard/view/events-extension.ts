@@ -3,11 +3,11 @@
 import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
+import { readErrorRows } from "../../../pages/shared/view/errors.ts";
+import { hasPlatform } from "../../../pages/shared/view/has-platform.ts";
 import { readEventTotals, readStoredEvents, readTeam } from "../../../platform/cluster/index.ts";
-import { readErrorRows } from "./errors.ts";
 import { readDigest } from "./event-digest.ts";
 import type { StoreData } from "./events-assigns.ts";
-import { hasPlatform } from "./has-platform.ts";
 import { readReplay } from "./replay.ts";
 import { storedEventRow } from "./stored-event-row.ts";
 

@@ -1,5 +1,6 @@
 /** The views that the landing page does not need. They are small, so one download costs less than one for each. */
 
+export { declareTelemetry } from "../../../pages/shared/view/service-telemetry.ts";
 export { createAgentsView } from "./agents-view.ts";
 export { createClusterExtension } from "./cluster-extension.ts";
 export { createDataView } from "./data-view.ts";
@@ -7,6 +8,5 @@ export { createEventsExtension } from "./events-extension.ts";
 export { createInspectorExtension } from "./inspect-agent.ts";
 export { createServicesView } from "./services-view.ts";
 export { createTelemetryExtension } from "./telemetry/board.ts";
-export { declareTelemetry } from "./telemetry/service.ts";
 export { createSearchView } from "./trials-view.ts";
 export { createVariablesExtension } from "./variables-extension.ts";

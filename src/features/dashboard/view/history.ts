@@ -1,11 +1,11 @@
 /** The accuracy chart of the overview, from the run's samples. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import type { History } from "../../../pages/shared/view/assigns.ts";
+import { METRICS } from "../../../pages/shared/view/messages.ts";
+import { type Point, scorePointsOf } from "../../../pages/shared/view/score-points.ts";
 import { readMetric, readTeam, taskOf } from "../../../platform/cluster/index.ts";
-import type { History } from "./assigns.ts";
-import { METRICS } from "./messages.ts";
 import { referenceScores } from "./reference-learner.ts";
-import { type Point, scorePointsOf } from "./score-points.ts";
 
 const SHORT_NAMES: Readonly<Record<string, string>> = {
   learning_rate: "lr",

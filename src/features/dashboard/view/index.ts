@@ -13,13 +13,10 @@ export const VIEWS: FeatureViews = {
     alerts: async () => (await import("./alerts-view.ts")).createAlertsView,
   },
   extensions: {
-    run: async () => (await import("./run-extension.ts")).createRunExtension,
-    facts: async () => (await import("./facts-extension.ts")).createFactsExtension,
     events: async () => (await import("./further-views.ts")).createEventsExtension,
     telemetry: async () => (await import("./further-views.ts")).createTelemetryExtension,
     cluster: async () => (await import("./further-views.ts")).createClusterExtension,
     variables: async () => (await import("./further-views.ts")).createVariablesExtension,
     inspector: async () => (await import("./further-views.ts")).createInspectorExtension,
   },
-  telemetry: async () => (await import("./further-views.ts")).declareTelemetry,
 };

@@ -10,6 +10,9 @@ import type { ActionSet } from "../../../engine/world/faults/action-set.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../host/assigns/views.ts";
 import { textParam, type ViewExtension } from "../../../host/live-view.ts";
 import { inspectProcess } from "../../../host/views/inspect-process.ts";
+import { inspectError } from "../../../pages/shared/view/errors.ts";
+import { inspectMechanism } from "../../../pages/shared/view/mechanism.ts";
+import { capitalised, decimal, METRICS, voteText } from "../../../pages/shared/view/messages.ts";
 import {
   type AgentReading,
   ownTeamOf,
@@ -21,10 +24,7 @@ import {
 import { agentMessages } from "./agent-messages.ts";
 import type { AgentVote } from "./agents-assigns.ts";
 import { recentVotes } from "./agents-view.ts";
-import { inspectError } from "./errors.ts";
 import { verbsFor } from "./lifecycle.ts";
-import { inspectMechanism } from "./mechanism.ts";
-import { capitalised, decimal, METRICS, voteText } from "./messages.ts";
 
 const RAW = ".state";
 

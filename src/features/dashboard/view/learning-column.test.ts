@@ -2,11 +2,11 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
+import { createSearchReading } from "../../../pages/shared/view/search-reading.ts";
 import { readAccuracy, taskOf } from "../../../platform/cluster/index.ts";
 import { platformPreset } from "../index.ts";
 import { readHistory } from "./history.ts";
 import { referenceScores } from "./reference-learner.ts";
-import { createSearchReading } from "./search-reading.ts";
 
 function runUntil(seconds: number, parameters = {}) {
   const run = new Run(optionsFor("platform", 1, { nodes: 3, trialEveryTasks: 0, ...parameters }));

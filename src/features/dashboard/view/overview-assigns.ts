@@ -3,13 +3,13 @@
 import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import type { Change } from "../../../analysis/incident/incident.ts";
 import type { OverviewAdditions } from "../../../host/assigns/overview.ts";
+import type { HealthFigure, PageAssigns, Predictions } from "../../../pages/shared/view/assigns.ts";
+import type { Offers } from "../../../pages/shared/view/offers.ts";
+import type { SearchReading } from "../../../pages/shared/view/search-reading.ts";
 import type { QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import type { HealthFigure, PageAssigns, Predictions } from "./assigns.ts";
 import type { Challenge } from "./challenge/rules.ts";
-import type { Offers } from "./offers.ts";
 import type { OverviewChart } from "./overview-chart.ts";
-import type { SearchReading } from "./search-reading.ts";
 import type { TuningData } from "./tuning-data.ts";
 import type { VariableTrack } from "./variable-track.ts";
 

@@ -5,6 +5,10 @@ import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import { readHarmfulTrial } from "../../../analysis/incident/read-incident.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import { hasPlatform } from "../../../pages/shared/view/has-platform.ts";
+import { readOffers } from "../../../pages/shared/view/offers.ts";
+import { healthFigure, predictionsOf } from "../../../pages/shared/view/rows.ts";
+import { createSearchReading } from "../../../pages/shared/view/search-reading.ts";
 import {
   type AgentReading,
   type ClusterStatus,
@@ -21,12 +25,8 @@ import {
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { readChallenge } from "./challenge/read-challenge.ts";
 import { readFocus } from "./focus.ts";
-import { hasPlatform } from "./has-platform.ts";
-import { readOffers } from "./offers.ts";
 import type { Figures, OverviewData } from "./overview-assigns.ts";
 import { readOverviewChart } from "./overview-chart.ts";
-import { healthFigure, predictionsOf } from "./rows.ts";
-import { createSearchReading } from "./search-reading.ts";
 import { readTuningData } from "./tuning-data.ts";
 import { readVariableTrack } from "./variable-track.ts";
 

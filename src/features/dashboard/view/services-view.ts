@@ -3,6 +3,8 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView } from "../../../host/live-view.ts";
+import { hasPlatform } from "../../../pages/shared/view/has-platform.ts";
+import { healthFigure } from "../../../pages/shared/view/rows.ts";
 import type { ManagerState } from "../../../platform/cluster/index.ts";
 import {
   AGENT_MANAGER,
@@ -20,8 +22,6 @@ import {
 import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
 import { readNodeCounter } from "../../../platform/foundation/service/index.ts";
 import { FALLBACK_TURNS } from "../../../platform/mabeam/agents/index.ts";
-import { hasPlatform } from "./has-platform.ts";
-import { healthFigure } from "./rows.ts";
 import type { Fallback, ServicesData } from "./telemetry-assigns.ts";
 
 const RESOLVED_SHOWN_US = 30_000_000;

@@ -1,5 +1,6 @@
 /** The assigns of the Services and Alerts tabs. */
 
+import type { HealthFigure, PageAssigns } from "../../../pages/shared/view/assigns.ts";
 import type {
   AlertRecord,
   Census,
@@ -9,7 +10,6 @@ import type {
   ServiceRow,
 } from "../../../platform/cluster/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
-import type { HealthFigure, PageAssigns } from "./assigns.ts";
 import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
 
 export interface ServicesData {

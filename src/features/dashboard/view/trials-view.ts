@@ -1,10 +1,10 @@
 /** The Trials tab of Decisions: the search on the variable in play, or on the one that the user has chosen. */
 
 import { type LiveView } from "../../../host/live-view.ts";
+import { hasPlatform } from "../../../pages/shared/view/has-platform.ts";
+import type { SearchReading } from "../../../pages/shared/view/search-reading.ts";
+import { createSearchReading } from "../../../pages/shared/view/search-reading.ts";
 import { ownTeamOf } from "../../../platform/cluster/index.ts";
-import { hasPlatform } from "./has-platform.ts";
-import type { SearchReading } from "./search-reading.ts";
-import { createSearchReading } from "./search-reading.ts";
 
 export function createSearchView(): LiveView<"search"> {
   const read = createSearchReading();

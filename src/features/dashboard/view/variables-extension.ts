@@ -9,6 +9,7 @@ import { variableTitle, variableWords } from "../../../analysis/tuning/variable-
 import { effectText, metricDescription, trialVerdictLabel } from "../../../analysis/tuning/wording.ts";
 import type { VariableTuning } from "../../../host/assigns/platform.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
+import { hasPlatform } from "../../../pages/shared/view/has-platform.ts";
 import {
   hasLoop,
   quantityOf,
@@ -21,7 +22,6 @@ import {
 } from "../../../platform/cluster/index.ts";
 import { needsVote, type Variable, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { isProbation, type Trial } from "../../../platform/tuning/model/index.ts";
-import { hasPlatform } from "./has-platform.ts";
 
 export function createVariablesExtension(): ViewExtension<"variables"> {
   return (run) => {

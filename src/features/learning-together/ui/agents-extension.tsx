@@ -2,9 +2,9 @@
 
 import { type ReactNode, useState } from "react";
 import type { ExtensionProps } from "../../../web/page.ts";
-import { AgentsSlots } from "../../../web/pages/agents-slots.ts";
 import { TeamPicture } from "../../../web/picture/agents/team-picture.tsx";
 import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { AgentsSlots } from "../../../web/slots/agents-slots.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { DrawingCard } from "./drawing-card.tsx";

@@ -3,8 +3,8 @@
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { pluralize } from "../../../engine/base/index.ts";
 import type { TeamData } from "../../../host/assigns/agents.ts";
-import type { AgentsSlots } from "../../../web/pages/agents-slots.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
+import type { AgentsSlots } from "../../../web/slots/agents-slots.ts";
 import type { TogetherData } from "../view/agents-extension.ts";
 
 type Team = Pick<TeamData, "shows" | "target" | "rows">;

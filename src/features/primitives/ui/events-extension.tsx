@@ -3,9 +3,9 @@
 import type { ReactNode } from "react";
 import { pluralize } from "../../../engine/base/index.ts";
 import type { ExtensionProps, PageProps } from "../../../web/page.ts";
-import { EventStoreSlot } from "../../../web/pages/events/event-store-slot.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { Picture } from "../../../web/picture/picture.tsx";
+import { EventStoreSlot } from "../../../web/slots/event-store-slot.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import type { CausalOrder } from "../view/causal-order.ts";
 import { ClocksPanel } from "./clocks-panel.tsx";

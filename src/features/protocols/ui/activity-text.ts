@@ -3,8 +3,8 @@
 import { sentenceOf } from "../../../analysis/tuning/vote-wording.ts";
 import { effectText, figureText } from "../../../analysis/tuning/wording.ts";
 import { listed, nodeName } from "../../../engine/base/index.ts";
-import { valueText } from "../../../web/pages/variables/variable-values.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import { valueText } from "../../../web/variables/variable-values.ts";
 import type { Activity, Conflict, ConflictInterest, CoordinationData } from "../view/assigns.ts";
 import { proposerText } from "./protocol-text.ts";
 

@@ -3,8 +3,8 @@
  * how each of the three protocols would decide on the same ballots.
  */
 
-import { valueText } from "../../../web/pages/variables/variable-values.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import { valueText } from "../../../web/variables/variable-values.ts";
 import type { ComparedVote, CoordinationData, Recount } from "../view/assigns.ts";
 import { titleOf } from "./activity-text.ts";
 

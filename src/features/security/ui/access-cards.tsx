@@ -2,11 +2,11 @@
 
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../web/page.ts";
-import { parseBySpec } from "../../../web/pages/variables/variable-values.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { parseBySpec } from "../../../web/variables/variable-values.ts";
 import { ADMIN, AGENT_VERBS, CLUSTER, ROLES, type Role, USERS } from "../model/names.ts";
 import { PERMISSIONS, type Permission } from "../model/policy.ts";
 import type { SecurityData } from "../view/security-view.ts";

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo } from "react";
 import type { ExtensionProps } from "../../../web/page.ts";
-import { PredictionSlot } from "../../../web/pages/prediction-slot.ts";
+import { PredictionSlot } from "../../../web/slots/prediction-slot.ts";
 import { PredictionCard } from "./prediction-card.tsx";
 
 export function Extension({ Base, ...props }: ExtensionProps<"overview">): ReactNode {

@@ -3,10 +3,10 @@
 import type { ReactNode } from "react";
 import { listedUpTo } from "../../../engine/base/index.ts";
 import type { ChosenName, NamePeriod } from "../../../host/assigns/registry.ts";
-import { answerText, NOT_FOUND } from "../../../web/pages/ownership/name-lanes.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { formatDuration, formatTime } from "../../../web/widgets/format.ts";
+import { answerText, NOT_FOUND } from "../../shared/ui/name-lanes.tsx";
 import { shortName } from "./name-cards.ts";
 
 const NODES_MAX = 5;

@@ -1,8 +1,8 @@
 /** The processes and the messages of a program that has run. A press on a message shows the processes at that moment. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
-import { ProcessTree } from "../../../web/pages/supervision/process-tree.tsx";
 import { SequenceDiagram } from "../../../web/parts/sequence-diagram.tsx";
+import { ProcessTree } from "../../../web/picture/supervision/process-tree.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { ProgramDrawing } from "../host/draw-program.ts";
 import "./program-picture.css";

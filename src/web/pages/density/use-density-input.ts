@@ -3,7 +3,7 @@
  * A click or Enter selects a process, or zooms in if processes are still too small to tell apart.
  */
 import type { KeyboardEvent, PointerEvent, RefObject } from "react";
-import { type Drag, usePointers, useWheel, wheelPx } from "../use-canvas-input.ts";
+import { type Drag, usePointers, useWheel, wheelPx } from "../../../pages/shared/ui/use-canvas-input.ts";
 import type { CanvasController, Point } from "./canvas-controller.ts";
 import { APART_PX, placeAt } from "./density-camera.ts";
 

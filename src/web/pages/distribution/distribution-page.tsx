@@ -3,6 +3,7 @@
 import type { ReactNode } from "react";
 import type { DistributionAssigns } from "../../../host/assigns/distribution.ts";
 import { isProjectScenario } from "../../../host/user-code.ts";
+import { ExampleTwin } from "../../../pages/shared/ui/example-twin.tsx";
 import type { PageProps } from "../../page.ts";
 import { Page } from "../../parts/page.tsx";
 import type { TopicInput, TopicParts } from "../../picture/contract.ts";
@@ -11,7 +12,6 @@ import { Link } from "../../picture/links.tsx";
 import { PageTopic } from "../../picture/page-topic.tsx";
 import { type LegendEntry, Picture } from "../../picture/picture.tsx";
 import { counted, shortened } from "../../widgets/words.ts";
-import { ExampleTwin } from "../example-twin.tsx";
 import { captionOf, NodeRing } from "./node-ring.tsx";
 import { actionOf, outcomeOf } from "./outcome.ts";
 import { OwnershipLanes } from "./ownership-lanes.tsx";

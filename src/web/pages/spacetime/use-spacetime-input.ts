@@ -3,7 +3,7 @@
  * marks, Enter selects, and Shift-Enter selects a second event.
  */
 import type { KeyboardEvent, PointerEvent, RefObject } from "react";
-import { type Drag, usePointers, useWheel, wheelPx } from "../use-canvas-input.ts";
+import { type Drag, usePointers, useWheel, wheelPx } from "../../../pages/shared/ui/use-canvas-input.ts";
 import type { CanvasController, Point } from "./canvas-controller.ts";
 import type { Step } from "./walk.ts";
 

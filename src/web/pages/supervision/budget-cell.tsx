@@ -1,7 +1,7 @@
 /** Restart intensity in a row: the window over time, and how many of the allowed restarts are used in it. */
 import type { RestartBudget } from "../../../host/assigns/views.ts";
+import { budgetWords, isBudgetLow } from "../../picture/supervision/row-messages.ts";
 import { BudgetStrip } from "./budget-strip.tsx";
-import { budgetWords, isBudgetLow } from "./row-messages.ts";
 import "./budget.css";
 
 export interface BudgetCellProps {

@@ -3,10 +3,10 @@
  */
 import { useId } from "react";
 import type { SupervisionFocus, SupervisionRow } from "../../../host/assigns/views.ts";
+import { counting, countsUntilUs } from "../../picture/supervision/budget-window.ts";
+import { budgetWords, nextRestartWords } from "../../picture/supervision/row-messages.ts";
 import { formatTime } from "../../widgets/format.ts";
 import { BudgetStrip } from "./budget-strip.tsx";
-import { counting, countsUntilUs } from "./budget-window.ts";
-import { budgetWords, nextRestartWords } from "./row-messages.ts";
 
 export interface BudgetPanelProps {
   readonly supervisor: SupervisionRow;

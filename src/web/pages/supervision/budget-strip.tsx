@@ -6,8 +6,8 @@
  */
 import { useEffect, useRef } from "react";
 import type { RestartBudget } from "../../../host/assigns/views.ts";
+import { spanUs, windowFromUs } from "../../picture/supervision/budget-window.ts";
 import { useAnimationFrame } from "../../widgets/use-animation-frame.ts";
-import { spanUs, windowFromUs } from "./budget-window.ts";
 
 export interface BudgetStripProps {
   readonly budget: RestartBudget;

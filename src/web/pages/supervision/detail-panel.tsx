@@ -5,10 +5,10 @@
 
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
+import { roleWords } from "../../picture/supervision/row-messages.ts";
 import { BudgetPanel } from "./budget-panel.tsx";
 import { ExitPanel } from "./exit-panel.tsx";
 import { LivesPanel } from "./lives-panel.tsx";
-import { roleWords } from "./row-messages.ts";
 import { StoryPanel } from "./story-panel.tsx";
 import "./detail-panel.css";
 

@@ -2,9 +2,9 @@
 import { useId, useState } from "react";
 import type { ExitPreview, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
+import { exitAction } from "../../picture/supervision/row-actions.ts";
+import { exitWords } from "../../picture/supervision/row-messages.ts";
 import { Button } from "../../widgets/button.tsx";
-import { exitAction } from "./row-actions.ts";
-import { exitWords } from "./row-messages.ts";
 import "./exit-panel.css";
 
 export interface ExitPanelProps {

@@ -7,8 +7,8 @@
  */
 import { useState } from "react";
 import { RING } from "../../../host/assigns/views.ts";
+import { ringsWords } from "../../picture/supervision/row-messages.ts";
 import { formatCount } from "../../widgets/format.ts";
-import { ringsWords } from "./row-messages.ts";
 import "./growth-rings.css";
 
 const RINGS_MAX = 6;

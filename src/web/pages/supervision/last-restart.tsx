@@ -3,11 +3,11 @@ import type { ReactNode } from "react";
 import { useWidth } from "../../charts/use-width.ts";
 import type { PageProps } from "../../page.ts";
 import { PictureWidth } from "../../picture/picture.tsx";
+import { RestartPicture } from "../../picture/supervision/restart-picture.tsx";
+import { MARK_WORDS } from "../../picture/supervision/row-messages.ts";
+import type { Subject } from "../../picture/supervision/use-subject.ts";
 import { Button } from "../../widgets/button.tsx";
-import { RestartPicture } from "./restart-picture.tsx";
 import { restartToDraw } from "./restarted-part.ts";
-import { MARK_WORDS } from "./row-messages.ts";
-import type { Subject } from "./use-subject.ts";
 
 export function LastRestart(props: PageProps<"supervision"> & { readonly subject: Subject }): ReactNode {
   const { assigns, subject, select, playing, drawTimeUs } = props;

@@ -8,8 +8,8 @@ import { useId, useState } from "react";
 import { pluralize } from "../../../engine/base/index.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
+import { killAction } from "../../picture/supervision/row-actions.ts";
 import { Button } from "../../widgets/button.tsx";
-import { killAction } from "./row-actions.ts";
 import "./orphan-section.css";
 
 export interface OrphanSectionProps {

@@ -3,7 +3,7 @@
 import { groupBy, listed } from "../../../engine/base/index.ts";
 import type { Failover, Restart } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
-import { type Lane, lanesOf, type TreeProcess } from "./restart-lanes.ts";
+import { type Lane, lanesOf, type TreeProcess } from "../../picture/supervision/restart-lanes.ts";
 
 /** Siblings on each side of an affected process, to show that they kept running. */
 const NEIGHBOURS = 2;

@@ -1,15 +1,15 @@
 /** The cards beside the picture: the subject's name in the registry, and what it does and what its crash would do. */
 import type { ReactNode } from "react";
 import { groupBy, listedUpTo } from "../../../engine/base/index.ts";
+import { NameLanes } from "../../../pages/shared/ui/name-lanes.tsx";
 import type { PageProps } from "../../page.ts";
 import { Card } from "../../parts/page.tsx";
+import { RELATION_WORDS } from "../../picture/supervision/row-messages.ts";
+import { nodeOf } from "../../picture/supervision/tree-fold.ts";
+import type { Subject } from "../../picture/supervision/use-subject.ts";
 import { uiStore } from "../../state/hooks.ts";
 import { setPage, setParams } from "../../state/ui-store.ts";
 import { Button } from "../../widgets/button.tsx";
-import { NameLanes } from "../ownership/name-lanes.tsx";
-import { RELATION_WORDS } from "./row-messages.ts";
-import { nodeOf } from "./tree-fold.ts";
-import type { Subject } from "./use-subject.ts";
 
 interface SubjectCardsProps extends Pick<PageProps<"supervision">, "assigns" | "select"> {
   readonly subject: Subject;

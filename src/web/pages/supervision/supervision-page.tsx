@@ -3,15 +3,15 @@ import { type ReactNode, useState } from "react";
 import type { PageProps } from "../../page.ts";
 import { Choice } from "../../parts/choice.tsx";
 import { PageIntro } from "../../parts/story-cards.tsx";
+import { ProcessTree } from "../../picture/supervision/process-tree.tsx";
+import { KillButton, NodeChoice, treeKeys } from "../../picture/supervision/subject-controls.tsx";
+import { useSubject } from "../../picture/supervision/use-subject.ts";
 import { uiStore, useRun } from "../../state/hooks.ts";
 import { setPage } from "../../state/ui-store.ts";
 import { CrashCards } from "./crash-cards.tsx";
 import { LastRestart } from "./last-restart.tsx";
-import { ProcessTree } from "./process-tree.tsx";
 import { SubjectCards } from "./subject-cards.tsx";
-import { KillButton, NodeChoice, treeKeys } from "./subject-controls.tsx";
 import { TreeTable } from "./tree-table.tsx";
-import { useSubject } from "./use-subject.ts";
 import "./supervision-page.css";
 
 const VIEWS = [

@@ -7,8 +7,8 @@
 import { type ReactNode, type RefObject, useCallback, useLayoutEffect, useRef, useState } from "react";
 import type { ExitPreview, SupervisionAssigns } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
+import { rowTarget } from "../../picture/supervision/row-actions.ts";
 import { windowOf } from "../../widgets/virtual-rows.tsx";
-import { rowTarget } from "./row-actions.ts";
 import { COLUMN_HINTS, COLUMNS, TreeRow } from "./tree-row.tsx";
 import { useTree } from "./use-tree.ts";
 import type { VisibleRow } from "./visible-rows.ts";

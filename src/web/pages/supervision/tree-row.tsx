@@ -5,12 +5,7 @@
  */
 import { type CSSProperties, memo } from "react";
 import type { PreviewMark, SupervisionRow } from "../../../host/assigns/views.ts";
-import { formatTime } from "../../widgets/format.ts";
-import type { GlyphKind, GlyphState } from "../../widgets/glyph-shapes.ts";
-import { StateGlyph } from "../../widgets/state-glyph.tsx";
-import { BudgetCell } from "./budget-cell.tsx";
-import { GrowthRings } from "./growth-rings.tsx";
-import { type RowAction, rowAction } from "./row-actions.ts";
+import { type RowAction, rowAction } from "../../picture/supervision/row-actions.ts";
 import {
   autoShutdownHint,
   MARK_WORDS,
@@ -19,7 +14,12 @@ import {
   shutdownHint,
   shutdownShort,
   strategyHint,
-} from "./row-messages.ts";
+} from "../../picture/supervision/row-messages.ts";
+import { formatTime } from "../../widgets/format.ts";
+import type { GlyphKind, GlyphState } from "../../widgets/glyph-shapes.ts";
+import { StateGlyph } from "../../widgets/state-glyph.tsx";
+import { BudgetCell } from "./budget-cell.tsx";
+import { GrowthRings } from "./growth-rings.tsx";
 import { StrategyGlyph } from "./strategy-glyph.tsx";
 import "./tree-row.css";
 

@@ -7,7 +7,7 @@
 import { type KeyboardEvent, type MouseEvent, type RefObject, useEffect, useRef, useState } from "react";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
-import { rowAction, rowTarget } from "./row-actions.ts";
+import { rowAction, rowTarget } from "../../picture/supervision/row-actions.ts";
 import { stepFor, type TreeStep, typeahead } from "./tree-keys.ts";
 import { type VisibleRow, visibleRows } from "./visible-rows.ts";
 

@@ -3,8 +3,8 @@ import { cleanup, fireEvent, render, screen, within } from "@testing-library/rea
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { telemetryFixture } from "../../../dev/testkit/assigns/telemetry.ts";
 import type { MetricCard, TelemetryAssigns } from "../../../host/assigns/views.ts";
+import { seriesData } from "../../charts/series-chart.tsx";
 import { metricStat } from "./metric-stat.ts";
-import { seriesData } from "./series-chart.tsx";
 import { PageComponent } from "./telemetry-page.tsx";
 
 afterEach(cleanup);

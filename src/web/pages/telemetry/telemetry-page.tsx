@@ -1,4 +1,6 @@
 /** The run's charts on one time axis and cursor. The metrics of each subsystem are one click further. */
+
+import { SeriesChart } from "../../charts/series-chart.tsx";
 import type { PageProps } from "../../page.ts";
 import { Grid, Page } from "../../parts/page.tsx";
 import { Details } from "../../picture/topic.tsx";
@@ -7,7 +9,6 @@ import { AlertsPanel } from "./alerts-panel.tsx";
 import { AllMetrics } from "./all-metrics.tsx";
 import { RowsBoard } from "./rows/rows-board.tsx";
 import { useBoard } from "./rows/use-board.ts";
-import { SeriesChart } from "./series-chart.tsx";
 
 export function PageComponent({ assigns, params, setParams, select, act }: PageProps<"telemetry">) {
   const { subsystems, cards, timeS, series, alerts } = assigns;

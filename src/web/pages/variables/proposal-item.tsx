@@ -7,6 +7,7 @@ import { Fragment, type ReactNode } from "react";
 import { pluralize } from "../../../engine/base/index.ts";
 import type { ProposalRow } from "../../../host/assigns/views.ts";
 import { PlainTable } from "../../parts/plain-table.tsx";
+import { valueText } from "../../variables/variable-values.ts";
 import { Button } from "../../widgets/button.tsx";
 import { formatDuration, formatTime } from "../../widgets/format.ts";
 import { AgentStages } from "./agent-stages.tsx";
@@ -23,7 +24,6 @@ import {
   votesSentence,
 } from "./proposal-messages.ts";
 import { Stage } from "./stage.tsx";
-import { valueText } from "./variable-values.ts";
 import { VoteBar } from "./vote-bar.tsx";
 
 export interface ProposalItemProps {

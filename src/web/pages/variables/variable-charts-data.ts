@@ -7,7 +7,7 @@ import { SECOND_US } from "../../../engine/base/index.ts";
 import type { VariableRow, VariablesAssigns } from "../../../host/assigns/views.ts";
 import type { RunCurves } from "../../../host/compare-protocol.ts";
 import { type ChartData, type ChartMark, LINEAR_FROM_ZERO } from "../../charts/chart-types.ts";
-import { choicesOf, isLogarithmic, isText, type VariableValue } from "./variable-values.ts";
+import { choicesOf, isLogarithmic, isText, type VariableValue } from "../../variables/variable-values.ts";
 
 const PERCENT = 100;
 

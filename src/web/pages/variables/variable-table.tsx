@@ -9,10 +9,10 @@ import { variableTitle } from "../../../analysis/tuning/variable-wording.ts";
 import { listed, pluralize } from "../../../engine/base/index.ts";
 import type { VariableTuning } from "../../../host/assigns/platform.ts";
 import type { VariableRow, VariablesAssigns } from "../../../host/assigns/views.ts";
+import { ProposeForm } from "../../../pages/shared/ui/propose-form.tsx";
+import { type VariableValue, valueText } from "../../variables/variable-values.ts";
 import { Button } from "../../widgets/button.tsx";
 import { unbroken } from "../../widgets/format.ts";
-import { ProposeForm } from "./propose-form.tsx";
-import { type VariableValue, valueText } from "./variable-values.ts";
 import "./variable-table.css";
 
 /** A longer value is set in the size of the other cells. */

@@ -2,6 +2,13 @@ import { describe, expect, test } from "vitest";
 import { variablesFixture } from "../../../dev/testkit/assigns/variables.ts";
 import type { ProposalRow, VariableRow } from "../../../host/assigns/views.ts";
 import {
+  isLogarithmic,
+  parseBySpec,
+  parseOthers,
+  parseProposal,
+  valueText,
+} from "../../variables/variable-values.ts";
+import {
   appliedCount,
   majorityOf,
   proposalStages,
@@ -10,7 +17,6 @@ import {
   votesSentence,
 } from "./proposal-messages.ts";
 import { accuracyData, historyData } from "./variable-charts-data.ts";
-import { isLogarithmic, parseBySpec, parseOthers, parseProposal, valueText } from "./variable-values.ts";
 
 const assigns = variablesFixture();
 

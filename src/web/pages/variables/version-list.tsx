@@ -6,11 +6,11 @@
 import { useId } from "react";
 import type { ProposalRow, VariableRow, VariablesAssigns, VersionRow } from "../../../host/assigns/views.ts";
 import type { PageProps } from "../../page.ts";
+import { valueText } from "../../variables/variable-values.ts";
 import { Button } from "../../widgets/button.tsx";
 import { formatTime } from "../../widgets/format.ts";
 import { useGlide } from "../../widgets/use-glide.ts";
 import { proposerText, skewSentence } from "./proposal-messages.ts";
-import { valueText } from "./variable-values.ts";
 import "./rollout.css";
 
 /** As many as fit beside the charts; the inspector has them all. */

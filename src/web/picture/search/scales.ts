@@ -1,7 +1,7 @@
 /** Where values stand in the pictures of a search: a variable along its axis, and a measured figure along the other. */
 
 import type { VariableSpec, VariableValue } from "../../../platform/mabeam/variables/index.ts";
-import { valueText } from "../../pages/variables/variable-values.ts";
+import { valueText } from "../../variables/variable-values.ts";
 
 export interface VariableAxis {
   /** From 0 to 1. */

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { ExtensionProps } from "../../../../web/page.ts";
-import { type ModelTools, ModelToolsSlot } from "../../../../web/pages/model-tools.ts";
+import { type ModelTools, ModelToolsSlot } from "../../../../web/slots/model-tools.ts";
 import { ModelTab } from "./model-tab.tsx";
 import { PredictTab } from "./predict-tab.tsx";
 import { takeFiles } from "./prediction-store.ts";

@@ -3,6 +3,7 @@
 import { type ReactNode, type RefObject, useEffect, useMemo, useRef } from "react";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
+import { capitalised } from "../../../../pages/shared/view/messages.ts";
 import { startSweepOf } from "../../../../web/measure/open-sweep.ts";
 import { copyResultLink } from "../../../../web/menus/copy-link.ts";
 import type { PageProps } from "../../../../web/page.ts";
@@ -17,7 +18,6 @@ import { Button } from "../../../../web/widgets/button.tsx";
 import { usePush } from "../../../../web/widgets/use-push.ts";
 import { ROUND, type Round, type Rules } from "../../view/challenge/rules.ts";
 import { type Score, scoreOf } from "../../view/challenge/score.ts";
-import { capitalised } from "../../view/messages.ts";
 import type { OverviewData } from "../../view/overview-assigns.ts";
 import { TrafficChart } from "../charts/traffic-chart.tsx";
 import { ClusterCard } from "../cluster-card.tsx";

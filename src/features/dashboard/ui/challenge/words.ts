@@ -1,12 +1,12 @@
 /** What the screen of "Tune it yourself" says about a round. */
 
 import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
+import { capitalisedName } from "../../../../pages/shared/view/messages.ts";
 import { breachText, goalLevelText, shownLevel } from "../../../../platform/cluster/index.ts";
 import type { Status } from "../../../../web/parts/challenge-status.tsx";
 import type { StoryCard } from "../../../../web/parts/story-cards.tsx";
 import { ROUND, type Rules } from "../../view/challenge/rules.ts";
 import { brokenGoal, compareScores, type Score } from "../../view/challenge/score.ts";
-import { capitalisedName } from "../../view/messages.ts";
 
 /** A run that is still being computed has no score. */
 export type Scores = Readonly<Record<"you" | "agents" | "untuned", Score | undefined>>;

@@ -3,12 +3,12 @@
 import type { ReactNode } from "react";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
 import type { UntunedCurves } from "../../../../host/compare-protocol.ts";
+import { LinePlot, type PlotLine, roundBelow, type SpanS } from "../../../../pages/shared/ui/line-plot.tsx";
+import { capitalisedName, METRICS } from "../../../../pages/shared/view/messages.ts";
 import type { CurvePoint, Quantity } from "../../../../platform/cluster/index.ts";
 import type { TableBaselines } from "../../../../platform/mabeam/scoring/index.ts";
-import { capitalisedName, METRICS } from "../../view/messages.ts";
 import type { ChartSubject } from "../../view/overview-chart.ts";
 import type { TuningData } from "../../view/tuning-data.ts";
-import { LinePlot, type PlotLine, roundBelow, type SpanS } from "./line-plot.tsx";
 
 type Points = readonly CurvePoint[];
 

@@ -10,6 +10,7 @@ import {
 } from "../../../../analysis/tuning/objective-costs.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
 import { sum, sumBy } from "../../../../engine/numeric/index.ts";
+import { capitalisedName } from "../../../../pages/shared/view/messages.ts";
 import {
   breachTimeText,
   type CurvePoint,
@@ -18,7 +19,6 @@ import {
   limitText,
   shownLevel,
 } from "../../../../platform/cluster/index.ts";
-import { capitalisedName } from "../../view/messages.ts";
 import type { OverviewChart } from "../../view/overview-chart.ts";
 import type { Curves } from "./curve-chart.tsx";
 

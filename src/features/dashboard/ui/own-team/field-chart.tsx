@@ -2,11 +2,11 @@
 
 import { memo, type ReactNode } from "react";
 import { SECOND_US } from "../../../../engine/base/index.ts";
+import { LinePlot, type PlotLine, pathOf, type Scales } from "../../../../pages/shared/ui/line-plot.tsx";
 import { fitted, textWidth } from "../../../../web/picture/search/scales.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
 import type { ChosenField, FieldLine, OwnTeamData } from "../../view/own-team/assigns.ts";
-import { LinePlot, type PlotLine, pathOf, type Scales } from "../charts/line-plot.tsx";
 import { valueText } from "./team-words.ts";
 
 type Charted = Exclude<ChosenField, { readonly type: "text" }>;

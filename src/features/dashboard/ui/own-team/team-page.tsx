@@ -1,6 +1,7 @@
 /** The Agents page of a user's own team: the agents' rows, one of their fields over time, and the selected agent's messages. */
 
 import { type CSSProperties, type ReactNode, use } from "react";
+import { FaultButtons } from "../../../../pages/shared/ui/fault-buttons.tsx";
 import { openTemplate } from "../../../../web/menus/templates.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Choice } from "../../../../web/parts/choice.tsx";
@@ -15,7 +16,6 @@ import { Icon } from "../../../../web/widgets/icon.tsx";
 import { usePush } from "../../../../web/widgets/use-push.ts";
 import { secondsText } from "../../../../web/widgets/words.ts";
 import type { OwnTeamData, Statistic } from "../../view/own-team/assigns.ts";
-import { FaultButtons } from "../fault-buttons.tsx";
 import { chartTitle, FieldChart } from "./field-chart.tsx";
 import { TeamRows } from "./team-rows.tsx";
 import { failureText, fieldsText, introduction, messagesText } from "./team-words.ts";

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { Board, NodeLane } from "../../../../host/assigns/board.ts";
+import { openPage } from "../../../../pages/shared/ui/page-elements.tsx";
 import {
   figureText,
   isWorking,
@@ -13,7 +14,6 @@ import type { MomentProps } from "../../../../web/pages/telemetry/rows/rows.tsx"
 import { Card } from "../../../../web/parts/page.tsx";
 import { type PlainColumn, PlainTable } from "../../../../web/parts/plain-table.tsx";
 import { plainWords, serviceName } from "../health-outcome.ts";
-import { openPage } from "../page-elements.tsx";
 
 const SHOWN = { happenings: 6, laterHappenings: 2, servicesOfNode: 3 } as const;
 

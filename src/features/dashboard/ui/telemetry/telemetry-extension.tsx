@@ -6,6 +6,8 @@
 
 import { memo, type ReactNode } from "react";
 import type { Board } from "../../../../host/assigns/board.ts";
+import { FaultButtons } from "../../../../pages/shared/ui/fault-buttons.tsx";
+import type { Offers } from "../../../../pages/shared/view/offers.ts";
 import type { ExtensionProps, PageProps } from "../../../../web/page.ts";
 import { AlertsPanel } from "../../../../web/pages/telemetry/alerts-panel.tsx";
 import { AllMetrics } from "../../../../web/pages/telemetry/all-metrics.tsx";
@@ -14,8 +16,6 @@ import { useBoard } from "../../../../web/pages/telemetry/rows/use-board.ts";
 import { IncidentCards } from "../../../../web/parts/incident-cards.tsx";
 import { Page } from "../../../../web/parts/page.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
-import type { Offers } from "../../view/offers.ts";
-import { FaultButtons } from "../fault-buttons.tsx";
 import { DetailCards } from "./side-cards.tsx";
 
 export function Extension({ Base, ...props }: ExtensionProps<"telemetry">): ReactNode {

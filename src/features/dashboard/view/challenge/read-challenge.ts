@@ -5,6 +5,7 @@ import type { Run } from "../../../../analysis/run/run.ts";
 import { variableWords } from "../../../../analysis/tuning/variable-wording.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { World } from "../../../../engine/world/world.ts";
+import { readSurge } from "../../../../pages/shared/view/offers.ts";
 import {
   type PlatformParameters,
   readClientFigures,
@@ -14,7 +15,6 @@ import {
   readTeam,
 } from "../../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
-import { readSurge } from "../offers.ts";
 import { type Challenge, hasInput, movedValue, ROUND, type Round, type Rules } from "./rules.ts";
 
 /** A move has reached a config server by then. */

@@ -10,6 +10,7 @@ import { nodeName, SECOND_US } from "../../../../engine/base/index.ts";
 import type { RowNote } from "../../../../host/assigns/agents.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../../host/live-view.ts";
 import { faultSpansOf } from "../../../../host/views/fault-spans.ts";
+import { teamOffers } from "../../../../pages/shared/view/team-offers.ts";
 import {
   type OwnAgentReading,
   ownTeamOf,
@@ -23,7 +24,6 @@ import { TROUBLE } from "../agent-notes.ts";
 import { copyId, readArrows, shortText } from "./arrows.ts";
 import type { OwnRow, OwnTeamData, SelectedAgent } from "./assigns.ts";
 import { fieldNamesOf, readField } from "./field-history.ts";
-import { teamOffers } from "./team-offers.ts";
 
 const SPAN_MIN_S = 30;
 

@@ -11,6 +11,9 @@ import { idsIn, spanOf } from "../../../../host/board/params.ts";
 import { linesOf, renderRow, sampledMoments } from "../../../../host/board/read-rows.ts";
 import type { ViewExtension, ViewParams } from "../../../../host/live-view.ts";
 import type { Moment, TelemetryDeclaration } from "../../../../host/telemetry-rows.ts";
+import { hasPlatform } from "../../../../pages/shared/view/has-platform.ts";
+import { type Offers, readOffers } from "../../../../pages/shared/view/offers.ts";
+import { teamOffers } from "../../../../pages/shared/view/team-offers.ts";
 import {
   ownTeamOf,
   readAccuracy,
@@ -20,9 +23,6 @@ import {
   readTeam,
 } from "../../../../platform/cluster/index.ts";
 import { variableOf } from "../../../../platform/mabeam/variables/index.ts";
-import { hasPlatform } from "../has-platform.ts";
-import { type Offers, readOffers } from "../offers.ts";
-import { teamOffers } from "../own-team/team-offers.ts";
 import { actionsOf, alertLanes, eventsOf, laneHappenings, nodeLanes } from "./lanes.ts";
 import { metricRows, platformRows, RUNTIME_COLUMNS, teamRow } from "./metric-rows.ts";
 import { decisionsOf, renderVariable, variableRowId, variableRows } from "./variable-rows.ts";

@@ -12,6 +12,7 @@ import {
   type RowReading,
   type RowSpec,
 } from "../../../../host/telemetry-rows.ts";
+import { METRICS } from "../../../../pages/shared/view/messages.ts";
 import {
   featureSample,
   type MessageCounts,
@@ -23,7 +24,6 @@ import {
   type TelemetrySample,
 } from "../../../../platform/cluster/index.ts";
 import type { MetricDefinition } from "../../../../platform/foundation/telemetry/index.ts";
-import { METRICS } from "../messages.ts";
 
 interface Total {
   readonly sum: number;

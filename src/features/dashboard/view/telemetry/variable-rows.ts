@@ -7,6 +7,7 @@ import { variableTitle, variableWords } from "../../../../analysis/tuning/variab
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Happening, Row } from "../../../../host/assigns/board.ts";
 import type { Moment, RowHeading } from "../../../../host/telemetry-rows.ts";
+import { capitalised } from "../../../../pages/shared/view/messages.ts";
 import {
   readOwnService,
   readSource,
@@ -19,7 +20,6 @@ import {
   type VariableValue,
   variablesOf,
 } from "../../../../platform/mabeam/variables/index.ts";
-import { capitalised } from "../messages.ts";
 import { readTrialSpans } from "../trial-spans.ts";
 
 export interface VariableRowSpec extends RowHeading {

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
-import { valueText } from "../../../../web/pages/variables/variable-values.ts";
 import { Card } from "../../../../web/parts/page.tsx";
 import { useRunState } from "../../../../web/state/hooks.ts";
+import { valueText } from "../../../../web/variables/variable-values.ts";
 import type { ComparisonRow } from "../../compare.ts";
 import type { Conflict, CoordinationData } from "../../view/assigns.ts";
 import { CompareButton, useIsMeasured } from "../comparison-card.tsx";

@@ -5,9 +5,9 @@
 
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
-import { valueText } from "../../../../web/pages/variables/variable-values.ts";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { AgentShape, Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
+import { valueText } from "../../../../web/variables/variable-values.ts";
 import type { ComparedVote, CoordinationData } from "../../view/assigns.ts";
 import { titleOf } from "../activity-text.ts";
 import { CONTRASTED, reasonUnder } from "../conflict/recount.tsx";

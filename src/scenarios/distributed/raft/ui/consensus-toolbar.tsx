@@ -2,7 +2,7 @@
 import { useState } from "react";
 import type { VariableRow } from "../../../../host/assigns/views.ts";
 import type { Action } from "../../../../host/protocol.ts";
-import { ProposeForm } from "../../../../web/pages/variables/propose-form.tsx";
+import { ProposeForm } from "../../../../pages/shared/ui/propose-form.tsx";
 import type { Params } from "../../../../web/state/ui-store.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import type { ConsensusAssigns } from "../view/consensus-assigns.ts";

@@ -2,7 +2,7 @@
 
 import type { Restart } from "../../../../host/assigns/supervision.ts";
 import type { AssignsByView } from "../../../../host/assigns/views.ts";
-import { type Lane, lanesOf, restartOutcome } from "../../../../web/pages/supervision/restart-lanes.ts";
+import { type Lane, lanesOf, restartOutcome } from "../../../../web/picture/supervision/restart-lanes.ts";
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
 import type { CrashImpact } from "../model/crash-impact.ts";
 import { processesOf } from "../model/tree.ts";

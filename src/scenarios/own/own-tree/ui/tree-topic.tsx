@@ -1,8 +1,8 @@
 /** The top of the page: the tree with its last restart, and the button that crashes a process. */
 
 import type { Action } from "../../../../host/protocol.ts";
-import { RestartPicture } from "../../../../web/pages/supervision/restart-picture.tsx";
 import type { TopicAction, TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { RestartPicture } from "../../../../web/picture/supervision/restart-picture.tsx";
 import { type Placed, processesOf } from "../model/tree.ts";
 import { forecastOf, preselected, shownRestart, treeLanes, treeOutcome } from "./tree-outcome.ts";
 

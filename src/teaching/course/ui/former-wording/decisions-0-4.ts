@@ -9,7 +9,7 @@ import {
 } from "../../../../analysis/tuning/vote-wording.ts";
 import { listed, pluralize } from "../../../../engine/base/index.ts";
 import type { InterestVote } from "../../../../platform/cluster/index.ts";
-import { valueText } from "../../../../web/pages/variables/variable-values.ts";
+import { valueText } from "../../../../web/variables/variable-values.ts";
 import type { FormerInput, FormerWords } from "./releases.ts";
 import { fullTallyText, reasonText } from "./votes-0-4.ts";
 

@@ -12,8 +12,8 @@ import {
 import { figureText } from "../../../../analysis/tuning/wording.ts";
 import { listed, nodeName, pluralize } from "../../../../engine/base/index.ts";
 import { type InterestVote, limitNameOf } from "../../../../platform/cluster/index.ts";
-import { valueText } from "../../../../web/pages/variables/variable-values.ts";
 import { placeText } from "../../../../web/picture/search/scales.ts";
+import { valueText } from "../../../../web/variables/variable-values.ts";
 import { changeText, type Data, type Proposal, RULES } from "./decisions-0-4.ts";
 import type { FormerInput, FormerWords } from "./releases.ts";
 

@@ -2,8 +2,8 @@
 
 import { groupBy, listed, pluralize } from "../../../engine/base/index.ts";
 import type { Restart, RestartStep } from "../../../host/assigns/supervision.ts";
-import type { TopicOutcome } from "../../picture/topic.tsx";
 import { formatDuration } from "../../widgets/format.ts";
+import type { TopicOutcome } from "../topic.tsx";
 
 /** A parent is listed before its children. */
 export interface TreeProcess {

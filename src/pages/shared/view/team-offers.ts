@@ -1,11 +1,11 @@
 /** The faults that the page of a user's own agents offers. They hit the selected agent or its node. */
 
-import { partitionOf } from "../../../../analysis/cluster/partition.ts";
-import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { listedUpTo, nodeName } from "../../../../engine/base/index.ts";
-import { readMistake, readOwnAgents, readStatus } from "../../../../platform/cluster/index.ts";
-import { crashOfLeader, cures, killOffer, type Offer, type Offers, workingNodes } from "../offers.ts";
+import { partitionOf } from "../../../analysis/cluster/partition.ts";
+import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { listedUpTo, nodeName } from "../../../engine/base/index.ts";
+import { readMistake, readOwnAgents, readStatus } from "../../../platform/cluster/index.ts";
+import { crashOfLeader, cures, killOffer, type Offer, type Offers, workingNodes } from "./offers.ts";
 
 interface SelectedAgent {
   readonly agent: string;

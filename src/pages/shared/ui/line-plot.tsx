@@ -1,11 +1,11 @@
 /** The Overview's plots over time: a few lines that are named where they end, with as few ticks as can be read. */
 
 import type { ReactNode } from "react";
-import type { CurvePoint } from "../../../../platform/cluster/index.ts";
-import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
-import { textWidth } from "../../../../web/picture/search/scales.ts";
-import { Label } from "../../../../web/picture/shapes.tsx";
-import type { Tone } from "../../../../web/picture/tone.ts";
+import type { CurvePoint } from "../../../platform/cluster/index.ts";
+import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
+import { textWidth } from "../../../web/picture/search/scales.ts";
+import { Label } from "../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../web/picture/tone.ts";
 import "./line-plot.css";
 
 export type SpanS = readonly [from: number, to: number];

@@ -3,9 +3,9 @@
  * to fix it; the worker validates it again.
  */
 
-import { variableTitle } from "../../../analysis/tuning/variable-wording.ts";
-import type { VariableRow } from "../../../host/assigns/views.ts";
-import type { VariableSpec } from "../../../platform/mabeam/variables/index.ts";
+import { variableTitle } from "../../analysis/tuning/variable-wording.ts";
+import type { VariableRow } from "../../host/assigns/views.ts";
+import type { VariableSpec } from "../../platform/mabeam/variables/index.ts";
 
 export type VariableValue = number | string | boolean;
 

@@ -4,7 +4,6 @@
  */
 import { type FormEvent, type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
 import { variableTitle } from "../../../analysis/tuning/variable-wording.ts";
-import { Button } from "../../widgets/button.tsx";
 import {
   choicesOf,
   isText,
@@ -13,7 +12,8 @@ import {
   parseProposal,
   type VariableValue,
   valueText,
-} from "./variable-values.ts";
+} from "../../../web/variables/variable-values.ts";
+import { Button } from "../../../web/widgets/button.tsx";
 import "./propose-form.css";
 
 const NOBODY: readonly ProposedVariable[] = [];

@@ -1,17 +1,17 @@
 /** The Playground's picture: the program's processes, under what a crash would do or what the last one did. */
 import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from "react";
-import { EVALUATOR_LABEL } from "../../../engine/world/console.ts";
-import type { CrashStory, SupervisionAssigns, SupervisionRow } from "../../../host/assigns/supervision.ts";
-import type { PageProps } from "../../page.ts";
-import { uiStore } from "../../state/hooks.ts";
-import { setPage } from "../../state/ui-store.ts";
-import { Button } from "../../widgets/button.tsx";
-import { useContainerSize } from "../../widgets/use-container-size.ts";
-import { ProcessTree } from "./process-tree.tsx";
-import { KillButton, NodeChoice, nodeLabel, treeKeys } from "./subject-controls.tsx";
-import { needOfTree, type TreeNeed } from "./tree-fit.ts";
-import { nodeOf } from "./tree-fold.ts";
-import { type Subject, useSubject } from "./use-subject.ts";
+import { EVALUATOR_LABEL } from "../../engine/world/console.ts";
+import type { CrashStory, SupervisionAssigns, SupervisionRow } from "../../host/assigns/supervision.ts";
+import type { PageProps } from "../page.ts";
+import { ProcessTree } from "../picture/supervision/process-tree.tsx";
+import { KillButton, NodeChoice, nodeLabel, treeKeys } from "../picture/supervision/subject-controls.tsx";
+import { needOfTree, type TreeNeed } from "../picture/supervision/tree-fit.ts";
+import { nodeOf } from "../picture/supervision/tree-fold.ts";
+import { type Subject, useSubject } from "../picture/supervision/use-subject.ts";
+import { uiStore } from "../state/hooks.ts";
+import { setPage } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import { useContainerSize } from "../widgets/use-container-size.ts";
 import "./live-picture.css";
 
 type Headline = readonly [title: string, detail: string];

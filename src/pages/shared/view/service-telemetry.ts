@@ -1,24 +1,24 @@
 /** Telemetry and Why? for a user's service, from the roles of its metrics. */
 
-import { formatCount } from "../../../../analysis/figures/numbers.ts";
-import { trafficFactorOf } from "../../../../analysis/run/action-role.ts";
-import type { Sample } from "../../../../analysis/run/samples.ts";
-import { nodeName, SECOND_US } from "../../../../engine/base/index.ts";
-import { sum } from "../../../../engine/numeric/index.ts";
-import { flowText, outcomeText, worstFirst } from "../../../../host/board/request-mechanism.ts";
+import { formatCount } from "../../../analysis/figures/numbers.ts";
+import { trafficFactorOf } from "../../../analysis/run/action-role.ts";
+import type { Sample } from "../../../analysis/run/samples.ts";
+import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
+import { flowText, outcomeText, worstFirst } from "../../../host/board/request-mechanism.ts";
 import {
   byNode,
   failureColumn,
   queueColumn,
   queueRow,
   requestRows,
-} from "../../../../host/board/request-rows.ts";
-import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../../host/telemetry-rows.ts";
+} from "../../../host/board/request-rows.ts";
+import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../host/telemetry-rows.ts";
 import {
   type ClientFigures,
   type RequestFigures,
   readClientFigures,
-} from "../../../../platform/cluster/index.ts";
+} from "../../../platform/cluster/index.ts";
 
 export const declareTelemetry: DeclareTelemetry = ({ world }) => {
   const clients = readClientFigures(world.nodes);

@@ -1,10 +1,10 @@
 /** The button that leads from an example project to its repaired twin, and back. Other runs have none. */
 
 import type { ReactNode } from "react";
-import { codeIn, EXAMPLE_PROJECTS } from "../../host/user-code.ts";
-import { useSession } from "../shell/session-context.tsx";
-import { useRun } from "../state/hooks.ts";
-import { Button } from "../widgets/button.tsx";
+import { codeIn, EXAMPLE_PROJECTS } from "../../../host/user-code.ts";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { useRun } from "../../../web/state/hooks.ts";
+import { Button } from "../../../web/widgets/button.tsx";
 
 /** The picture shows that the name is lost, but not which call loses it. */
 const SINGLETON_BUG = "The bug: after a split, the losing scheduler unregisters the winner’s name.";

@@ -2,7 +2,7 @@
 
 import { Fragment, type ReactNode } from "react";
 import type { NameLane, NamePeriod } from "../../../host/assigns/registry.ts";
-import { formatCount } from "../../widgets/format.ts";
+import { formatCount } from "../../../web/widgets/format.ts";
 import "./name-lanes.css";
 
 export const NOT_FOUND = "not found";

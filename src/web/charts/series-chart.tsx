@@ -1,11 +1,11 @@
 /** One metric series as a chart. Its data is made anew only when that series or the time axis has changed. */
 import { useCallback, useMemo } from "react";
-import type { MetricSeries } from "../../../host/assigns/views.ts";
-import type { RunCurves } from "../../../host/compare-protocol.ts";
-import { Chart } from "../../charts/chart.tsx";
-import type { ChartData } from "../../charts/chart-types.ts";
-import { useGhost } from "../../charts/ghost.ts";
-import { timeSeriesData } from "../../parts/time-series.tsx";
+import type { MetricSeries } from "../../host/assigns/views.ts";
+import type { RunCurves } from "../../host/compare-protocol.ts";
+import { timeSeriesData } from "../parts/time-series.tsx";
+import { Chart } from "./chart.tsx";
+import type { ChartData } from "./chart-types.ts";
+import { useGhost } from "./ghost.ts";
 
 export interface SeriesChartProps {
   readonly series: MetricSeries;

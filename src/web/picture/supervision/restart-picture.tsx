@@ -4,19 +4,13 @@
  */
 import { type ReactNode, use } from "react";
 import type { Restart } from "../../../host/assigns/supervision.ts";
-import { Control } from "../../picture/control.tsx";
-import { Lifeline } from "../../picture/lifeline.tsx";
-import {
-  type Canvas,
-  type LegendEntry,
-  Picture,
-  type PictureProps,
-  PictureWidth,
-} from "../../picture/picture.tsx";
-import { Box, Label } from "../../picture/shapes.tsx";
-import type { Tone } from "../../picture/tone.ts";
 import { formatDuration } from "../../widgets/format.ts";
 import { counted, shortened } from "../../widgets/words.ts";
+import { Control } from "../control.tsx";
+import { Lifeline } from "../lifeline.tsx";
+import { type Canvas, type LegendEntry, Picture, type PictureProps, PictureWidth } from "../picture.tsx";
+import { Box, Label } from "../shapes.tsx";
+import type { Tone } from "../tone.ts";
 import { type Lane, ruleCaptions } from "./restart-lanes.ts";
 
 interface RestartPictureProps extends Pick<PictureProps, "playing" | "drawTimeUs"> {

@@ -32,7 +32,7 @@ import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../host/telem
 import { inputRow } from "../../../host/views/domain-rows.ts";
 import { evidenceOf, proposalDecidedBy, proposalOpenedBy, voteSteps } from "../../../host/views/why-vote.ts";
 import { readClientFigures, type TelemetrySample } from "../../../platform/cluster/index.ts";
-import { explainRequests } from "./telemetry/service.ts";
+import { explainRequests } from "./service-telemetry.ts";
 
 /** A feature explains the seconds up to this long after the incident's end. */
 const FOLLOWED_US = 4 * SECOND_US;

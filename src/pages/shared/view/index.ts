@@ -1,0 +1,11 @@
+/** What every page gets in a run of the platform, loaded on demand. */
+
+import type { FeatureViews } from "../../../host/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  extensions: {
+    run: async () => (await import("./run-extension.ts")).createRunExtension,
+    facts: async () => (await import("./facts-extension.ts")).createFactsExtension,
+  },
+  telemetry: async () => (await import("./service-telemetry.ts")).declareTelemetry,
+};
