@@ -95,4 +95,5 @@ export const PLATFORM_FEATURE_FOLDERS: ReadonlyMap<string, string> = new Map([
 export const PAGE_FOLDERS: readonly string[] = [
   "pages/registry",
   "pages/shared",
+  "pages/supervisors",
 ];

@@ -2,6 +2,7 @@
 import type { FeatureViews } from "../../host/live-view.ts";
 import { VIEWS as of_pages_registry } from "../../pages/registry/view/index.ts";
 import { VIEWS as of_pages_shared } from "../../pages/shared/view/index.ts";
+import { VIEWS as of_pages_supervisors } from "../../pages/supervisors/view/index.ts";
 import { VIEWS as of_agent_memory } from "../../features/agent-memory/view/index.ts";
 import { VIEWS as of_agent_pools } from "../../features/agent-pools/view/index.ts";
 import { VIEWS as of_alerts } from "../../scenarios/resilience/alerts/view/index.ts";
@@ -46,6 +47,7 @@ import { VIEWS as of_supervision } from "../../scenarios/otp/supervision/view/in
 export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "pages/registry": of_pages_registry,
   "pages/shared": of_pages_shared,
+  "pages/supervisors": of_pages_supervisors,
   "agent-memory": of_agent_memory,
   "agent-pools": of_agent_pools,
   "alerts": of_alerts,

@@ -16,9 +16,6 @@ type Create = () => LiveView<ViewName>;
 
 const HOST_VIEWS: ViewLoaders = {
   stage: async () => (await import("./stage-view.ts")).createStageView,
-  supervision: async () => (await import("./supervision-view.ts")).createSupervisionView,
-  processes: async () => (await import("./processes-view.ts")).createProcessesView,
-  density: async () => (await import("./density-view.ts")).createDensityView,
   variables: async () => (await import("./variables-view.ts")).createVariablesView,
   telemetry: async () => (await import("./telemetry-view.ts")).createTelemetryView,
   output: async () => (await import("./output-view.ts")).createOutputView,

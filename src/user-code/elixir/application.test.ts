@@ -12,9 +12,9 @@ import type { Scenario } from "../../engine/world/scenario.ts";
 import { exampleProject } from "../../host/diagnosis/examples.ts";
 import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
 import { domainRow } from "../../host/views/domain-rows.ts";
-import { explainReason } from "../../host/views/exit-reasons.ts";
 import { inspectProcess } from "../../host/views/inspect-process.ts";
-import { createSupervisionView } from "../../host/views/supervision-view.ts";
+import { explainReason } from "../../pages/supervisors/view/exit-reasons.ts";
+import { createSupervisionView } from "../../pages/supervisors/view/supervision-view.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const load = (text: string): Promise<Scenario> => scenarioOfElixir({ fileName: "app.ex", text });

@@ -12,12 +12,9 @@ export type AnyPage = ComponentType<PageProps<PageId>>;
 
 const GENERIC_PAGES: PageLoaders = {
   stage: () => import("./topology/stage-page.tsx"),
-  supervision: () => import("./supervision/supervision-page.tsx"),
-  processes: () => import("./processes/processes-page.tsx"),
   variables: () => import("./variables/variables-page.tsx"),
   telemetry: () => import("./telemetry/telemetry-page.tsx"),
   events: () => import("./events/events-page.tsx"),
-  density: () => import("./density/density-page.tsx"),
   spacetime: () => import("./spacetime/spacetime-page.tsx"),
   sweep: () => import("../measure/sweep/sweep-page.tsx"),
   lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),

@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
-import { createSupervisionView } from "../../../host/views/supervision-view.ts";
-import { restartToDraw } from "../../../web/pages/supervision/restarted-part.ts";
+import { restartToDraw } from "../../../pages/supervisors/ui/restarted-part.ts";
+import { createSupervisionView } from "../../../pages/supervisors/view/supervision-view.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
 
 test("one kill of agent_layer stops its node, because the old branch still holds a name", {

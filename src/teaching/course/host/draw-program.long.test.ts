@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { openIexSession } from "../../../dev/testkit/iex-session.ts";
-import { createSupervisionView } from "../../../host/views/supervision-view.ts";
+import { createSupervisionView } from "../../../pages/supervisors/view/supervision-view.ts";
 import { labelText } from "../../../web/parts/sequence-layout.ts";
 import { blocksOf } from "../model/contents.ts";
 import { BUILT_IN } from "../testkit/chapters.ts";

@@ -1,0 +1,11 @@
+/** The Supervisors page, loaded on demand. */
+
+import type { FeaturePages } from "../../../web/page.ts";
+
+export const PAGES: FeaturePages = {
+  pages: {
+    supervision: () => import("./supervision-page.tsx"),
+    processes: () => import("./processes/processes-page.tsx"),
+    density: () => import("./process-map/process-map-page.tsx"),
+  },
+};

@@ -1,0 +1,74 @@
+/** The cards beside the picture: the subject's name in the registry, and what it does and what its crash would do. */
+import type { ReactNode } from "react";
+import { groupBy, listedUpTo } from "../../../engine/base/index.ts";
+import type { PageProps } from "../../../web/page.ts";
+import { Card } from "../../../web/parts/page.tsx";
+import { RELATION_WORDS } from "../../../web/picture/supervision/row-messages.ts";
+import { nodeOf } from "../../../web/picture/supervision/tree-fold.ts";
+import type { Subject } from "../../../web/picture/supervision/use-subject.ts";
+import { uiStore } from "../../../web/state/hooks.ts";
+import { setPage, setParams } from "../../../web/state/ui-store.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { NameLanes } from "../../shared/ui/name-lanes.tsx";
+
+interface SubjectCardsProps extends Pick<PageProps<"supervision">, "assigns" | "select"> {
+  readonly subject: Subject;
+}
+
+export function SubjectCards({
+  assigns,
+  select,
+  subject: { id, label, row, node, isSelected },
+}: SubjectCardsProps): ReactNode {
+  // The worker answers a selection one frame later.
+  const focus = assigns.focus?.row === id ? assigns.focus : null;
+  const { names = [] } = assigns;
+  const inspect = (section: string): void => {
+    select(row?.pid ?? null);
+    setParams(uiStore, "inspector", { section });
+  };
+  const openRegistry = (): void => {
+    setParams(uiStore, "ownership", { name: names[0]?.id });
+    setPage(uiStore, "ownership");
+  };
+  const relations = groupBy(isSelected ? (focus?.relations ?? []) : [], ({ kind }) => kind);
+  return (
+    <div className="supervisors-side">
+      {names.length > 0 && (
+        <Card title="Registry" action={<Button onPress={openRegistry}>All names</Button>}>
+          <NameLanes lanes={names} />
+        </Card>
+      )}
+      {label !== undefined && (
+        <Card title={label}>
+          {!row?.pid && <p>It is not running.</p>}
+          {focus?.purpose && <p>{focus.purpose}</p>}
+          {focus?.exit && <p className="supervisors-forecast">{focus.exit.summary}</p>}
+          {focus?.exit?.basis && <p className="supervisors-basis">{focus.exit.basis}</p>}
+          {[...relations].map(([kind, others]) => (
+            // The picture has the relations within its node.
+            <p
+              key={kind}
+              className={
+                others.every((other) => nodeOf(other.row ?? "") === node) ? "visually-hidden" : undefined
+              }
+            >
+              {`${RELATION_WORDS[kind]}: ${listedUpTo(
+                4,
+                others.map((other) => other.label),
+              )}.`}
+            </p>
+          ))}
+          <div className="supervisors-inspect">
+            <Button disabled={!row?.pid} onPress={() => inspect("state")}>
+              State
+            </Button>
+            <Button disabled={!row?.pid} onPress={() => inspect("messages")}>
+              Messages
+            </Button>
+          </div>
+        </Card>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,11 @@
+/** The worker's side of the Supervisors page, loaded on demand. */
+
+import type { FeatureViews } from "../../../host/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  views: {
+    supervision: async () => (await import("./supervision-view.ts")).createSupervisionView,
+    processes: async () => (await import("./processes/processes-view.ts")).createProcessesView,
+    density: async () => (await import("./process-map/process-map-view.ts")).createProcessMapView,
+  },
+};

@@ -1,0 +1,209 @@
+/** The run's latest crash for the Supervisors page: its cards, its rows in the tree, and its numbered steps. */
+
+import { type Crash, type Exit, exitsOf, liveProcess } from "../../../analysis/crash/crash.ts";
+import { causeText, crashCards, crashLines, type Telling } from "../../../analysis/crash/crash-words.ts";
+import { isRuntimeProcess, processName } from "../../../analysis/narration/process-name.ts";
+import { eventIdText } from "../../../analysis/narration/why.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
+import { describeElixirCrash, formatTerm, type Pid } from "../../../engine/kernel/index.ts";
+import { decideRestart } from "../../../engine/otp/index.ts";
+import { consoleSessionOf } from "../../../engine/world/console.ts";
+import { valueText } from "../../../engine/world/messages.ts";
+import type { World } from "../../../engine/world/world.ts";
+import type {
+  CrashStory,
+  ExitedRow,
+  Restart,
+  StoryStep,
+  SupervisionAssigns,
+} from "../../../host/assigns/supervision.ts";
+import { namesOf } from "../../../host/views/names.ts";
+import { type FactsInTree, factsInTree } from "../../../host/views/process-facts.ts";
+import { type DrawnExit, restartOf } from "../../../host/views/restart-steps.ts";
+
+type Rows = SupervisionAssigns["rows"];
+
+/** The words count all exits, and the pictures get the first ones. */
+const DRAWN_MAX = 200;
+const EXCEPTION_LENGTH_MAX = 160;
+/** Time for a process other than its supervisor to start a temporary child again. */
+const SETTLED_US = SECOND_US / 2;
+
+export function rowsByPid(rows: Rows): ReadonlyMap<string | null, string> {
+  return new Map(Object.values(rows).map(({ pid, id }) => [pid, id]));
+}
+
+export function tellingOf(world: World, exits: readonly Exit[], formerName?: (pid: Pid) => string): Telling {
+  const names = new Map<Pid, string>();
+  for (const { pid, name, successor } of exits) names.set(pid, name).set(successor?.pid ?? pid, name);
+  const trees: FactsInTree[] = [];
+  const liveName = (pid: Pid): string | undefined => {
+    const [node, process] = [world.nodes[pid.node], liveProcess(world, pid)];
+    if (node === undefined || process === undefined) return undefined;
+    trees[pid.node] ??= factsInTree(node);
+    return trees[pid.node]?.get(process)?.label ?? processName(process);
+  };
+  return {
+    exits,
+    nameOf: (pid) =>
+      pid === undefined
+        ? "another process"
+        : (names.get(pid) ?? liveName(pid) ?? formerName?.(pid) ?? pid.toString()),
+    reasonText: (reason) =>
+      describeElixirCrash(reason)?.slice(0, EXCEPTION_LENGTH_MAX) ??
+      valueText(reason, 60, world.scenario.messages),
+  };
+}
+
+/** The words for thousands of exits take longer than a frame, so those of a large crash are kept until it or `key` changes. */
+function createWordCache<Words>(): (
+  crash: Crash,
+  exits: readonly Exit[],
+  write: () => Words,
+  key?: boolean,
+) => Words {
+  const kept = new WeakMap<
+    Crash,
+    { readonly exits: readonly Exit[]; readonly key: boolean; readonly words: Words }
+  >();
+  return (crash, exits, write, key = false) => {
+    const last = kept.get(crash);
+    if (
+      last?.key === key &&
+      last.exits.length === exits.length &&
+      last.exits.every((exit, place) => isSameRestart(exit, exits[place] as Exit))
+    )
+      return last.words;
+    const words = write();
+    if (exits.length > DRAWN_MAX) kept.set(crash, { exits, key, words });
+    return words;
+  };
+}
+
+function isSameRestart({ successor: a, failedRestart }: Exit, other: Exit): boolean {
+  const b = other.successor;
+  return (
+    a?.pid === b?.pid && a?.by === b?.by && a?.budget === b?.budget && failedRestart === other.failedRestart
+  );
+}
+
+const keptStories = createWordCache<Pick<CrashStory, "cards" | "lines">>();
+const keptSteps = createWordCache<readonly StoryStep[]>();
+
+/** The full account of the latest kept crash in which a process that `isOfRow` accepts, or a child of one, exited. */
+export function lastCrashOf(run: Run, isOfRow: (pid: Pid) => boolean): readonly StoryStep[] {
+  const isInvolved = ({ pid, spec }: Exit): boolean =>
+    isOfRow(pid) || (spec !== undefined && isOfRow(spec.supervisor));
+  const crash = run.crashes.recent.findLast(({ exits }) => exits.slice(0, DRAWN_MAX).some(isInvolved));
+  if (crash === undefined) return [];
+  const exits = exitsOf(run.world, crash);
+  return keptSteps(crash, exits, () =>
+    crashLines(tellingOf(run.world, exits, (pid) => namesOf(run).nameOf(pid))).map(
+      ({ text, atUs, exit }) => ({
+        ...{ text, atUs },
+        event: exit === undefined ? null : eventIdText(exit.pid.node, exit.seq),
+      }),
+    ),
+  );
+}
+
+/** Undefined before the first crash, and once its node has been crashed or restarted. */
+export function readCrash(
+  run: Run,
+  rows: Rows,
+  formerName: (pid: Pid) => string,
+  delayed: readonly Exit[] = [],
+): { readonly crash: CrashStory; readonly restart: Restart } | undefined {
+  const { world, crashes, notes } = run;
+  if (crashes.shown === undefined) return undefined;
+  const { pid, atUs, seq, cause } = crashes.shown.exits[0];
+  const outage = world.outages.items.findLast(({ node, peer }) => node === pid.node && peer === null);
+  const hasHalted = crashes.shown.exits.some(({ cause }) => cause === "node");
+  if (outage !== undefined && outage.atUs > atUs && (outage.isOver || !hasHalted)) return undefined;
+  const exits = [...exitsOf(world, crashes.shown), ...delayed].sort((a, b) => a.atUs - b.atUs);
+  const telling = tellingOf(world, exits, formerName);
+  const living = rowsByPid(rows);
+  const exited = placeExits(exits, rows, living);
+  const note = notes.findLast((one) => one.pid === pid.toString() && one.record.atUs === atUs);
+  // In a session, the console also runs scripts and the program's own functions, so its signals are told as those of iex.
+  const isByUser =
+    note === undefined
+      ? crashes.shown.isDeliberate && cause === "signal" && consoleSessionOf(world) === undefined
+      : note.number > (world.scenario.script?.length ?? 0);
+  const isDue = ({ successor, spec, reason }: Exit): boolean =>
+    successor === undefined &&
+    spec !== undefined &&
+    decideRestart(spec.restart, reason) === "restart" &&
+    isRestarting(spec.supervisor);
+  const waiting = new Set(
+    Object.values(rows).flatMap(({ state, parent }) => (state === "restarting" ? parent : [])),
+  );
+  const isRestarting = (supervisor: Pid): boolean => {
+    const process = liveProcess(world, supervisor);
+    return (
+      process !== undefined &&
+      (process.isHandling ||
+        process.mailboxLength > 0 ||
+        waiting.has(living.get(supervisor.toString()) ?? ""))
+    );
+  };
+  const isSettled =
+    hasHalted || (world.nowUs - (exits.at(-1) as Exit).atUs >= SETTLED_US && !exits.some(isDue));
+  const { successor } = exits[0] as Exit;
+  const write = (): Pick<CrashStory, "cards" | "lines"> => ({
+    cards: crashCards(telling, { isByUser, isSettled }),
+    lines: crashLines(telling).map(({ text }) => text),
+  });
+  const crash = {
+    ...{ atUs, isByUser, exited },
+    isLatest: (notes.at(-1)?.record.atUs ?? 0) <= atUs,
+    event: eventIdText(pid.node, seq),
+    restarter: living.get(String(successor?.by)) ?? null,
+    ...keptStories(crashes.shown, exits, write, isSettled),
+  };
+  return { crash, restart: restartOf(drawnExits(telling, exited)) };
+}
+
+/** An exit belongs to the row of its successor or of its child specification. Otherwise it gets a row below its supervisor's. */
+function placeExits(exits: readonly Exit[], rows: Rows, living: ReturnType<typeof rowsByPid>): ExitedRow[] {
+  const byPid = new Map(exits.filter(({ kind }) => kind === "supervisor").map((exit) => [exit.pid, exit]));
+  const parentOf = ({ spec, pid }: Exit): string => {
+    const above = spec && byPid.get(spec.supervisor);
+    return above ? rowOf(above) : (living.get(String(spec?.supervisor)) ?? nodeName(pid.node));
+  };
+  const rowOf = (exit: Exit): string => {
+    const { successor, spec, pid } = exit;
+    return (
+      living.get(String(successor?.pid)) ??
+      `${parentOf(exit)}/${spec?.isDynamic === false ? formatTerm(spec.id, 40) : pid}`
+    );
+  };
+  return exits.slice(0, DRAWN_MAX).map((exit) => {
+    const id = rowOf(exit);
+    return {
+      id,
+      parent: rows[id]?.parent ?? parentOf(exit),
+      label: exit.name,
+      kind: exit.kind === "supervisor" ? "supervisor" : "worker",
+      pid: exit.pid.toString(),
+      isPartition: exit.name.endsWith(".partition"),
+      isIncidental: isRuntimeProcess({ name: exit.address, label: exit.label }),
+      isBack: exit.successor !== undefined,
+      isRefilled: exit.successor?.isRefill === true,
+    };
+  });
+}
+
+function drawnExits(telling: Telling, exited: readonly ExitedRow[]): DrawnExit[] {
+  return exited.map(({ id: row }, place) => {
+    const exit = telling.exits[place] as Exit;
+    const reason = telling.reasonText(exit.reason);
+    return [
+      exit,
+      place === 0
+        ? { row, reason, kind: "exited" }
+        : { row, reason, kind: "stopped", cause: causeText(telling, exit) },
+    ];
+  });
+}
