@@ -4,9 +4,9 @@
  */
 import {
   CONSENSUS_CHUNK,
-  type ConsensusAssigns,
   type ConsensusServer,
-} from "../../../scenarios/distributed/raft/view/consensus-assigns.ts";
+  type ReplicationAssigns,
+} from "../../../host/assigns/raft-log.ts";
 
 const NAMES = ["n1", "n2", "n3", "n4", "n5"];
 
@@ -75,7 +75,7 @@ const SERVERS: Readonly<Record<string, ConsensusServer>> = {
   n5: server("n5", { status: "down", role: "unknown", isFromDisk: true, dueUs: null, follows: null }),
 };
 
-export function consensusFixture(over: Partial<ConsensusAssigns> = {}): ConsensusAssigns {
+export function consensusFixture(over: Partial<ReplicationAssigns> = {}): ReplicationAssigns {
   return {
     hasConsensus: true,
     canOrder: false,

@@ -173,25 +173,6 @@ export const manifest = {
       page: "Overview",
     },
     {
-      id: "decision-log",
-      title: "Consensus",
-      hint: "The decisions in the Raft log, and what a leader's crash does to them",
-      page: "Consensus",
-      position: 1,
-      linkedParams: ["proposal"],
-      // The box offices have no single log, and compare their replicas on the next tab.
-      replacedBy: "seats",
-    },
-    {
-      id: "consensus",
-      title: "Replication",
-      hint: "Raft logs, terms and votes, or replicas compared by protocol",
-      keywords: ["Raft log", "consensus", "term", "commit index", "election"],
-      key: "9",
-      page: "Consensus",
-      position: 2,
-    },
-    {
       id: "client-history",
       title: "Client history",
       needs: ["registers"],

@@ -6,8 +6,6 @@ export const PAGES: FeaturePages = {
   pages: {
     raft: () => import("./raft-page.tsx"),
     "raft-messages": () => import("./protocol-page.tsx"),
-    "decision-log": () => import("./decision-log-page.tsx"),
-    consensus: () => import("./consensus-page.tsx"),
     "client-history": () => import("./client-history-page.tsx"),
   },
 };

@@ -6,8 +6,6 @@ export const VIEWS: FeatureViews = {
   views: {
     raft: async () => (await import("./raft-view.ts")).createRaftView,
     "raft-messages": async () => (await import("./protocol-view.ts")).createProtocolView,
-    "decision-log": async () => (await import("./decision-log-view.ts")).createDecisionLogView,
-    consensus: async () => (await import("./consensus-view.ts")).createConsensusView,
     "client-history": async () => (await import("./client-history-view.ts")).createClientHistoryView,
   },
 };

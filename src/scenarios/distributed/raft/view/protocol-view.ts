@@ -7,9 +7,9 @@ import { isNamed } from "../../../../engine/world/domain-log.ts";
 import type { Flight } from "../../../../engine/world/flights.ts";
 import { clusterNodes } from "../../../../engine/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
+import { type DiskMemory, type Lane, raftMessageIn, readLane } from "../../../../host/raft-log/reading.ts";
 import { faultsNow, nextEventUs } from "../../../../host/views/instant.ts";
 import type { RaftMessage } from "../../../../platform/foundation/consensus/index.ts";
-import { type DiskMemory, type Lane, raftMessageIn, readLane } from "./consensus-reading.ts";
 import {
   type Content,
   PROTOCOL_COLUMNS,

@@ -2,7 +2,7 @@
 
 import type { InputNote } from "../../../../analysis/run/input-note.ts";
 import { isTagged, type Term } from "../../../../engine/kernel/index.ts";
-import type { Lane } from "./consensus-reading.ts";
+import type { Lane } from "../../../../host/raft-log/reading.ts";
 import { LOG_COLUMNS, type RaftData, type RaftEntry, type RaftServer } from "./raft-assigns.ts";
 
 /** Columns before the first difference, and for the newest entries. */

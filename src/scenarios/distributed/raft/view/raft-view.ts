@@ -8,14 +8,20 @@ import { isDamaged, type Node } from "../../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../../engine/otp/index.ts";
 import { clusterNodes } from "../../../../engine/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
+import { type Context, contextOf } from "../../../../host/raft-log/context.ts";
+import { historyOf } from "../../../../host/raft-log/history.ts";
+import {
+  type DiskMemory,
+  type Lane,
+  membershipOf,
+  readLane,
+  timerOf,
+} from "../../../../host/raft-log/reading.ts";
+import { termsOf } from "../../../../host/raft-log/story.ts";
 import { type OutageWindow, outageWindowOf } from "../../../../host/views/outages.ts";
 import { isServerHung } from "../../../../platform/foundation/consensus/index.ts";
 import { readErrors } from "../../../../platform/foundation/errors/index.ts";
 import type { Trainer } from "../scenarios/seven-trainers.ts";
-import { type Context, contextOf } from "./consensus-context.ts";
-import { historyOf } from "./consensus-history.ts";
-import { type DiskMemory, type Lane, membershipOf, readLane, timerOf } from "./consensus-reading.ts";
-import { termsOf } from "./consensus-story.ts";
 import type { Leadership, RaftData, RaftServer } from "./raft-assigns.ts";
 import { columnsOf, droppedOf, entryOf, firstOpenOf, termStartOf, unsafeOf, waitingOf } from "./raft-logs.ts";
 

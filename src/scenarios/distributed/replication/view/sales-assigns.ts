@@ -24,8 +24,8 @@ export interface SaleRow {
   readonly known: readonly (number | null)[];
 }
 
-declare module "../../raft/view/consensus-assigns.ts" {
-  interface ConsensusAssigns {
+declare module "../../../../host/assigns/raft-log.ts" {
+  interface ReplicationAssigns {
     /** Null in a run without box offices. */
     readonly sales?: SalesAssigns | null;
   }

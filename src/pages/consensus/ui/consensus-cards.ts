@@ -1,0 +1,119 @@
+/** The three cards of the Consensus page: the fault, the election, and what became of the log's entries. */
+
+import { listedUpTo } from "../../../engine/base/index.ts";
+import type { RunAssigns } from "../../../host/assigns/views.ts";
+import type { StoryCard } from "../../../web/parts/story-cards.tsx";
+import { formatDuration } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
+import type { DecisionLog, InterruptedVote, LogStory, StaleEntries } from "../view/consensus-assigns.ts";
+import { crashAction, HEAL } from "./consensus-actions.ts";
+
+const NODES_MAX = 3;
+
+export const entriesText = ({ count, mayBeMore }: StaleEntries): string =>
+  mayBeMore ? `at least ${count} entries` : counted(count, "entry", "entries");
+
+export const violatesRaft = ({ invariants }: RunAssigns): boolean =>
+  Object.entries(invariants).some(([id, { violation }]) => id.startsWith("raft_") && violation !== null);
+
+function faultText({ kind, nodes, lostLeader }: LogStory): string {
+  if (kind === "links cut") return "Links were cut";
+  if (kind === "link flaps") return "A link kept failing";
+  if (kind === "killed" || kind === "hung")
+    return `The leader's Raft process ${kind === "hung" ? "hung" : "was killed"}`;
+  if (kind === "cut off" && nodes.length > NODES_MAX) return "The network was partitioned";
+  const who =
+    nodes.length === 1 && nodes[0] === lostLeader ? `The leader ${lostLeader}` : listedUpTo(NODES_MAX, nodes);
+  return kind === "crashed" ? `${who} crashed` : `${who} ${nodes.length === 1 ? "was" : "were"} ${kind}`;
+}
+
+function faultDetail({ kind, vote, lostLeader }: LogStory): string | undefined {
+  if (lostLeader === null) return undefined;
+  if (vote !== null) return "The proposal had been sent to the others.";
+  return kind === "cut off" ? "Without a majority, a leader cannot commit." : undefined;
+}
+
+function voteCard({ outcome }: InterruptedVote): StoryCard {
+  if (outcome === "open") return { tone: "neutral", title: "The vote goes on." };
+  if (outcome === "undecided")
+    return { tone: "warning", title: "The vote ended without a decision.", detail: "The old value stays." };
+  return { tone: "good", title: "The vote survived.", detail: `The agents ${outcome} the proposal.` };
+}
+
+/** Of the former leader, or else of the first server that has any. */
+function staleCard({ servers }: DecisionLog, { lostLeader }: LogStory): StoryCard | undefined {
+  const having = servers.filter(({ stale }) => stale !== null);
+  const { name, stale, status } = having.find((one) => one.name === lostLeader) ?? having[0] ?? {};
+  if (stale == null) return undefined;
+  const entries = entriesText(stale);
+  if (stale.isOverwritten)
+    return {
+      tone: "good",
+      title: `${name} had ${entries} overwritten.`,
+      detail: "Nothing committed was lost.",
+    };
+  return {
+    tone: "warning",
+    title: `${name} could not commit ${entries}.`,
+    detail: status === "cut off" ? `Press “${HEAL}”.` : undefined,
+  };
+}
+
+function resultCard(log: DecisionLog, story: LogStory, isViolated: boolean): StoryCard {
+  if (story.election?.hasAllCommitted === false)
+    return { tone: "problem", title: "Committed entries were lost." };
+  if (isViolated) return { tone: "problem", title: "A Raft invariant is violated." };
+  const [vote, stale] = [story.vote && voteCard(story.vote), staleCard(log, story)];
+  return (
+    (story.kind === "cut off" ? (stale ?? vote) : (vote ?? stale)) ?? {
+      tone: "good",
+      title: "No committed entry was lost.",
+    }
+  );
+}
+
+function responseCard({ quorum }: DecisionLog, { election, vote, isOver }: LogStory): StoryCard {
+  if (election === null) {
+    const detail = isOver ? undefined : `It reaches ${quorum.reached} of ${quorum.voters} nodes: a majority.`;
+    return { tone: "response", title: "The leader stayed.", detail };
+  }
+  return {
+    tone: "response",
+    title: `${election.leader} was elected after ${formatDuration(election.afterUs)}.`,
+    detail: vote === null ? "A majority voted for it." : "Its log already had the proposal.",
+  };
+}
+
+export function cardsOf(log: DecisionLog, isViolated: boolean): readonly StoryCard[] {
+  const { story, quorum, leader, suggestion } = log;
+  const electing: StoryCard = {
+    tone: "response",
+    title: "The nodes are electing a leader.",
+    detail: "Nothing is committed meanwhile.",
+  };
+  const stuck: readonly StoryCard[] = [
+    {
+      tone: "warning",
+      title: "No majority is left.",
+      detail: `A majority takes ${quorum.needed} of ${quorum.voters} connected nodes.`,
+    },
+    { tone: "problem", title: "Nothing can be committed." },
+  ];
+  const waiting = quorum.isLost ? stuck : [electing];
+  if (story === null) {
+    const detail =
+      suggestion === null ? "Does the log survive?" : "It crashes during a vote. Does the proposal survive?";
+    return leader === null
+      ? waiting
+      : [{ tone: "prompt", title: `Press “${crashAction(log).label}”.`, detail }];
+  }
+  const fault: StoryCard = {
+    tone: "problem",
+    title: `${faultText(story)}${story.vote === null ? "" : " during a vote"}.`,
+    detail: faultDetail(story),
+  };
+  return [
+    fault,
+    ...(leader === null ? waiting : [responseCard(log, story), resultCard(log, story, isViolated)]),
+  ];
+}

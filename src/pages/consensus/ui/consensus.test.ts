@@ -1,0 +1,151 @@
+// The Consensus page's buttons, columns and cards on real runs.
+import { expect, test } from "vitest";
+import { Run } from "../../../analysis/run/run.ts";
+import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
+import { readLane } from "../../../host/raft-log/reading.ts";
+import { createConsensusView } from "../view/consensus-view.ts";
+import { crashAction, cutAction } from "./consensus-actions.ts";
+import { cardsOf } from "./consensus-cards.ts";
+
+const SLOW = { timeout: 120_000 };
+
+const read = (run: Run, params = {}) =>
+  createConsensusView().render(run, {} as never, params).log ?? expect.unreachable();
+const told = (run: Run): string =>
+  cardsOf(read(run), false)
+    .flatMap(({ title, detail = [] }) => [title, detail].flat())
+    .join(" ");
+const pass = (run: Run, seconds: number): number =>
+  run.advance(run.world.nowUs + 1e6 * seconds, Number.POSITIVE_INFINITY);
+const laneOf = (run: Run, name: string | null) =>
+  readLane(run.world.nodes.find((node) => node.name === name) ?? expect.unreachable(), new Map());
+
+function press(run: Run, button: typeof crashAction, seconds: number): void {
+  for (const { atUs, action } of button(read(run)).inputs)
+    run.world.schedule({ atUs: run.world.nowUs + 1 + atUs, action });
+  pass(run, seconds);
+}
+
+function platform(seed: number): Run {
+  const run = new Run({
+    ...optionsFor("platform", seed, { edition: NEWEST_EDITION, agentsPerNode: 1, taskEveryMs: 1_000 }),
+    checks: false,
+  });
+  pass(run, 3);
+  return run;
+}
+
+test.each([1, 42])("a vote goes through the leader's crash, at its real entries (%i)", SLOW, (seed) => {
+  const run = platform(seed);
+  const old = read(run).leader;
+  const before = run.capture();
+  press(run, crashAction, 6);
+  const { columns, followed, leader, servers } = read(run);
+  expect(told(run)).toMatch(
+    new RegExp(
+      `^The leader ${old} crashed during a vote. .* ${leader} was elected .* had the proposal. The vote survived`,
+    ),
+  );
+  expect(columns.map(({ label }) => label).join("|")).toMatch(
+    /Propose .*\|n\d leads\|.*Ballots\|(Accept|Reject) /,
+  );
+  expect(columns.map(({ from }) => from)).toEqual([1, ...columns.slice(0, -1).map(({ to }) => to + 1)]);
+  const [opened, decided] = columns.filter(({ proposal }) => proposal === followed);
+  const { entryAt } = laneOf(run, leader);
+  expect(entryAt(opened.from)?.command).toMatchObject({ kind: "open", id: followed });
+  expect(entryAt(columns.findLast(({ label }) => label.endsWith("leads")).from)?.kind).toBe("noop");
+  expect(servers.find(({ name }) => name === old)?.matchIndex).toBeLessThan(decided.from);
+  expect(read(run, { proposal: followed }).columns).toEqual(columns);
+  run.restore(before);
+  expect([read(run).story, run.elections.length]).toEqual([null, 1]);
+});
+
+test.each([1, 42])("two presses overwrite the entries of a cut-off leader (%i)", SLOW, (seed) => {
+  const run = platform(seed);
+  const old = read(run).leader;
+  const staleOf = () => read(run).servers.find(({ name }) => name === old)?.stale ?? expect.unreachable();
+  press(run, cutAction, 2);
+  const stale = staleOf();
+  const { term } = laneOf(run, old).entryAt(stale.from);
+  expect(told(run)).toContain(`${old} could not commit`);
+  press(run, cutAction, 2);
+  expect(staleOf()).toEqual({ ...stale, isOverwritten: true });
+  expect(laneOf(run, old).entryAt(stale.from)?.term).toBeGreaterThan(term);
+  expect(told(run)).toContain("overwritten");
+});
+
+test("the story outlasts compaction, and tells a follower's crash from a lost majority", SLOW, () => {
+  const run = openRun("registers", 3, { checks: false });
+  pass(run, 2);
+  press(run, cutAction, 2);
+  press(run, cutAction, 2);
+  const [text, { story, leader, nodes }] = [told(run), read(run)];
+  expect(text).toContain("overwritten");
+  for (
+    let second = 0;
+    second < 120 && laneOf(run, leader).baseIndex < story.election.firstIndex + 50;
+    second++
+  )
+    pass(run, 1);
+  expect(laneOf(run, leader).entryAt(story.election.firstIndex)).toBeUndefined();
+  expect(told(run)).toBe(text);
+  expect(read(run).columns.map(({ label }) => label)).toContain(`${leader} leads`);
+  const texts = nodes
+    .filter((name) => name !== leader)
+    .map((target) => {
+      run.world.take({ kind: "crash_node", target });
+      pass(run, 1);
+      return told(run);
+    });
+  expect(texts[0]).toMatch(/^n\d crashed. The leader stayed. It reaches 4 of 5/);
+  expect(texts[2]).toContain("No majority is left");
+});
+
+test("a log without proposals names its newest entries", () => {
+  const run = openRun("two-halves", 1, { checks: false });
+  pass(run, 1);
+  expect(read(run).columns.findLast(({ isCommitted }) => isCommitted)?.label).toMatch(/^Write \d+$/);
+});
+
+test(
+  "an election after the kill of the leader's root supervisor is not blamed on an earlier fault",
+  SLOW,
+  () => {
+    const run = openRun("registers", 3, { checks: false });
+    pass(run, 2);
+    const { leader, nodes } = read(run);
+    run.world.take({ kind: "crash_node", target: nodes.find((name) => name !== leader) });
+    pass(run, 2);
+    run.world.take({
+      kind: "kill_process",
+      target: String(laneOf(run, leader).node.initPid),
+      reason: "kill",
+    });
+    pass(run, 2);
+    expect(told(run)).toMatch(new RegExp(`^The leader ${leader} crashed. n. was elected`));
+    expect(read(run).story.election.afterUs).toBeLessThan(2e6);
+  },
+);
+
+test("a leader that begins at a committed index is reported as a loss", SLOW, () => {
+  const run = openRun("registers", 3, { checks: false });
+  pass(run, 2);
+  press(run, crashAction, 2);
+  expect(told(run)).not.toContain("Committed entries were lost");
+  run.elections = run.elections.with(-1, { ...run.elections.at(-1), firstIndex: run.notes.at(-1).committed });
+  expect(told(run)).toContain("Committed entries were lost");
+});
+
+test.each(["crash_node", "partition"])("a later election is not blamed on a follower's %s", (kind) => {
+  const run = openRun("consensus-five", 3, { checks: false });
+  pass(run, 2);
+  const { leader, nodes } = read(run);
+  const [follower, heir] = nodes.filter((name) => name !== leader);
+  run.world.take(kind === "partition" ? { kind, group: [follower] } : { kind, target: follower });
+  pass(run, 1);
+  expect(told(run)).toContain("The leader stayed.");
+  run.world.take({ kind: "transfer_leadership", target: heir });
+  pass(run, 1);
+  expect(read(run)).toMatchObject({ leader: heir, story: null });
+});

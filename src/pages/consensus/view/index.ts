@@ -1,0 +1,10 @@
+/** The worker's side of the Consensus page, loaded on demand. */
+
+import type { FeatureViews } from "../../../host/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  views: {
+    "decision-log": async () => (await import("./consensus-view.ts")).createConsensusView,
+    consensus: async () => (await import("./replication/replication-view.ts")).createReplicationView,
+  },
+};
