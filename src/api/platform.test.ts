@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { storedEventRow } from "../features/dashboard/view/stored-event-row.ts";
 import {
   type Blocking,
   type Context,
@@ -12,6 +11,7 @@ import {
   serverChild,
   started,
 } from "../index.ts";
+import { storedEventRow } from "../pages/events/view/stored-event-row.ts";
 import { readHealth, readServices, readStoredEvents } from "../platform/cluster/index.ts";
 import * as api from "./platform.ts";
 import { report, runPlatform, scripted, sleepUntil } from "./testkit/platform.ts";

@@ -21,8 +21,6 @@ const HOST_VIEWS: ViewLoaders = {
   output: async () => (await import("./output-view.ts")).createOutputView,
   facts: async () => (await import("./facts-view.ts")).createFactsView,
   sweep: async () => (await import("./sweep-view.ts")).createSweepView,
-  events: async () => (await import("./events-view.ts")).createEventsView,
-  spacetime: async () => (await import("./spacetime-view.ts")).createSpacetimeView,
   lab: async () => (await import("../../teaching/labs/host/lab-view.ts")).createLabView,
   diagnosis: async () => (await import("./diagnosis-view.ts")).createDiagnosisView,
   // With "elixir" in its path, a sandbox gets this view with Elixir instead of with its first script.

@@ -10,7 +10,7 @@ import { CrashLog } from "../../../analysis/crash/crash-log.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { EVENT_KIND, type EventKind, Trace } from "../../../engine/kernel/index.ts";
 import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
-import { createSpacetimeView } from "../../../host/views/spacetime-view.ts";
+import { createSpacetimeView } from "../../../pages/events/view/space-time/spacetime-view.ts";
 
 const NAMES = ["n1", "n2", "n3"];
 const NO_INPUT = 0xffff;

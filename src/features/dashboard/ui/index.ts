@@ -14,7 +14,6 @@ export const PAGES: FeaturePages = {
   },
   demo: () => import("./demo/demo.tsx"),
   extensions: {
-    events: () => import("./events-extension.tsx"),
     telemetry: () => import("./telemetry-tabs.ts"),
   },
 };

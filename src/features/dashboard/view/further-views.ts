@@ -1,10 +1,10 @@
 /** The views that the landing page does not need. They are small, so one download costs less than one for each. */
 
+export { createEventsExtension } from "../../../pages/events/view/events-extension.ts";
 export { declareTelemetry } from "../../../pages/shared/view/service-telemetry.ts";
 export { createAgentsView } from "./agents-view.ts";
 export { createClusterExtension } from "./cluster-extension.ts";
 export { createDataView } from "./data-view.ts";
-export { createEventsExtension } from "./events-extension.ts";
 export { createInspectorExtension } from "./inspect-agent.ts";
 export { createServicesView } from "./services-view.ts";
 export { createTelemetryExtension } from "./telemetry/board.ts";

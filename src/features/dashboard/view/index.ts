@@ -13,7 +13,6 @@ export const VIEWS: FeatureViews = {
     alerts: async () => (await import("./alerts-view.ts")).createAlertsView,
   },
   extensions: {
-    events: async () => (await import("./further-views.ts")).createEventsExtension,
     telemetry: async () => (await import("./further-views.ts")).createTelemetryExtension,
     cluster: async () => (await import("./further-views.ts")).createClusterExtension,
     variables: async () => (await import("./further-views.ts")).createVariablesExtension,

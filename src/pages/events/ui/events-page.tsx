@@ -1,0 +1,184 @@
+/**
+ * Domain events or the raw trace, newest first, beside the causes of the selected one. The log follows the run until the user scrolls or
+ * moves in it, then pauses and counts newer events.
+ */
+import { type ReactNode, useEffect } from "react";
+import type { WhyAssigns } from "../../../host/assigns/views.ts";
+import { useWidth } from "../../../web/charts/use-width.ts";
+import type { PageProps } from "../../../web/page.ts";
+import { PageIntro } from "../../../web/parts/story-cards.tsx";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { useUi } from "../../../web/state/hooks.ts";
+import { usePush } from "../../../web/widgets/use-push.ts";
+import { isEvent, isFold } from "../../../web/widgets/why-messages.ts";
+import { EventFilters } from "./event-filters.tsx";
+import { EventLog } from "./event-log.tsx";
+import { type EventParams, isEventId, LIMIT_STEP, nextLimit, readEventParams } from "./event-params.ts";
+import { useLog } from "./use-log.ts";
+import { WhyPanel } from "./why-panel.tsx";
+import "./events.css";
+
+const NARROW_PX = 720;
+/** Below this width, the log drops columns to make room for the causes panel. */
+const TIGHT_PX = 1_080;
+
+const TABS = [
+  ["events", "All events"],
+  ["trace", "Raw trace"],
+] as const;
+
+/** A further source of events, which a feature adds to the menu. */
+export interface EventSource {
+  readonly id: string;
+  readonly title: string;
+  /** The page opens on it. */
+  readonly isDefault?: boolean;
+  readonly panel: ReactNode;
+}
+
+export function PageComponent({
+  sources = [],
+  ...props
+}: PageProps<"events"> & { readonly sources?: readonly EventSource[] }) {
+  const push = usePush(props);
+  const first = sources.find(({ isDefault }) => isDefault);
+  const source = sources.find(({ id }) => id === (props.params["tab"] ?? first?.id));
+  const tab = source?.id ?? (props.params["tab"] === "trace" ? "trace" : "events");
+  useSelectedEvent(props, readEventParams(props.params).select, push, source !== undefined);
+  useLevel(props, push);
+  const choices = [...TABS, ...sources.map(({ id, title }) => [id, title] as const)].sort(
+    ([a], [b]) => Number(b === first?.id) - Number(a === first?.id),
+  );
+  const menu = (
+    <select
+      aria-label="Source of events"
+      value={tab}
+      onChange={({ target }) => push({ tab: target.value, kinds: [] })}
+    >
+      {choices.map(([id, title]) => (
+        <option key={id} value={id}>
+          {title}
+        </option>
+      ))}
+    </select>
+  );
+  return (
+    <div className="events-sources">
+      {/* Without a feature's digest, the shell's headline tells the outcome of an action. */}
+      <header>{first ? <PageIntro text="What has happened in this run.">{menu}</PageIntro> : menu}</header>
+      <div key={tab}>{source ? source.panel : <EventList {...props} />}</div>
+    </div>
+  );
+}
+
+function EventList(props: PageProps<"events">) {
+  const params = readEventParams(props.params);
+  const query = `${params.filter} ${params.node} ${params.kinds.join()} ${params.routine} ${props.assigns.source}`;
+  const { assigns } = props;
+  const { ref, width } = useWidth<HTMLElement>();
+  const log = useLog(assigns, query);
+  const change = (part: Partial<EventParams>) => {
+    log.follow();
+    props.setParams({ ...props.params, ...part, limit: LIMIT_STEP });
+  };
+  const session = useSession();
+  const ask = (id: string | null) => {
+    props.select(id);
+    props.setParams({ ...props.params, select: id, unfold: [] });
+  };
+  const go = (event: string) => {
+    props.select(event);
+    void session.transport({ kind: "seek_event", event });
+  };
+  const onWindow = (from: number, count: number) => {
+    const loaded = {
+      loaded: log.rows.length,
+      newer: log.newer,
+      matching: assigns.matching,
+      limit: params.limit,
+    };
+    const limit = nextLimit(from + count, loaded);
+    if (limit !== null) props.setParams({ ...props.params, limit });
+  };
+  return (
+    <section
+      className="events-page"
+      aria-label="Events"
+      ref={ref}
+      data-explaining={assigns.source === "events" && params.select !== null && isEventId(props.selection)}
+    >
+      <EventFilters assigns={assigns} params={params} onChange={change} />
+      <div className="events-body">
+        <EventLog
+          log={log}
+          query={query}
+          isRaw={assigns.source === "trace"}
+          room={roomOf(width, params.select !== null)}
+          selected={params.select}
+          filtered={assigns.total > 0}
+          onAsk={(row) =>
+            isEvent(row)
+              ? ask(row.id)
+              : void session.transport({ kind: "seek", us: Math.max(0, row.atUs - 1) })
+          }
+          onWindow={onWindow}
+          onClear={() => change({ filter: "", node: "", kinds: [] })}
+        />
+        {params.select === null ? null : (
+          <WhyPanel
+            why={answerTo(params.select, props.assigns.why)}
+            selected={props.selection}
+            onGo={go}
+            onSeek={(us) => void session.transport({ kind: "seek", us })}
+            onUnfold={(fold) => props.setParams({ ...props.params, unfold: [...params.unfold, fold] })}
+            onClose={() => ask(null)}
+          />
+        )}
+      </div>
+    </section>
+  );
+}
+
+function roomOf(width: number, hasCauses: boolean): "wide" | "tight" | "narrow" {
+  if (width === 0) return "wide";
+  if (width < NARROW_PX) return "narrow";
+  return hasCauses && width < TIGHT_PX ? "tight" : "wide";
+}
+
+/** The hooks below both set parameters on mount, and share this function so that neither overwrites the other. */
+type Push = ReturnType<typeof usePush>;
+
+/**
+ * Explains an event selected elsewhere (narration, inspector, URL) at once. Selecting a step of the displayed chain does
+ * not replace the chain.
+ */
+function useSelectedEvent(
+  { selection, assigns }: PageProps<"events">,
+  asked: string | null,
+  push: Push,
+  isAddedSource: boolean,
+): void {
+  const steps = [...(assigns.why?.story.steps ?? []), ...(assigns.why?.steps ?? [])];
+  const isStep = steps.some((step) => !isFold(step) && step.id === selection);
+  // A tab that a feature adds cannot explain an event.
+  const tab = isAddedSource ? { tab: "events" } : {};
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new selection asks; closing the chain must not.
+  useEffect(() => {
+    if (isEventId(selection) && selection !== asked && !(isStep && asked !== null))
+      push({ select: selection, unfold: [], ...tab });
+  }, [selection]);
+}
+
+/** Passes the user's chosen narration level to the view. */
+function useLevel({ params }: PageProps<"events">, push: Push): void {
+  const level = useUi((state) => state.level);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only another choice asks again.
+  useEffect(() => {
+    if ((params["level"] ?? "operator") !== level) push({ level });
+  }, [level]);
+}
+
+/** Returns the chain only if it is for the requested event: the answer to an older request may still be present. */
+function answerTo(asked: string | null, why: WhyAssigns | null): WhyAssigns | null {
+  return why?.event === asked ? why : null;
+}

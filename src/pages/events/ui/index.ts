@@ -1,0 +1,13 @@
+/** The Events page, loaded on demand. */
+
+import type { FeaturePages } from "../../../web/page.ts";
+
+export const PAGES: FeaturePages = {
+  pages: {
+    events: () => import("./events-page.tsx"),
+    spacetime: () => import("./space-time/spacetime-page.tsx"),
+  },
+  extensions: {
+    events: () => import("./events-extension.tsx"),
+  },
+};
