@@ -98,4 +98,5 @@ export const PAGE_FOLDERS: readonly string[] = [
   "pages/registry",
   "pages/shared",
   "pages/supervisors",
+  "pages/telemetry",
 ];

@@ -4,10 +4,12 @@ import { TABS as of_pages_consensus } from "../../pages/consensus/manifest.ts";
 import { TABS as of_pages_events } from "../../pages/events/manifest.ts";
 import { TABS as of_pages_registry } from "../../pages/registry/manifest.ts";
 import { TABS as of_pages_supervisors } from "../../pages/supervisors/manifest.ts";
+import { TABS as of_pages_telemetry } from "../../pages/telemetry/manifest.ts";
 
 export const PAGE_MANIFESTS: ReadonlyArray<readonly PageEntry[]> = [
   of_pages_consensus,
   of_pages_events,
   of_pages_registry,
   of_pages_supervisors,
+  of_pages_telemetry,
 ];

@@ -4,6 +4,7 @@ import { PAGES as of_pages_consensus } from "../../pages/consensus/ui/index.ts";
 import { PAGES as of_pages_events } from "../../pages/events/ui/index.ts";
 import { PAGES as of_pages_registry } from "../../pages/registry/ui/index.ts";
 import { PAGES as of_pages_supervisors } from "../../pages/supervisors/ui/index.ts";
+import { PAGES as of_pages_telemetry } from "../../pages/telemetry/ui/index.ts";
 import { PAGES as of_agent_memory } from "../../features/agent-memory/ui/index.ts";
 import { PAGES as of_agent_pools } from "../../features/agent-pools/ui/index.ts";
 import { PAGES as of_alerts } from "../../scenarios/resilience/alerts/ui/index.ts";
@@ -49,6 +50,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "pages/events": of_pages_events,
   "pages/registry": of_pages_registry,
   "pages/supervisors": of_pages_supervisors,
+  "pages/telemetry": of_pages_telemetry,
   "agent-memory": of_agent_memory,
   "agent-pools": of_agent_pools,
   "alerts": of_alerts,

@@ -5,6 +5,7 @@ import { VIEWS as of_pages_events } from "../../pages/events/view/index.ts";
 import { VIEWS as of_pages_registry } from "../../pages/registry/view/index.ts";
 import { VIEWS as of_pages_shared } from "../../pages/shared/view/index.ts";
 import { VIEWS as of_pages_supervisors } from "../../pages/supervisors/view/index.ts";
+import { VIEWS as of_pages_telemetry } from "../../pages/telemetry/view/index.ts";
 import { VIEWS as of_agent_memory } from "../../features/agent-memory/view/index.ts";
 import { VIEWS as of_agent_pools } from "../../features/agent-pools/view/index.ts";
 import { VIEWS as of_alerts } from "../../scenarios/resilience/alerts/view/index.ts";
@@ -52,6 +53,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "pages/registry": of_pages_registry,
   "pages/shared": of_pages_shared,
   "pages/supervisors": of_pages_supervisors,
+  "pages/telemetry": of_pages_telemetry,
   "agent-memory": of_agent_memory,
   "agent-pools": of_agent_pools,
   "alerts": of_alerts,

@@ -23,16 +23,6 @@ const GENERIC_PAGES: readonly PageEntry[] = [
     replacedBy: "cluster",
   },
   {
-    id: "telemetry",
-    title: "Telemetry",
-    hint: "Metrics of the run, one sample per virtual second",
-    keywords: ["metrics", "charts", "latency", "Prometheus"],
-    key: "5",
-    page: "Telemetry",
-    position: 2,
-    linkedParams: ["range", "add", "hide", "split"],
-  },
-  {
     id: "sweep",
     title: "Sweep",
     hint: "Which value to set: this run with each value, on several seeds",

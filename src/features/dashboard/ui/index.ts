@@ -9,11 +9,7 @@ export const PAGES: FeaturePages = {
     agents: () => import("./agents-page.tsx"),
     team: () => import("./own-team/team-page.tsx"),
     data: () => import("./data-page.tsx"),
-    services: async () => ({ PageComponent: (await import("./telemetry-tabs.ts")).ServicesPage }),
-    alerts: async () => ({ PageComponent: (await import("./telemetry-tabs.ts")).AlertsPage }),
   },
   demo: () => import("./demo/demo.tsx"),
-  extensions: {
-    telemetry: () => import("./telemetry-tabs.ts"),
-  },
+  extensions: {},
 };

@@ -7,12 +7,12 @@ import { openLivePage } from "../../../dev/testkit/live-page.tsx";
 import { createNews } from "../../../host/views/news.ts";
 import { storyOf as whyOf } from "../../../host/views/why-story.ts";
 import { createSearchReading } from "../../../pages/shared/view/search-reading.ts";
+import { createTelemetryExtension } from "../../../pages/telemetry/view/board.ts";
 import { readProposals } from "../../../platform/cluster/index.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import { outcomeOf } from "../../protocols/ui/outcome.ts";
 import { readActivity } from "../../protocols/view/activity.ts";
 import { createCoordinationView } from "../../protocols/view/coordination-view.ts";
-import { createTelemetryExtension } from "../view/telemetry/board.ts";
 
 /** Each node gets as many requests as on the landing page. */
 const SMALL = { nodes: 3, agentsPerNode: 2, requestsPerSecond: 60 };

@@ -9,11 +9,11 @@ import { createStageView } from "../../../host/views/stage-view.ts";
 import { restartToDraw } from "../../../pages/supervisors/ui/restarted-part.ts";
 import { createProcessesView } from "../../../pages/supervisors/view/processes/processes-view.ts";
 import { createSupervisionView } from "../../../pages/supervisors/view/supervision-view.ts";
+import { healthOutcome } from "../../../pages/telemetry/ui/health-outcome.ts";
+import { createServicesView } from "../../../pages/telemetry/view/services-view.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
 import { createAgentsView } from "../view/agents-view.ts";
-import { createServicesView } from "../view/services-view.ts";
 import { agentsOutcome } from "./agents-outcome.ts";
-import { healthOutcome } from "./health-outcome.ts";
 
 const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 

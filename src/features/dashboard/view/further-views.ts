@@ -2,11 +2,11 @@
 
 export { createEventsExtension } from "../../../pages/events/view/events-extension.ts";
 export { declareTelemetry } from "../../../pages/shared/view/service-telemetry.ts";
+export { createTelemetryExtension } from "../../../pages/telemetry/view/board.ts";
+export { createServicesView } from "../../../pages/telemetry/view/services-view.ts";
 export { createAgentsView } from "./agents-view.ts";
 export { createClusterExtension } from "./cluster-extension.ts";
 export { createDataView } from "./data-view.ts";
 export { createInspectorExtension } from "./inspect-agent.ts";
-export { createServicesView } from "./services-view.ts";
-export { createTelemetryExtension } from "./telemetry/board.ts";
 export { createSearchView } from "./trials-view.ts";
 export { createVariablesExtension } from "./variables-extension.ts";

@@ -9,11 +9,8 @@ export const VIEWS: FeatureViews = {
     team: async () => (await import("./own-team/team-view.ts")).createTeamView,
     search: async () => (await import("./further-views.ts")).createSearchView,
     data: async () => (await import("./further-views.ts")).createDataView,
-    services: async () => (await import("./further-views.ts")).createServicesView,
-    alerts: async () => (await import("./alerts-view.ts")).createAlertsView,
   },
   extensions: {
-    telemetry: async () => (await import("./further-views.ts")).createTelemetryExtension,
     cluster: async () => (await import("./further-views.ts")).createClusterExtension,
     variables: async () => (await import("./further-views.ts")).createVariablesExtension,
     inspector: async () => (await import("./further-views.ts")).createInspectorExtension,

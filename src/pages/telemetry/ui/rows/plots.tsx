@@ -1,0 +1,226 @@
+/** The pictures of the rows. None depends on the cursor, so pointing draws none of them again. */
+
+import { type CSSProperties, memo, type ReactNode, useCallback, useMemo, useRef } from "react";
+import type { Board, Line, Row, Span } from "../../../../host/assigns/board.ts";
+import type { RunCurves } from "../../../../host/compare-protocol.ts";
+import { useGhost } from "../../../../web/charts/ghost.ts";
+import { LazyPlot } from "../../../../web/charts/lazy-plot.tsx";
+import type { RowPlotLine } from "../../../../web/charts/plots/row-plot.tsx";
+import { CHAR_WIDTH_PX } from "../../../../web/charts/plots/ticks.ts";
+import { GHOST_STYLE, type SeriesStyle, seriesStyle } from "../../../../web/charts/series-style.ts";
+import { useContainerSize } from "../../../../web/widgets/use-container-size.ts";
+import { boxOf, percent, scaleOf, shareOf } from "./geometry.ts";
+import { covers, figureText, ROLE_WORDS } from "./readings.ts";
+
+interface PlotProps {
+  readonly board: Board;
+  readonly row: Row;
+}
+
+export function lineStyle({ lines, limit, isByNode }: Row, index: number): SeriesStyle {
+  if (limit?.value === 0 && lines[index]?.values.some(Boolean))
+    return { colour: "var(--danger)", dash: "none" };
+  return index === 1 && lines.length === 2 && !isByNode
+    ? { colour: "var(--text-hint)", dash: "2 2" }
+    : seriesStyle([], index);
+}
+
+/** The main line of the run that is compared with this one, for the rows that a comparison records. */
+function ghostOf({ telemetry: { timeS, series } }: RunCurves, { id, unit, isByNode }: Row) {
+  const [values] = Object.values(series[id]?.lines ?? {});
+  const isSameFigure = !isByNode && (unit === "count" || (id === "accuracy" && unit === "%"));
+  return values && isSameFigure ? { timeS, lines: [{ id, label: "run B", values }] } : null;
+}
+
+export const LinePlot = memo(function LinePlot({ board: { span, timeS }, row }: PlotProps): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useContainerSize(box, true);
+  const ghost = useGhost(useCallback((curves: RunCurves) => ghostOf(curves, row), [row]));
+  const { ticks, heightOf } = useMemo(() => scaleOf(row, ghost?.lines[0]?.values ?? []), [row, ghost]);
+  const lines = useMemo((): readonly RowPlotLine[] => {
+    const pointsOf = (times: readonly number[], values: Line["values"]) =>
+      [
+        ...times.map((atS, index) => ({ atS, value: values[index] ?? null })),
+        ...(row.variable?.changes ?? []),
+      ]
+        .filter(({ atS }) => covers(span, atS))
+        .sort((a, b) => a.atS - b.atS)
+        .map(({ atS, value }) => ({ x: shareOf(span, atS), y: value === null ? null : heightOf(value) }));
+    return [
+      ...row.lines.map(({ name, values }, index) => ({
+        ...{ name, ...lineStyle(row, index), points: pointsOf(timeS, values) },
+        isFilled: index === 0 && row.lines.length <= 2 && !row.variable,
+      })),
+      ...(ghost?.lines.map(({ label, values }) => ({
+        name: label,
+        ...GHOST_STYLE,
+        isFilled: false,
+        points: pointsOf(ghost.timeS, values),
+      })) ?? []),
+    ];
+  }, [row, ghost, span, timeS, heightOf]);
+  const at = (value: number): CSSProperties => ({ bottom: percent(heightOf(value)) });
+  return (
+    <div className="board-plot" ref={box}>
+      {ticks.map((value) => (
+        <div key={value} className="board-tick" style={at(value)} aria-hidden="true">
+          <span>{figureText(row, value)}</span>
+        </div>
+      ))}
+      {size && (
+        <LazyPlot
+          height={size.height}
+          isDrawnOffScreen
+          isPlottedLive
+          sketch={({ RowSketch }, width) => (
+            <RowSketch {...{ lines, width }} height={size.height} isStepped={row.variable !== undefined} />
+          )}
+        >
+          {({ RowPlot }, width) => (
+            <RowPlot {...{ lines, width }} height={size.height} isStepped={row.variable !== undefined} />
+          )}
+        </LazyPlot>
+      )}
+      {row.limit?.label && <div className="board-limit" style={at(row.limit.value)} />}
+      {ghost && <span className="board-note">dashed: run B</span>}
+      {size && <Trials {...{ row, span, heightOf }} {...size} />}
+    </div>
+  );
+});
+
+interface TrialsProps {
+  readonly row: Row;
+  readonly span: Span;
+  readonly heightOf: (value: number) => number;
+  readonly width: number;
+  readonly height: number;
+}
+
+const LABEL_HEIGHT_PX = 15;
+
+/**
+ * Draws a variable's trials as labelled bars. Of labels that would overlap, the highest stays, because no bar
+ * crosses it. It names all trials that began together.
+ */
+function Trials({ row, span, heightOf, width, height }: TrialsProps): ReactNode {
+  const taken: { readonly xPx: number; readonly yPx: number; readonly halfPx: number }[] = [];
+  return row.variable?.trials
+    .toSorted((a, b) => b.value - a.value)
+    .map((trial) => {
+      const together =
+        row.variable?.trials.filter((one) => Math.abs(one.span[0] - trial.span[0]) < 0.2) ?? [];
+      const text = [...new Set(together.map(({ value }) => value))]
+        .sort((a, b) => a - b)
+        .map((value) => figureText(row, value))
+        .join(", ");
+      const xPx = width * shareOf(span, (trial.span[0] + trial.span[1]) / 2);
+      const [yPx, halfPx] = [height * heightOf(trial.value), (text.length * CHAR_WIDTH_PX) / 2 + 2];
+      const fits =
+        together.every(({ value }) => value <= trial.value) &&
+        taken.every(
+          (other) => Math.abs(other.xPx - xPx) > other.halfPx + halfPx || other.yPx - yPx > LABEL_HEIGHT_PX,
+        );
+      taken.push({ xPx, yPx, halfPx });
+      return (
+        <div
+          key={trial.number}
+          className="board-trial"
+          style={{ ...boxOf(span, trial.span), bottom: yPx }}
+          aria-hidden="true"
+        >
+          {fits && <span>{text}</span>}
+        </div>
+      );
+    });
+}
+
+function Lane({ name, children }: { readonly name: string; readonly children: ReactNode }): ReactNode {
+  return (
+    <div className="board-lane">
+      <b>{name}</b>
+      {children}
+    </div>
+  );
+}
+
+/** The lower bounds of the shades after the palest. The last one means full. */
+const SHADES = [0.08, 0.25, 0.5, 0.85];
+
+/** Neighbours of one shade are joined, so that a long run needs few elements. */
+function cellsOf({ values }: Line, timeS: Board["timeS"]): readonly { span: Span; shade: number }[] {
+  const cells: { span: Span; shade: number }[] = [];
+  for (const [index, atS] of timeS.entries()) {
+    const [value = null, last] = [values[index], cells.at(-1)];
+    if (value === null) continue;
+    const [fromS, toS] = [(atS + (timeS[index - 1] ?? atS)) / 2, (atS + (timeS[index + 1] ?? atS)) / 2];
+    const shade = SHADES.filter((bound) => value >= bound).length;
+    if (last?.shade === shade && last.span[1] === fromS) last.span = [last.span[0], toS];
+    else cells.push({ span: [fromS, toS], shade });
+  }
+  return cells;
+}
+
+export const HeatPlot = memo(function HeatPlot({ board, row }: PlotProps): ReactNode {
+  const trials = new Map(
+    board.rows.flatMap(({ variable }) => variable?.trials ?? []).map((one) => [one.number, one]),
+  );
+  return (
+    <div className="board-lanes" aria-hidden="true">
+      {row.fullness?.map((line) => (
+        <Lane key={line.name} name={line.name}>
+          {cellsOf(line, board.timeS).map(({ span, shade }) => (
+            <i key={span[0]} data-shade={shade} style={boxOf(board.span, span)} />
+          ))}
+          {[...trials.values()]
+            .filter(({ nodes }) => nodes.includes(line.name))
+            .map(({ number, span }) => (
+              <i key={number} data-trial style={boxOf(board.span, span)} />
+            ))}
+        </Lane>
+      ))}
+    </div>
+  );
+});
+
+export const NodesPlot = memo(function NodesPlot({ board }: Pick<PlotProps, "board">): ReactNode {
+  return (
+    <div className="board-lanes" aria-hidden="true">
+      {board.nodes.map(({ name, periods }) => (
+        <Lane key={name} name={name}>
+          {periods.map(({ span, role }) => (
+            <i key={span[0]} data-role={role} style={boxOf(board.span, span)}>
+              {role !== "up" && <span>{ROLE_WORDS[role]}</span>}
+            </i>
+          ))}
+        </Lane>
+      ))}
+    </div>
+  );
+});
+
+function timesText(count: number): string {
+  return count > 1 ? ` ×${count}` : "";
+}
+
+export const AlertsPlot = memo(function AlertsPlot({
+  board,
+  index,
+}: Pick<PlotProps, "board"> & { readonly index: number }): ReactNode {
+  return (
+    <div className="board-lanes">
+      {board.alerts.map(({ title, spans, instances }) => (
+        <div key={title} className="board-alert">
+          <span>
+            {title}
+            {timesText(instances.filter((span) => covers(span, board.timeS[index])).length)}
+          </span>
+          <div>
+            {spans.map((span) => (
+              <i key={span[0]} style={boxOf(board.span, span)} />
+            ))}
+          </div>
+        </div>
+      ))}
+    </div>
+  );
+});

@@ -1,0 +1,99 @@
+/** The Services tab: every service on every node, beside the alerts that are firing. */
+
+import type { ReactNode } from "react";
+import type { ServiceRow } from "../../../platform/cluster/index.ts";
+import type { PageProps } from "../../../web/page.ts";
+import { Page } from "../../../web/parts/page.tsx";
+import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
+import { NoPlatform, seconds } from "../../shared/ui/page-elements.tsx";
+import type { ServicesData } from "../view/assigns.ts";
+import { healthOutcome, observersOf, plainWords, subjectOf } from "./health-outcome.ts";
+import { ServiceDetails } from "./service-details.tsx";
+import { ServiceGrid } from "./service-grid.tsx";
+import "./services-page.css";
+
+export function PageComponent({ assigns, act, selection, select }: PageProps<"services">): ReactNode {
+  const { data } = assigns;
+  if (data === null) return <NoPlatform />;
+  const chosen = data.services.find(({ pid }) => pid !== null && pid === selection);
+  const grid = { data, chosen, onChoose: ({ pid, node }: ServiceRow) => select(pid ?? node) };
+  return (
+    <Page label="Services">
+      <div className="health-top">
+        <TopicBar outcome={healthOutcome(data)} action={actionOf(data, chosen, act)} incident={null} />
+        <div className="health-columns">
+          <ServiceGrid
+            {...grid}
+            label="Services by node"
+            names={[...new Set(data.services.map(({ name }) => name))]}
+          />
+          <div className="health-side">
+            <Alerts alerts={data.alerts} nodes={data.nodes} />
+          </div>
+        </div>
+      </div>
+      <ServiceDetails {...{ data, act, selection, select }} />
+    </Page>
+  );
+}
+
+/** Hangs the selected instance, or else a config server, on which the agents visibly depend. */
+function actionOf(
+  { services, hung, nodes }: ServicesData,
+  chosen: ServiceRow | undefined,
+  act: PageProps<"services">["act"],
+): TopicAction {
+  const reachable = services.filter(
+    ({ pid, node }) => pid !== null && nodes[Number(node.slice(1)) - 1] === "up",
+  );
+  const hangOf = (instance: ServiceRow | undefined) => hung.find(({ pid }) => pid === instance?.pid);
+  const instance = chosen ?? reachable.find(hangOf) ?? reachable.find(({ name }) => name === "config_server");
+  if (!instance?.pid) return { label: "Hang a service", onPress: undefined };
+  const [target, what, hang] = [
+    instance.pid,
+    `${plainWords(instance.name)} on ${instance.node}`,
+    hangOf(instance),
+  ];
+  if (hang === undefined)
+    return { label: `Hang ${what}`, onPress: () => act({ kind: "suspend_process", target }) };
+  return hang.canResume
+    ? { label: `Resume ${what}`, onPress: () => act({ kind: "resume_process", target }) }
+    : { label: `Kill ${what}`, onPress: () => act({ kind: "kill_process", target, reason: "kill" }) };
+}
+
+const ALERTS_SHOWN = 3;
+
+/** Firing alerts come first, and among them one of each rule, so that one rule's many subjects hide no other. */
+function alertsToShow(alerts: ServicesData["alerts"]): ServicesData["alerts"] {
+  // What most nodes see is the better example: a cut-off node suspects all the others.
+  const firing = alerts
+    .filter(({ resolvedAtUs }) => resolvedAtUs === null)
+    .sort((a, b) => b.nodes.length - a.nodes.length);
+  const firsts = firing.filter((alert) => firing.find(({ rule }) => rule === alert.rule) === alert);
+  return [...new Set([...firsts, ...firing, ...alerts])].slice(0, ALERTS_SHOWN);
+}
+
+function Alerts({ alerts, nodes }: Pick<ServicesData, "alerts" | "nodes">): ReactNode {
+  const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null).length;
+  return (
+    <section className="health-alerts" aria-label="Firing alerts" data-firing={firing > 0}>
+      <h3>
+        {firing === 0 ? "No alert is firing" : `Firing alerts: ${firing}`}
+        {firing > ALERTS_SHOWN ? <small> The Alerts tab has them all.</small> : null}
+      </h3>
+      <ul>
+        {alertsToShow(alerts).map((alert) => (
+          <li
+            key={`${alert.rule} ${alert.subject} ${alert.firedAtUs}`}
+            data-firing={alert.resolvedAtUs === null}
+          >
+            <b>{alert.title}:</b> {subjectOf(alert)}, {observersOf(alert, nodes)},{" "}
+            {alert.resolvedAtUs === null
+              ? `since ${seconds(alert.firedAtUs)}`
+              : `resolved at ${seconds(alert.resolvedAtUs)}`}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,163 @@
+/**
+ * The platform's Telemetry page: rows on one time axis, from the run's samples and from what its features declare.
+ *
+ * Invariant: a row's value at a moment is the one that it shows as the present after a rewind to that moment.
+ */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
+import type { Board, Span } from "../../../host/assigns/board.ts";
+import { idsIn, spanOf } from "../../../host/board/params.ts";
+import { linesOf, renderRow, sampledMoments } from "../../../host/board/read-rows.ts";
+import type { ViewExtension, ViewParams } from "../../../host/live-view.ts";
+import type { Moment, TelemetryDeclaration } from "../../../host/telemetry-rows.ts";
+import {
+  ownTeamOf,
+  readAccuracy,
+  readOwnService,
+  readPlacement,
+  readStatus,
+  readTeam,
+} from "../../../platform/cluster/index.ts";
+import { variableOf } from "../../../platform/mabeam/variables/index.ts";
+import { hasPlatform } from "../../shared/view/has-platform.ts";
+import { type Offers, readOffers } from "../../shared/view/offers.ts";
+import { teamOffers } from "../../shared/view/team-offers.ts";
+import { actionsOf, alertLanes, eventsOf, laneHappenings, nodeLanes } from "./lanes.ts";
+import { metricRows, platformRows, RUNTIME_COLUMNS, teamRow } from "./metric-rows.ts";
+import { decisionsOf, renderVariable, variableRowId, variableRows } from "./variable-rows.ts";
+
+declare module "../../../host/assigns/platform.ts" {
+  interface TelemetryAssigns {
+    readonly offers?: Offers;
+  }
+}
+
+/** How many of a user's metrics and variables the page opens on. */
+const OWN_ROWS_MAX = { metrics: 4, besideRequests: 2, variables: 2 } as const;
+
+export function createTelemetryExtension(): ViewExtension<"telemetry"> {
+  return (run, params, { timeline, telemetry }) => {
+    if (!hasPlatform(run)) return {};
+    const latestUs = Math.max(run.world.nowUs, timeline?.branch.frontier.nowUs ?? 0);
+    return {
+      offers: ownTeamOf(run.world.nodes[0]) ? teamOffers(run) : readOffers(run),
+      board: readBoard(
+        run,
+        params,
+        telemetry.map((declare) => declare(run)),
+        latestUs / SECOND_US,
+      ),
+    };
+  };
+}
+
+function readBoard(
+  run: Run,
+  params: ViewParams,
+  declared: readonly TelemetryDeclaration[],
+  latestS: number,
+): Board {
+  const nowS = run.world.nowUs / SECOND_US;
+  const span = spanOf(params, nowS, latestS);
+  const moments = momentsIn(run, span);
+  const titles = Object.assign(
+    { batch_size: "Training batch size" },
+    ...declared.map((one) => one.variables),
+  );
+  const variables = variableRows(run, titles);
+  const named = [
+    ...declared.flatMap(({ rows, offers = [] }) => [...rows, ...offers]),
+    ...platformRows(run),
+    ...variables,
+  ];
+  const specs = [...named, ...metricRows(run, named)];
+  const ids = [...new Set([...openingIds(run, declared), ...idsIn(params, "add")])].filter(
+    (id) => !idsIn(params, "hide").includes(id),
+  );
+  const [nodes, alerts] = [nodeLanes(run, moments), alertLanes(run)];
+  const columns = declared.flatMap((one) => one.columns ?? []);
+  const { word, services } = readStatus(run.world);
+  return {
+    ...{ nowS, latestS, span, nodes },
+    timeS: moments.map(({ atUs }) => atUs / SECOND_US),
+    rows: ids
+      .flatMap((id) => specs.find((spec) => spec.id === id) ?? [])
+      .map((spec) =>
+        "variable" in spec
+          ? renderVariable(run, spec, moments)
+          : renderRow(spec, moments, idsIn(params, "split").includes(spec.id)),
+      ),
+    offers: specs.filter(({ id }) => !ids.includes(id)).map(({ id, title, hint }) => ({ id, title, hint })),
+    columns: (columns.length > 0 ? columns : RUNTIME_COLUMNS).map(({ read, ...column }) => ({
+      ...column,
+      lines: linesOf(moments, read),
+    })),
+    alerts: alerts
+      .map(({ spans, ...lane }) => ({
+        ...lane,
+        spans: spans.filter(([fromS, toS]) => toS >= span[0] && fromS <= span[1]),
+      }))
+      .filter(({ spans }) => spans.length > 0),
+    happenings: [
+      ...actionsOf(run, declared),
+      ...eventsOf(run, declared),
+      ...declared.flatMap(({ context = [] }) => context).map((one) => ({ ...one, kind: "context" as const })),
+      ...decisionsOf(run, variables, ids),
+      ...laneHappenings(nodes, alerts, nowS),
+    ]
+      .filter(({ atS }) => atS >= span[0] && atS <= span[1])
+      .sort((a, b) => a.atS - b.atS),
+    services:
+      word === "Starting"
+        ? null
+        : { total: services.length, failing: services.filter(({ status }) => status !== "healthy") },
+  };
+}
+
+function momentsIn(run: Run, span: Span): readonly Moment[] {
+  return sampledMoments(run, span, (last) => presentOf(run, last));
+}
+
+function presentOf({ world }: Run, last: Moment): Moment {
+  // The tiles of other pages show these two as they are now.
+  const custom = {
+    ...(last.custom as object),
+    ...readAccuracy(world.nodes),
+    running: readPlacement(world.nodes).running,
+  };
+  return { ...last, custom, atUs: world.nowUs, telemetry: world.scenario.sampleTelemetry?.(world) };
+}
+
+/** The rows of the features, and those that the user's actions have made interesting. Training fills a page that has few. */
+function openingIds(run: Run, declared: readonly TelemetryDeclaration[]): readonly string[] {
+  const { world, notes } = run;
+  const { charts = [], features = [] } = world.scenario;
+  const [service, rows] = [readOwnService(world.nodes), declared.flatMap((one) => one.rows)];
+  const metrics = charts.filter(({ id }) => !service?.metrics.includes(id));
+  const own = (
+    service
+      ? [...rows, ...metrics.slice(0, OWN_ROWS_MAX.besideRequests)]
+      : [...metrics.slice(0, OWN_ROWS_MAX.metrics), ...rows]
+  )
+    .map(({ id }) => id)
+    .concat(declared.flatMap(({ opensOn = [] }) => opensOn));
+  const actions = notes.map(({ record: { action } }) => ({ action, spec: world.actions.find(action.kind) }));
+  const titled = declared.map(({ variables = {} }) => Object.keys(variables));
+  const variables = [
+    ...features
+      .flatMap((feature) => feature.variables?.map(({ name }) => name) ?? [])
+      .filter((name) => !titled.flat().includes(name) && variableOf(readTeam(world.nodes), name))
+      .slice(0, OWN_ROWS_MAX.variables),
+    ...titled.flatMap((names) => names.slice(0, 1)),
+    ...actions
+      .flatMap(({ action, spec }) => (spec?.target === "variable" ? action.target : []))
+      .slice(-OWN_ROWS_MAX.variables),
+  ];
+  return [
+    ...own,
+    ...[teamRow(run).id, "agents", "commits"].slice(0, Math.max(0, 3 - own.length)),
+    ...(actions.some(({ spec }) => spec?.retunes === "training") ? ["accuracy"] : []),
+    ...(variables.length > 0 || service ? variables : ["learning_rate"]).map(variableRowId),
+  ];
+}

@@ -1,0 +1,144 @@
+/** The nodes' roles and the alerts as periods of time, and the actions that explain them. */
+
+import { formatSeconds } from "../../../analysis/figures/numbers.ts";
+import { describeInput } from "../../../analysis/narration/action-descriptions.ts";
+import { isScripted } from "../../../analysis/narration/outcome.ts";
+import { eventsOfNames } from "../../../analysis/run/event-index.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { variableNames } from "../../../analysis/tuning/variable-wording.ts";
+import { listedUpTo, nodeName, SECOND_US } from "../../../engine/base/index.ts";
+import { fieldOf } from "../../../engine/world/faults/action.ts";
+import type { AlertLane, Happening, NodeLane, NodeRole, Span } from "../../../host/assigns/board.ts";
+import type { Moment, TelemetryDeclaration } from "../../../host/telemetry-rows.ts";
+import { domainRow } from "../../../host/views/domain-rows.ts";
+import { faultActionsOf } from "../../../host/views/fault-spans.ts";
+import { readAlertHistory, type TelemetrySample } from "../../../platform/cluster/index.ts";
+
+const ACTIONS_MAX = 100;
+const VERBS: Readonly<Record<string, string>> = { propose: "proposed", force: "forced" };
+const LABELS: Readonly<Record<string, (target: string) => string>> = {
+  move_to_interest: (agent) => `${agent} changed sides`,
+  set_limit: () => "new limit",
+  remove_limit: () => "limit removed",
+  heal_all: () => "healed",
+  restart_node: (node) => `${node} restarted`,
+  resume_node: (node) => `${node} resumed`,
+};
+
+/** Roles are sampled once a second. A change is dated by the election or the action of that second, if there was one. */
+export function nodeLanes({ notes, domain }: Run, moments: readonly Moment[]): readonly NodeLane[] {
+  const elections = eventsOfNames(domain, "raft.leader_elected");
+  const first = moments[0]?.telemetry as TelemetrySample | undefined;
+  return (first?.nodes ?? []).map((_, index) => {
+    const name = nodeName(index);
+    const actions = notes
+      .map(({ record }) => record)
+      .filter(({ action }) => action.target === "network" || action.target.split("-").includes(name));
+    const starts: { readonly atS: number; readonly role: NodeRole }[] = [];
+    for (const [at, { atUs, telemetry }] of moments.entries()) {
+      const { nodes, leader } = telemetry as TelemetrySample;
+      const role = leader === index ? "leader" : (nodes[index] ?? "up");
+      if (role === starts.at(-1)?.role) continue;
+      const causes: readonly { readonly atUs: number }[] = role === "leader" ? elections : actions;
+      const cause = causes.findLast((one) => one.atUs > (moments[at - 1]?.atUs ?? atUs) && one.atUs <= atUs);
+      starts.push({ atS: (cause?.atUs ?? atUs) / SECOND_US, role });
+    }
+    const endS = (moments.at(-1)?.atUs ?? 0) / SECOND_US;
+    return {
+      name,
+      periods: starts.map(({ atS, role }, at) => ({ role, span: [atS, starts[at + 1]?.atS ?? endS] })),
+    };
+  });
+}
+
+/** Some nodes can miss a leader, measurements or trials that the rows above show, so these alerts name them. */
+const ONE_SIDED: Readonly<Record<string, string>> = {
+  no_leader: "for",
+  objective_no_data: "on",
+  search_stalled: "on",
+};
+
+function merged(instances: readonly Span[]): readonly Span[] {
+  const spans: Span[] = [];
+  for (const [fromS, toS] of instances) {
+    const last = spans.at(-1);
+    if (last === undefined || fromS > last[1]) spans.push([fromS, toS]);
+    else spans[spans.length - 1] = [last[0], Math.max(last[1], toS)];
+  }
+  return spans;
+}
+
+/** One lane for each rule, in which the alerts on its subjects are merged. */
+export function alertLanes({ world: { nodes, nowUs } }: Run): readonly AlertLane[] {
+  const lanes = new Map<string, Span[]>();
+  // A node whose clock is ahead dates its alerts in the future.
+  const timeOf = (atUs: number | null): number => Math.min(nowUs, atUs ?? nowUs) / SECOND_US;
+  for (const { rule, firedAtUs, resolvedAtUs, ...alert } of readAlertHistory(nodes)) {
+    const word = ONE_SIDED[rule];
+    const title = word ? `${alert.title} ${word} ${listedUpTo(2, alert.nodes.toSorted())}` : alert.title;
+    lanes.set(title, [...(lanes.get(title) ?? []), [timeOf(firedAtUs), timeOf(resolvedAtUs)]]);
+  }
+  return [...lanes]
+    .map(([title, instances]) => ({ title, instances, spans: merged(instances) }))
+    .sort((a, b) => (a.spans[0]?.[0] ?? 0) - (b.spans[0]?.[0] ?? 0) || (a.title < b.title ? -1 : 1));
+}
+
+export function laneHappenings(
+  nodes: readonly NodeLane[],
+  alerts: readonly AlertLane[],
+  nowS: number,
+): readonly Happening[] {
+  const happenings: Happening[] = [];
+  for (const { name, periods } of nodes)
+    for (const { role, span } of periods.slice(1))
+      if (role === "leader")
+        happenings.push({ atS: span[0], kind: "recovery", text: `${name} became the leader.` });
+  for (const { title, spans } of alerts)
+    for (const [fromS, toS] of spans) {
+      happenings.push({ atS: fromS, kind: "alert", text: `Alert: ${title}.` });
+      if (toS < nowS)
+        happenings.push({
+          atS: toS,
+          kind: "recovery",
+          text: `Alert of ${formatSeconds(fromS)} resolved: ${title}.`,
+        });
+    }
+  return happenings;
+}
+
+export function actionsOf(run: Run, declared: readonly TelemetryDeclaration[]): readonly Happening[] {
+  const { world, notes, reports } = run;
+  const faults = faultActionsOf(run, ACTIONS_MAX);
+  return notes
+    .slice(-ACTIONS_MAX)
+    .filter(({ number }) => reports.about(number)?.refusal === undefined)
+    .map((note) => {
+      const { action, atUs } = note.record;
+      const verb = VERBS[action.kind];
+      const label =
+        declared.flatMap(({ labelOf }) => labelOf?.(action) ?? [])[0] ??
+        (verb && `${verb} ${String(fieldOf(action, "value")).slice(0, 12)}`) ??
+        faults.find((one) => one.action === action)?.label ??
+        LABELS[action.kind]?.(action.target) ??
+        world.actions.find(action.kind)?.title ??
+        action.kind;
+      const who = isScripted(world, note) ? "script" : "you";
+      const text = describeInput(action, world.actions, {
+        who,
+        names: variableNames(world.scenario),
+        processName: (pid) => note.processLabel ?? pid,
+      });
+      return { atS: atUs / SECOND_US, kind: "action", input: note.number, label, text: `${text}.` };
+    });
+}
+
+export function eventsOf(run: Run, declared: readonly TelemetryDeclaration[]): readonly Happening[] {
+  const names = declared.flatMap(({ events = [] }) => events);
+  return eventsOfNames(run.domain, ...names)
+    .slice(-ACTIONS_MAX)
+    .map((event) => ({
+      atS: event.atUs / SECOND_US,
+      kind: "decision",
+      text: domainRow(run, event, "operator").text,
+    }));
+}
