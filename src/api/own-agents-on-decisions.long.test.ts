@@ -5,9 +5,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { textsOf } from "../dev/testkit/picture-texts.tsx";
-import { createSearchView } from "../features/dashboard/view/trials-view.ts";
-import { topicOf } from "../features/protocols/ui/decisions-page.tsx";
-import { createCoordinationView } from "../features/protocols/view/coordination-view.ts";
+import { topicOf } from "../pages/decisions/ui/proposals/proposals-page.tsx";
+import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";
+import { createTrialsView } from "../pages/decisions/view/trials-view.ts";
 import { loadCode } from "../user-code/load.ts";
 import { settingsOf } from "./options.ts";
 
@@ -18,7 +18,7 @@ test("a vote by the agents' own code is told with their reasons, and without tri
   });
   const run = new Run({ ...settingsOf(traders, { faults: "at 2 s: propose tax = 0.5" }), isLean: false });
   run.advance(3_000_000, Number.POSITIVE_INFINITY);
-  const assigns = createCoordinationView().render(run, { playing: false }, {});
+  const assigns = createProposalsView().render(run, { playing: false }, {});
   const topic = topicOf({ assigns, params: {}, run: { nowUs: run.world.nowUs } });
   const texts = textsOf(topic);
   const { voters, reasons, search } = assigns.data.shown;
@@ -31,5 +31,5 @@ test("a vote by the agents' own code is told with their reasons, and without tri
   expect(topic.action.label).toMatch(/^Propose tax = /);
   expect([topic.outcome.text, ...texts].join(" ")).not.toMatch(/measur|loss|train|trial/i);
   expect(search).toBeNull();
-  expect(createSearchView().render(run, { playing: false }, {})).toEqual({ data: null, hasOwnTeam: true });
+  expect(createTrialsView().render(run, { playing: false }, {})).toEqual({ data: null, hasOwnTeam: true });
 });

@@ -8,9 +8,9 @@ import { readIncident } from "../analysis/incident/read-incident.ts";
 import { Run } from "../analysis/run/run.ts";
 import { textsOf } from "../dev/testkit/picture-texts.tsx";
 import { runComparisonJob } from "../features/protocols/compare.ts";
-import { topicOf } from "../features/protocols/ui/decisions-page.tsx";
-import { createCoordinationView } from "../features/protocols/view/coordination-view.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
+import { topicOf } from "../pages/decisions/ui/proposals/proposals-page.tsx";
+import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";
 import { createTelemetryExtension } from "../pages/telemetry/view/board.ts";
 import { scenarioOfElixir } from "../user-code/elixir/load-elixir.ts";
 import { openScenario, settingsOf } from "./options.ts";
@@ -66,7 +66,7 @@ async function settingsWith(size: number) {
 test("of three interests, Decisions lists all and plots the first against the one that vetoed", async () => {
   const run = new Run(await settingsWith(2));
   run.advance(20_000_000, Number.POSITIVE_INFINITY);
-  const render = (params) => createCoordinationView().render(run, { playing: false }, params);
+  const render = (params) => createProposalsView().render(run, { playing: false }, params);
   const assigns = render({ proposal: render({}).data.shown.id });
   const texts = (params) => textsOf(topicOf({ assigns, params, playing: false, drawTimeUs: () => 0 }));
   const axes = (params) => texts(params).flatMap((text) => /^\w+(?= \(lower is better\))/.exec(text) ?? []);

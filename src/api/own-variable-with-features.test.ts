@@ -6,7 +6,7 @@ import { optionsFor } from "../dev/testkit/sim/open-run.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
 import { readEntries } from "../features/agent-memory/readings.ts";
 import { readDevices } from "../features/edge/readings.ts";
-import { createCoordinationView } from "../features/protocols/view/coordination-view.ts";
+import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";
 import { defineFeature } from "./define-feature.ts";
 import { definePlatform } from "./define-platform.ts";
 import { runTuning } from "./testkit/tuning.ts";
@@ -93,6 +93,6 @@ test("an operator may propose it, unless only agents may write it", async () => 
 
 test("the Decisions page offers it, whether or not agents vote on it", async () => {
   const { run } = await runTuning(policies, { until: "1s" });
-  const { variables } = createCoordinationView().render(run, { playing: false }, {}).data;
+  const { variables } = createProposalsView().render(run, { playing: false }, {}).data;
   expect(variables.map(({ spec }) => spec.name).slice(-2)).toEqual(["eviction", "is_pinned"]);
 });

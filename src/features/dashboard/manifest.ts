@@ -85,16 +85,6 @@ export const manifest = {
       linkedParams: ["field", "chart", "agent"],
     },
     {
-      id: "search",
-      title: "Trials",
-      needs: ["learning-team"],
-      hint: "The values that the agents have tried, and a handle to propose or force your own",
-      keywords: ["search", "propose", "force", "freeze", "suggest a value"],
-      page: "Decisions",
-      position: 1.5,
-      linkedParams: ["variable"],
-    },
-    {
       id: "data",
       title: "Data",
       needs: ["learning-team"],

@@ -93,15 +93,4 @@ export const manifest = {
       preset: SCRIPT_ONLY,
     },
   ],
-  pages: [
-    {
-      id: "coordination",
-      title: "Proposals",
-      needs: ["dashboard"],
-      hint: "Each proposal with its vote and its messages, and all protocols compared",
-      keywords: ["trials", "coordination", "coordinator", "protocol", "vote", "quorum", "Byzantine"],
-      page: "Decisions",
-      position: 1,
-    },
-  ],
 } as const satisfies FeatureManifest;

@@ -6,6 +6,7 @@ import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
+import { createProposalsView } from "../../pages/decisions/view/proposals/proposals-view.ts";
 import {
   readCalls,
   readProposals,
@@ -15,7 +16,6 @@ import {
 } from "../../platform/cluster/index.ts";
 import { platform } from "../dashboard/index.ts";
 import { runComparisonJob } from "./compare.ts";
-import { createCoordinationView } from "./view/coordination-view.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };
 const GOOD = "at 1.5 s: propose learning_rate = 0.05";
@@ -39,7 +39,7 @@ function play(parameters, plan, seconds, inFavour?) {
   const { nodes } = run.world;
   const ends = events.filter(({ name }) => name === "protocol.session_ended").map(({ status }) => status);
   const rate = readVariableValues(nodes).find(({ name }) => name === "learning_rate");
-  const { shown, highlights } = createCoordinationView().render(run, { playing: false }, {}).data;
+  const { shown, highlights } = createProposalsView().render(run, { playing: false }, {}).data;
   expect(shown.explanation.rows).not.toEqual([]);
   return { run, shown, highlights, nodes, events, ends, rate, ...readSessions(nodes)[0] };
 }

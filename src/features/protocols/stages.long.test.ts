@@ -4,10 +4,10 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
+import { createProposalsView } from "../../pages/decisions/view/proposals/proposals-view.ts";
 import { readVariableValues } from "../../platform/cluster/index.ts";
 import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
 import { platform } from "../dashboard/index.ts";
-import { createCoordinationView } from "./view/coordination-view.ts";
 
 const TEAM = { nodes: 4, agentsPerNode: 1, trialEveryTasks: 0, protocolRounds: 2, clusterSize: 2 };
 const inputs = scriptOf("at 1.5 s: propose learning_rate = 0.05", platform.actions);
@@ -22,7 +22,7 @@ describe.each(PROTOCOLS)("%s", (protocol) => {
       version: 2,
       appliedBy: 4,
     });
-    const { shown } = createCoordinationView().render(run, { playing: false }, {}).data;
+    const { shown } = createProposalsView().render(run, { playing: false }, {}).data;
     expect(shown.outcome).toBe("Accepted");
     expect(shown.phases.filter(({ quorum }) => quorum && quorum.reached < quorum.needed)).toEqual([]);
     expect(new Set(shown.arrows.map(({ from }) => from))).toEqual(new Set(shown.lanes.map(({ id }) => id)));

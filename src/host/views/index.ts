@@ -16,7 +16,6 @@ type Create = () => LiveView<ViewName>;
 
 const HOST_VIEWS: ViewLoaders = {
   stage: async () => (await import("./stage-view.ts")).createStageView,
-  variables: async () => (await import("./variables-view.ts")).createVariablesView,
   output: async () => (await import("./output-view.ts")).createOutputView,
   facts: async () => (await import("./facts-view.ts")).createFactsView,
   sweep: async () => (await import("./sweep-view.ts")).createSweepView,

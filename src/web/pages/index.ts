@@ -37,16 +37,6 @@ const GENERIC_PAGES: readonly PageEntry[] = [
 /** They belong to no feature. */
 const SHARED_PAGES: readonly PageEntry[] = [
   {
-    id: "variables",
-    title: "Variables",
-    needs: ["variables"],
-    hint: "Universal variables with their versions and proposals",
-    keywords: ["learning_rate", "proposals", "votes", "rollback"],
-    key: "4",
-    page: "Decisions",
-    position: 2,
-  },
-  {
     id: "lab",
     title: "Lab history",
     needs: ["lab"],

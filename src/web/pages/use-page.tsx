@@ -12,7 +12,6 @@ export type AnyPage = ComponentType<PageProps<PageId>>;
 
 const GENERIC_PAGES: PageLoaders = {
   stage: () => import("./topology/stage-page.tsx"),
-  variables: () => import("./variables/variables-page.tsx"),
   sweep: () => import("../measure/sweep/sweep-page.tsx"),
   lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),
   distribution: () => import("./distribution/distribution-page.tsx"),

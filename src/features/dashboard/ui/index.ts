@@ -5,7 +5,6 @@ import type { FeaturePages } from "../../../web/page.ts";
 export const PAGES: FeaturePages = {
   pages: {
     overview: () => import("./overview-page.tsx"),
-    search: () => import("./search-page.tsx"),
     agents: () => import("./agents-page.tsx"),
     team: () => import("./own-team/team-page.tsx"),
     data: () => import("./data-page.tsx"),

@@ -6,13 +6,13 @@ import { expect, test } from "vitest";
 import { openLivePage } from "../../../dev/testkit/live-page.tsx";
 import { createNews } from "../../../host/views/news.ts";
 import { storyOf as whyOf } from "../../../host/views/why-story.ts";
+import { outcomeOf } from "../../../pages/decisions/ui/proposals/outcome.ts";
+import { readActivity } from "../../../pages/decisions/view/proposals/activity.ts";
+import { createProposalsView } from "../../../pages/decisions/view/proposals/proposals-view.ts";
 import { createSearchReading } from "../../../pages/shared/view/search-reading.ts";
 import { createTelemetryExtension } from "../../../pages/telemetry/view/board.ts";
 import { readProposals } from "../../../platform/cluster/index.ts";
 import { runStore } from "../../../web/state/hooks.ts";
-import { outcomeOf } from "../../protocols/ui/outcome.ts";
-import { readActivity } from "../../protocols/view/activity.ts";
-import { createCoordinationView } from "../../protocols/view/coordination-view.ts";
 
 /** Each node gets as many requests as on the landing page. */
 const SMALL = { nodes: 3, agentsPerNode: 2, requestsPerSecond: 60 };
@@ -62,7 +62,7 @@ test("a surge is told from the full queues to the kept value, and a forced value
   await until(() => cards().length === 3);
   expect(cards()[2]).toMatch(/^Not fixed yet\. \d+ requests have failed/);
   // Decisions tells the same trial, and no earlier vote.
-  expect(outcomeOf(createCoordinationView().render(run(), { playing: false }, {}).data)).toEqual({
+  expect(outcomeOf(createProposalsView().render(run(), { playing: false }, {}).data)).toEqual({
     tone: "warning",
     text: expect.stringContaining("The agents are trying 2 values at once"),
   });
@@ -86,7 +86,7 @@ test("a surge is told from the full queues to the kept value, and a forced value
     /They voted for a batch size of \d+\..*Fixed in \d s\. \d+ requests failed\./,
   );
   // The search and the trade-off on Decisions have the same figure for the old value, also after the probation.
-  const { interests, points } = createCoordinationView().render(run(), { playing: false }, {}).data.conflict;
+  const { interests, points } = createProposalsView().render(run(), { playing: false }, {}).data.conflict;
   const isOld = ({ place, isEarlier }) => place[0] === 2 && !isEarlier;
   expect(createSearchReading()(run(), {}).search.points.find(isOld).mean).toBeCloseTo(
     points.find(isOld).levels[interests[0].id],

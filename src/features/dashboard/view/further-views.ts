@@ -1,5 +1,7 @@
 /** The views that the landing page does not need. They are small, so one download costs less than one for each. */
 
+export { createTrialsView } from "../../../pages/decisions/view/trials-view.ts";
+export { createVariablesExtension } from "../../../pages/decisions/view/variables-extension.ts";
 export { createEventsExtension } from "../../../pages/events/view/events-extension.ts";
 export { declareTelemetry } from "../../../pages/shared/view/service-telemetry.ts";
 export { createTelemetryExtension } from "../../../pages/telemetry/view/board.ts";
@@ -8,5 +10,3 @@ export { createAgentsView } from "./agents-view.ts";
 export { createClusterExtension } from "./cluster-extension.ts";
 export { createDataView } from "./data-view.ts";
 export { createInspectorExtension } from "./inspect-agent.ts";
-export { createSearchView } from "./trials-view.ts";
-export { createVariablesExtension } from "./variables-extension.ts";

@@ -7,12 +7,10 @@ export const VIEWS: FeatureViews = {
     overview: async () => (await import("./overview-view.ts")).createOverviewView,
     agents: async () => (await import("./further-views.ts")).createAgentsView,
     team: async () => (await import("./own-team/team-view.ts")).createTeamView,
-    search: async () => (await import("./further-views.ts")).createSearchView,
     data: async () => (await import("./further-views.ts")).createDataView,
   },
   extensions: {
     cluster: async () => (await import("./further-views.ts")).createClusterExtension,
-    variables: async () => (await import("./further-views.ts")).createVariablesExtension,
     inspector: async () => (await import("./further-views.ts")).createInspectorExtension,
   },
 };

@@ -1,0 +1,5 @@
+/** What the Decisions page needs to know of this feature. */
+
+export type { ComparisonJob, ComparisonRow } from "./compare.ts";
+export { manifest } from "./manifest.ts";
+export { hasContestedWeights, opensHealthy } from "./scenarios/scripts.ts";

@@ -1,5 +1,0 @@
-/** The proposals tab of the Decisions page, loaded on demand. */
-
-import type { FeaturePages } from "../../../web/page.ts";
-
-export const PAGES: FeaturePages = { pages: { coordination: () => import("./decisions-page.tsx") } };

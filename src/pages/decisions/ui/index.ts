@@ -1,0 +1,11 @@
+/** The Decisions page, loaded on demand. */
+
+import type { FeaturePages } from "../../../web/page.ts";
+
+export const PAGES: FeaturePages = {
+  pages: {
+    coordination: () => import("./proposals/proposals-page.tsx"),
+    search: () => import("./trials/trials-page.tsx"),
+    variables: () => import("./variables/variables-page.tsx"),
+  },
+};

@@ -1,0 +1,208 @@
+/** Each interest's agents, with their ballots and their reason. */
+import type { ReactNode } from "react";
+import { formatSeconds } from "../../../../../analysis/figures/numbers.ts";
+import { ballotOf, ballotsText, sentenceOf } from "../../../../../analysis/tuning/vote-wording.ts";
+import { figureText } from "../../../../../analysis/tuning/wording.ts";
+import type { InterestSide } from "../../../../../platform/cluster/index.ts";
+import { Control } from "../../../../../web/picture/control.tsx";
+import { translate } from "../../../../../web/picture/geometry.ts";
+import { BALLOT_MARKS, InterestColour } from "../../../../../web/picture/interest.tsx";
+import { fitted } from "../../../../../web/picture/search/scales.ts";
+import { AgentShape, Badge, Box, Label } from "../../../../../web/picture/shapes.tsx";
+import { useMedia } from "../../../../../web/widgets/use-media.ts";
+import type {
+  Conflict,
+  ConflictInterest,
+  CoordinationData,
+  ShownProposal,
+} from "../../../view/proposals/assigns.ts";
+import { valuesText } from "../activity-text.ts";
+import { shortName } from "../protocol-text.ts";
+import { isLiar } from "../tally.ts";
+import { type Area, VOTE_ROWS, wrapText } from "./layout.ts";
+
+interface SidesProps {
+  readonly data: CoordinationData;
+  readonly conflict: Conflict;
+  readonly vote: ShownProposal | null;
+  readonly area: Area;
+  /** An agent's button says its ballot. Figures keep the plain names, whose words teachers' chapters may count. */
+  readonly namesBallots?: boolean;
+  readonly onMove: ((agent: string, to: ConflictInterest) => void) | undefined;
+}
+
+const PADDING = 12;
+const BALLOT_TONES = { accept: "good", reject: "neutral", veto: "bad", abstain: "quiet" } as const;
+/** Agents that stand closer are too small to press. The form below the picture moves them too. */
+const PITCH_MIN = { mouse: 24, touch: 47 } as const;
+
+function sideOf({ id }: ConflictInterest, vote: ShownProposal | null) {
+  return vote?.byInterest?.sides.find(({ ballot }) => ballot.interest === id);
+}
+
+const STANCES = { accept: "For", reject: "Against", abstain: "Abstains" } as const;
+
+/** The ballots on a cure and on a harmful change give the rule as their reason, which the headline has. */
+function reasonOf({ quantity }: ConflictInterest, { ballot, levels, reason }: InterestSide): string {
+  if (ballot.cause === "unaffected") return "Not affected.";
+  if (ballot.cause !== "slo" && ballot.cause !== "harm") return sentenceOf(reason);
+  return levels.current === null
+    ? ""
+    : sentenceOf(`${quantity.name} goes from ${levels.current} to ${levels.candidate}`);
+}
+
+/** How the interest votes and why, or without a vote what it wants. */
+export function positionText(interest: ConflictInterest, vote: ShownProposal | null): string {
+  const side = sideOf(interest, vote);
+  const { name, isMaximized } = interest.quantity;
+  if (side === undefined) return `Wants ${isMaximized ? "higher" : "lower"} ${name}.`;
+  const { decision, isVeto } = side.ballot;
+  const isSplit = Object.entries(side.counts).some(([cast, count]) => cast !== decision && count > 0);
+  const stance = isSplit ? ballotsText([side]) : isVeto ? "Veto" : STANCES[decision];
+  return `${stance}. ${reasonOf(interest, side)}`.trim();
+}
+
+export function Sides(props: SidesProps): ReactNode {
+  const { data, conflict, vote, area } = props;
+  const decidedUs = vote?.decidedUs ?? null;
+  const title =
+    vote === null
+      ? "Who wants what"
+      : decidedUs === null
+        ? `The vote on ${valuesText(data, vote.changes)}`
+        : `The vote at ${formatSeconds(decidedUs / 1e6)}`;
+  return (
+    <g className="decisions-sides" transform={translate(area)}>
+      <Label at={{ x: 0, y: 11 }} anchor="start" size={15} isBold>
+        {fitted(title, area.width, 16)}
+      </Label>
+      {conflict.interests.map((interest, index) => (
+        <Side key={interest.id} {...props} {...{ interest, index }} />
+      ))}
+      <Agents {...props} />
+    </g>
+  );
+}
+
+/** The measured change as a share of the current level; 0 for an interest that is not affected. */
+function changeOf(side: ReturnType<typeof sideOf>): number {
+  const { current, candidate, decision } = side?.ballot ?? {};
+  return current && candidate != null && decision !== "abstain"
+    ? (candidate - current) / Math.abs(current)
+    : 0;
+}
+
+/** A side's box, and the height of its row of agents within it. */
+function rowOf(
+  { area, conflict }: SidesProps,
+  index: number,
+): Readonly<Record<"top" | "height" | "agentsY", number>> {
+  const pitch = Math.min(VOTE_ROWS.sideMax, (area.height - VOTE_ROWS.heading) / conflict.interests.length);
+  return { top: VOTE_ROWS.heading + index * pitch, height: pitch - 6, agentsY: Math.max(52, pitch / 2 - 20) };
+}
+
+function Side(
+  props: SidesProps & { readonly interest: ConflictInterest; readonly index: number },
+): ReactNode {
+  const {
+    interest,
+    index,
+    vote,
+    area: { width },
+  } = props;
+  const { top, height, agentsY } = rowOf(props, index);
+  const change = changeOf(sideOf(interest, vote));
+  const isGain = change > 0 === interest.quantity.isMaximized;
+  const size = height > 170 ? 16 : 13;
+  return (
+    <InterestColour index={index}>
+      <Box at={{ x: 0, y: top }} {...{ width, height }} tone="quiet" fill="pale">
+        <Label at={{ x: PADDING, y: size + 3 }} anchor="start" size={size + 1} tone="accent" isBold>
+          {fitted(interest.title, width - 120, size + 2)}
+        </Label>
+        {change !== 0 && (
+          <Label
+            at={{ x: width - PADDING, y: size + 3 }}
+            anchor="end"
+            size={size}
+            tone={isGain ? "good" : "neutral"}
+            isBold
+          >
+            {`${figureText(100 * Math.abs(change), "%", 2)} ${isGain ? "better" : "worse"}`}
+          </Label>
+        )}
+        {wrapText(positionText(interest, vote), width - 2 * PADDING, size)
+          .slice(0, 3)
+          .map((line, row) => (
+            <Label
+              key={line}
+              at={{ x: PADDING, y: agentsY + size * (2.7 + 1.3 * row) }}
+              anchor="start"
+              size={size}
+            >
+              {line}
+            </Label>
+          ))}
+      </Box>
+    </InterestColour>
+  );
+}
+
+/** All agents are one list in a fixed order, so that an agent keeps the focus when it changes sides. */
+function Agents(props: SidesProps): ReactNode {
+  const {
+    conflict: { interests },
+    vote,
+    area,
+    onMove,
+  } = props;
+  const pitchMin = PITCH_MIN[useMedia("(pointer: coarse)") ? "touch" : "mouse"];
+  const seats = interests.flatMap(({ agents }, index) => {
+    const { top, agentsY } = rowOf(props, index);
+    const pitch = Math.min(54, (area.width - 2 * PADDING) / agents.length);
+    return agents.map((agent, seat) => ({
+      agent,
+      index,
+      pitch,
+      at: { x: PADDING + pitch * (seat + 0.5), y: top + agentsY },
+    }));
+  });
+  return seats
+    .sort((a, b) => a.agent.localeCompare(b.agent))
+    .map(({ agent, index, pitch, at }) => {
+      const voter = vote?.voters.find((one) => one.agent === agent);
+      const ballot = voter && ballotOf(voter, vote?.byInterest);
+      const [radius, next] = [Math.min(20, 0.45 * pitch), interests[(index + 1) % interests.length]];
+      const shape = (
+        <InterestColour key={agent} index={index}>
+          <circle cx={at.x} cy={at.y} r={pitch / 2} fill="transparent" />
+          <AgentShape {...{ at, radius }} tone={voter && isLiar(voter) ? "bad" : "accent"}>
+            {radius >= 12 && (
+              <Label at={{ x: 0, y: 0 }} isBold>
+                {shortName(agent)}
+              </Label>
+            )}
+            {ballot && (
+              <Badge
+                at={{ x: 0.8 * radius, y: -0.65 * radius }}
+                radius={0.42 * radius}
+                sign={BALLOT_MARKS[ballot].sign}
+                tone={BALLOT_TONES[ballot]}
+              />
+            )}
+          </AgentShape>
+        </InterestColour>
+      );
+      if (onMove === undefined || next === undefined || pitch < pitchMin) return shape;
+      const cast = props.namesBallots && ballot ? `${agent} ${BALLOT_MARKS[ballot].text}. ` : "";
+      return (
+        <Control
+          key={agent}
+          label={`${cast}Move ${agent} to ${next.title}`}
+          onPress={() => onMove(agent, next)}
+        >
+          {shape}
+        </Control>
+      );
+    });
+}

@@ -1,0 +1,200 @@
+/** The forms below the picture: a proposal of the user's own, Byzantine agents, and the protocol with its settings. */
+import type { ReactNode } from "react";
+import type { PlatformParameters } from "../../../../platform/cluster/index.ts";
+import { BALLOT_HANDLINGS } from "../../../../platform/mabeam/protocols/index.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { Form } from "../../../../web/parts/form.tsx";
+import type { Field } from "../../../../web/parts/form-fields.ts";
+import { Card, Grid } from "../../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../../web/parts/stat-cards.tsx";
+import { useSession } from "../../../../web/shell/session-context.tsx";
+import { useRun } from "../../../../web/state/hooks.ts";
+import { parseBySpec } from "../../../../web/variables/variable-values.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
+import { formatCount, formatDuration } from "../../../../web/widgets/format.ts";
+import type { CoordinationData } from "../../view/proposals/assigns.ts";
+import { titleOf } from "./activity-text.ts";
+import { CompareButton, ComparisonCard } from "./comparison-card.tsx";
+import { replayWith } from "./current-run.ts";
+import { suggestionFor } from "./experiments.ts";
+import { PROTOCOL_TEXT } from "./protocol-text.ts";
+
+interface DataProps {
+  readonly data: CoordinationData;
+}
+
+type FormProps = DataProps & Pick<PageProps<"coordination">, "act">;
+
+/** The parameters that only this protocol reads. */
+const SETTINGS: Readonly<
+  Partial<Record<CoordinationData["protocol"], readonly (keyof PlatformParameters)[]>>
+> = {
+  weighted: ["weightCapPercent"],
+  pbft: ["protocolSafeguards"],
+  auction: ["protocolSafeguards"],
+  hierarchical: ["clusterSize"],
+  refinement: ["protocolRounds", "qualityPercent", "convergence"],
+  negotiation: ["protocolRounds"],
+};
+
+function statsOf({ costs }: CoordinationData): readonly Stat[] {
+  const { decided, expired, decisionMs, messages, fanIn } = costs;
+  return [
+    {
+      label: "Decisions",
+      value: `${decided}`,
+      detail: `${expired} timed out`,
+      hint: "Among the newest 20 proposals",
+      tone: expired === 0 ? undefined : "warning",
+    },
+    {
+      label: "Decision time",
+      value: formatDuration(decisionMs === null ? null : 1_000 * decisionMs),
+      detail: "median",
+      hint: "From the opening of a proposal to its decision",
+    },
+    {
+      label: "Messages per decision",
+      value: formatCount(messages),
+      detail: fanIn === null ? "median" : `median; ${fanIn} to the busiest receiver`,
+    },
+  ];
+}
+
+export function ProtocolSettings({ data }: DataProps): ReactNode {
+  const session = useSession();
+  return (
+    <>
+      <div className="decisions-toolbar">
+        <fieldset aria-label="Protocol">
+          {data.protocols.map((protocol) => (
+            <Button
+              key={protocol}
+              pressed={protocol === data.protocol}
+              hint="Replays this run under the protocol, with the same seed and inputs"
+              onPress={() => protocol !== data.protocol && void replayWith(session, data, { protocol })}
+            >
+              {PROTOCOL_TEXT[protocol].name}
+            </Button>
+          ))}
+        </fieldset>
+        <CompareButton data={data} />
+        <p className="decisions-note">{PROTOCOL_TEXT[data.protocol].rule}</p>
+      </div>
+      <ComparisonCard data={data} />
+      <StatCards label="Cost of a decision" stats={statsOf(data)} />
+      <SettingsForm data={data} />
+    </>
+  );
+}
+
+function SettingsForm({ data }: DataProps): ReactNode {
+  const session = useSession();
+  const specs = useRun((run) => run.parameterSpecs) ?? [];
+  const values = useRun((run) => run.parameters) ?? {};
+  const names: readonly string[] = [
+    "deadlineMs" satisfies keyof PlatformParameters,
+    ...(SETTINGS[data.protocol] ?? []),
+  ];
+  const fields = specs
+    .filter(({ name }) => names.includes(name))
+    .map(({ name, title: label, choices, min = 0, max = 0, isWhole, initial }): Field => {
+      if (typeof initial === "boolean") return { name, label, type: "boolean" };
+      if (choices !== undefined) return { name, label, type: "choice", choices };
+      return { name, label, type: isWhole ? "integer" : "number", min, max };
+    });
+  return (
+    <Card title="Settings" hint="Applying them replays this run with the same seed and inputs">
+      <Form
+        label="Protocol settings"
+        {...{ fields, values }}
+        submitLabel="Apply and replay"
+        onSubmit={(_, changed) => void replayWith(session, data, changed)}
+      />
+    </Card>
+  );
+}
+
+function ProposalForm({ data, act }: FormProps): ReactNode {
+  const specs = data.variables.map(({ spec }) => spec);
+  const suggestion = suggestionFor(data, "better");
+  return (
+    <Form
+      label="Proposal"
+      fields={[
+        {
+          name: "variable",
+          label: "Variable",
+          type: "choice",
+          choices: specs.map(({ name }) => name),
+          titles: specs.map(({ name }) => titleOf(data, name)),
+        },
+        { name: "value", label: "Value", type: "text" },
+      ]}
+      values={{ variable: suggestion.target, value: String(suggestion.value) }}
+      submitLabel="Propose"
+      onSubmit={({ variable, value }) => {
+        const spec = specs.find(({ name }) => name === variable);
+        if (spec === undefined) return "The cluster has not declared its variables yet.";
+        const parsed = parseBySpec(spec, String(value));
+        return parsed.ok ? act({ kind: "propose", target: spec.name, value: parsed.value }) : parsed.message;
+      }}
+    />
+  );
+}
+
+function CoordinatorCard({ act }: Pick<FormProps, "act">): ReactNode {
+  return (
+    <Card title="Byzantine coordinator" hint="It tries to turn or block the verdict, until it counts again">
+      <Form
+        label="Byzantine coordinator"
+        fields={[
+          { name: "handling", label: "What it does with ballots", type: "choice", choices: BALLOT_HANDLINGS },
+        ]}
+        values={{ handling: "forge" }}
+        submitLabel="Set coordinator"
+        onSubmit={(values) => {
+          const handling = BALLOT_HANDLINGS.find((one) => one === values["handling"]) ?? "count";
+          act({ kind: "set_coordinator_behaviour", target: "network", handling });
+        }}
+      />
+    </Card>
+  );
+}
+
+export function OwnExperiments({ data, act }: FormProps): ReactNode {
+  const { agents, behaviours } = data;
+  const byzantine = agents.filter(({ behaviour }) => behaviour !== "correct");
+  const fields: readonly Field[] = [
+    { name: "agent", label: "Agent", type: "choice", choices: agents.map(({ agent }) => agent) },
+    { name: "behaviour", label: "Behaviour", type: "choice", choices: behaviours },
+  ];
+  return (
+    <Grid>
+      <Card
+        title="Propose a value"
+        hint={data.hasOwnTeam ? "The agents vote on it" : "The agents measure it and vote"}
+      >
+        <ProposalForm data={data} act={act} />
+      </Card>
+      <Card
+        title="Byzantine agents"
+        hint={
+          byzantine.map(({ agent, behaviour }) => `${agent} is ${behaviour}`).join(", ") || "All are correct"
+        }
+      >
+        <Form
+          label="Byzantine agent"
+          fields={fields}
+          values={{ agent: agents[0]?.agent ?? "", behaviour: "equivocating" }}
+          submitLabel="Set behaviour"
+          onSubmit={({ agent, behaviour }) => {
+            const chosen = behaviours.find((one) => one === behaviour) ?? "correct";
+            act({ kind: "set_agent_behaviour", target: String(agent), behaviour: chosen });
+          }}
+        />
+      </Card>
+      {data.protocol === "pbft" ? <CoordinatorCard act={act} /> : null}
+    </Grid>
+  );
+}

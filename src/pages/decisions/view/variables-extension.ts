@@ -1,0 +1,117 @@
+/** What the Variables page gets on the platform: each variable's objective, and its last trial with the effect. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import { comparedQuantity, readSoloTrials } from "../../../analysis/tuning/comparisons.ts";
+import { isTrainingBesideService } from "../../../analysis/tuning/in-play.ts";
+import { trialResultText } from "../../../analysis/tuning/trial-result.ts";
+import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
+import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { effectText, metricDescription, trialVerdictLabel } from "../../../analysis/tuning/wording.ts";
+import type { VariableTuning } from "../../../host/assigns/platform.ts";
+import type { ViewExtension } from "../../../host/live-view.ts";
+import {
+  hasLoop,
+  quantityOf,
+  readInterestQuantities,
+  readInterests,
+  readLiveStudy,
+  readSource,
+  readTeam,
+  readTuning,
+} from "../../../platform/cluster/index.ts";
+import { needsVote, type Variable, variablesOf } from "../../../platform/mabeam/variables/index.ts";
+import { isProbation, type Trial } from "../../../platform/tuning/model/index.ts";
+import { hasPlatform } from "../../shared/view/has-platform.ts";
+
+export function createVariablesExtension(): ViewExtension<"variables"> {
+  return (run) => {
+    if (!hasPlatform(run)) return {};
+    const rows = variablesOf(readTeam(run.world.nodes)).map((variable): [string, VariableTuning] => [
+      variable.spec.name,
+      { objectives: objectivesOf(run, variable), trial: lastTrialOf(run, variable) },
+    ]);
+    return { tuning: Object.fromEntries(rows), background: backgroundOf(run) };
+  };
+}
+
+/** The variables of the agents' own model beside a service that has variables, except those that the user has changed. */
+function backgroundOf({ world: { nodes }, notes }: Run): readonly string[] {
+  const all = Object.keys(readTeam(nodes).variables);
+  const names = all.filter(
+    (name) =>
+      isTrainingBesideService(nodes, name) && !notes.some(({ record }) => record.action.target === name),
+  );
+  return names.length < all.length ? names : [];
+}
+
+function objectivesOf(
+  { world: { nodes, parameters } }: Run,
+  variable: Variable,
+): VariableTuning["objectives"] {
+  const { spec } = variable;
+  const [study, source] = [readLiveStudy(nodes, spec.name), readSource(nodes, spec.name)];
+  if (study === undefined) {
+    const isMeasured = hasLoop(parameters) ? source === "training" || source === "measure" : needsVote(spec);
+    return isMeasured ? [{ ...comparedQuantity(variable), description: "" }] : [];
+  }
+  const interests = readInterests(nodes);
+  if (interests.length > 0)
+    return readInterestQuantities(nodes).map((one, at) => ({
+      ...one,
+      description: metricDescription(interests[at]?.description),
+    }));
+  const quantity = quantityOf(nodes, study.objective, spec.metric?.name);
+  return [{ ...quantity, description: metricDescription(study.objective.metric.hint) }];
+}
+
+/** The team's newest trial, or a newer one that an agent has run alone. */
+function lastTrialOf(run: Run, variable: Variable): VariableTuning["trial"] {
+  const isOwn = (change: Trial["changes"][number]): boolean => change.variable === variable.spec.name;
+  const trials = readTuning(run.world.nodes).trials.filter(
+    (one) => !isProbation(one) && one.startedUs !== null && one.changes.some(isOwn),
+  );
+  // Of candidates that were tried at once, the one that came into force explains the value beside it.
+  const newest = trials.at(-1);
+  const trial =
+    trials.find(
+      (one) =>
+        one.endedUs !== null &&
+        one.endedUs > (newest?.startedUs ?? 0) &&
+        one.changes.find(isOwn)?.value === variable.history.at(-1)?.value,
+    ) ?? newest;
+  const [change, solo] = [trial?.changes.find(isOwn), readSoloTrials(run, variable).at(-1)];
+  const times = trial && trialTimesIn(run)(trial);
+  if (trial && change && (trial.endedUs ?? Infinity) >= (solo?.atUs ?? 0))
+    return {
+      ...{ from: change.baseValue, to: change.value, atUs: times?.endedUs ?? times?.startedUs ?? 0 },
+      together: trial.changes.flatMap((one) =>
+        one === change ? [] : variableTitle(variableWords(run.world.scenario, one.variable)),
+      ),
+      ...resultOf(run, trial),
+    };
+  if (solo === undefined) return null;
+  const effect = Number.isFinite(solo.after) ? effectText(solo, "") : "diverged";
+  return {
+    ...{ from: solo.baseValue ?? null, to: solo.value, atUs: solo.atUs, together: [] },
+    status: `Tried by ${solo.name} alone`,
+    effects: [`${comparedQuantity(variable).name} ${effect}`],
+  };
+}
+
+/** A verdict holds for one interest only, so a trial between interests lists its effect on each. */
+function resultOf({ world: { nodes } }: Run, trial: Trial): { status: string; effects: readonly string[] } {
+  const interests = readInterests(nodes);
+  const effects = readInterestQuantities(nodes).flatMap(({ name, unit, scale }, at) => {
+    const effect = trial.effects?.[interests[at]?.id ?? ""];
+    return effect
+      ? `${name} ${effectText({ before: scale * effect.current, after: scale * effect.candidate }, unit)}`
+      : [];
+  });
+  const verdict = trialVerdictLabel(trial);
+  const isRelative = ["better", "worse", "no_gain"].includes(trial.verdict ?? "");
+  const judge = isRelative ? interests.find(({ id }) => id === trial.interest) : undefined;
+  return {
+    status: trial.vote ? `Proposal ${trial.vote}` : judge ? `${verdict} for “${judge.title}”` : verdict,
+    effects: effects.length > 0 && trial.finding === undefined ? effects : [trialResultText(nodes, trial)],
+  };
+}
