@@ -93,6 +93,7 @@ export const PLATFORM_FEATURE_FOLDERS: ReadonlyMap<string, string> = new Map([
 ]);
 
 export const PAGE_FOLDERS: readonly string[] = [
+  "pages/agents",
   "pages/consensus",
   "pages/decisions",
   "pages/events",

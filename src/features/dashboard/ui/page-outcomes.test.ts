@@ -6,14 +6,14 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { inspectNode } from "../../../host/views/inspect-node.ts";
 import { createStageView } from "../../../host/views/stage-view.ts";
+import { agentsOutcome } from "../../../pages/agents/ui/agents-outcome.ts";
+import { createAgentsView } from "../../../pages/agents/view/agents-view.ts";
 import { restartToDraw } from "../../../pages/supervisors/ui/restarted-part.ts";
 import { createProcessesView } from "../../../pages/supervisors/view/processes/processes-view.ts";
 import { createSupervisionView } from "../../../pages/supervisors/view/supervision-view.ts";
 import { healthOutcome } from "../../../pages/telemetry/ui/health-outcome.ts";
 import { createServicesView } from "../../../pages/telemetry/view/services-view.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
-import { createAgentsView } from "../view/agents-view.ts";
-import { agentsOutcome } from "./agents-outcome.ts";
 
 const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 

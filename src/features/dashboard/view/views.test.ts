@@ -6,12 +6,12 @@ import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { LiveView, ViewParams } from "../../../host/live-view.ts";
+import { createAgentsView } from "../../../pages/agents/view/agents-view.ts";
+import { createInspectorExtension } from "../../../pages/agents/view/inspect-agent.ts";
 import { createEventsExtension } from "../../../pages/events/view/events-extension.ts";
 import { createAlertsView } from "../../../pages/telemetry/view/alerts-view.ts";
 import { createServicesView } from "../../../pages/telemetry/view/services-view.ts";
 import { readTeam, summarizePlatform } from "../../../platform/cluster/index.ts";
-import { createAgentsView } from "./agents-view.ts";
-import { createInspectorExtension } from "./inspect-agent.ts";
 import { createOverviewView } from "./overview-view.ts";
 
 const driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

@@ -11,8 +11,8 @@ import type { RunCapture } from "../../../analysis/run/run-capture.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
-import { createInspectorExtension } from "../../../features/dashboard/view/inspect-agent.ts";
 import { faultSpansOf } from "../../../host/views/fault-spans.ts";
+import { createInspectorExtension } from "../../agents/view/inspect-agent.ts";
 
 const LIGHT = { nodes: 3, agentsPerNode: 1, taskEveryMs: 2_000, trialEveryTasks: 0 };
 

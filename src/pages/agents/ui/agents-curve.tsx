@@ -2,13 +2,13 @@
 
 import { memo, type ReactNode } from "react";
 import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
-import { LinePlot, type PlotLine, pathOf, type Scales } from "../../../pages/shared/ui/line-plot.tsx";
-import { METRICS } from "../../../pages/shared/view/messages.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import { textWidth } from "../../../web/picture/search/scales.ts";
 import { Label } from "../../../web/picture/shapes.tsx";
 import { useBaselines } from "../../../web/report/use-baselines.ts";
-import type { LearningCurve } from "../view/agents-assigns.ts";
+import { LinePlot, type PlotLine, pathOf, type Scales } from "../../shared/ui/line-plot.tsx";
+import { METRICS } from "../../shared/view/messages.ts";
+import type { LearningCurve } from "../view/assigns.ts";
 
 interface AgentsCurveProps {
   readonly curve: LearningCurve;

@@ -1,9 +1,6 @@
 /** The Agents page: one picture of the team, its learning curve, and the last steps of one agent. */
 
 import { type ReactNode, use, useCallback, useState } from "react";
-import { FaultButtons } from "../../../pages/shared/ui/fault-buttons.tsx";
-import { NoPlatform, openPage } from "../../../pages/shared/ui/page-elements.tsx";
-import { capitalised, METRICS } from "../../../pages/shared/view/messages.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { PageIntro, StoryCards } from "../../../web/parts/story-cards.tsx";
@@ -12,6 +9,9 @@ import { IncidentLine } from "../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { AgentsSlots } from "../../../web/slots/agents-slots.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
+import { FaultButtons } from "../../shared/ui/fault-buttons.tsx";
+import { NoPlatform, openPage } from "../../shared/ui/page-elements.tsx";
+import { capitalised, METRICS } from "../../shared/view/messages.ts";
 import { AgentCard, type Section } from "./agent-card.tsx";
 import { AgentPredictions, AgentVotes } from "./agent-details.tsx";
 import { AgentsCurve } from "./agents-curve.tsx";

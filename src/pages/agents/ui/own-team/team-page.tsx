@@ -1,7 +1,6 @@
 /** The Agents page of a user's own team: the agents' rows, one of their fields over time, and the selected agent's messages. */
 
 import { type CSSProperties, type ReactNode, use } from "react";
-import { FaultButtons } from "../../../../pages/shared/ui/fault-buttons.tsx";
 import { openTemplate } from "../../../../web/menus/templates.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Choice } from "../../../../web/parts/choice.tsx";
@@ -15,6 +14,7 @@ import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { usePush } from "../../../../web/widgets/use-push.ts";
 import { secondsText } from "../../../../web/widgets/words.ts";
+import { FaultButtons } from "../../../shared/ui/fault-buttons.tsx";
 import type { OwnTeamData, Statistic } from "../../view/own-team/assigns.ts";
 import { chartTitle, FieldChart } from "./field-chart.tsx";
 import { TeamRows } from "./team-rows.tsx";

@@ -1,7 +1,7 @@
 /** What one agent makes of the first validation samples, with its mistakes marked. */
 import { memo, type ReactNode } from "react";
-import { Digit } from "../../../pages/shared/ui/digit.tsx";
-import type { Predictions } from "../../../pages/shared/view/assigns.ts";
+import { Digit } from "../../shared/ui/digit.tsx";
+import type { Predictions } from "../../shared/view/assigns.ts";
 import { RegressionPlot } from "./regression-plot.tsx";
 import "./prediction-wall.css";
 

@@ -1,10 +1,10 @@
 /** The sentence above an agent's predictions: how well it predicts. */
 
-import { METRICS } from "../../../pages/shared/view/messages.ts";
 import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
 import { baselinesText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import type { AgentsData } from "../view/agents-assigns.ts";
+import { METRICS } from "../../shared/view/messages.ts";
+import type { AgentsData } from "../view/assigns.ts";
 
 export function agentsOutcome({ detail, metric }: AgentsData, baselines?: TableBaselines): TopicOutcome {
   if (detail === null) return { tone: "pending", text: "No agent has started yet." };

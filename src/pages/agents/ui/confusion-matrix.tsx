@@ -1,8 +1,8 @@
 /** How often each class of the validation set was predicted as each other one. */
 import { type CSSProperties, memo, type ReactNode } from "react";
-import type { Predictions } from "../../../pages/shared/view/assigns.ts";
 import { Card } from "../../../web/parts/page.tsx";
-import "../../../pages/shared/ui/predictions.css";
+import type { Predictions } from "../../shared/view/assigns.ts";
+import "../../shared/ui/predictions.css";
 
 export const ConfusionMatrix = memo(function ConfusionMatrix(props: {
   readonly predictions: Predictions;

@@ -10,9 +10,6 @@ import type { ActionSet } from "../../../engine/world/faults/action-set.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../host/assigns/views.ts";
 import { textParam, type ViewExtension } from "../../../host/live-view.ts";
 import { inspectProcess } from "../../../host/views/inspect-process.ts";
-import { inspectError } from "../../../pages/shared/view/errors.ts";
-import { inspectMechanism } from "../../../pages/shared/view/mechanism.ts";
-import { capitalised, decimal, METRICS, voteText } from "../../../pages/shared/view/messages.ts";
 import {
   type AgentReading,
   ownTeamOf,
@@ -21,9 +18,12 @@ import {
   readMetric,
   readOwnService,
 } from "../../../platform/cluster/index.ts";
+import { inspectError } from "../../shared/view/errors.ts";
+import { inspectMechanism } from "../../shared/view/mechanism.ts";
+import { capitalised, decimal, METRICS, voteText } from "../../shared/view/messages.ts";
 import { agentMessages } from "./agent-messages.ts";
-import type { AgentVote } from "./agents-assigns.ts";
 import { recentVotes } from "./agents-view.ts";
+import type { AgentVote } from "./assigns.ts";
 import { verbsFor } from "./lifecycle.ts";
 
 const RAW = ".state";

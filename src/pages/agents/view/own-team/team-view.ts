@@ -10,7 +10,6 @@ import { nodeName, SECOND_US } from "../../../../engine/base/index.ts";
 import type { RowNote } from "../../../../host/assigns/agents.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../../host/live-view.ts";
 import { faultSpansOf } from "../../../../host/views/fault-spans.ts";
-import { teamOffers } from "../../../../pages/shared/view/team-offers.ts";
 import {
   type OwnAgentReading,
   ownTeamOf,
@@ -20,6 +19,7 @@ import {
   readOwnAgents,
   readStatus,
 } from "../../../../platform/cluster/index.ts";
+import { teamOffers } from "../../../shared/view/team-offers.ts";
 import { TROUBLE } from "../agent-notes.ts";
 import { copyId, readArrows, shortText } from "./arrows.ts";
 import type { OwnRow, OwnTeamData, SelectedAgent } from "./assigns.ts";

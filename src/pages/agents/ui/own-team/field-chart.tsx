@@ -2,10 +2,10 @@
 
 import { memo, type ReactNode } from "react";
 import { SECOND_US } from "../../../../engine/base/index.ts";
-import { LinePlot, type PlotLine, pathOf, type Scales } from "../../../../pages/shared/ui/line-plot.tsx";
 import { fitted, textWidth } from "../../../../web/picture/search/scales.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
+import { LinePlot, type PlotLine, pathOf, type Scales } from "../../../shared/ui/line-plot.tsx";
 import type { ChosenField, FieldLine, OwnTeamData } from "../../view/own-team/assigns.ts";
 import { valueText } from "./team-words.ts";
 

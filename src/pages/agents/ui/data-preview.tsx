@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import { capitalised } from "../../../pages/shared/view/messages.ts";
 import type { TaskDescription } from "../../../platform/mabeam/learning/index.ts";
 import type { ColumnPreview, TablePreview } from "../../../platform/mabeam/tables/index.ts";
 import { Choice } from "../../../web/parts/choice.tsx";
@@ -12,6 +11,7 @@ import { TableLinesForm } from "../../../web/parts/table-lines.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { counted, withoutSplitOption } from "../../../web/widgets/words.ts";
+import { capitalised } from "../../shared/view/messages.ts";
 import { changeSettings, chooseHeader, chooseLines, openSheet, useDraft } from "./data-draft.ts";
 
 const FEATURE_TYPES = { number: "Number", category: "Category", ignore: "Ignore" };

@@ -7,10 +7,6 @@ import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { TeamData } from "../../../host/assigns/agents.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
-import { hasPlatform } from "../../../pages/shared/view/has-platform.ts";
-import { readOffers } from "../../../pages/shared/view/offers.ts";
-import { predictionsOf } from "../../../pages/shared/view/rows.ts";
-import { scorePointsOf } from "../../../pages/shared/view/score-points.ts";
 import {
   type AgentReading,
   type PlatformParameters,
@@ -25,6 +21,10 @@ import {
   readTeam,
   readVotes,
 } from "../../../platform/cluster/index.ts";
+import { hasPlatform } from "../../shared/view/has-platform.ts";
+import { readOffers } from "../../shared/view/offers.ts";
+import { predictionsOf } from "../../shared/view/rows.ts";
+import { scorePointsOf } from "../../shared/view/score-points.ts";
 import {
   type Exchange,
   exchangesIn,
@@ -41,7 +41,7 @@ import {
   routineSentences,
   settingsText,
 } from "./agent-notes.ts";
-import type { AgentDetail, AgentsData, AgentVote, LearningCurve } from "./agents-assigns.ts";
+import type { AgentDetail, AgentsData, AgentVote, LearningCurve } from "./assigns.ts";
 import { verbsFor } from "./lifecycle.ts";
 
 const PREDICTIONS_SHOWN = 15;

@@ -1,10 +1,10 @@
 /** Predicted against actual values of the validation rows. A perfect model puts every dot on the diagonal. */
 import { memo, type ReactNode } from "react";
-import type { Predictions } from "../../../pages/shared/view/assigns.ts";
-import { rounded } from "../../../pages/shared/view/messages.ts";
 import { ChartFigure } from "../../../web/charts/chart-figure.tsx";
 import type { XyData } from "../../../web/charts/chart-types.ts";
 import { XyChart } from "../../../web/charts/xy-chart.tsx";
+import type { Predictions } from "../../shared/view/assigns.ts";
+import { rounded } from "../../shared/view/messages.ts";
 
 export const RegressionPlot = memo(function RegressionPlot(props: {
   readonly predictions: Predictions;

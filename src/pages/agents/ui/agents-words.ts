@@ -1,9 +1,9 @@
 /** What the Agents page says above its picture: who learns, who decides, and who answers the clients. */
 
 import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
-import { STATE_WORDS } from "../../../pages/shared/view/messages.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
-import type { AgentsData } from "../view/agents-assigns.ts";
+import { STATE_WORDS } from "../../shared/view/messages.ts";
+import type { AgentsData } from "../view/assigns.ts";
 
 export function agentsIntroduction({ showsModel, isTuning, team: { rows, target } }: AgentsData): string {
   if (!showsModel)

@@ -16,7 +16,7 @@ import {
 } from "../../../platform/cluster/index.ts";
 import { holdsLease } from "../../../platform/tuning/model/index.ts";
 import { type Exchange, RECENT_US, wholeSecondUs } from "./agent-exchanges.ts";
-import type { StepSentence } from "./agents-assigns.ts";
+import type { StepSentence } from "./assigns.ts";
 
 type Settings = readonly { readonly variable: string; readonly value: unknown }[];
 

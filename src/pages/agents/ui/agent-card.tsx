@@ -2,7 +2,6 @@
 
 import { type ReactNode, useRef, useState } from "react";
 import { nodeName } from "../../../engine/base/index.ts";
-import { capitalised } from "../../../pages/shared/view/messages.ts";
 import type { MenuEntry } from "../../../web/aria/menu.tsx";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
@@ -12,7 +11,8 @@ import { setParams } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { secondsText } from "../../../web/widgets/words.ts";
-import type { AgentDetail, AgentsData } from "../view/agents-assigns.ts";
+import { capitalised } from "../../shared/view/messages.ts";
+import type { AgentDetail, AgentsData } from "../view/assigns.ts";
 import type { Verb } from "../view/lifecycle.ts";
 
 const Menu = lazyComponent(async () => (await import("../../../web/aria/menu.tsx")).Menu, {

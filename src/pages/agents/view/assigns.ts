@@ -1,10 +1,10 @@
 /** The assigns of the Agents page. Accuracies are from 0 to 1. */
 
 import type { AgentsAdditions, TeamData } from "../../../host/assigns/agents.ts";
-import type { PageAssigns, Predictions } from "../../../pages/shared/view/assigns.ts";
-import type { Offers } from "../../../pages/shared/view/offers.ts";
 import type { AgentReading, ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { PageAssigns, Predictions } from "../../shared/view/assigns.ts";
+import type { Offers } from "../../shared/view/offers.ts";
 import type { Verb } from "./lifecycle.ts";
 
 export interface AgentsData {

@@ -1,13 +1,13 @@
 /** What opens below the Agents page's picture: the selected agent's predictions and its votes. */
 
 import type { ReactNode } from "react";
-import { lossChangeText, STATE_WORDS, VOTE_WORDS, voteKind } from "../../../pages/shared/view/messages.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { OutcomeText } from "../../../web/picture/topic.tsx";
 import { useBaselines } from "../../../web/report/use-baselines.ts";
-import type { AgentsData, AgentVote } from "../view/agents-assigns.ts";
+import { lossChangeText, STATE_WORDS, VOTE_WORDS, voteKind } from "../../shared/view/messages.ts";
+import type { AgentsData, AgentVote } from "../view/assigns.ts";
 import { agentsOutcome } from "./agents-outcome.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
 import { PredictionWall } from "./prediction-wall.tsx";
