@@ -94,6 +94,7 @@ export const PLATFORM_FEATURE_FOLDERS: ReadonlyMap<string, string> = new Map([
 
 export const PAGE_FOLDERS: readonly string[] = [
   "pages/agents",
+  "pages/cluster",
   "pages/consensus",
   "pages/decisions",
   "pages/events",

@@ -15,14 +15,11 @@ import { createTimelineView } from "./timeline-view.ts";
 type Create = () => LiveView<ViewName>;
 
 const HOST_VIEWS: ViewLoaders = {
-  stage: async () => (await import("./stage-view.ts")).createStageView,
   output: async () => (await import("./output-view.ts")).createOutputView,
   facts: async () => (await import("./facts-view.ts")).createFactsView,
   sweep: async () => (await import("./sweep-view.ts")).createSweepView,
   lab: async () => (await import("../../teaching/labs/host/lab-view.ts")).createLabView,
   diagnosis: async () => (await import("./diagnosis-view.ts")).createDiagnosisView,
-  // With "elixir" in its path, a sandbox gets this view with Elixir instead of with its first script.
-  distribution: async () => (await import("./elixir-distribution-view.ts")).createDistributionView,
   inspector: async () => (await import("./inspector-view.ts")).createInspectorView,
   console: async () => (await import("../console/console-view.ts")).createConsoleView,
   exchanges: async () => (await import("../console/exchanges-view.ts")).createExchangesView,

@@ -13,16 +13,6 @@ export type PageId = Exclude<ViewName, "run" | "timeline" | "inspector" | "outpu
 /** They apply to every scenario. */
 const GENERIC_PAGES: readonly PageEntry[] = [
   {
-    id: "stage",
-    title: "Topology",
-    hint: "Nodes, links and the messages between them",
-    keywords: ["cluster", "network", "nodes", "partition"],
-    key: "1",
-    page: "Cluster",
-    position: 3,
-    replacedBy: "cluster",
-  },
-  {
     id: "sweep",
     title: "Sweep",
     hint: "Which value to set: this run with each value, on several seeds",
@@ -49,14 +39,6 @@ const SHARED_PAGES: readonly PageEntry[] = [
     needs: ["project"],
     hint: "An Elixir project’s unsupervised processes, bottlenecks and leaks",
     page: "Overview",
-  },
-  {
-    id: "distribution",
-    title: "Nodes and names",
-    needs: ["elixir-nodes"],
-    hint: "An Elixir cluster’s connections, and the owners of its global names",
-    page: "Cluster",
-    linkedParams: ["name"],
   },
 ];
 

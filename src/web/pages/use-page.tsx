@@ -11,10 +11,8 @@ import type { PageId } from "./index.ts";
 export type AnyPage = ComponentType<PageProps<PageId>>;
 
 const GENERIC_PAGES: PageLoaders = {
-  stage: () => import("./topology/stage-page.tsx"),
   sweep: () => import("../measure/sweep/sweep-page.tsx"),
   lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),
-  distribution: () => import("./distribution/distribution-page.tsx"),
   diagnosis: () => import("./diagnosis/diagnosis-page.tsx"),
 };
 

@@ -5,9 +5,9 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { inspectNode } from "../../../host/views/inspect-node.ts";
-import { createStageView } from "../../../host/views/stage-view.ts";
 import { agentsOutcome } from "../../../pages/agents/ui/agents-outcome.ts";
 import { createAgentsView } from "../../../pages/agents/view/agents-view.ts";
+import { createTopologyView } from "../../../pages/cluster/view/topology-view.ts";
 import { restartToDraw } from "../../../pages/supervisors/ui/restarted-part.ts";
 import { createProcessesView } from "../../../pages/supervisors/view/processes/processes-view.ts";
 import { createSupervisionView } from "../../../pages/supervisors/view/supervision-view.ts";
@@ -58,7 +58,7 @@ test("the process table opens on the busiest, and can list the registry's names 
 });
 
 test("Topology draws a node's agents before its many services", () => {
-  expect(show(createStageView).nodes.n1.processes[0]).toMatchObject({ kind: "agent" });
+  expect(show(createTopologyView).nodes.n1.processes[0]).toMatchObject({ kind: "agent" });
 });
 
 test("Supervisors, opened after a crash, tells it and draws that part of the tree", () => {

@@ -6,7 +6,5 @@ export const VIEWS: FeatureViews = {
   views: {
     overview: async () => (await import("./overview-view.ts")).createOverviewView,
   },
-  extensions: {
-    cluster: async () => (await import("./further-views.ts")).createClusterExtension,
-  },
+  extensions: {},
 };

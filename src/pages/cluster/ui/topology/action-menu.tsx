@@ -1,17 +1,20 @@
 /** What can be done to an entity, after a right click, a long press or M. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import type { StageAssigns } from "../../../host/assigns/views.ts";
-import type { Action } from "../../../host/protocol.ts";
-import { lazyComponent } from "../../loading/lazy-component.tsx";
-import type { Point } from "../../picture/geometry.ts";
+import type { StageAssigns } from "../../../../host/assigns/views.ts";
+import type { Action } from "../../../../host/protocol.ts";
+import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
+import type { Point } from "../../../../web/picture/geometry.ts";
 import { actionsFor, findProcess } from "./actions.ts";
 
-const ContextMenu = lazyComponent(async () => (await import("../../aria/context-menu.tsx")).ContextMenu, {
-  subject: "The menu",
-  place: "floating",
-  close: ({ onClose }) => onClose(),
-});
+const ContextMenu = lazyComponent(
+  async () => (await import("../../../../web/aria/context-menu.tsx")).ContextMenu,
+  {
+    subject: "The menu",
+    place: "floating",
+    close: ({ onClose }) => onClose(),
+  },
+);
 
 interface MenuPlace {
   /** Null for the network. */

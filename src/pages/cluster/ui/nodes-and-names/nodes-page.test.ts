@@ -2,11 +2,11 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { openFigure } from "../../../dev/testkit/figure-run.ts";
-import { attach } from "../../../host/attachments/attach.ts";
-import { exampleRun } from "../../../host/diagnosis/examples.ts";
-import { ELIXIR_APPLICATION, NEW_APPLICATION_RUN, TESTS_SCENARIO } from "../../../host/user-code.ts";
-import { PictureWidth } from "../../picture/picture.tsx";
+import { openFigure } from "../../../../dev/testkit/figure-run.ts";
+import { attach } from "../../../../host/attachments/attach.ts";
+import { exampleRun } from "../../../../host/diagnosis/examples.ts";
+import { ELIXIR_APPLICATION, NEW_APPLICATION_RUN, TESTS_SCENARIO } from "../../../../host/user-code.ts";
+import { PictureWidth } from "../../../../web/picture/picture.tsx";
 
 const START = { page: "distribution", seed: 1, startUs: 1_000_000 } as const;
 

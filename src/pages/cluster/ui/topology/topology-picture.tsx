@@ -1,14 +1,14 @@
 /** The picture that every run has: its nodes with their processes, the links, and the messages on them. */
 import { type ReactNode, useMemo, useRef } from "react";
-import type { StageAssigns, StageNode } from "../../../host/assigns/views.ts";
-import type { PageProps } from "../../page.ts";
-import { actionOf, crossedBy } from "../../picture/cluster/cuts.ts";
-import { Ring } from "../../picture/gauges.tsx";
-import type { Point } from "../../picture/geometry.ts";
-import { Link } from "../../picture/links.tsx";
-import { type LegendEntry, Picture } from "../../picture/picture.tsx";
-import type { Segment } from "../../picture/segments.ts";
-import { Box, Label } from "../../picture/shapes.tsx";
+import type { StageAssigns, StageNode } from "../../../../host/assigns/views.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { actionOf, crossedBy } from "../../../../web/picture/cluster/cuts.ts";
+import { Ring } from "../../../../web/picture/gauges.tsx";
+import type { Point } from "../../../../web/picture/geometry.ts";
+import { Link } from "../../../../web/picture/links.tsx";
+import { type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
+import type { Segment } from "../../../../web/picture/segments.ts";
+import { Box, Label } from "../../../../web/picture/shapes.tsx";
 import { ActionMenu, useMenu } from "./action-menu.tsx";
 import { nodeOf } from "./actions.ts";
 import { type Layout, layoutNodes, linkPath, type Size } from "./layout.ts";

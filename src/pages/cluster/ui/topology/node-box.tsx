@@ -1,10 +1,10 @@
 /** One node of the topology: a box with its name, role and election timer, and its processes inside. */
 import { memo, type ReactNode } from "react";
-import type { StageNode } from "../../../host/assigns/views.ts";
-import { Ring } from "../../picture/gauges.tsx";
-import { type Point, translate } from "../../picture/geometry.ts";
-import { Badge, Box, type Fill, Label } from "../../picture/shapes.tsx";
-import type { Tone } from "../../picture/tone.ts";
+import type { StageNode } from "../../../../host/assigns/views.ts";
+import { Ring } from "../../../../web/picture/gauges.tsx";
+import { type Point, translate } from "../../../../web/picture/geometry.ts";
+import { Badge, Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../../web/picture/tone.ts";
 import { type EntityState, entityProps } from "./entity.ts";
 import type { Size } from "./layout.ts";
 import { HEADER_HEIGHT, hasRoomForProcesses } from "./process-layout.ts";

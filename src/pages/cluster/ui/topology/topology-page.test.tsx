@@ -1,21 +1,21 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, act as inAct, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { runFixture } from "../../../dev/testkit/assigns/run.ts";
-import { stageFixture } from "../../../dev/testkit/assigns/stage.ts";
-import { openFigure } from "../../../dev/testkit/figure-run.ts";
-import { textsOf } from "../../../dev/testkit/picture-texts.tsx";
+import { runFixture } from "../../../../dev/testkit/assigns/run.ts";
+import { stageFixture } from "../../../../dev/testkit/assigns/stage.ts";
+import { openFigure } from "../../../../dev/testkit/figure-run.ts";
+import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
 import {
   FLIGHT_CLASS,
   type StageAssigns,
   type StageLink,
   type StageNode,
-} from "../../../host/assigns/views.ts";
-import "../../aria/context-menu.tsx";
-import type { TopicInput } from "../../picture/contract.ts";
+} from "../../../../host/assigns/views.ts";
+import "../../../../web/aria/context-menu.tsx";
+import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { layoutNodes } from "./layout.ts";
-import { topicOf } from "./stage-page.tsx";
 import { TopologyTables } from "./tables.tsx";
+import { topicOf } from "./topology-page.tsx";
 
 const fixture = stageFixture();
 /** Without layout, as in these tests, a picture falls back to this size (use-container-size.ts). */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { stageProcesses } from "../../../dev/testkit/assigns/stage.ts";
-import type { Point } from "../../picture/geometry.ts";
+import { stageProcesses } from "../../../../dev/testkit/assigns/stage.ts";
+import type { Point } from "../../../../web/picture/geometry.ts";
 import { layoutNodes, type Size } from "./layout.ts";
 import { layoutProcesses } from "./process-layout.ts";
 

@@ -4,8 +4,8 @@
  *
  * Invariant: every box lies inside the picture, and no two overlap.
  */
-import { onEllipse, type Path, type Point } from "../../picture/geometry.ts";
-import { segmentsCross } from "../../picture/segments.ts";
+import { onEllipse, type Path, type Point } from "../../../../web/picture/geometry.ts";
+import { segmentsCross } from "../../../../web/picture/segments.ts";
 
 export interface Size {
   readonly width: number;

@@ -6,11 +6,11 @@ import type {
   StageLink,
   StageNode,
   StageProcess,
-} from "../../../host/assigns/views.ts";
-import type { Action } from "../../../host/protocol.ts";
-import type { Tone } from "../../picture/tone.ts";
-import { formatCount, formatNumber } from "../../widgets/format.ts";
-import { counted } from "../../widgets/words.ts";
+} from "../../../../host/assigns/views.ts";
+import type { Action } from "../../../../host/protocol.ts";
+import type { Tone } from "../../../../web/picture/tone.ts";
+import { formatCount, formatNumber } from "../../../../web/widgets/format.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import { findProcess } from "./actions.ts";
 
 /** An estimate for 13 px type, since a picture does not measure its texts. */

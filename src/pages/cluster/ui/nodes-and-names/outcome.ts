@@ -1,10 +1,10 @@
 /** The outcome sentence and the primary button of the Nodes and names page. */
 
-import { listedUpTo } from "../../../engine/base/index.ts";
-import type { DistributionAssigns } from "../../../host/assigns/distribution.ts";
-import { TESTS_SCENARIO } from "../../../host/user-code.ts";
-import type { TopicAction, TopicInput, TopicOutcome } from "../../picture/contract.ts";
-import { secondsText, shortened } from "../../widgets/words.ts";
+import { listedUpTo } from "../../../../engine/base/index.ts";
+import type { DistributionAssigns } from "../../../../host/assigns/distribution.ts";
+import { TESTS_SCENARIO } from "../../../../host/user-code.ts";
+import type { TopicAction, TopicInput, TopicOutcome } from "../../../../web/picture/contract.ts";
+import { secondsText, shortened } from "../../../../web/widgets/words.ts";
 
 type Input = TopicInput<"distribution">;
 

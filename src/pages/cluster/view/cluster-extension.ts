@@ -2,8 +2,8 @@
 
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
-import { hasPlatform } from "../../../pages/shared/view/has-platform.ts";
 import { readOutage, readPlacement, readStatus } from "../../../platform/cluster/index.ts";
+import { hasPlatform } from "../../shared/view/has-platform.ts";
 
 export function createClusterExtension(): ViewExtension<"cluster"> {
   return (run) => {

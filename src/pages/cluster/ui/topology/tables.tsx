@@ -1,9 +1,9 @@
 /** The topology as tables, for exact reading and for small screens. A row opens the inspector, which has its actions. */
 import type { ReactNode } from "react";
-import type { StageLink, StageNode, StageProcess } from "../../../host/assigns/views.ts";
-import type { PageProps } from "../../page.ts";
-import { Card } from "../../parts/page.tsx";
-import { type Column, Table } from "../../parts/table.tsx";
+import type { StageLink, StageNode, StageProcess } from "../../../../host/assigns/views.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { Card } from "../../../../web/parts/page.tsx";
+import { type Column, Table } from "../../../../web/parts/table.tsx";
 import { nodesOf, roleWord, sidesOf } from "./words.ts";
 
 type NodeRow = StageNode & {

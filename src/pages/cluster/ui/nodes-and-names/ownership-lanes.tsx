@@ -1,10 +1,10 @@
 /** Faults, splits and the owners of a name on one time axis, so that each effect stands below its cause. */
 
 import type { ComponentProps, ReactNode } from "react";
-import type { DistributionAssigns, NodeRole, Period } from "../../../host/assigns/distribution.ts";
-import { TimeAxis } from "../../picture/axes.tsx";
-import { Lane, Span, timeScale } from "../../picture/sequence.tsx";
-import { Label } from "../../picture/shapes.tsx";
+import type { DistributionAssigns, NodeRole, Period } from "../../../../host/assigns/distribution.ts";
+import { TimeAxis } from "../../../../web/picture/axes.tsx";
+import { Lane, Span, timeScale } from "../../../../web/picture/sequence.tsx";
+import { Label } from "../../../../web/picture/shapes.tsx";
 
 type Style = Pick<ComponentProps<typeof Span>, "tone" | "fill" | "texts">;
 

@@ -9,7 +9,7 @@
  * Invariants (neighbourhood.test.ts): a move never leads to a thing that is not drawn; every drawn thing can be
  * reached from every other one.
  */
-import type { Point } from "../../picture/geometry.ts";
+import type { Point } from "../../../../web/picture/geometry.ts";
 
 export interface ProcessPlace {
   readonly pid: string;

@@ -1,10 +1,10 @@
 /** Pointer and keyboard input of the topology. The handlers sit on the whole picture, and find their entity by `data-entity`. */
 import { type DOMAttributes, type KeyboardEvent, type RefObject, useState } from "react";
-import type { StageAssigns } from "../../../host/assigns/views.ts";
-import type { PageProps } from "../../page.ts";
-import type { Point } from "../../picture/geometry.ts";
-import type { Segment } from "../../picture/segments.ts";
-import { localPoint, useCutDrag } from "../../picture/use-cut-drag.ts";
+import type { StageAssigns } from "../../../../host/assigns/views.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import type { Point } from "../../../../web/picture/geometry.ts";
+import type { Segment } from "../../../../web/picture/segments.ts";
+import { localPoint, useCutDrag } from "../../../../web/picture/use-cut-drag.ts";
 import { actionsFor } from "./actions.ts";
 import { entityOf } from "./entity.ts";
 import type { Focus } from "./use-focus.ts";

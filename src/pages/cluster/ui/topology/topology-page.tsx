@@ -1,13 +1,13 @@
 /** The Topology page. It applies to every run, and is the first page of one that has no picture of its own. Its id in links is `stage`. */
 import type { ReactNode } from "react";
-import { languageOf } from "../../../analysis/narration/language.ts";
-import type { PageProps } from "../../page.ts";
-import { Page } from "../../parts/page.tsx";
-import type { TopicInput, TopicParts } from "../../picture/contract.ts";
-import { PageTopic } from "../../picture/page-topic.tsx";
-import { Details } from "../../picture/topic.tsx";
-import { ReplayButton } from "../../shell/replay-button.tsx";
-import { useRun, useUi } from "../../state/hooks.ts";
+import { languageOf } from "../../../../analysis/narration/language.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { Page } from "../../../../web/parts/page.tsx";
+import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
+import { ReplayButton } from "../../../../web/shell/replay-button.tsx";
+import { useRun, useUi } from "../../../../web/state/hooks.ts";
 import { outcomeOf, suggestionFor } from "./story.ts";
 import { TopologyTables } from "./tables.tsx";
 import { TopologyPicture } from "./topology-picture.tsx";

@@ -4,8 +4,8 @@
  *
  * Invariants: no two cells overlap, none is smaller than a pointer's target, and drawn + counted = all.
  */
-import type { StageNode, StageProcess } from "../../../host/assigns/views.ts";
-import type { Point } from "../../picture/geometry.ts";
+import type { StageNode, StageProcess } from "../../../../host/assigns/views.ts";
+import type { Point } from "../../../../web/picture/geometry.ts";
 import type { Size } from "./layout.ts";
 import type { ProcessPlace } from "./neighbourhood.ts";
 

@@ -1,11 +1,11 @@
 /** The processes inside a node's box. The outline is the kind, the fill the state, and the bar beside it the mailbox. */
 import { memo, type ReactNode } from "react";
-import type { StageNode, StageProcess } from "../../../host/assigns/views.ts";
-import type { Point } from "../../picture/geometry.ts";
-import { AgentShape, Box, type Fill, Label, NodeShape } from "../../picture/shapes.tsx";
-import type { Tone } from "../../picture/tone.ts";
-import { formatCount } from "../../widgets/format.ts";
-import { shortened } from "../../widgets/words.ts";
+import type { StageNode, StageProcess } from "../../../../host/assigns/views.ts";
+import type { Point } from "../../../../web/picture/geometry.ts";
+import { AgentShape, Box, type Fill, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../../web/picture/tone.ts";
+import { formatCount } from "../../../../web/widgets/format.ts";
+import { shortened } from "../../../../web/widgets/words.ts";
 import { type EntityState, entityProps } from "./entity.ts";
 import type { Size } from "./layout.ts";
 import { layoutProcesses, type ProcessCell, type ProcessLayout } from "./process-layout.ts";

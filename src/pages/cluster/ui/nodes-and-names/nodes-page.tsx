@@ -1,17 +1,17 @@
 /** The Nodes and names page: an Elixir cluster's connections, and the owner of one cluster-wide name. */
 
 import type { ReactNode } from "react";
-import type { DistributionAssigns } from "../../../host/assigns/distribution.ts";
-import { isProjectScenario } from "../../../host/user-code.ts";
-import { ExampleTwin } from "../../../pages/shared/ui/example-twin.tsx";
-import type { PageProps } from "../../page.ts";
-import { Page } from "../../parts/page.tsx";
-import type { TopicInput, TopicParts } from "../../picture/contract.ts";
-import { translate } from "../../picture/geometry.ts";
-import { Link } from "../../picture/links.tsx";
-import { PageTopic } from "../../picture/page-topic.tsx";
-import { type LegendEntry, Picture } from "../../picture/picture.tsx";
-import { counted, shortened } from "../../widgets/words.ts";
+import type { DistributionAssigns } from "../../../../host/assigns/distribution.ts";
+import { isProjectScenario } from "../../../../host/user-code.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { Page } from "../../../../web/parts/page.tsx";
+import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { translate } from "../../../../web/picture/geometry.ts";
+import { Link } from "../../../../web/picture/links.tsx";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
+import { counted, shortened } from "../../../../web/widgets/words.ts";
+import { ExampleTwin } from "../../../shared/ui/example-twin.tsx";
 import { captionOf, NodeRing } from "./node-ring.tsx";
 import { actionOf, outcomeOf } from "./outcome.ts";
 import { OwnershipLanes } from "./ownership-lanes.tsx";

@@ -1,13 +1,13 @@
 /** The nodes of a cluster with their connections, and where each of them finds the chosen name. */
 
 import type { ReactNode } from "react";
-import type { NameLink, NameNode } from "../../../host/assigns/distribution.ts";
-import type { TopicInput } from "../../picture/contract.ts";
-import { Control } from "../../picture/control.tsx";
-import { betweenRims, onEllipse, type Path, type Point, pathData } from "../../picture/geometry.ts";
-import { Link } from "../../picture/links.tsx";
-import { Badge, Label, NodeShape } from "../../picture/shapes.tsx";
-import { shortened } from "../../widgets/words.ts";
+import type { NameLink, NameNode } from "../../../../host/assigns/distribution.ts";
+import type { TopicInput } from "../../../../web/picture/contract.ts";
+import { Control } from "../../../../web/picture/control.tsx";
+import { betweenRims, onEllipse, type Path, type Point, pathData } from "../../../../web/picture/geometry.ts";
+import { Link } from "../../../../web/picture/links.tsx";
+import { Badge, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
+import { shortened } from "../../../../web/widgets/words.ts";
 
 interface RingProps extends Pick<TopicInput<"distribution">, "assigns" | "act" | "select"> {
   readonly width: number;

@@ -1,10 +1,10 @@
 /** The sentence and the primary button of a run that has no picture of its own. */
-import { listed } from "../../../engine/base/index.ts";
-import type { RunAssigns, StageAssigns, StageNode, StageProcess } from "../../../host/assigns/views.ts";
-import type { Action } from "../../../host/protocol.ts";
-import type { TopicOutcome } from "../../picture/contract.ts";
-import { formatCount } from "../../widgets/format.ts";
-import { counted } from "../../widgets/words.ts";
+import { listed } from "../../../../engine/base/index.ts";
+import type { RunAssigns, StageAssigns, StageNode, StageProcess } from "../../../../host/assigns/views.ts";
+import type { Action } from "../../../../host/protocol.ts";
+import type { TopicOutcome } from "../../../../web/picture/contract.ts";
+import { formatCount } from "../../../../web/widgets/format.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import { MAILBOX_LONG, nodesOf, sidesOf } from "./words.ts";
 
 /** A violated invariant, else what the last intervention did, else the state of the nodes. */

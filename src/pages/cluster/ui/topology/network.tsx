@@ -6,11 +6,11 @@ import {
   type StageAssigns,
   type StageLink,
   type StageNode,
-} from "../../../host/assigns/views.ts";
-import { type Path, type Point, pathData, pointOn } from "../../picture/geometry.ts";
-import { Link } from "../../picture/links.tsx";
-import { useMotion } from "../../picture/motion.ts";
-import { Box, Label } from "../../picture/shapes.tsx";
+} from "../../../../host/assigns/views.ts";
+import { type Path, type Point, pathData, pointOn } from "../../../../web/picture/geometry.ts";
+import { Link } from "../../../../web/picture/links.tsx";
+import { useMotion } from "../../../../web/picture/motion.ts";
+import { Box, Label } from "../../../../web/picture/shapes.tsx";
 import { type EntityState, entityProps } from "./entity.ts";
 import { type Layout, linkPath } from "./layout.ts";
 import { hasRoomForProcesses } from "./process-layout.ts";

@@ -14,16 +14,21 @@ import {
   type ClusterState,
   clusterHistoryOf,
   type NodeState,
-} from "../../analysis/cluster/connection-history.ts";
-import { isVoluntary } from "../../analysis/run/ownership-log.ts";
-import { memoizeByObject, nodeName } from "../../engine/base/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
-import type { World } from "../../engine/world/world.ts";
-import type { NameLink, NameNode, NodeRole, Period } from "../assigns/distribution.ts";
-import { type LiveView, textParam } from "../live-view.ts";
-import { TESTS_SCENARIO } from "../user-code.ts";
-import { periodsOf as holderPeriodsOf, holdersOf, type RecordedName, recordedNames } from "./name-lanes.ts";
-import { outageWindowOf } from "./outages.ts";
+} from "../../../analysis/cluster/connection-history.ts";
+import { isVoluntary } from "../../../analysis/run/ownership-log.ts";
+import { memoizeByObject, nodeName } from "../../../engine/base/index.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { World } from "../../../engine/world/world.ts";
+import type { NameLink, NameNode, NodeRole, Period } from "../../../host/assigns/distribution.ts";
+import { type LiveView, textParam } from "../../../host/live-view.ts";
+import { TESTS_SCENARIO } from "../../../host/user-code.ts";
+import {
+  periodsOf as holderPeriodsOf,
+  holdersOf,
+  type RecordedName,
+  recordedNames,
+} from "../../../host/views/name-lanes.ts";
+import { outageWindowOf } from "../../../host/views/outages.ts";
 
 const NODES_MAX = 7;
 const NAMES_MAX = 50;

@@ -1,15 +1,15 @@
 // The node marked as leader on the stage is the one that the narration calls the leader.
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { runFacts } from "./run-facts.ts";
-import { createStageView } from "./stage-view.ts";
+import { openRun } from "../../../dev/testkit/sim/open-run.ts";
+import { runFacts } from "../../../host/views/run-facts.ts";
+import { createTopologyView } from "./topology-view.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
 function stageAt(scenario: string, seed: number, us: number) {
   const run = openRun(scenario, seed);
   run.advance(us, Number.POSITIVE_INFINITY);
-  const { nodes } = createStageView().render(run, DRIVING, {});
+  const { nodes } = createTopologyView().render(run, DRIVING, {});
   const names = (test: (node: (typeof nodes)[string]) => boolean) =>
     Object.values(nodes)
       .filter(test)

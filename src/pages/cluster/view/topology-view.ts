@@ -1,11 +1,9 @@
 /** Stage: nodes with their processes, links, islands, and the messages between them. */
 
-import type { Run } from "../../analysis/run/run.ts";
-import type { Node } from "../../engine/kernel/index.ts";
-import { eventsNamed } from "../../engine/world/domain-log.ts";
-import type { Flight } from "../../engine/world/flights.ts";
-import { readServer, type ServerReading } from "../../platform/foundation/consensus/index.ts";
-import type { ElectionView } from "../../platform/foundation/election/index.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import { eventsNamed } from "../../../engine/world/domain-log.ts";
+import type { Flight } from "../../../engine/world/flights.ts";
 import {
   FLIGHT_CLASS,
   FLIGHT_STRIDE,
@@ -13,9 +11,11 @@ import {
   type StageLink,
   type StageNode,
   type StageProcess,
-} from "../assigns/views.ts";
-import type { LiveView } from "../live-view.ts";
-import { mailboxTotalOf, processFacts, statusOf } from "./process-facts.ts";
+} from "../../../host/assigns/views.ts";
+import type { LiveView } from "../../../host/live-view.ts";
+import { mailboxTotalOf, processFacts, statusOf } from "../../../host/views/process-facts.ts";
+import { readServer, type ServerReading } from "../../../platform/foundation/consensus/index.ts";
+import type { ElectionView } from "../../../platform/foundation/election/index.ts";
 
 /** A message that has arrived stays visible as a trail for this much wall time. */
 const TRAIL_WALL_US = 220_000;
@@ -24,7 +24,7 @@ const PROCESSES_MAX = 40;
 /** Lost messages are rarer and matter more, so their crosses stay this many times longer than a trail. */
 const LOST_TRAILS = 4;
 
-export function createStageView(): LiveView<"stage"> {
+export function createTopologyView(): LiveView<"stage"> {
   // Stays true once set, so that a restart of the consensus process does not hide consensus.
   let hasConsensus = false;
   const oldLeaderOf = createOldLeaderReader();
