@@ -4,6 +4,7 @@ import { VIEWS as of_pages_agents } from "../../pages/agents/view/index.ts";
 import { VIEWS as of_pages_cluster } from "../../pages/cluster/view/index.ts";
 import { VIEWS as of_pages_consensus } from "../../pages/consensus/view/index.ts";
 import { VIEWS as of_pages_decisions } from "../../pages/decisions/view/index.ts";
+import { VIEWS as of_pages_diagnosis } from "../../pages/diagnosis/view/index.ts";
 import { VIEWS as of_pages_events } from "../../pages/events/view/index.ts";
 import { VIEWS as of_pages_registry } from "../../pages/registry/view/index.ts";
 import { VIEWS as of_pages_shared } from "../../pages/shared/view/index.ts";
@@ -55,6 +56,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "pages/cluster": of_pages_cluster,
   "pages/consensus": of_pages_consensus,
   "pages/decisions": of_pages_decisions,
+  "pages/diagnosis": of_pages_diagnosis,
   "pages/events": of_pages_events,
   "pages/registry": of_pages_registry,
   "pages/shared": of_pages_shared,

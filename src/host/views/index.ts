@@ -19,7 +19,6 @@ const HOST_VIEWS: ViewLoaders = {
   facts: async () => (await import("./facts-view.ts")).createFactsView,
   sweep: async () => (await import("./sweep-view.ts")).createSweepView,
   lab: async () => (await import("../../teaching/labs/host/lab-view.ts")).createLabView,
-  diagnosis: async () => (await import("./diagnosis-view.ts")).createDiagnosisView,
   inspector: async () => (await import("./inspector-view.ts")).createInspectorView,
   console: async () => (await import("../console/console-view.ts")).createConsoleView,
   exchanges: async () => (await import("../console/exchanges-view.ts")).createExchangesView,

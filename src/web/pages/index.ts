@@ -33,13 +33,6 @@ const SHARED_PAGES: readonly PageEntry[] = [
     hint: "What a lab’s clients observed, with the faults and the violation",
     page: "Overview",
   },
-  {
-    id: "diagnosis",
-    title: "Diagnosis",
-    needs: ["project"],
-    hint: "An Elixir project’s unsupervised processes, bottlenecks and leaks",
-    page: "Overview",
-  },
 ];
 
 const PAGES = [...GENERIC_PAGES, ...SHARED_PAGES, ...PAGE_OUTLINES].sort(

@@ -13,7 +13,6 @@ export type AnyPage = ComponentType<PageProps<PageId>>;
 const GENERIC_PAGES: PageLoaders = {
   sweep: () => import("../measure/sweep/sweep-page.tsx"),
   lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),
-  diagnosis: () => import("./diagnosis/diagnosis-page.tsx"),
 };
 
 const LOADERS: PageLoaders = Object.assign(

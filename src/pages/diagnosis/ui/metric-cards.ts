@@ -2,9 +2,9 @@
 
 import type { Metrics } from "../../../elixir/diagnosis/report.ts";
 import { percentText } from "../../../engine/base/index.ts";
-import type { Stat } from "../../parts/stat-cards.tsx";
-import { formatCount } from "../../widgets/format.ts";
-import { counted } from "../../widgets/words.ts";
+import type { Stat } from "../../../web/parts/stat-cards.tsx";
+import { formatCount } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 
 const share = (part: number | null): string => (part === null ? "none" : percentText(part));
 

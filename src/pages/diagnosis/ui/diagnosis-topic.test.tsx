@@ -9,8 +9,8 @@ import type {
   UnsupervisedProcess,
 } from "../../../elixir/diagnosis/report.ts";
 import { exampleRun } from "../../../host/diagnosis/examples.ts";
-import type { TopicInput, TopicParts } from "../../picture/contract.ts";
-import { PictureWidth } from "../../picture/picture.tsx";
+import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { topicOfDiagnosis } from "./diagnosis-topic.tsx";
 import { reportOf } from "./report.ts";
 import { flattened, layOutTree } from "./tree-layout.ts";

@@ -2,13 +2,13 @@
 
 import type { ReactNode } from "react";
 import type { Diagnosis, Progress } from "../../../elixir/diagnosis/report.ts";
-import type { TopicOf } from "../../picture/contract.ts";
-import { Gauge } from "../../picture/gauges.tsx";
-import { Link } from "../../picture/links.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../picture/picture.tsx";
-import { Message } from "../../picture/queue.tsx";
-import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
-import { counted } from "../../widgets/words.ts";
+import type { TopicOf } from "../../../web/picture/contract.ts";
+import { Gauge } from "../../../web/picture/gauges.tsx";
+import { Link } from "../../../web/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
+import { Message } from "../../../web/picture/queue.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
+import { counted } from "../../../web/widgets/words.ts";
 import { CRASH_LABEL, crashAction, isInLiveRun, type OpenMoment } from "./crash-action.ts";
 import { type Crash, crashOf, type Report, reportOf } from "./report.ts";
 import { LeakPanel, LOOSE_RADIUS, looseRows, UnsupervisedPanel } from "./side-panels.tsx";

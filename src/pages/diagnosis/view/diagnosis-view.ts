@@ -1,13 +1,13 @@
 /** The processes that have been killed in a run, with who noticed and whether they are back. */
 
-import type { InputNote } from "../../analysis/run/input-note.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { Node } from "../../engine/kernel/index.ts";
-import { findProcess } from "../../engine/world/find-process.ts";
-import { readTree } from "../../engine/world/read-tree.ts";
-import type { KilledProcess } from "../assigns/diagnosis.ts";
-import type { LiveView } from "../live-view.ts";
-import { factsInTree } from "./process-facts.ts";
+import type { InputNote } from "../../../analysis/run/input-note.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import { findProcess } from "../../../engine/world/find-process.ts";
+import { readTree } from "../../../engine/world/read-tree.ts";
+import type { KilledProcess } from "../../../host/assigns/diagnosis.ts";
+import type { LiveView } from "../../../host/live-view.ts";
+import { factsInTree } from "../../../host/views/process-facts.ts";
 
 const KILLED_MAX = 20;
 const OUTSIDE_MAX = 1_000;

@@ -2,8 +2,8 @@
 
 import type { Place } from "../../../elixir/diagnosis/report.ts";
 import { listed } from "../../../engine/base/index.ts";
-import type { TopicOutcome } from "../../picture/contract.ts";
-import { counted, shortened } from "../../widgets/words.ts";
+import type { TopicOutcome } from "../../../web/picture/contract.ts";
+import { counted, shortened } from "../../../web/widgets/words.ts";
 import type { Crash, Report } from "./report.ts";
 
 const NAME_LENGTH_MAX = 40;

@@ -2,12 +2,12 @@
 
 import type { ReactNode } from "react";
 import type { ServerLoad } from "../../../elixir/diagnosis/report.ts";
-import type { Point } from "../../picture/geometry.ts";
-import { Link } from "../../picture/links.tsx";
-import { Pill } from "../../picture/panel.tsx";
-import { Queue } from "../../picture/queue.tsx";
-import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
-import { counted } from "../../widgets/words.ts";
+import type { Point } from "../../../web/picture/geometry.ts";
+import { Link } from "../../../web/picture/links.tsx";
+import { Pill } from "../../../web/picture/panel.tsx";
+import { Queue } from "../../../web/picture/queue.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
+import { counted } from "../../../web/widgets/words.ts";
 import { CHARACTER, PlaceLink } from "./place-link.tsx";
 import type { Crash, Report, TreeEntry } from "./report.ts";
 import { flattened, layOutTree, type PlacedEntry } from "./tree-layout.ts";

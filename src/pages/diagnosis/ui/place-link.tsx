@@ -2,9 +2,9 @@
 
 import { createContext, type ReactNode, use } from "react";
 import type { Place } from "../../../elixir/diagnosis/report.ts";
-import { Control } from "../../picture/control.tsx";
-import type { Point } from "../../picture/geometry.ts";
-import { Label } from "../../picture/shapes.tsx";
+import { Control } from "../../../web/picture/control.tsx";
+import type { Point } from "../../../web/picture/geometry.ts";
+import { Label } from "../../../web/picture/shapes.tsx";
 import { placeText, tailOf } from "./wording.ts";
 
 export const OpenPlace = createContext<((place: Place) => void) | null>(null);

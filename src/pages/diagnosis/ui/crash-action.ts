@@ -3,7 +3,7 @@
 import type { Moment, UnsupervisedProcess } from "../../../elixir/diagnosis/report.ts";
 import type { Action, InputRecord } from "../../../host/protocol.ts";
 import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "../../../host/user-code.ts";
-import type { TopicAction, TopicInput } from "../../picture/contract.ts";
+import type { TopicAction, TopicInput } from "../../../web/picture/contract.ts";
 import type { Crash, Report } from "./report.ts";
 
 export const CRASH_LABEL = "Crash an unsupervised process";

@@ -1,11 +1,11 @@
 /** What a diagnosis has found outside the supervision tree: unsupervised processes, and what outlives its test. */
 
 import type { ReactNode } from "react";
-import { type Point, translate } from "../../picture/geometry.ts";
-import { Lifeline } from "../../picture/lifeline.tsx";
-import { Link } from "../../picture/links.tsx";
-import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
-import { shortened } from "../../widgets/words.ts";
+import { type Point, translate } from "../../../web/picture/geometry.ts";
+import { Lifeline } from "../../../web/picture/lifeline.tsx";
+import { Link } from "../../../web/picture/links.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
+import { shortened } from "../../../web/widgets/words.ts";
 import { CHARACTER, PlaceLink } from "./place-link.tsx";
 import type { Crash, Leak, Report, Unsupervised } from "./report.ts";
 import { furtherDebts, noticedText, shortName, tailOf } from "./wording.ts";

@@ -3,9 +3,9 @@
 import type { ReactNode } from "react";
 import type { Finding, FindingKind, Moment, Place } from "../../../elixir/diagnosis/report.ts";
 import { groupBy } from "../../../engine/base/index.ts";
-import { Card } from "../../parts/page.tsx";
-import { Button } from "../../widgets/button.tsx";
-import { counted } from "../../widgets/words.ts";
+import { Card } from "../../../web/parts/page.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
+import { counted } from "../../../web/widgets/words.ts";
 import { placeText } from "./wording.ts";
 
 const TITLES: Readonly<Record<FindingKind, string>> = {
