@@ -97,6 +97,7 @@ export const PAGE_FOLDERS: readonly string[] = [
   "pages/cluster",
   "pages/consensus",
   "pages/decisions",
+  "pages/demo",
   "pages/diagnosis",
   "pages/events",
   "pages/registry",

@@ -4,6 +4,7 @@ import { PAGES as of_pages_agents } from "../../pages/agents/ui/index.ts";
 import { PAGES as of_pages_cluster } from "../../pages/cluster/ui/index.ts";
 import { PAGES as of_pages_consensus } from "../../pages/consensus/ui/index.ts";
 import { PAGES as of_pages_decisions } from "../../pages/decisions/ui/index.ts";
+import { PAGES as of_pages_demo } from "../../pages/demo/ui/index.ts";
 import { PAGES as of_pages_diagnosis } from "../../pages/diagnosis/ui/index.ts";
 import { PAGES as of_pages_events } from "../../pages/events/ui/index.ts";
 import { PAGES as of_pages_registry } from "../../pages/registry/ui/index.ts";
@@ -53,6 +54,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "pages/cluster": of_pages_cluster,
   "pages/consensus": of_pages_consensus,
   "pages/decisions": of_pages_decisions,
+  "pages/demo": of_pages_demo,
   "pages/diagnosis": of_pages_diagnosis,
   "pages/events": of_pages_events,
   "pages/registry": of_pages_registry,

@@ -6,6 +6,5 @@ export const PAGES: FeaturePages = {
   pages: {
     overview: () => import("./overview-page.tsx"),
   },
-  demo: () => import("./demo/demo.tsx"),
   extensions: {},
 };

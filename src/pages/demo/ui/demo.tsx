@@ -2,14 +2,14 @@
 
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { useUntunedSentence } from "../../../../web/compare/untuned-store.ts";
-import { openDataDialog } from "../../../../web/shell/open-data-dialog.ts";
-import { useSession } from "../../../../web/shell/session-context.tsx";
-import { runStore, uiStore, useRunState } from "../../../../web/state/hooks.ts";
-import { LANDING_RUN } from "../../../../web/state/session-address.ts";
-import { toggleLessons } from "../../../../web/state/ui-store.ts";
-import { Button, IconButton } from "../../../../web/widgets/button.tsx";
-import { Icon } from "../../../../web/widgets/icon.tsx";
+import { useUntunedSentence } from "../../../web/compare/untuned-store.ts";
+import { openDataDialog } from "../../../web/shell/open-data-dialog.ts";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { runStore, uiStore, useRunState } from "../../../web/state/hooks.ts";
+import { LANDING_RUN } from "../../../web/state/session-address.ts";
+import { toggleLessons } from "../../../web/state/ui-store.ts";
+import { Button, IconButton } from "../../../web/widgets/button.tsx";
+import { Icon } from "../../../web/widgets/icon.tsx";
 import { CAPTIONS, REWOUND_CAPTION } from "./captions.ts";
 import { type Bookmark, createDirector, type Director } from "./director.ts";
 import { factsOf } from "./facts.ts";

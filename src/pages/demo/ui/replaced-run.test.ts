@@ -1,12 +1,12 @@
 // The offer to return to the run that the demo replaced.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { SUMMARIES } from "../../../../catalog/summaries.ts";
-import { runFixture } from "../../../../dev/testkit/assigns/run.ts";
-import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
-import { runStore, uiStore } from "../../../../web/state/hooks.ts";
-import { defaultAddress } from "../../../../web/state/session-address.ts";
-import { writeAddress } from "../../../../web/state/url-state.ts";
+import { SUMMARIES } from "../../../catalog/summaries.ts";
+import { runFixture } from "../../../dev/testkit/assigns/run.ts";
+import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
+import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import { defaultAddress } from "../../../web/state/session-address.ts";
+import { writeAddress } from "../../../web/state/url-state.ts";
 import { rememberRun } from "./replaced-run.ts";
 
 const CRASH = { atUs: 1_000_000, action: { kind: "crash_node", target: "n2" } };

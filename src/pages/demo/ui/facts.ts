@@ -1,16 +1,16 @@
 /** What the demo knows of the run on the screen. Its captions and its waiting use nothing else. */
 
-import type { PictureClients } from "../../../../analysis/cluster/picture-data.ts";
-import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
+import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
+import type { TrafficSecond } from "../../../analysis/cluster/traffic.ts";
 import {
   findResponse,
   harmedRecord,
   type Incident,
   type ResponseOf,
-} from "../../../../analysis/incident/incident.ts";
-import type { AssignsByView } from "../../../../host/assigns/views.ts";
-import type { InputRecord } from "../../../../host/protocol.ts";
-import type { RunState } from "../../../../web/state/run-store.ts";
+} from "../../../analysis/incident/incident.ts";
+import type { AssignsByView } from "../../../host/assigns/views.ts";
+import type { InputRecord } from "../../../host/protocol.ts";
+import type { RunState } from "../../../web/state/run-store.ts";
 
 type OverviewData = NonNullable<AssignsByView["overview"]["data"]>;
 

@@ -2,14 +2,14 @@
 // @vitest-environment happy-dom
 
 import { expect, onTestFinished, test, vi } from "vitest";
-import { incidentText } from "../../../../analysis/incident/cards.ts";
-import { openLivePage } from "../../../../dev/testkit/live-page.tsx";
-import { scriptedDigits } from "../../../../dev/testkit/scripted-digits.ts";
-import { testSeeds } from "../../../../dev/testkit/seeds.ts";
-import { createPrng } from "../../../../engine/base/index.ts";
-import { readTeam } from "../../../../platform/cluster/index.ts";
-import { pixelsOf } from "../../../../platform/drawing.ts";
-import { runStore, uiStore } from "../../../../web/state/hooks.ts";
+import { incidentText } from "../../../analysis/incident/cards.ts";
+import { openLivePage } from "../../../dev/testkit/live-page.tsx";
+import { scriptedDigits } from "../../../dev/testkit/scripted-digits.ts";
+import { testSeeds } from "../../../dev/testkit/seeds.ts";
+import { createPrng } from "../../../engine/base/index.ts";
+import { readTeam } from "../../../platform/cluster/index.ts";
+import { pixelsOf } from "../../../platform/drawing.ts";
+import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import { CAPTIONS } from "./captions.ts";
 import { createDirector } from "./director.ts";
 import { factsOf, newestInput } from "./facts.ts";

@@ -8,11 +8,11 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { runStore, uiStore } from "../../../../web/state/hooks.ts";
-import { addressOfHash } from "../../../../web/state/run-spec.ts";
-import type { Session } from "../../../../web/state/session.ts";
-import { LANDING_RUN } from "../../../../web/state/session-address.ts";
-import { setParams } from "../../../../web/state/ui-store.ts";
+import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import { addressOfHash } from "../../../web/state/run-spec.ts";
+import type { Session } from "../../../web/state/session.ts";
+import { LANDING_RUN } from "../../../web/state/session-address.ts";
+import { setParams } from "../../../web/state/ui-store.ts";
 import { type Facts, factsOf } from "./facts.ts";
 import { SCENES, type Scene, SUBJECT_PAGES } from "./scenes.ts";
 

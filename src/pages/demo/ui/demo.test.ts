@@ -3,9 +3,9 @@
 
 import { cleanup, fireEvent, renderHook } from "@testing-library/react";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
-import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
-import { runStore } from "../../../../web/state/hooks.ts";
-import { EMPTY_RUN } from "../../../../web/state/run-store.ts";
+import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
+import { runStore } from "../../../web/state/hooks.ts";
+import { EMPTY_RUN } from "../../../web/state/run-store.ts";
 import { createDirector } from "./director.ts";
 import { SCENES } from "./scenes.ts";
 import { useKeys } from "./use-keys.ts";

@@ -1,11 +1,11 @@
 /** The demo opens a run of its own, and the browser's Back does not restore interventions. So it offers the earlier run when it ends. */
 
-import { runStore, uiStore } from "../../../../web/state/hooks.ts";
-import { INPUTS_MAX } from "../../../../web/state/input-codec.ts";
-import { addressOfHash } from "../../../../web/state/run-spec.ts";
-import type { Session } from "../../../../web/state/session.ts";
-import { addNotice, dismissNotice } from "../../../../web/state/ui-store.ts";
-import { formatTime } from "../../../../web/widgets/format.ts";
+import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import { INPUTS_MAX } from "../../../web/state/input-codec.ts";
+import { addressOfHash } from "../../../web/state/run-spec.ts";
+import type { Session } from "../../../web/state/session.ts";
+import { addNotice, dismissNotice } from "../../../web/state/ui-store.ts";
+import { formatTime } from "../../../web/widgets/format.ts";
 
 /** Call it before the demo opens its run. The returned function makes the offer, if the run had interventions or branches and fits a link. */
 export function rememberRun(session: Session): () => void {

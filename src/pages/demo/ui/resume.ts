@@ -1,8 +1,8 @@
 /** A presenter leaves the demo to show another page. A notice then offers the way back to the same step, and so does the next demo, also after a reload. */
 
-import { startDemo } from "../../../../web/shell/start-demo.ts";
-import { uiStore } from "../../../../web/state/hooks.ts";
-import { addNotice, dismissNotice } from "../../../../web/state/ui-store.ts";
+import { startDemo } from "../../../web/shell/start-demo.ts";
+import { uiStore } from "../../../web/state/hooks.ts";
+import { addNotice, dismissNotice } from "../../../web/state/ui-store.ts";
 import type { Bookmark } from "./director.ts";
 import { STEPS } from "./steps.ts";
 
