@@ -8,10 +8,10 @@ import { figureText } from "../analysis/tuning/wording.ts";
 import { briefLines } from "../cli/summary-brief.ts";
 import { summaryLines } from "../cli/summary-text.ts";
 import { readObservations } from "../engine/kernel/index.ts";
-import { curvesOf } from "../features/dashboard/ui/charts/curve-chart.tsx";
-import { subjectDifferences } from "../features/dashboard/ui/charts/differences.ts";
 import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
 import { notableEvents } from "../host/views/why-subject.ts";
+import { curvesOf } from "../pages/overview/ui/charts/curve-chart.tsx";
+import { subjectDifferences } from "../pages/overview/ui/charts/differences.ts";
 import { loadCode } from "../user-code/load.ts";
 import { settingsOf } from "./options.ts";
 

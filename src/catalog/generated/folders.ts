@@ -100,6 +100,7 @@ export const PAGE_FOLDERS: readonly string[] = [
   "pages/demo",
   "pages/diagnosis",
   "pages/events",
+  "pages/overview",
   "pages/registry",
   "pages/shared",
   "pages/supervisors",

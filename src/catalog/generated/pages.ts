@@ -7,6 +7,7 @@ import { PAGES as of_pages_decisions } from "../../pages/decisions/ui/index.ts";
 import { PAGES as of_pages_demo } from "../../pages/demo/ui/index.ts";
 import { PAGES as of_pages_diagnosis } from "../../pages/diagnosis/ui/index.ts";
 import { PAGES as of_pages_events } from "../../pages/events/ui/index.ts";
+import { PAGES as of_pages_overview } from "../../pages/overview/ui/index.ts";
 import { PAGES as of_pages_registry } from "../../pages/registry/ui/index.ts";
 import { PAGES as of_pages_supervisors } from "../../pages/supervisors/ui/index.ts";
 import { PAGES as of_pages_telemetry } from "../../pages/telemetry/ui/index.ts";
@@ -21,7 +22,6 @@ import { PAGES as of_boosting } from "../../features/boosting/ui/index.ts";
 import { PAGES as of_circuit_breaker } from "../../scenarios/resilience/circuit-breaker/ui/index.ts";
 import { PAGES as of_cluster_services } from "../../scenarios/distributed/cluster-services/ui/index.ts";
 import { PAGES as of_compute_market } from "../../features/compute-market/ui/index.ts";
-import { PAGES as of_dashboard } from "../../features/dashboard/ui/index.ts";
 import { PAGES as of_data_parallel } from "../../scenarios/ml/data-parallel/ui/index.ts";
 import { PAGES as of_edge } from "../../features/edge/ui/index.ts";
 import { PAGES as of_federated } from "../../features/federated/ui/index.ts";
@@ -57,6 +57,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "pages/demo": of_pages_demo,
   "pages/diagnosis": of_pages_diagnosis,
   "pages/events": of_pages_events,
+  "pages/overview": of_pages_overview,
   "pages/registry": of_pages_registry,
   "pages/supervisors": of_pages_supervisors,
   "pages/telemetry": of_pages_telemetry,
@@ -71,7 +72,6 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "circuit-breaker": of_circuit_breaker,
   "cluster-services": of_cluster_services,
   "compute-market": of_compute_market,
-  "dashboard": of_dashboard,
   "data-parallel": of_data_parallel,
   "edge": of_edge,
   "federated": of_federated,

@@ -6,6 +6,7 @@ import { VIEWS as of_pages_consensus } from "../../pages/consensus/view/index.ts
 import { VIEWS as of_pages_decisions } from "../../pages/decisions/view/index.ts";
 import { VIEWS as of_pages_diagnosis } from "../../pages/diagnosis/view/index.ts";
 import { VIEWS as of_pages_events } from "../../pages/events/view/index.ts";
+import { VIEWS as of_pages_overview } from "../../pages/overview/view/index.ts";
 import { VIEWS as of_pages_registry } from "../../pages/registry/view/index.ts";
 import { VIEWS as of_pages_shared } from "../../pages/shared/view/index.ts";
 import { VIEWS as of_pages_supervisors } from "../../pages/supervisors/view/index.ts";
@@ -22,7 +23,6 @@ import { VIEWS as of_circuit_breaker } from "../../scenarios/resilience/circuit-
 import { VIEWS as of_classroom } from "../../features/classroom/view/index.ts";
 import { VIEWS as of_cluster_services } from "../../scenarios/distributed/cluster-services/view/index.ts";
 import { VIEWS as of_compute_market } from "../../features/compute-market/view/index.ts";
-import { VIEWS as of_dashboard } from "../../features/dashboard/view/index.ts";
 import { VIEWS as of_data_parallel } from "../../scenarios/ml/data-parallel/view/index.ts";
 import { VIEWS as of_edge } from "../../features/edge/view/index.ts";
 import { VIEWS as of_federated } from "../../features/federated/view/index.ts";
@@ -58,6 +58,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "pages/decisions": of_pages_decisions,
   "pages/diagnosis": of_pages_diagnosis,
   "pages/events": of_pages_events,
+  "pages/overview": of_pages_overview,
   "pages/registry": of_pages_registry,
   "pages/shared": of_pages_shared,
   "pages/supervisors": of_pages_supervisors,
@@ -74,7 +75,6 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "classroom": of_classroom,
   "cluster-services": of_cluster_services,
   "compute-market": of_compute_market,
-  "dashboard": of_dashboard,
   "data-parallel": of_data_parallel,
   "edge": of_edge,
   "federated": of_federated,

@@ -56,15 +56,4 @@ export const manifest = {
       },
     },
   ],
-  pages: [
-    {
-      id: "overview",
-      title: "Overview",
-      needs: ["learning-team"],
-      hint: "Agent coordination, variable optimisation and telemetry on one screen",
-      keywords: ["batch_size", "dashboard", "propose", "momentum", "home"],
-      page: "Overview",
-      position: 1,
-    },
-  ],
 } as const satisfies FeatureManifest;

@@ -7,9 +7,9 @@ import { playFeatures } from "../../../dev/testkit/sim/play-features.ts";
 import { checkAction } from "../../../engine/world/check-action.ts";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { inspectProposal } from "../../../host/views/inspect-variable.ts";
+import { readHistory } from "../../../pages/overview/view/history.ts";
 import { createSearchReading } from "../../../pages/shared/view/search-reading.ts";
 import { readVariableValues } from "../../../platform/cluster/index.ts";
-import { readHistory } from "../view/history.ts";
 
 const SMALL = {
   nodes: 3,

@@ -1,0 +1,98 @@
+/** The Overview's charts. A tall window has room for a second one, and failed requests get it at any height. */
+
+import { memo, type ReactNode } from "react";
+import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
+import { Card } from "../../../../web/parts/page.tsx";
+import { useBaselines } from "../../../../web/report/use-baselines.ts";
+import { useMedia } from "../../../../web/widgets/use-media.ts";
+import { Digit } from "../../../shared/ui/digit.tsx";
+import { LinePlot } from "../../../shared/ui/line-plot.tsx";
+import type { OverviewChart } from "../../view/overview-chart.ts";
+import type { DriftedDigit, TuningData } from "../../view/tuning-data.ts";
+import { CurveChart, curvesOf } from "./curve-chart.tsx";
+import { TrafficChart } from "./traffic-chart.tsx";
+
+interface ChartCardsProps {
+  readonly chart: OverviewChart;
+  readonly digits: readonly DriftedDigit[] | undefined;
+  readonly dip: TuningData["dip"] | undefined;
+  /** The button that opens the comparison. */
+  readonly toggle: ReactNode;
+}
+
+const TALL = "(min-height: 780px)";
+
+export const ChartCards = memo(function ChartCards({
+  chart,
+  digits = [],
+  dip,
+  toggle,
+}: ChartCardsProps): ReactNode {
+  const { subject, traffic, spanS } = chart;
+  const isTall = useMedia(TALL);
+  const curves = curvesOf(subject, { baselines: useBaselines(), dip });
+  const hasFailures = traffic?.seconds.some(({ atS, failed }) => failed > 0 && atS > spanS[0]);
+  return (
+    <>
+      {curves && (
+        <Card title={curves.title} hint={curves.window ?? ""} action={toggle}>
+          {subject.kind === "score" && digits.length > 0 && <Handwriting digits={digits} />}
+          <CurveChart {...{ curves, spanS }} />
+        </Card>
+      )}
+      {traffic && (curves === null || hasFailures) && (
+        <Card title="Requests a second" action={curves === null && toggle}>
+          <TrafficChart seconds={traffic.seconds} spanS={spanS} showsLate={traffic.isOwnService} />
+        </Card>
+      )}
+      {traffic && curves === null && isTall && <LatencyCard {...traffic} spanS={spanS} />}
+    </>
+  );
+});
+
+function LatencyCard({
+  seconds,
+  objectiveMs,
+  spanS,
+}: NonNullable<OverviewChart["traffic"]> & Pick<OverviewChart, "spanS">): ReactNode {
+  const { name, format } = FIGURES.latency;
+  const points = seconds.flatMap(({ atS, p95Ms }) => (p95Ms === null ? [] : [[atS, p95Ms] as const]));
+  const { atS = 0, p95Ms = null } = seconds.at(-1) ?? {};
+  const worstMs = Math.max(objectiveMs, ...points.map(([, ms]) => ms));
+  return (
+    <Card title={name} action={p95Ms !== null && <b>{format(p95Ms)}</b>}>
+      <LinePlot
+        label={`${name} over time`}
+        description={`The ${name} is ${format(p95Ms)}, and the objective is ${format(objectiveMs)}.`}
+        lines={[
+          { label: "", tone: (p95Ms ?? 0) > objectiveMs ? "bad" : "accent", points },
+          {
+            label: "objective",
+            tone: "neutral",
+            isDashed: true,
+            points: [spanS[0], atS].map((s) => [s, objectiveMs]),
+            gapS: Infinity,
+          },
+        ]}
+        range={[0, 1.05 * worstMs]}
+        ticks={[objectiveMs, worstMs].map((ms) => [ms, format(ms)])}
+        spanS={spanS}
+        gapS={1}
+        hasTimes={false}
+      />
+    </Card>
+  );
+}
+
+function Handwriting({ digits }: { readonly digits: readonly DriftedDigit[] }): ReactNode {
+  const row = (field: "before" | "after"): ReactNode =>
+    digits.map((digit) => <Digit key={digit.label} pixels={digit[field]} label={digit.label} />);
+  return (
+    <p className="overview-digits">
+      <span>Before</span>
+      {row("before")}
+      <span>Now</span>
+      {row("after")}
+    </p>
+  );
+}

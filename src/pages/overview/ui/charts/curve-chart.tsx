@@ -1,0 +1,132 @@
+/** The chart of a subject other than traffic: the models' validation score, or the objective of a feature's variable. */
+
+import type { ReactNode } from "react";
+import { figureText } from "../../../../analysis/tuning/wording.ts";
+import type { UntunedCurves } from "../../../../host/compare-protocol.ts";
+import type { CurvePoint, Quantity } from "../../../../platform/cluster/index.ts";
+import type { TableBaselines } from "../../../../platform/mabeam/scoring/index.ts";
+import { LinePlot, type PlotLine, roundBelow, type SpanS } from "../../../shared/ui/line-plot.tsx";
+import { capitalisedName, METRICS } from "../../../shared/view/messages.ts";
+import type { ChartSubject } from "../../view/overview-chart.ts";
+import type { TuningData } from "../../view/tuning-data.ts";
+
+type Points = readonly CurvePoint[];
+
+export interface Curves extends Pick<Quantity, "unit" | "isMaximized"> {
+  readonly title: string;
+  /** What one point covers, where the figure depends on that. */
+  readonly window?: string;
+  /** Of a quantile, which cannot be averaged over time: the whole run's figure with tuning and without. */
+  readonly wholeRun?: readonly [own: number, untuned: number];
+  readonly own: Points;
+  readonly untuned: Points;
+  /** What the run's own curve is read against, by label. A number is a level. */
+  readonly references: Readonly<Record<string, Points | number>>;
+  /** A longer time without a point is a gap. */
+  readonly gapS: number;
+}
+
+interface Extras {
+  readonly baselines?: TableBaselines | undefined;
+  readonly dip?: TuningData["dip"] | undefined;
+  readonly untuned?: UntunedCurves | null;
+}
+
+/** Null where the subject is traffic. */
+export function curvesOf(subject: ChartSubject, extras: Extras): Curves | null {
+  if (subject.kind === "traffic") return null;
+  return subject.kind === "score" ? scoreCurves(subject, extras) : objectiveCurves(subject, extras);
+}
+
+function objectiveCurves(
+  { objective, quantile }: ChartSubject & { readonly kind: "objective" },
+  { untuned }: Extras,
+): Curves {
+  const { id, source, quantity, target, current } = objective;
+  const { name, unit, isMaximized, isLog } = quantity;
+  return {
+    title: capitalisedName(name),
+    unit,
+    isMaximized,
+    ...(isLog && {
+      window: "each half second",
+      wholeRun: [quantile ?? Number.NaN, untuned?.quantiles[id] ?? Number.NaN],
+    }),
+    own: current,
+    untuned: untuned?.objectives[id] ?? [],
+    references: target === null ? {} : { objective: target },
+    gapS: source === "live" ? 1 : Infinity,
+  };
+}
+
+function scoreCurves(
+  { history, hasDrifted }: ChartSubject & { readonly kind: "score" },
+  { baselines, dip, untuned }: Extras,
+): Curves {
+  const { name, unit, scale } = METRICS[history.metric];
+  const pointsOf = (values: readonly (number | null)[] = []): Points =>
+    values.flatMap((value, at) => (value === null ? [] : [[history.timeS[at] ?? 0, value] as const]));
+  // The lowest score after a change of the data lies between two samples.
+  const lowest = dip?.fell ? [[dip.lowestUs / 1_000_000, scale * dip.lowest] as const] : [];
+  return {
+    title: `Validation ${name}`,
+    unit,
+    isMaximized: true,
+    own: [...pointsOf(history.lines["Agents"]), ...lowest].sort((a, b) => a[0] - b[0]),
+    untuned: untuned?.score.map(([atS, value]) => [atS, scale * value]) ?? [],
+    references: {
+      ...(!hasDrifted && !untuned && { "well-tuned": pointsOf(history.lines["One well-tuned learner"]) }),
+      // The control stands in for the run without tuning.
+      ...(!untuned && { untuned: pointsOf(history.baselines["Control"]) }),
+      ...(baselines && {
+        linear: scale * baselines.linear.value,
+        [history.metric === "r2" ? "dummy" : "majority"]: scale * baselines.dummy.value,
+      }),
+    },
+    gapS: Infinity,
+  };
+}
+
+/** Noise must not fill the plot as if it were a change, so the axis spans at least this share of the largest value. */
+const RANGE_MIN = 0.2;
+
+export function CurveChart({ curves, spanS }: { readonly curves: Curves; readonly spanS: SpanS }): ReactNode {
+  const { title, unit, own, untuned, references, gapS } = curves;
+  const [fromS, endS] = [spanS[0], Math.max(spanS[0], own.at(-1)?.[0] ?? 0)];
+  const lineOf = (name: string, all: Points, look: Omit<PlotLine, "label" | "points">): PlotLine | [] => {
+    // A figure that is measured now and then holds until the next measurement.
+    const points = all.slice(
+      Math.max(
+        0,
+        all.findLastIndex(([atS]) => atS <= fromS),
+      ),
+    );
+    const last = points.at(-1);
+    return last === undefined ? [] : { ...look, points, label: `${name} ${figureText(last[1], unit)}` };
+  };
+  const lines = [
+    lineOf("agents", own, { tone: "accent", gapS }),
+    lineOf("without tuning", untuned, { tone: "second", isDashed: true, gapS }),
+    ...Object.entries(references).map(([name, one]) =>
+      lineOf(name, typeof one === "number" ? [fromS, endS].map((atS) => [atS, one]) : one, {
+        tone: "neutral",
+        isDashed: true,
+      }),
+    ),
+  ].flat();
+  const values = lines.flatMap(({ points }) => points.map(([, value]) => value)).filter(Number.isFinite);
+  const [least, most] = values.length === 0 ? [0, 1] : [Math.min(...values), Math.max(...values)];
+  const low = Math.min(least, most - RANGE_MIN * (Math.abs(most) || 1));
+  const step = roundBelow((most - low) / 3);
+  const range = [step * Math.floor(low / step), step * Math.ceil(most / step)] as const;
+  return (
+    <LinePlot
+      label={`${title} over time`}
+      description={`${lines.map(({ label }) => label).join("; ") || "Nothing has been measured yet"}.`}
+      ticks={
+        values.length === 0 ? [] : range.map((value) => [value, figureText(value, unit === "%" ? unit : "")])
+      }
+      {...{ lines, range, spanS }}
+    />
+  );
+}

@@ -1,0 +1,117 @@
+/** The cluster's health and its picture, in which a user selects nodes and agents and cuts links. */
+
+import { type ReactNode, useCallback, useMemo } from "react";
+import { partitionOf } from "../../../analysis/cluster/partition.ts";
+import { FIGURES } from "../../../analysis/figures/named-figures.ts";
+import { nodesText } from "../../../analysis/incident/words.ts";
+import type { PageProps } from "../../../web/page.ts";
+import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
+import { CutLayer } from "../../../web/picture/cluster/cut-layer.tsx";
+import { incompleteCut } from "../../../web/picture/cluster/cuts.ts";
+import type { ClusterLayout } from "../../../web/picture/cluster/layout.ts";
+import { useRun } from "../../../web/state/hooks.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { formatSpeed } from "../../../web/widgets/format.ts";
+import { usePush } from "../../../web/widgets/use-push.ts";
+import type { OverviewData } from "../view/assigns.ts";
+import { healthLineOf } from "./overview-words.ts";
+import { marksOf } from "./story/tuning-marks.ts";
+import type { SlowMotionControls } from "./story/use-slow-motion.ts";
+import "./cluster-card.css";
+
+interface ClusterCardProps extends PageProps<"overview"> {
+  readonly data: OverviewData;
+  readonly slowMotion?: SlowMotionControls;
+}
+
+export function ClusterCard(props: ClusterCardProps): ReactNode {
+  const { data, assigns, act, select, selection, playing, drawTimeUs, slowMotion } = props;
+  const { picture, loop } = data;
+  const { requests } = assigns;
+  const variable = data.variable?.words.name;
+  const marks = useMemo(
+    () => (loop === null ? undefined : marksOf(picture, loop, variable)),
+    [picture, loop, variable],
+  );
+  const speed = useRun((run) => run.slowMotion ?? run.speed) ?? 1;
+  const push = usePush(props);
+  const onAgent = useCallback(
+    (agent: string) => {
+      push({ agent });
+      select(agent);
+    },
+    [push, select],
+  );
+  const { cuts } = picture;
+  const ground = useCallback((layout: ClusterLayout) => <CutLayer {...{ layout, cuts, act }} />, [cuts, act]);
+  return (
+    <section
+      className="part-card cluster-card"
+      aria-label="Cluster"
+      data-lanes={requests?.clients !== undefined}
+    >
+      <Health {...{ data, assigns }} />
+      <div className="cluster-container">
+        <ClusterPicture
+          data={picture}
+          onNode={select}
+          isBrief
+          {...{ requests, marks, onAgent, selection, playing, drawTimeUs, speed, ground }}
+        />
+      </div>
+      {slowMotion && <SlowMotionBar skip={slowMotion.skip} />}
+      <CutHint {...{ picture, act }} />
+      {data.service?.warnings.map((text) => (
+        <p key={text} className="platform-quiet" role="alert">
+          {text}
+        </p>
+      ))}
+      {data.debt && (
+        <p className="platform-quiet">{`Roadmap stage ${data.debt.stage}, with ${data.debt.flagsOff} of its fixes off.`}</p>
+      )}
+    </section>
+  );
+}
+
+function Health({ data, assigns }: Pick<ClusterCardProps, "data" | "assigns">): ReactNode {
+  const { word, tone, detail } = healthLineOf(data, assigns.requests?.clients?.queues);
+  const { figures, chart } = data;
+  const p95Ms = chart.traffic?.seconds.at(-1)?.p95Ms ?? null;
+  const { name, hint, format } = FIGURES.latency;
+  return (
+    <ul className="cluster-health" aria-label="Summary">
+      <li data-tone={tone} title={`${figures.running} of ${figures.agents} agents running`}>
+        <strong>{word}</strong> <span>{detail}</span>
+      </li>
+      {p95Ms === null ? null : <li className="cluster-latency" title={hint}>{`${name} ${format(p95Ms)}`}</li>}
+    </ul>
+  );
+}
+
+function SlowMotionBar({ skip }: Pick<SlowMotionControls, "skip">): ReactNode {
+  const speed = useRun((run) => run.slowMotion);
+  if (speed == null) return null;
+  return (
+    <div className="cluster-pace">
+      <span className="cluster-chip">{`Slow motion ${formatSpeed(speed)}`}</span>
+      <Button onPress={skip} hint="Go on at normal speed. “Other faults” turns slow motion off.">
+        Skip
+      </Button>
+    </div>
+  );
+}
+
+function CutHint({ picture, act }: Pick<ClusterCardProps, "act"> & Pick<OverviewData, "picture">): ReactNode {
+  const cut = incompleteCut(picture);
+  if (cut === undefined) return null;
+  const { bridges, group } = cut;
+  return (
+    <p className="cluster-hint">
+      <span>
+        The cut is incomplete: {nodesText(bridges)} still {bridges.length === 1 ? "reaches" : "reach"} both
+        sides.
+      </span>
+      <Button onPress={() => act(partitionOf(group))}>Cut off {nodesText(group)}</Button>
+    </p>
+  );
+}

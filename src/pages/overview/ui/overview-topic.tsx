@@ -1,0 +1,64 @@
+/** The overview's pictures as figures. The parameter `picture` chooses: the cluster, `tuning` (the cluster with trials and votes) or `search`. */
+
+import { incidentCards, incidentText, incidentTone } from "../../../analysis/incident/cards.ts";
+import type { Incident } from "../../../analysis/incident/incident.ts";
+import { responseSentences } from "../../../analysis/incident/response-text.ts";
+import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
+import type { StoryStep, TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
+import { SearchPlot } from "../../../web/picture/search/search-plot.tsx";
+import type { OverviewData } from "../view/assigns.ts";
+import { marksOf } from "./story/tuning-marks.ts";
+
+function outcomeAtRest({ picture: { nodes, leader }, figures }: OverviewData): TopicOutcome {
+  const name = nodes[leader ?? -1]?.name;
+  if (name === undefined) return { tone: "pending", text: "The nodes have no leader yet." };
+  return {
+    tone: "neutral",
+    text: `${name} is the leader, and ${figures.running} of ${figures.agents} agents are running.`,
+  };
+}
+
+function stepsIn(incident: Incident): readonly StoryStep[] {
+  const [problem, , result] = incidentCards(incident);
+  const steps = [
+    [incident.atUs, problem?.title] as const,
+    ...incident.responses.map((one) => [one.atUs, responseSentences(one, incident)[0]] as const),
+    [incident.endUs, result?.title] as const,
+  ].flatMap(([atUs, caption]) => (atUs === null || caption === undefined ? [] : { atUs, caption }));
+  return steps
+    .filter(({ atUs }, at) => steps.findIndex((one) => one.atUs === atUs) === at)
+    .sort((a, b) => a.atUs - b.atUs);
+}
+
+/** The parameter `action` chooses the button: `crash`, `traffic` or `handwriting`. By default it is the first that suits the picture. */
+export function topicOf(input: TopicInput<"overview">): TopicParts | null {
+  const { assigns, params, run, act, playing, drawTimeUs } = input;
+  const { data, requests, tuning } = assigns;
+  if (data === null) return null;
+  const showsTuning = params["picture"] === "tuning" || params["picture"] === "search";
+  const incident = showsTuning || run.incident?.status !== "routine" ? run.incident : null;
+  // A decision cannot be seen without its trials and votes.
+  const hasMarks =
+    showsTuning ||
+    [incident, ...(incident?.earlier ?? [])].some((one) =>
+      one?.responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind)),
+    );
+  const { crash, traffic, handwriting } = data.offers;
+  const chosen = new Map(Object.entries({ crash, traffic, handwriting })).get(String(params["action"]));
+  const offer = chosen ?? (showsTuning ? (traffic ?? handwriting) : undefined) ?? crash;
+  const [label, action] = [offer.title, offer.figureAction ?? offer.action];
+  const marks = hasMarks && data.loop !== null ? marksOf(data.picture, data.loop) : undefined;
+  const speed = run.slowMotion ?? run.speed;
+  return {
+    outcome:
+      incident == null ? outcomeAtRest(data) : { tone: incidentTone(incident), text: incidentText(incident) },
+    action: { label, onPress: action ? () => act(action) : undefined },
+    ...(incident && { steps: stepsIn(incident) }),
+    picture:
+      params["picture"] === "search" && tuning !== null ? (
+        <SearchPlot search={tuning.search} />
+      ) : (
+        <ClusterPicture data={data.picture} {...{ requests, marks, playing, drawTimeUs, speed }} />
+      ),
+  };
+}
