@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "playwright/test";
 import { SCENARIO_OUTLINES } from "../src/catalog/outlines.ts";
 import { SANS } from "../src/web/figure-export/plain-svg.ts";
-import { firstPageOf } from "../src/web/pages/index.ts";
+import { firstPageOf } from "../src/web/navigation/index.ts";
 import { choose, primaryButton } from "../tools/generate/topics.mjs";
 import { svgRenderers } from "../tools/programs/svg-renderers.mjs";
 import { axeFindings } from "./axe.ts";

@@ -2,7 +2,7 @@
 
 import { expect } from "playwright/test";
 import { DEFAULT_SCENARIO } from "../src/catalog/provided.ts";
-import { firstPageOf } from "../src/web/pages/index.ts";
+import { firstPageOf } from "../src/web/navigation/index.ts";
 import { openPopover } from "./frame.ts";
 import { readRun } from "./page.ts";
 import { freshTest, test } from "./test.ts";

@@ -59,7 +59,7 @@ export const workerChunks = [
     name: "run",
     test: anyOf(
       /^src\/features\/dashboard\/scenarios\//,
-      /^src\/features\/dashboard\/view\/(overview-view|run-extension)\./,
+      /^src\/pages\/(overview\/view\/overview-view|shared\/view\/run-extension)\./,
     ),
   },
   { name: "landing", test: /^src\/features\/serving\/(feature|view\/overview-extension)\./ },
@@ -97,11 +97,11 @@ export const pageChunks = [
       /^src\/web\/picture\/(picture|score|segments|use-cut-drag|use-early-press)\./,
       /^src\/web\/parts\/(form|form-fields|page|stat-cards|story-cards|time-series)\./,
       /^src\/web\/report\/(score-series|use-baselines)\./,
-      /^src\/web\/pages\/(prediction-slot|variables\/variable-values)\./,
+      /^src\/web\/(slots\/prediction-slot|variables\/variable-values)\./,
       /^src\/(platform\/drawing|engine\/base\/(listed|node-name|percent|pluralize))\./,
     ),
   },
-  { name: "overview-page", test: /^src\/features\/dashboard\/ui\/overview-page\./ },
+  { name: "overview-page", test: /^src\/pages\/overview\/ui\/overview-page\./ },
   { name: "overview-extension", test: /^src\/features\/serving\/ui\/overview-extension\./ },
   // For the menus and the search.
   { name: "manifests", test: /^src\/catalog\/summaries\./ },

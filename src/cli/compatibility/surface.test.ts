@@ -10,7 +10,7 @@ import { LESSONS } from "../../catalog/lessons.ts";
 import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { RELEASES, readReleased, runCli } from "../../dev/testkit/released.ts";
-import { PAGE_IDS } from "../../web/pages/index.ts";
+import { PAGE_IDS } from "../../web/navigation/index.ts";
 import { VERBS } from "../../web/state/input-codec.ts";
 import { type Address, parseAddress } from "../../web/state/url-state.ts";
 

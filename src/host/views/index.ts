@@ -1,5 +1,5 @@
 /**
- * The live views by name: those of the host and those of the features. Each is fetched when it is first mounted. A
+ * The live views by name: those of the host, the pages and the features. Each is fetched when it is first mounted. A
  * feature may also add assigns to another's view, in the runs that it is part of.
  */
 

@@ -13,7 +13,7 @@ import { startSimWorker } from "../../host/start-worker.ts";
 import { codeIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { setRendererLoader } from "../figure-export/renderer-loader.ts";
-import { prefetchPage } from "../pages/use-page.tsx";
+import { prefetchPage } from "../navigation/use-page.tsx";
 import { followStorage } from "../saved/storage-notices.ts";
 import { listenForDrops } from "../shell/file-drop.ts";
 import { Shell } from "../shell/shell.tsx";

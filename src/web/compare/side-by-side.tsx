@@ -7,8 +7,8 @@
 import { useCallback, useEffect, useState } from "react";
 import type { Action } from "../../host/protocol.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
-import type { PageId } from "../pages/index.ts";
-import { PAGE_ENTRIES } from "../pages/index.ts";
+import type { PageId } from "../navigation/index.ts";
+import { PAGE_ENTRIES } from "../navigation/index.ts";
 import { ReadOnlyRun } from "../picture/page-topic.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { compareStore, useCompare } from "../state/compare-store.ts";

@@ -28,7 +28,7 @@ import {
 } from "../../host/user-code.ts";
 import { approvedParameters } from "../../teaching/labs/host/lab-client.ts";
 import { LAB_PARAMETER, labFileName, labIdIn } from "../../teaching/labs/host/lab-files.ts";
-import { firstPageOf, type PageId, pagesOf } from "../pages/index.ts";
+import { firstPageOf, type PageId, pagesOf } from "../navigation/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
 import { openLabs } from "../state/open-labs.ts";

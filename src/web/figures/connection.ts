@@ -7,7 +7,7 @@ import { tryLoadCode } from "../../host/load-code.ts";
 import type { Reply } from "../../host/protocol.ts";
 import { isApproved } from "../../host/sandbox/approval.ts";
 import { programsIn } from "../../host/user-code.ts";
-import type { PageId } from "../pages/index.ts";
+import type { PageId } from "../navigation/index.ts";
 import { arriveAt, untilState } from "../state/arrival.ts";
 import { applyFrame, createRunStore, dropView, type RunStore } from "../state/run-store.ts";
 import type { FigureSpec } from "./spec.ts";

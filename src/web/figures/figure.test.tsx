@@ -70,7 +70,10 @@ vi.mock("../../host/start-figure-worker.ts", () => ({
   },
 }));
 
-vi.mock("../pages/use-page.tsx", () => ({ prefetchPage: () => undefined, loadTopic: async () => topicOf }));
+vi.mock("../navigation/use-page.tsx", () => ({
+  prefetchPage: () => undefined,
+  loadTopic: async () => topicOf,
+}));
 
 const crash = (target: string) => ({ kind: "crash_node", target }) as const;
 

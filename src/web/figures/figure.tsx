@@ -15,7 +15,7 @@ import { useStore } from "zustand";
 import { isLoadFailure, naming } from "../../host/load-code.ts";
 import { startFigureWorker } from "../../host/start-figure-worker.ts";
 import { afterPaint } from "../app/after-paint.ts";
-import { prefetchPage } from "../pages/use-page.tsx";
+import { prefetchPage } from "../navigation/use-page.tsx";
 import { Pace, paceOf } from "../picture/pace.ts";
 import { PictureWidth } from "../picture/picture.tsx";
 import { ErrorBoundary } from "../shell/error-boundary.tsx";

@@ -11,8 +11,8 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { loadCode } from "../../host/load-code.ts";
-import type { PageId } from "../pages/index.ts";
-import { loadTopic } from "../pages/use-page.tsx";
+import type { PageId } from "../navigation/index.ts";
+import { loadTopic } from "../navigation/use-page.tsx";
 import type { StoryStep, TopicInput, TopicOf, TopicParts } from "../picture/contract.ts";
 import { failureOf } from "../state/arrival.ts";
 import { createDrawClock } from "../state/draw-clock.ts";

@@ -2,7 +2,7 @@
 
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import type { InputRecord, Parameters } from "../../host/protocol.ts";
-import { firstPageOf, type PageId } from "../pages/index.ts";
+import { firstPageOf, type PageId } from "../navigation/index.ts";
 import { DEFAULT_SEED } from "../state/session-address.ts";
 
 export interface FigureSpec {

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { Menu } from "../aria/menu.tsx";
 import type { OverlayProps } from "../aria/popover.tsx";
-import { PAGE_ENTRIES } from "../pages/index.ts";
+import { PAGE_ENTRIES } from "../navigation/index.ts";
 import { useNavigation } from "../shell/use-navigation.ts";
 import { uiStore } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";

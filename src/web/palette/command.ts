@@ -16,7 +16,7 @@ import { SEARCHABLE_EXAMPLES } from "../menus/example-projects.ts";
 import { shareGroups } from "../menus/share-entries.ts";
 import { openTemplate, TEMPLATES } from "../menus/templates.ts";
 import { COURSE, galleryEntries, toolGroups } from "../menus/tool-entries.ts";
-import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
+import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../navigation/index.ts";
 import type { ExcerptPart } from "../search/text-index.ts";
 import { LICENCES } from "../shell/licences.ts";
 import { openPlayground } from "../shell/open-playground.ts";

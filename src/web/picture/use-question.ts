@@ -2,7 +2,7 @@
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import type { Parameters } from "../../host/protocol.ts";
-import { firstPageOf } from "../pages/index.ts";
+import { firstPageOf } from "../navigation/index.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 

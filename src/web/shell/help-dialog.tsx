@@ -1,7 +1,7 @@
 /** The help sheet: what this is, every shortcut from the one table, and the switch that turns single keys off. */
 import { useEffect, useId, useRef } from "react";
 import { hasOwnTeam } from "../../catalog/folders.ts";
-import { PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf, pathOf } from "../pages/index.ts";
+import { PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf, pathOf } from "../navigation/index.ts";
 import { runStore, uiStore, useUi } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import type { GlyphKind, GlyphState } from "../widgets/glyph-shapes.ts";

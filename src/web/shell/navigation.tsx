@@ -1,9 +1,9 @@
 /** The pages that apply to the open run: a column at the left, on a phone a bar at the bottom. */
 
 import type { ReactNode } from "react";
-import { PAGE_ENTRIES } from "../pages/index.ts";
-import type { NavigationPage } from "../pages/navigation-pages.ts";
-import { prefetchPage } from "../pages/use-page.tsx";
+import { PAGE_ENTRIES } from "../navigation/index.ts";
+import type { NavigationPage } from "../navigation/navigation-pages.ts";
+import { prefetchPage } from "../navigation/use-page.tsx";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
 import { Icon } from "../widgets/icon.tsx";

@@ -1,7 +1,7 @@
 /** Opens the data dialog, and first a run that has it if the open one does not. */
 
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
-import { pagesOf } from "../pages/index.ts";
+import { pagesOf } from "../navigation/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { setPage } from "../state/ui-store.ts";

@@ -1,7 +1,7 @@
 /** The tabs of the open page, where it has several. Each has its own address, so they are not an ARIA tab list. */
 import type { ReactNode } from "react";
-import { PAGE_ENTRIES } from "../pages/index.ts";
-import { prefetchPage } from "../pages/use-page.tsx";
+import { PAGE_ENTRIES } from "../navigation/index.ts";
+import { prefetchPage } from "../navigation/use-page.tsx";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
 import { useNavigation } from "./use-navigation.ts";

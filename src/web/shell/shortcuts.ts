@@ -9,7 +9,7 @@
 
 import type { Transport } from "../../host/protocol.ts";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
-import { PAGE_ENTRIES, PAGE_IDS, type PageId, pathOf } from "../pages/index.ts";
+import { PAGE_ENTRIES, PAGE_IDS, type PageId, pathOf } from "../navigation/index.ts";
 import { compareStore, toggleCompare, toggleGhosts } from "../state/compare-store.ts";
 import type { RunStore } from "../state/run-store.ts";
 import { whenExact } from "../state/scrubbing.ts";

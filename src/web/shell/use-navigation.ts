@@ -1,6 +1,6 @@
 /** The pages of the open run. */
 import { isLabRun } from "../../host/user-code.ts";
-import { type NavigationPage, navigationOf } from "../pages/navigation-pages.ts";
+import { type NavigationPage, navigationOf } from "../navigation/navigation-pages.ts";
 import { useRun, useUi } from "../state/hooks.ts";
 
 export function useNavigation(): readonly NavigationPage[] {

@@ -12,7 +12,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import type { CompareFacts, RunSpec, Variations } from "../../host/compare-protocol.ts";
 import type { InputRecord } from "../../host/protocol.ts";
-import type { PageId } from "../pages/index.ts";
+import type { PageId } from "../navigation/index.ts";
 
 /** The one thing that is different in B. */
 export type Variation =

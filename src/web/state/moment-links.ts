@@ -1,7 +1,7 @@
 /** Named moments as ordinary links into a run, which can be opened, copied and shared. */
 
 import { loadMoments } from "../../host/load-moments.ts";
-import { PAGE_IDS } from "../pages/index.ts";
+import { PAGE_IDS } from "../navigation/index.ts";
 import { incidentHash } from "./incident-place.ts";
 import { type Address, writeAddress } from "./url-state.ts";
 

@@ -12,7 +12,7 @@ import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, isExampleProject, programsIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { noticeLoadFailure } from "../loading/retry.ts";
-import { firstPageOf, firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
+import { firstPageOf, firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../navigation/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
 import { untilState } from "./arrival.ts";
 import { BEHIND_SCREEN } from "./lab-place.ts";

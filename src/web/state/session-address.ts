@@ -18,7 +18,7 @@ import { defaultsOf, withEditionNumber } from "../../engine/world/edition.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, programsIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
-import { firstPageOf, PAGE_ENTRIES } from "../pages/index.ts";
+import { firstPageOf, PAGE_ENTRIES } from "../navigation/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { WHOLE_PAGE } from "./display.ts";
 import { type LinkOpener, trackFollowedLink } from "./followed-link.ts";

@@ -18,7 +18,7 @@ import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../ho
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, isLabRun } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
-import { firstPageOf, type PageId, pagesOf } from "../pages/index.ts";
+import { firstPageOf, type PageId, pagesOf } from "../navigation/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
 import { afterSeek } from "./after-seek.ts";
 import { NOTHING_CARRIED } from "./carried.ts";

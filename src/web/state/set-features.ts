@@ -1,7 +1,7 @@
 /** Starts the open run again with other features. As with other parameters, its interventions do not carry over. */
 
 import type { Reply } from "../../host/protocol.ts";
-import { firstPageOf, pagesOf } from "../pages/index.ts";
+import { firstPageOf, pagesOf } from "../navigation/index.ts";
 import { editionUpgrade, UPGRADE_NOTICE } from "./edition-upgrade.ts";
 import type { SessionOptions } from "./session.ts";
 import { currentAddress } from "./session-address.ts";

@@ -19,7 +19,7 @@ import { CATALOGUE, type LessonPlace } from "./lesson-place.ts";
 export type ThemeChoice = "light" | "dark" | "system";
 
 import type { OverlayName } from "../menus/index.tsx";
-import type { PageId } from "../pages/index.ts";
+import type { PageId } from "../navigation/index.ts";
 
 export type Params = Readonly<Record<string, unknown>>;
 

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Action } from "../../host/protocol.ts";
-import { PAGE_IDS } from "../pages/index.ts";
+import { PAGE_IDS } from "../navigation/index.ts";
 import { type Display, LOCKS, PARTS, writeDisplay } from "./display.ts";
 import { parseInputs, type TimedAction, writeInputs } from "./input-codec.ts";
 import { type Address, parseAddress, parseSeed, SEED_MAX, writeAddress } from "./url-state.ts";

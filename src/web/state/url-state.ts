@@ -17,7 +17,7 @@ import { INPUT_LIMITS } from "../../engine/base/index.ts";
 import { ENGINES_WITH_SAME_MOMENTS } from "../../engine/world/engine.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { isExampleProject } from "../../host/user-code.ts";
-import { PAGE_IDS, type PageId } from "../pages/index.ts";
+import { PAGE_IDS, type PageId } from "../navigation/index.ts";
 import { CARRIED_KEYS, type Carried, NOTHING_CARRIED, parseCarried, writeCarried } from "./carried.ts";
 import { parseTarget, writeTarget } from "./codec-words.ts";
 import { type CoursePlace, parseCoursePlace, writeCoursePlace } from "./course-place.ts";

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { quantileOf } from "../../../src/dev/commands/measuring/statistics.ts";
-import { navigationOf } from "../../../src/web/pages/navigation-pages.ts";
+import { navigationOf } from "../../../src/web/navigation/navigation-pages.ts";
 import { defaultAddress, LANDING_RUN } from "../../../src/web/state/session-address.ts";
 import { writeAddress } from "../../../src/web/state/url-state.ts";
 import { launchArguments } from "../../browser.mjs";

@@ -2,7 +2,7 @@
 
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
-import type { PageId } from "../../../web/pages/index.ts";
+import type { PageId } from "../../../web/navigation/index.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";

@@ -1,8 +1,8 @@
 /** The Consensus page: the decisions in the Raft log, which server has them, and what a failed leader does to them. */
 
 import { type ReactNode, use } from "react";
+import { type PageId, pagesOf } from "../../../web/navigation/index.ts";
 import type { PageProps } from "../../../web/page.ts";
-import { type PageId, pagesOf } from "../../../web/pages/index.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { PlayButton, useRunCommands, withWhy } from "../../../web/parts/story-actions.tsx";
 import { PageIntro, StoryCards } from "../../../web/parts/story-cards.tsx";

@@ -1,7 +1,7 @@
 /** The demo's script. Each step has a few scenes: one asks the visitor for an action, and the others show what it causes. */
 
 import type { Action } from "../../../host/protocol.ts";
-import type { PageId } from "../../../web/pages/index.ts";
+import type { PageId } from "../../../web/navigation/index.ts";
 import type { Params } from "../../../web/state/ui-store.ts";
 import type { CAPTIONS } from "./captions.ts";
 import { type Facts, hasSpareCapacity, newestInput } from "./facts.ts";

@@ -1,7 +1,7 @@
 /** What the platform's pages share: formats, the status label, navigation, and the notice for other scenarios. */
 
 import type { ReactNode } from "react";
-import type { PageId } from "../../../web/pages/index.ts";
+import type { PageId } from "../../../web/navigation/index.ts";
 import type { Stat } from "../../../web/parts/stat-cards.tsx";
 import type { Column } from "../../../web/parts/table.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";

@@ -13,7 +13,7 @@ import { createView, loadView } from "../../../host/views/index.ts";
 import { accepted } from "../../../web/figures/connection.ts";
 import { applyEffects, commandsTo, type Effect, type EffectTarget } from "../../../web/figures/effects.ts";
 import { type FigureOptions, type FigureSpec, figureSpec } from "../../../web/figures/spec.ts";
-import { loadTopic } from "../../../web/pages/use-page.tsx";
+import { loadTopic } from "../../../web/navigation/use-page.tsx";
 import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 
 export interface FigureReading extends TopicParts {

@@ -9,7 +9,7 @@ import { loadCode } from "../../../host/load-code.ts";
 import { loadFaults } from "../../../host/load-faults.ts";
 import { EXAMPLE_PROJECTS, isExampleProject } from "../../../host/user-code.ts";
 import type { FigureOptions } from "../../../web/figures/spec.ts";
-import { firstPageOf, PAGE_IDS } from "../../../web/pages/index.ts";
+import { firstPageOf, PAGE_IDS } from "../../../web/navigation/index.ts";
 import type { FigureBlock } from "../model/chapter.ts";
 import { releasedOpening } from "../model/released-presets.ts";
 

@@ -1,6 +1,6 @@
 /** Opens a lesson's runs in the dashboard, detects that the user has left them, and shares the current step. */
 
-import type { PageId } from "../../../web/pages/index.ts";
+import type { PageId } from "../../../web/navigation/index.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { uiStore, useAssigns, useRun } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";

@@ -2,7 +2,7 @@
 
 import type { SweepPlan } from "../../../analysis/experiments/sweep.ts";
 import type { SweepRun } from "../../../analysis/experiments/sweep-runs.ts";
-import { firstPageOfRun, type PageId } from "../../pages/index.ts";
+import { firstPageOfRun, type PageId } from "../../navigation/index.ts";
 import { markRunSaved } from "../../saved/tab.ts";
 import { runStore, uiStore } from "../../state/hooks.ts";
 import { compareOnArrival } from "../../state/open-moment.ts";

@@ -10,14 +10,14 @@ import type { PageId } from "./index.ts";
 
 export type AnyPage = ComponentType<PageProps<PageId>>;
 
-const GENERIC_PAGES: PageLoaders = {
+const TOOL_PAGES: PageLoaders = {
   sweep: () => import("../measure/sweep/sweep-page.tsx"),
   lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),
 };
 
 const LOADERS: PageLoaders = Object.assign(
   {},
-  GENERIC_PAGES,
+  TOOL_PAGES,
   ...Object.values(FEATURE_PAGES).map(({ pages }) => pages),
 );
 

@@ -1,4 +1,4 @@
-/** The pages: the generic ones and those that the features' manifests declare. */
+/** Which pages there are, as the manifests declare them, and which apply to a run. */
 
 import type { PageEntry } from "../../analysis/catalog.ts";
 import { hasOwnTeam, type RunOutline } from "../../catalog/folders.ts";
@@ -10,8 +10,8 @@ import { CLUSTER_EXAMPLE, isExampleProject } from "../../host/user-code.ts";
 /** The views that can be opened as a page; `run`, `timeline` and `inspector` are always mounted. */
 export type PageId = Exclude<ViewName, "run" | "timeline" | "inspector" | "output" | "facts">;
 
-/** They apply to every scenario. */
-const GENERIC_PAGES: readonly PageEntry[] = [
+/** The dialog of a tool and the page of a lab, which have no folder in `pages/`. */
+const TOOL_PAGES: readonly PageEntry[] = [
   {
     id: "sweep",
     title: "Sweep",
@@ -22,10 +22,6 @@ const GENERIC_PAGES: readonly PageEntry[] = [
     isDialog: true,
     linkedParams: ["vary", "values", "seeds", "until", "result"],
   },
-];
-
-/** They belong to no feature. */
-const SHARED_PAGES: readonly PageEntry[] = [
   {
     id: "lab",
     title: "Lab history",
@@ -35,9 +31,7 @@ const SHARED_PAGES: readonly PageEntry[] = [
   },
 ];
 
-const PAGES = [...GENERIC_PAGES, ...SHARED_PAGES, ...PAGE_OUTLINES].sort(
-  (a, b) => (a.position ?? 1) - (b.position ?? 1),
-);
+const PAGES = [...TOOL_PAGES, ...PAGE_OUTLINES].sort((a, b) => (a.position ?? 1) - (b.position ?? 1));
 
 export const PAGE_IDS = PAGES.map(({ id }) => id as PageId);
 
