@@ -170,7 +170,7 @@ const architecture: Architecture = {
     dev: layer("dev/", analysis),
   },
   modules: new RegExp(
-    `^src/(engine/(base|numeric|kernel|otp)|platform/cluster|platform/[^/]+/[^/]+|${topic})/`,
+    `^src/(engine/(base|numeric|kernel|otp)|platform/cluster|platform/foundation/registry/[^/]+|platform/[^/]+/[^/]+|${topic})/`,
   ),
   catalog: /^src\/catalog\//,
   packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/${topicFolders().get(id)}/`, npm])),

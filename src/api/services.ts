@@ -2,7 +2,7 @@
 
 import { err, ok } from "../engine/base/index.ts";
 import { exitReasonOf, formatTerm, isBlocking, Raise } from "../engine/kernel/index.ts";
-import { lookupService } from "../platform/foundation/service-registry/index.ts";
+import { lookupService } from "../platform/foundation/registry/service/index.ts";
 import { requireName, requirePlatform } from "./features/on-platform.ts";
 import { BACKGROUND } from "./features/runtime.ts";
 import type { Blocking, Context, Pid, Term } from "./processes.ts";

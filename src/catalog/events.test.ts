@@ -13,10 +13,10 @@ import { DETECTOR_EVENTS } from "../platform/foundation/detectors/index.ts";
 import { PLACEMENT_EVENTS } from "../platform/foundation/distributed-supervision/index.ts";
 import { ELECTION_EVENTS } from "../platform/foundation/election/index.ts";
 import { HEALTH_EVENTS } from "../platform/foundation/health/index.ts";
-import { MANAGED_REGISTRY_EVENTS } from "../platform/foundation/managed-registry/index.ts";
 import { MEMBERSHIP_EVENTS } from "../platform/foundation/membership/index.ts";
 import { PRIMITIVE_EVENTS } from "../platform/foundation/primitives/index.ts";
-import { readRegistry, register } from "../platform/foundation/process-registry/index.ts";
+import { MANAGED_REGISTRY_EVENTS } from "../platform/foundation/registry/managed/index.ts";
+import { readRegistry, register } from "../platform/foundation/registry/process/index.ts";
 import { SERVICE_EVENTS } from "../platform/foundation/service/index.ts";
 import { SHARED_DATA_EVENTS } from "../platform/foundation/shared-data/index.ts";
 import {

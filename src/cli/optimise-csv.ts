@@ -2,7 +2,7 @@
 
 import { writeFileSync } from "node:fs";
 import { trialsCsv } from "../analysis/exports/trials.ts";
-import { type Objective, pointAt } from "../platform/mabeam/objectives/index.ts";
+import { type Objective, pointAt } from "../platform/mabeam/samplers/index.ts";
 import type { OwnObjective } from "./optimise-file.ts";
 import type { SamplerResult } from "./optimise-search.ts";
 

@@ -6,7 +6,7 @@ import { quantiles } from "../engine/numeric/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { note } from "../host/node/subcommand.ts";
 import { isPython } from "../host/user-code.ts";
-import type { Objective, Point } from "../platform/mabeam/objectives/index.ts";
+import type { Objective, Point } from "../platform/mabeam/samplers/index.ts";
 import { scenarioOfFile } from "./code-file.ts";
 import type { SamplerResult, SearchResult } from "./optimise-search.ts";
 

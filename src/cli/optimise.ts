@@ -4,7 +4,7 @@ import { err, ok, pluralize, type Result } from "../engine/base/index.ts";
 import { outputPath } from "../host/node/files.ts";
 import { NATS_OPTIONS, natsServerOf, natsUsage } from "../host/node/nats-options.ts";
 import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
-import { type Found, OBJECTIVES, type Objective, SAMPLERS } from "../platform/mabeam/objectives/index.ts";
+import { type Found, OBJECTIVES, type Objective, SAMPLERS } from "../platform/mabeam/samplers/index.ts";
 import { isCodeFile } from "./code-file.ts";
 import { writeTrials } from "./optimise-csv.ts";
 import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";

@@ -11,8 +11,8 @@ import { PLACEMENT_BUGS } from "../../platform/foundation/distributed-supervisio
 import { ELECTION_BUGS } from "../../platform/foundation/election/index.ts";
 import { SWIM_BUGS } from "../../platform/foundation/membership/index.ts";
 import { LOCK_IGNORES_LEASE } from "../../platform/foundation/primitives/index.ts";
-import { DEAD_HOLDERS, TWO_HOLDERS } from "../../platform/foundation/process-registry/index.ts";
-import { KEEPS_LOST_NAME, MISSES_CHANGE } from "../../platform/foundation/replicated-registry/index.ts";
+import { DEAD_HOLDERS, TWO_HOLDERS } from "../../platform/foundation/registry/process/index.ts";
+import { KEEPS_LOST_NAME, MISSES_CHANGE } from "../../platform/foundation/registry/replicated/index.ts";
 import {
   FORGETS_INCARNATION,
   KEEPS_OLD_VERSION,

@@ -5,8 +5,8 @@ import { isOrderly } from "../../engine/otp/index.ts";
 import { tryReading } from "../../engine/world/console-errors.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
-import { PROCESS_REGISTRY, readRegistry } from "../../platform/foundation/process-registry/index.ts";
-import { SERVICE_NAMES } from "../../platform/foundation/service-registry/index.ts";
+import { PROCESS_REGISTRY, readRegistry } from "../../platform/foundation/registry/process/index.ts";
+import { SERVICE_NAMES } from "../../platform/foundation/registry/service/index.ts";
 import type { OwnershipLog } from "./ownership-log.ts";
 
 export class NameRecorder {

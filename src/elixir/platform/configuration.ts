@@ -9,13 +9,13 @@ import {
   type ElixirRequests,
   readSettings,
 } from "../../platform/foundation/config/index.ts";
+import { lookupService } from "../../platform/foundation/registry/service/index.ts";
 import {
   CONFIG_SERVER,
   keepOnNode,
   keptOnNode,
   type Settings,
 } from "../../platform/foundation/service/index.ts";
-import { lookupService } from "../../platform/foundation/service-registry/index.ts";
 import { localView } from "../../platform/mabeam/coordination/index.ts";
 import type { Functions } from "../natives/native-module.ts";
 import { textOf } from "../terms/binaries.ts";

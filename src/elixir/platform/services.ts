@@ -1,9 +1,9 @@
 /** Finding the platform's processes from Elixir. */
 
 import { receiveWithin, type Term } from "../../engine/kernel/index.ts";
-import { listEntries, lookup } from "../../platform/foundation/process-registry/index.ts";
+import { listEntries, lookup } from "../../platform/foundation/registry/process/index.ts";
+import { lookupService, SERVICE_NAMES } from "../../platform/foundation/registry/service/index.ts";
 import { isService } from "../../platform/foundation/service/index.ts";
-import { lookupService, SERVICE_NAMES } from "../../platform/foundation/service-registry/index.ts";
 import { TELEMETRY } from "../../platform/foundation/telemetry/index.ts";
 import { AGENT_NAMES } from "../../platform/mabeam/agents/index.ts";
 import type { Functions } from "../natives/native-module.ts";

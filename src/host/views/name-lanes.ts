@@ -13,7 +13,7 @@ import {
 } from "../../engine/kernel/index.ts";
 import { termKey } from "../../engine/otp/index.ts";
 import type { World } from "../../engine/world/world.ts";
-import { backendsIn } from "../../platform/foundation/process-registry/index.ts";
+import { backendsIn } from "../../platform/foundation/registry/process/index.ts";
 import { AGENT_NAMES } from "../../platform/mabeam/agents/index.ts";
 import type { NameLane, NamePeriod } from "../assigns/registry.ts";
 

@@ -3,7 +3,7 @@
 import { OTP_EVENTS } from "../../engine/otp/index.ts";
 import { RAFT_EVENTS } from "./consensus/index.ts";
 import { EVENT_STORE_EVENTS } from "./event-store/index.ts";
-import { REGISTRY_EVENTS } from "./process-registry/index.ts";
+import { REGISTRY_EVENTS } from "./registry/process/index.ts";
 import { type Catalogue, composeCatalogue, TELEMETRY_EVENTS } from "./telemetry/index.ts";
 
 /** What the services of every node emit, and the behaviours below them. The layers above compose theirs with it. */

@@ -8,7 +8,7 @@ import type { Module } from "../../engine/kernel/index.ts";
 import type { ChildSpec } from "../../engine/otp/index.ts";
 import { FOUNDATION_EVENTS } from "./catalogue.ts";
 import { type EventStoreConfig, eventStoreChild, eventStoreModule } from "./event-store/index.ts";
-import { REGISTRY_MODULES, type RegistryConfig, registryChild } from "./process-registry/index.ts";
+import { REGISTRY_MODULES, type RegistryConfig, registryChild } from "./registry/process/index.ts";
 import {
   type Catalogue,
   composeCatalogue,

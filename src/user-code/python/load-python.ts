@@ -44,7 +44,7 @@ import { createPrng } from "../../engine/base/index.ts";
 import { type EditionChoice, whyNoEdition } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import type { UserCode } from "../../host/user-code.ts";
-import type { Point } from "../../platform/mabeam/objectives/index.ts";
+import type { Point } from "../../platform/mabeam/samplers/index.ts";
 import { CodeError, FatalCodeError } from "../code-error.ts";
 import { reportingFailures } from "../report-failures.ts";
 import type { Interpreter } from "./protocol.ts";

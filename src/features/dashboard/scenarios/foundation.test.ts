@@ -53,7 +53,7 @@ import {
   type EventBuffer,
   offerEvent,
 } from "../../../platform/foundation/event-store/index.ts";
-import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
+import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
 import type { SettingValue } from "../../../platform/foundation/service/index.ts";
 import { readMetrics } from "../../../platform/foundation/telemetry/index.ts";
 import { AGENT_MODULES, agentNodeChildren } from "../../../platform/mabeam/agents/index.ts";

@@ -46,7 +46,7 @@ import {
 import { ALERT_ACTIONS } from "../../../platform/foundation/alerts/index.ts";
 import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
 import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
-import { copiesMatchOwner, keepsMetadata } from "../../../platform/foundation/managed-registry/index.ts";
+import { copiesMatchOwner, keepsMetadata } from "../../../platform/foundation/registry/managed/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import {
   MINORITY_CHECKERS,

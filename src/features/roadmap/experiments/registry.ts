@@ -2,8 +2,8 @@
 
 import type { DeclaredEvents, EventName, Node } from "../../../engine/kernel/index.ts";
 import { LEGACY_FAULTS, SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
-import { readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
-import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
+import { readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
+import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 import { named, schedule } from "./observe.ts";
 

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
-import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
+import type { RegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import { Card, Grid } from "../../../web/parts/page.tsx";

@@ -10,7 +10,7 @@ import type {
   Suite,
   TestResult,
 } from "../../../platform/cluster/index.ts";
-import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
+import type { RegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
 import type { CriterionKind, Phase, Readings, Target } from "../criteria/criterion.ts";
 import type { Job } from "../measure/job.ts";
 

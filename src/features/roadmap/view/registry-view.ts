@@ -9,7 +9,7 @@ import {
   REGISTRY_BENCH,
   readServerState,
 } from "../../../platform/cluster/index.ts";
-import { readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
+import { readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
 import type { RegistryData } from "./assigns.ts";
 import { renderDebt } from "./debt-view.ts";
 

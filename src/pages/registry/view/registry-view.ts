@@ -21,12 +21,12 @@ import {
 } from "../../../host/views/name-lanes.ts";
 import { outageWindowOf } from "../../../host/views/outages.ts";
 import { withSessionPids } from "../../../host/views/session-pids.ts";
-import { readClusterNames, readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
+import { readClusterNames, readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
 import {
   backendsIn,
   type RegistryEntry,
   readRegistry,
-} from "../../../platform/foundation/process-registry/index.ts";
+} from "../../../platform/foundation/registry/process/index.ts";
 
 const LANES = { initial: 10, max: 500 } as const;
 const NOTES_MAX = 20;

@@ -11,8 +11,8 @@ import {
   failsOverOnlyWhenSick,
   losesNoEntry,
   oneSourceOfTruth,
-} from "../../foundation/managed-registry/index.ts";
-import { readyServicesAreAlive } from "../../foundation/service-registry/index.ts";
+} from "../../foundation/registry/managed/index.ts";
+import { readyServicesAreAlive } from "../../foundation/registry/service/index.ts";
 import { childIdOf, FOUNDATION, FOUNDATION_SERVICES } from "./supervisor.ts";
 
 const startsInDependencyOrder = serviceChecker<SupervisorView>(

@@ -15,8 +15,8 @@ import {
   STORED_EVENT_METRICS,
 } from "../../foundation/event-store/index.ts";
 import { HEALTH_EVENTS, HEALTH_MONITOR, HEALTH_SETTINGS } from "../../foundation/health/index.ts";
-import { MANAGED_REGISTRY_EVENTS, managedRegistryChild } from "../../foundation/managed-registry/index.ts";
-import { PROCESS_REGISTRY, REGISTRY_SUPERVISOR } from "../../foundation/process-registry/index.ts";
+import { MANAGED_REGISTRY_EVENTS, managedRegistryChild } from "../../foundation/registry/managed/index.ts";
+import { PROCESS_REGISTRY, REGISTRY_SUPERVISOR } from "../../foundation/registry/process/index.ts";
 import {
   CONFIG_SERVER,
   createServiceTable,

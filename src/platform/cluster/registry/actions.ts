@@ -9,7 +9,7 @@ import {
   defineAction,
 } from "../../../engine/world/faults/action-spec.ts";
 import { nodeNamed } from "../../../engine/world/faults/node-actions.ts";
-import { BACKEND_MONITOR, type Order, orderMessage } from "../../foundation/managed-registry/index.ts";
+import { BACKEND_MONITOR, type Order, orderMessage } from "../../foundation/registry/managed/index.ts";
 import type { Job } from "./bench.ts";
 import { DRILL_TITLES, LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "./faults.ts";
 import { REGISTRY_BENCH } from "./fixture.ts";

@@ -16,8 +16,8 @@ import {
   taskStart,
 } from "../../../engine/otp/index.ts";
 import { reportRefused } from "../../../engine/world/outcomes.ts";
-import { cleanUpNamespace } from "../../foundation/managed-registry/index.ts";
-import { startLinkVia } from "../../foundation/process-registry/index.ts";
+import { cleanUpNamespace } from "../../foundation/registry/managed/index.ts";
+import { startLinkVia } from "../../foundation/registry/process/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { DRILL } from "./drills.ts";
 import type { LegacyFault } from "./faults.ts";

@@ -8,7 +8,7 @@ import {
   receiveWithin,
 } from "../../../engine/kernel/index.ts";
 import { startLink, taskAsync, taskAwaitMany } from "../../../engine/otp/index.ts";
-import { backupOwner } from "../../foundation/managed-registry/index.ts";
+import { backupOwner } from "../../foundation/registry/managed/index.ts";
 import {
   findByMetadata,
   findEntries,
@@ -17,9 +17,9 @@ import {
   lookup,
   register,
   unregister,
-} from "../../foundation/process-registry/index.ts";
+} from "../../foundation/registry/process/index.ts";
+import { SERVICE_NAMES } from "../../foundation/registry/service/index.ts";
 import { SERVICE_REGISTRY } from "../../foundation/service/index.ts";
-import { SERVICE_NAMES } from "../../foundation/service-registry/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { drillResultOf, type LegacyFault } from "./faults.ts";
 import { FIXTURE, report } from "./fixture.ts";

@@ -14,7 +14,7 @@ import {
   registerAll,
   unregister,
   updateMetadata,
-} from "../../foundation/process-registry/index.ts";
+} from "../../foundation/registry/process/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { report } from "./fixture.ts";
 

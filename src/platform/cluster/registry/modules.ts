@@ -2,7 +2,7 @@
 
 import type { Module } from "../../../engine/kernel/index.ts";
 import { isFlagOff, isFlagOn } from "../../foundation/feature-flags/index.ts";
-import { managedRegistryModules, namespaceCleanupModule } from "../../foundation/managed-registry/index.ts";
+import { managedRegistryModules, namespaceCleanupModule } from "../../foundation/registry/managed/index.ts";
 import { AGENT_NAMES } from "../../mabeam/agents/index.ts";
 import { benchModule } from "./bench.ts";
 import { drillModule } from "./drills.ts";

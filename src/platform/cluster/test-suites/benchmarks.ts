@@ -12,7 +12,7 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { stopServer, taskAwait, taskSupervisor } from "../../../engine/otp/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
-import { listEntries } from "../../foundation/process-registry/index.ts";
+import { listEntries } from "../../foundation/registry/process/index.ts";
 import { pidOf } from "./fixtures.ts";
 import { BENCHMARKS, CLUSTER_SERVICES, SERVICE_OPERATIONS, shallowOperation } from "./operations.ts";
 import { concurrently, report, type SuiteOptions } from "./result.ts";

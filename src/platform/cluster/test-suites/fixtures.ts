@@ -20,7 +20,7 @@ import {
 } from "../../../engine/otp/index.ts";
 import { readCurrent, subscribe } from "../../foundation/consensus/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
-import { lookup, register } from "../../foundation/process-registry/index.ts";
+import { lookup, register } from "../../foundation/registry/process/index.ts";
 import { concurrently, report } from "./result.ts";
 
 const FIXTURE = "test_fixture";

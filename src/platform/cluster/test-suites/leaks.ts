@@ -3,7 +3,7 @@
 import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
 import { dynamicSupervisor, stopServer } from "../../../engine/otp/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
-import { countEntries, listNamespaces, register } from "../../foundation/process-registry/index.ts";
+import { countEntries, listNamespaces, register } from "../../foundation/registry/process/index.ts";
 import { pidOf, startFixture } from "./fixtures.ts";
 import { report, type SuiteOptions, sleep } from "./result.ts";
 import { slopeOf } from "./statistics.ts";

@@ -17,10 +17,10 @@ import { DISTRIBUTED_SUPERVISOR, whichChildren } from "../../foundation/distribu
 import { createEvent, EVENT_STORE, queryEvents, storeEvents } from "../../foundation/event-store/index.ts";
 import { HEALTH_MONITOR, type NodeHealth } from "../../foundation/health/index.ts";
 import { withSlot } from "../../foundation/pool/index.ts";
-import { lookup, PROCESS_REGISTRY, register, unregister } from "../../foundation/process-registry/index.ts";
 import { checkRate, RATE_LIMITS } from "../../foundation/rate-limiter/index.ts";
+import { lookup, PROCESS_REGISTRY, register, unregister } from "../../foundation/registry/process/index.ts";
+import { awaitService, lookupService } from "../../foundation/registry/service/index.ts";
 import { CONFIG_SERVER, SERVICE_REGISTRY, tellService } from "../../foundation/service/index.ts";
-import { awaitService, lookupService } from "../../foundation/service-registry/index.ts";
 import { feedEvent, type MetricDefinition, seriesHere, TELEMETRY } from "../../foundation/telemetry/index.ts";
 import { ACCURACIES, AGENT_DIRECTORY, AGENT_STATES, listAgents } from "../../mabeam/agents/index.ts";
 import { COMMS, runAsync, takeResult } from "../../mabeam/comms/index.ts";

@@ -10,8 +10,8 @@ import {
 import { type ElectionView, readElectionOn } from "../election/index.ts";
 import { MEMBERSHIP, type MembershipView, readMembership } from "../membership/index.ts";
 import { type Claim, LOCK, PRIMITIVES, readPrimitives } from "../primitives/index.ts";
-import { PROCESS_REGISTRY } from "../process-registry/index.ts";
-import { readSharedNames, standingNames } from "../replicated-registry/index.ts";
+import { PROCESS_REGISTRY } from "../registry/process/index.ts";
+import { readSharedNames, standingNames } from "../registry/replicated/index.ts";
 import { itemValue, readSharedData, SHARED_DATA } from "../shared-data/index.ts";
 
 /** Undefined where the node is down or runs no such service. */

@@ -14,8 +14,8 @@ import { checkResponse, sameTerm, sendRequest } from "../../../engine/otp/index.
 import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
 import { type Destination, type Ticket, userRequestIn } from "../../../engine/world/requests.ts";
 import { type PlatformError, platformError, reportFailure, retryDelayUs } from "../errors/index.ts";
+import { awaitService, lookupService } from "../registry/service/index.ts";
 import { CONFIG_SERVER, countOnNode, type Settings, type SettingValue } from "../service/index.ts";
-import { awaitService, lookupService } from "../service-registry/index.ts";
 import { record } from "../telemetry/index.ts";
 import { SETTINGS_ROW, SUPERSEDED } from "./config-server.ts";
 

@@ -20,7 +20,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { taskStart } from "../../../engine/otp/index.ts";
-import { lookupNow, PROCESS_REGISTRY, register } from "../../foundation/process-registry/index.ts";
+import { lookupNow, PROCESS_REGISTRY, register } from "../../foundation/registry/process/index.ts";
 import { countOnNode, isResilient, shouldBypass } from "../../foundation/service/index.ts";
 
 /** Namespace of the turns; the key is the variable. */

@@ -3,7 +3,7 @@ import { Team } from "../../../dev/testkit/agents/team.ts";
 import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import { REGISTRY_MODULES, readRegistry, registryChild } from "../../foundation/process-registry/index.ts";
+import { REGISTRY_MODULES, readRegistry, registryChild } from "../../foundation/registry/process/index.ts";
 import { EXPERIMENTS } from "./experiment-turn.ts";
 import { AGENT_NAMES } from "./presence.ts";
 

@@ -12,7 +12,7 @@ import type { Node, Pid, Process } from "../../../../engine/kernel/index.ts";
 import type { World } from "../../../../engine/world/world.ts";
 import type { ProcessColumn } from "../../../../host/assigns/views.ts";
 import { type FactsInTree, factsInTree, kindOf, statusOf } from "../../../../host/views/process-facts.ts";
-import { readRegistry } from "../../../../platform/foundation/process-registry/index.ts";
+import { readRegistry } from "../../../../platform/foundation/registry/process/index.ts";
 import { selectRange } from "../process-map/select-range.ts";
 import { busyPercentOf, oldestMailUs } from "./process-figures.ts";
 import { createTextFilter, type TextFilter } from "./process-filter.ts";

@@ -20,7 +20,7 @@ import {
   type RegistryEntry,
   type RegistryState,
   readRegistry,
-} from "../../process-registry/index.ts";
+} from "../../registry/process/index.ts";
 import type { ServiceChange } from "../services/service-checker.ts";
 import { registryChanges } from "./registry-changes.ts";
 

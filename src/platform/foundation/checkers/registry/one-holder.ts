@@ -11,7 +11,7 @@ import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { type Finding, findings, slotsOf } from "../../../../engine/world/checkers/findings.ts";
 import type { ChangeDetector } from "../../../../engine/world/checkers/subscriptions.ts";
 import { watch } from "../../../../engine/world/checkers/watch.ts";
-import { HOLDERS_TABLE, PROCESS_REGISTRY, readHolders } from "../../process-registry/index.ts";
+import { HOLDERS_TABLE, PROCESS_REGISTRY, readHolders } from "../../registry/process/index.ts";
 
 const joinMisnamed = censusReaders({ after: "dirty", hasBirths: false }, () => findings(findMisnamed));
 

@@ -18,7 +18,7 @@ import {
   registryChild,
   TWO_HOLDERS,
   unregister,
-} from "../../process-registry/index.ts";
+} from "../../registry/process/index.ts";
 import { REGISTRY_CHECKERS } from "./index.ts";
 
 const BACKENDS = ["map", "table"] as const;

@@ -2,13 +2,13 @@
 
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
-import { PROCESS_REGISTRY } from "../../process-registry/index.ts";
+import { PROCESS_REGISTRY } from "../../registry/process/index.ts";
 import {
   nameViolationOf,
   readSharedNames,
   replicaViolationOf,
   type SharedNames,
-} from "../../replicated-registry/index.ts";
+} from "../../registry/replicated/index.ts";
 import { serviceChanges, serviceChecker } from "../services/service-checker.ts";
 
 const registries = serviceChanges(PROCESS_REGISTRY, readSharedNames);

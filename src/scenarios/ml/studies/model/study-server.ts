@@ -34,7 +34,7 @@ import {
   SAMPLERS,
   type Space,
   type TrialState,
-} from "../../../../platform/mabeam/objectives/index.ts";
+} from "../../../../platform/mabeam/samplers/index.ts";
 import { COUNTS_LATE_REPORTS, PROPOSES_NEWEST } from "./bugs.ts";
 import { spaceOf } from "./digits-space.ts";
 import { STUDY } from "./names.ts";

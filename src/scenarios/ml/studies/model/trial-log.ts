@@ -8,8 +8,8 @@
  */
 
 import type { Pid } from "../../../../engine/kernel/index.ts";
-import type { Place, Trial, TrialState } from "../../../../platform/mabeam/objectives/index.ts";
-import { byMerit, isTold } from "../../../../platform/mabeam/objectives/index.ts";
+import type { Place, Trial, TrialState } from "../../../../platform/mabeam/samplers/index.ts";
+import { byMerit, isTold } from "../../../../platform/mabeam/samplers/index.ts";
 
 export type StudyTrial = Trial & {
   readonly number: number;

@@ -22,7 +22,7 @@ import {
   trainSteps,
   virtualDurationUs,
 } from "../../../../platform/mabeam/learning/index.ts";
-import type { Point } from "../../../../platform/mabeam/objectives/index.ts";
+import type { Point } from "../../../../platform/mabeam/samplers/index.ts";
 import { optionsAt, shapeAt } from "./digits-space.ts";
 import { TUNER } from "./names.ts";
 import type { Advice, Assignment } from "./study-server.ts";

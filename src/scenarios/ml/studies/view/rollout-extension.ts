@@ -2,7 +2,7 @@
 
 import { percentText } from "../../../../engine/base/index.ts";
 import type { ViewExtension } from "../../../../host/live-view.ts";
-import { pointAt } from "../../../../platform/mabeam/objectives/index.ts";
+import { pointAt } from "../../../../platform/mabeam/samplers/index.ts";
 import { bestTrial, spaceOf } from "../model/index.ts";
 import { readStudy } from "../readings/study.ts";
 

@@ -1,6 +1,6 @@
 /** Builds the assigns of a study. A finished trial never changes, so its row is computed once. */
 
-import { importancesOf, pointAt } from "../../../../platform/mabeam/objectives/index.ts";
+import { importancesOf, pointAt } from "../../../../platform/mabeam/samplers/index.ts";
 import { type StudyTrial, spaceOf, TRIAL_REPORTS_MAX } from "../model/index.ts";
 import type { StudyReading } from "../readings/study.ts";
 import type { StudyRow, TrialRow } from "./study-assigns.ts";

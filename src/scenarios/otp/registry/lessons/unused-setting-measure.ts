@@ -4,7 +4,7 @@ import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { ensure, SECOND_US } from "../../../../engine/base/index.ts";
 import { quantileOfHistogram } from "../../../../engine/numeric/index.ts";
-import { readRegistry } from "../../../../platform/foundation/process-registry/index.ts";
+import { readRegistry } from "../../../../platform/foundation/registry/process/index.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import type { LookupFigures } from "../model/lookup-figures.ts";
 import { readLookups } from "../readings/lookups.ts";

@@ -19,7 +19,7 @@ import {
   noreply,
   started,
 } from "../../../../engine/otp/index.ts";
-import { PROCESS_REGISTRY, register } from "../../../../platform/foundation/process-registry/index.ts";
+import { PROCESS_REGISTRY, register } from "../../../../platform/foundation/registry/process/index.ts";
 import { record } from "../../../../platform/foundation/telemetry/index.ts";
 
 export const DESKS = ["archive", "cashier", "post"] as const;

@@ -6,14 +6,14 @@
 
 import { type Blocking, type Context, emit, type Module } from "../../../../engine/kernel/index.ts";
 import { defineServer, noreply, started, supervisor } from "../../../../engine/otp/index.ts";
-import { BACKEND_MONITOR, orderMessage } from "../../../../platform/foundation/managed-registry/index.ts";
+import { BACKEND_MONITOR, orderMessage } from "../../../../platform/foundation/registry/managed/index.ts";
 import {
   listEntries,
   lookup,
   REGISTRY_SUPERVISOR,
   register,
   registryChild,
-} from "../../../../platform/foundation/process-registry/index.ts";
+} from "../../../../platform/foundation/registry/process/index.ts";
 import { noteLookup, noteSetting, openFigures } from "./lookup-figures.ts";
 import { ADMIN } from "./names.ts";
 

@@ -11,8 +11,8 @@ import { scriptOf } from "../../../../engine/world/fault-script.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { REGISTRY_CHECKERS, SHARED_NAME_CHECKERS } from "../../../../platform/foundation/checkers/index.ts";
-import { REGISTRY_MODULES, registryChild } from "../../../../platform/foundation/process-registry/index.ts";
-import { REPLICATED_BACKEND } from "../../../../platform/foundation/replicated-registry/index.ts";
+import { REGISTRY_MODULES, registryChild } from "../../../../platform/foundation/registry/process/index.ts";
+import { REPLICATED_BACKEND } from "../../../../platform/foundation/registry/replicated/index.ts";
 import { manifest } from "../manifest.ts";
 import { DESKS, deskChild, deskModule } from "../model/desk.ts";
 

@@ -19,12 +19,12 @@ import { REGISTRY_CHECKERS } from "../../../../platform/foundation/checkers/inde
 import {
   managedRegistryChild,
   managedRegistryModules,
-} from "../../../../platform/foundation/managed-registry/index.ts";
+} from "../../../../platform/foundation/registry/managed/index.ts";
 import {
   MAP_BACKEND,
   REGISTRY_MODULES,
   registryChild,
-} from "../../../../platform/foundation/process-registry/index.ts";
+} from "../../../../platform/foundation/registry/process/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import type { LookupFigures } from "../model/lookup-figures.ts";

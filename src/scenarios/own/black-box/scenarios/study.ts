@@ -11,7 +11,7 @@ import {
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
-import { pointAt, SAMPLERS } from "../../../../platform/mabeam/objectives/index.ts";
+import { pointAt, SAMPLERS } from "../../../../platform/mabeam/samplers/index.ts";
 import {
   bestTrial,
   readStudy,

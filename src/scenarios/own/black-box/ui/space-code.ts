@@ -1,7 +1,7 @@
 /** Turns the search space form into the code of an objective, which then runs like any user's file. */
 
 import { err, ok, type Result } from "../../../../engine/base/index.ts";
-import { checkSpace, type Parameter, type Space } from "../../../../platform/mabeam/objectives/index.ts";
+import { checkSpace, type Parameter, type Space } from "../../../../platform/mabeam/samplers/index.ts";
 
 export const KINDS = ["float", "integer", "categorical"] as const;
 

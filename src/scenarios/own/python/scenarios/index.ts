@@ -2,7 +2,7 @@
 
 import { ensure } from "../../../../engine/base/index.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
-import { OBJECTIVES } from "../../../../platform/mabeam/objectives/index.ts";
+import { OBJECTIVES } from "../../../../platform/mabeam/samplers/index.ts";
 import { standIn } from "../model/contract.ts";
 import { objectiveScenario } from "./objective.ts";
 import { policyScenario } from "./policy.ts";
