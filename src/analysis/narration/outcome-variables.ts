@@ -5,6 +5,7 @@
  */
 
 import { nodeName } from "../../engine/base/index.ts";
+import type { Node } from "../../engine/kernel/index.ts";
 import { type DomainEvent, type EventWith, isNamed } from "../../engine/world/domain-log.ts";
 import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
@@ -25,6 +26,17 @@ import { final, type OutcomeText, waiting } from "./outcome-text.ts";
 import { answersTo, holderOf, isDelivered, replicatedProposal } from "./request-tracking.ts";
 import type { Say } from "./say-outcome.ts";
 import { settingsText } from "./template.ts";
+
+// The scenario supplies it, because this file is in the first download and the platform is not.
+declare module "../../engine/world/scenario.ts" {
+  interface Scenario {
+    /** The tally of a proposal after its ballots were corrected. Undefined if the ballots count as they were cast. */
+    readonly countBallots?: (
+      nodes: readonly Node[],
+      proposal: string,
+    ) => { readonly accept: number; readonly reject: number } | undefined;
+  }
+}
 
 interface Wording {
   readonly say: Say;

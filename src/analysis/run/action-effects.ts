@@ -5,7 +5,7 @@
  * Invariant: bounded; the earliest events are kept, so that a response keeps its time.
  */
 
-import type { EventName } from "../../engine/kernel/index.ts";
+import type { EventName, Node } from "../../engine/kernel/index.ts";
 import { tryReading } from "../../engine/world/console-errors.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
@@ -14,6 +14,14 @@ import type { TelemetrySample } from "../../platform/cluster/index.ts";
 import type { Dip } from "../incident/incident.ts";
 import type { InputNote } from "./input-note.ts";
 import type { Scoreboard } from "./scoreboard.ts";
+
+// The scenario supplies it, because this file is in the first download and the platform is not.
+declare module "../../engine/world/scenario.ts" {
+  interface Scenario {
+    /** Whether a variable of this name affects training, so that a new value can lower the model's score. */
+    readonly affectsTraining?: (nodes: readonly Node[], variable: string) => boolean;
+  }
+}
 
 export interface ActionEffects {
   readonly note: InputNote;

@@ -203,13 +203,6 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
   readonly aliases?: (parameters: Parameters, resources: Resources) => ReadonlyMap<string, string>;
   /** Why no process has this name on the node, in the terms of the scenario's language. Undefined gives the general sentence. */
   readonly whyNoProcess?: (nodes: readonly Node[], node: number, name: string) => string | undefined;
-  /** Whether a variable of this name affects training, so that a new value can lower the model's score. */
-  readonly affectsTraining?: (nodes: readonly Node[], variable: string) => boolean;
-  /** The tally of a proposal after its ballots were corrected. Undefined if the ballots count as they were cast. */
-  readonly countBallots?: (
-    nodes: readonly Node[],
-    proposal: string,
-  ) => { readonly accept: number; readonly reject: number } | undefined;
   /** Memory for time travel, if the default of 64 MB holds too few checkpoints of this scenario. */
   readonly checkpointBudgetBytes?: number;
   /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */
