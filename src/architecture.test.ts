@@ -5,7 +5,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { topicFolders } from "../tools/generate/topic-folders.mjs";
+import { listPageFolders, topicFolders } from "../tools/generate/topic-folders.mjs";
 import { MANIFESTS } from "./catalog/generated/manifests.ts";
 import { checkTree, renderViolation } from "./dev/testkit/architecture/check-tree.ts";
 import { drawLayers, drawThreads, LAYER_ROWS, PROGRAMS } from "./dev/testkit/architecture/diagrams.ts";
@@ -36,6 +36,9 @@ const belowCli = [
 /** A standalone scenario has the shape and the rules of a feature. */
 const topic = "(features|scenarios/[^/]+)/[^/]+";
 const screen = ["qr", "react", "react-aria-components", "react-dom", "recharts", "zustand"];
+
+const pageView = [...models, "feature", "catalog", "host", "shared view"];
+const pageUi = [...pageView, "web", "storage", "elixir files"];
 
 const editor = [
   "codemirror",
@@ -116,11 +119,20 @@ const architecture: Architecture = {
     // These are read as text, and the loader of users' code keeps them deterministic.
     lab: layer(`${topic}/labs/`, [], ["mabeam-live"]),
     feature: layer(`${topic}/`, models),
+    "shared view": layer("pages/shared/view/", pageView, []),
+    "shared ui": layer("pages/shared/ui/", pageUi, screen),
+    "page view": layer("pages/[^/]+/view/", pageView, []),
+    "page ui": layer("pages/[^/]+/ui/", [...pageUi, "page view", "shared ui"], screen),
+    "page manifest": layer("pages/[^/]+/manifest\\.ts$", ["analysis"]),
     // The page must not reach the command line through the catalog.
     "command catalog": layer("catalog/generated/commands\\.ts", ["feature commands", "node host"], []),
     catalog: layer(
       "catalog/",
-      [...models, "feature", "feature view", "feature ui", "lab", "chapter", "host", "web"],
+      [
+        ...models,
+        ...["feature", "feature view", "feature ui", "lab", "chapter", "host", "web"],
+        ...["page manifest", "page view", "page ui", "shared view"],
+      ],
       [],
     ),
     "node host": layer("host/node/", [...analysis, "host"], ["node:*"]),
@@ -170,7 +182,7 @@ const architecture: Architecture = {
     dev: layer("dev/", analysis),
   },
   modules: new RegExp(
-    `^src/(engine/(base|numeric|kernel|otp)|platform/cluster|platform/foundation/registry/[^/]+|platform/[^/]+/[^/]+|${topic})/`,
+    `^src/(engine/(base|numeric|kernel|otp)|platform/cluster|platform/foundation/registry/[^/]+|platform/[^/]+/[^/]+|pages/(?!shared/)[^/]+|${topic})/`,
   ),
   catalog: /^src\/catalog\//,
   packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/${topicFolders().get(id)}/`, npm])),
@@ -224,13 +236,64 @@ function eagerImportsOf(entry: string): ReadonlyMap<string, string> {
   return importers;
 }
 
+/** The imports that lead into `folder` from the files outside it that `entry` loads at once. */
+function eagerImportsFrom(entry: string, folder: string): string[] {
+  return [...eagerImportsOf(entry).keys()]
+    .filter((path) => !path.startsWith(folder))
+    .flatMap((path) =>
+      readSource(path, readFileSync(path, "utf8"))
+        .imports.filter(
+          ({ target, isLazy, isTypeOnly }) => target?.startsWith(folder) && !isLazy && !isTypeOnly,
+        )
+        .map(({ target }) => `${path} imports ${target}`),
+    )
+    .sort();
+}
+
 describe("the codebase", () => {
   // One value from the platform's index adds about 30 kB to the download before the first picture.
-  it.each(["src/web/app/main.tsx", "src/host/sim.worker.ts"])("loads %s without the platform", (entry) => {
-    const importers = eagerImportsOf(entry);
-    expect(importers.size).toBeGreaterThan(10);
-    expect(importers.get("src/platform/cluster/index.ts")).toBeUndefined();
+  it("loads the page's first download without the platform", () => {
+    expect(eagerImportsFrom("src/web/app/main.tsx", "src/platform/")).toEqual([]);
   });
+
+  // Before you add a line, measure the first picture with e2e/start-up.spec.ts.
+  it("loads the worker's first download with only these parts of the platform", () => {
+    expect(eagerImportsFrom("src/host/sim.worker.ts", "src/platform/")).toMatchInlineSnapshot(`
+      [
+        "src/analysis/narration/outcome-cluster.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/narration/outcome-cut.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/narration/outcome-election.ts imports src/platform/foundation/election/index.ts",
+        "src/analysis/narration/outcome-log.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/narration/outcome-majority.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/narration/outcome-variables.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/narration/outcome-variables.ts imports src/platform/mabeam/variables/index.ts",
+        "src/analysis/narration/outcome.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/narration/request-tracking.ts imports src/platform/mabeam/coordination/index.ts",
+        "src/analysis/narration/request-tracking.ts imports src/platform/mabeam/variables/index.ts",
+        "src/analysis/run/elections.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/run/input-note.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/run/input-note.ts imports src/platform/foundation/distributed-supervision/index.ts",
+        "src/analysis/run/name-recorder.ts imports src/platform/foundation/registry/process/index.ts",
+        "src/analysis/run/name-recorder.ts imports src/platform/foundation/registry/service/index.ts",
+        "src/analysis/run/run.ts imports src/platform/foundation/telemetry/index.ts",
+        "src/analysis/run/samples.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/run/samples.ts imports src/platform/foundation/telemetry/index.ts",
+        "src/host/views/run-facts.ts imports src/platform/foundation/consensus/index.ts",
+      ]
+    `);
+  });
+
+  it.each(["src/web/app/main.tsx", "src/host/sim.worker.ts"])(
+    "loads %s with only the pages' lists",
+    (entry) => {
+      const targets = eagerImportsFrom(entry, "src/pages/").map((edge) => edge.split(" ").at(-1));
+      expect(targets).toContain(`src/pages/overview/${entry.includes("/web/") ? "ui" : "view"}/index.ts`);
+      const others = [...eagerImportsOf(entry).keys()].filter((path) =>
+        /^src\/pages\/(?!\w+\/(manifest|(ui|view)\/index)\.ts$)/.test(path),
+      );
+      expect(others).toEqual([]);
+    },
+  );
 
   it("follows its architecture", () => {
     expect(checkTree(architecture, sourcesIn("src"), sourcesIn("tools", "e2e")).map(renderViolation)).toEqual(
@@ -243,6 +306,14 @@ describe("the codebase", () => {
     const paths = [...section.matchAll(/`([\w-]+\/[\w./-]*)`/g)].map(([, path]) => path);
     expect(paths).toContain("pages/registry/view/registry-view.ts");
     expect(paths.filter((path) => !existsSync(path) && !existsSync(`src/${path}`))).toEqual([]);
+  });
+
+  it("has a README in each page's folder, which the pages' README lists", () => {
+    const list = readFileSync("src/pages/README.md", "utf8");
+    const readmes = listPageFolders().map((folder) => `${folder.replace("pages/", "")}/README.md`);
+    expect(readmes.filter((path) => !existsSync(`src/pages/${path}`) || !list.includes(`(${path})`))).toEqual(
+      [],
+    );
   });
 
   it("has a README in each top-level folder, to which the architecture page links", () => {
@@ -346,6 +417,12 @@ describe("the checker", () => {
     ["layers", "src/analysis/campaign.ts", `import "../catalog/all.ts";`],
     ["layers", "src/host/views.ts", `import "../features/market/index.ts";`],
     ["layers", "src/engine/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
+    ["layers", "src/web/more.ts", `import "../pages/overview/ui/index.ts";`],
+    ["layers", "src/host/more.ts", `import "../pages/shared/view/offers.ts";`],
+    ["layers", "src/features/market/ui/more.ts", `import "../../../pages/overview/ui/card.tsx";`],
+    ["layers", "src/pages/shared/ui/more.ts", `import "../../overview/ui/card.tsx";`],
+    ["layers", "src/pages/overview/view/more.ts", `import "../ui/card.tsx";`],
+    ["pages", "src/pages/agents/ui/more.ts", `import "../../overview/ui/card.tsx";`],
     ["layers", "src/catalog/more.ts", `import "./generated/commands.ts";`],
     ["layers", "src/features/market/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
     ["layers", "src/api/more.ts", `import "../features/market/index.ts";`],

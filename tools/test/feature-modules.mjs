@@ -7,7 +7,7 @@ import { root } from "../project.mjs";
 
 /** Imports and re-exports, static or dynamic. Those of types alone bring no behaviour. */
 const IMPORT = /(?:^(?:import|export) (?!type )[^;]*?from |\bimport\()"(\.[^"]*\.tsx?)"/gm;
-const MODULE = /^src\/platform\/(cluster|[^/]+\/[^/]+)\//;
+const MODULE = /^src\/platform\/(cluster|foundation\/registry\/[^/]+|[^/]+\/[^/]+)\//;
 
 /**
  * Folders such as `src/platform/mabeam/pbft/`, also those reached through another feature or module. The shell and the catalog

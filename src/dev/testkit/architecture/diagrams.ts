@@ -29,10 +29,11 @@ export const LAYER_ROWS: readonly (readonly LayerBox[])[] = [
   ],
   [group("user-code/", "loads users' files", "user code"), group("api/", "the public API", "api")],
   [
-    group("web/", "the page", "web", "class", "phone", "storage"),
-    group("host/", "the run in a worker", "host", "node host"),
-    group("catalog/", "lists all features", "catalog", "command catalog"),
-    group("feature UIs", "ui, view, commands", "feature ui", "feature view", "feature commands"),
+    group("pages/", "the dashboard", "page ui", "page view", "page manifest", "shared ui", "shared view"),
+    group("web/", "shell and parts", "web", "class", "phone", "storage"),
+    group("host/", "the worker", "host", "node host"),
+    group("catalog/", "generated lists", "catalog", "command catalog"),
+    group("feature UIs", "ui/ and view/", "feature ui", "feature view", "feature commands"),
   ],
   [group("features/ and scenarios/", "processes, checkers, actions, text", "feature", "lab", "lab solution")],
   [

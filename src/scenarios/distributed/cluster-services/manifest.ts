@@ -68,6 +68,7 @@ export const manifest = {
       needs: ["failover"],
       hint: "Suspicions, leaders and jobs",
       page: "Overview",
+      position: 0,
     },
     {
       id: "cluster",
@@ -85,6 +86,7 @@ export const manifest = {
       needs: ["press"],
       hint: "Lock holders, their leases and their writes",
       page: "Overview",
+      position: 0,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -54,6 +54,7 @@ export const manifest = {
       needs: ["guard"],
       hint: "A change's vote, probation and rollback",
       page: "Decisions",
+      position: 0,
     },
   ],
 } as const satisfies FeatureManifest;
