@@ -1,6 +1,6 @@
 /** The Trials tab of Decisions: the search on the variable in play, or on the one that the user has chosen. */
 
-import { type LiveView } from "../../../host/live-view.ts";
+import type { LiveView } from "../../../host/live-view.ts";
 import { ownTeamOf } from "../../../platform/cluster/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import type { SearchReading } from "../../shared/view/search-reading.ts";
