@@ -149,7 +149,7 @@ ${head}
 </head>
 <body>
 <div id="root"></div>
-<div id="static-page"><header class="still-top"><a href="./">MABEAM Live</a></header>${markup}</div>
+<div id="static-page"><header class="still-top dark-frame"><a class="brand" href="./">MABEAM Live</a></header>${markup}</div>
 <script>${code}</script>
 </body>
 </html>

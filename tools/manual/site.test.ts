@@ -69,7 +69,7 @@ describe("the project's manual", () => {
     expect([...outside].sort()).toEqual([
       site,
       `${site}icon.svg`,
-      ...["libraries", "pyodide", "typescript"].map((name) => `${site}licenses/${name}.txt`),
+      ...["geist", "libraries", "pyodide", "typescript"].map((name) => `${site}licenses/${name}.txt`),
       `${site}manual/manual.css`,
       `${site}manual/search.js`,
     ]);

@@ -5,4 +5,5 @@ export const LICENCES: readonly { readonly title: string; readonly path: string 
   { title: "Libraries", path: "licenses/libraries.txt" },
   { title: "TypeScript", path: "licenses/typescript.txt" },
   { title: "Pyodide and Python", path: "licenses/pyodide.txt" },
+  { title: "Geist typeface", path: "licenses/geist.txt" },
 ];

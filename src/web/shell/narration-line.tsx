@@ -41,7 +41,7 @@ export function NarrationLine() {
       )?.violation?.text,
   );
   return (
-    <section className="narration" aria-label="Narration">
+    <section className="narration dark-frame" aria-label="Narration">
       {isOpen ? <NarrationHistory lines={lines} /> : null}
       <p className="narration-sentence" aria-live={isSpoken && (!hasCards || violation) ? "polite" : "off"}>
         {typeof violation === "string" ? (

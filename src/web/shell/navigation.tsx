@@ -31,7 +31,7 @@ export function Navigation(): ReactNode {
       ({ title }, at) => group === (at === 0 ? 0 : GROUPS.findIndex((titles) => titles.includes(title))),
     );
   return (
-    <nav className="navigation" aria-label="Pages">
+    <nav className="navigation dark-frame" aria-label="Pages">
       {isPhone ? (
         <PhoneBar pages={pages} />
       ) : isPlayground ? (

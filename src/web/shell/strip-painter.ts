@@ -56,8 +56,6 @@ function paintKnown(context: CanvasRenderingContext2D, { timeline, axis }: Strip
     number,
     number,
   ];
-  context.fillStyle = ink("--surface-sunken");
-  context.fillRect(left, 0, frontierX - left, STRIP.baseY);
   const outline = densityOutline(density, axis, {
     untilUs: frontierUs,
     baseY: STRIP.baseY,

@@ -71,7 +71,7 @@ export function StripSlider() {
     >
       <canvas ref={canvas} className="strip-canvas" />
       <div ref={now} className="strip-now" hidden={others === null} />
-      <div ref={tip} className="strip-tip data" hidden />
+      <div ref={tip} className="strip-tip number" hidden />
       <MarkKey className="strip-key" />
     </div>
   );

@@ -23,8 +23,8 @@ export function TopBar(): ReactNode {
   // The title of the run behind the course or the Playground would pass for the page's.
   const isUntitled = useUi((state) => state.course !== null || state.playground !== null);
   return (
-    <header className="top-bar">
-      <h1 className="top-bar-brand">MABEAM Live</h1>
+    <header className="top-bar dark-frame">
+      <h1 className="brand top-bar-brand">MABEAM Live</h1>
       <PopoverButton
         label={isUntitled ? "Scenarios" : `Scenario: ${title}`}
         overlay="scenarios"

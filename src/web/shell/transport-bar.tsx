@@ -26,7 +26,7 @@ export function TransportBar() {
   // The Tools menu has the key events and the run's details, unless a link takes that menu away.
   const lacksTools = useUi(({ display }) => partsOff(display).some((part) => part.endsWith("tools")));
   return (
-    <section className="transport" aria-label="Transport" data-compact={isPhone && !isExpanded}>
+    <section className="transport dark-frame" aria-label="Transport" data-compact={isPhone && !isExpanded}>
       <div className="transport-controls">
         <PlayControls />
         <SpeedPicker />
@@ -172,7 +172,7 @@ function SpeedPicker() {
     speed === null || SPEEDS.includes(speed) ? SPEEDS : [...SPEEDS, speed].sort((a, b) => a - b);
   return (
     <select
-      className="transport-speed data"
+      className="transport-speed number"
       aria-label="Speed, virtual seconds per second"
       aria-keyshortcuts="[ ]"
       title="Speed ([ slower, ] faster)"
@@ -202,7 +202,7 @@ export function VirtualTime() {
   );
   const percent = scrubPercent === undefined ? seekPercent : scrubPercent;
   return (
-    <output className="transport-time data" aria-live="off" aria-label="Virtual time">
+    <output className="transport-time number" aria-live="off" aria-label="Virtual time">
       {formatTime(nowUs)}
       {seekPercent === null ? null : (
         <span className="transport-seek">
