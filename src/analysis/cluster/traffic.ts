@@ -34,3 +34,15 @@ export function readTrafficSeconds(
   const first = samples.findLastIndex(({ atUs }) => atUs < fromS * SECOND_US) + 1;
   return samples.slice(first).flatMap((sample) => secondOf(world, sample) ?? []);
 }
+
+/**
+ * The capacity at the end of each second, as the cards and the charts give it: that of the agreed values. While all nodes
+ * are on trial none measures it, and the last one holds.
+ */
+export function listCapacities(seconds: readonly TrafficSecond[]): readonly (number | null)[] {
+  let last: number | null = null;
+  return seconds.map(({ capacity, agreedCapacity }) => {
+    last = capacity === null ? null : (agreedCapacity ?? last);
+    return last;
+  });
+}

@@ -59,8 +59,8 @@ function headroomRow(limit: number | null): RowSpec {
       },
     }),
     read(moment) {
-      const { capacity, sent } = figuresAt(moment);
-      return { headroom: capacity && sent ? capacity / sent : null };
+      const { agreedCapacity, sent } = figuresAt(moment);
+      return { headroom: agreedCapacity && sent ? agreedCapacity / sent : null };
     },
   };
 }

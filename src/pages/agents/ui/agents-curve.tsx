@@ -30,7 +30,8 @@ export const AgentsCurve = memo(function AgentsCurve({ curve, metric, added }: A
     ...added?.references,
   };
   const lineOf = (label: string, own: PlotLine["points"], isDashed: boolean): PlotLine => ({
-    label: `${label} ${text(own.at(-1)?.[1] ?? null)}`,
+    label,
+    figure: text(own.at(-1)?.[1] ?? null),
     tone: isDashed ? "neutral" : "accent",
     points: own,
     isDashed,
@@ -51,7 +52,7 @@ export const AgentsCurve = memo(function AgentsCurve({ curve, metric, added }: A
     ...points.map(([atS, , , high]) => [atS, high] as const).reverse(),
   ];
   const facts = [
-    ...lines.map(({ label }) => label),
+    ...lines.map(({ label, figure }) => `${label} ${figure}`),
     ...marks.map(({ atS, label }) => `${label} at ${Math.round(atS)} s`),
   ];
   return (

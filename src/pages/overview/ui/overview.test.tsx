@@ -108,7 +108,7 @@ describe("a surge from 4 s to 9 s", () => {
 
   test("late answers are drawn where they are scored", () => {
     const seconds = readTrafficSeconds(runs[1]);
-    expect(chartOf(seconds, true)).toMatch(/line-plot-late" d="M.*>late</);
+    expect(chartOf(seconds, true)).toMatch(/>late<.*line-plot-late" d="M/);
     expect(chartOf(seconds)).not.toMatch(/\blate\b/);
   });
 
@@ -158,7 +158,7 @@ describe("a surge from 4 s to 9 s", () => {
     expect(chartOf(seconds.slice(0, 5))).not.toMatch(/line-plot-(failed|overload)/);
     expect(chartOf(seconds)).toMatch(/line-plot-failed.*line-plot-overload.*overload for 5 s/);
     const unmeasured = chartOf(seconds.map((one) => ({ ...one, capacity: null })));
-    expect(unmeasured).toMatch(/line-plot-failed.*answered in time/);
+    expect(unmeasured).toMatch(/answered in time.*line-plot-failed/);
     expect(unmeasured).not.toMatch(/capacity|overload/);
   });
 });

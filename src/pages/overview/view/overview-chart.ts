@@ -26,6 +26,7 @@ import {
   type TelemetrySample,
 } from "../../../platform/cluster/index.ts";
 import type { History } from "../../shared/view/assigns.ts";
+import { readTrialSpans, type TrialSpan } from "../../shared/view/trial-spans.ts";
 import type { Focus } from "./focus.ts";
 import { readHistory } from "./history.ts";
 
@@ -41,6 +42,8 @@ export interface OverviewChart {
   readonly spanS: readonly [from: number, to: number];
   /** Present in every run that serves requests, because failures are drawn under any subject. */
   readonly traffic: (Clients & { readonly isOwnService: boolean }) | null;
+  /** The trials of the variable in focus that reach into the span. */
+  readonly trials: readonly TrialSpan[];
   /** Only during a comparison: the objectives of users' features, the others, and their totals up to the newest seconds. */
   readonly objectives: {
     readonly own: readonly NamedObjective[];
@@ -57,7 +60,7 @@ export interface OverviewChart {
 
 const NETWORK_VARIABLES = ["learning_rate", "momentum", "batch_size", "optimiser", "hidden_units"];
 /** The span grows beyond the usual one to keep the user's action in view, since the cards still tell of it. */
-const SPAN_S = { min: 20, usual: 40, max: 150, beforeAction: 10 } as const;
+const SPAN_S = { min: 8, usual: 40, max: 150, beforeAction: 10 } as const;
 
 export function readOverviewChart(run: Run, focus: Focus, wantsComparison: boolean): OverviewChart {
   const { nodes, parameters } = run.world;
@@ -75,11 +78,18 @@ export function readOverviewChart(run: Run, focus: Focus, wantsComparison: boole
           isOwnService: clients.service !== undefined,
         }
       : null,
+    trials: clients ? trialsOf(run, focus, spanS) : [],
     objectives: wantsComparison ? objectivesOf(run) : null,
     goals: wantsComparison ? readGoalLevels(nodes) : [],
     canCompare,
     hasOwnChange: run.notes.some(({ record }) => /^(propose|force)$/.test(record.action.kind)),
   };
+}
+
+/** A running trial ends at the chart's last second, so that the chart changes only once a second. */
+function trialsOf(run: Run, { variable }: Focus, [fromS, toS]: OverviewChart["spanS"]): readonly TrialSpan[] {
+  if (variable === undefined) return [];
+  return readTrialSpans(run, variable, toS * SECOND_US).filter(({ span }) => span[1] >= fromS);
 }
 
 function objectivesOf({ world: { nodes, scenario }, samples }: Run): OverviewChart["objectives"] {

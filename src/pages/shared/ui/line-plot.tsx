@@ -1,9 +1,8 @@
-/** The Overview's plots over time: a few lines that are named where they end, with as few ticks as can be read. */
+/** A plot over time. The newest figures stand above it and name its lines, so that it takes the whole width. */
 
 import type { ReactNode } from "react";
 import type { CurvePoint } from "../../../platform/cluster/index.ts";
 import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
-import { textWidth } from "../../../web/picture/search/scales.ts";
 import { Label } from "../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../web/picture/tone.ts";
 import "./line-plot.css";
@@ -12,13 +11,26 @@ export type SpanS = readonly [from: number, to: number];
 
 export interface PlotLine {
   readonly label: string;
+  /** Its newest value, as text. A line with neither this nor a label is not named. */
+  readonly figure?: string;
+  /** The newest value is beyond a limit. */
+  readonly isTrouble?: boolean;
   readonly tone: Tone;
   readonly points: readonly CurvePoint[];
   readonly isDashed?: boolean;
   /** In place of the plot's. */
   readonly gapS?: number;
-  /** The caller draws it in another form, and the plot only names it. */
-  readonly isLabelOnly?: boolean;
+  /** The caller draws it as bars, and the plot only names it. */
+  readonly isBars?: boolean;
+  /** The area below it is tinted. */
+  readonly isFilled?: boolean;
+}
+
+/** A level that the first line should not pass. */
+export interface PlotLimit {
+  readonly label: string;
+  readonly value: number;
+  readonly isMinimum?: boolean | undefined;
 }
 
 export interface Scales {
@@ -37,20 +49,43 @@ interface LinePlotProps {
   readonly ticks: readonly (readonly [value: number, text: string])[];
   /** A longer time without a point is a gap. */
   readonly gapS?: number;
+  readonly limit?: PlotLimit | undefined;
   /** False below another plot of the same span. */
   readonly hasTimes?: boolean;
   /** Drawn behind the lines. */
   readonly children?: (scales: Scales) => ReactNode;
 }
 
-const [LEFT, TOP, RIGHT_MIN, LINE_HEIGHT] = [56, 8, 85, 15];
+const [LEFT, TOP, RIGHT, LINE_HEIGHT] = [56, 8, 6, 16];
 const STILL = { playing: false, drawTimeUs: (): number => 0 } as const;
 
 export function LinePlot(props: LinePlotProps): ReactNode {
+  const { label, description } = props;
+  const lines = props.lines.filter(({ points }) => points.length > 0);
   return (
-    <Picture label={props.label} description={props.description} isFluid {...STILL}>
-      {(canvas) => <Scene {...props} canvas={canvas} />}
+    <Picture {...{ label, description }} lead={<Figures lines={lines} />} isFluid {...STILL}>
+      {(canvas) => <Scene {...props} {...{ lines, canvas }} />}
     </Picture>
+  );
+}
+
+/** The plot's description has the same figures for a screen reader. */
+function Figures({ lines }: Pick<LinePlotProps, "lines">): ReactNode {
+  const named = lines.filter(({ label, figure }) => label !== "" || figure !== undefined);
+  if (named.length === 0) return null;
+  return (
+    <ul className="line-plot-figures" aria-hidden="true">
+      {named.map(({ label, figure, tone, isTrouble, isDashed, isBars }) => (
+        <li key={label} data-tone={tone} data-mark={isBars ? "bars" : isDashed ? "dashed" : "line"}>
+          {figure !== undefined && (
+            <b className="line-plot-figure" data-trouble={isTrouble}>
+              {figure}
+            </b>
+          )}
+          {label !== "" && <span>{label}</span>}
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -63,10 +98,75 @@ export function pathOf(points: readonly CurvePoint[], { xOf, yOf }: Scales, gapS
     .join("");
 }
 
+/** The areas between a line and the level `base`, one for each stretch without a gap. */
+function traceArea(points: readonly CurvePoint[], scales: Scales, base: number, gapS = Infinity): string {
+  const y = scales.yOf(base).toFixed(1);
+  return pathOf(points, scales, gapS).replace(/M(\S+)[^M]*/g, (stretch, x) => `${stretch}V${y}H${x}z`);
+}
+
+/** The line where it is beyond the limit, and the limit's level elsewhere. */
+export function keepBeyond(
+  points: readonly CurvePoint[],
+  { value: level, isMinimum }: PlotLimit,
+  gapS = Infinity,
+): readonly CurvePoint[] {
+  const isBeyond = (value: number): boolean => (isMinimum ? value < level : value > level);
+  return points.flatMap(([atS, value], at): readonly CurvePoint[] => {
+    const [beforeS, before] = points[at - 1] ?? [atS, value];
+    const held: CurvePoint = [atS, isBeyond(value) ? value : level];
+    if (isBeyond(before) === isBeyond(value) || atS - beforeS > gapS) return [held];
+    return [[beforeS + ((atS - beforeS) * (level - before)) / (value - before), level], held];
+  });
+}
+
+interface LayerProps extends Pick<LinePlotProps, "lines" | "gapS"> {
+  readonly scales: Scales;
+}
+
+function Limit(props: LayerProps & { readonly limit: PlotLimit; readonly spanS: SpanS }): ReactNode {
+  const {
+    lines: [first],
+    limit,
+    spanS,
+    scales,
+    gapS,
+  } = props;
+  const [left, right, y] = [scales.xOf(spanS[0]), scales.xOf(spanS[1]), scales.yOf(limit.value)];
+  const beyond = keepBeyond(first?.points ?? [], limit, gapS);
+  return (
+    <>
+      <path className="line-plot-overload" d={traceArea(beyond, scales, limit.value, gapS)} />
+      <path className="line-plot-limit" d={`M${left} ${y}H${right}`} />
+      <Label at={{ x: left + 2, y: y + (y < TOP + LINE_HEIGHT ? 10 : -10) }} anchor="start" tone="neutral">
+        {limit.label}
+      </Label>
+    </>
+  );
+}
+
+/** A solid line ends in a dot. */
+function Lines({ lines, scales, gapS: usualGapS }: LayerProps): ReactNode {
+  return lines.toReversed().map(({ label, tone, points, isDashed, isBars, gapS = usualGapS }) => {
+    const [atS = 0, value = 0] = points.at(-1) ?? [];
+    return isBars ? null : (
+      <g key={label} data-tone={tone}>
+        <path
+          className="line-plot-line"
+          data-line={label}
+          data-dashed={isDashed}
+          d={pathOf(points, scales, gapS)}
+        />
+        {!isDashed && (
+          <circle className="line-plot-end" cx={scales.xOf(atS)} cy={scales.yOf(value)} r={4.5} />
+        )}
+      </g>
+    );
+  });
+}
+
 function Scene(props: LinePlotProps & { readonly canvas: Canvas }): ReactNode {
-  const { canvas, spanS, range, ticks, hasTimes = true } = props;
-  const lines = props.lines.filter(({ points }) => points.length > 0);
-  const right = canvas.width - Math.max(RIGHT_MIN, ...lines.map(({ label }) => textWidth(label, 13) + 14));
+  const { canvas, lines, limit, spanS, range, ticks, gapS = Infinity, hasTimes = true } = props;
+  const right = canvas.width - RIGHT;
   const bottom = canvas.height - (hasTimes ? 20 : TOP);
   const shareOf = (value: number, [low, high]: SpanS): number =>
     Math.max(0, Math.min(1, (value - low) / (high - low || 1)));
@@ -74,11 +174,7 @@ function Scene(props: LinePlotProps & { readonly canvas: Canvas }): ReactNode {
     xOf: (atS) => LEFT + (right - LEFT) * shareOf(atS, spanS),
     yOf: (value) => bottom - (bottom - TOP) * shareOf(value, range),
   };
-  const { xOf, yOf } = scales;
-  const ends = lines
-    .filter(({ label }) => label !== "")
-    .map((line) => ({ ...line, y: yOf(line.points.at(-1)?.[1] ?? 0) }));
-  const endX = xOf(Math.max(...lines.map(({ points }) => points.at(-1)?.[0] ?? 0)));
+  const { yOf } = scales;
   const readable = ticks.filter(([value], at) =>
     ticks.slice(0, at).every(([other]) => Math.abs(yOf(other) - yOf(value)) >= LINE_HEIGHT),
   );
@@ -102,40 +198,17 @@ function Scene(props: LinePlotProps & { readonly canvas: Canvas }): ReactNode {
             tone="neutral"
           >{`${spanS[at]} s`}</Label>
         ))}
-      {props.children?.(scales)}
-      {lines
-        .toReversed()
-        .map(({ label, tone, points, isDashed, isLabelOnly, gapS = props.gapS }) =>
-          isLabelOnly ? null : (
-            <path
-              key={label}
-              className="line-plot-line"
-              data-line={label}
-              data-tone={tone}
-              data-dashed={isDashed}
-              d={pathOf(points, scales, gapS)}
-            />
+      {lines.map(
+        ({ label, points, isFilled }) =>
+          isFilled && (
+            <path key={label} className="line-plot-area" d={traceArea(points, scales, range[0], gapS)} />
           ),
-        )}
-      {spread(ends, bottom).map(({ label, tone, y }) => (
-        <Label key={label} at={{ x: endX + 6, y }} anchor="start" tone={tone} isBold>
-          {label}
-        </Label>
-      ))}
+      )}
+      {limit && <Limit {...{ lines, limit, spanS, scales, gapS }} />}
+      {props.children?.(scales)}
+      <Lines {...{ lines, scales, gapS }} />
     </g>
   );
-}
-
-/** Moves labels apart until none covers another, and keeps their order. */
-function spread<T extends { readonly y: number }>(labels: readonly T[], bottom: number): readonly T[] {
-  let free = TOP;
-  return labels
-    .toSorted((a, b) => a.y - b.y)
-    .map((label, at) => {
-      const y = Math.max(free, Math.min(label.y, bottom - LINE_HEIGHT * (labels.length - 1 - at)));
-      free = y + LINE_HEIGHT;
-      return { ...label, y };
-    });
 }
 
 /** The largest of 1, 2 and 5 times a power of ten that is at most `value`. */

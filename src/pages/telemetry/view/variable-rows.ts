@@ -20,7 +20,7 @@ import {
   variablesOf,
 } from "../../../platform/mabeam/variables/index.ts";
 import { capitalised } from "../../shared/view/messages.ts";
-import { readTrialSpans } from "./trial-spans.ts";
+import { readTrialSpans } from "../../shared/view/trial-spans.ts";
 
 export interface VariableRowSpec extends RowHeading {
   readonly variable: Variable;

@@ -43,12 +43,18 @@ function namedLines(field: Charted, agent: string | undefined): readonly PlotLin
   const endOf = ({ points }: FieldLine): string => valueText(points.at(-1)?.[1] ?? 0);
   if (field.type === "category")
     return field.lines.map((line) => ({
-      label: `${fitted(line.name, LABEL_WIDTH_MAX)} ${endOf(line)}`,
+      label: fitted(line.name, LABEL_WIDTH_MAX),
+      figure: endOf(line),
       points: line.points,
       ...categoryStyle(field.lines, line.name),
     }));
   if (field.statistic !== "each")
-    return field.lines.map((line) => ({ label: endOf(line), tone: "accent", points: line.points }));
+    return field.lines.map((line) => ({
+      label: "",
+      figure: endOf(line),
+      tone: "accent",
+      points: line.points,
+    }));
   return field.lines
     .filter(({ name }) => name === agent)
     .map(({ name, points }) => ({ label: name, tone: "vote", points }));
@@ -68,7 +74,7 @@ export const FieldChart = memo(function FieldChart(props: FieldChartProps): Reac
   const facts = [
     isEach
       ? `from ${valueText(low)} to ${valueText(high)}`
-      : `now ${lines.map(({ label }) => label).join(", ")}`,
+      : `now ${lines.map(({ label, figure }) => `${label} ${figure}`.trim()).join(", ")}`,
     ...faults.map(({ label, fromUs }) => `${label} at ${Math.round(fromUs / SECOND_US)} s`),
   ];
   return (

@@ -42,7 +42,12 @@ export const ChartCards = memo(function ChartCards({
       )}
       {traffic && (curves === null || hasFailures) && (
         <Card title="Requests a second" action={curves === null && toggle}>
-          <TrafficChart seconds={traffic.seconds} spanS={spanS} showsLate={traffic.isOwnService} />
+          <TrafficChart
+            seconds={traffic.seconds}
+            spanS={spanS}
+            showsLate={traffic.isOwnService}
+            trials={chart.trials}
+          />
         </Card>
       )}
       {traffic && curves === null && isTall && <LatencyCard {...traffic} spanS={spanS} />}
@@ -56,25 +61,28 @@ function LatencyCard({
   spanS,
 }: NonNullable<OverviewChart["traffic"]> & Pick<OverviewChart, "spanS">): ReactNode {
   const { name, format } = FIGURES.latency;
-  const points = seconds.flatMap(({ atS, p95Ms }) => (p95Ms === null ? [] : [[atS, p95Ms] as const]));
-  const { atS = 0, p95Ms = null } = seconds.at(-1) ?? {};
+  const points = seconds.flatMap(({ atS, p95Ms }) =>
+    p95Ms === null || atS < spanS[0] ? [] : [[atS, p95Ms] as const],
+  );
+  const { p95Ms = null } = seconds.at(-1) ?? {};
   const worstMs = Math.max(objectiveMs, ...points.map(([, ms]) => ms));
   return (
-    <Card title={name} action={p95Ms !== null && <b>{format(p95Ms)}</b>}>
+    <Card
+      title={name}
+      action={
+        p95Ms !== null && (
+          <b className="line-plot-figure" data-trouble={p95Ms > objectiveMs}>
+            {format(p95Ms)}
+          </b>
+        )
+      }
+    >
       <LinePlot
         label={`${name} over time`}
         description={`The ${name} is ${format(p95Ms)}, and the objective is ${format(objectiveMs)}.`}
-        lines={[
-          { label: "", tone: (p95Ms ?? 0) > objectiveMs ? "bad" : "accent", points },
-          {
-            label: "objective",
-            tone: "neutral",
-            isDashed: true,
-            points: [spanS[0], atS].map((s) => [s, objectiveMs]),
-            gapS: Infinity,
-          },
-        ]}
-        range={[0, 1.05 * worstMs]}
+        lines={[{ label: "", tone: "accent", points, isFilled: true }]}
+        limit={{ label: "objective", value: objectiveMs }}
+        range={[0, Math.max(1.05 * worstMs, 1.3 * objectiveMs)]}
         ticks={[objectiveMs, worstMs].map((ms) => [ms, format(ms)])}
         spanS={spanS}
         gapS={1}

@@ -148,7 +148,9 @@ function TrafficPair({
     1,
     ...Object.values(runs)
       .flat()
-      .map(({ sent, succeeded, failed, capacity }) => Math.max(sent, failed, capacity ?? succeeded)),
+      .map(({ sent, succeeded, failed, agreedCapacity }) =>
+        Math.max(sent, failed, agreedCapacity ?? succeeded),
+      ),
   );
   return Object.entries(runs).map(([label, seconds]) => (
     <div key={label}>

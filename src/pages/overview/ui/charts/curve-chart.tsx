@@ -5,7 +5,13 @@ import { figureText } from "../../../../analysis/tuning/wording.ts";
 import type { UntunedCurves } from "../../../../host/compare-protocol.ts";
 import type { CurvePoint, Quantity } from "../../../../platform/cluster/index.ts";
 import type { TableBaselines } from "../../../../platform/mabeam/scoring/index.ts";
-import { LinePlot, type PlotLine, roundBelow, type SpanS } from "../../../shared/ui/line-plot.tsx";
+import {
+  LinePlot,
+  type PlotLimit,
+  type PlotLine,
+  roundBelow,
+  type SpanS,
+} from "../../../shared/ui/line-plot.tsx";
 import { capitalisedName, METRICS } from "../../../shared/view/messages.ts";
 import type { ChartSubject } from "../../view/overview-chart.ts";
 import type { TuningData } from "../../view/tuning-data.ts";
@@ -22,6 +28,7 @@ export interface Curves extends Pick<Quantity, "unit" | "isMaximized"> {
   readonly untuned: Points;
   /** What the run's own curve is read against, by label. A number is a level. */
   readonly references: Readonly<Record<string, Points | number>>;
+  readonly limit?: PlotLimit;
   /** A longer time without a point is a gap. */
   readonly gapS: number;
 }
@@ -54,7 +61,10 @@ function objectiveCurves(
     }),
     own: current,
     untuned: untuned?.objectives[id] ?? [],
-    references: target === null ? {} : { objective: target },
+    references: {},
+    ...(target !== null && {
+      limit: { label: `objective ${figureText(target, unit)}`, value: target, isMinimum: isMaximized },
+    }),
     gapS: source === "live" ? 1 : Infinity,
   };
 }
@@ -91,7 +101,7 @@ function scoreCurves(
 const RANGE_MIN = 0.2;
 
 export function CurveChart({ curves, spanS }: { readonly curves: Curves; readonly spanS: SpanS }): ReactNode {
-  const { title, unit, own, untuned, references, gapS } = curves;
+  const { title, unit, own, untuned, references, limit, gapS } = curves;
   const [fromS, endS] = [spanS[0], Math.max(spanS[0], own.at(-1)?.[0] ?? 0)];
   const lineOf = (name: string, all: Points, look: Omit<PlotLine, "label" | "points">): PlotLine | [] => {
     // A figure that is measured now and then holds until the next measurement.
@@ -102,7 +112,7 @@ export function CurveChart({ curves, spanS }: { readonly curves: Curves; readonl
       ),
     );
     const last = points.at(-1);
-    return last === undefined ? [] : { ...look, points, label: `${name} ${figureText(last[1], unit)}` };
+    return last === undefined ? [] : { ...look, points, label: name, figure: figureText(last[1], unit) };
   };
   const lines = [
     lineOf("agents", own, { tone: "accent", gapS }),
@@ -111,10 +121,15 @@ export function CurveChart({ curves, spanS }: { readonly curves: Curves; readonl
       lineOf(name, typeof one === "number" ? [fromS, endS].map((atS) => [atS, one]) : one, {
         tone: "neutral",
         isDashed: true,
+        gapS: Infinity,
       }),
     ),
   ].flat();
-  const values = lines.flatMap(({ points }) => points.map(([, value]) => value)).filter(Number.isFinite);
+  const values = [
+    ...lines.flatMap(({ points }) => points.map(([, value]) => value)),
+    ...(limit ? [limit.value] : []),
+  ].filter(Number.isFinite);
+  const facts = [...lines.map(({ label, figure }) => `${label} ${figure}`), ...(limit ? [limit.label] : [])];
   const [least, most] = values.length === 0 ? [0, 1] : [Math.min(...values), Math.max(...values)];
   const low = Math.min(least, most - RANGE_MIN * (Math.abs(most) || 1));
   const step = roundBelow((most - low) / 3);
@@ -122,11 +137,11 @@ export function CurveChart({ curves, spanS }: { readonly curves: Curves; readonl
   return (
     <LinePlot
       label={`${title} over time`}
-      description={`${lines.map(({ label }) => label).join("; ") || "Nothing has been measured yet"}.`}
+      description={`${facts.join("; ") || "Nothing has been measured yet"}.`}
       ticks={
         values.length === 0 ? [] : range.map((value) => [value, figureText(value, unit === "%" ? unit : "")])
       }
-      {...{ lines, range, spanS }}
+      {...{ lines, limit, range, spanS, gapS }}
     />
   );
 }

@@ -1,8 +1,9 @@
 /** Traffic against capacity, with overload and failures. A run that measures no capacity shows what was sent and answered. */
 
 import { memo, type ReactNode } from "react";
-import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
+import { listCapacities, type TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { formatCount } from "../../../../analysis/figures/numbers.ts";
+import { figureText } from "../../../../analysis/tuning/wording.ts";
 import { sumBy } from "../../../../engine/numeric/index.ts";
 import type { CurvePoint } from "../../../../platform/cluster/index.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
@@ -15,6 +16,7 @@ import {
   type Scales,
   type SpanS,
 } from "../../../shared/ui/line-plot.tsx";
+import type { TrialSpan } from "../../../shared/view/trial-spans.ts";
 
 type Seconds = readonly TrafficSecond[];
 
@@ -29,24 +31,35 @@ interface TrafficChartProps {
   readonly topMin?: number;
   /** Stacks the late answers on the failed requests. */
   readonly showsLate?: boolean;
+  /** They name the dips of the capacity. */
+  readonly trials?: readonly TrialSpan[];
 }
 
 /** One second of the chart. Its capacity is the one that its traffic met, which is that of its start. */
 interface Step extends TrafficSecond {
+  /** The requests beyond the capacity that were not answered. */
   readonly excess: number;
+  /** The lower capacity while some nodes try another value, if it is much lower. */
+  readonly dip: number | null;
 }
 
 /** A change between two seconds slopes over twice this time. */
 const SLOPE_S = 0.15;
 /** A single failed request must still be visible. */
 const FAILED_HEIGHT_MIN = 3;
+/** Above this share of the capacity, a trial's difference may be noise. */
+const DIP_SHARE = 0.8;
 const OVERLOAD_LABEL = { width: 62, height: 20 } as const;
 
 function stepsOf(seconds: Seconds, [fromS, toS]: SpanS): readonly Step[] {
+  const capacities = listCapacities(seconds);
   return seconds.flatMap((second, at) => {
     if (second.atS <= fromS || second.atS > toS) return [];
-    const capacity = seconds[at - 1]?.capacity ?? second.capacity;
-    return { ...second, capacity, excess: Math.max(0, second.sent - (capacity ?? Infinity)) };
+    const start = capacities[at - 1] == null ? at : at - 1;
+    const [capacity = null, tried = null] = [capacities[start], seconds[start]?.capacity];
+    const excess = Math.max(0, second.sent - Math.max(capacity ?? Infinity, second.succeeded));
+    const dip = tried !== null && tried < DIP_SHARE * (capacity ?? 0) ? tried : null;
+    return { ...second, capacity, excess, dip };
   });
 }
 
@@ -64,9 +77,10 @@ function pointsOf(steps: readonly Step[], read: (step: Step) => number | null): 
 
 /** It ends at the newest capacity, which no whole second has met yet. */
 function capacityPoints(seconds: Seconds, spanS: SpanS): readonly CurvePoint[] {
-  const last = seconds.findLast(({ atS }) => atS <= spanS[1]);
+  const at = seconds.findLastIndex(({ atS }) => atS <= spanS[1]);
+  const [last, newest] = [seconds[at], listCapacities(seconds)[at]];
   const points = pointsOf(stepsOf(seconds, spanS), ({ capacity }) => capacity);
-  return last?.capacity == null ? points : [...points, [last.atS, last.capacity]];
+  return last === undefined || newest == null ? points : [...points, [last.atS, newest]];
 }
 
 function linesOf(
@@ -83,6 +97,7 @@ function linesOf(
     {
       label: hasCapacity ? "traffic" : "sent",
       isDashed: !hasCapacity,
+      isFilled: true,
       tone: "accent",
       points: pointsOf(steps, ({ sent }) => sent),
     },
@@ -99,23 +114,27 @@ function linesOf(
 export const TrafficChart = memo(function TrafficChart(props: TrafficChartProps): ReactNode {
   const { seconds, spanS, label = "Requests a second", topMin = 10 } = props;
   const steps = stepsOf(seconds, spanS);
-  const named = linesOf(props, steps);
+  const named = linesOf(props, steps).map((line) => ({
+    ...line,
+    figure: formatCount(line.points.at(-1)?.[1] ?? null),
+  }));
   const failed = sumBy(steps, (step) => step.failed);
   const failures = failed === 0 ? [] : pointsOf(steps, (step) => step.failed);
   const late = props.showsLate ? sumBy(steps, (step) => step.late ?? 0) : 0;
+  const barsOf = (label: string, tone: Tone, points: PlotLine["points"], now: number): PlotLine => ({
+    ...{ label, tone, points },
+    figure: formatCount(now),
+    isTrouble: now > 0,
+    isBars: true,
+  });
   const lines: readonly PlotLine[] = [
     ...named,
-    {
-      label: "late",
-      tone: "warning",
-      points: late === 0 ? [] : pointsOf(steps, lateOrFailed),
-      isLabelOnly: true,
-    },
-    { label: "failed", tone: "bad", points: failures, isLabelOnly: true },
+    barsOf("late", "warning", late === 0 ? [] : pointsOf(steps, lateOrFailed), steps.at(-1)?.late ?? 0),
+    barsOf("failing", "bad", failures, steps.at(-1)?.failed ?? 0),
   ];
   const top = 1.04 * Math.max(topMin, ...lines.flatMap(({ points }) => points.map(([, value]) => value)));
   const ticks = [0, roundBelow(top)].map((value) => [value, formatCount(value)] as const);
-  const now = named.map((line) => `${line.label} ${formatCount(line.points.at(-1)?.[1] ?? null)}`);
+  const now = named.map((line) => `${line.label} ${line.figure}`);
   const overloadedS = steps.filter(({ excess }) => excess > 0).length;
   const description =
     steps.length === 0
@@ -128,6 +147,7 @@ export const TrafficChart = memo(function TrafficChart(props: TrafficChartProps)
           {late > 0 && <path className="line-plot-late" d={barsPath({ steps, scales }, lateOrFailed)} />}
           {failed > 0 && <Failures {...{ steps, scales }} />}
           {overloadedS > 0 && <Overload {...{ steps, scales }} />}
+          <Dips {...{ steps, scales }} trials={props.trials ?? []} />
         </>
       )}
     </LinePlot>
@@ -167,8 +187,8 @@ function Failures({ steps, scales }: LayerProps): ReactNode {
 }
 
 function Overload({ steps, scales }: LayerProps): ReactNode {
-  const upper = pointsOf(steps, ({ capacity, excess }) => (capacity === null ? null : capacity + excess));
-  const lower = pointsOf(steps, ({ capacity }) => capacity);
+  const upper = pointsOf(steps, ({ sent }) => sent);
+  const lower = pointsOf(steps, ({ sent, excess }) => sent - excess);
   const at = overloadLabelAt({ steps, scales });
   return (
     <>
@@ -178,6 +198,45 @@ function Overload({ steps, scales }: LayerProps): ReactNode {
           overload
         </Label>
       )}
+    </>
+  );
+}
+
+/** What the capacity lost to trials, hanging from its line. The newest dip is named by the value that was tried. */
+function Dips({
+  steps,
+  scales: { xOf, yOf },
+  trials,
+}: LayerProps & { readonly trials: readonly TrialSpan[] }): ReactNode {
+  const dips = steps.flatMap(({ atS, capacity, dip }) =>
+    capacity === null || dip === null ? [] : { atS, capacity, dip },
+  );
+  const newest = dips.at(-1);
+  if (newest === undefined) return null;
+  const [only, ...more] = trials.filter(({ span }) => span[0] <= newest.atS - 1 && newest.atS - 1 <= span[1]);
+  const text =
+    only && more.length === 0 && typeof only.value === "number"
+      ? `trial of ${figureText(only.value, "")}`
+      : "trial";
+  const [x, y] = [xOf(newest.atS), yOf(newest.capacity)];
+  return (
+    <>
+      <path
+        className="line-plot-trial"
+        d={dips
+          .map(
+            ({ atS, capacity, dip }) =>
+              `M${xOf(atS - 1)} ${yOf(capacity)}V${yOf(dip)}H${xOf(atS)}V${yOf(capacity)}z`,
+          )
+          .join("")}
+      />
+      <Label
+        at={{ x, y: y < yOf(Infinity) + OVERLOAD_LABEL.height ? yOf(newest.dip) + 10 : y - 10 }}
+        anchor={x - xOf(0) < 2 * OVERLOAD_LABEL.width ? "middle" : "end"}
+        tone="vote"
+      >
+        {text}
+      </Label>
     </>
   );
 }
@@ -193,7 +252,7 @@ function overloadLabelAt({
   const [left, right] = [xOf(0), xOf(steps.at(-1)?.atS ?? 0)];
   const from = xOf(calm.findLast(({ atS }) => atS < worst.atS)?.atS ?? 0);
   const to = xOf((calm.find(({ atS }) => atS > worst.atS)?.atS ?? Infinity) - 1);
-  const places = [from + 6, to + 6, from - width - 2].flatMap((x) =>
+  const places = [from + 6, from - width - 2, to + 6].flatMap((x) =>
     [0.5, 0.25, 0.75].map((share) => ({ x, y: yOf(worst.sent - share * worst.excess) })),
   );
   return places.find(({ x, y }) => {
