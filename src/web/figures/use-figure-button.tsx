@@ -3,7 +3,6 @@ import { type ReactNode, useRef, useState } from "react";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import type { FigureSource } from "./handle.ts";
-import "../widgets/button.css";
 
 const UseFigureMenu = lazyComponent(async () => (await import("./use-figure-menu.tsx")).UseFigureMenu, {
   subject: "The menu",

@@ -7,7 +7,6 @@ import { SequenceDiagram } from "../parts/sequence-diagram.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore } from "../state/hooks.ts";
 import { useEntrySequence } from "./use-exchanges.ts";
-import "../widgets/button.css";
 import "./entry-diagram.css";
 
 const TRUNCATED = "The entry caused more than this diagram can keep.";

@@ -5,7 +5,6 @@
  */
 import { type ChangeEvent, type ReactNode, type SyntheticEvent, useId, useState } from "react";
 import { type Field, type FieldValue, parseField, rangeText } from "./form-fields.ts";
-import "../widgets/button.css";
 import "./form.css";
 
 type Values = Readonly<Record<string, FieldValue>>;

@@ -7,7 +7,6 @@ import { type KeyboardEvent, type ReactNode, useRef, useState } from "react";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import type { OverlayName } from "../menus/index.tsx";
 import { uiStore, useRunState, useUi } from "../state/hooks.ts";
-import "../widgets/button.css";
 
 const Overlay = lazyComponent(async () => (await import("../menus/index.tsx")).Overlay, {
   subject: "The menu",

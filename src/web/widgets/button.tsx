@@ -5,7 +5,6 @@
  * Invariants: at least 24×24 px (44 on touch); never colour alone: a dangerous action also says what it does.
  */
 import type { ReactNode } from "react";
-import "./button.css";
 
 export interface ButtonProps {
   readonly children: ReactNode;

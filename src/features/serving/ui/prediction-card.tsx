@@ -173,7 +173,7 @@ function LinkButton({
   readonly children: string;
 }): ReactNode {
   return (
-    <button type="button" className="predict-link" aria-expanded={expanded} onClick={onPress}>
+    <button type="button" className="link-button" aria-expanded={expanded} onClick={onPress}>
       {children}
     </button>
   );

@@ -28,7 +28,7 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
   if (data === null) return <NoPlatform />;
   const { team, curve, metric, detail, offers } = data;
   const dataLink = (
-    <button type="button" className="platform-link" onClick={() => openPage("data")}>
+    <button type="button" className="link-button" onClick={() => openPage("data")}>
       {team.target === null ? "Use your own data" : "Change the data"}
     </button>
   );
@@ -52,7 +52,7 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
           <div className="page-intro-actions">
             <button
               type="button"
-              className="platform-link"
+              className="link-button"
               onClick={() => act({ kind: "add_agent", target: "network" })}
             >
               Add an agent

@@ -97,7 +97,7 @@ function useComparisonToggle(isCompared: boolean, push: ReturnType<typeof usePus
     () => (
       <button
         type="button"
-        className={isCompared ? "button" : "platform-link"}
+        className={isCompared ? "button" : "link-button"}
         ref={(button) => {
           if (button === null || !wasPressed.current) return;
           wasPressed.current = false;

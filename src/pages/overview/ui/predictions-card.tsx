@@ -23,7 +23,7 @@ export const PredictionsCard = memo(function PredictionsCard(props: {
   const file = fileNameOf(useRun((run) => String((run.parameters as PlatformParameters).data ?? "")) ?? "");
   const hint = file === "" ? `by ${agent}` : `${file}: ${target}, above the actual value`;
   const link = (
-    <button type="button" className="platform-link" onClick={() => openPage("data")}>
+    <button type="button" className="link-button" onClick={() => openPage("data")}>
       {file === "" ? "Use your own data" : "Change the data"}
     </button>
   );
@@ -45,7 +45,7 @@ export const PredictionsCard = memo(function PredictionsCard(props: {
         </ol>
       )}
       <p className="predictions-offer platform-quiet">
-        <button type="button" className="platform-link" title="Starts the run again" onClick={serve}>
+        <button type="button" className="link-button" title="Starts the run again" onClick={serve}>
           Switch on model serving
         </button>{" "}
         {file === "" ? "to draw a digit of your own." : "to type a row of your own."}
