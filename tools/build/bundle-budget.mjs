@@ -13,16 +13,14 @@ import { gzipSync } from "node:zlib";
  */
 
 /**
- * The landing page's own start needs a little more than the target of 290 kB: it takes files that are dropped early, shares its
- * storage with other tabs, and decides whether a reload replays the run or starts afresh. Its three cards also need the
- * sentences for overlapping faults.
+ * It includes the typeface, although the picture does not wait for it.
  *
  * @type {Budget}
  */
-export const FIRST_PICTURE = { title: "Requested before the first picture", bytesMax: 300_000 };
+export const FIRST_PICTURE = { title: "Requested before the first picture", bytesMax: 330_000 };
 
 /** @type {Budget} */
-export const FIRST_LIVE_EVENT = { title: "Requested before the first live event", bytesMax: 800_000 };
+export const FIRST_LIVE_EVENT = { title: "Requested before the first live event", bytesMax: 840_000 };
 
 /**
  * By the ids of `optionalParts` in chunks.mjs. Each limit is about a tenth above the part's size. When a part outgrows it,

@@ -4,6 +4,8 @@ import { useSyncExternalStore } from "react";
 export const PHONE = "(max-width: 640px)";
 /** Too narrow for the page and a side panel together. */
 export const NARROW = "(max-width: 960px)";
+/** Where tokens.css makes the text a fifth larger. */
+export const PROJECTOR = "(min-width: 1800px) and (min-height: 950px)";
 
 interface MediaSource {
   readonly subscribe: (onChange: () => void) => () => void;
