@@ -18,6 +18,11 @@ export interface ClusterPictureData {
   readonly hasQuorum: boolean;
   /** Raft's vote requests and granted votes that are under way. Empty unless the world records its flights. */
   readonly votes: readonly PictureVote[];
+  /**
+   * The open links between running nodes that have just lost a message, each with its smaller node first. The clients' node
+   * has the index after the last of `nodes`. Absent without any.
+   */
+  readonly losses?: readonly (readonly [number, number])[];
 }
 
 export interface PictureNode {
@@ -92,7 +97,7 @@ export interface PictureClients {
   readonly sentPerSecond: number;
   /** Absent for a user's service. */
   readonly load?: ClientLoad | undefined;
-  /** The parts of a lane that the service does not measure. */
+  /** The parts of a node's row that the service does not measure. */
   readonly omits?: readonly ("queues" | "batches")[];
   /** Of the requests that were answered; null without any. */
   readonly p95Ms: number | null;

@@ -2,6 +2,7 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { Flight } from "../../engine/world/flights.ts";
 import type { World } from "../../engine/world/world.ts";
 import {
   type AgentReading,
@@ -26,6 +27,8 @@ import type { ClusterPictureData, PictureAgent, PictureNode, PictureVote } from 
 
 /** How long an election, a move or a restart stays marked. */
 const RECENT_US = 15_000_000;
+/** How long a lost message stays marked. A checkpoint keeps its flights for at least as long. */
+const LOSS_SHOWN_US = 500_000;
 
 type Start = DomainEvent<"placement.copy_started">;
 
@@ -61,6 +64,8 @@ export function readClusterPicture(
     outside && world.network.isCut(node, nodes.length) ? node : [],
   );
   const starts = eventsOfNames(domain, "placement.copy_started");
+  const flights = world.flights.since(world.nowUs - LOSS_SHOWN_US);
+  const losses = lossesAmong(flights, world);
   return {
     nowUs: world.nowUs,
     metric: readMetric(world.nodes),
@@ -72,7 +77,8 @@ export function readClusterPicture(
     ),
     leader,
     hasQuorum: state !== "lost",
-    votes: votesUnderWay(world),
+    votes: votesAmong(flights.filter(({ arriveUs }) => arriveUs >= world.nowUs)),
+    ...(losses.length > 0 && { losses }),
   };
 }
 
@@ -149,8 +155,19 @@ function agentOf(
   };
 }
 
-function votesUnderWay({ flights, nowUs }: World): readonly PictureVote[] {
-  return flights.since(nowUs).flatMap(({ id, from, to, sentUs, arriveUs, lost, signal }) => {
+/** A cut link and a crashed node lose every message, and the picture already shows both. */
+function lossesAmong(
+  flights: readonly Flight[],
+  { nodes, network }: World,
+): readonly (readonly [number, number])[] {
+  const links = flights
+    .filter(({ lost, from, to }) => lost && nodes[from]?.up && nodes[to]?.up && !network.isCut(from, to))
+    .map(({ from, to }) => [Math.min(from, to), Math.max(from, to)] as const);
+  return [...new Map(links.map((link) => [link.join(), link])).values()];
+}
+
+function votesAmong(flights: readonly Flight[]): readonly PictureVote[] {
+  return flights.flatMap(({ id, from, to, sentUs, arriveUs, lost, signal }) => {
     const body = signal.kind === 0 && !lost && Array.isArray(signal.body) ? signal.body : [];
     const [tag, content] = body[0] === "$gen_cast" && Array.isArray(body[1]) ? body[1] : body;
     if (tag !== "raft") return [];

@@ -1,6 +1,6 @@
 /** The cluster's health and its picture, in which a user selects nodes and agents and cuts links. */
 
-import { type ReactNode, useCallback, useMemo } from "react";
+import { type CSSProperties, type ReactNode, useCallback, useMemo } from "react";
 import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { nodesText } from "../../../analysis/incident/words.ts";
@@ -8,7 +8,7 @@ import type { PageProps } from "../../../web/page.ts";
 import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
 import { CutLayer } from "../../../web/picture/cluster/cut-layer.tsx";
 import { incompleteCut } from "../../../web/picture/cluster/cuts.ts";
-import type { ClusterLayout } from "../../../web/picture/cluster/layout.ts";
+import type { RowLayout } from "../../../web/picture/cluster/row-layout.ts";
 import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatSpeed } from "../../../web/widgets/format.ts";
@@ -43,15 +43,11 @@ export function ClusterCard(props: ClusterCardProps): ReactNode {
     [push, select],
   );
   const { cuts } = picture;
-  const ground = useCallback((layout: ClusterLayout) => <CutLayer {...{ layout, cuts, act }} />, [cuts, act]);
+  const ground = useCallback((layout: RowLayout) => <CutLayer {...{ layout, cuts, act }} />, [cuts, act]);
   return (
-    <section
-      className="part-card cluster-card"
-      aria-label="Cluster"
-      data-lanes={requests?.clients !== undefined}
-    >
+    <section className="part-card cluster-card" aria-label="Cluster">
       <Health {...{ data, assigns }} />
-      <div className="cluster-container">
+      <div className="cluster-container" style={{ "--rows": picture.nodes.length } as CSSProperties}>
         <ClusterPicture
           data={picture}
           onNode={select}

@@ -5,12 +5,20 @@ import { nodeName } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { Point } from "../geometry.ts";
 import { type Segment, segmentsCross, turn } from "../segments.ts";
-import type { Sides } from "./layout.ts";
 
 type Cuts = ClusterPictureData["cuts"];
 
-function isCut(cuts: Cuts, a: number, b: number): boolean {
+/** The groups of nodes that no open link connects. A whole cluster is one. */
+export type Sides = readonly (readonly number[])[];
+
+export function isCut(cuts: Cuts, a: number, b: number): boolean {
   return cuts.some(([low, high]) => low === Math.min(a, b) && high === Math.max(a, b));
+}
+
+/** Every link between `count` nodes, with its smaller node first. */
+export function listLinks(count: number): Cuts {
+  const nodes = Array.from({ length: count }, (_, node) => node);
+  return nodes.flatMap((low) => nodes.slice(low + 1).map((high) => [low, high] as const));
 }
 
 /** In the order of their middle, so that a side moves to the end of the picture that it is nearer to. */
@@ -28,12 +36,11 @@ export function sidesOf(count: number, cuts: Cuts): Sides {
   return sides.toSorted((a, b) => middleOf(a) - middleOf(b) || b.length - a.length);
 }
 
-/** The open links that the stroke crosses. */
+/** The open links that the stroke crosses, where links are straight lines between `points`. */
 export function crossedBy(stroke: Segment, points: readonly Point[], cuts: Cuts): Cuts {
-  return points.flatMap((a, low) =>
-    points.flatMap((b, high) =>
-      low < high && !isCut(cuts, low, high) && segmentsCross(stroke, { a, b }) ? [[low, high] as const] : [],
-    ),
+  return listLinks(points.length).filter(
+    ([low, high]) =>
+      !isCut(cuts, low, high) && segmentsCross(stroke, { a: points[low] as Point, b: points[high] as Point }),
   );
 }
 
@@ -47,7 +54,20 @@ export function actionOf(stroke: Segment, points: readonly Point[], cuts: Cuts):
   const all = [...cuts, ...crossed];
   if (left.length * right.length > 0 && left.every((a) => right.every((b) => isCut(all, a, b))))
     return partitionOf(left.length <= right.length ? left : right);
-  return { kind: "cut_links", target: "network", links: crossed.map((pair) => pair.map(nodeName).join("-")) };
+  return cutLinks(crossed);
+}
+
+function cutLinks(links: Cuts): Action {
+  return { kind: "cut_links", target: "network", links: links.map((pair) => pair.map(nodeName).join("-")) };
+}
+
+/** One action that cuts the open links `crossed`: a partition if they are all that connects a group to the rest. */
+export function chooseCutAction(count: number, cuts: Cuts, crossed: Cuts): Action | undefined {
+  if (crossed.length === 0) return undefined;
+  const [group] = sidesOf(count, [...cuts, ...crossed])
+    .filter((side) => crossed.every(([a, b]) => side.includes(a) !== side.includes(b)))
+    .sort((a, b) => a.length - b.length);
+  return group === undefined ? cutLinks(crossed) : partitionOf(group);
 }
 
 /** Undefined unless some node still reaches both ends of a cut link. `group` is the smaller side. */

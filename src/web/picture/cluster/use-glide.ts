@@ -2,7 +2,7 @@
 import { use, useEffect, useState } from "react";
 import { useMedia } from "../../widgets/use-media.ts";
 import { IsOffScreen } from "../motion.ts";
-import type { Sides } from "./layout.ts";
+import type { Sides } from "./cuts.ts";
 
 const GLIDE_MS = 450;
 

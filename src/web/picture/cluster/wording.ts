@@ -4,8 +4,9 @@ import {
   type ClusterPictureData,
   failedShareOf,
   type PictureAgent,
-  type PictureClients,
   type PictureNode,
+  type PictureQueue,
+  type PictureRequests,
 } from "../../../analysis/cluster/picture-data.ts";
 import { percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Tone } from "../tone.ts";
@@ -16,6 +17,8 @@ export interface Note {
   readonly short: string;
   readonly tone: Tone;
 }
+
+const STATE_TONES: Readonly<Record<string, Tone>> = { leader: "accent", crashed: "bad", paused: "warning" };
 
 /** "3" for agent_03. */
 export function numberOf({ name }: PictureAgent): string {
@@ -120,11 +123,44 @@ export function outsideTrouble({ outside }: ClusterPictureData): string | undefi
   return outside.hung.length > 0 ? `${outside.name} hangs` : undefined;
 }
 
+/** The state of a node whose shape has no room for it. */
+export function noteState(data: ClusterPictureData, index: number): readonly Note[] {
+  const state = stateOf(data, index);
+  const tone = STATE_TONES[state];
+  return tone === undefined ? [] : [note(tone, state)];
+}
+
+/** What a node's newest requests suffered, if anything. */
+export function noteRequests(queue: PictureQueue | null | undefined, objectiveMs: number): readonly Note[] {
+  if (queue?.failedShare) return [note("bad", `${percentText(queue.failedShare)} fail`)];
+  return (queue?.p95Ms ?? 0) > objectiveMs ? [note("warning", "too slow")] : [];
+}
+
+/** What the clients of edition 1 get, which count nothing themselves. */
+export function describeAnswers({ nodes }: ClusterPictureData, { answered }: PictureRequests): Note {
+  const total = answered.reduce((sum: number, count) => sum + (count ?? 0), 0);
+  const silent = nodes.filter(({ isExtra }, index) => !isExtra && answered[index] === null);
+  return silent.length > 0 && total > 0
+    ? note("neutral", `Requests rerouted from ${silent.map(({ name }) => name).join(", ")}`, "rerouted")
+    : note("neutral", `${total} req/s`);
+}
+
+function describeClients(
+  data: ClusterPictureData,
+  requests: PictureRequests | undefined,
+): string | undefined {
+  if (requests?.clients === undefined) return requests && describeAnswers(data, requests).text;
+  const { sentPerSecond, omits = [] } = requests.clients;
+  const parts = (["queues", "batches"] as const).filter((part) => !omits.includes(part));
+  return `${pluralize(sentPerSecond, "request")} a second${parts.length > 0 ? `, through ${parts.join(" and ")}` : ""}`;
+}
+
 export function describeCluster(
   data: ClusterPictureData,
   moreNotes: readonly (readonly Note[])[] = [],
-  clients?: PictureClients,
+  requests?: PictureRequests,
 ): string {
+  const { clients } = requests ?? {};
   const nodes = data.nodes.map(({ name }, index) => {
     const agents = data.agents.filter(({ node, status }) => node === index && status === "running").length;
     const queue = clients?.omits?.includes("queues") ? null : clients?.queues[index];
@@ -135,8 +171,7 @@ export function describeCluster(
     ];
     return `${[`${name} ${stateOf(data, index)}`.trim(), `agents running: ${agents}`, ...notes].join(", ")}.`;
   });
-  const trouble =
-    outsideTrouble(data) ?? (clients && `${pluralize(clients.sentPerSecond, "request")} a second`);
+  const trouble = outsideTrouble(data) ?? describeClients(data, requests);
   const results =
     clients?.p95Ms == null
       ? []
@@ -145,6 +180,7 @@ export function describeCluster(
     ...nodes,
     ...(trouble ? [`Clients: ${trouble}.`] : []),
     `Links cut: ${data.cuts.length}.`,
+    ...(data.losses ? [`Messages were just lost on ${pluralize(data.losses.length, "link")}.`] : []),
     ...results,
   ].join(" ");
 }

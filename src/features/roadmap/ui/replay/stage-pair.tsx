@@ -1,6 +1,6 @@
 /** Two recordings side by side on one clock: for each stage its verdict, its cluster and three figures. */
 import type { ReactNode } from "react";
-import { ClusterPicture } from "../../../../web/picture/cluster/cluster-picture.tsx";
+import { RingPicture } from "../../../../web/picture/cluster/ring-picture.tsx";
 import { Pace } from "../../../../web/picture/pace.ts";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { STAGE_DEBTS } from "../../phases.ts";
@@ -69,13 +69,12 @@ function Panel({ recording, scene, clock }: PanelProps): ReactNode {
         </strong>
       </header>
       <Pace value={1}>
-        <ClusterPicture
+        <RingPicture
           data={(scene.pictureOf ?? withoutOrphans)(frame)}
           label={`Nodes and agents at stage ${stage}`}
           playing={clock.isPlaying}
           drawTimeUs={clock.drawTimeUs}
           moreNotes={(node) => scene.notesOf?.(frame, recording, node) ?? []}
-          isCompact
         />
       </Pace>
       <dl>

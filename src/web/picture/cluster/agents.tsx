@@ -1,4 +1,4 @@
-/** One node of the cluster picture, with its election timer and its agents. */
+/** The agents on one node of a cluster picture, with their states, interests and ballots. */
 
 import type { ReactNode } from "react";
 import type {
@@ -7,113 +7,46 @@ import type {
   PictureNode,
 } from "../../../analysis/cluster/picture-data.ts";
 import { Control } from "../control.tsx";
-import { Ring } from "../gauges.tsx";
-import { type Point, translate } from "../geometry.ts";
+import type { Point } from "../geometry.ts";
 import { BALLOT_MARKS, InterestColour, InterestTag } from "../interest.tsx";
-import { AgentShape, Badge, type Fill, Label, NodeShape, type Sign } from "../shapes.tsx";
+import { AgentShape, Badge, type Fill, Label, type Sign } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
-import { type ClusterLayout, layoutAgents } from "./layout.ts";
 import type { TuningMarks } from "./marks.ts";
-import { numberOf, scoreText, stateOf } from "./wording.ts";
+import { numberOf, scoreText } from "./wording.ts";
 
-export interface NodeProps {
+export interface AgentsProps {
   readonly data: ClusterPictureData;
-  readonly layout: ClusterLayout;
+  /** The node's. */
   readonly index: number;
   readonly marks?: TuningMarks | undefined;
   /** The name of a node or an agent. */
   readonly selection?: string | null | undefined;
-  readonly onNode?: ((name: string) => void) | undefined;
   readonly onAgent?: ((name: string) => void) | undefined;
+}
+
+export interface AgentPlaces {
+  readonly radius: number;
+  readonly points: readonly Point[];
 }
 
 type Look = readonly [Tone, Fill];
 
-const NODE_LOOKS: Readonly<Record<string, Look>> = {
-  crashed: ["bad", "down"],
-  paused: ["warning", "tint"],
-  leader: ["accent", "tint"],
-  "old leader": ["warning", "tint"],
-  candidate: ["vote", "tint"],
-};
-
 const ORIGIN: Point = { x: 0, y: 0 };
 /** A smaller agent has no room for its number or its score, or is too small to press. */
-const AGENT_RADIUS_MIN = { number: 9, press: 12, score: 18 } as const;
+const AGENT_RADIUS_MIN = { number: 9, press: 11, score: 18 } as const;
 
-/** Whether a node's state fits beside its name. */
-export function fitsInNode(name: string, state: string, radius: number): boolean {
-  return 7 * `${name} ${state}`.length <= 1.62 * radius;
-}
-
-/** Two interests are told apart by an outline and a fill. More than two also get letters. */
+/** Two interests are told apart by a light and a full fill. More than two also get letters. */
 export function interestFill(index: number): Fill {
-  return index % 2 === 0 ? "plain" : "solid";
+  return index % 2 === 0 ? "tint" : "solid";
 }
 
-export function ClusterNode({
-  data,
-  layout,
-  index,
-  marks,
-  selection,
-  onNode,
-  onAgent,
-}: NodeProps): ReactNode {
-  const { name, term, timer, status, isCutOff } = data.nodes[index] as PictureNode;
-  const [centre, radius, state] = [layout.points[index] as Point, layout.radius, stateOf(data, index)];
-  const [tone, fill] =
-    isCutOff && status === "up" ? (["warning", "plain"] as const) : (NODE_LOOKS[state] ?? []);
-  const isNamed = state !== "" && state !== "follower" && fitsInNode(name, state, radius);
-  const body = (
-    <NodeShape at={ORIGIN} {...{ radius, fill, tone }}>
-      {selection === name ? <circle className="cluster-selected" r={radius - 4} /> : null}
-      <Label
-        at={{ x: 0, y: 0.52 * radius }}
-        size={Math.max(9, Math.min(13, 0.7 * radius))}
-        isBold={!isNamed || fitsInNode(name, state, 0.88 * radius)}
-      >
-        {isNamed ? `${name} ${state}` : name}
-      </Label>
-    </NodeShape>
-  );
+export function Agents(props: AgentsProps & { readonly place: (count: number) => AgentPlaces }): ReactNode {
+  const { data, index, marks, selection, onAgent } = props;
   const figures = figuresOn(data, index, marks);
-  const places = layoutAgents(radius, figures.length);
-  return (
-    <g data-node={name} data-state={state} transform={translate(centre)}>
-      {timer === null ? null : (
-        <Ring
-          at={ORIGIN}
-          radius={radius + 4}
-          share={timer.leftUs / timer.timeoutUs}
-          tone={(state === "candidate" || term === 0) && !isCutOff ? "vote" : "warning"}
-        />
-      )}
-      {onNode === undefined ? (
-        body
-      ) : (
-        <Control label={`${name} ${state}`.trim()} onPress={() => onNode(name)}>
-          {body}
-        </Control>
-      )}
-      {figures.map((figure, place) => (
-        <Agent
-          key={figure.name}
-          {...figure}
-          at={places.points[place] ?? ORIGIN}
-          radius={places.radius}
-          {...{ selection, onAgent }}
-        />
-      ))}
-      {status === "up" ? null : (
-        <Badge
-          at={{ x: 0.8 * radius, y: -0.6 * radius }}
-          sign={status === "down" ? "cross" : "pause"}
-          radius={Math.max(6, 0.21 * radius)}
-        />
-      )}
-    </g>
-  );
+  const { points, radius } = props.place(figures.length);
+  return figures.map((figure, at) => (
+    <Agent key={figure.name} {...figure} at={points[at] ?? ORIGIN} {...{ radius, selection, onAgent }} />
+  ));
 }
 
 interface Figure {
@@ -199,7 +132,8 @@ function figureOf(
 }
 
 function Agent(
-  props: Figure & Pick<NodeProps, "selection" | "onAgent"> & { readonly at: Point; readonly radius: number },
+  props: Figure &
+    Pick<AgentsProps, "selection" | "onAgent"> & { readonly at: Point; readonly radius: number },
 ): ReactNode {
   const { name, text, state, look, sign, signTone, interest, at, radius, selection, onAgent } = props;
   const hasText = radius >= AGENT_RADIUS_MIN.number;
@@ -207,7 +141,7 @@ function Agent(
   const shape = (
     <AgentShape {...{ at, radius }} tone={look[0]} fill={look[1]}>
       {selection === name ? <circle className="cluster-selected" r={radius + 2} /> : null}
-      {props.isNew ? <circle className="cluster-selected" r={radius + 2} strokeDasharray="3 3" /> : null}
+      {props.isNew ? <circle className="cluster-selected" r={radius + 1} strokeDasharray="3 3" /> : null}
       {hasText ? (
         <Label at={ORIGIN} size={Math.max(13, (score ? 0.55 : 0.68) * radius)} isBold>
           {score ?? text}
@@ -215,14 +149,14 @@ function Agent(
       ) : null}
       {sign && hasText ? (
         <Badge
-          at={{ x: 0.6 * radius, y: -0.9 * radius }}
+          at={{ x: 0.68 * radius, y: -0.68 * radius }}
           sign={sign}
           tone={signTone}
           radius={Math.max(5, 0.4 * radius)}
         />
       ) : null}
       {interest !== undefined && props.hasLetter && radius >= AGENT_RADIUS_MIN.score ? (
-        <InterestTag index={interest} at={{ x: -0.45 * radius, y: -0.95 * radius }} radius={8.7} />
+        <InterestTag index={interest} at={{ x: -0.6 * radius, y: -0.72 * radius }} radius={8.7} />
       ) : null}
     </AgentShape>
   );
