@@ -73,7 +73,7 @@ test("a stroke between two rows is a partition, whose sides move apart", { tag: 
     return { x: box.x + box.width / 2, y: box.y + box.height / 2, radius: box.width / 2 };
   };
   const [n3, n4] = [await middleOf("n3"), await middleOf("n4")];
-  await page.mouse.move(n3.x - 2 * n3.radius, (n3.y + n4.y) / 2);
+  await page.mouse.move(n3.x - 6 * n3.radius, (n3.y + n4.y) / 2);
   await page.mouse.down();
   await page.mouse.move(n4.x + n4.radius, (n3.y + n4.y) / 2, { steps: 4 });
   await page.mouse.up();

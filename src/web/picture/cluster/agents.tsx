@@ -136,18 +136,20 @@ function Agent(
     Pick<AgentsProps, "selection" | "onAgent"> & { readonly at: Point; readonly radius: number },
 ): ReactNode {
   const { name, text, state, look, sign, signTone, interest, at, radius, selection, onAgent } = props;
-  const hasText = radius >= AGENT_RADIUS_MIN.number;
+  const hasText = radius >= Math.max(AGENT_RADIUS_MIN.number, 4 * text.length + 3);
   const score = radius >= AGENT_RADIUS_MIN.score ? props.score : undefined;
   const shape = (
     <AgentShape {...{ at, radius }} tone={look[0]} fill={look[1]}>
       {selection === name ? <circle className="cluster-selected" r={radius + 2} /> : null}
-      {props.isNew ? <circle className="cluster-selected" r={radius + 1} strokeDasharray="3 3" /> : null}
+      {props.isNew && radius >= AGENT_RADIUS_MIN.press ? (
+        <circle className="cluster-selected" r={radius + 1} strokeDasharray="3 3" />
+      ) : null}
       {hasText ? (
         <Label at={ORIGIN} size={Math.max(13, (score ? 0.55 : 0.68) * radius)} isBold>
           {score ?? text}
         </Label>
       ) : null}
-      {sign && hasText ? (
+      {sign && radius >= AGENT_RADIUS_MIN.number ? (
         <Badge
           at={{ x: 0.68 * radius, y: -0.68 * radius }}
           sign={sign}

@@ -114,7 +114,10 @@ function RowNotes({ data, layout, requests, marks, index, isBrief }: RowProps): 
   const hasResults =
     requests && clients && (measuresPart(requests, "queues") ? !isBrief : judgeQueue(requests, index));
   const results = hasResults ? noteRequests(clients.queues[index], clients.objectiveMs) : [];
-  const notes = placeRowNotes(layout, onNode, isSilent ? [] : [...noteTrials(marks, index), ...results]);
+  // So are the colour and the number of a batch whose size is on trial.
+  const batchTrial = isBrief ? `trying ${clients?.queues[index]?.concurrency}` : undefined;
+  const trials = noteTrials(marks, index).filter(({ text }) => text !== batchTrial);
+  const notes = placeRowNotes(layout, onNode, isSilent ? [] : [...trials, ...results]);
   return notes.length === 0 ? null : (
     <g pointerEvents="none">
       <Notes notes={notes} isBare={layout.isDense} />

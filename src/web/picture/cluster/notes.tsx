@@ -5,8 +5,8 @@ import { Box, Label } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
 
 export const NOTE_HEIGHT = 17;
-const CHARACTER_WIDTH = 6.9;
-const PADDING = 14;
+const CHARACTER_WIDTH = 7.2;
+export const NOTE_PADDING = 14;
 
 export interface PlacedNote {
   readonly key: string;
@@ -18,14 +18,15 @@ export interface PlacedNote {
 }
 
 export function measureNote(text: string): number {
-  return Math.ceil(CHARACTER_WIDTH * text.length + PADDING);
+  return Math.ceil(CHARACTER_WIDTH * text.length + NOTE_PADDING);
 }
 
+/** Of a note without an outline. */
 export function countNoteCharacters(width: number): number {
-  return Math.floor((width - PADDING) / CHARACTER_WIDTH);
+  return Math.floor(width / CHARACTER_WIDTH);
 }
 
-/** A note that `isBare` has no outline, for a row that is too low for one. It ends where its outline would. */
+/** A note that `isBare` has no outline, and ends at its right edge. */
 export function Notes(props: {
   readonly notes: readonly PlacedNote[];
   readonly isBare?: boolean;

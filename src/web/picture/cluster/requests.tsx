@@ -32,7 +32,9 @@ interface RowProps extends PartProps {
 const REQUEST = <rect className="picture-dot" x={-4.5} y={-4.5} width={9} height={9} rx={2.5} />;
 const PEOPLE = "M-4-11a5 5 0 1 0 .1 0M-14 12a10 9 0 0 1 20 0M6-10a4.5 4.5 0 0 1 0 9M10 4a9 9 0 0 1 5 8";
 /** The side of a request's cell. In a queue whose cells would be smaller, a cell stands for several requests. */
-const CELL = { min: 3.5, max: 16 } as const;
+const CELL = { min: 3.5, max: 15.5, inBatch: 11 } as const;
+/** A queue has at most this many lines of cells, unless its cells would then be smaller than `side`. */
+const TIDY = { lines: 4, side: 6 } as const;
 
 export function measuresPart(requests: PictureRequests | undefined, part: "queues" | "batches"): boolean {
   return requests?.clients !== undefined && !requests.clients.omits?.includes(part);
@@ -73,9 +75,14 @@ function fitQueues({
   layout: { queue, contentHeight },
   requests,
 }: PartProps): Grid & { readonly perCell: number } {
-  const box = { width: queue.right - queue.left, height: contentHeight };
   const sizes = requests.clients?.queues.map((one) => Math.max(one?.capacity ?? 0, one?.waiting ?? 0)) ?? [];
   const places = Math.max(1, ...sizes);
+  const width = queue.right - queue.left;
+  const tidySide = Math.min(CELL.max, width / Math.ceil(places / TIDY.lines));
+  const box = {
+    width,
+    height: Math.min(contentHeight, tidySide < TIDY.side ? Infinity : TIDY.lines * tidySide),
+  };
   const most = Math.max(1, Math.floor(box.width / CELL.min)) * Math.max(1, Math.floor(box.height / CELL.min));
   const perCell = Math.ceil(places / most);
   return { ...fitSquares(Math.ceil(places / perCell), box, CELL.max), perCell };
@@ -110,7 +117,7 @@ export function RequestPath(props: RowProps & { readonly speed: number }): React
           d={`M${(right + layout.work.left - arrow) / 2} ${-arrow}l${arrow} ${arrow} ${-arrow} ${arrow}`}
         />
         {measuresPart(requests, "batches") ? (
-          queue && <Batch {...props} queue={queue} sideMax={grid.side} />
+          queue && <Batch {...props} queue={queue} sideMax={Math.max(grid.side, CELL.inBatch)} />
         ) : (
           <Label
             at={{ x: (layout.work.left + layout.work.right) / 2, y: 0 }}
@@ -128,7 +135,7 @@ export function RequestPath(props: RowProps & { readonly speed: number }): React
 
 function figureSize({ contentHeight, isNarrow }: RowLayout): number {
   return Math.round(
-    Math.max(Math.min(13, contentHeight + 2), Math.min(isNarrow ? 14 : 18, contentHeight / 2)),
+    Math.max(Math.min(13, contentHeight + 2), Math.min(isNarrow ? 14 : 18, 0.4 * contentHeight)),
   );
 }
 

@@ -11,7 +11,7 @@ import { type Path, type Point, pointOn } from "../geometry.ts";
 import { type Segment, segmentsCross } from "../segments.ts";
 import type { AgentPlaces } from "./agents.tsx";
 import type { Sides } from "./cuts.ts";
-import { countNoteCharacters, measureNote, NOTE_HEIGHT, type PlacedNote } from "./notes.tsx";
+import { countNoteCharacters, measureNote, NOTE_HEIGHT, NOTE_PADDING, type PlacedNote } from "./notes.tsx";
 import type { Note } from "./wording.ts";
 
 interface Size {
@@ -57,14 +57,17 @@ export interface RowLayout extends Size, Column {
 }
 
 const NARROW_PX = 580;
-/** From one row to the next. */
-const PITCH = { dense: 44, max: 124 } as const;
+/** From one row to the next. A phone has little width for a column of notes, so it keeps them on the rims for longer. */
+const PITCH = { dense: 60, denseOnPhone: 44, max: 124 } as const;
+const PHONE_PX = 480;
 /** The share of the height that the gaps of a partition take together. */
 const BORDERS_SHARE = 0.115;
 const CLIENTS = { wide: { width: 80, height: 84 }, narrow: { width: 66, height: 22 } } as const;
 const RADIUS_MAX = { node: 25, agent: 28 } as const;
 const NAME_INSIDE_RADIUS = 13;
 const NAME_WIDTH = 28;
+/** Of queue and batch together. */
+const REQUESTS_WIDTH_MIN = 76;
 /** The width of a row without requests, which still has room for two notes. */
 const BARE_ROW_WIDTH = 300;
 
@@ -74,7 +77,7 @@ function clamp(value: number, low: number, high: number): number {
 
 export function layoutRows(size: Size, sides: Sides, contents: RowContents): RowLayout {
   const isNarrow = size.width < NARROW_PX;
-  const stack = stackRows(size.height, sides, isNarrow && contents.hasRequests ? 20 : 0);
+  const stack = stackRows(size, sides, isNarrow && contents.hasRequests ? CLIENTS.narrow.height + 1 : 0);
   const middle = (Math.min(...stack.ys) + Math.max(...stack.ys)) / 2;
   const clients = isNarrow
     ? { x: 1, y: Math.max(1, stack.headY - 31), ...CLIENTS.narrow }
@@ -87,15 +90,16 @@ export function layoutRows(size: Size, sides: Sides, contents: RowContents): Row
 type Stack = Pick<RowLayout, "ys" | "borders" | "rowHeight" | "contentHeight" | "isDense" | "headY">;
 
 /** `reserved` is the height above the column heads. */
-function stackRows(height: number, sides: Sides, reserved: number): Stack {
+function stackRows({ width, height }: Size, sides: Sides, reserved: number): Stack {
   const order = sides.flat();
   // A partition leaves the form as it is, so that only the rows' places change.
-  const isDense = (height - reserved - 28) / order.length < PITCH.dense;
-  const headHeight = isDense ? 17 : 26;
+  const isDense =
+    (height - reserved - 28) / order.length < (width < PHONE_PX ? PITCH.denseOnPhone : PITCH.dense);
+  const headHeight = isDense ? clamp(height / order.length / 2, 17, 22) : 28;
   const room = height - reserved - headHeight - 1;
   const border = sides.length === 1 ? 0 : (BORDERS_SHARE * room) / (sides.length - 1);
   const pitch = Math.min(PITCH.max, (room - border * (sides.length - 1)) / order.length);
-  const gap = isDense ? clamp(0.12 * pitch, 1, 4) : clamp(0.2 * pitch - 4, 5, 18);
+  const gap = isDense ? clamp(0.12 * pitch, 1, 6) : clamp(0.2 * pitch - 4, 5, 18);
   const used = pitch * order.length + border * (sides.length - 1);
   const top = reserved + headHeight + (room - used) / 2;
   const yOf = (node = 0): number =>
@@ -107,7 +111,7 @@ function stackRows(height: number, sides: Sides, reserved: number): Stack {
       .slice(1)
       .map(([first]) => ({ y: Math.round(yOf(first) - (pitch + border) / 2), height: border + gap })),
     rowHeight,
-    contentHeight: rowHeight - (isDense ? clamp(0.15 * rowHeight, 1, 6) : 14),
+    contentHeight: isDense ? Math.min(42, rowHeight - clamp(0.15 * rowHeight, 1, 6)) : rowHeight - 14,
     isDense,
     headY: Math.round(top + gap / 2 - headHeight + 7),
   };
@@ -141,16 +145,14 @@ function divideRow(
   const isNameInside = radiusUpTo(RADIUS_MAX.node) >= NAME_INSIDE_RADIUS || !isDense;
   const radius = radiusUpTo(isNameInside ? RADIUS_MAX.node : 7);
   const node = { x: Math.round(right - padding - Math.max(radius, 7)), radius, isNameInside };
-  const notesRight = Math.round(node.x - radius - (isNameInside ? 0 : NAME_WIDTH) - padding / 2);
-  const notes = { left: notesRight - (isDense ? clamp(0.19 * width, 56, 120) : 0), right: notesRight };
+  const notesRight = Math.round(node.x - radius - (isNameInside ? 0 : NAME_WIDTH) - padding / 2 - 2);
+  const notes = { left: notesRight - (isDense ? clamp(0.16 * width, 64, 120) : 0), right: notesRight };
   const [agentRadius, start, end] = [radiusUpTo(RADIUS_MAX.agent), left + padding, notes.left - 3];
   // Where there is room, one more agent can arrive without making the others smaller.
   const [own, withGuest] = [2 * agentRadius * agentsPerNode, 2 * agentRadius * (agentsPerNode + 1)];
-  const wanted = clamp(Math.max(own, Math.min(withGuest, 0.25 * width)), 44, 0.44 * (end - start));
-  const agents = {
-    left: hasRequests ? end - Math.min(wanted, Math.round(0.44 * (end - start))) : start,
-    right: end,
-  };
+  const wanted = Math.max(44, own, Math.min(withGuest, 0.24 * width));
+  const most = Math.min(0.44 * (end - start), end - start - REQUESTS_WIDTH_MIN);
+  const agents = { left: hasRequests ? end - Math.round(Math.min(wanted, most)) : start, right: end };
   const workRight = agents.left - Math.round(padding / 2);
   const workWidth = clamp((hasQueue ? 0.37 : 0.6) * (workRight - start), 36, 120);
   const work = { left: workRight - workWidth, right: workRight };
@@ -191,7 +193,7 @@ export function placeAgents({ agents, agentRadius, contentHeight }: RowLayout, c
 
 /**
  * The notes of the row around y = 0, from the right. Those on the node begin above its name, and those on its requests above
- * its batch. One that does not fit is shortened or left out. A dense row has room for one, and trouble comes first.
+ * its batch. One that does not fit is shortened or left out. A dense row has them in a column.
  */
 export function placeRowNotes(
   layout: RowLayout,
@@ -199,15 +201,7 @@ export function placeRowNotes(
   onRequests: readonly Note[],
 ): readonly PlacedNote[] {
   const all = [...onNode, ...onRequests];
-  if (layout.isDense) {
-    const note = all.find(({ tone }) => tone === "bad" || tone === "warning") ?? all[0];
-    if (note === undefined) return [];
-    const width = layout.notes.right - layout.notes.left;
-    // Without an outline, the text also has the room of its padding.
-    const length = countNoteCharacters(width) + 2;
-    const text = note.text.length <= length ? note.text : shortened(note.short, length);
-    return [{ key: "0", text, tone: note.tone, width, at: { x: layout.notes.left, y: -NOTE_HEIGHT / 2 } }];
-  }
+  if (layout.isDense) return stackNotes(layout, all);
   const y = -layout.rowHeight / 2 - NOTE_HEIGHT / 2 - 2;
   let right = Math.min(layout.right - 6, layout.node.x + measureNote("leader") / 2);
   return all.flatMap((note, rank) => {
@@ -219,6 +213,23 @@ export function placeRowNotes(
     const aboveWork = Math.max(layout.work.right, layout.left + 6 + width + rest);
     right = (rank < onNode.length ? right : Math.min(right, aboveWork)) - width - 4;
     return { key: String(rank), text, tone: note.tone, width, at: { x: right + 4, y } };
+  });
+}
+
+/** As many as the row is high, of which trouble comes first. */
+function stackNotes({ notes: column, rowHeight }: RowLayout, notes: readonly Note[]): readonly PlacedNote[] {
+  const room = column.right - column.left;
+  const length = countNoteCharacters(room);
+  const isTrouble = ({ tone }: Note): boolean => tone === "bad" || tone === "warning";
+  // A value that is cut short would tell nothing.
+  const shown = notes
+    .filter(({ tone, short }) => tone !== "vote" || short.length <= length)
+    .sort((a, b) => Number(isTrouble(b)) - Number(isTrouble(a)))
+    .slice(0, Math.max(1, Math.floor(rowHeight / NOTE_HEIGHT)));
+  return shown.map((note, rank) => {
+    const text = note.text.length <= length ? note.text : shortened(note.short, length);
+    const [width, y] = [measureNote(text) - NOTE_PADDING, (rank - shown.length / 2) * NOTE_HEIGHT];
+    return { key: String(rank), text, tone: note.tone, width, at: { x: column.right - width, y } };
   });
 }
 
