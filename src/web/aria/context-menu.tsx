@@ -39,7 +39,7 @@ export function ContextMenu({ title, entries, at, onClose }: ContextMenuProps): 
     <span ref={anchor} style={{ position: "absolute", left: at.x, top: at.y }} onFocusCapture={focusEntry}>
       <Popover
         aria-label={label}
-        className="popover"
+        className="floating popover"
         triggerRef={anchor}
         isOpen={true}
         onOpenChange={onClose}

@@ -59,7 +59,7 @@ export function Menu(props: MenuProps): ReactNode {
     <Popover
       {...overlay}
       aria-label={label}
-      className="popover"
+      className="floating popover"
       placement={placement}
       offset={4}
       containerPadding={8}
@@ -103,7 +103,7 @@ function Item({
     <MenuItem id={title} textValue={title} className="menu-item" isDisabled={isDisabled} onAction={onAction}>
       {/* Not React Aria's slots, which would leave visible text out of the accessible name (WCAG 2.5.3). */}
       <span className="menu-item-title">{title}</span>{" "}
-      <span className="menu-item-description">{description}</span>{" "}
+      <span className="hint menu-item-description">{description}</span>{" "}
       {shortcut === undefined ? null : <kbd className="button-key">{shortcut}</kbd>}
     </MenuItem>
   );

@@ -21,7 +21,7 @@ interface PopoverProps extends OverlayProps {
 export function Popover({ label, children, ...overlay }: PopoverProps): ReactNode {
   useCloseOnBack(() => overlay.onOpenChange(false), overlay.isOpen);
   return (
-    <AriaPopover {...overlay} className="popover" offset={4} containerPadding={8}>
+    <AriaPopover {...overlay} className="floating popover" offset={4} containerPadding={8}>
       <Dialog aria-label={label} className="popover-body">
         {children}
       </Dialog>

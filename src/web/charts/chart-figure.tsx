@@ -24,8 +24,8 @@ export function ChartFigure({
 }: ChartFigureProps): ReactNode {
   const [asTable, setAsTable] = useState(false);
   return (
-    <figure className={className === undefined ? "chart" : `chart ${className}`} aria-label={title}>
-      <figcaption className="chart-head">
+    <figure className={className === undefined ? "card chart" : `chart ${className}`} aria-label={title}>
+      <figcaption className="control-row chart-head">
         <h3 className="chart-title">{title}</h3>
         {table === null ? null : (
           <span className="chart-twin">
@@ -35,7 +35,7 @@ export function ChartFigure({
             </Button>
           </span>
         )}
-        <span className="chart-hint">{hint}</span>
+        <span className="hint chart-hint">{hint}</span>
       </figcaption>
       {legend}
       {asTable && table !== null ? table : children}

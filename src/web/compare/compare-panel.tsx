@@ -48,7 +48,7 @@ export function ComparePanel() {
     <main className="compare" ref={panel} tabIndex={-1} aria-labelledby="compare-title">
       <header className="compare-header">
         <h2 id="compare-title">Compare</h2>
-        <p className="compare-hint">
+        <p className="hint compare-hint">
           A is the current run. B has the same scenario, seed and interventions, with one change.
         </p>
         <IconButton label="Close Compare" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
@@ -69,7 +69,7 @@ function CompareTools({ comparison }: { readonly comparison: ComparisonActions }
   const isSideBySide = useCompare((state) => state.isSideBySide);
   return (
     <div className="compare-tools">
-      <p className="compare-stage" role="status">
+      <p className="hint" role="status">
         {stageText(stage)}
       </p>
       {b === null ? null : (
@@ -144,7 +144,7 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
       <div className="compare-facts">
         <SpecTable differences={differences} />
         {facts === null ? (
-          <p className="compare-hint">Waiting for the first results.</p>
+          <p className="hint compare-hint">Waiting for the first results.</p>
         ) : (
           <>
             <DivergenceNote content={facts.content} course={facts.course} atUs={facts.atUs} onJump={jump} />
@@ -154,7 +154,7 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
       </div>
       {facts === null ? null : (
         <section className="compare-curves" aria-label="Charts of both runs">
-          <p className="compare-hint">
+          <p className="hint compare-hint">
             {`Solid: A, dashed: B, both up to ${formatTime(facts.atUs)}. All charts share one axis and one cursor.`}
           </p>
           <CompareCharts facts={facts} />

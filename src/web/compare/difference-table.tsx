@@ -16,7 +16,7 @@ export function DifferenceTable({
 }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-    <section className="compare-table" aria-label="Difference table" tabIndex={0}>
+    <section className="card compare-table" aria-label="Difference table" tabIndex={0}>
       <PlainTable
         caption={`Metrics of both runs at ${formatTime(atUs)}`}
         rows={rows}
@@ -38,7 +38,7 @@ export function DifferenceTable({
 export function SpecTable({ differences }: { readonly differences: readonly SpecDifference[] }) {
   return (
     <PlainTable
-      className="compare-spec"
+      className="card compare-spec"
       caption="Setting"
       rows={differences}
       rowId={({ title }) => title}

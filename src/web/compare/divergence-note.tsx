@@ -20,7 +20,7 @@ export interface DivergenceNoteProps {
 export function DivergenceNote({ content, course, atUs, onJump }: DivergenceNoteProps) {
   if (content === null)
     return (
-      <p className="compare-same">{`No event differs up to ${formatTime(atUs)}: so far both runs are the same.`}</p>
+      <p className="hint">{`No event differs up to ${formatTime(atUs)}: so far both runs are the same.`}</p>
     );
   const isSilent = course === null || course.atUs > content.atUs;
   return (
@@ -33,7 +33,7 @@ export function DivergenceNote({ content, course, atUs, onJump }: DivergenceNote
         jump={isSilent ? "Jump to the first payload difference" : "Jump to the first divergence"}
       />
       {isSilent && course === null ? (
-        <p className="compare-same">{`Up to ${formatTime(atUs)} the same events occur at the same times.`}</p>
+        <p className="hint">{`Up to ${formatTime(atUs)} the same events occur at the same times.`}</p>
       ) : null}
       {isSilent && course !== null ? (
         <Moment
@@ -59,11 +59,11 @@ interface MomentProps {
 function Moment({ title, text, divergence, jump, onJump }: MomentProps) {
   const { atUs, node, a, b, field, common } = divergence;
   return (
-    <section className="compare-moment" aria-label={title}>
+    <section className="card compare-moment" aria-label={title}>
       <h3>
         {title} <span className="number">{`${formatTime(atUs)} on ${node}`}</span>
       </h3>
-      <p className="compare-hint">
+      <p className="hint compare-hint">
         {`${text} The ${counted(common, "earlier event is", "earlier events are")} identical.`.trim()}
       </p>
       {field === undefined ? null : (

@@ -33,7 +33,7 @@ export function PagePane({ page, assigns, act }: PagePaneProps) {
   const onSelect = useCallback((target: string | null) => select(uiStore, target), []);
   const onParams = useCallback((next: Params) => setParams(uiStore, page, next), [page]);
   if (failure !== undefined) return <LoadFailure subject="This page" failure={failure} />;
-  if (assigns === null) return <p className="compare-hint">Run B is catching up.</p>;
+  if (assigns === null) return <p className="hint compare-hint">Run B is catching up.</p>;
   if (PageComponent === undefined) return null;
   return (
     <RunPace>

@@ -160,7 +160,13 @@ function Choices({ completions: { prefix, choices }, onChoose }: ChoicesProps): 
         <span className="console-hint">{others.length} names:</span>
       ) : null}
       {others.slice(0, CHOICES_SHOWN_MAX).map((choice) => (
-        <button key={choice} type="button" tabIndex={-1} onClick={() => onChoose(choice)}>
+        <button
+          key={choice}
+          type="button"
+          className="link-button"
+          tabIndex={-1}
+          onClick={() => onChoose(choice)}
+        >
           {choice}
         </button>
       ))}

@@ -61,7 +61,12 @@ export function Transcript({
         <>
           <p className="console-hint">Type Elixir to run it on {node}, or choose an example.</p>
           {examples.map(({ title, text }) => (
-            <button key={title} type="button" className="console-example" onClick={() => onExample?.(text)}>
+            <button
+              key={title}
+              type="button"
+              className="tile-button console-example"
+              onClick={() => onExample?.(text)}
+            >
               {title} <code>{text}</code>
             </button>
           ))}

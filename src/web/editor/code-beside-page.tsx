@@ -95,7 +95,7 @@ export function CodeBesidePage(): ReactNode {
   );
   return (
     <section
-      className="code-beside-page"
+      className="card code-beside-page"
       aria-label="Code"
       // The capture phase handles a drop before CodeMirror does, which would insert the files as text.
       onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}

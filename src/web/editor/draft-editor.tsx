@@ -81,7 +81,7 @@ export function Draft({ fileName, text, onStarted, menus }: DraftProps): ReactNo
   return (
     <>
       {menus && (
-        <div className="editor-bar">
+        <div className="control-row editor-bar">
           {menus}
           <span role="status">{isUnsaved ? UNSAVED : progress || (isElixir ? "" : languageStatus)}</span>
           {runButton}
@@ -104,7 +104,7 @@ export function Draft({ fileName, text, onStarted, menus }: DraftProps): ReactNo
         <Remedy draft={{ fileName, text }} lack={lack} isAlert={lines.length === 0} />
       )}
       {!menus && (
-        <footer className="editor-bar">
+        <footer className="control-row editor-bar">
           {runButton}
           {isElixir && <ElixirSteps draft={{ fileName, text }} run={run} />}
           <span role="status">

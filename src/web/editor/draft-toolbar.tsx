@@ -89,7 +89,7 @@ export function DraftToolbar(): ReactNode {
   const text = files[open] ?? "";
   const template = templateOf(open);
   return (
-    <div className="editor-bar">
+    <div className="control-row editor-bar">
       <DraftChoice />
       <Button disabled={text === template} onPress={() => discardDraft(open)}>
         {template === undefined ? "Delete" : "Reset"}

@@ -54,7 +54,7 @@ export function EditorPanel(): ReactNode {
       // Before CodeMirror, which would insert the files as text.
       onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}
     >
-      <header className="editor-bar">
+      <header className="control-row editor-bar">
         <h2>{offer === null ? "Edit code" : "Run this code?"}</h2>
         {offer === null ? <LanguageChoice /> : null}
         <IconButton label="Close the editor" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
@@ -92,7 +92,7 @@ function Review({
         trustworthy as its author.
       </p>
       <CodeView text={text} label={`Code of ${fileName}`} language={HIGHLIGHTING[languageOf(fileName)]} />
-      <footer className="editor-bar">
+      <footer className="control-row editor-bar">
         <Button variant="primary" onPress={() => decide(true)}>
           Run this code
         </Button>

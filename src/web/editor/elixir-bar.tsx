@@ -13,7 +13,7 @@ interface ElixirBarProps extends UserCode {
 
 export function ElixirBar(props: ElixirBarProps): ReactNode {
   return (
-    <div className="editor-bar editor-project">
+    <div className="control-row editor-bar editor-project">
       <FileChoice {...props}>
         <span>Paste your code, or drop .ex files or a Mix project.</span>
       </FileChoice>

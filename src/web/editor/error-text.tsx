@@ -15,7 +15,7 @@ export function ErrorText(props: {
         <Fragment key={index}>
           {before}
           {place && (
-            <button type="button" onClick={() => props.goTo(place.line)}>
+            <button type="button" className="link-button link-quiet" onClick={() => props.goTo(place.line)}>
               {place.label}
             </button>
           )}

@@ -40,7 +40,7 @@ export function BreakPanel() {
     <aside className="break" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
       <header className="break-header">
         <h2 id={`${id}-title`}>Inject fault</h2>
-        <p className="break-hint">Kept in the link and journal. Ctrl/⌘&nbsp;Z undoes it.</p>
+        <p className="hint">Kept in the link and journal. Ctrl/⌘&nbsp;Z undoes it.</p>
         <IconButton
           label="Close the fault panel"
           shortcut="Esc"
@@ -54,7 +54,7 @@ export function BreakPanel() {
           {failure !== undefined ? (
             <LoadFailure subject="The faults" failure={failure} />
           ) : facade === undefined ? (
-            <p className="break-hint">Loading faults…</p>
+            <p className="hint">Loading faults…</p>
           ) : tab === "palette" ? (
             <PaletteTab facade={facade} />
           ) : (

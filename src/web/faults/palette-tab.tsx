@@ -54,7 +54,7 @@ export function PaletteTab({ facade }: { readonly facade: FaultFacade }) {
         ))}
       </fieldset>
       {faults.some((fault) => fault.family === family) ? null : (
-        <p className="break-hint">This scenario has no faults of this kind.</p>
+        <p className="hint">This scenario has no faults of this kind.</p>
       )}
       <ul className="break-list" aria-label="Faults">
         {faults
@@ -63,12 +63,12 @@ export function PaletteTab({ facade }: { readonly facade: FaultFacade }) {
             <li key={fault.id}>
               <button
                 type="button"
-                className="break-fault"
+                className="row-button break-fault"
                 aria-expanded={fault.id === draft?.fault.id}
                 onClick={() => setDraft(fault.id === draft?.fault.id ? null : firstDraft(fault))}
               >
                 <span className="break-fault-title">{fault.title}</span>
-                <span className="break-hint">{fault.what}</span>
+                <span className="hint">{fault.what}</span>
               </button>
               {fault.id === draft?.fault.id ? (
                 <FaultForm facade={facade} draft={draft} onChange={setDraft} />
@@ -84,7 +84,7 @@ function firstDraft(fault: FaultFacts): Draft {
   return draftOf(fault, uiStore.getState().selection, runStore.getState().assigns.run?.variables);
 }
 
-const CLASS_OF = { said: "break-sentence", missing: "break-missing", wrong: "break-problem" } as const;
+const CLASS_OF = { said: "slab break-sentence", missing: "hint", wrong: "slab error-text break-problem" } as const;
 
 interface FaultFormProps {
   readonly facade: FaultFacade;
@@ -116,7 +116,7 @@ function FaultForm({ facade, draft, onChange }: FaultFormProps) {
       <p className={CLASS_OF[meaning.ok ? "said" : meaning.isUnfinished ? "missing" : "wrong"]} role="status">
         {meaning.ok ? meaning.sentence : meaning.error}
       </p>
-      <div className="break-verbs">
+      <div className="control-row">
         <Button
           variant="primary"
           disabled={!meaning.ok}

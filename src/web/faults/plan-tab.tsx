@@ -58,11 +58,11 @@ export function PlanTab({ facade }: { readonly facade: FaultFacade }) {
         onChange={(event) => setEdited(event.currentTarget.value)}
       />
       {problem === null ? null : (
-        <p className="break-problem" role="alert">
+        <p className="slab error-text break-problem" role="alert">
           {problem}
         </p>
       )}
-      <div className="break-verbs">
+      <div className="control-row">
         <Button variant="primary" disabled={edited === null} onPress={() => void apply()}>
           Apply
         </Button>
@@ -99,10 +99,10 @@ function DoneList({ facade }: { readonly facade: FaultFacade }) {
   const session = useSession();
   const { inputs, pastCount } = useInputs();
   const outcomes = useOutcomes();
-  if (inputs.length === 0) return <p className="break-hint">No interventions in this run yet.</p>;
+  if (inputs.length === 0) return <p className="hint">No interventions in this run yet.</p>;
   if (pastCount === 0)
     return (
-      <p className="break-hint" role="status">
+      <p className="hint" role="status">
         {inputs.length} scheduled. Each appears here with its outcome when the run reaches it.
       </p>
     );
@@ -118,6 +118,7 @@ function DoneList({ facade }: { readonly facade: FaultFacade }) {
           <li key={index}>
             <button
               type="button"
+              className="row-button"
               title="Go to just before this"
               onClick={() => void session.transport({ kind: "seek", us: input.atUs - 1 })}
             >

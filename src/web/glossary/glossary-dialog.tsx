@@ -43,11 +43,12 @@ export function GlossaryDialog({ explained: { term, language } }: { readonly exp
         <p>{wording?.meaning}</p>
       </div>
       <h3>{messages.all}</h3>
-      <ul className="glossary-all">
+      <ul className="control-row">
         {sorted.map(({ id, [language]: { name } }) => (
           <li key={id}>
             <button
               type="button"
+              className="button"
               aria-pressed={id === term}
               onClick={() => uiStore.setState({ explained: { term: id, language } })}
             >

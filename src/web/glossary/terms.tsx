@@ -16,7 +16,7 @@ export function Terms({ text, language }: { readonly text: string; readonly lang
     if (term === undefined) return <Fragment key={key}>{piece}</Fragment>;
     const explain = () => uiStore.setState({ explained: { term, language } });
     return (
-      <button key={key} type="button" className="term" aria-haspopup="dialog" onClick={explain}>
+      <button key={key} type="button" className="bare-button term" aria-haspopup="dialog" onClick={explain}>
         {piece}
       </button>
     );

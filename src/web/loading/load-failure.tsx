@@ -25,7 +25,7 @@ export function LoadFailure({ subject, failure, retry, children }: LoadFailurePr
     void tryAgain(retry).then(() => setIsTrying(false));
   };
   return (
-    <div className="load-failure">
+    <div className="control-row load-failure">
       <p role="alert">{naming(subject, failure)}</p>
       <Button onPress={press}>{isTrying ? "Trying…" : "Try again"}</Button>
       {children}

@@ -25,7 +25,7 @@ export function FoundRun({
   if (violation === null) return null;
   const isShrinking = shrink?.status === "running";
   return (
-    <section className="measure-found" aria-label="Failing run">
+    <section className="slab measure-found" aria-label="Failing run">
       <p role="status">
         <strong>Seed {seed}</strong> violates <span className="data">{violation.checker}</span> at{" "}
         {formatTime(violation.atUs)}{" "}
@@ -36,7 +36,7 @@ export function FoundRun({
           This run has a seeded bug: <span className="data">{seededBug}</span>.
         </p>
       )}
-      <div className="measure-buttons">
+      <div className="control-row">
         <Button onPress={() => open("whole")}>Open just before the violation</Button>
         {inputs.length === 0 || shrink?.status === "done" ? null : (
           <Button disabled={isShrinking} onPress={() => void experimentStore.getState().verbs?.shrink()}>
@@ -70,7 +70,7 @@ function Shrinking({ shrink }: { readonly shrink: ShrinkRun }) {
           <p>
             The shrunk run fails at {formatTime(result.violation.atUs)}: {result.violation.text}.
           </p>
-          <div className="measure-buttons">
+          <div className="control-row">
             <Button variant="primary" onPress={() => open("shrunk")}>
               Open the shrunk run
             </Button>

@@ -48,7 +48,7 @@ export function MeasurePanel() {
     <aside className="measure" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
       <header className="measure-header">
         <h2 id={`${id}-title`}>Measure</h2>
-        <p className="measure-hint">
+        <p className="hint measure-hint">
           {workers === null
             ? "Starting background workers…"
             : `Runs in ${pluralize(workers, "background worker")}; the current run is not affected.`}
@@ -63,7 +63,7 @@ export function MeasurePanel() {
               {problem}
             </p>
           )}
-          <p className="measure-arrival" role="status" data-same={arrival?.isSame}>
+          <p className="slab measure-arrival" role="status" data-same={arrival?.isSame}>
             {arrival?.text}
           </p>
           <Body />

@@ -49,7 +49,7 @@ export function MetricsTable({ runs, onOpen }: RunsProps) {
   return (
     <>
       <PlainTable
-        className="measure-table"
+        className="ruled measure-table"
         caption="Metrics across seeds"
         hidesCaption
         columns={[
@@ -60,9 +60,9 @@ export function MetricsTable({ runs, onOpen }: RunsProps) {
         rowId={({ spec }) => spec.id}
       />
       {baselines === undefined ? null : (
-        <p className="measure-hint">Baselines of the validation score: {baselinesText(baselines)}.</p>
+        <p className="hint measure-hint">Baselines of the validation score: {baselinesText(baselines)}.</p>
       )}
-      <p className="measure-hint">
+      <p className="hint measure-hint">
         95&nbsp;% distribution-free confidence interval of the median. It needs at least six seeds.
       </p>
     </>

@@ -14,7 +14,7 @@ export function RunsTable({ runs, onOpen }: RunsProps) {
     <details className="measure-runs">
       <summary>All runs ({runs.length})</summary>
       <PlainTable
-        className="measure-table"
+        className="ruled measure-table"
         caption="All runs of this experiment"
         hidesCaption
         rows={runs}

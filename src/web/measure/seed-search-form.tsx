@@ -33,13 +33,13 @@ export function SeedSearchForm() {
   };
   return (
     <form className="measure-form" onSubmit={submit}>
-      <p className="measure-what">
+      <p className="hint measure-what">
         Each seed runs 8 s with random faults, then 4 s without, in which the cluster must recover. All
         invariants are checked after every event. Scenario: {scenario ?? "none open yet"}.
       </p>
       <CheckerSelect value={checker} onChange={(chosen) => change({ checker: chosen })} />
       <BugSelect value={bugId} onChange={plant} defects={facade?.defects ?? []} />
-      {seededBug === undefined ? null : <p className="measure-what">{seededBug.description}</p>}
+      {seededBug === undefined ? null : <p className="hint measure-what">{seededBug.description}</p>}
       <FaultRateSelect value={strikes} onChange={(chosen) => change({ strikes: chosen })} />
       <label htmlFor={`${id}-first`}>First seed</label>
       <input

@@ -25,7 +25,7 @@ export function SeedsTab() {
   return (
     <>
       <SeedsForm />
-      <p className="measure-hint">
+      <p className="hint measure-hint">
         Which value should you set? <Button onPress={openSweep}>Sweep a parameter</Button>
       </p>
       {run === null ? null : <MeasureResult run={run} />}
@@ -56,7 +56,7 @@ function SeedsForm() {
   };
   return (
     <form className="measure-form" onSubmit={submit}>
-      <p className="measure-what">
+      <p className="hint measure-what">
         {title ?? "This run"} with {inputs === 0 ? "no interventions" : `its ${writeInputs(inputs)}`},
         starting from its seed.
         {inputs === 0 ? "" : " An input is skipped in seeds where its target does not exist."}
@@ -117,7 +117,7 @@ function MeasureResult({ run }: { readonly run: MeasureRun }) {
       <ProgressRow label="Seeds" share={share} text={text} isRunning={status === "running"} />
       {runs.length === 0 ? null : (
         <>
-          <p role={broken === 0 ? undefined : "status"} className="measure-hint">
+          <p role={broken === 0 ? undefined : "status"} className="hint measure-hint">
             {plan.scenario}, {writeInputs(plan.inputs.length)}, measured at t {writeSeconds(plan.untilUs)} s.{" "}
             {broken === 0
               ? "No invariant was violated."

@@ -29,12 +29,12 @@ export function WorkersTab() {
         <strong>The interactive run always uses one worker</strong>, whatever its size: invariant checking,
         tracing and time travel need the whole cluster in one place.
       </p>
-      <p className="measure-what">
+      <p className="hint measure-what">
         A headless run can be sharded across several workers. Each simulates one time window, as long as the
         minimum network latency, and then they exchange messages. This is faster only if a window contains
         enough events.
       </p>
-      <div className="measure-buttons">
+      <div className="control-row">
         <Button
           disabled={facade === null || isRunning}
           onPress={() => void experimentStore.getState().verbs?.compareModes()}
@@ -62,13 +62,13 @@ function Verdict({ scenario, figures }: { readonly scenario: string; readonly fi
     ["The same on two workers", formatDuration(spreadMs * US_PER_MS)],
   ] as const;
   return (
-    <section className="measure-found" aria-label="Recommended worker count">
+    <section className="slab measure-found" aria-label="Recommended worker count">
       <p role="status">
         <strong>{workers === 1 ? "One worker" : `${workers} workers`}</strong> for{" "}
         <span className="data">{scenario}</span>: {reasonOf(figures)}
       </p>
       <PlainTable
-        className="measure-table"
+        className="ruled measure-table"
         caption="Measured on this machine, just now"
         hidesCaption
         columns={[
@@ -78,7 +78,7 @@ function Verdict({ scenario, figures }: { readonly scenario: string; readonly fi
         rows={rows}
         rowId={([name]) => name}
       />
-      <p className="measure-hint">
+      <p className="hint measure-hint">
         {isEqual
           ? "Both reached the same state hash. Measured on this machine, just now, without shared memory."
           : "The state hashes differ. This is a bug in the simulator: please report this run."}

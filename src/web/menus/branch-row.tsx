@@ -31,13 +31,13 @@ export function BranchRow({ branch, parent, isOpen }: BranchRowProps) {
       <button
         ref={openButton}
         type="button"
-        className="branch-open"
+        className="row-button branch-open"
         aria-current={isOpen ? "true" : undefined}
         title={isOpen ? "This branch is open" : `Switch to ${name}`}
         onClick={() => void session.transport({ kind: "branch", id })}
       >
         <span className="branch-name">{name}</span>
-        {isOpen ? <span className="branch-is-open">open</span> : null}
+        {isOpen ? <span className="hint">open</span> : null}
         <span className="branch-facts number">
           {branchWords(branch, parent)}
           {hash === null ? null : (

@@ -16,14 +16,14 @@ export function DetailsPopover(overlay: OverlayProps): ReactNode {
   return (
     <Popover {...overlay} placement="top end">
       <div className="menu-panel">
-        <div className="menu-panel-row">
+        <div className="control-row menu-panel-row">
           <SeedField />
           <RunUntil />
         </div>
         {off.includes("figures") ? null : <RunFigures />}
         {off.includes("strip") || off.includes("lock-time") ? null : <BranchPanel />}
-        <div className="menu-panel-row">
-          <div className="menu-field">
+        <div className="control-row menu-panel-row">
+          <div className="control-row menu-field">
             <span aria-hidden="true">Narration style</span>
             <LevelSwitch />
           </div>
@@ -37,7 +37,7 @@ export function DetailsPopover(overlay: OverlayProps): ReactNode {
 function ThemeSwitch(): ReactNode {
   const choice = useUi((state) => state.themeChoice);
   return (
-    <label className="menu-field">
+    <label className="control-row menu-field">
       Theme
       <select
         value={choice}

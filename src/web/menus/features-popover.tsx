@@ -41,7 +41,7 @@ function FeaturesForm({ close }: { readonly close: () => void }): ReactNode {
           />
         ))}
       </div>
-      <div className="part-form-buttons">
+      <div className="control-row part-form-buttons">
         <button type="submit" className="button button-primary">
           Apply and restart
         </button>

@@ -59,7 +59,7 @@ function InvariantRow({
       <span>
         {state === "expected" ? <strong>Expected failure: </strong> : null}
         {light.title}
-        <span className="invariants-detail">
+        <span className="hint invariants-detail">
           {violation !== null ? `${formatTime(violation.atUs)}: ${violation.text} ` : null}
           {state === "holding" ? `checked ${counted(light.checked, "time")}` : null}
           {state === "unchecked" ? `not checked yet: ${light.whyIdle}` : null}
@@ -67,7 +67,7 @@ function InvariantRow({
           {violation?.event ? <EventLink event={violation.event} onShown={close} /> : null}
         </span>
         {light.warning === undefined ? null : (
-          <span className="invariants-detail">
+          <span className="hint invariants-detail">
             <strong>Warning: </strong>
             <span>{light.warning}</span>
           </span>

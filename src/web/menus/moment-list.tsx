@@ -78,7 +78,7 @@ function Moment({ mark, isHere }: { readonly mark: TimelineMark; readonly isHere
     <li>
       <button
         type="button"
-        className="moment"
+        className="row-button moment"
         data-importance={mark.importance}
         aria-current={isHere ? "time" : undefined}
         onClick={() => void session.transport({ kind: "seek", us: mark.atUs })}

@@ -17,7 +17,7 @@ export function RunUntil() {
     take: (us) => void session.transport({ kind: "run_until", us }),
   });
   return (
-    <form className="menu-field" onSubmit={submit}>
+    <form className="control-row menu-field" onSubmit={submit}>
       <label htmlFor={inputId}>Run until</label>
       <input
         {...field}

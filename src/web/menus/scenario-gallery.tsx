@@ -173,6 +173,7 @@ function Tabs({
           key={title}
           ref={title === shown ? reveal : undefined}
           type="button"
+          className="row-button"
           aria-pressed={title === shown}
           onClick={() => choose(title)}
         >
@@ -220,7 +221,7 @@ function Entries({ entries, current, open }: EntriesProps): ReactNode {
         <li key={id}>
           <button
             type="button"
-            className="scenario-choice"
+            className="row-button scenario-choice"
             aria-current={id === current}
             onClick={() => open(id)}
           >
@@ -228,7 +229,7 @@ function Entries({ entries, current, open }: EntriesProps): ReactNode {
               <img className="scenario-thumbnail" src={`./thumbnails/${id}.webp`} alt="" loading="lazy" />
             )}
             <span className="scenario-name">{title}</span>
-            <span className="scenario-summary">{summary}</span>
+            <span className="hint">{summary}</span>
           </button>
           {variants.length === 0 ? null : (
             <ul className="scenario-variants" aria-label={`Variants of ${title}`}>
@@ -236,6 +237,7 @@ function Entries({ entries, current, open }: EntriesProps): ReactNode {
                 <li key={variant.id}>
                   <button
                     type="button"
+                    className="row-button"
                     title={variant.summary}
                     aria-current={variant.id === current}
                     onClick={() => open(variant.id)}

@@ -21,7 +21,7 @@ export function SeedField() {
   });
   if (useIsSeedHidden()) return null;
   return (
-    <form className="menu-field" onSubmit={submit}>
+    <form className="control-row menu-field" onSubmit={submit}>
       <label htmlFor={inputId}>Seed</label>
       <input
         {...field}

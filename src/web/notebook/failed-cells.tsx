@@ -16,7 +16,7 @@ export function FailedCells({ cells, states, showError }: FailedCellsProps): Rea
     const error = evaluation?.lines.find(({ kind }) => kind === "error");
     if (error === undefined || evaluation?.isLater) return [];
     return (
-      <button key={cell.number} type="button" onClick={() => showError(cell)}>
+      <button key={cell.number} type="button" className="link-button" onClick={() => showError(cell)}>
         Cell {cell.number} failed: <span translate="no">{error.text.trim().split("\n")[0]}</span>
       </button>
     );

@@ -20,7 +20,7 @@ export function CommandSelect(props: CommandSelectProps): ReactNode {
   const [chosen, setChosen] = useState("");
   const value = options.some(([option]) => option === chosen) ? chosen : "";
   return (
-    <div className="command-select">
+    <div className="control-row command-select">
       <label htmlFor={id} className={isLabelHidden ? "visually-hidden" : undefined}>
         {label}
       </label>

@@ -81,7 +81,7 @@ export function Form(props: FormProps): ReactNode {
           {refusal}
         </p>
       )}
-      <div className="part-form-buttons">
+      <div className="control-row part-form-buttons">
         <button type="submit" className="button button-primary">
           {submitLabel}
         </button>

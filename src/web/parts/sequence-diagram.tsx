@@ -56,6 +56,7 @@ export function SequenceDiagram({
                 <li className="sequence-fold">
                   <button
                     type="button"
+                    className="row-button"
                     aria-expanded={fold.isOpen}
                     onKeyDown={moveFocus}
                     onClick={() => onFold?.(!fold.isOpen)}
@@ -67,7 +68,7 @@ export function SequenceDiagram({
               <li>
                 <button
                   type="button"
-                  className="sequence-row"
+                  className="bare-button sequence-row"
                   title={`Rewind to ${labelText(row.arrow)}`}
                   tabIndex={place === Math.min(focused, layout.rows.length - 1) ? 0 : -1}
                   data-kind={row.arrow.kind}

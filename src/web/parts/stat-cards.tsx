@@ -27,7 +27,7 @@ export function StatCards({
   return (
     <ul className="stat-cards" aria-label={label}>
       {stats.map((stat) => (
-        <li key={stat.label} className="stat-card" data-tone={stat.tone} title={stat.hint}>
+        <li key={stat.label} className="card stat-card" data-tone={stat.tone} title={stat.hint}>
           <span className="stat-label">{stat.label}</span>
           <span className="stat-value number">{stat.value}</span>
           {stat.trend === undefined ? null : <Sparkline values={stat.trend} />}

@@ -43,7 +43,7 @@ export function Table<R>(props: TableProps<R>): ReactNode {
   const rows = useMemo(() => sortRows(props.rows, columns, sort), [props.rows, columns, sort]);
   const gridColumns = useMemo(() => columns.map(toGridColumn), [columns]);
   const rowHeight = useMedia("(pointer: coarse)") ? 44 : 28;
-  if (rows.length === 0) return <p className="part-table-empty">{props.empty}</p>;
+  if (rows.length === 0) return <p className="hint">{props.empty}</p>;
 
   const active = rows.findIndex((row) => rowId(row) === activeId);
   const onSort = (title: string): void => {

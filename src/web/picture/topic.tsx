@@ -38,9 +38,9 @@ export function Topic({ controls, onUse, children, ...bar }: TopicProps): ReactN
     if (control?.matches(":not([aria-disabled=true], .topic-footer *)")) onUse?.();
   };
   return (
-    <div className="topic" {...{ onClickCapture }} onChangeCapture={onUse}>
+    <div className="card topic" {...{ onClickCapture }} onChangeCapture={onUse}>
       <TopicBar {...bar} />
-      {controls === undefined ? null : <div className="topic-controls">{controls}</div>}
+      {controls === undefined ? null : <div className="control-row topic-controls">{controls}</div>}
       {children}
     </div>
   );
@@ -142,7 +142,7 @@ export function Details({
   };
   return (
     <details className="topic-details" open={isOpen} onToggle={(event) => onToggle(event.currentTarget.open)}>
-      <summary>{title}</summary>
+      <summary className="card">{title}</summary>
       {isOpen ? <div>{children}</div> : null}
     </details>
   );

@@ -47,7 +47,7 @@ export function CodeCard({ runs, groups, selected, select }: CodeCardProps): Rea
   const isNotebook = NOTEBOOK_ENDING.test(fileName);
   const status = runs.isLive ? (isEdited && !isNotebook ? "Edited, not run" : "") : fileName;
   return (
-    <section className="playground-card playground-code" aria-label="Code" data-notebook={isNotebook}>
+    <section className="card playground-card playground-code" aria-label="Code" data-notebook={isNotebook}>
       <Toolbar draft={draft} status={runs.isStarting ? "Compiling…" : status} />
       {isNotebook ? (
         <div className="playground-notebook">
@@ -96,7 +96,7 @@ function Source({ draft, error, groups, missingPackages, selected, isRunning }: 
   const lack = useLack(error === undefined ? undefined : { missingPackages }, isRunning);
   return (
     <>
-      <div className="editor-bar editor-project">
+      <div className="control-row editor-bar editor-project">
         <FileChoice {...draft} goTo={goTo} />
       </div>
       <CodeView

@@ -65,7 +65,7 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
   if (offer !== null) return <WaitingEntries inputs={[]} />;
   return (
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: it only sees the keys of the controls inside
-    <aside className="console playground-card" tabIndex={-1} aria-label="Console" onKeyDown={onKeyDown}>
+    <aside className="console card playground-card" tabIndex={-1} aria-label="Console" onKeyDown={onKeyDown}>
       <Transcript assigns={assigns} newest={props.groups.at(-1)?.id}>
         <Entries {...props} />
       </Transcript>
@@ -120,7 +120,7 @@ function Entries({ assigns, groups, selected, select }: ConsoleCardProps): React
     return (
       <div key={id} className="playground-entry" data-selected={isSelected} data-later={isLater}>
         {entry && (
-          <button type="button" aria-pressed={isSelected} onClick={() => show(group)}>
+          <button type="button" className="bare-button" aria-pressed={isSelected} onClick={() => show(group)}>
             <Line {...entry} prompt={promptOf(assigns)} isRemote={entry.node !== node} />
             <span className="playground-count">{counts[id]}</span>
           </button>
@@ -171,7 +171,7 @@ export function WaitingEntries({ inputs }: { readonly inputs: readonly RecordedI
   );
   const offer = useUi((state) => state.lineOffer);
   return (
-    <aside className="console playground-card" aria-label="Console" data-review={offer !== null}>
+    <aside className="console card playground-card" aria-label="Console" data-review={offer !== null}>
       {offer !== null && <LineReview offer={offer} />}
       {offer === null && inputs.length > 0 && (
         <section

@@ -102,7 +102,7 @@ export function LivePicture(props: PageProps<"supervision"> & { readonly childre
   const needs = [...drawn.values()];
   return (
     <section
-      className="live-picture"
+      className="card live-picture"
       aria-label="Processes"
       data-large={needs.some(({ leastPx }) => leastPx > WHOLE_TREE_PX_MAX)}
       data-nodes={drawn.size > 1}

@@ -54,7 +54,7 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
   useEffect(() => keepParts("playground", "editor", "console"), []);
   return (
     <div
-      className="playground"
+      className="code-frame playground"
       {...enlarged}
       data-live={isLive}
       data-waiting={offer !== null || !(isLive || isOpening || runs.isStarting)}
@@ -63,7 +63,7 @@ export function Playground({ Page }: PlaygroundProps): ReactNode {
     >
       <div className="playground-work" role={hidesPage ? "main" : undefined}>
         {offer !== null && <Review key={offer.reference} offer={offer} />}
-        {offer === null && isLinkOpening && <div className="playground-card playground-code" />}
+        {offer === null && isLinkOpening && <div className="card playground-card playground-code" />}
         {!isLinkOpening && <CodeCard {...{ runs, groups, selected, select }} />}
         {assigns === undefined ? (
           <WaitingEntries
@@ -108,7 +108,10 @@ function Pictures(props: PageProps<"supervision">): ReactNode {
       <LivePicture {...props}>
         <EnlargeButton pane="processes" />
       </LivePicture>
-      <section className="playground-card playground-messages" aria-label="Messages of the selected entry">
+      <section
+        className="card playground-card playground-messages"
+        aria-label="Messages of the selected entry"
+      >
         {entry === undefined ? (
           <p className="playground-hint">Type Elixir into the console to see the messages that it causes.</p>
         ) : (
@@ -123,7 +126,7 @@ function Pictures(props: PageProps<"supervision">): ReactNode {
 function NoRun({ isStarting }: { readonly isStarting: boolean }): ReactNode {
   const isCovering = useUi(({ playground, codeOffer }) => playground === "draft" || codeOffer !== null);
   return (
-    <main className="playground-card" id="page" tabIndex={-1} aria-label="Processes">
+    <main className="card playground-card" id="page" tabIndex={-1} aria-label="Processes">
       <p className="playground-hint" role="status">
         {isStarting || !isCovering ? "Starting Elixir…" : "Run the code to see its processes and messages."}
       </p>

@@ -30,8 +30,8 @@ export function Review({
     document.querySelector<HTMLElement>(".playground-code [role=textbox]")?.focus();
   };
   return (
-    <section className="playground-card playground-code" aria-label="Code to approve">
-      <div className="editor-bar">
+    <section className="card playground-card playground-code" aria-label="Code to approve">
+      <div className="control-row editor-bar">
         <Button variant="primary" onPress={approve}>
           Run this code
         </Button>

@@ -112,7 +112,7 @@ export function Toolbar({ draft, status }: { readonly draft: UserCode; readonly 
       frame !== "embed" && !lock.includes("tools") && !lock.includes("scenario"),
   );
   return (
-    <div className="editor-bar">
+    <div className="control-row editor-bar">
       {hasMenus && (
         <>
           <MenuButton label="Examples" groups={exampleGroups} />

@@ -76,7 +76,7 @@ export function SavedDialog(): ReactNode {
         <h2 id={titleId}>Saved work</h2>
         <IconButton label="Close" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
-      <p className="saved-quiet">
+      <p className="hint">
         Runs with branches, your tables and your models are saved in this browser as you work. They stay on
         this device: nothing is uploaded, and clearing the site’s data deletes them.
       </p>
@@ -98,7 +98,7 @@ function PersistenceRow({ onRemoved }: { readonly onRemoved: () => void }): Reac
   };
   return (
     <div className="saved-row">
-      <p className="saved-quiet" aria-live="polite">
+      <p className="hint" aria-live="polite">
         <PersistenceText />{" "}
         {status === "refused" && refusals > 0 ? (
           <b>Your request was refused{refusals > 1 ? ` ${refusals} times` : ""}.</b>
@@ -141,7 +141,7 @@ function Contents({ onRemoved }: { readonly onRemoved: () => void }): ReactNode 
   return (
     <>
       {problem === null ? null : (
-        <div className="saved-row saved-problem">
+        <div className="saved-row error-text">
           <p role="alert">{problem}</p>
           {saveProblem === null ? null : <Button onPress={() => void retry()}>Try again</Button>}
         </div>
@@ -163,7 +163,7 @@ function Contents({ onRemoved }: { readonly onRemoved: () => void }): ReactNode 
         </ul>
       )}
       <footer className="saved-row">
-        <p className="saved-quiet" role="status">
+        <p className="hint" role="status">
           {outcome}
         </p>
         {list.entries.length < 2 ? null : (
@@ -192,8 +192,8 @@ function Row({ entry, onDelete }: RowProps): ReactNode {
       {/* biome-ignore lint/a11y/useSemanticElements: it is no form; the group gives its buttons the item's name. */}
       <div className="saved-row" role="group" aria-label={title}>
         <div className="saved-text">
-          <b>{title}</b> {isSaved ? null : <span className="saved-problem">Not saved</span>}
-          <p className="saved-quiet">{item.ok ? factsOf(item.value) : item.error}</p>
+          <b>{title}</b> {isSaved ? null : <span className="error-text">Not saved</span>}
+          <p className="hint">{item.ok ? factsOf(item.value) : item.error}</p>
         </div>
         {item.ok ? <Button onPress={() => void openItem(session, item.value, entry)}>Open</Button> : null}
         <DeleteButton label="Delete" question="Confirm delete" onDelete={() => onDelete(title)} />

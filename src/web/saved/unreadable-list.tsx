@@ -48,8 +48,8 @@ export function UnreadableList({ onRemoved }: { readonly onRemoved: () => void }
   };
   return (
     <section>
-      <h3 className="saved-problem">Unreadable records</h3>
-      <p className="saved-quiet">
+      <h3 className="error-text">Unreadable records</h3>
+      <p className="hint">
         These records are damaged or come from a newer version. The page has recovered what it could. Deleting
         a record does not delete what was recovered.
       </p>
@@ -60,7 +60,7 @@ export function UnreadableList({ onRemoved }: { readonly onRemoved: () => void }
             <div className="saved-row" role="group" aria-label={titleOf(record.key)}>
               <div className="saved-text">
                 <b>{titleOf(record.key)}</b>
-                <p className="saved-quiet">
+                <p className="hint">
                   {record.key} · {counted(record.text.length, "character")}
                 </p>
               </div>

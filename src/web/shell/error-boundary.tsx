@@ -35,7 +35,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
         <h2>{this.props.title}</h2>
         <p>{error.message}</p>
         <p className="trouble-quiet">The run itself is not affected.</p>
-        <div className="trouble-buttons">
+        <div className="control-row">
           <Button variant="primary" onPress={this.props.onRetry}>
             Try again
           </Button>

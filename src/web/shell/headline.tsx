@@ -120,7 +120,8 @@ function OutcomeSentence(props: { readonly outcome: Outcome; readonly hint: stri
     <p className="headline-outcome" data-pending={outcome.pending} data-tone={outcome.tone} role="status">
       <Icon name={ICONS[outcome.tone]} size={18} />
       <span>
-        <span className="headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span> {text}
+        <span className="hint headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span>{" "}
+        {text}
         {hint === "" ? null : <b> {hint}</b>}
       </span>
     </p>

@@ -20,7 +20,7 @@ export function Actions({
   if (actions.length === 0) return null;
   const others = kind === "process" ? actions.filter((entry) => !isMain(entry)) : [];
   return (
-    <div className="inspector-actions">
+    <div className="control-row">
       {actions
         .filter((entry) => !others.includes(entry))
         .map((entry) => (

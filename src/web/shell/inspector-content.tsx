@@ -22,10 +22,12 @@ export function InspectorContent({ selection }: { readonly selection: string }) 
     <div className="inspector-body">
       <header>
         <h2 className="inspector-title">{inspector.title}</h2>
-        <p className="inspector-subtitle">{inspector.subtitle}</p>
+        <p className="hint">{inspector.subtitle}</p>
       </header>
       {inspector.about === undefined ? null : <p>{inspector.about}</p>}
-      {inspector.gone === null ? null : <p className="inspector-gone">{inspector.gone}</p>}
+      {inspector.gone === null ? null : (
+        <p className="callout callout-danger inspector-gone">{inspector.gone}</p>
+      )}
       {inspector.kind === "process" ? (
         <ProcessInspector inspector={inspector} />
       ) : (

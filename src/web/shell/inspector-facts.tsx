@@ -32,14 +32,14 @@ export function Sections({ sections }: { readonly sections: readonly InspectorSe
 export function Rows({ section }: { readonly section: InspectorSection }): ReactNode {
   return (
     <>
-      {section.rows.length === 0 ? <p className="inspector-empty">{section.empty}</p> : null}
+      {section.rows.length === 0 ? <p className="hint">{section.empty}</p> : null}
       <ul>
         {keyed(section.rows, (row) => `${row.target} ${row.text}`).map(({ key, item: row }) => (
           <li key={key}>
             <span className="data">
               <Door target={row.target}>{row.text}</Door>
             </span>
-            {row.detail === null ? null : <span className="inspector-detail data">{row.detail}</span>}
+            {row.detail === null ? null : <span className="hint data">{row.detail}</span>}
           </li>
         ))}
       </ul>
@@ -51,7 +51,7 @@ export function Rows({ section }: { readonly section: InspectorSection }): React
 function Door({ target, children }: { readonly target: string | null; readonly children: ReactNode }) {
   if (target === null) return children;
   return (
-    <button type="button" className="door" onClick={() => select(uiStore, target)}>
+    <button type="button" className="link-button link-quiet door" onClick={() => select(uiStore, target)}>
       {children}
     </button>
   );

@@ -63,7 +63,7 @@ function Messages({ messages }: Pick<InspectorAssigns, "messages">): ReactNode {
   }, [params]);
   useEffect(() => () => askForMessages(false), []);
   if (messages === undefined) return null;
-  if (messages.arrows.length === 0) return <p className="inspector-empty">None recently.</p>;
+  if (messages.arrows.length === 0) return <p className="hint">None recently.</p>;
   return (
     <SequenceDiagram {...messages} onGo={(event) => void session.transport({ kind: "seek_event", event })} />
   );

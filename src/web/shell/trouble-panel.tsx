@@ -41,7 +41,7 @@ export function TroublePanel({ trouble }: { readonly trouble: Trouble }) {
       {hasRun ? (
         <Whereabouts trouble={trouble} advice={hasCode ? CODE_ADVICE : ADVICE[trouble.kind]} />
       ) : null}
-      <div className="trouble-buttons">
+      <div className="control-row">
         <Button variant="primary" onPress={() => void session.reopen(momentBefore(trouble))}>
           {hasRun ? REOPEN[trouble.kind] : "Try again"}
         </Button>
@@ -79,7 +79,7 @@ function LastEvents({ lines }: { readonly lines: readonly string[] }) {
   return (
     <>
       <h3>Last events</h3>
-      <ol className="trouble-events data">
+      <ol className="slab trouble-events data">
         {lines.map((text, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a fixed list of lines that may repeat
           <li key={index}>{text}</li>

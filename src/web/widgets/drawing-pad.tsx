@@ -126,7 +126,7 @@ export function DrawingPad(props: DrawingPadProps): ReactNode {
         ) : null}
         <circle cx={pen[0]} cy={pen[1]} r="4" data-down={isDown} />
       </svg>
-      <span id={help} className="predict-keys">
+      <span id={help} className="floating predict-keys">
         {KEYS}
       </span>
     </div>

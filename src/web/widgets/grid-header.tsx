@@ -19,7 +19,11 @@ export function GridHeader<R>({ columns, sort, onSort }: GridHeaderProps<R>) {
             aria-sort={column.sortable ? sortWord(column.id, sort) : undefined}
           >
             {column.sortable ? (
-              <button type="button" className="data-grid-sort" onClick={() => onSort?.(column.id)}>
+              <button
+                type="button"
+                className="bare-button data-grid-sort"
+                onClick={() => onSort?.(column.id)}
+              >
                 {column.title}
                 <span className="data-grid-arrow" aria-hidden="true">
                   {arrow(column.id, sort)}

@@ -35,7 +35,7 @@ export function WhyList({ why, selected, onGo, onSeek, onUnfold }: WhyListProps)
   const language = languageOf(why.level);
   return (
     <div className="why" lang={language}>
-      <p className="why-summary">{summaryOf(why)}</p>
+      <p className="hint why-summary">{summaryOf(why)}</p>
       <ol className="why-list" aria-label={sayWhy(language, "list")}>
         {whySteps(why.steps).map(({ step, sinceCauseUs }) => (
           <li key={isFold(step) ? `fold ${step.fold}` : step.id}>
@@ -77,11 +77,11 @@ function Step(props: {
     >
       <span className="why-step-line">
         <span className="why-kind">{`${event.node} ${event.kind}`}</span>
-        <span className="why-time number">{formatTime(event.atUs)}</span>
+        <span className="hint number">{formatTime(event.atUs)}</span>
       </span>
       <span className="why-text">{event.text}</span>
       {event.actor === null && event.peer === null ? null : (
-        <span className="why-parties data">{partiesText(event)}</span>
+        <span className="hint data">{partiesText(event)}</span>
       )}
       <span className="visually-hidden">{`. ${go}`}</span>
     </button>
@@ -95,7 +95,12 @@ function Fold(props: {
 }) {
   const { fold, language, onUnfold } = props;
   return (
-    <button type="button" className="why-fold" aria-expanded={false} onClick={() => onUnfold(fold.fold)}>
+    <button
+      type="button"
+      className="tile-button why-fold"
+      aria-expanded={false}
+      onClick={() => onUnfold(fold.fold)}
+    >
       <span aria-hidden="true">… </span>
       {foldSentence(fold, language)}
       <span className="why-fold-verb"> {sayWhy(language, "show")}</span>
@@ -114,7 +119,7 @@ function Origin(props: {
     <div className="why-step why-step-origin">
       <span className="why-step-line">
         <span className="why-kind">{origin.kind}</span>
-        <span className="why-time number">{formatTime(origin.atUs)}</span>
+        <span className="hint number">{formatTime(origin.atUs)}</span>
       </span>
       <strong className="why-text">{origin.text}</strong>
       <Button onPress={() => onSeek(Math.max(0, origin.atUs - 1))}>
@@ -127,7 +132,7 @@ function Origin(props: {
 /** The sentence at the end. While the search goes on its figure changes many times a second: it is not read aloud. */
 function End({ why }: { readonly why: WhyAssigns }) {
   return (
-    <p className="why-end" role="status" data-end={why.end}>
+    <p className="hint why-end" role="status" data-end={why.end}>
       {endSentence(why)}
       {why.searched === null ? null : (
         <span aria-hidden="true">{` ${sayWhy(languageOf(why.level), "searched", { count: formatCount(why.searched) })}`}</span>

@@ -18,13 +18,14 @@ export function WhyStory({ children, ...props }: WhyListProps & { readonly child
   return (
     <div lang={language}>
       {origin === null ? null : (
-        <p className="story-origin">{why.searched === null ? origin : sayWhy(language, "searching")}</p>
+        <p className="hint story-origin">{why.searched === null ? origin : sayWhy(language, "searching")}</p>
       )}
       <ol className="story" aria-label={sayWhy(language, "story")}>
         {steps.map((step) => (
           <li key={step.id} data-input={!isEvent(step)}>
             <button
               type="button"
+              className="row-button"
               aria-current={step.id === selected ? "step" : undefined}
               title={sayWhy(language, isEvent(step) ? "goThere" : "beforeInput")}
               onClick={() => go(step)}

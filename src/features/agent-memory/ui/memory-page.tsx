@@ -162,7 +162,7 @@ function Controls({
       title={imported === "" ? "Stored memory" : `Memory, started from ${imported}`}
       hint="Restarts with the same seed; the previous run stays in the charts"
     >
-      <div className="part-form-buttons">
+      <div className="control-row part-form-buttons">
         <Button onPress={() => rerun({ useMemory: !usesMemory, memory: "" })}>
           Restart {usesMemory ? "without" : "with"} memory
         </Button>

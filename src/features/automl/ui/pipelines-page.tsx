@@ -176,7 +176,7 @@ function Pipelines({ data, ...page }: PageProps<"pipelines"> & { readonly data: 
         <Rounds search={search} />
       </Details>
       <Details title="Vote or auction">
-        <div className="part-form-buttons">
+        <div className="control-row part-form-buttons">
           {SELECTIONS.map((selection) => (
             <Button
               key={selection}

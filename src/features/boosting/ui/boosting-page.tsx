@@ -78,7 +78,7 @@ function Boosting(props: Props): ReactNode {
     <Page label="Boosting">
       <PageTopic of={topicOf} page={props} incident={<IncidentLine omit={["nodes"]} />} />
       <Card title="Training">
-        <div className="boosting-controls">
+        <div className="control-row">
           <Controls {...props} />
         </div>
       </Card>
@@ -99,14 +99,14 @@ function Controls({ data, params, setParams }: Props): ReactNode {
   const { phase, classes, fingerprint } = data;
   return (
     <>
-      <ol className="boosting-phases" aria-label="Phases">
+      <ol className="hint boosting-phases" aria-label="Phases">
         {Object.entries(PHASES).map(([id, title]) => (
           <li key={id} aria-current={id === phase ? "step" : undefined}>
             {title}
           </li>
         ))}
       </ol>
-      <span className="boosting-values">{fingerprint && `Model ${fingerprint.slice(0, 8)}`}</span>
+      <span className="hint boosting-values">{fingerprint && `Model ${fingerprint.slice(0, 8)}`}</span>
       {classes.length <= 2 ? null : (
         <select
           className="boosting-class"
@@ -145,7 +145,7 @@ function Variables({ data: { hyperparameters, trials } }: Pick<Props, "data">): 
         <p className="part-hint">No trial has been run.</p>
       ) : (
         <PlainTable
-          className="boosting-trials"
+          className="ruled boosting-trials"
           columns={TRIAL_COLUMNS}
           rows={trials}
           rowId={(_trial, index) => index}

@@ -106,7 +106,7 @@ function Federation({ data, ...page }: PageProps<"federated"> & { readonly data:
       {data.warnings.length === 0 ? null : (
         <Card title="Limits of Krum in this run">
           {data.warnings.map((text) => (
-            <p key={text} className="federated-warning">
+            <p key={text} className="callout callout-warning">
               {text}
             </p>
           ))}

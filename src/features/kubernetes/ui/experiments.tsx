@@ -30,7 +30,7 @@ export function Experiments({ data: { settings, cordoned }, act }: Props): React
   return (
     <Grid columnMinPx={260}>
       <Card title="Rolling update" hint="A pod is Ready once its port is open, or once Raft has caught up">
-        <div className="pods-buttons">
+        <div className="control-row">
           <Button onPress={() => act({ kind: "roll_out_pods", target, probe: "port" })}>
             Roll out with port probe
           </Button>
@@ -40,7 +40,7 @@ export function Experiments({ data: { settings, cordoned }, act }: Props): React
         </div>
       </Card>
       <Card title="Node drain" hint={`Workers 1 to ${last}`}>
-        <div className="pods-buttons">
+        <div className="control-row">
           <Button onPress={() => drain({})}>Drain without budget</Button>
           <Button onPress={() => drain({ maxUnavailable: settings.maxUnavailable ?? 1 })}>
             Drain with budget
@@ -51,7 +51,7 @@ export function Experiments({ data: { settings, cordoned }, act }: Props): React
         </div>
       </Card>
       <Card title="Autoscaling" hint="Training load">
-        <div className="pods-buttons">
+        <div className="control-row">
           <Button onPress={() => setInterval(Math.round(taskEveryMs / 2))}>Double load</Button>
           <Button onPress={() => setInterval(taskEveryMs)}>Normal load</Button>
         </div>

@@ -36,7 +36,7 @@ const OPERATION_COLUMNS: readonly Column<OperationReading>[] = [
     title: "Raft quorum",
     value: ({ quorumLostUs }) => quorumLostUs,
     render: ({ quorumLostUs, isOver }) => (
-      <strong className={quorumLostUs > 0 ? "pods-lost" : undefined}>
+      <strong className={quorumLostUs > 0 ? "error-text pods-lost" : undefined}>
         {quorumLostUs > 0 ? `Lost for ${formatDuration(quorumLostUs)}` : "Held"}
         {isOver ? "" : " so far"}
       </strong>

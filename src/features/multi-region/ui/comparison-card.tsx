@@ -106,7 +106,7 @@ export function ComparisonCard({
       title="Compare placements"
       hint={`Seed ${seed}, ${formatDuration(untilUs)} each, with this run's data. Select a row to run it live.`}
     >
-      <div className="regions-controls">
+      <div className="control-row regions-controls">
         <select aria-label="Faults" value={choice} onChange={({ target }) => setChoice(Number(target.value))}>
           {[...faults.keys()].map((title, index) => (
             <option key={title} value={index}>

@@ -81,7 +81,7 @@ function Placements({ data: { placements, nodes } }: { readonly data: RegionsDat
   const session = useSession();
   const [regions, zones] = [domainsIn(nodes, "region").length, domainsIn(nodes, "zone").length];
   return (
-    <div className="regions-controls">
+    <div className="control-row regions-controls">
       <CommandSelect
         label="Restart with the nodes in"
         placeholder={`${regions} ${regions > 1 ? "regions" : "region"}, ${zones} ${zones > 1 ? "zones" : "zone"} (now)`}

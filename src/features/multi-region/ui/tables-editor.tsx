@@ -61,7 +61,7 @@ export function TablesEditor({ parameters }: { readonly parameters: MultiRegionP
             {problem}
           </p>
         )}
-        <div className="part-form-buttons">
+        <div className="control-row part-form-buttons">
           <button type="submit" className="button button-primary">
             Apply and restart
           </button>

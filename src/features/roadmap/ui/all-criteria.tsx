@@ -30,7 +30,7 @@ export function AllCriteria({ report: { rows, jobs, missing }, measurement }: Pr
   return (
     <>
       <Card title="Measurement" hint="Separate runs in worker threads, while this page is open">
-        <div className="roadmap-controls">
+        <div className="control-row roadmap-controls">
           <Choice
             label="Seeds"
             value={measurement.seeds}
@@ -40,7 +40,7 @@ export function AllCriteria({ report: { rows, jobs, missing }, measurement }: Pr
           <progress aria-label="Experiments done" value={done} max={jobs} />
           <span className="number">{`${done} of ${pluralize(jobs, "experiment")}`}</span>
           <strong role="status">{done === jobs ? `Criteria met, ${met("measured")}` : ""}</strong>
-          <p className="roadmap-note">
+          <p className="hint roadmap-note">
             {`Unfold a criterion to switch on one of its seeded bugs and see it fail. For ${after.standIns.total} criteria only a stand-in can be measured, so they are counted apart${done === jobs ? ` (met, ${met("standIns")})` : ""}.`}
           </p>
         </div>

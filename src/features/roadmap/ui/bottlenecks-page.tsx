@@ -77,9 +77,11 @@ function HotCalls({ hotCalls, act }: Pick<CallsReading, "hotCalls"> & Act): Reac
           </li>
         ))}
       </ul>
-      {unused.length === 0 ? null : <p className="roadmap-note">{`Not called so far: ${listed(unused)}.`}</p>}
+      {unused.length === 0 ? null : (
+        <p className="hint roadmap-note">{`Not called so far: ${listed(unused)}.`}</p>
+      )}
       {hotCalls.some(({ id }) => id === "barrier_counter") ? null : (
-        <p className="roadmap-note">
+        <p className="hint roadmap-note">
           “Arrive at a barrier” is off in this run. <a href={WITH_BARRIER}>Open a run that has it</a>.
         </p>
       )}

@@ -13,7 +13,7 @@ export function Choice<T extends string | number>(props: ChoiceProps<T>): ReactN
   const { label, value, options, textOf = String, onChoose } = props;
   const id = useId();
   return (
-    <span className="roadmap-choice">
+    <span className="control-row">
       <label htmlFor={id}>{label}</label>
       <select
         id={id}

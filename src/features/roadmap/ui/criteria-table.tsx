@@ -46,14 +46,14 @@ function Rows({ row, bug, onCompare }: RowProps): ReactNode {
         <th scope="row">
           <button
             type="button"
-            className="roadmap-unfold"
+            className="bare-button roadmap-unfold"
             aria-expanded={isOpen}
             onClick={() => setOpen(!isOpen)}
           >
             <span>
               {row.title}
               {row.standIn === null ? null : (
-                <span className="roadmap-note">{` (${row.kind}, counted apart)`}</span>
+                <span className="hint roadmap-note">{` (${row.kind}, counted apart)`}</span>
               )}
             </span>
           </button>
@@ -61,7 +61,9 @@ function Rows({ row, bug, onCompare }: RowProps): ReactNode {
         <td data-label="Target">{row.target.replace(/^= /, "").replace(">=", "≥").replace("<=", "≤")}</td>
         <Value label="Before" cell={row.before} />
         <Value label="After" cell={after}>
-          {bug === undefined ? null : <span className="roadmap-note roadmap-bug">with a seeded bug</span>}
+          {bug === undefined ? null : (
+            <span className="hint roadmap-note roadmap-bug">with a seeded bug</span>
+          )}
         </Value>
         <td>
           <Button hint={`Open both runs side by side: ${row.title}`} onPress={() => onCompare(row)}>
@@ -71,14 +73,14 @@ function Rows({ row, bug, onCompare }: RowProps): ReactNode {
       </tr>
       {isOpen ? (
         <>
-          <tr className="roadmap-note">
+          <tr className="hint roadmap-note">
             <td colSpan={5}>
               {`${row.method} Kind: ${row.kind}. ${row.standIn ?? ""}${flags}`}
               {row.bugs.length === 0 ? null : <CriterionBugs row={row} chosen={bug} />}
             </td>
           </tr>
           {row.detailTitles.map((title, at) => (
-            <tr key={title} className="roadmap-note">
+            <tr key={title} className="hint roadmap-note">
               <th scope="row">{title}</th>
               <td />
               <td>{row.before?.details[at] ?? "–"}</td>
@@ -102,7 +104,7 @@ function Value({ label, cell, children }: ValueProps): ReactNode {
   return (
     <td data-label={label}>
       {cell === null ? (
-        <span className="roadmap-note" role="img" aria-label="not measured yet">
+        <span className="hint roadmap-note" role="img" aria-label="not measured yet">
           …
         </span>
       ) : (

@@ -33,7 +33,7 @@ export function Debt({ debt, fix, isPaid, outcome, probe, act, children }: DebtP
     </div>
   );
   return (
-    <div className="roadmap-frame">
+    <div className="card roadmap-frame">
       <TopicBar outcome={outcome} action={probe ?? contrast} />
       <div className="debt">
         <dl className="debt-sides" data-paid={isPaid}>

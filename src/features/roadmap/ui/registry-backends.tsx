@@ -159,7 +159,7 @@ export function RegistryBackends({ data, act, params, setParams }: Props): React
           </Form>
         </Card>
         <Card title={`Test bench of ${target}`}>
-          <div className="roadmap-controls">
+          <div className="control-row roadmap-controls">
             <Button onPress={() => act({ kind: "lookup_storm", target })}>Lookup storm</Button>
             <Button onPress={() => act({ kind: "clean_up_namespace", target })}>Test clean-up</Button>
             <Button onPress={() => act({ kind: isSick ? "cure_registry" : "sicken_registry", target })}>

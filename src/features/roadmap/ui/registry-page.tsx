@@ -39,6 +39,7 @@ export function PageComponent({ assigns, act, params, setParams }: PageProps<"re
               <li key={fault}>
                 <button
                   type="button"
+                  className="tile-button"
                   data-failed={result?.isReproduced}
                   aria-disabled={drill(fault) === undefined}
                   onClick={drill(fault)}

@@ -44,7 +44,7 @@ export function PageComponent({ assigns: { running, flags, report }, act }: Page
   const measurement = { before, after, seeds: chosen.seeds, bugs: chosen.bugs };
   const experiments = <Experiments {...{ measurement }} missing={report.missing} />;
   const controls = (
-    <div className="roadmap-controls">
+    <div className="control-row roadmap-controls">
       <Choice
         label="Seed of both runs"
         value={seed}
@@ -111,7 +111,7 @@ function Experiments({ measurement: { before, after, seeds, bugs }, missing }: E
   );
   const problem = useStore(jobStore, ({ problems }) => missing.flatMap(({ key }) => problems[key] ?? [])[0]);
   return problem === undefined ? null : (
-    <p className="roadmap-controls" role="alert">
+    <p className="control-row roadmap-controls" role="alert">
       {`An experiment failed: ${problem}`} <Button onPress={retryJobs}>Try again</Button>
     </p>
   );

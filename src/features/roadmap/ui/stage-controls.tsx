@@ -22,11 +22,12 @@ export function Stepper({ running, flags, act }: ControlProps): ReactNode {
         <li key={title}>
           <button
             type="button"
+            className="tile-button"
             aria-current={stage === running.stage ? "step" : undefined}
             data-reached={stage <= running.stage}
             onClick={() => act({ kind: "apply_stage", target: "network", stage })}
           >
-            <span className="roadmap-note">{`Stage ${stage}`}</span>
+            <span className="hint roadmap-note">{`Stage ${stage}`}</span>
             <strong>{title}</strong>
             <span className="roadmap-verb">{verbOf(stage)}</span>
           </button>
@@ -56,7 +57,7 @@ export function FlagSwitches({ running, flags, act }: ControlProps): ReactNode {
                   }
                 />
                 <span>
-                  {title} <span className="roadmap-note">{what}</span>
+                  {title} <span className="hint roadmap-note">{what}</span>
                 </span>
               </label>
             ))}

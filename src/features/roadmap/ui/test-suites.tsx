@@ -85,7 +85,7 @@ export function TestSuites({ data: { suites, nodes, queue, results }, act }: Pro
       title="Test suites"
       hint="They run inside the simulation, and the stage decides how they are written"
     >
-      <div className="roadmap-controls">
+      <div className="control-row roadmap-controls">
         <Choice
           label="Suite"
           value={suite}
@@ -96,7 +96,7 @@ export function TestSuites({ data: { suites, nodes, queue, results }, act }: Pro
         <Choice label="Node" value={target} options={nodes} onChoose={setChosen} />
         <Button onPress={() => act({ kind: "run_tests", target, suite })}>Run the suite</Button>
         <span role="status">{waiting === "" ? "" : `In progress: ${waiting}`}</span>
-        <p className="roadmap-note">{PURPOSES[suite]}</p>
+        <p className="hint roadmap-note">{PURPOSES[suite]}</p>
       </div>
       {results.length === 0 ? null : (
         <Table

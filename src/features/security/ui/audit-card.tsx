@@ -44,7 +44,7 @@ export function AuditCard({ audit }: { readonly audit: readonly AuditEntry[] }):
   const rows = useMemo(() => audit.toReversed(), [audit]);
   return (
     <Card title="Audit log" hint="download it, edit a line, and verify the file">
-      <div className="security-controls">
+      <div className="control-row security-controls">
         <Button
           onPress={() =>
             saveFile("audit.jsonl", new Blob([writeAuditFile(audit)], { type: "application/jsonl" }))

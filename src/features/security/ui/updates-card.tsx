@@ -39,7 +39,7 @@ export function UpdatesCard({ attacks, act }: UpdatesProps): ReactNode {
       title="Forged updates"
       hint={`${FORGER} answers the next round in every agent's name, with negated weights`}
     >
-      <div className="security-controls">
+      <div className="control-row security-controls">
         <Button onPress={() => act({ kind: "forge_updates", target: "network" })}>Forge updates</Button>
       </div>
       <Table

@@ -66,7 +66,7 @@ export function CanaryCard({ assigns, act }: Pick<ServingProps, "assigns" | "act
           : `Rolled back if error or ${late}`
       }
     >
-      <div className="part-form-buttons">
+      <div className="control-row part-form-buttons">
         {FLAW_HINTS.map(([flaw, hint]) => (
           <Button
             key={flaw}
@@ -88,7 +88,7 @@ export function CanaryCard({ assigns, act }: Pick<ServingProps, "assigns" | "act
         rowId={(row) => row.track}
         empty="No canary yet. An agent starts one when its model beats the stable version."
       />
-      <div className="part-form-buttons">
+      <div className="control-row part-form-buttons">
         <Button
           disabled={analysis?.record.status !== "canary"}
           onPress={() => act({ kind: "promote_model", target })}
@@ -105,7 +105,7 @@ export function CanaryCard({ assigns, act }: Pick<ServingProps, "assigns" | "act
       </div>
       <Verdicts {...assigns} />
       {refusal === null ? null : (
-        <p className="serving-error" role="alert">{`Your last command was refused: ${refusal}.`}</p>
+        <p className="error-text" role="alert">{`Your last command was refused: ${refusal}.`}</p>
       )}
     </Card>
   );

@@ -209,6 +209,7 @@ function Classes({ classes, watched, canLabel, act }: ClassesProps): ReactNode {
           <button
             key={label}
             type="button"
+            className="bare-button"
             title={isOff ? undefined : `It is ${label}: add it to the training`}
             aria-pressed={watched?.label === label}
             disabled={isOff}

@@ -103,7 +103,7 @@ function TimeMarks({
       <Label
         at={{ x: x + (fitsLeft ? -5 : 5), y: yOf(0) - 10 }}
         anchor={fitsLeft ? "end" : "start"}
-        tone="vote"
+        tone="neutral"
       >
         {newest.label}
       </Label>

@@ -99,8 +99,12 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
         </span>
       </div>
       {notes.length === 0 ? null : (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-        <ul className="data-text data-notes" aria-label="Warnings and notes" tabIndex={0}>
+        <ul
+          className="data-text callout callout-warning data-notes"
+          aria-label="Warnings and notes"
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
+          tabIndex={0}
+        >
           {[...new Set(notes)].map((note) => (
             <li key={note}>{withoutSplitOption(note)}</li>
           ))}
@@ -114,7 +118,7 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
 /** The reader's advice names flags of the command line, which are left out here. */
 export function Refusal({ text }: { readonly text: string | null }): ReactNode {
   return text === null ? null : (
-    <p className="data-text data-problem" role="alert">
+    <p className="data-text error-text" role="alert">
       {text.replace(/ \(--[^()]*\)/g, "")}.
     </p>
   );
@@ -230,7 +234,7 @@ function Columns({ preview, types }: { readonly preview: TablePreview; readonly 
     </>
   );
   return (
-    <div className="data-table">
+    <div className="ruled data-table">
       <PlainTable
         label="Columns and first rows"
         hasRowHeaders={false}

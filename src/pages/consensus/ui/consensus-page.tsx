@@ -74,7 +74,7 @@ export function PageComponent(page: PageProps<"decision-log">): ReactNode {
         <div className="log-footer">
           <button
             type="button"
-            className="log-every-entry"
+            className="link-button log-every-entry"
             onClick={() => open("consensus", { from: 0, entry: "" })}
           >
             Show every entry

@@ -51,6 +51,7 @@ export function ConsensusTable({
         </span>{" "}
         <button
           type="button"
+          className="bare-button"
           title={from === to ? `Entry ${from}` : `Entries ${from} to ${to}`}
           onClick={() => onColumn(column)}
         >
@@ -63,7 +64,7 @@ export function ConsensusTable({
     (server): PlainColumn<LogColumn> => ({
       title: (
         <>
-          <button type="button" className="log-node" onClick={() => onServer(server.name)}>
+          <button type="button" className="bare-button log-node" onClick={() => onServer(server.name)}>
             {server.name}
           </button>{" "}
           <span>{server.status === "follower" ? "" : server.status}</span>

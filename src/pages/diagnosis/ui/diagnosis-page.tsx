@@ -103,7 +103,7 @@ const Results = memo(function Results(props: {
     <>
       {failures.length > 0 && (
         <Card title="Why it did not start" hint="The findings are incomplete">
-          <p className="diagnosis-failure data">{failures.join("\n\n")}</p>
+          <p className="error-text diagnosis-failure data">{failures.join("\n\n")}</p>
         </Card>
       )}
       <StatCards label="Metrics" stats={metricCards(metrics, awaitsTests)} />
@@ -151,7 +151,7 @@ function JobPage({ job, page, retry }: JobProps): ReactNode {
     <Page label="Diagnosis">
       {answer.status === "failed" ? (
         <Card title="The diagnosis could not be finished" action={<Button onPress={retry}>Try again</Button>}>
-          <p className="diagnosis-failure data" role="alert">
+          <p className="error-text diagnosis-failure data" role="alert">
             {answer.error}
           </p>
         </Card>

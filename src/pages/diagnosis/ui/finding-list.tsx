@@ -45,15 +45,17 @@ function Rows({ rows, openPlace, openMoment }: Openers & { readonly rows: readon
       {rows.map(({ moment, ...row }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a line may have several findings, and a report does not change
         <li key={index}>
-          <div className="finding-head">
-            <button type="button" className="finding-place data" onClick={() => openPlace(row)}>
+          <div className="control-row finding-head">
+            <button type="button" className="link-button finding-place data" onClick={() => openPlace(row)}>
               {placeText(row)}
             </button>
-            <span className="finding-evidence">{row.observed ? "Observed" : "Read from the source"}</span>
+            <span className="hint finding-evidence">
+              {row.observed ? "Observed" : "Read from the source"}
+            </span>
             {moment && <Button onPress={() => openMoment(moment, row)}>Open at its moment</Button>}
           </div>
           <p>{row.message}</p>
-          <p className="finding-remedy">
+          <p className="hint">
             <b>Remedy:</b> {row.remedy}
           </p>
         </li>

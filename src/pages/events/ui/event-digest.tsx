@@ -23,9 +23,10 @@ export function EventDigest(props: PageProps<"events"> & { readonly digest: Dige
     <Page label="Incidents and decisions">
       <ol className="digest">
         {rows.map((row) => (
-          <li key={row.id} data-kind={row.kind}>
+          <li key={row.id} className="card" data-kind={row.kind}>
             <button
               type="button"
+              className="bare-button"
               aria-expanded={row.events !== null}
               onClick={() => push({ open: row.events === null ? row.id : "" })}
             >

@@ -19,7 +19,7 @@ export function EventFilters({ assigns, params, onChange }: EventFiltersProps) {
     matching === kept ? keptWords(assigns) : `${formatCount(matching)} of ${formatCount(kept)} match`;
   return (
     <header className="event-filters">
-      <div className="event-filter-line">
+      <div className="control-row event-filter-line">
         <FilterBox
           label="Filter events"
           placeholder={assigns.source === "trace" ? "text, pid or event id" : "any text"}
@@ -50,7 +50,7 @@ export function EventFilters({ assigns, params, onChange }: EventFiltersProps) {
             onPress={() => onChange({ routine: !params.routine })}
           />
         )}
-        <p className="event-count number">{result}</p>
+        <p className="hint event-count number">{result}</p>
       </div>
       <fieldset className="event-kinds" data-source={assigns.source}>
         <legend className="visually-hidden">
@@ -85,7 +85,7 @@ interface ChipProps {
 
 function Chip({ label, count, pressed, onPress }: ChipProps) {
   return (
-    <button type="button" className="event-chip" aria-pressed={pressed} onClick={onPress}>
+    <button type="button" className="button event-chip" aria-pressed={pressed} onClick={onPress}>
       {label}
       {count === null ? null : <span className="event-chip-count">{formatCount(count)}</span>}
     </button>

@@ -102,7 +102,7 @@ function EventList(props: PageProps<"events">) {
   };
   return (
     <section
-      className="events-page"
+      className="card page-card events-page"
       aria-label="Events"
       ref={ref}
       data-explaining={assigns.source === "events" && params.select !== null && isEventId(props.selection)}

@@ -30,7 +30,7 @@ export function Replay(props: PageProps<"events"> & { readonly replay: ReplayDat
   const wantedS = Math.min(nowS, Number(props.params["replayUntil"] || nowS));
   return (
     <Page label="Replay">
-      <div className="replay">
+      <div className="card stored-replay">
         <TopicBar outcome={historyOutcome(history, untilS)} action={actionOf(history, props.act)} />
         <label className="replay-until">
           Replay until

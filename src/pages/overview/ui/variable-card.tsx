@@ -58,7 +58,7 @@ export const VariableCard = memo(function VariableCard({ track, rules, push }: V
       </header>
       <ul className="variable-track">{track && <Marks track={track} />}</ul>
       {track?.goals.map((goal) => (
-        <p key={goal.id} className="variable-goal" data-broken={goal.breaches.length > 0}>
+        <p key={goal.id} className="hint variable-goal" data-broken={goal.breaches.length > 0}>
           {capitalisedName(goalLevelText(goal))}
         </p>
       ))}

@@ -58,7 +58,7 @@ export function LookupCard({ chosen, onInspect, onSeek }: LookupCardProps): Reac
           </div>
         ))}
       </dl>
-      <div className="ownership-controls">
+      <div className="control-row ownership-controls">
         {holder !== null && (
           <button type="button" className="button" onClick={() => onInspect(holder.pid)}>
             Inspect

@@ -78,7 +78,7 @@ export function PageComponent(page: PageProps<"ownership">): ReactNode {
       <StoryCards cards={withWhy(cards, (chosen?.story?.after ?? chosen?.story?.during)?.event, select)} />
       <div className="ownership">
         <section className="part-card" aria-label="Names">
-          <div className="ownership-controls">
+          <div className="control-row ownership-controls">
             <FilterBox
               label="Search names"
               placeholder="Search names"

@@ -74,7 +74,7 @@ export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: P
   };
   return (
     <form
-      className="propose-form"
+      className="control-row propose-form"
       onSubmit={submit}
       noValidate={true}
       aria-label={`Propose a value for ${variableTitle(variable)}`}
@@ -102,7 +102,7 @@ export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: P
         Propose
       </Button>
       <Button onPress={onClose}>Cancel</Button>
-      <p className="propose-hint" id={`${id}-hint`}>
+      <p className="hint propose-hint" id={`${id}-hint`}>
         {`Allowed: ${variable.bounds}. Now ${valueText(variable.value)}. The agents vote on it.`}
       </p>
       <p className="propose-error" id={`${id}-error`} role="alert">
@@ -122,7 +122,7 @@ interface OthersProps {
 /** A field for each variable that may change with the first; an empty one leaves it as it is. */
 function OtherVariables({ others, texts, onChange, onKeyDown }: OthersProps) {
   return (
-    <fieldset className="propose-others">
+    <fieldset className="control-row propose-others">
       <legend>Together with</legend>
       {others.map(({ name, title = name, value }) => (
         <label key={name}>

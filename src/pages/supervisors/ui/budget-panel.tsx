@@ -57,7 +57,11 @@ export function BudgetPanel({ supervisor, giveUps, select, drawTimeUs, playing }
           {giveUps.map(({ atUs, text, event }) => (
             <li key={atUs}>
               <span className="story-time data">{formatTime(atUs)}</span>
-              <button type="button" className="detail-door" onClick={() => select(event)}>
+              <button
+                type="button"
+                className="link-button link-quiet detail-door"
+                onClick={() => select(event)}
+              >
                 {label} {text}
               </button>
             </li>

@@ -40,7 +40,7 @@ export function DetailPanel(props: DetailPanelProps) {
       <header className="detail-head">
         <button
           type="button"
-          className="detail-toggle"
+          className="bare-button detail-toggle"
           aria-expanded={isOpen}
           onClick={() => setOpen(!isOpen)}
         >

@@ -58,7 +58,7 @@ function ReasonChoice({ reason, setReason }: ReasonChoiceProps) {
   const isOther = !REASONS.includes(reason);
   const [other, setOther] = useState(isOther ? reason : "{shutdown, done}");
   return (
-    <fieldset className="reasons">
+    <fieldset className="control-row reasons">
       <legend className="visually-hidden">Exit reason</legend>
       {REASONS.map((one) => (
         <label key={one} className="reason data">
@@ -91,7 +91,7 @@ function ReasonChoice({ reason, setReason }: ReasonChoiceProps) {
 
 function Forecast({ exit }: { readonly exit: ExitPreview | null }) {
   if (exit === null) return <p className="detail-empty">Trying it on a copy of the run…</p>;
-  if (exit.problem !== null) return <p className="detail-problem">{exit.problem}</p>;
+  if (exit.problem !== null) return <p className="error-text">{exit.problem}</p>;
   return (
     <div className="forecast">
       <ol className="forecast-lines">

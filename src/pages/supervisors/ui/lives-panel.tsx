@@ -42,7 +42,7 @@ function Life({ life, select }: { readonly life: Incarnation; readonly select: L
         <span className="life-number number">{number}</span>
         <button
           type="button"
-          className="detail-door data"
+          className="link-button link-quiet detail-door data"
           onClick={() => select(isAlive ? pid : (event ?? pid))}
         >
           {pid}

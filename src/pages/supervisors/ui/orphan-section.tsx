@@ -51,7 +51,7 @@ export function OrphanSection({ assigns, selection, select, act }: OrphanSection
           <li key={pid} data-selected={selection === pid}>
             <button
               type="button"
-              className="orphan-name"
+              className="link-button orphan-name"
               aria-pressed={selection === pid}
               onClick={() => select(pid)}
             >
@@ -59,7 +59,7 @@ export function OrphanSection({ assigns, selection, select, act }: OrphanSection
             </button>
             <button
               type="button"
-              className="tree-button"
+              className="button tree-button"
               data-danger="true"
               aria-label={`Kill ${label === null ? pid : `${label} ${pid}`}`}
               onClick={() => act(killAction(pid).action)}

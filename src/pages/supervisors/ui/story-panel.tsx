@@ -39,7 +39,7 @@ function Step({ step, select }: { readonly step: StoryStep; readonly select: Sto
         ) : (
           <button
             type="button"
-            className="detail-door"
+            className="link-button link-quiet detail-door"
             title="Show this event and its causes"
             onClick={() => select(event)}
           >

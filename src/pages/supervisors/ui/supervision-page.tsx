@@ -35,7 +35,7 @@ function Supervisors(props: PageProps<"supervision">): ReactNode {
   const { node, id, isSelected, choose } = subject;
   const onKey = treeKeys({ ...props, subject });
   return (
-    <div className="supervisors">
+    <div className="part-page supervisors">
       <PageIntro text="A supervisor restarts the processes below it when they crash.">
         <Choice label="View" isLabelHidden value={view} options={VIEWS} onChange={setView} />
         {!isTable && <NodeChoice assigns={assigns} subject={subject} />}

@@ -255,7 +255,7 @@ function RowButton({ row, tabbable, onAct }: TreeRowProps) {
     <div role="gridcell" className="tree-cell tree-do">
       <button
         type="button"
-        className="tree-button"
+        className="button tree-button"
         data-danger={entry.danger}
         tabIndex={tabbable ? 0 : -1}
         aria-label={`${entry.label} ${row.label}`}

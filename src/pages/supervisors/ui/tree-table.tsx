@@ -45,8 +45,8 @@ export function TreeTable(props: PageProps<"supervision">): ReactNode {
     empty: <NoRows filter={filter} onClear={() => setFilter("")} />,
   };
   return (
-    <div className="supervision" ref={ref} data-narrow={isNarrow} data-width={widthClassOf(width)}>
-      <header className="supervision-bar">
+    <div className="card supervision" ref={ref} data-narrow={isNarrow} data-width={widthClassOf(width)}>
+      <header className="control-row supervision-bar">
         <FilterBox
           label="Filter the tree"
           value={filter}
@@ -54,7 +54,7 @@ export function TreeTable(props: PageProps<"supervision">): ReactNode {
           result={result}
           onChange={setFilter}
         />
-        <p className="supervision-result number">{result}</p>
+        <p className="hint supervision-result number">{result}</p>
         <FoldButtons {...{ assigns, collapsed, setCollapsed, isNarrow }} />
       </header>
       <OrphanSection {...{ assigns, selection, select, act }} />

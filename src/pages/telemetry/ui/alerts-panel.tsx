@@ -24,7 +24,7 @@ export interface AlertsPanelProps {
 export function AlertsPanel({ alerts: { rules, open, lately }, select, act }: AlertsPanelProps) {
   return (
     <section className="alerts" aria-label="Alerts">
-      <div className="alerts-now">
+      <div className="card alerts-now">
         <h3>Firing</h3>
         {open.length === 0 ? <p className="alerts-none">No alerts are firing.</p> : null}
         <ul>
@@ -52,7 +52,7 @@ function OpenAlert({ alert, select, act }: OpenAlertProps) {
   const about = aboutText(alert);
   const silence: Action = { kind: "silence_alert", target, rule, subject, seconds: SILENCE_S };
   return (
-    <li className="alert-open">
+    <li className="control-row alert-open">
       <Icon name="alert" size={16} />
       <p>
         <strong>{about}</strong> since {formatTime(raisedUs)}
@@ -81,7 +81,7 @@ function OpenAlert({ alert, select, act }: OpenAlertProps) {
 
 function Lately({ alerts }: { readonly alerts: readonly PastAlertRow[] }) {
   return (
-    <details className="alerts-lately">
+    <details className="hint alerts-lately">
       <summary>Recently resolved</summary>
       <ul>
         {alerts.map(({ id, rule, subject, raisedUs, resolvedUs }) => (
@@ -99,7 +99,7 @@ function Rules({ rules, act }: Pick<AlertsPanelProps, "act"> & { readonly rules:
   const hasSeveralNodes = new Set(rules.map(({ target }) => target)).size > 1;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-    <section className="alert-rules" aria-label="Rules" tabIndex={0}>
+    <section className="card ruled alert-rules" aria-label="Rules" tabIndex={0}>
       <PlainTable
         rows={rules}
         rowId={({ target, rule }) => `${target} ${rule}`}

@@ -19,7 +19,7 @@ export function PageComponent({ assigns, act, selection, select }: PageProps<"se
   const grid = { data, chosen, onChoose: ({ pid, node }: ServiceRow) => select(pid ?? node) };
   return (
     <Page label="Services">
-      <div className="health-top">
+      <div className="card health-top">
         <TopicBar outcome={healthOutcome(data)} action={actionOf(data, chosen, act)} incident={null} />
         <div className="health-columns">
           <ServiceGrid
@@ -76,7 +76,7 @@ function alertsToShow(alerts: ServicesData["alerts"]): ServicesData["alerts"] {
 function Alerts({ alerts, nodes }: Pick<ServicesData, "alerts" | "nodes">): ReactNode {
   const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null).length;
   return (
-    <section className="health-alerts" aria-label="Firing alerts" data-firing={firing > 0}>
+    <section className="slab health-alerts" aria-label="Firing alerts" data-firing={firing > 0}>
       <h3>
         {firing === 0 ? "No alert is firing" : `Firing alerts: ${firing}`}
         {firing > ALERTS_SHOWN ? <small> The Alerts tab has them all.</small> : null}

@@ -100,9 +100,9 @@ export function AddedNote({ id, source }: { readonly id: string; readonly source
   };
   const place = hidden ? `, in place of the built-in chapter “${hidden.title}”` : "";
   return (
-    <div className="course-actions">
+    <div className="control-row course-actions">
       <span className="lesson-hint">{`Added to this browser from ${source.file}${place}.`}</span>
-      <div className="course-actions">
+      <div className="control-row course-actions">
         {hidden && <Button onPress={keepBoth}>Keep both</Button>}
         <Button onPress={remove}>Remove</Button>
       </div>

@@ -58,7 +58,7 @@ export function ChapterOffer({ place: { file = "", section } }: { readonly place
       {chapter === undefined ? (
         <>
           <Mistakes mistakes={read?.ok === false ? read.error.split("\n") : [DAMAGED]} />
-          <div className="course-actions">
+          <div className="control-row course-actions">
             <OpenChapterButton />
             <WritingGuideLink />
           </div>
@@ -74,7 +74,7 @@ export function ChapterOffer({ place: { file = "", section } }: { readonly place
             {present && `, in place of “${present.title}”,`} until you remove it. You are asked before any of
             its code runs.
           </p>
-          <div className="course-actions">
+          <div className="control-row course-actions">
             <Button variant="primary" onPress={() => id && setAddedChapter(id, placed)}>
               Add this chapter
             </Button>

@@ -166,7 +166,7 @@ function Article({
     <article className="chapter" ref={article}>
       <header className="chapter-header">
         <p className="lesson-hint">{`${isListed ? `Chapter ${chapter.number}` : "Not part of this course"} · ${lengthOf(entry)}`}</p>
-        <div className="course-actions">
+        <div className="control-row course-actions">
           <Button hint="The chapter as a Markdown file, to edit" onPress={() => void downloadChapter(entry)}>
             Download
           </Button>

@@ -3,6 +3,7 @@
 import { type ReactNode, useRef } from "react";
 import { useStore } from "zustand";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
+import { GALLERY } from "../../../catalog/gallery.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { PersistenceText } from "../../../web/saved/persistence-text.tsx";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
@@ -48,6 +49,12 @@ function Practice({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
   );
 }
 
+/** The gallery's picture of the chapter's first scenario. A teacher's own chapter has none. */
+function Thumbnail({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
+  const first = GALLERY.find(({ id }) => id === chapter.id)?.entries[0];
+  return first && <img src={`./thumbnails/${first.scenario.id}.webp`} alt="" loading="lazy" />;
+}
+
 /** The first open section of the furthest chapter with a finished section or a met goal, or else the first chapter that is not done. */
 function GoOn(): ReactNode {
   const standingIn = useStandings();
@@ -89,12 +96,12 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
         How to build systems that keep working when their parts fail, from one process to a cluster that
         learns. Every figure is a simulation that you can run, break and rewind.
       </p>
-      <div className="course-actions">
+      <div className="control-row course-actions">
         <GoOn />
       </div>
       <ol className="course-overview">
         {chapters.map((chapter) => (
-          <li key={chapter.id}>
+          <li key={chapter.id} className="card">
             <span className="course-number" data-done={standingIn(chapter).isDone}>
               {chapter.number}
             </span>
@@ -104,10 +111,11 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
             <span className="lesson-hint">{standingIn(chapter).isDone ? "Done" : lengthOf(chapter)}</span>
             <p>{withMaths(chapter.summary)}</p>
             <Practice chapter={chapter} />
+            <Thumbnail chapter={chapter} />
           </li>
         ))}
       </ol>
-      <div className="course-actions">
+      <div className="control-row course-actions">
         <OpenChapterButton />
       </div>
       <section className="chapter-card">

@@ -67,7 +67,7 @@ export function LessonCard({ block: { id, line, text } }: { readonly block: Card
           </p>
           <h3 lang={languageOfLesson(lesson, language)}>{textIn(lesson.title, language)}</h3>
           <p>{text.length > 0 ? <Words parts={text} /> : lesson.question.en}</p>
-          <div className="course-actions">
+          <div className="control-row course-actions">
             <a className="button" href={lessonLink(lesson)}>
               {score ? "Retake the lesson" : "Take the lesson"}
             </a>
@@ -94,7 +94,7 @@ export function LabCard({ block: { id, line, text, minutes } }: { readonly block
         </p>
         <h3>{lab.title}</h3>
         <p>{text.length > 0 ? <Words parts={text} /> : lab.summary}</p>
-        <div className="course-actions">
+        <div className="control-row course-actions">
           <a className="button button-primary" href={writeLabPlace({ id })}>
             {best === FULL_MARKS
               ? "Open the lab"

@@ -46,7 +46,7 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
   const chapters = useChapters().map((chapter) => ({ ...chapter, ...standingIn(chapter) }));
   return (
     <nav className="course-outline" aria-label="Course outline" data-unfolded={isUnfolded}>
-      <div className="course-outline-head">
+      <div className="control-row course-outline-head">
         <PlaceLink place={{}} current={place.chapter === undefined && "page"}>
           Course
         </PlaceLink>
@@ -110,7 +110,7 @@ function MoreLinks(): ReactNode {
   return (
     <div className="course-more">
       <a href={writeLabPlace(LAB_LIST)}>Labs</a>
-      <button type="button" onClick={() => toggleTeach(uiStore)}>
+      <button type="button" className="link-button" onClick={() => toggleTeach(uiStore)}>
         Teach
       </button>
       <a href="./manual/index.html" target="_blank" rel="noreferrer">

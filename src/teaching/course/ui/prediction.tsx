@@ -187,7 +187,7 @@ function Asking(props: AskingProps): ReactNode {
           <GateField gate={gate} />
         </fieldset>
         <Setting text={lesson.setting.en} isOpen={block.figure === undefined} />
-        <div className="course-actions">
+        <div className="control-row course-actions">
           {isOpen && (
             <Button variant="primary" disabled={!hasGuess} onPress={begin}>
               {isMeasured(block) ? "Run it and see" : "Check my answer"}
@@ -211,7 +211,7 @@ function Asking(props: AskingProps): ReactNode {
           <ChapterFigure block={block.figure} onEnd={() => phase === "playing" && setPhase("answered")} />
         )}
         {phase === "playing" && (
-          <div className="course-actions">
+          <div className="control-row course-actions">
             <Button onPress={finish}>Show the result now</Button>
           </div>
         )}

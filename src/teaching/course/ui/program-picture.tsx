@@ -26,7 +26,7 @@ export function ProgramPicture({ drawing }: { readonly drawing: ProgramDrawing }
   }, [last]);
   const events = Object.keys(moments);
   return (
-    <section ref={root} className="program-picture" aria-label="Processes and messages">
+    <section ref={root} className="card program-picture" aria-label="Processes and messages">
       <header>
         <b aria-live="polite">
           {last < 0

@@ -66,7 +66,7 @@ function Approval({ onApproved }: { readonly onApproved: () => void }): ReactNod
     onApproved();
   };
   return (
-    <div className="course-actions">
+    <div className="control-row course-actions">
       <span>{`This code comes from ${chapter.file}. It would run in a sandbox without access to the network or to your browser’s storage.`}</span>
       <Button onPress={approve}>Allow this chapter’s code</Button>
     </div>
@@ -111,7 +111,7 @@ function Editor(props: EditorProps): ReactNode {
           onKeyDown={(event) => void (event.key === "Enter" && (event.ctrlKey || event.metaKey) && run())}
         />
       </div>
-      <div className="course-actions" ref={actions}>
+      <div className="control-row course-actions" ref={actions}>
         <Button variant="primary" hint="Ctrl+Enter" onPress={() => (running ? running.abort() : void run())}>
           {running ? "Stop" : "Run"}
         </Button>

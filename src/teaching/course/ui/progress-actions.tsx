@@ -74,7 +74,7 @@ function reset(): void {
 
 export function ProgressActions(): ReactNode {
   return (
-    <div className="course-actions">
+    <div className="control-row course-actions">
       <ProgressFileButtons />
       <Button onPress={reset}>Reset progress</Button>
     </div>

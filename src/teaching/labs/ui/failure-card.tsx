@@ -80,16 +80,20 @@ export function FailureCard({ stage, failure, files, changedStages, onHints }: F
     void openFailure(session, failure, files, (today ?? stage).id).finally(() => setIsOpening(false));
   };
   return (
-    <section className="lab-failure" ref={card} aria-label={`Failure in ${stage.title}`}>
-      <p className="lab-aside">Stage “{stage.title}” failed.</p>
+    <section
+      className="callout callout-danger lab-failure"
+      ref={card}
+      aria-label={`Failure in ${stage.title}`}
+    >
+      <p className="hint">Stage “{stage.title}” failed.</p>
       <p className="lab-cause">{failure.cause}</p>
-      <p className="lab-aside">Required: {failure.title}</p>
-      <div className="lab-failure-actions">
+      <p className="hint">Required: {failure.title}</p>
+      <div className="control-row">
         <Button onPress={open}>{isOpening ? "Opening…" : label}</Button>
         {onHints && <Button onPress={onHints}>Go to the hints</Button>}
       </div>
-      {today && <p className="lab-aside">{changeNote(stage, today)}</p>}
-      <p className="lab-aside">{faultsOf(failure)}</p>
+      {today && <p className="hint">{changeNote(stage, today)}</p>}
+      <p className="hint">{faultsOf(failure)}</p>
       {faults.length > 0 && <p className="lab-faults data">{faults.join("\n")}</p>}
     </section>
   );

@@ -38,9 +38,9 @@ function Row({ lab: { id, title, summary, order }, children }: RowProps): ReactN
       <a href={writeLabPlace({ id })} onClick={open}>
         <span className="lab-order number">{order}</span>
         <span>
-          <b>{title}</b> <span className="lab-aside">{summary}</span>
+          <b>{title}</b> <span className="hint">{summary}</span>
         </span>
-        <span className="lab-best number" data-full={best === 100}>
+        <span className="hint lab-best number" data-full={best === 100}>
           {best === null ? "Not checked" : `${best} / 100`}
           <span aria-hidden="true">
             <i style={{ width: `${best ?? 0}%` }} />
@@ -76,7 +76,7 @@ function OfferedRow({ name }: { readonly name: string }): ReactNode {
   const lab = recordOf(kept, "offered", name);
   if (lab === undefined || recordOf(kept, "file", name.replace(/\.\d+$/, ""))?.text === lab.text) return null;
   return (
-    <li className="labs-warning">
+    <li className="callout callout-warning control-row labs-warning">
       <span>{`“${lab.title}” came with a progress file.`}</span>
       <Button onPress={() => openLabs(placeOfLabFile(lab.text))}>Review and add</Button>
       <Button onPress={() => forget("offered", name)}>Discard</Button>
@@ -88,7 +88,7 @@ export function LabList(): ReactNode {
   const kept = useStore(keptStore);
   const next = LABS.find(({ id }) => progressOf(kept, id).best !== 100);
   return (
-    <div className="lab-list">
+    <div className="reading-frame lab-list">
       <div className="lab-intro">
         <p className="lab-summary">
           Write a protocol in Elixir or TypeScript. Check tests it under crashes and partitions, and replays
@@ -106,7 +106,7 @@ export function LabList(): ReactNode {
         ))}
       </ol>
       <div className="lab-intro">
-        <p className="lab-aside">
+        <p className="hint">
           Your code and scores are saved in this browser. <PersistenceText /> To keep a copy or go on
           elsewhere, save them as a file.
         </p>
@@ -123,7 +123,7 @@ export function LabList(): ReactNode {
         ))}
       </ul>
       <div className="lab-intro">
-        <p className="lab-aside">
+        <p className="hint">
           A teacher’s lab is one TypeScript file. Open it or drop it here, and it stays in this list.
         </p>
         <OpenFileButton label="Open a lab file…" />

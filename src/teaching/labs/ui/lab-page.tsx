@@ -77,9 +77,9 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
   };
   return (
     <div className="lab">
-      <div className="lab-columns">
+      <div className="code-frame lab-columns">
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keys */}
-        <section className="lab-task" aria-label="Task and results" tabIndex={0}>
+        <section className="card lab-task" aria-label="Task and results" tabIndex={0}>
           <p className="lab-summary" ref={top}>
             {info.summary}
           </p>
@@ -134,7 +134,7 @@ function Status(props: { readonly hasFullMarks: boolean; readonly children: stri
       <p role="status" data-full={props.hasFullMarks}>
         {props.children}
       </p>
-      <p className="lab-aside">
+      <p className="hint">
         Check submits nothing. To hand in, press Download and send your teacher the file.
       </p>
     </div>
@@ -167,7 +167,7 @@ function Best({ id, score }: { readonly id: string; readonly score: number }): R
   const chapter = useChapterWith("labs", id);
   return (
     <>
-      <span className="lab-aside number">Best {score}</span>
+      <span className="hint number">Best {score}</span>
       {score === 100 && chapter && (
         <Button onPress={() => openCourse(chapter.place)}>Back to the chapter</Button>
       )}

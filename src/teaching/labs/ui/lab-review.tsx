@@ -53,7 +53,7 @@ export function LabReview({ packed }: { readonly packed: string }): ReactNode {
       </p>
     );
   return (
-    <section className="lab-editor lab-review" aria-label="Lab file">
+    <section className="card lab-editor lab-review" aria-label="Lab file">
       <p className="editor-note">
         A lab is code. It would run in a sandbox without access to the network or to your browser’s storage,
         and stay in your list, in place of an added lab with the same id. The file includes the hints.
@@ -66,7 +66,7 @@ export function LabReview({ packed }: { readonly packed: string }): ReactNode {
         place={place}
       />
       {error !== undefined && <ErrorText lines={lines} goTo={(line) => setPlace({ line })} />}
-      <footer className="editor-bar">
+      <footer className="control-row editor-bar">
         <Button variant="primary" onPress={() => setIsWanted(true)}>
           {isWanted ? "Adding…" : "Add this lab"}
         </Button>

@@ -61,7 +61,7 @@ function Bar({ run, code }: { readonly run: RunAssigns; readonly code: string })
   const moment = (atUs: number): ReactNode => (
     <button
       type="button"
-      className="data"
+      className="link-button data"
       title="Go to this moment"
       onClick={() => void session.transport({ kind: "seek", us: atUs })}
     >

@@ -30,7 +30,7 @@ export function languagesOf({ starters }: LabInfo): readonly LabLanguage[] {
 function Toolbar({ info, language, text }: SolutionProps): ReactNode {
   const starter = info.starters[language] ?? "";
   return (
-    <div className="editor-bar">
+    <div className="control-row editor-bar">
       <fieldset className="lab-languages" aria-label="Language">
         {languagesOf(info).map((one) => (
           <Button
@@ -56,7 +56,7 @@ function Toolbar({ info, language, text }: SolutionProps): ReactNode {
 /** Each language gets a new editor, but the toolbar stays, so that its buttons keep the focus. */
 export function SolutionEditor(props: SolutionProps): ReactNode {
   return (
-    <section className="lab-editor" aria-label="Your solution">
+    <section className="card lab-editor" aria-label="Your solution">
       <Toolbar {...props} />
       <Draft key={props.language} {...props} />
     </section>
@@ -95,7 +95,7 @@ function Draft({ info, language, text, error, cause, onCheck }: SolutionProps): 
       {(error !== undefined || marks.length > 0) && (
         <ErrorText lines={lines} goTo={(line) => setPlace({ line })} />
       )}
-      <p className="editor-note lab-aside" ref={end}>
+      <p className="editor-note hint" ref={end}>
         {languageStatus}
       </p>
     </>

@@ -38,7 +38,7 @@ export function SpareDrafts({ id, language, text }: SpareDraftsProps): ReactNode
       });
     };
     return (
-      <p key={name} className="labs-warning">
+      <p key={name} className="callout callout-warning control-row labs-warning">
         <span>{`A progress file or a second tab left you with another draft, of ${lines}.${score}`}</span>
         <Button onPress={swap}>Switch drafts</Button>
         <Button onPress={discard}>Discard the other</Button>

@@ -80,7 +80,12 @@ export function StageTable({ info, results, progress, selected, onSelect }: Stag
     return (
       <>
         {result?.failure && progress === undefined ? (
-          <button type="button" aria-pressed={id === selected} onClick={() => onSelect(id)}>
+          <button
+            type="button"
+            className="link-button link-quiet"
+            aria-pressed={id === selected}
+            onClick={() => onSelect(id)}
+          >
             {title}
           </button>
         ) : (
@@ -100,7 +105,7 @@ export function StageTable({ info, results, progress, selected, onSelect }: Stag
   );
   return (
     <PlainTable<Row>
-      className="lab-stages"
+      className="ruled lab-stages"
       label="Stages"
       columns={[
         { title: "Stage and seeds", cell: stageCell },

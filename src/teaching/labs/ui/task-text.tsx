@@ -62,5 +62,5 @@ export function TaskText({
   readonly text: string;
   readonly language: LabLanguage;
 }): ReactNode {
-  return <div className="lab-text">{nodesOf(tokensOf(text), language)}</div>;
+  return <div className="ruled lab-text">{nodesOf(tokensOf(text), language)}</div>;
 }

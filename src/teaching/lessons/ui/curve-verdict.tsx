@@ -62,7 +62,7 @@ export function CurveVerdict({ gate, figure, stated, guess }: CurveVerdictProps)
     <>
       <XyChart data={{ x: xAxis, y: yAxis, series }} height={CURVE.height} />
       <PlainTable
-        className="lesson-verdict-options"
+        className="ruled lesson-verdict-options"
         columns={[
           { title: text(gate.x.title), cell: String },
           ...curves.map(({ name, heights }) => ({

@@ -12,7 +12,7 @@ type GateOf<K extends Gate["kind"]> = Extract<Gate, { readonly kind: K }>;
 export function GateField({ gate }: { readonly gate: Gate }) {
   const text = useRenderedText();
   return (
-    <fieldset className="lesson-gate">
+    <fieldset className="slab lesson-gate">
       <legend>{text(gate.question)}</legend>
       {gate.kind === "number" ? <NumberField gate={gate} /> : null}
       {gate.kind === "choice" ? <ChoiceField gate={gate} /> : null}
@@ -93,7 +93,7 @@ function PickField({ gate }: { readonly gate: GateOf<"pick"> }) {
   };
   usePicture(gate, toggle);
   return (
-    <div className="lesson-gate-options lesson-gate-pick">
+    <div className="lesson-gate-options control-row lesson-gate-pick">
       {gate.options.map((option) => (
         <label key={option.id}>
           <input type="checkbox" checked={picked.includes(option.id)} onChange={() => toggle(option.id)} />

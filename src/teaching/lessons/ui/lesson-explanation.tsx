@@ -73,7 +73,7 @@ function Misconception({ facade }: { readonly facade: LessonFacade }) {
   if (behind === undefined) return null;
   const { counterExample } = behind;
   return (
-    <section className="lesson-misconception">
+    <section className="slab lesson-misconception">
       <p>
         <Terms text={text(behind.text)} language={language} />
       </p>
@@ -117,7 +117,7 @@ function Onwards() {
   const session = useSession();
   const chapter = useChapterOfLesson(lesson);
   return (
-    <div className="lesson-verbs">
+    <div className="control-row">
       <Button
         variant="primary"
         onPress={() => void copyLessonLink(session, messages.copied, messages.notCopied)}

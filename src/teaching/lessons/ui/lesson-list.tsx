@@ -41,9 +41,13 @@ export function LessonList({ facade: { lessons }, language }: ListProps) {
           const score = taken[id];
           return (
             <li key={id} lang={languageOfLesson(lesson, language)}>
-              <button type="button" onClick={() => open({ id, step: null, guesses: {} })}>
+              <button
+                type="button"
+                className="tile-button"
+                onClick={() => open({ id, step: null, guesses: {} })}
+              >
                 <span className="lesson-card-title">{textIn(title, language)}</span>
-                <span className="lesson-card-facts">
+                <span className="hint">
                   {`${minutes} ${messages.minutes}`}
                   {score === undefined ? "" : ` · ✓ ${score.right}/${score.of}`}
                 </span>

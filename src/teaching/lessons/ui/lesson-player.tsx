@@ -81,7 +81,7 @@ function Predict({ begin }: { readonly begin: () => void }) {
       {lesson.gates.map((gate) => (
         <GateField key={gate.figure} gate={gate} />
       ))}
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button
           variant="primary"
           disabled={!isAnswered}
@@ -125,7 +125,7 @@ function Running({ measurement: { done, of, error, figures }, opening }: Running
   };
   return (
     <>
-      <p className="lesson-caption" aria-live="polite">
+      <p className="callout lesson-caption" aria-live="polite">
         <Terms text={text(caption?.text ?? lesson.setting)} language={language} />
       </p>
       <NodeValues figures={figures} />
@@ -133,7 +133,7 @@ function Running({ measurement: { done, of, error, figures }, opening }: Running
       <p className="lesson-hint">
         {error ?? (figures === null ? `${messages.measuring}: ${done} / ${of} ${messages.seeds}` : "")}
       </p>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button onPress={() => void finish()}>{messages.seeResult}</Button>
       </div>
       <WayBack />

@@ -47,7 +47,7 @@ export function WayBack() {
   const session = useSession();
   if (!useIsAway()) return null;
   return (
-    <div className="lesson-away">
+    <div className="slab lesson-away">
       <p>{messages.left}</p>
       <Button onPress={() => void openLessonRun(session, lesson.run, place.step === "run")}>
         {messages.backToRun}

@@ -49,11 +49,11 @@ function FoundRun() {
     setPage(uiStore, "events");
   };
   return (
-    <div className="lesson-misconception">
+    <div className="slab lesson-misconception">
       <p role="status">
         <strong>{messages.broken}</strong> <span lang="en">{broken.text}.</span>
       </p>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button variant="primary" onPress={showCauses}>
           {messages.causes}
         </Button>

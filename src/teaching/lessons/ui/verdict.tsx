@@ -84,7 +84,7 @@ function OptionsVerdict({ gate, guess, measured }: OptionsVerdictProps) {
     Array.isArray(value) ? (value as readonly unknown[]).includes(id) : value === id;
   return (
     <PlainTable
-      className="lesson-verdict-options"
+      className="ruled lesson-verdict-options"
       columns={[
         { cell: (option) => text(option.text) },
         { title: messages.you, cell: ({ id }) => (isIn(guess, id) ? (isIn(measured, id) ? "✓" : "✗") : "–") },

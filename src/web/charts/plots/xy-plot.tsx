@@ -139,5 +139,5 @@ function Dot({ cx = 0, cy = 0, payload }: ScatterShapeProps): ReactNode {
 
 function DotLabel({ payload }: TooltipContentProps): ReactNode {
   const dot = payload[0]?.payload as XyDot | undefined;
-  return dot === undefined ? null : <p className="chart-tooltip">{dot.label}</p>;
+  return dot === undefined ? null : <p className="floating chart-tooltip">{dot.label}</p>;
 }

@@ -34,9 +34,9 @@ export function SweepChart({ answer, description, onResult, onOpen }: SweepChart
   const { result, results } = answer;
   const title = result?.title ?? "Results";
   return (
-    <figure className="chart sweep-chart" aria-label={title}>
+    <figure className="card chart sweep-chart" aria-label={title}>
       <figcaption className="visually-hidden">{description}</figcaption>
-      <div className="chart-head">
+      <div className="control-row chart-head">
         <h3 className="chart-title visually-hidden">{title}</h3>
         {result !== null && (
           <select
@@ -52,7 +52,7 @@ export function SweepChart({ answer, description, onResult, onOpen }: SweepChart
           </select>
         )}
         <span className="chart-twin">
-          {!asTable && <span className="sweep-hint">Each dot is a run. Click one to open it.</span>}
+          {!asTable && <span className="hint sweep-hint">Each dot is a run. Click one to open it.</span>}
           <Button onPress={() => setAsTable(!asTable)}>{asTable ? "Show as chart" : "Show as table"}</Button>
         </span>
       </div>
@@ -148,7 +148,7 @@ function Legend({ runs }: Pick<RunsProps, "runs">): ReactNode {
 function RunsTable({ answer: { result }, runs, onOpen }: RunsProps): ReactNode {
   return (
     <PlainTable
-      className="sweep-table"
+      className="ruled"
       caption="All runs of this sweep"
       hidesCaption
       rows={runs}

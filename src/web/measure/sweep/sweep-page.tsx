@@ -68,7 +68,7 @@ export function PageComponent({ assigns: { factors }, params, setParams }: PageP
         <Button onPress={() => setPage(uiStore, pageOfRun())}>Back to the run</Button>
       </div>
       {!plan.ok && (hasTried || isUnknown) && (
-        <p className="sweep-problem" role="alert">
+        <p className="error-text" role="alert">
           {plan.error}
         </p>
       )}
@@ -120,7 +120,7 @@ function Results({ sweep, answer, onResult }: ResultsProps): ReactNode {
   const count = `${runs.length} of ${pluralize(plan.jobs.length, "run")} of ${writeSeconds(plan.sweep.untilUs)} s`;
   return (
     <>
-      <div className="sweep-answer" data-tone={toneOf(answer)}>
+      <div className="card sweep-answer" data-tone={toneOf(answer)}>
         <p role="status" aria-busy={status === "running"}>
           <strong>{headline}</strong> <span>{detail}</span>
         </p>

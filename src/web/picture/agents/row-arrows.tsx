@@ -57,7 +57,7 @@ export function Arrows({ arrows, selected, right, heights }: ArrowsProps): React
           return (
             <g
               key={key}
-              data-tone={isLost ? "bad" : isOwn ? "vote" : "quiet"}
+              data-tone={isLost ? "bad" : isOwn ? "accent" : "quiet"}
               data-own={isOwn}
               data-lost={isLost}
             >
@@ -76,7 +76,7 @@ export function Arrows({ arrows, selected, right, heights }: ArrowsProps): React
         const room = right - reach - 4;
         const [x, anchor] = textWidth(shown) <= room ? ([room, "end"] as const) : ([0, "start"] as const);
         return (
-          <Label key={key} at={{ x, y }} anchor={anchor} tone={isLost ? "bad" : isOwn ? "vote" : "neutral"}>
+          <Label key={key} at={{ x, y }} anchor={anchor} tone={isLost ? "bad" : isOwn ? "accent" : "neutral"}>
             {shown}
           </Label>
         );

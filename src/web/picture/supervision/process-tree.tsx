@@ -67,7 +67,7 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
     ref.current?.querySelector<HTMLElement>("[role=tree]")?.focus();
   };
   return (
-    <div className="process-tree" ref={ref}>
+    <div className="card process-tree" ref={ref}>
       {layout?.items.length === 0 && !isCompact && (
         <p className="process-tree-empty">{`${node} ${assigns.rows[node]?.state === "down" ? "is down" : "has no process yet"}.`}</p>
       )}
@@ -80,7 +80,7 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
           ))}
         </Items>
       )}
-      <div className="process-tree-legend">
+      <div className="control-row process-tree-legend">
         {FATES.filter(([tone]) => layout?.items.some((item) => item.fate && item.tone === tone)).map(
           ([tone, text]) => (
             <span key={tone} data-tone={tone}>

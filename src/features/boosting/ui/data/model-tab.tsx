@@ -60,7 +60,7 @@ function Result({ trained, openTab }: Props & { readonly trained: TrainedModel }
   };
   return (
     <>
-      <div className="model-actions">
+      <div className="control-row model-actions">
         <p role="status">
           Trained {report.model} on {name} to predict <b>{report.target}</b>. {METRIC_TITLES[metric]}:{" "}
           <b>{metricText(metric, test)}</b> on the test rows, {metricText(metric, validation)} on the

@@ -116,14 +116,14 @@ function Rows({
         {isEarlier ? "Earlier result: predicted" : "Predicted"} {counted(rows, "row")} of {name}.{scored}
       </p>
       {notes.length === 0 ? null : (
-        <ul className="model-notes" aria-label="Warnings">
+        <ul className="callout callout-warning model-notes" aria-label="Warnings">
           {notes.map((note) => (
             <li key={note}>{note}</li>
           ))}
         </ul>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard. */}
-      <section className="model-rows" aria-label="First rows" tabIndex={0}>
+      <section className="ruled model-rows" aria-label="First rows" tabIndex={0}>
         <PlainTable
           // The predictions come first here, or a wide table would hide them.
           columns={[...columns.slice(preview.inputColumns), ...columns.slice(0, preview.inputColumns)]}

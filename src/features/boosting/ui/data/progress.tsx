@@ -13,7 +13,7 @@ interface ProgressProps {
 
 export function Progress({ label, text, share, onCancel }: ProgressProps): ReactNode {
   return (
-    <div className="model-progress">
+    <div className="control-row model-progress">
       <progress aria-label={label} value={share} />
       <p className="number">{text}</p>
       <Button onPress={onCancel}>Cancel</Button>
@@ -23,7 +23,7 @@ export function Progress({ label, text, share, onCancel }: ProgressProps): React
 
 export function Problem({ text }: { readonly text: string | null }): ReactNode {
   return text === null ? null : (
-    <p className="model-problem" role="alert">
+    <p className="error-text" role="alert">
       {text.replace(/ \(--[^()]*\)/, "").replace(/\.?$/, ".")}
     </p>
   );

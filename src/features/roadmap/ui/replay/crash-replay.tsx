@@ -30,7 +30,7 @@ export function CrashReplay({ crash }: { readonly crash: Crash }): ReactNode {
     onPress: pair === null ? undefined : () => clock.playFrom(fromUs),
   };
   return (
-    <div className="roadmap-frame">
+    <div className="card roadmap-frame">
       <TopicBar
         outcome={pair === null ? waiting : crashOutcome(pair, crashUs)}
         action={{

@@ -62,7 +62,7 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
           <FaultButtons {...{ offers, act }} />
         </PageIntro>
         {failure !== undefined && (
-          <p className="team-failure page-violation" role="alert">
+          <p className="callout callout-danger team-failure page-violation" role="alert">
             {failure}
           </p>
         )}
@@ -123,7 +123,7 @@ function ChartCard({ data, push }: { readonly data: OwnTeamData; readonly push: 
         <FieldChart {...{ field, spanS, faults, agent }} />
       )}
       {field?.type === "number" && field.mayDip && messages.lost === 0 && (
-        <p className="team-caption">The sum omits messages that are under way.</p>
+        <p className="hint team-caption">The sum omits messages that are under way.</p>
       )}
     </section>
   );

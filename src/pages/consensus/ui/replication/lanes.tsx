@@ -97,7 +97,7 @@ function Heads({ assigns, layout, selected, onServer }: HeadsProps) {
           <li key={id} style={{ height: layout.laneHeight }}>
             <button
               type="button"
-              className="lane-head"
+              className="bare-button lane-head"
               aria-pressed={selected === id}
               title={progressLine(server) || undefined}
               onClick={() => onServer(id)}
@@ -109,7 +109,7 @@ function Heads({ assigns, layout, selected, onServer }: HeadsProps) {
                 <span>
                   <strong className="data">{id}</strong> {roleWord(server)}
                 </span>{" "}
-                <span className="lane-ballot">{ballotLine(server, assigns.configuration)}</span>
+                <span className="hint lane-ballot">{ballotLine(server, assigns.configuration)}</span>
               </span>
             </button>
           </li>
@@ -134,7 +134,7 @@ function CursorTip({ assigns, layout, cursor }: CursorTipProps) {
   const side = isRight ? { right: layout.width - x } : { left: x };
   const place = isLow ? { bottom: layout.height - y + 6 } : { top: y + layout.cellHeight + 16 };
   return (
-    <p className="lanes-tip" aria-hidden="true" style={{ ...side, ...place }}>
+    <p className="floating lanes-tip" aria-hidden="true" style={{ ...side, ...place }}>
       {placeWords(assigns, cursor)}
     </p>
   );

@@ -13,7 +13,7 @@ import { KIND_WORDS } from "./replication-messages.ts";
 export function SidesPanel({ assigns }: { readonly assigns: ReplicationAssigns }) {
   const { sides, configuration } = assigns;
   return (
-    <section className="consensus-panel" aria-label="Quorum">
+    <section className="card consensus-panel" aria-label="Quorum">
       <h3>Who can decide</h3>
       <ul className="side-list">
         {sides.map(({ nodes, title, text, hasQuorum }) => (
@@ -27,7 +27,7 @@ export function SidesPanel({ assigns }: { readonly assigns: ReplicationAssigns }
         ))}
       </ul>
       {configuration === null ? null : (
-        <p className="configuration">
+        <p className="hint configuration">
           Configuration{configuration.index === 0 ? "" : ` of entry ${configuration.index}`}:{" "}
           {configuration.text}
         </p>
@@ -39,7 +39,7 @@ export function SidesPanel({ assigns }: { readonly assigns: ReplicationAssigns }
 export function ElectionPanel({ assigns }: { readonly assigns: ReplicationAssigns }) {
   const { election } = assigns;
   return (
-    <section className="consensus-panel" aria-label="Last election">
+    <section className="card consensus-panel" aria-label="Last election">
       <h3>Last election</h3>
       {election === null ? (
         <p>None yet. A follower starts an election when its election timeout expires without a heartbeat.</p>
@@ -49,7 +49,7 @@ export function ElectionPanel({ assigns }: { readonly assigns: ReplicationAssign
             {election.title}. Began at <span className="number">{formatTime(election.startedUs)}</span>
           </p>
           {election.rounds.length === 0 ? (
-            <p className="panel-hint">Its messages are no longer in the trace; rewind to see them.</p>
+            <p className="hint">Its messages are no longer in the trace; rewind to see them.</p>
           ) : (
             election.rounds.map((round) => (
               <Round key={`${round.candidate} ${round.kind} ${round.atUs}`} round={round} />
@@ -99,7 +99,7 @@ export interface EntryPanelProps {
 export function EntryPanel({ entry, onClose }: EntryPanelProps) {
   const { index, term, kind, text } = entry;
   return (
-    <section className="consensus-panel" aria-label={`Entry ${index}`}>
+    <section className="card consensus-panel" aria-label={`Entry ${index}`}>
       <h3>
         Entry {index} of term {term}
         <Button hint="Show the server instead" onPress={onClose}>

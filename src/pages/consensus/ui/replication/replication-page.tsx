@@ -50,7 +50,7 @@ export function PageComponent(props: PageProps<"consensus">) {
   const { onEntry, onServer } = choosing(props, push);
   return (
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: the shortcuts must work wherever the focus is within this section.
-    <section className="consensus-page" aria-label="Consensus" onKeyDown={onKeyDown}>
+    <section className="card page-card consensus-page" aria-label="Consensus" onKeyDown={onKeyDown}>
       <Standing assigns={assigns} onRewind={rewind} />
       <div className="consensus-picture">
         <Lanes
@@ -201,7 +201,7 @@ function NoConsensus({ mayCome, playing }: { readonly mayCome: boolean; readonly
     location.hash = SCENARIO_WITH_CONSENSUS;
   };
   return (
-    <section className="consensus-page" aria-label="Consensus">
+    <section className="card page-card consensus-page" aria-label="Consensus">
       {mayCome ? (
         <>
           {/* The bar is there from the start, so that the page does not move when it replaces the shell's headline. */}

@@ -13,7 +13,7 @@ export interface ConsensusTablesProps {
 
 export function ConsensusTables({ assigns, onServer, onEntry }: ConsensusTablesProps) {
   return (
-    <section className="consensus-tables" aria-label="Tables">
+    <section className="ruled consensus-tables" aria-label="Tables">
       <section className="table-scroll" aria-label="Servers">
         <ServerTable assigns={assigns} onServer={onServer} />
       </section>
@@ -37,7 +37,7 @@ function ServerTable({ assigns, onServer }: Pick<ConsensusTablesProps, "assigns"
         {
           title: "Server",
           cell: ({ id }) => (
-            <button type="button" className="cell-button data" onClick={() => onServer(id)}>
+            <button type="button" className="link-button cell-button data" onClick={() => onServer(id)}>
               {id}
             </button>
           ),
@@ -65,7 +65,11 @@ function EntryTable({ assigns, onEntry }: Pick<ConsensusTablesProps, "assigns" |
         {
           title: "Entry",
           cell: ({ index, term }) => (
-            <button type="button" className="cell-button data" onClick={() => onEntry(`${index}.${term}`)}>
+            <button
+              type="button"
+              className="link-button cell-button data"
+              onClick={() => onEntry(`${index}.${term}`)}
+            >
               {index}
             </button>
           ),

@@ -22,7 +22,7 @@ export function ConsensusToolbar(props: ConsensusToolbarProps) {
   const { assigns, isTable, isFollowing, isProposing, setProposing, push, act } = props;
   const { canOrder, cuts, variables } = assigns;
   return (
-    <div className="consensus-toolbar">
+    <div className="control-row card-bar consensus-toolbar">
       <Button
         disabled={!canOrder}
         hint={

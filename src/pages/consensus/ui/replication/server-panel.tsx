@@ -19,7 +19,7 @@ export function ServerPanel({ assigns, server, isSelected, act }: ServerPanelPro
   const progress = progressLine(server);
   const follows = server.follows === null ? "" : `, following ${server.follows}`;
   return (
-    <section className="consensus-panel" aria-label={`Server ${id}`}>
+    <section className="card consensus-panel" aria-label={`Server ${id}`}>
       <h3>
         Server <span className="data">{id}</span>
       </h3>

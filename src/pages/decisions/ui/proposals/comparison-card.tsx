@@ -96,7 +96,7 @@ export function ComparisonCard({ data }: { readonly data: CoordinationData }): R
         rowId={({ protocol }) => protocol}
         empty={isRunning ? "Running…" : "No run has finished."}
       />
-      <p className="decisions-note">
+      <p className="hint">
         Time, messages and fan-in (the most messages to one participant) are medians per decision. Raft's own
         messages are not counted: a majority vote takes one log entry per vote, the others one per decision.
       </p>

@@ -75,11 +75,11 @@ export function TrialsCard({ trials }: Pick<CoordinationData, "trials">): ReactN
         empty="No trials yet."
       />
       {Array.from(metricNotes, (note) => (
-        <p key={note} className="decisions-note">
+        <p key={note} className="hint">
           {note}
         </p>
       ))}
-      <p className="decisions-note">
+      <p className="hint">
         These are the team's trials; the Variables tab also has those that an agent ran alone. “No gain”: any
         gain is too small to matter. “Not enough”: the gain repaired nothing, or may be noise. “Needs more
         data”: the trial ended before it could tell. “Stale”: a value that it depends on has changed.
@@ -118,7 +118,7 @@ export function SequenceCard({
         }
       />
       {hiddenLanes === 0 ? null : (
-        <p className="decisions-note">{`${pluralize(hiddenLanes, "more agent is", "more agents are")} not drawn.`}</p>
+        <p className="hint">{`${pluralize(hiddenLanes, "more agent is", "more agents are")} not drawn.`}</p>
       )}
     </Card>
   );
@@ -144,7 +144,7 @@ export function ExplanationCard({
   );
   return (
     <Card title="How it was decided">
-      <p className="decisions-note">{text}</p>
+      <p className="hint">{text}</p>
       <Table
         key={titles}
         label="Details of the decision"
@@ -154,7 +154,7 @@ export function ExplanationCard({
         visibleRowsMax={10}
         empty="Nobody has answered."
       />
-      {legend === undefined ? null : <p className="decisions-note">{legend}</p>}
+      {legend === undefined ? null : <p className="hint">{legend}</p>}
     </Card>
   );
 }
@@ -208,9 +208,7 @@ export function ProposalsCard({ data, onShow }: ChoiceProps): ReactNode {
         visibleRowsMax={10}
         empty="No proposals yet."
       />
-      <p className="decisions-note">
-        Time counts from when the proposal enters the Raft log until it is decided.
-      </p>
+      <p className="hint">Time counts from when the proposal enters the Raft log until it is decided.</p>
     </Card>
   );
 }

@@ -205,7 +205,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
       <Evidence {...{ data, act, searchRef }} />
       <Details title="Votes and recent proposals">
         {(conflict || findings || shown?.reasons) && voted && (
-          <div className="decisions-count">
+          <div className="card decisions-count">
             <VotePicture
               data={{ ...data, activity: null, conflict: null, findings: null, occasion: null }}
               onExperiment={(experiment) => {

@@ -18,7 +18,7 @@ export const SearchCard = memo(function SearchCard({ number, search }: SearchCar
       <div className="decisions-search">
         <SearchPlot search={search} />
         <div>
-          {search.evidence.length === 0 ? <p className="decisions-note">It has no measurements.</p> : null}
+          {search.evidence.length === 0 ? <p className="hint">It has no measurements.</p> : null}
           {search.evidence.map((evidence, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: trials are only ever appended.
             <div key={at} style={{ height: 44 + 18 * Math.max(1, Math.min(20, evidence.rows.length)) }}>

@@ -79,7 +79,7 @@ export function ProtocolSettings({ data }: DataProps): ReactNode {
           ))}
         </fieldset>
         <CompareButton data={data} />
-        <p className="decisions-note">{PROTOCOL_TEXT[data.protocol].rule}</p>
+        <p className="hint">{PROTOCOL_TEXT[data.protocol].rule}</p>
       </div>
       <ComparisonCard data={data} />
       <StatCards label="Cost of a decision" stats={statsOf(data)} />

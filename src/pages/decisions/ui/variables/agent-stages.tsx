@@ -29,7 +29,7 @@ export function AgentStages({ proposal }: AgentStagesProps) {
   };
   if (agents.length === 0) return null;
   return (
-    <div className="agent-stages">
+    <div className="control-row agent-stages">
       <div
         className="agent-hexagons"
         role="listbox"

@@ -9,7 +9,7 @@ import "./rollout.css";
 export function HealthWindow({ watch }: { readonly watch: WatchRow }) {
   const { agents, reports, limit } = watch;
   return (
-    <div className="health-window">
+    <div className="control-row health-window">
       <span className="health-title">Rollback guard</span>
       <span className="health-agents" aria-hidden="true">
         {Object.entries(agents).map(([agent, metrics]) => (

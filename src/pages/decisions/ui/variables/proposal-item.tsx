@@ -37,9 +37,14 @@ export interface ProposalItemProps {
 export function ProposalItem({ proposal, selected, onSelect, onShowVote }: ProposalItemProps) {
   const { withoutVote = null, openedAtUs, proposer } = proposal;
   return (
-    <li className={`proposal proposal-${proposal.status}`}>
-      <div className="proposal-head">
-        <button type="button" className="proposal-title" aria-pressed={selected} onClick={onSelect}>
+    <li className={`card proposal proposal-${proposal.status}`}>
+      <div className="control-row proposal-head">
+        <button
+          type="button"
+          className="bare-button proposal-title"
+          aria-pressed={selected}
+          onClick={onSelect}
+        >
           {proposal.changes.map((change, at) => (
             <Fragment key={change.variable}>
               {at === 0 ? "" : ", "}
@@ -53,9 +58,9 @@ export function ProposalItem({ proposal, selected, onSelect, onShowVote }: Propo
         {withoutVote === null && onShowVote !== undefined ? (
           <Button onPress={onShowVote}>Show the vote</Button>
         ) : null}
-        <span className="proposal-status">{statusSentence(proposal)}</span>
+        <span className="hint proposal-status">{statusSentence(proposal)}</span>
         {withoutVote === null && onShowVote === undefined ? null : (
-          <span className="proposal-note">
+          <span className="hint proposal-note">
             {`${formatTime(openedAtUs)} · ${withoutVote ?? `proposed by ${proposerText(proposer)}`}`}
           </span>
         )}

@@ -31,9 +31,9 @@ export function ProposalList({ assigns, selection, select, filter, onFilter }: P
   const shown = all ? matching : matching.slice(0, SHOWN_FIRST);
   return (
     <section className="proposals" aria-labelledby={`${id}-title`}>
-      <header className="proposals-head">
+      <header className="control-row proposals-head">
         <h3 id={`${id}-title`}>Proposals</h3>
-        <span className="proposals-count">{countText(assigns.proposals, matching)}</span>
+        <span className="hint">{countText(assigns.proposals, matching)}</span>
         <label className="proposals-filter" htmlFor={id}>
           of
           <select id={id} value={filter} onChange={(event) => onFilter(event.currentTarget.value)}>

@@ -99,7 +99,7 @@ function VariableLine({ row, tuning, shown, open, onShow, onToggle }: LineProps)
       <th scope="row">
         <button
           type="button"
-          className="variable-name"
+          className="bare-button variable-name"
           aria-pressed={shown}
           onClick={onShow}
           title={row.title && `In plans and code: ${row.name}`}

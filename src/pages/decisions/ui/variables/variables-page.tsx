@@ -36,7 +36,7 @@ export function PageComponent(props: PageProps<"variables">) {
   const { order, hasConsensus } = assigns;
   if (order.length === 0) return <NoVariables mayCome={hasConsensus} />;
   return (
-    <section className="variables-page" aria-label="Variables">
+    <section className="part-page variables-page" aria-label="Variables">
       <Agreement {...props} assigns={assigns} />
     </section>
   );
@@ -114,7 +114,7 @@ function NoVariables({ mayCome }: { readonly mayCome: boolean }) {
   };
   const isOwnTeam = useRun(hasOwnTeam);
   return (
-    <section className="variables-page" aria-label="Variables">
+    <section className="part-page variables-page" aria-label="Variables">
       {isOwnTeam ? (
         <EmptyState
           title="No variables"

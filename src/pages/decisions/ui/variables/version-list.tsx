@@ -32,8 +32,8 @@ export function VersionList({ assigns, variable, select, act }: VersionListProps
   const { name, title = name, isFrozen, rollbackTo } = variable;
   const versions = assigns.history.filter((version) => version.variable === name).reverse();
   return (
-    <section className="versions" aria-labelledby={id}>
-      <header className="versions-head">
+    <section className="card versions" aria-labelledby={id}>
+      <header className="control-row versions-head">
         <h3 id={id}>{`Versions of ${title}`}</h3>
         {rollbackTo === null ? null : (
           <Button
@@ -79,7 +79,7 @@ function Why({ version, assigns, select }: WhyProps) {
   if (id === null || proposal === undefined) return `${text}${skew}`;
   return (
     <>
-      <button type="button" className="version-link" onClick={() => select(id)}>
+      <button type="button" className="link-button link-quiet" onClick={() => select(id)}>
         {text}
       </button>
       {rollback === null ? skew : ""}

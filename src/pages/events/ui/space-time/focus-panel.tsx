@@ -63,10 +63,10 @@ function Focus({ assigns, focus, other, onLine, onShow, onGo, onClear }: FocusPr
   const line = lines[focus.line];
   return (
     <>
-      <div className="spacetime-focus-head">
+      <div className="control-row spacetime-focus-head">
         <h3>{focus.id}</h3>
         {line === undefined ? null : (
-          <button type="button" className="spacetime-link" onClick={() => onLine(line.id)}>
+          <button type="button" className="link-button spacetime-link" onClick={() => onLine(line.id)}>
             {lineName(line)}
           </button>
         )}
@@ -131,7 +131,12 @@ function Pair({ focus, other, lines, onShow }: PairProps) {
         <ol aria-label="Shortest message path">
           {other.path.map(({ id, at, line, text }, i) => (
             <li key={id} data-across={i > 0 && other.path[i - 1]?.line !== line}>
-              <button type="button" className="spacetime-link" title={text} onClick={() => onShow(at)}>
+              <button
+                type="button"
+                className="link-button spacetime-link"
+                title={text}
+                onClick={() => onShow(at)}
+              >
                 {id}
               </button>
               {lines[line]?.isNode === true ? null : <span> {lines[line]?.label}</span>}

@@ -102,7 +102,7 @@ function Tip({
   const isLow = y + TIP.gap + TIP.height > height;
   const place = isLow ? { bottom: height - y + TIP.gap } : { top: Math.max(4, y + TIP.gap) };
   return (
-    <div className="spacetime-tip" aria-hidden="true" style={{ left, ...place }}>
+    <div className="floating spacetime-tip" aria-hidden="true" style={{ left, ...place }}>
       {lines.map((line, i) => (
         <p key={line} className={i === 0 ? "spacetime-tip-head" : undefined}>
           {line}

@@ -44,7 +44,7 @@ export function PageComponent(props: PageProps<"spacetime">) {
     [push],
   );
   return (
-    <section className="spacetime-page" aria-label="Space-time" ref={ref}>
+    <section className="card page-card spacetime-page" aria-label="Space-time" ref={ref}>
       <SpacetimeToolbar
         assigns={assigns}
         canvasController={canvasController}

@@ -22,7 +22,7 @@ export interface SpacetimeToolbarProps {
 export function SpacetimeToolbar(props: SpacetimeToolbarProps) {
   const { assigns, canvasController, axis, isFolded, isTable, isFollowing, push } = props;
   return (
-    <header className="spacetime-toolbar">
+    <header className="control-row card-bar spacetime-toolbar">
       <fieldset className="spacetime-choice">
         <legend>Lanes</legend>
         <Button pressed={assigns.mode === "nodes"} onPress={() => push({ mode: "nodes" })}>

@@ -81,7 +81,7 @@ function Tooltip({
   const isLow = at.y + TOOLTIP.gap + TOOLTIP.height > height;
   const top = isLow ? at.y - TOOLTIP.gap - TOOLTIP.height : at.y + TOOLTIP.gap;
   return (
-    <div className="density-tooltip" aria-hidden="true" style={{ left, top: Math.max(4, top) }}>
+    <div className="floating density-tooltip" aria-hidden="true" style={{ left, top: Math.max(4, top) }}>
       {lines.map((line, i) => (
         <p key={line} className={i === 0 ? "density-tooltip-head" : undefined}>
           {line}

@@ -13,7 +13,7 @@ export interface DensityTableProps {
 export function DensityTable({ density, onGo }: DensityTableProps) {
   const { summary } = density;
   return (
-    <section className="density-tables" aria-label="Process map as tables">
+    <section className="ruled density-tables" aria-label="Process map as tables">
       <p className="density-tables-about">
         {formatCount(density.shown)} of {formatCount(density.total)} processes are in view; a cell covers{" "}
         {density.raster.cell} × {density.raster.cell} slots.
@@ -64,7 +64,7 @@ function TopCells({ density, onGo }: DensityTableProps) {
         {
           title: "Cell",
           cell: (cell) => (
-            <button type="button" className="density-go" onClick={() => onGo(cell)}>
+            <button type="button" className="link-button density-go" onClick={() => onGo(cell)}>
               {cell.count === 1 ? (cell.top?.pid ?? cell.first) : `${cell.first} …`}
             </button>
           ),

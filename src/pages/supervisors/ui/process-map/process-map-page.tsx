@@ -41,7 +41,7 @@ export function PageComponent(props: PageProps<"density">) {
   };
   const select = useCallback((pid: string) => props.select(pid), [props.select]);
   return (
-    <section className="density-page" aria-label="Process map">
+    <section className="card page-card density-page" aria-label="Process map">
       <Toolbar
         density={assigns}
         canvasController={canvasController}
@@ -58,7 +58,7 @@ export function PageComponent(props: PageProps<"density">) {
         />
         {isTable ? <DensityTable density={assigns} onGo={onGo} /> : null}
       </div>
-      <footer className="density-footer">
+      <footer className="control-row card-footer density-footer">
         <DensityLegend density={assigns} />
         <DensityFigures total={assigns.total} cell={assigns.raster.cell} />
       </footer>
@@ -78,7 +78,7 @@ function Toolbar({ density, canvasController, isTable, push, act }: ToolbarProps
   const id = useId();
   const hintId = useId();
   return (
-    <header className="density-toolbar">
+    <header className="control-row card-bar">
       <span className="density-measure">
         <label htmlFor={id}>Colour by</label>
         <select
@@ -119,7 +119,7 @@ function Toolbar({ density, canvasController, isTable, push, act }: ToolbarProps
         </Button>
       </span>
       <InvitationButton act={act} />
-      <p className="density-count">
+      <p className="hint density-count">
         <strong className="number">{formatCount(density.total)}</strong> processes alive
       </p>
     </header>

@@ -97,14 +97,14 @@ export const NARROW_COLUMNS: readonly GridColumn<ProcessRow>[] = [
   column("label", "", (row) => (
     <span className="process-stacked">
       <Label row={row} />
-      <span className="data process-under">{row.pid}</span>
+      <span className="data hint">{row.pid}</span>
     </span>
   )),
   column("status", "6.6rem", (row) => <Status row={row} />),
   column("mailbox", "7.2rem", (row) => (
     <span className="process-stacked">
       {formatCount(row.mailbox)}
-      <span className="process-under">
+      <span className="hint">
         <Age ageMs={row.oldestAgeMs} />
       </span>
     </span>

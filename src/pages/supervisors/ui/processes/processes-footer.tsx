@@ -17,7 +17,7 @@ export interface ProcessesFooterProps {
 export function ProcessesFooter(props: ProcessesFooterProps) {
   const { cursor, row, isElsewhere, matching, actions } = props;
   return (
-    <footer className="processes-footer">
+    <footer className="control-row card-footer">
       <p className="processes-focus">
         {cursor === null || row === undefined ? (
           focusHint(cursor, isElsewhere, matching)

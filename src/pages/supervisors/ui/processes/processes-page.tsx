@@ -50,7 +50,7 @@ export function PageComponent(props: PageProps<"processes">) {
   };
   const filter = typeof params["filter"] === "string" ? params["filter"] : "";
   return (
-    <section className="processes-page" aria-label="Processes" ref={ref}>
+    <section className="card page-card processes-page" aria-label="Processes" ref={ref}>
       <ProcessesToolbar
         assigns={assigns}
         filter={filter}

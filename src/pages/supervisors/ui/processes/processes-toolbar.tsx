@@ -30,7 +30,7 @@ export function ProcessesToolbar({
       ? counted(total, "process", "processes")
       : `${formatCount(matching)} of ${formatCount(total)} processes match`;
   return (
-    <header className="processes-toolbar">
+    <header className="control-row card-bar processes-toolbar">
       <FilterBox
         label="Filter processes"
         placeholder="name, pid, node or state"
@@ -48,7 +48,7 @@ export function ProcessesToolbar({
         </Button>
       ) : null}
       {narrow ? <SortMenu assigns={assigns} onSort={onSort} /> : null}
-      <p className="processes-count number">{count}</p>
+      <p className="hint processes-count number">{count}</p>
     </header>
   );
 }

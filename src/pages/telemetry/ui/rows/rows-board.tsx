@@ -63,7 +63,7 @@ export const RowsBoard = memo(function RowsBoard(props: RowsBoardProps): ReactNo
       </PageIntro>
       {cards}
       <div className="board-body">
-        <section className="board-rows html-figure" aria-label="Telemetry rows">
+        <section className="card board-rows html-figure" aria-label="Telemetry rows">
           <Toolbar {...{ board, range, panel, setRange, setPanel }} hasDetails={Details !== undefined} />
           <TimeLayer {...{ board, cursorS, valueText }} onRead={setReadS} onGo={go} onRange={setRange} />
           <Rows {...{ board, index, listRow }} />

@@ -16,7 +16,7 @@ export function NodeViews({
   const nodes = assigns.order.flatMap((id) => assigns.nodes[id] ?? []);
   const { alive, leader } = assigns.standing;
   return (
-    <div className="cluster-page">
+    <div className="card cluster-page">
       <ul className="cluster-standing" aria-label="Cluster status">
         {[alive, leader].map((text) => (text === null ? null : <li key={text}>{text}</li>))}
       </ul>
@@ -51,10 +51,10 @@ interface HeadProps {
 function NodeHead({ node: { id, status }, isSelected, onSelect }: HeadProps) {
   return (
     <th scope="col" data-status={status}>
-      <button type="button" aria-pressed={isSelected} onClick={() => onSelect(id)}>
+      <button type="button" className="bare-button" aria-pressed={isSelected} onClick={() => onSelect(id)}>
         {id}
       </button>
-      <span className="cluster-status">{status}</span>
+      <span className="hint cluster-status">{status}</span>
     </th>
   );
 }

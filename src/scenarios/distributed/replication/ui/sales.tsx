@@ -21,11 +21,11 @@ export function Sales({ sales }: { readonly sales: SalesAssigns }) {
   const scale = Math.max(stock, ...rows.map(({ sold }) => sold));
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-    <section className="sales" aria-label="Protocols" tabIndex={0}>
+    <section className="part-page sales" aria-label="Protocols" tabIndex={0}>
       <p className="sales-what">
         {formatCount(stock)} seats, {offices.length} box offices. Every protocol gets the same customers.
       </p>
-      <ul className="sales-rows">
+      <ul className="card sales-rows">
         {rows.map((row) => (
           <Sale key={row.protocol} row={row} offices={offices} stock={stock} scale={scale} />
         ))}

@@ -16,7 +16,7 @@ export interface AgentTableProps {
 export function AgentTable({ agents, selection, select, act }: AgentTableProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-    <section className="market-agents" aria-label="Agents" tabIndex={0}>
+    <section className="card ruled market-agents" aria-label="Agents" tabIndex={0}>
       <PlainTable
         rows={agents}
         rowId={({ name }) => name}
@@ -48,6 +48,7 @@ export function AgentButton({ agent: { name, pid }, selection, select }: AgentBu
     <>
       <button
         type="button"
+        className="link-button link-quiet"
         aria-pressed={pid !== null && pid === selection}
         disabled={pid === null}
         onClick={() => select(pid)}

@@ -14,7 +14,7 @@ export function TraderTable({ exchange, selection, select, act }: Props) {
   const traders = exchange.order.flatMap((name) => exchange.traders[name] ?? []);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-    <section className="market-agents" aria-label="Agents" tabIndex={0}>
+    <section className="card ruled market-agents" aria-label="Agents" tabIndex={0}>
       <PlainTable
         rows={traders}
         rowId={({ name }) => name}

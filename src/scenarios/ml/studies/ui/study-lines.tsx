@@ -35,10 +35,10 @@ export function StudyLines({ study, ranked, picked, onPick }: StudyPartProps) {
     pick(nearest(ranked, x * (axes - 1), 1 - (event.clientY - box.top) / box.height));
   };
   return (
-    <figure className="chart" aria-label={TITLE}>
-      <figcaption className="chart-head">
+    <figure className="card chart" aria-label={TITLE}>
+      <figcaption className="control-row chart-head">
         <h3 className="chart-title">{TITLE}</h3>
-        <span className="chart-hint">
+        <span className="hint chart-hint">
           One line per trial. <span className="study-scale" aria-hidden="true" /> from worst to best.
         </span>
       </figcaption>

@@ -12,15 +12,15 @@ export function StudyTable({ study, ranked, picked, onPick }: StudyPartProps) {
   const [isWhole, setIsWhole] = useState(false);
   const title = isWhole ? "All trials, best first" : "Best trials";
   return (
-    <figure className="chart" aria-label="Best trials">
-      <figcaption className="chart-head">
+    <figure className="card chart" aria-label="Best trials">
+      <figcaption className="control-row chart-head">
         <h3 className="chart-title">{title}</h3>
         <span className="chart-twin">
           <Button onPress={() => setIsWhole(!isWhole)}>{isWhole ? "Show best only" : "Show all"}</Button>
         </span>
       </figcaption>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard. */}
-      <section className="study-table" aria-label={title} tabIndex={0}>
+      <section className="ruled study-table" aria-label={title} tabIndex={0}>
         <PlainTable
           rows={isWhole ? ranked : ranked.slice(0, SHOWN)}
           rowId={({ number }) => number}
@@ -29,7 +29,12 @@ export function StudyTable({ study, ranked, picked, onPick }: StudyPartProps) {
             {
               title: "Trial",
               cell: (trial) => (
-                <button type="button" aria-pressed={trial.number === picked} onClick={() => onPick(trial)}>
+                <button
+                  type="button"
+                  className="link-button"
+                  aria-pressed={trial.number === picked}
+                  onClick={() => onPick(trial)}
+                >
                   {trial.number}
                 </button>
               ),

@@ -48,7 +48,7 @@ export function StudyView({ study, picked, onPick, select }: StudyProps) {
         ) : (
           <>
             Trial {trial.number} on{" "}
-            <button type="button" className="study-link" onClick={() => select(trial.pid)}>
+            <button type="button" className="link-button study-link" onClick={() => select(trial.pid)}>
               {trial.agent}
             </button>{" "}
             {trialText(study, trial)}

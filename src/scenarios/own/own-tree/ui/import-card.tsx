@@ -49,7 +49,7 @@ export function ImportCard({ tree, apply }: { readonly tree: Tree; readonly appl
   const hint = `Check the ${lines.length === 1 ? "assumption" : `${lines.length} assumptions`} below`;
   return (
     <Card title="Bring your tree" hint={lines.length === 0 ? "" : hint}>
-      <div className="own-tree-buttons" ref={buttons}>
+      <div className="control-row own-tree-buttons" ref={buttons}>
         <Button pressed={isPasting} onPress={() => setIsPasting(!isPasting)}>
           Paste Elixir code
         </Button>
@@ -66,7 +66,7 @@ export function ImportCard({ tree, apply }: { readonly tree: Tree; readonly appl
       </div>
       {isPasting ? <PasteForm onImport={importer.paste} /> : null}
       {importer.isBusy ? (
-        <div className="own-tree-buttons">
+        <div className="control-row own-tree-buttons">
           <span role="status">Evaluating the code…</span>
           <Button onPress={cancel}>Cancel</Button>
         </div>

@@ -88,7 +88,7 @@ export function ProcessEditor({ tree, placed: { spec, parent }, apply }: Process
           onSubmit={submit}
         />
       </div>
-      <div className="own-tree-buttons">
+      <div className="control-row own-tree-buttons">
         <Button onPress={() => add("worker")} hint={`Under ${supervisorId}`}>
           Add worker
         </Button>

@@ -52,7 +52,7 @@ export function PageComponent(page: PageProps<"tree-editor">): ReactNode {
       </Details>
       <Details title="Crash impact of every process">
         <Card title="Crash impact" hint="Measured by killing each process again as soon as it is back">
-          <div className="own-tree-impacts">
+          <div className="ruled own-tree-impacts">
             <PlainTable
               rows={impacts}
               rowId={(row) => row.id}

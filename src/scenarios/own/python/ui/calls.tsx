@@ -19,7 +19,9 @@ const COLUMNS: readonly Column<CallRow>[] = [
   {
     title: "Result",
     value: (row) => row.result,
-    render: (row) => <span className={row.isFailure ? "python-failure" : undefined}>{row.result}</span>,
+    render: (row) => (
+      <span className={row.isFailure ? "error-text python-failure" : undefined}>{row.result}</span>
+    ),
     widthPx: 320,
   },
   { title: "New state", value: (row) => row.stateAfter ?? "process exited" },

@@ -24,7 +24,7 @@ export function runTemplate(fileName: string): void {
 
 export function Examples(): ReactNode {
   return (
-    <div className="python-examples">
+    <div className="control-row python-examples">
       {EXAMPLES.map(({ fileName, label }) => (
         <Button key={fileName} onPress={() => runTemplate(fileName)}>
           {label}

@@ -117,7 +117,7 @@ function Notice({ live, activity, onShow }: ActivityProps & { readonly onShow: (
   const text = useStore(live.store, ({ states }) => activity.notice?.(states[activity.id]));
   if (!text) return null;
   return (
-    <p className="live-notice">
+    <p className="callout live-notice">
       <b>{text}</b>
       <Button variant="primary" onPress={onShow}>
         Show

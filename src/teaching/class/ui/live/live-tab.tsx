@@ -23,7 +23,7 @@ export function LiveTab() {
         predictions then have the button “Ask the class”.
       </p>
       {hasRelay === true ? (
-        <div className="lesson-verbs">
+        <div className="control-row">
           <Button variant="primary" onPress={start}>
             {isLive ? "Back to the live class" : "Start a live class"}
           </Button>

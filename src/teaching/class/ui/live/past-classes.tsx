@@ -28,7 +28,7 @@ function Answers({ code, timeMs, tallies }: PastClass) {
   return (
     <details>
       <summary>{`${time} (${pluralize(tallies.length, "question")})`}</summary>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <CopyRows rows={rowsOfTallies(tallies)} />
         <Button onPress={() => setIsDeleting(!isDeleting)}>{isDeleting ? "Keep" : "Delete"}</Button>
         {isDeleting ? (

@@ -12,7 +12,7 @@ export function Roster({ live }: { readonly live: LiveClass }) {
   const [isEnding, setIsEnding] = useState(false);
   return (
     <>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button onPress={() => presenter.setLocked(!isLocked)}>
           {isLocked ? "Unlock class" : "Lock class"}
         </Button>

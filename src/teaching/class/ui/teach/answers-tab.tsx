@@ -67,7 +67,7 @@ function Results({ sheet, list, isEmpty }: Found & { readonly isEmpty: boolean }
         {misread.length === 0 ? "." : `, ${misread.length} unreadable:`}
       </p>
       {misread.length === 0 ? null : (
-        <ul className="bench-misread">
+        <ul className="callout callout-danger bench-misread">
           {misread.map(({ line, text, why }, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a line can hold several unreadable codes.
             <li key={i}>

@@ -55,7 +55,7 @@ export function BenchPanel() {
           {tab === "talk" ? <TalkTab /> : null}
         </TabPanel>
       </Tabs>
-      <footer className="bench-footer">
+      <footer className="control-row bench-footer">
         <Button hint="Large text and no tools, for a projector" onPress={startPresenting}>
           Presentation mode
         </Button>

@@ -40,7 +40,7 @@ export function ClassCode({ id, sheet, gates, work, words }: Props) {
         {words.done}
       </p>
       <output className="class-code data">{line}</output>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button variant="primary" onPress={() => void copy()}>
           {words.copy}
         </Button>

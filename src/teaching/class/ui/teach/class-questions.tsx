@@ -73,7 +73,7 @@ export function ClassQuestions({ sheet, language }: Props) {
                     />
                   </dl>
                 </div>
-                <div className="lesson-verbs">
+                <div className="control-row">
                   <Button
                     variant="primary"
                     onPress={() => finishStep({ explained: [...(work.explained ?? []), step.place] })}
@@ -118,7 +118,7 @@ function Prediction({ gate, work, words, finishStep }: PredictionProps) {
   return (
     <>
       <GateField gate={gate} />
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button
           variant="primary"
           disabled={answerOf(gate, guess) === undefined}
@@ -171,7 +171,7 @@ function AtItsMoment({ step: { kind, atUs }, words, children }: MomentProps) {
   return (
     <div className="class-waiting">
       <p role="status">{waiting.replace("{time}", formatTime(atUs))}</p>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button onPress={() => void session.goOn(atUs, false)}>{playThere}</Button>
         <Button onPress={() => void session.goOn(atUs, true)}>{goThere}</Button>
       </div>

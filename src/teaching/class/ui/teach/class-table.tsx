@@ -22,7 +22,7 @@ export function ClassTable({ sheet, students }: Props) {
       <summary>Answers by student</summary>
       <div className="bench-scroll">
         <PlainTable
-          className="bench-table"
+          className="ruled bench-table"
           rows={rows}
           rowId={(_row, index) => index}
           columns={[

@@ -37,7 +37,7 @@ export function Histogram({ place, question, answers }: Props) {
       </p>
       {isTable ? (
         <PlainTable
-          className="bench-table"
+          className="ruled bench-table"
           rows={bars}
           rowId={({ label }) => label}
           columns={[

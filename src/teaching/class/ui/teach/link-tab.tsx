@@ -99,7 +99,7 @@ function ReadyLink({ hash }: { readonly hash: string }) {
   };
   return (
     <>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button variant="primary" onPress={() => void copy()}>
           Copy the quiz link
         </Button>

@@ -28,7 +28,7 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
   const remove = (): void =>
     benchStore.setState(({ questions }) => ({ questions: questions.filter((_, i) => i !== place) }));
   return (
-    <li className="bench-question" ref={form} tabIndex={-1}>
+    <li className="slab bench-question" ref={form} tabIndex={-1}>
       <div className="bench-row">
         <span className="bench-place">{`${place + 1} · ${formatTime(atUs)}`}</span>
         <Button

@@ -76,7 +76,7 @@ export function QuestionsTab() {
           <QuestionForm key={i} place={i} draft={question} nowUs={nowUs} />
         ))}
       </ol>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button variant="primary" disabled={isFull} onPress={add}>
           {`Add a question at ${formatTime(nowUs)}`}
         </Button>

@@ -84,9 +84,9 @@ export function OtherRunNote() {
   const { questions } = useStore(benchStore);
   if (useOtherQuizRun() === undefined) return null;
   return (
-    <div className="lesson-away">
+    <div className="slab lesson-away">
       <p role="status">Your questions were written for another scenario, seed, setting or fault.</p>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button onPress={() => void openQuizRun(session, questions[0]?.atUs ?? 0)}>
           Open the quiz’s run
         </Button>

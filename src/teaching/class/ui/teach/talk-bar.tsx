@@ -56,7 +56,7 @@ export function TalkBar({ deck }: { readonly deck: string }) {
         {read.ok ? talk[place]?.caption || `Slide ${place + 1}` : read.error}
       </h1>
       {damaged === 0 ? null : (
-        <span className="talk-damaged">{`${damaged} of ${talk.length} slides in the link were damaged or cut off`}</span>
+        <span className="error-text">{`${damaged} of ${talk.length} slides in the link were damaged or cut off`}</span>
       )}
       <span className="number">{`${place + 1} / ${talk.length}`}</span>
       <IconButton label="Next slide" shortcut="→" icon={<Icon name="chevronRight" />} {...go(1)} />

@@ -61,7 +61,7 @@ export function TalkTab() {
           <SlideRow key={i} place={i} talk={talk} slide={slide} />
         ))}
       </ol>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button
           disabled={talk.length >= SLIDES_MAX}
           onPress={() => add({ caption: caption(), hash: slideHash(session.linkHash()) })}
@@ -72,7 +72,7 @@ export function TalkTab() {
       <Gallery add={add} />
       <PastedLink add={add} />
       {talk.length === 0 ? null : (
-        <div className="lesson-verbs lesson-part">
+        <div className="control-row lesson-part">
           <Button variant="primary" onPress={() => void beginTalk(session, talk)}>
             Present
           </Button>

@@ -56,7 +56,7 @@ function Table({ entries }: { readonly entries: readonly Entry[] }): ReactNode {
     rows.length < entries.length ? ` (${rows.length} of ${entries.length}; zoom in for the others)` : "";
   return (
     <PlainTable
-      className="history-table"
+      className="ruled history-table"
       caption={`Events, newest first${part}`}
       hasRowHeaders={false}
       columns={COLUMNS}
@@ -118,7 +118,7 @@ function Zoom({ assigns: { nowUs, observations }, range, onChange }: ZoomProps):
 function Legend({ assigns, range }: Omit<ZoomProps, "onChange">): ReactNode {
   const { observations, messagesFromUs: keptUs } = assigns;
   return (
-    <div className="history-bar">
+    <div className="control-row history-bar">
       <p>
         A bar is an operation from call to return, a dot an event, and a square a print.
         {observations.some(({ isCited }) => isCited) && " The violation refers to the red ones."}
@@ -157,7 +157,7 @@ export function PageComponent({ assigns, params, setParams }: PageProps<"lab">):
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keys
     <section className="history" aria-label="Lab history" tabIndex={0}>
       {hasBegun ? (
-        <div className="history-bar">
+        <div className="control-row history-bar">
           <MessageFilter tags={tagsOf(assigns)} hidden={hiddenTags} onChange={setHiddenTags} />
           <div className="history-controls">
             <Zoom {...{ assigns, range }} onChange={(next) => setChosen({ nowUs, range: next })} />

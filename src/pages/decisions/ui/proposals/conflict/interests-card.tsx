@@ -18,7 +18,7 @@ export function InterestsCard({ interests, act }: InterestsCardProps): ReactNode
   const team = interests.flatMap(({ agents }) => agents).sort();
   const agent = team.includes(chosen) ? chosen : team[0];
   const choice = (
-    <label className="interest-form">
+    <label className="control-row interest-form">
       Agent to move
       <select value={agent} onChange={(event) => setChosen(event.target.value)}>
         {team.map((one) => (
@@ -76,7 +76,7 @@ function InterestForm({
       ? "no limit"
       : `at ${direction === "maximize" ? "least" : "most"} ${limit}${unit === "×" ? unit : ` ${unit}`}`.trim();
   return (
-    <form className="interest-form" aria-label={title} onSubmit={submit}>
+    <form className="control-row interest-form" aria-label={title} onSubmit={submit}>
       <span>
         <b>{title}</b>: {direction} the {metric} ({bound}), {counted(agents.length, "agent")}{" "}
         {isPastLimit ? <b>({direction === "maximize" ? "below" : "above"} its limit)</b> : null}

@@ -62,7 +62,7 @@ export function OtherProtocols(props: Props): ReactNode {
           return (
             <li key={protocol} aria-current={isInUse}>
               <p>
-                <b>{name}</b> <span className="decisions-note">{SHORT_RULES[protocol]}</span>
+                <b>{name}</b> <span className="hint">{SHORT_RULES[protocol]}</span>
               </p>
               {row ? (
                 <dl>
@@ -74,7 +74,7 @@ export function OtherProtocols(props: Props): ReactNode {
                   ))}
                 </dl>
               ) : (
-                <p className="decisions-note">{isRunning ? "Running…" : "Stopped"}</p>
+                <p className="hint">{isRunning ? "Running…" : "Stopped"}</p>
               )}
             </li>
           );

@@ -35,12 +35,12 @@ export function RecountRow({ data, onShow }: RecountRowProps): ReactNode {
   const recount = vote?.recount;
   if (!recount)
     return (
-      <p className="decisions-recount">
+      <p className="control-row decisions-recount">
         {contested !== null && <Button onPress={() => onShow(contested)}>Recount a contested vote</Button>}
       </p>
     );
   return (
-    <section className="decisions-recount" aria-label="The same ballots, recounted">
+    <section className="control-row decisions-recount" aria-label="The same ballots, recounted">
       <h3>The same ballots, recounted</h3>
       <ul className="decisions-protocols">
         {CONTRASTED.map((protocol) => {
@@ -50,7 +50,7 @@ export function RecountRow({ data, onShow }: RecountRowProps): ReactNode {
               <div>
                 <p>
                   <b data-verdict={recount.verdicts[protocol]}>{`${name}: ${recount.verdicts[protocol]}`}</b>{" "}
-                  <span className="decisions-note">{reasonUnder(protocol, recount)}</span>
+                  <span className="hint">{reasonUnder(protocol, recount)}</span>
                 </p>
                 <Button
                   pressed={isInUse}

@@ -36,7 +36,7 @@ export function AnswerForm({ servers, give }: AnswerFormProps) {
           {(option) => filled(words[option], words)}
         </Choice>
       )}
-      <div className="incident-verbs">
+      <div className="control-row">
         <button type="submit" className="button button-primary" disabled={answer === null}>
           {words.answer}
         </button>

@@ -48,8 +48,12 @@ export function IncidentBoard({ place, incident, setParams }: IncidentBoardProps
   const { call = null, verdict = null } = called ?? {};
   return (
     <IncidentContext value={context}>
-      <section className="incident" aria-label={`${words.incident} ${place.seed}`} lang={language}>
-        <header className="incident-header">
+      <section
+        className="reading-frame incident"
+        aria-label={`${words.incident} ${place.seed}`}
+        lang={language}
+      >
+        <header className="control-row incident-header">
           <h3>{`${words.incident} ${place.seed}`}</h3>
           <Button onPress={() => void copyText(linkTo(place.seed), words)}>{words.copyLink}</Button>
         </header>
@@ -74,7 +78,7 @@ function Quiet() {
       <p>{words.soon}</p>
       <p>{words.rules}</p>
       <p className="incident-clock data">{formatTime(nowUs)}</p>
-      <div className="incident-verbs">
+      <div className="control-row">
         {isResting ? (
           <Button variant="primary" onPress={() => void session.transport({ kind: "play" })}>
             {words.play}
@@ -101,11 +105,11 @@ function OpenIncident({ incident, call }: { readonly incident: IncidentAssigns; 
   const left = incident.looksMax - place.looks.length;
   return (
     <>
-      <p className="incident-call" role="alert" ref={heading} tabIndex={-1}>
+      <p className="callout callout-danger incident-call" role="alert" ref={heading} tabIndex={-1}>
         <strong>{words.called}</strong> {filled(words.measured, { ...call })}
       </p>
       <p>{filled(words.still, { time: formatTime(restUs) })}</p>
-      <div className="incident-budget" role="status">
+      <div className="control-row incident-budget" role="status">
         <p>
           {words.left}: <strong>{left}</strong>
           <span aria-hidden="true" className="incident-dots">
@@ -118,7 +122,7 @@ function OpenIncident({ incident, call }: { readonly incident: IncidentAssigns; 
         </p>
         <Button onPress={letPass} hint={words.waitHint}>
           {words.wait}
-          <span className="incident-cost">−10</span>
+          <span className="hint">−10</span>
         </Button>
       </div>
       <LookCards incident={incident} left={left} />

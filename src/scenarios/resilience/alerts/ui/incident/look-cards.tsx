@@ -95,7 +95,7 @@ function LookButton({ look, left, text, about }: LookButtonProps) {
       <span className="visually-hidden">
         {about === undefined ? "" : `: ${about}`}. {words.lookHint}
       </span>
-      <span className="incident-cost" aria-hidden="true">
+      <span className="hint" aria-hidden="true">
         −1
       </span>
     </Button>

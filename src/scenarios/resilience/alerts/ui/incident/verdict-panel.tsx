@@ -115,7 +115,7 @@ function Onwards({ verdict }: { readonly verdict: IncidentVerdict }) {
   const { points, looks, lostS } = verdict;
   const result = filled(words.result, { seed: place.seed, points, looks, lost: lostS });
   return (
-    <div className="incident-verbs">
+    <div className="control-row">
       <IncidentLink seed={place.seed + 1} isPrimary>
         {words.next}
       </IncidentLink>

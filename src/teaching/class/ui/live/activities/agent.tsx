@@ -51,7 +51,7 @@ function AgentPanel({ state, context }: PanelProps): ReactNode {
       ) : (
         <OpenRound state={state} context={context} round={state.round} />
       )}
-      <div className="activity-row">
+      <div className="control-row activity-row">
         <label>
           Time to vote{" "}
           <select value={state.seconds} onChange={({ target }) => setSeconds(Number(target.value))}>
@@ -100,7 +100,7 @@ function OpenRound({ state, context, round }: PanelProps & { readonly round: Rou
       <p className="activity-title" role="status">
         {`Proposal ${ballot.proposal}: ${changesText(ballot)}`}
       </p>
-      <div className="activity-row">
+      <div className="control-row activity-row">
         <span>
           <b role="timer">{`${leftSeconds} s`}</b> {`· ${voted} of ${students.length} voted`}
         </span>

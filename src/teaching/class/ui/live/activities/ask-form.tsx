@@ -93,7 +93,7 @@ export function AskForm({ context }: Props) {
           <textarea name="options" rows={3} maxLength={1_000} placeholder={"Yes\nNo"} />
         </label>
         {problem === "" ? null : <p role="alert">{problem}</p>}
-        <div className="lesson-verbs">
+        <div className="control-row">
           <button type="submit" className="button button-primary">
             Pause and ask
           </button>
@@ -132,9 +132,9 @@ function QuizQuestion({
   const isAhead = useRun((run) => run.nowUs < atUs - SAME_TIME_US);
   const isQuizRun = useOtherQuizRun() === undefined;
   return (
-    <li className="bench-question">
+    <li className="slab bench-question">
       <p>{text}</p>
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button
           onPress={() => void askFromQuiz(context, question, hide)}
         >{`Ask at ${formatTime(atUs)}`}</Button>

@@ -46,7 +46,7 @@ export function BallotPicture({ ballot, voters }: BallotPictureProps): ReactNode
   );
   return (
     <PlainTable
-      className="class-ballot"
+      className="ruled class-ballot"
       label={`Votes on proposal ${ballot.proposal}`}
       columns={[
         { title: "Agent", cell: ({ seat }) => seat.agent },

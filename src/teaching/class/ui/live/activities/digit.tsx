@@ -64,7 +64,7 @@ function DigitPanel({ state, context }: PanelProps): ReactNode {
         {state.drawings.length === 0 ? "Waiting for drawings." : "What the agents read, and how many agree"}
       </p>
       {waiting > 0 && state.waitsFor !== null ? (
-        <p className="activity-note">{`${waiting} waiting. ${state.waitsFor}`}</p>
+        <p className="hint">{`${waiting} waiting. ${state.waitsFor}`}</p>
       ) : null}
       {state.showsWall && state.drawings.length > 0 ? (
         <ul className="digit-wall" aria-label="Recent drawings">
@@ -76,7 +76,7 @@ function DigitPanel({ state, context }: PanelProps): ReactNode {
             ))}
         </ul>
       ) : null}
-      <div className="activity-row">
+      <div className="control-row activity-row">
         <Button onPress={() => set({ showsWall: !state.showsWall })}>
           {state.showsWall ? "Hide the wall" : "Show the wall"}
         </Button>

@@ -35,7 +35,7 @@ function FaultPanel({ state, context }: PanelProps): ReactNode {
       >
         {isOpen ? "Stop allowing faults" : "Allow faults"}
       </Button>
-      <p className="activity-note">
+      <p className="hint">
         {sharedOfFaults(state)?.blockedBy ??
           `One fault every ${COOLDOWN_SECONDS.class} s, and every ${COOLDOWN_SECONDS.student} s for each student.`}
       </p>
@@ -44,7 +44,7 @@ function FaultPanel({ state, context }: PanelProps): ReactNode {
           {injections.map(({ student, fault, node, stage, outcome }) => (
             <li key={`${student} ${stage}`}>
               <b>{`${FAULT_TITLES[fault]} ${node}`}</b> by <bdi>{nameOf(student)}</bdi>
-              <p className="activity-note">{outcome}</p>
+              <p className="hint">{outcome}</p>
             </li>
           ))}
         </ol>

@@ -75,7 +75,7 @@ function Poll({
       )}
       {isRevealed && rightAnswer !== "" ? <p>{`Correct answer: ${rightAnswer}`}</p> : null}
       {isRevealed && question.explanation ? <p>{question.explanation}</p> : null}
-      <div className="lesson-verbs">
+      <div className="control-row">
         <Button variant="primary" onPress={isRevealed ? close : () => void revealAndPlay()}>
           {isRevealed ? "Next question" : "Reveal and continue"}
         </Button>
@@ -90,7 +90,7 @@ function Poll({
       {!isRevealed && question.kind === "one" && rightAnswer === "" ? (
         <details className="lesson-path">
           <summary>Reveal with a correct answer</summary>
-          <div className="lesson-verbs">
+          <div className="control-row">
             {[...question.options.entries()].map(([at, option]) => (
               <Button key={at} onPress={() => revealAs(at)}>
                 {option}

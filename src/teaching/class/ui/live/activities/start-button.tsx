@@ -55,7 +55,7 @@ export function StartButton({ session, readiness, onStart, children }: StartButt
       <Button variant="primary" disabled={readiness === null} onPress={start}>
         {children}
       </Button>
-      {note ? <p className="activity-note">{hasInputs ? `${note} ${NEW_JOURNAL}` : note}</p> : null}
+      {note ? <p className="hint">{hasInputs ? `${note} ${NEW_JOURNAL}` : note}</p> : null}
     </>
   );
 }
