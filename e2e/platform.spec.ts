@@ -79,7 +79,8 @@ test("the leader's crash is told in slow motion, and the speed returns", { tag: 
   const { leader } = await waitForRun(page, (run) => run.nowUs >= 2_000_000 && run.seekPercent === null);
   const crash = page.getByRole("button", { name: "Crash the leader" });
   await crash.click();
-  await expect(page.getByText(/^Slow motion 0/)).toBeVisible();
+  await expect(page.getByText("Slow motion", { exact: true })).toBeVisible();
+  await expect(page.getByLabel("Effective speed")).toHaveText(/^0\.[0-2]\d*×$/);
   await expect(page.getByRole("button", { name: `${leader} crashed` })).toBeVisible();
   await expect(cluster(page).getByRole("button", { name: /^n\d leader/ })).toHaveCount(0);
   await page.getByRole("button", { name: "Play", exact: true }).click();
@@ -87,7 +88,7 @@ test("the leader's crash is told in slow motion, and the speed returns", { tag: 
   await expect(story).toContainText("2 agents restarted");
   await expect(story).toContainText(/was elected leader after \d+\sms/);
   await expect(story.getByRole("button", { name: "Consensus" })).toBeVisible();
-  await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
+  await expect(page.getByText("Slow motion", { exact: true })).toBeHidden();
   expect(page.url()).toContain("speed=0.5");
 
   await page.getByRole("button", { name: "Pause", exact: true }).click();
@@ -97,7 +98,7 @@ test("the leader's crash is told in slow motion, and the speed returns", { tag: 
   await page.getByRole("menuitem", { name: /^Crash the leader too/ }).click();
   await expect(story).toContainText("electing a new leader");
   await page.getByRole("button", { name: "Skip", exact: true }).click();
-  await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
+  await expect(page.getByText("Slow motion", { exact: true })).toBeHidden();
 });
 
 test("a stroke across one link gets a hint, and the cut is completed and healed", async ({ page }) => {

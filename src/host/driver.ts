@@ -183,12 +183,13 @@ export class Driver {
   }
 
   driving(): Driving {
-    const { playing, speed, slowMotion, isLagging } = this.#pacer;
+    const { playing, speed, slowMotion, isLagging, reachedSpeed } = this.#pacer;
     return {
       playing: playing || (this.#going !== undefined && this.#wantsToPlay),
       speed,
       ...(slowMotion !== undefined && { slowMotion }),
       ...(isLagging && { isLagging }),
+      ...(reachedSpeed !== undefined && { reachedSpeed }),
       ...(this.#holds && { holds: true }),
       untilUs: Number.isFinite(this.#untilUs) ? this.#untilUs : null,
       seekPercent: this.#going === undefined ? null : percentOf(this.timeline, this.#going),

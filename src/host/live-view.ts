@@ -25,6 +25,8 @@ export interface Driving extends InputFacts {
   readonly slowMotion?: number;
   /** See `RunAssigns`. */
   readonly isLagging?: true;
+  /** See `RunAssigns`. */
+  readonly reachedSpeed?: number;
   /** Present while the transport command `holds` is on. */
   readonly holds?: true;
   readonly untilUs: number | null;

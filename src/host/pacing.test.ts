@@ -55,3 +55,33 @@ test("a run lags for two seconds after it has lost time, but not after a delay t
   });
   expect([laggingMs[0], laggingMs.at(-1)]).toEqual([1_000, 2_800]);
 });
+
+describe("the speed that a run reaches", () => {
+  /** Plays for 5 s on a machine that simulates at most `share` virtual seconds per second. */
+  function play(speed: number, share: number) {
+    const pacer = createPacer(speed);
+    pacer.start(0, 0);
+    let nowUs = 0;
+    for (let wallMs = 20; wallMs <= 5_000; wallMs += 20)
+      nowUs = Math.min(pacer.goalUs(wallMs, nowUs), nowUs + 20_000 * share);
+    return pacer;
+  }
+
+  test.each([
+    [1, 0.4, 0.4],
+    [5, 1.234, 1.2],
+    [1, 0.92, undefined],
+    [1, 3, undefined],
+    [Number.POSITIVE_INFINITY, 3, undefined],
+  ])("at speed %d on a machine that manages %d, it is %s", (speed, share, reached) => {
+    expect(play(speed, share).reachedSpeed).toBe(reached);
+  });
+
+  test("is forgotten at a pause, another speed or slow motion", () => {
+    const [paused, faster, slowed] = [play(1, 0.4), play(1, 0.4), play(1, 0.4)];
+    paused.stop();
+    faster.setSpeed(2);
+    slowed.setSlowMotion(0.5);
+    for (const pacer of [paused, faster, slowed]) expect(pacer.reachedSpeed).toBeUndefined();
+  });
+});

@@ -13,6 +13,10 @@ export const CATCH_UP_MAX_MS = 250;
 const BEHIND_MS = 100;
 /** A run that has dropped a backlog counts as lagging for this long, so that the page does not switch back and forth. */
 const LAGGING_MS = 2_000;
+/** The speed that a run reaches is averaged over this long. */
+const REACHED_WINDOW_MS = 1_000;
+/** A run that reaches this share of its speed is not worth reporting. */
+const REACHED_SHARE_MAX = 0.9;
 /** Work between two looks at the worker's messages. */
 export const FRAME_BUDGET_MS = 10;
 export const EVENTS_PER_SLICE = 256;
@@ -31,6 +35,8 @@ export interface Pacer {
   isBehind(nowUs: number): boolean;
   /** Whether a playing run has lately dropped a backlog. Unlike `isBehind`, it ignores a delay that is made up for. */
   readonly isLagging: boolean;
+  /** The speed that a lagging run has lately reached, to two digits, if that is clearly less than it should. */
+  readonly reachedSpeed: number | undefined;
   readonly speed: number;
   /** The limit, while it is below the speed. */
   readonly slowMotion: number | undefined;
@@ -44,9 +50,23 @@ export function createPacer(initialSpeed: number): Pacer {
   let lastWallMs = 0;
   let owedUs = 0;
   let droppedAtMs = Number.NEGATIVE_INFINITY;
+  /** The start of the current window, at which `rate` was wanted, and the speed in the window before. */
+  let measured: { rate: number; wallMs: number; nowUs: number; speed?: number } | undefined;
+  const measure = (rate: number, wallMs: number, nowUs: number): void => {
+    if (measured?.rate !== rate) measured = { rate, wallMs, nowUs };
+    const spanMs = wallMs - measured.wallMs;
+    if (spanMs >= REACHED_WINDOW_MS)
+      measured = { rate, wallMs, nowUs, speed: (nowUs - measured.nowUs) / (1_000 * spanMs) };
+  };
+  const isLagging = (): boolean => playing && lastWallMs - droppedAtMs < LAGGING_MS;
   return {
     get isLagging() {
-      return playing && lastWallMs - droppedAtMs < LAGGING_MS;
+      return isLagging();
+    },
+    get reachedSpeed() {
+      const rate = Math.min(speed, limit);
+      if (!isLagging() || measured?.rate !== rate || measured.speed === undefined) return undefined;
+      return measured.speed < REACHED_SHARE_MAX * rate ? Number(measured.speed.toPrecision(2)) : undefined;
     },
     get speed() {
       return speed;
@@ -61,6 +81,7 @@ export function createPacer(initialSpeed: number): Pacer {
       playing = true;
       lastWallMs = wallMs;
       owedUs = nowUs;
+      measured = undefined;
     },
     stop() {
       playing = false;
@@ -81,6 +102,7 @@ export function createPacer(initialSpeed: number): Pacer {
       lastWallMs = wallMs;
       const rate = Math.min(speed, limit);
       if (rate === Number.POSITIVE_INFINITY) return rate;
+      measure(rate, wallMs, nowUs);
       const reachableUs = nowUs + CATCH_UP_MAX_MS * 1_000 * rate;
       const wantedUs = Math.max(owedUs, nowUs) + elapsedMs * 1_000 * rate;
       if (wantedUs > reachableUs) droppedAtMs = wallMs;

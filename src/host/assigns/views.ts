@@ -114,6 +114,8 @@ export interface RunAssigns extends InputFacts {
   readonly slowMotion?: number;
   /** Present while a playing run has lately failed to keep its speed. */
   readonly isLagging?: true;
+  /** The speed that a lagging run has reached in the last second, if that is clearly too low. */
+  readonly reachedSpeed?: number;
   readonly untilUs: number | null;
   /** Percent done while a replay or seek runs; null otherwise. */
   readonly seekPercent: number | null;

@@ -221,7 +221,7 @@ function frameOf(live: Assigns, ui: UiState): Frame | undefined {
 function assignsOf({ assigns, atUs, undo, inspected }: Frame, live: Assigns, ui: UiState): Assigns {
   const { run, inspector, ...views } = assigns;
   if (run === undefined || live.run === undefined || live.timeline === undefined) return live;
-  const { slowMotion: _ended, isLagging: _over, ...recorded } = run;
+  const { slowMotion: _ended, isLagging: _over, reachedSpeed: _past, ...recorded } = run;
   const { speed, untilUs } = live.run;
   return {
     ...views,

@@ -150,6 +150,19 @@ describe("transport", () => {
     ]);
   });
 
+  test.each([
+    [{}, undefined, /^Speed/],
+    [{ slowMotion: 0.04 }, "0.04×", /^Slow motion: the run plays at 0.04×/],
+    [{ speed: 5, reachedSpeed: 1.2 }, "1.2×", /^This computer cannot keep up/],
+    [{ slowMotion: 0.25, reachedSpeed: 0.1 }, "0.1×", /^This computer cannot keep up/],
+  ])("the speed control shows the effective speed, and keeps the chosen one: %o", (run, shown, hint) => {
+    show({ speed: 1, ...run });
+    const list = screen.getByLabelText<HTMLSelectElement>(/^Speed/);
+    expect(screen.queryByLabelText("Effective speed")?.textContent).toBe(shown);
+    expect([list.value, list.title]).toEqual(["speed" in run ? "5" : "1", expect.stringMatching(hint)]);
+    expect(screen.queryByText("lagging") !== null).toBe("reachedSpeed" in run);
+  });
+
   test("run until takes seconds and refuses anything else in words", async () => {
     const calls = show({ untilUs: null });
     const field = within(await openTool("Run details")).getByLabelText("Run until");

@@ -25,6 +25,9 @@ export interface StripPicture {
 
 type Ink = (token: string) => string;
 
+/** The labels grow with the page's text as far as their row allows. */
+const LABEL_PX_MAX = 15;
+
 const paths = new Map<string, Path2D>();
 
 export function paintStrip(canvas: HTMLCanvasElement, picture: StripPicture): void {
@@ -40,7 +43,7 @@ export function paintStrip(canvas: HTMLCanvasElement, picture: StripPicture): vo
   const ink: Ink = (token) => style.getPropertyValue(token).trim();
   context.setTransform(ratio, 0, 0, ratio, 0, 0);
   context.clearRect(0, 0, width, height);
-  context.font = `13px ${style.fontFamily}`;
+  context.font = `${Math.min(LABEL_PX_MAX, Number.parseFloat(style.fontSize))}px ${style.fontFamily}`;
   paintKnown(context, picture, ink);
   paintTicks(context, picture.axis, ink);
   paintLanes(context, picture, ink);
@@ -98,7 +101,7 @@ function paintTicks(context: CanvasRenderingContext2D, axis: Axis, ink: Ink): vo
   for (const us of ticks) {
     const x = Math.round(xOf(axis, us)) + 0.5;
     context.strokeStyle = ink("--line");
-    line(context, [x, STRIP.baseY + 1, x, STRIP.tickTextY - 10], []);
+    line(context, [x, STRIP.baseY + 1, x, STRIP.belowY + 2], []);
     const text = `${us / 1_000_000}\u00a0s`;
     const half = context.measureText(text).width / 2;
     context.fillStyle = ink("--text-hint");

@@ -33,6 +33,7 @@ export function TransportBar() {
       </div>
       <div className="transport-moment">
         <VirtualTime />
+        <LagNote />
         <SeededBugNote />
       </div>
       {isPhone ? <PastNote isNarrow={true} /> : null}
@@ -165,30 +166,51 @@ function useIsOpen(): boolean {
   return useRunState((state) => state.connection.kind === "live" && state.assigns.run !== undefined);
 }
 
+/** The list holds the chosen speed. While the run is slower than that, its effective speed covers the closed list. */
 function SpeedPicker() {
   const session = useSession();
   const speed = useRun((run) => run.speed);
+  const effective = useRun((run) => run.reachedSpeed ?? run.slowMotion) ?? null;
+  const isLagging = useRun((run) => run.reachedSpeed !== undefined);
   const options =
     speed === null || SPEEDS.includes(speed) ? SPEEDS : [...SPEEDS, speed].sort((a, b) => a - b);
+  const cause = isLagging ? "This computer cannot keep up" : "Slow motion";
+  const hint = effective === null ? "Speed" : `${cause}: the run plays at ${formatSpeed(effective)}`;
   return (
-    <select
-      className="transport-speed number"
-      aria-label="Speed, virtual seconds per second"
-      aria-keyshortcuts="[ ]"
-      title="Speed ([ slower, ] faster)"
-      data-slow={(speed ?? 1) < 1}
-      disabled={speed === null}
-      value={String(speed ?? 1)}
-      onChange={(event) =>
-        void session.transport({ kind: "speed", speed: Number(event.currentTarget.value) })
-      }
-    >
-      {options.map((option) => (
-        <option key={option} value={String(option)}>
-          {formatSpeed(option)}
-        </option>
-      ))}
-    </select>
+    <div className="transport-speed number" data-slow={effective !== null || (speed ?? 1) < 1}>
+      <select
+        aria-label="Speed, virtual seconds per second"
+        aria-keyshortcuts="[ ]"
+        title={`${hint} ([ slower, ] faster)`}
+        disabled={speed === null}
+        value={String(speed ?? 1)}
+        onChange={(event) =>
+          void session.transport({ kind: "speed", speed: Number(event.currentTarget.value) })
+        }
+      >
+        {options.map((option) => (
+          <option key={option} value={String(option)}>
+            {formatSpeed(option)}
+          </option>
+        ))}
+      </select>
+      {effective === null ? null : (
+        <output aria-live="off" aria-label="Effective speed">
+          {formatSpeed(effective)}
+        </output>
+      )}
+    </div>
+  );
+}
+
+/** Slow motion is named on the page that starts it. */
+function LagNote() {
+  const isLagging = useRun((run) => run.reachedSpeed !== undefined && run.seekPercent === null);
+  if (!isLagging) return null;
+  return (
+    <span className="transport-seek" title="This computer cannot keep up with the chosen speed">
+      lagging
+    </span>
   );
 }
 

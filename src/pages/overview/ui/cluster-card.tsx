@@ -11,7 +11,6 @@ import { incompleteCut } from "../../../web/picture/cluster/cuts.ts";
 import type { ClusterLayout } from "../../../web/picture/cluster/layout.ts";
 import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import { formatSpeed } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import type { OverviewData } from "../view/assigns.ts";
 import { healthLineOf } from "./overview-words.ts";
@@ -89,11 +88,10 @@ function Health({ data, assigns }: Pick<ClusterCardProps, "data" | "assigns">): 
 }
 
 function SlowMotionBar({ skip }: Pick<SlowMotionControls, "skip">): ReactNode {
-  const speed = useRun((run) => run.slowMotion);
-  if (speed == null) return null;
+  if (!useRun((run) => run.slowMotion !== undefined)) return null;
   return (
     <div className="cluster-pace">
-      <span className="cluster-chip">{`Slow motion ${formatSpeed(speed)}`}</span>
+      <span className="cluster-chip">Slow motion</span>
       <Button onPress={skip} hint="Go on at normal speed. “Other faults” turns slow motion off.">
         Skip
       </Button>
