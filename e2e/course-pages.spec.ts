@@ -30,7 +30,7 @@ const expectLive = async (page: Page) => {
 test.describe("without JavaScript", () => {
   test.use({ javaScriptEnabled: false, viewport: { width: 390, height: 844 } });
 
-  test("the first page leads to each chapter, which is one small request without answers", {
+  test("the first page leads to each chapter, which is one small file without answers", {
     tag: "@gate",
   }, async ({ page }) => {
     await page.goto(await host.start());
@@ -38,7 +38,8 @@ test.describe("without JavaScript", () => {
     await page.getByRole("link", { name: "the course" }).click();
     await page.getByRole("link", { name: /^Start chapter 1/ }).click();
     await expect(page.getByRole("main")).toContainText("defmodule Counter");
-    expect(host.requests.at(-1)).toEqual({ file: "course-processes.html" });
+    const requested = () => host.requests.filter(({ file }) => file !== "fonts/geist.woff2");
+    expect(requested().at(-1)).toEqual({ file: "course-processes.html" });
     for (const chapter of readChapters().chapters) {
       const html = readFileSync(join(DIST, `course-${chapter.id}.html`), "utf8");
       expect(gzipSync(html).length, chapter.id).toBeLessThanOrEqual(PAGE_BYTES_MAX);
@@ -60,7 +61,7 @@ test.describe("without JavaScript", () => {
       host.requests.length = 0;
       await page.locator("a[rel=next]").click();
       await page.waitForURL((url) => !url.pathname.endsWith(`-${chapter.id}.html`));
-      expect(host.requests).toHaveLength(1);
+      expect(requested()).toHaveLength(1);
     }
   });
 });

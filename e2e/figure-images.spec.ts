@@ -24,6 +24,10 @@ const BLOCK_ERROR_MAX = 80;
 
 const PICTURES = "main figure.picture:has(.picture-container > svg)";
 
+const TYPEFACE = /<style>@font-face\{font-family:Geist;[^<]*base64,[^<]+<\/style>/;
+/** librsvg and resvg ignore an embedded font. */
+const FALLBACK_FONT = SANS.replace("Geist, ", "");
+
 let renderers: Awaited<ReturnType<typeof svgRenderers>>;
 
 test.beforeAll(async () => {
@@ -48,8 +52,11 @@ async function save(page: Page, format: "SVG" | "PNG", label: string): Promise<B
   return file;
 }
 
-/** The live picture at its own size, where the file has it, and in the file's font. */
-async function screenshotOf(picture: Locator): Promise<{ readonly shown: Pixels; readonly area: Area }> {
+/** The live picture at its own size, where the file has it. */
+async function screenshotOf(
+  picture: Locator,
+  font: string,
+): Promise<{ readonly shown: Pixels; readonly area: Area }> {
   const container = picture.locator(".picture-container");
   const area = await container.evaluate(
     (element: HTMLElement, [margin, font]) => {
@@ -59,7 +66,7 @@ async function screenshotOf(picture: Locator): Promise<{ readonly shown: Pixels;
       element.showPopover();
       return { x: margin, y: margin, width, height };
     },
-    [MARGIN, SANS] as const,
+    [MARGIN, font] as const,
   );
   const clip = { x: 0, y: 0, width: area.width + MARGIN, height: area.height + MARGIN };
   await picture.page().mouse.move(0, 0);
@@ -76,12 +83,13 @@ async function screenshotOf(picture: Locator): Promise<{ readonly shown: Pixels;
 async function expectFaithfulSvg(picture: Locator): Promise<{ svg: string; shown: Pixels; area: Area }> {
   const label = (await picture.getAttribute("aria-label")) ?? "";
   const svg = (await save(picture.page(), "SVG", label)).toString();
-  expect(svg.replace(/>[^<]+</g, "><"), label).not.toMatch(
+  expect(svg, label).toMatch(TYPEFACE);
+  expect(svg.replace(TYPEFACE, "").replace(/>[^<]+</g, "><"), label).not.toMatch(
     /foreignObject|<style|<script|class=|style=|var\(|color(-mix)?\(|dominant-baseline|href="(?!#)|url\((?!#)/,
   );
   expect(svg, label).not.toMatch(/>[^<]*Click a[^<]*<\/text>/);
   const legend = await picture.locator(".picture-legend li", { hasNotText: /^(Click|Drag)/ }).count();
-  const { shown, area } = await screenshotOf(picture);
+  const { shown, area } = await screenshotOf(picture, FALLBACK_FONT);
   for (const name of ["librsvg", "resvg"] as const) {
     const image = render(svg, name);
     expect.soft(mismatch(image, shown, area), `${label} in ${name}`).toBeLessThan(MISMATCH_MAX);
@@ -113,7 +121,8 @@ for (const theme of ["light", "dark"] as const)
     expect.soft(worstBlock(render(svg, "librsvg"), shown, area)).toBeLessThan(BLOCK_ERROR_MAX / 2);
     const scale = png.width / (area.width + 2 * MARGIN);
     expect(scale).toBeGreaterThanOrEqual(2);
-    expect(mismatch(png, shown, area, scale)).toBeLessThan(MISMATCH_MAX);
+    const inGeist = mismatch(png, (await screenshotOf(picture, SANS)).shown, area, scale);
+    expect(inGeist).toBeLessThan(Math.min(MISMATCH_MAX, mismatch(png, shown, area, scale)));
     // An interest's mark has a letter, which is a text of its own.
     const legend = await picture
       .locator(".picture-legend li")

@@ -185,7 +185,7 @@ test("a stored theme wins over the system's, and the introduction is there in an
   const stored = JSON.stringify({ themeChoice: "dark", level: "operator_de" });
   await page.addInitScript((text) => localStorage.setItem("mabeam.preferences", text), stored);
   const { screen, start } = await openHeld(page);
-  await expect(screen.locator(".top-bar")).toHaveCSS("color-scheme", "dark");
+  await expect(screen.locator(".page-area")).toHaveCSS("color-scheme", "dark");
   await expect(screen.locator(".page-intro > p")).toBeVisible();
   await start();
   await expect(page.locator(".page-intro > p")).toBeVisible();

@@ -1,4 +1,4 @@
-// Builds the join page of a live class as one file, join/index.html: a phone needs a single request, and none of the dashboard.
+// Builds the join page of a live class as one file, join/index.html: a phone needs only that and the typeface, and none of the dashboard.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectPath, root, tsconfig } from "../project.mjs";

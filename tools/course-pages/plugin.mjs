@@ -112,7 +112,7 @@ async function writeCoursePages(dist, entry, allSheets) {
 }
 
 /**
- * What the app needs of index.html's head. The icon is inline, so that the page is one request.
+ * What the app needs of index.html's head. The icon is inline, so that the page needs no other file but the typeface.
  *
  * @param {string} index
  * @param {string} icon

@@ -16,6 +16,8 @@ const screen = /** @type {Screen & { style: string }} */ (JSON.parse("{}"));
 
 const CONTROL = "button, a, summary, [role=button]";
 const SEARCH = '[aria-keyshortcuts="Control+K"]';
+/** There a picture is drawn for a smaller size and enlarged (src/web/picture/picture.tsx). */
+const PROJECTOR = "(min-width: 1800px) and (min-height: 950px)";
 const STARTING = "Starting the cluster…";
 
 if (/^#?\/?$/.test(location.hash)) show();
@@ -65,8 +67,9 @@ function fittedMarkup(element) {
   const { templates, templateAt } = /** @type {Part} */ (
     screen.parts[Number(element.getAttribute("data-part"))]
   );
-  const columns = progress(screen.widths, element.clientWidth);
-  const rows = progress(screen.heights, element.clientHeight);
+  const zoom = element.matches(".picture-container") && matchMedia(PROJECTOR).matches ? 1.2 : 1;
+  const columns = progress(screen.widths, element.clientWidth / zoom);
+  const rows = progress(screen.heights, element.clientHeight / zoom);
   const nearest = (/** @type {number[]} */ shares) => shares.findLastIndex((share) => share >= 0.5);
   const { texts, steps } = /** @type {Template} */ (
     templates[templateAt[nearest(rows) * columns.length + nearest(columns)] ?? 0]

@@ -84,7 +84,7 @@ ${metadataOf(page, title)}
 <script defer src="${linkTo("search.js")}"></script>
 </head>
 <body>
-<header>
+<header class="dark-frame">
 <a class="brand" href="${linkTo("index.html")}">MABEAM Live manual</a>
 <button type="button" id="manual:open-search" aria-haspopup="dialog" aria-keyshortcuts="Control+K" title="Ctrl K">Search</button>
 <a href="#manual:contents">Contents</a>
@@ -92,7 +92,7 @@ ${metadataOf(page, title)}
 </header>
 <main>
 ${article.html}</main>
-<nav id="manual:contents" aria-label="Contents" tabindex="-1">
+<nav id="manual:contents" class="dark-frame" aria-label="Contents" tabindex="-1">
 ${navigation(page)}
 </nav>
 <dialog id="manual:search" aria-label="Search">

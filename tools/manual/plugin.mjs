@@ -6,7 +6,7 @@ import { root, tsconfig } from "../project.mjs";
 import { contentTypeOf } from "../static-server.mjs";
 import { buildManual } from "./site.mjs";
 
-const STYLE_SHEETS = ["src/web/theme/tokens.css", "tools/manual/manual.css"];
+const STYLE_SHEETS = ["src/web/theme/tokens.css", "src/web/theme/brand.css", "tools/manual/manual.css"];
 
 /** @returns {Promise<typeof import("./catalog-documents.ts")>} */
 async function loadCatalog() {
@@ -52,6 +52,7 @@ function manualFiles(warn, { RUN_LINKS, CATALOG_DOCUMENTS }) {
   const all = new Map(files);
   return all
     .set("manual.css", STYLE_SHEETS.map((path) => readFileSync(join(root, path), "utf8")).join(""))
+    .set("geist.woff2", readFileSync(join(root, "public/fonts/geist.woff2")))
     .set("search.js", buildSearchScript)
     .set(posix.basename(INDEX_ADDRESS), async () => writeIndex([...CATALOG_DOCUMENTS, ...documents]));
 }

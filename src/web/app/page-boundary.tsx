@@ -27,10 +27,10 @@ export class PageBoundary extends Component<{ readonly children: ReactNode }, Pa
         <h1>This page failed to render</h1>
         <p>{error.message}</p>
         <p>The URL contains the whole run, so reloading restores it.</p>
-        <button type="button" onClick={() => location.reload()}>
+        <button type="button" className="button" onClick={() => location.reload()}>
           Reload
         </button>{" "}
-        <button type="button" onClick={() => void navigator.clipboard.writeText(report)}>
+        <button type="button" className="button" onClick={() => void navigator.clipboard.writeText(report)}>
           Copy report
         </button>
       </main>

@@ -6,8 +6,8 @@
  * - What only serves the pointer or a screen reader is left out.
  */
 
-/** These have the same widths on every system, so text that was measured here still fits where the file is opened. */
-export const SANS = "Arial, Helvetica, 'Liberation Sans', 'DejaVu Sans', sans-serif";
+/** A program that ignores the embedded Geist takes one of the others. They are slightly narrower, so the text still fits. */
+export const SANS = "Geist, Arial, Helvetica, 'Liberation Sans', 'DejaVu Sans', sans-serif";
 const MONOSPACE = "Menlo, 'Liberation Mono', 'DejaVu Sans Mono', 'Courier New', monospace";
 
 type Attributes = Readonly<Record<string, string>>;

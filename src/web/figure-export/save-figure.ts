@@ -1,7 +1,8 @@
 /** Saves a figure as a file. Each function resolves to the file's name, or to null after Cancel or a failure, which it shows. */
 
 /**
- * Text is set in Arial or a font with the same widths. The space-time diagram and the process map are saved as bitmaps,
+ * Text is set in Geist, which each SVG embeds. Programs that ignore embedded fonts, such as librsvg and resvg, use Arial instead.
+ * The space-time diagram and the process map are saved as bitmaps,
  * and tables are not saved as images.
  *
  * | entry | file |
@@ -21,6 +22,7 @@ import { createDialog, type ExportDialog } from "./export-dialog.tsx";
 import { measureText, pngOf } from "./raster.ts";
 import type { StoryRequest } from "./story.ts";
 import { pictureFile } from "./svg-file.ts";
+import { embedTypeface } from "./typeface.ts";
 
 interface RunName {
   readonly scenario: string;
@@ -46,7 +48,7 @@ export function saveImage(
     const index = drawings.length === 1 ? 0 : await dialog.choose(drawings.map(({ label }) => label));
     const drawing = drawings[index ?? -1];
     if (drawing === undefined) return undefined;
-    const file = pictureFile(drawing, measureText);
+    const file = await embedTypeface(pictureFile(drawing, measureText));
     const content =
       kind === "svg"
         ? new Blob([file.text], { type: "image/svg+xml" })

@@ -24,6 +24,7 @@ import { readDrawing } from "./drawing.ts";
 import { actionsOf, outcomeSteps, sampleTimes } from "./outcome-steps.ts";
 import { measureText } from "./raster.ts";
 import { type SvgFile, slideFile } from "./svg-file.ts";
+import { embedTypeface } from "./typeface.ts";
 
 export interface Story {
   /** In order of time, each at a time of its own. The first is the start, and the last is the end. */
@@ -60,7 +61,7 @@ export async function readStory(renderer: FrameRenderer, request: StoryRequest):
       // A message has its sentence for one instant only, which is too short to read in a video.
       const told = step ?? messages?.findLast(({ atUs }) => atUs <= us);
       const texts = { caption: told?.caption ?? outcome.text, source, position: count + formatTime(nowUs) };
-      return slideFile(readDrawing(picture), texts, measureText);
+      return embedTypeface(slideFile(readDrawing(picture), texts, measureText));
     },
   };
 }

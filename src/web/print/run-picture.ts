@@ -3,6 +3,7 @@
 import { figuresIn, readDrawing } from "../figure-export/drawing.ts";
 import { addressOf, measureText } from "../figure-export/raster.ts";
 import { pictureFile } from "../figure-export/svg-file.ts";
+import { embedTypeface } from "../figure-export/typeface.ts";
 
 export interface PrintedPicture {
   readonly address: string;
@@ -16,7 +17,7 @@ export async function runPicture(): Promise<PrintedPicture | null> {
   if (!figure) return null;
   const drawing = inLightTheme(() => readDrawing(figure));
   const image = new Image();
-  image.src = addressOf(pictureFile(drawing, measureText));
+  image.src = addressOf(await embedTypeface(pictureFile(drawing, measureText)));
   // It must be ready when the page is laid out for printing.
   await image.decode();
   return { address: image.src, label: drawing.label };

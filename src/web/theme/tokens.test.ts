@@ -49,6 +49,16 @@ test("both themes name the same colours", () => {
   expect(Array.from(palette("dark").keys())).toEqual(Array.from(palette("light").keys()));
 });
 
+test("the dark theme's texts can be read on the frame's surfaces, in both themes", () => {
+  const surfaces = Array.from(CSS.matchAll(/--frame(?:-raised)?: (#[0-9a-f]{6});/g), ([, hex = ""]) => hex);
+  expect(surfaces).toHaveLength(4);
+  for (const surface of surfaces)
+    for (const text of TEXTS)
+      expect(contrast(colour("dark", text), surface), `${text} on ${surface}`).toBeGreaterThanOrEqual(
+        TEXT_CONTRAST_MIN,
+      );
+});
+
 describe.each(THEMES)("%s", (theme) => {
   test.each(TEXTS.flatMap((text) => SURFACES.map((surface) => [text, surface] as const)))(
     "--%s can be read on --%s",
