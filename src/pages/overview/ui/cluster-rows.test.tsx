@@ -10,8 +10,8 @@ import { PictureWidth } from "../../../web/picture/picture.tsx";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, requestsPerSecond: 30, tuning: "off", networkVariables: "off" };
 
-async function open(parameters) {
-  const figure = await openFigure({ scenario: "platform", page: "overview", parameters, startUs: 2_000_000 });
+async function open(preset) {
+  const figure = await openFigure({ scenario: "platform", page: "overview", preset, startUs: 2_000_000 });
   /** Gives an action, and draws the picture some seconds later. */
   return (action?, seconds = 0): Element => {
     const run = figure.simulation();
@@ -59,7 +59,7 @@ test("a lost message, a pause, a partition, a crash and a moved agent each have 
 });
 
 test("without a service, a row has only agents and a name", { timeout: 60_000 }, async () => {
-  const picture = (await open({ nodes: 3, agentsPerNode: 1, features: "none" }))();
+  const picture = (await open({ nodes: 3, agentsPerNode: 1 }))();
   expect(labelsIn(picture).slice(0, 3)).toEqual(["agents", "node", "links"]);
   expect(picture.querySelectorAll(".cluster-slab")).toHaveLength(3);
   expect(picture.querySelector(".cluster-stream")).toBeNull();

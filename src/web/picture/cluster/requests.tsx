@@ -15,7 +15,7 @@ import { type Point, pathData, translate } from "../geometry.ts";
 import { Flow } from "../links.tsx";
 import { Box, Label } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
-import { fitSquares, type RowLayout, routeRequests } from "./row-layout.ts";
+import { fitQueue, type Grid, type RowLayout, routeRequests } from "./row-layout.ts";
 import { describeAnswers, outsideTrouble } from "./wording.ts";
 
 interface PartProps {
@@ -31,10 +31,8 @@ interface RowProps extends PartProps {
 
 const REQUEST = <rect className="picture-dot" x={-4.5} y={-4.5} width={9} height={9} rx={2.5} />;
 const PEOPLE = "M-4-11a5 5 0 1 0 .1 0M-14 12a10 9 0 0 1 20 0M6-10a4.5 4.5 0 0 1 0 9M10 4a9 9 0 0 1 5 8";
-/** The side of a request's cell. In a queue whose cells would be smaller, a cell stands for several requests. */
-const CELL = { min: 3.5, max: 15.5, inBatch: 11 } as const;
-/** A queue has at most this many lines of cells, unless its cells would then be smaller than `side`. */
-const TIDY = { lines: 4, side: 6 } as const;
+/** The cells of a batch may have this side, even if those of the queues are smaller. */
+const BATCH_CELL = 11;
 
 export function measuresPart(requests: PictureRequests | undefined, part: "queues" | "batches"): boolean {
   return requests?.clients !== undefined && !requests.clients.omits?.includes(part);
@@ -70,31 +68,19 @@ export function measureStream({ layout, requests: { clients } }: PartProps): num
   return Math.min(isSurge ? (layout.isNarrow ? 6 : 10) : 3.5, layout.rowHeight / (isSurge ? 3 : 6));
 }
 
-/** All queues share one grid, so that a waiting request has the same size on every node. */
-function fitQueues({
-  layout: { queue, contentHeight },
-  requests,
-}: PartProps): Grid & { readonly perCell: number } {
-  const sizes = requests.clients?.queues.map((one) => Math.max(one?.capacity ?? 0, one?.waiting ?? 0)) ?? [];
-  const places = Math.max(1, ...sizes);
-  const width = queue.right - queue.left;
-  const tidySide = Math.min(CELL.max, width / Math.ceil(places / TIDY.lines));
-  const box = {
-    width,
-    height: Math.min(contentHeight, tidySide < TIDY.side ? Infinity : TIDY.lines * tidySide),
-  };
-  const most = Math.max(1, Math.floor(box.width / CELL.min)) * Math.max(1, Math.floor(box.height / CELL.min));
-  const perCell = Math.ceil(places / most);
-  return { ...fitSquares(Math.ceil(places / perCell), box, CELL.max), perCell };
-}
-
 /** One node's part of the way. */
 export function RequestPath(props: RowProps & { readonly speed: number }): ReactNode {
   const { layout, requests, index, speed } = props;
   const width = measureStream(props);
   const path = routeRequests(layout, index, width);
   if (isNodeSilent(requests, index)) return <path className="cluster-stream" data-lost d={pathData(path)} />;
-  const [queue, grid] = [requests.clients?.queues[index], fitQueues(props)];
+  const { queues = [] } = requests.clients ?? {};
+  const queue = queues[index];
+  // All queues share one grid, so that a waiting request has the same size on every node.
+  const grid = fitQueue(
+    layout,
+    Math.max(1, ...queues.map((one) => Math.max(one?.capacity ?? 0, one?.waiting ?? 0))),
+  );
   const hasQueue = measuresPart(requests, "queues");
   const waiting = Math.ceil((queue?.waiting ?? 0) / grid.perCell);
   // The queue is full when the node refuses further requests.
@@ -102,10 +88,14 @@ export function RequestPath(props: RowProps & { readonly speed: number }): React
   const { right } = layout.queue;
   const tailX = hasQueue ? right - grid.side * Math.ceil(room / grid.lines) - 3 : right;
   const arrow = Math.min(5, layout.contentHeight / 3);
+  // The curve from the clients' trunk is too short to follow a request on it.
+  const way = layout.isNarrow
+    ? { from: { ...path.to, x: path.from.x }, to: { ...path.to, x: tailX - 4 } }
+    : path;
   return (
     <>
       <path className="cluster-stream" d={`${pathData(path)}H${Math.round(tailX)}`} strokeWidth={width} />
-      <Flow {...path} count={requests.answered[index] === 0 ? 0 : 1} speed={speed}>
+      <Flow {...way} count={requests.answered[index] === 0 ? 0 : 1} speed={speed}>
         {REQUEST}
       </Flow>
       <g transform={translate({ x: 0, y: path.to.y })}>
@@ -117,7 +107,7 @@ export function RequestPath(props: RowProps & { readonly speed: number }): React
           d={`M${(right + layout.work.left - arrow) / 2} ${-arrow}l${arrow} ${arrow} ${-arrow} ${arrow}`}
         />
         {measuresPart(requests, "batches") ? (
-          queue && <Batch {...props} queue={queue} sideMax={Math.max(grid.side, CELL.inBatch)} />
+          queue && <Batch {...props} queue={queue} sideMax={Math.max(grid.side, BATCH_CELL)} />
         ) : (
           <Label
             at={{ x: (layout.work.left + layout.work.right) / 2, y: 0 }}
@@ -159,11 +149,6 @@ function Batch(props: RowProps & { readonly queue: PictureQueue; readonly sideMa
       </Label>
     </>
   );
-}
-
-interface Grid {
-  readonly lines: number;
-  readonly side: number;
 }
 
 interface CellsProps {
@@ -231,11 +216,24 @@ export function Clients(
       )}
     </Box>
   );
-  return outside && onNode ? (
-    <Control label={`Clients on ${outside.name}`} onPress={() => onNode(outside.name)}>
-      {box}
-    </Control>
-  ) : (
-    box
+  const control =
+    outside && onNode ? (
+      <Control label={`Clients on ${outside.name}`} onPress={() => onNode(outside.name)}>
+        {box}
+      </Control>
+    ) : (
+      box
+    );
+  if (!layout.isNarrow) return control;
+  const { from } = routeRequests(layout, layout.ys.indexOf(Math.max(...layout.ys)), 0);
+  return (
+    <>
+      <path
+        className="cluster-stream"
+        d={`M${from.x} ${layout.clients.y + height}V${from.y}`}
+        strokeWidth={measureStream(props)}
+      />
+      {control}
+    </>
   );
 }

@@ -4,7 +4,7 @@ import { pointOn } from "../geometry.ts";
 import { chooseCutAction, isCut, listLinks, sidesOf } from "./cuts.ts";
 import { NOTE_HEIGHT } from "./notes.tsx";
 import {
-  fitSquares,
+  fitQueue,
   isLinkStruck,
   layoutRows,
   placeAgents,
@@ -120,9 +120,18 @@ test.each([
   expect(placeAgents(layout, 2).radius).toBeGreaterThanOrEqual(12);
 });
 
-test("squares take the number of lines in which they are largest", () => {
-  expect(fitSquares(48, { width: 120, height: 40 }, 16)).toEqual({ lines: 4, side: 10 });
-  expect(fitSquares(3, { width: 120, height: 40 }, 16)).toEqual({ lines: 1, side: 16 });
+test("a queue of any length fits its column, with a cell for each request while there is room", () => {
+  for (const count of [1, 5, 20])
+    for (const width of [300, 800]) {
+      const layout = layoutRows({ width, height: 330 }, sidesOf(count, []), { ...SERVICE, agentsPerNode: 2 });
+      for (const places of [1, 48, 500, 100_000]) {
+        const { lines, side, perCell } = fitQueue(layout, places);
+        const columns = Math.ceil(places / perCell / lines);
+        expect(isAscending(columns * side, layout.queue.right - layout.queue.left)).toBe(true);
+        expect(isAscending(3 * lines, side * lines, layout.contentHeight)).toBe(true);
+        if (places <= 48 && count <= 5) expect(perCell).toBe(1);
+      }
+    }
 });
 
 describe("a stroke", () => {

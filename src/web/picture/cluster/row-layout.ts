@@ -66,10 +66,13 @@ const CLIENTS = { wide: { width: 80, height: 84 }, narrow: { width: 66, height: 
 const RADIUS_MAX = { node: 25, agent: 28 } as const;
 const NAME_INSIDE_RADIUS = 13;
 const NAME_WIDTH = 28;
+const TRUNK_X = 9;
+/** The side of a waiting request's cell. */
+const CELL = { min: 3, max: 15.5 } as const;
 /** Of queue and batch together. */
 const REQUESTS_WIDTH_MIN = 76;
 /** The width of a row without requests, which still has room for two notes. */
-const BARE_ROW_WIDTH = 300;
+const BARE_ROW_WIDTH = 230;
 
 function clamp(value: number, low: number, high: number): number {
   return Math.round(Math.max(low, Math.min(high, value)));
@@ -154,7 +157,7 @@ function divideRow(
   const most = Math.min(0.44 * (end - start), end - start - REQUESTS_WIDTH_MIN);
   const agents = { left: hasRequests ? end - Math.round(Math.min(wanted, most)) : start, right: end };
   const workRight = agents.left - Math.round(padding / 2);
-  const workWidth = clamp((hasQueue ? 0.37 : 0.6) * (workRight - start), 36, 120);
+  const workWidth = clamp((hasQueue ? 0.37 : 0.5) * (workRight - start), 36, 120);
   const work = { left: workRight - workWidth, right: workRight };
   const queue = { left: start + padding, right: work.left - Math.max(10, padding + 6) };
   return { queue, work, agents, agentRadius, notes, node };
@@ -165,12 +168,28 @@ export function mixRows(from: RowLayout, to: RowLayout, share: number): RowLayou
   return { ...to, ys: to.ys.map((y, node) => y + (1 - share) * ((from.ys[node] ?? y) - y)) };
 }
 
+export interface Grid {
+  readonly lines: number;
+  readonly side: number;
+}
+
+/**
+ * The cells of a queue with so many places. Where they would be too small, a cell stands for `perCell` requests.
+ * The lines follow the size only in low rows, so that the prerendered first screen needs few variants.
+ */
+export function fitQueue(
+  { queue, contentHeight }: RowLayout,
+  places: number,
+): Grid & { readonly perCell: number } {
+  const width = queue.right - queue.left;
+  const lines = Math.min(Math.max(4, Math.floor(Math.sqrt(places / 3))), Math.ceil(contentHeight / 6));
+  const perCell = Math.ceil(places / (lines * Math.floor(width / CELL.min)));
+  const columns = Math.ceil(Math.ceil(places / perCell) / lines);
+  return { lines, side: Math.min(CELL.max, contentHeight / lines, width / columns), perCell };
+}
+
 /** The number of lines in which `count` squares get largest in a box, and their side. Of equals, the fewest lines win. */
-export function fitSquares(
-  count: number,
-  { width, height }: Size,
-  sideMax: number,
-): { readonly lines: number; readonly side: number } {
+function fitSquares(count: number, { width, height }: Size, sideMax: number): Grid {
   const sideIn = (lines: number): number =>
     Math.min(sideMax, height / lines, width / Math.ceil(count / lines));
   let lines = 1;
@@ -242,10 +261,13 @@ export function routeLink({ ys, right, linksWidth }: RowLayout, from: number, to
   return { from: { x: right, y: fromY }, to: { x: right, y: toY }, reach: [reach, reach] };
 }
 
-/** From the clients to the left end of a row. `width` is that of the line, and the lines leave side by side. */
+/**
+ * From the clients to the left end of a row. `width` is that of the line, and the lines leave side by side.
+ * In a narrow picture they branch off a trunk that runs down from the clients.
+ */
 export function routeRequests({ ys, left, clients, isNarrow }: RowLayout, node: number, width: number): Path {
   const to = { x: left, y: ys[node] ?? 0 };
-  if (isNarrow) return { from: { x: 9, y: clients.y + clients.height }, to, reach: [-6, -left] };
+  if (isNarrow) return { from: { x: TRUNK_X, y: to.y - 18 }, to, reach: [0, TRUNK_X - left] };
   const place = ys.filter((y) => y < to.y).length - (ys.length - 1) / 2;
   const y = clients.y + clients.height / 2 + place * Math.min(width, 56 / ys.length);
   const from = { x: clients.x + clients.width, y: Math.round(2 * y) / 2 };
