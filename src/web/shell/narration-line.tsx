@@ -50,7 +50,7 @@ export function NarrationLine() {
           <span className="narration-none">{NO_STORY}</span>
         ) : (
           <>
-            <span className="narration-time data">{formatTime(latest.atUs)}</span>{" "}
+            <span className="narration-time number">{formatTime(latest.atUs)}</span>{" "}
             <span lang={languageOf(level)}>
               <Told text={latest.text} language={languageOf(level)} />
             </span>
@@ -60,7 +60,7 @@ export function NarrationLine() {
       {isPhone ? null : <PastNote />}
       <button
         type="button"
-        className="narration-toggle"
+        className="bare-button narration-toggle"
         aria-expanded={isOpen}
         onClick={() => uiStore.setState({ narrationOpen: !isOpen })}
       >
@@ -94,7 +94,7 @@ function NarrationHistory({ lines }: { readonly lines: readonly Line[] }) {
       </li>
       {lines.toReversed().map((line) => (
         <li key={line.id} data-importance={line.importance}>
-          <span className="narration-time data">{formatTime(line.atUs)}</span>
+          <span className="narration-time number">{formatTime(line.atUs)}</span>
           <span lang={language}>
             <Told text={line.text} language={language} />
           </span>
@@ -123,7 +123,7 @@ export function EventLink({
     onShown?.();
   };
   return (
-    <button type="button" className="event-link" aria-label={`${text} ${event}`} onClick={show}>
+    <button type="button" className="link-button event-link" aria-label={`${text} ${event}`} onClick={show}>
       {text}
     </button>
   );

@@ -65,7 +65,7 @@ export function ChapterOffer({ place: { file = "", section } }: { readonly place
         </>
       ) : (
         <>
-          <section className="chapter-card">
+          <section className="card chapter-card">
             <h2>{withMaths(chapter.title)}</h2>
             <p>{withMaths(chapter.summary)}</p>
           </section>

@@ -118,7 +118,7 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
       <div className="control-row course-actions">
         <OpenChapterButton />
       </div>
-      <section className="chapter-card">
+      <section className="card chapter-card">
         <h2>Your progress</h2>
         <p>
           It is saved in this browser. <PersistenceText /> To keep a copy or go on elsewhere, save it as a

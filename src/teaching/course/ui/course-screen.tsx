@@ -77,7 +77,7 @@ export function CourseScreen(): ReactNode {
   };
   return (
     <div className="course">
-      {isLoaded ? <Outline place={place} section={section} /> : <div className="course-outline" />}
+      {isLoaded ? <Outline place={place} section={section} /> : <div className="course-outline dark-frame" />}
       <main id="page" key={entry?.id} className="course-page" aria-label="Course" tabIndex={-1}>
         {page()}
       </main>

@@ -154,7 +154,7 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
 export function GoalExplanation({ block, goal }: GoalProps): ReactNode {
   if (!useWasMet(block) || goal.because.length === 0) return null;
   return (
-    <p className="chapter-result goal-explanation" dir="auto">
+    <p className="card chapter-result goal-explanation" dir="auto">
       <Words parts={goal.because} />
     </p>
   );

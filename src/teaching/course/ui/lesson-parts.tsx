@@ -32,7 +32,7 @@ export function WithLesson({ id, line, children }: WithLessonProps): ReactNode {
   // A facade of its own, because one that has finished measuring stops all its workers.
   const { code: facade, failure } = useCode(useCallback(() => loadLessons(), []));
   if (failure !== undefined) return <LoadFailure subject="The lesson" failure={failure} />;
-  if (facade === undefined) return <div className="chapter-card" aria-busy="true" />;
+  if (facade === undefined) return <div className="card chapter-card" aria-busy="true" />;
   const lesson = facade.lessons.find((one) => one.id === id);
   const ids = facade.lessons.map((one) => one.id);
   return lesson ? (
@@ -58,7 +58,7 @@ export function LessonCard({ block: { id, line, text } }: { readonly block: Card
   return (
     <WithLesson id={id} line={line}>
       {(lesson) => (
-        <section className="chapter-card" aria-label={`Lesson: ${lesson.title.en}`}>
+        <section className="card chapter-card" aria-label={`Lesson: ${lesson.title.en}`}>
           <p className="chapter-card-kind">
             Lesson <span className="lesson-hint">{`about ${lesson.minutes} minutes, in the dashboard`}</span>
             {score && (
@@ -86,7 +86,7 @@ export function LabCard({ block: { id, line, text, minutes } }: { readonly block
   const { best, language } = progressOf(kept, id);
   const checked = recordOf(kept, "checked", `${id}.${language}`)?.result.stages;
   return (
-    <section className="chapter-card chapter-task chapter-lab" aria-label={`Lab: ${lab.title}`}>
+    <section className="card chapter-card chapter-task chapter-lab" aria-label={`Lab: ${lab.title}`}>
       <div>
         <p className="chapter-card-kind">
           Lab{" "}
@@ -120,7 +120,7 @@ function LabStages({ titles, checked, best }: LabStagesProps): ReactNode {
   const stages = checked ?? titles.map((title) => ({ title, passed: undefined }));
   const count = `${stages.filter(({ passed }) => passed).length} of ${pluralize(stages.length, "stage")} passed`;
   return (
-    <div className="chapter-lab-score">
+    <div className="slab chapter-lab-score">
       <p className="lesson-hint">
         {best === null ? count : `${count} · best score ${best} of ${FULL_MARKS}`}
       </p>

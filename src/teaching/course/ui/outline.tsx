@@ -45,7 +45,7 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
   const isUnfolded = unfoldedAt === place;
   const chapters = useChapters().map((chapter) => ({ ...chapter, ...standingIn(chapter) }));
   return (
-    <nav className="course-outline" aria-label="Course outline" data-unfolded={isUnfolded}>
+    <nav className="course-outline dark-frame" aria-label="Course outline" data-unfolded={isUnfolded}>
       <div className="control-row course-outline-head">
         <PlaceLink place={{}} current={place.chapter === undefined && "page"}>
           Course

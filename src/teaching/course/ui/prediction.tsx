@@ -177,7 +177,7 @@ function Asking(props: AskingProps): ReactNode {
       <form
         ref={form}
         tabIndex={-1}
-        className="chapter-card chapter-predict"
+        className="card chapter-card chapter-predict"
         aria-label={`Predict: ${gate.question.en}`}
         data-figure={block.figure?.id}
         onSubmit={(event) => event.preventDefault()}
@@ -274,7 +274,7 @@ function Result({
   const { theory: _formula, ...plain } = figure;
   const runs = stated.interval?.count ?? 1;
   return (
-    <div className="chapter-result">
+    <div className="card chapter-result">
       {runs > 1 && (
         <p className="lesson-hint">{`The answer is the ${figure.median ? "middle one" : "average"} of ${runs} runs, so one run can differ from it.`}</p>
       )}

@@ -177,7 +177,7 @@ export function Exercise({
     return "Correct: that is the expected output.";
   };
   return (
-    <section className="chapter-card chapter-task" aria-label={`Exercise: ${title}`}>
+    <section className="card chapter-card chapter-task" aria-label={`Exercise: ${title}`}>
       <p className="chapter-card-kind">
         Exercise
         {solved.includes(id) && (
