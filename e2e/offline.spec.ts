@@ -1,7 +1,7 @@
 /** The page on any static host: in a sub-folder, without special headers, and without network from the second visit on. */
 
 import { readFileSync } from "node:fs";
-import { expect, test } from "playwright/test";
+import { expect, type Page, test } from "playwright/test";
 import { openPage, skipOfflineDelay, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
 
@@ -14,6 +14,12 @@ test.beforeEach(async () => {
 test.afterEach(() => host.stop());
 
 test.use({ serviceWorkers: "allow" });
+
+function loadedFonts(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    [...document.fonts].flatMap(({ status, family }) => (status === "loaded" ? family : [])),
+  );
+}
 
 test("works from a sub-folder without special headers, and on the second visit without network", {
   tag: "@gate",
@@ -33,6 +39,7 @@ test("works from a sub-folder without special headers, and on the second visit w
   await context.setOffline(true);
   await openPage(page, `${address}?from=elsewhere#/run/learning-cluster?seed=7&t=2`);
   expect((await waitForRun(page, isThere)).hash).toBe(seen.hash);
+  await expect.poll(() => loadedFonts(page)).toEqual(["Geist"]);
   await page.keyboard.press("5");
   await expect(page.getByRole("main", { name: "Telemetry page" }).getByRole("figure").first()).toBeVisible();
 
@@ -112,7 +119,7 @@ test("a page of the manual keeps itself for use offline, and downloads nothing o
 }) => {
   await page.goto(`${address}manual/labs.html`);
   const isKept = async () =>
-    Boolean((await caches.match(location.href)) && (await caches.match("manual.css")));
+    (await Promise.all([location.href, "manual.css", "geist.woff2"].map((file) => caches.match(file)))).every(Boolean);
   await expect.poll(() => page.evaluate(isKept)).toBe(true);
   await page.evaluate(() => navigator.serviceWorker.ready);
   expect(host.requests.filter(({ file }) => !/^(manual\/|sw\.js|icon\.svg)/.test(file))).toEqual([]);
@@ -121,6 +128,7 @@ test("a page of the manual keeps itself for use offline, and downloads nothing o
   await context.setOffline(true);
   await page.reload();
   await expect(page).toHaveTitle(title);
+  await expect.poll(() => loadedFonts(page)).toEqual(["Geist"]);
 });
 
 test("an embedded run that stands at its start, and the join page, register the service worker", async ({

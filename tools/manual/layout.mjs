@@ -28,6 +28,7 @@ contents.scrollTop = (contents.querySelector("[aria-current]")?.offsetTop ?? 0) 
 /** Keeps this page for use offline. Unless the app's service worker is there, it registers one for the manual alone (tools/build/service-worker.js). */
 const OFFLINE_SCRIPT = `addEventListener("load", async () => {
   const app = document.getElementById("manual:app").href;
+  await document.fonts.ready;
   const workers = navigator.serviceWorker;
   const own = workers?.controller ? undefined : await workers?.register(app + "sw.js", { scope: app + "manual/" }).catch(() => {});
   const read = [location.href, ...performance.getEntriesByType("resource").map(({ name }) => name)];
