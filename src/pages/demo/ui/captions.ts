@@ -15,7 +15,7 @@ export const CAPTIONS = {
     "The agents keep training, and each new model reads your digit again. If it stays wrong, press “Wrong?” to teach them.",
   team: () =>
     "Each row is an agent with its own model. Along the arrows, they average their models, so all gain what one has learnt.",
-  kill: () => "Each circle is a node: one machine. Each hexagon is an agent: one process. Kill one.",
+  kill: () => "Each row is a node: one machine. Each hexagon is an agent: one process. Kill one.",
   supervisor: () =>
     "OTP lets a process crash. Processes form a tree, in which each supervisor watches its children.",
   registry: () => "How does anyone reach an agent? The registry knows which process holds each name.",
