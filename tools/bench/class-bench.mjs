@@ -64,7 +64,7 @@ function watch({ forMs, answers }) {
   return new Promise((resolve) => {
     const onFrame = () => {
       if (Date.now() <= endMs) watched.frames++;
-      const line = document.querySelector(".live-poll .lesson-hint, .live .activity-row > span");
+      const line = document.querySelector(".live-poll .hint, .live .activity-row > span");
       const count = Number(/(\d+) of /.exec(line?.textContent ?? "")?.[1] ?? 0);
       const isDone = Date.now() > endMs + (count >= answers ? 0 : 30_000);
       // A timer set here fires after this frame's paint.

@@ -65,9 +65,7 @@ export function staticMarkup(screen) {
   for (const code of all(".program-code > pre")) code.removeAttribute("aria-hidden");
   for (const heading of all("h2[data-section]")) heading.id = heading.getAttribute("data-section") ?? "";
   for (const name of ["id", "tabindex"]) page.removeAttribute(name);
-  page
-    .querySelector(".chapter-header")
-    ?.insertAdjacentHTML("beforeend", `<p class="lesson-hint">${NOTE}</p>`);
+  page.querySelector(".chapter-header")?.insertAdjacentHTML("beforeend", `<p class="hint">${NOTE}</p>`);
   return `<div class="course">${parts.map((part) => part.outerHTML).join("")}</div>`;
 }
 

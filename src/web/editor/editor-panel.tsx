@@ -47,7 +47,7 @@ export function EditorPanel(): ReactNode {
   };
   return (
     <aside
-      className="editor"
+      className="side-panel editor"
       ref={panel}
       tabIndex={-1}
       aria-label="Code editor"

@@ -37,8 +37,8 @@ export function BreakPanel() {
   const panel = usePanelFocus(close);
   const id = useId();
   return (
-    <aside className="break" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
-      <header className="break-header">
+    <aside className="side-panel break" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
+      <header className="panel-header">
         <h2 id={`${id}-title`}>Inject fault</h2>
         <p className="hint">Kept in the link and journal. Ctrl/⌘&nbsp;Z undoes it.</p>
         <IconButton

@@ -75,7 +75,11 @@ function FigureOfSpec(props: FigureProps): ReactNode {
   useEffect(() => player.store.subscribe((now, before) => hasEnded(now, before) && reportEnd()), [player]);
   useHeightThatNeverShrinks(root);
   return (
-    <section ref={root} className="figure" aria-label={label === undefined ? title : `${label}: ${title}`}>
+    <section
+      ref={root}
+      className="card figure"
+      aria-label={label === undefined ? title : `${label}: ${title}`}
+    >
       <ErrorBoundary
         key={attempt}
         title="This figure failed to render"

@@ -45,8 +45,8 @@ export function MeasurePanel() {
   const id = useId();
   const Body = BODIES[tab];
   return (
-    <aside className="measure" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
-      <header className="measure-header">
+    <aside className="side-panel measure" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
+      <header className="panel-header">
         <h2 id={`${id}-title`}>Measure</h2>
         <p className="hint measure-hint">
           {workers === null

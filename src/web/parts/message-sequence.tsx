@@ -76,7 +76,7 @@ export function MessageSequence(props: MessageSequenceProps): ReactNode {
         </ul>
         <Arrows {...{ summary, rows, messages, phases, kinds, scale }} />
       </div>
-      <ul className="sequence-legend" aria-label="Messages by kind">
+      <ul className="legend sequence-legend" aria-label="Messages by kind">
         {kinds.map((kind, index) => (
           <li key={kind}>
             <i style={{ background: colourOf(index) }} /> {kind} (

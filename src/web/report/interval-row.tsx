@@ -58,7 +58,7 @@ export function IntervalRow(props: IntervalRowProps): ReactNode {
 
 export function IntervalLegend({ shown }: { readonly shown: readonly (keyof Compared)[] }): ReactNode {
   return (
-    <ul className="report-legend" aria-label="Legend">
+    <ul className="legend report-legend" aria-label="Legend">
       {shown.map((who) => (
         <li key={who} data-model={who}>
           <span className="report-mark" />

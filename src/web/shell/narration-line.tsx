@@ -60,7 +60,7 @@ export function NarrationLine() {
       {isPhone ? null : <PastNote />}
       <button
         type="button"
-        className="narration-toggle"
+        className="bare-button narration-toggle"
         aria-expanded={isOpen}
         onClick={() => uiStore.setState({ narrationOpen: !isOpen })}
       >
@@ -123,7 +123,7 @@ export function EventLink({
     onShown?.();
   };
   return (
-    <button type="button" className="event-link" aria-label={`${text} ${event}`} onClick={show}>
+    <button type="button" className="link-button event-link" aria-label={`${text} ${event}`} onClick={show}>
       {text}
     </button>
   );

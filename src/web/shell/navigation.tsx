@@ -51,7 +51,7 @@ function PhoneBar({ pages }: { readonly pages: readonly NavigationPage[] }): Rea
   return (
     <>
       <PageList pages={pages.filter((_, place) => place < last || place === Math.max(last, open))} />
-      <PopoverButton label="More pages" overlay="pages" className="navigation-page" isMenu>
+      <PopoverButton label="More pages" overlay="pages" className="bare-button navigation-page" isMenu>
         <Icon name="chevronUp" size={18} />
         More
       </PopoverButton>
@@ -80,7 +80,7 @@ function PageButton({ title, icon, pageIds }: NavigationPage): ReactNode {
   return (
     <button
       type="button"
-      className="navigation-page"
+      className="bare-button navigation-page"
       aria-current={isCurrent ? "page" : undefined}
       aria-keyshortcuts={key}
       title={key === undefined ? hint : `${hint} (${key})`}

@@ -23,6 +23,7 @@ export function PageTabs(): ReactNode {
           <button
             ref={id === open ? reveal : undefined}
             type="button"
+            className="bare-button"
             aria-current={id === open}
             aria-keyshortcuts={PAGE_ENTRIES[id].key}
             title={PAGE_ENTRIES[id].hint}

@@ -24,11 +24,15 @@ function parseRules(css: string): readonly Rule[] {
   return rules;
 }
 
-const hasLiteralLength = (value: string): boolean => /\d(px|pt|r?em)\b/.test(value);
+const hasLiteralLength = (value: string): boolean => /\d(px|r?em)\b/.test(value);
 
-/** A size may follow the window or a drawing, as `clamp(var(--text-m), 2vw, var(--text-l))` does. */
-function hasLiteralFontSize({ declarations }: Rule): boolean {
+/**
+ * A size may follow the window, as `clamp(var(--text-m), 2vw, var(--text-l))` does, and paper has its own in points.
+ * Code and formulas within a sentence take their size from that sentence.
+ */
+function hasLiteralFontSize({ selector, declarations }: Rule): boolean {
   const size = declarations.get("font-size") ?? declarations.get("font")?.split("/")[0] ?? "";
+  if (/( code|\.katex)$/.test(selector)) return /\dpx/.test(size);
   return hasLiteralLength(size) || /\d%|small|large/.test(size);
 }
 
@@ -46,7 +50,9 @@ function isBox({ declarations }: Rule): boolean {
 
 /** A rule that draws a button, or that removes the browser's. */
 function isButton({ declarations }: Rule): boolean {
-  return declarations.get("cursor") === "pointer" && declarations.has("border") && declarations.has("background");
+  return (
+    declarations.get("cursor") === "pointer" && declarations.has("border") && declarations.has("background")
+  );
 }
 
 const CHECKS = {
@@ -58,7 +64,9 @@ const CHECKS = {
 
 function listFaults(css: string): readonly string[] {
   return parseRules(css).flatMap((rule) =>
-    Object.entries(CHECKS).flatMap(([fault, applies]) => (applies(rule) ? `${rule.selector} has ${fault}` : [])),
+    Object.entries(CHECKS).flatMap(([fault, applies]) =>
+      applies(rule) ? `${rule.selector} has ${fault}` : [],
+    ),
   );
 }
 
@@ -67,7 +75,10 @@ test.each([
   ["font: 400 0.9em / 1.4 var(--font-ui)", "a literal font size"],
   ["font-size: max(12px, 2vw)", "a literal font size"],
   ["border-top-left-radius: 6px", "a literal radius"],
-  ["border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface)", "its own card or field"],
+  [
+    "border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface)",
+    "its own card or field",
+  ],
   ["border: 0; & b { color: red; } background: none; cursor: pointer", "its own button"],
 ])("%s is refused", (declarations, fault) => {
   expect(listFaults(`@media print { .a:hover { ${declarations}; } }`)).toEqual([`.a:hover has ${fault}`]);
@@ -75,10 +86,10 @@ test.each([
 
 test("the application's stylesheets use the tokens and the shared parts", () => {
   const source = new URL("../../", import.meta.url);
-  // The theme defines the parts, and paper has sizes of its own.
+  // The theme defines the parts.
   const sheets = readdirSync(source, { recursive: true, encoding: "utf8" })
     .map((path) => path.replaceAll("\\", "/"))
-    .filter((path) => path.endsWith(".css") && !/^web\/(theme|print)\//.test(path));
+    .filter((path) => path.endsWith(".css") && !path.startsWith("web/theme/"));
   expect(sheets.length).toBeGreaterThan(100);
   const faults = sheets.flatMap((path) =>
     listFaults(readFileSync(new URL(path, source), "utf8")).map((fault) => `${path}: ${fault}`),

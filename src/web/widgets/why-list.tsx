@@ -70,7 +70,7 @@ function Step(props: {
   return (
     <button
       type="button"
-      className="why-step"
+      className="tile-button why-step"
       aria-current={isCurrent ? "step" : undefined}
       title={go}
       onClick={() => onGo(event.id)}
@@ -116,7 +116,7 @@ function Origin(props: {
 }) {
   const { origin, language, onSeek } = props;
   return (
-    <div className="why-step why-step-origin">
+    <div className="tile-button why-step why-step-origin">
       <span className="why-step-line">
         <span className="why-kind">{origin.kind}</span>
         <span className="hint number">{formatTime(origin.atUs)}</span>

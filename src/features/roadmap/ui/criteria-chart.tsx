@@ -25,7 +25,7 @@ export function CriteriaChart({ rows, measurement }: ChartProps): ReactNode {
       <header>
         <h3>What each phase fixed</h3>
         <span className="part-hint">{`${shown.length} of ${rows.length} criteria, ${sample}; ${hint}`}</span>
-        <ul className="criteria-legend" aria-label="Legend">
+        <ul className="legend" aria-label="Legend">
           <li>
             <i className="criteria-dot" data-side="before" />
             {`stage ${before}`}

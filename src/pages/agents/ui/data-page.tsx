@@ -169,7 +169,7 @@ function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
           ))}
         </div>
       </Card>
-      <p className="platform-quiet">
+      <p className="hint">
         Up to 200 MB, 1 million rows, 500 columns and 25 million cells. Penguins: Palmer Station Antarctica
         LTER and K. Gorman, CC0.
       </p>

@@ -93,7 +93,7 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
         <Button disabled={disabled} onPress={() => onRestart({ data, ...settings })}>
           Use in the open run
         </Button>
-        <span className="platform-quiet">
+        <span className="hint">
           The first gives a report and a model to download. The second restarts the simulation, whose agents
           then train their network on this file.
         </span>
@@ -227,7 +227,7 @@ function Columns({ preview, types }: { readonly preview: TablePreview; readonly 
         options={Object.entries(column.isTarget ? TARGET_TYPES : FEATURE_TYPES)}
         onChange={(type) => correct(column, type)}
       />
-      <div className="platform-quiet">{remarkOn(column)}</div>
+      <div className="hint">{remarkOn(column)}</div>
       {column.hasStrayText ? (
         <Button onPress={() => correct(column, "number")}>Read text as missing</Button>
       ) : null}

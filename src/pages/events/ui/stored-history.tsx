@@ -110,7 +110,7 @@ function Row({ name, rebuilt, live, differs, children }: RowProps): ReactNode {
       <td>{children}</td>
       <td data-differs={isUnequal}>
         {`${isUnequal ? "≠ " : ""}${rebuilt ?? "not stored"}`}
-        {differs && !isUnequal ? <div className="platform-quiet">see Differences</div> : null}
+        {differs && !isUnequal ? <div className="hint">see Differences</div> : null}
       </td>
       <td>{live}</td>
     </tr>

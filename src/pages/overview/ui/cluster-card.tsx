@@ -61,12 +61,12 @@ export function ClusterCard(props: ClusterCardProps): ReactNode {
       {slowMotion && <SlowMotionBar skip={slowMotion.skip} />}
       <CutHint {...{ picture, act }} />
       {data.service?.warnings.map((text) => (
-        <p key={text} className="platform-quiet" role="alert">
+        <p key={text} className="hint" role="alert">
           {text}
         </p>
       ))}
       {data.debt && (
-        <p className="platform-quiet">{`Roadmap stage ${data.debt.stage}, with ${data.debt.flagsOff} of its fixes off.`}</p>
+        <p className="hint">{`Roadmap stage ${data.debt.stage}, with ${data.debt.flagsOff} of its fixes off.`}</p>
       )}
     </section>
   );

@@ -44,7 +44,7 @@ export const PredictionsCard = memo(function PredictionsCard(props: {
           ))}
         </ol>
       )}
-      <p className="predictions-offer platform-quiet">
+      <p className="predictions-offer hint">
         <button type="button" className="link-button" title="Starts the run again" onClick={serve}>
           Switch on model serving
         </button>{" "}
@@ -66,7 +66,7 @@ function TableRows({ samples, classes }: Predictions): ReactNode {
             {isRegression ? null : label === predicted ? "✓ " : "✕ "}
             <b>{text(predicted)}</b>
           </div>
-          <div className="platform-quiet">
+          <div className="hint">
             <span className="visually-hidden">actual </span>
             {text(label)}
           </div>

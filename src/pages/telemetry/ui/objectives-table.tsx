@@ -88,7 +88,7 @@ export function ObjectivesTable({ objectives }: { readonly objectives: readonly 
         visibleRowsMax={8}
         empty=""
       />
-      <p className="platform-quiet">
+      <p className="hint">
         The target leaves an error budget, which a burn rate of 1× uses exactly. An objective is at risk below
         its target, and missed when both burn rates are too high (by default 2×). A gap means that some node
         no longer gets its measurements.

@@ -131,7 +131,7 @@ export function PrometheusRules(props: PageProps<"alerts">): ReactNode {
             Export the platform's rules
           </Button>
           <VersionChoice version={version} />
-          <span className="platform-quiet">{data?.error === null ? summaryOf(data) : ""}</span>
+          <span className="hint">{data?.error === null ? summaryOf(data) : ""}</span>
         </div>
         <textarea
           className="prometheus-text"

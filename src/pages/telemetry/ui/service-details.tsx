@@ -43,7 +43,7 @@ export function ServiceDetails({ data, act, selection, select }: ServiceDetailsP
             empty="No health monitor is running."
           />
           {otherServers.length === 0 ? null : (
-            <p className="platform-quiet">
+            <p className="hint">
               Also checked, and shown in the grid while they do not answer:{" "}
               {plainWords(otherServers.join(", "))}.
             </p>
@@ -118,7 +118,7 @@ function fieldOf(setting: ConfigReading["settings"][number]): Field {
 }
 
 function Settings({ settings, act }: SettingsProps): ReactNode {
-  if (settings.length === 0) return <p className="platform-quiet">No config server is running.</p>;
+  if (settings.length === 0) return <p className="hint">No config server is running.</p>;
   const values = Object.fromEntries(settings.map(({ path, value }) => [path, value]));
   const submit: FormProps["onSubmit"] = (wanted, changed) => {
     const changes = Object.entries(changed);

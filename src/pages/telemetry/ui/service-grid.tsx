@@ -40,6 +40,7 @@ export function ServiceGrid({ data, label: title, names, chosen, onChoose }: Ser
     return (
       <button
         type="button"
+        className="bare-button"
         aria-label={label}
         aria-current={instance === chosen}
         title={label}

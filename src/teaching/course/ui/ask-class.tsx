@@ -63,7 +63,7 @@ export function AskClass({ lesson, figures, explanation, onMeasure, onReveal }: 
   return (
     <>
       <Button onPress={() => void (round === undefined && press())}>Ask the class</Button>
-      <span className="lesson-hint" role="status">
+      <span className="hint" role="status">
         {round === undefined ? waiting : "The phones show it. Reveal the answer in the class panel."}
       </span>
     </>

@@ -49,7 +49,7 @@ export function StillFigure({ block }: Pick<ChapterFigureProps, "block">): React
   if (still === undefined) return goal;
   const outcome = { text: still.outcome, tone: still.tone as TopicOutcome["tone"] };
   return (
-    <section className="figure chapter-still" aria-label={block.title}>
+    <section className="card figure chapter-still" aria-label={block.title}>
       <FigureTitle label={`Figure ${figureNumber(chapter, block.id)}`} title={withMaths(block.title)} />
       <FigureOutcome topic={{ outcome }} />
       {/* biome-ignore lint/security/noDangerouslySetInnerHtml: React wrote this markup, and escaped its text */}

@@ -101,7 +101,7 @@ export function AddedNote({ id, source }: { readonly id: string; readonly source
   const place = hidden ? `, in place of the built-in chapter “${hidden.title}”` : "";
   return (
     <div className="control-row course-actions">
-      <span className="lesson-hint">{`Added to this browser from ${source.file}${place}.`}</span>
+      <span className="hint">{`Added to this browser from ${source.file}${place}.`}</span>
       <div className="control-row course-actions">
         {hidden && <Button onPress={keepBoth}>Keep both</Button>}
         <Button onPress={remove}>Remove</Button>
@@ -116,7 +116,7 @@ export function Warnings({ warnings }: { readonly warnings: readonly Warning[] }
   );
   if (rows.size === 0) return null;
   return (
-    <details className="chapter-warnings lesson-hint">
+    <details className="chapter-warnings hint">
       <summary>{`${pluralize(rows.size, "warning")} about this file`}</summary>
       {[...rows].map((row) => (
         <p key={row}>{row}</p>

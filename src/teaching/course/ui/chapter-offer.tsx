@@ -51,7 +51,7 @@ export function ChapterOffer({ place: { file = "", section } }: { readonly place
   }, [isPresent, id, section]);
   if (isPresent) return null;
   return (
-    <article className="chapter">
+    <article className="reading-frame chapter">
       <h1 ref={heading} tabIndex={-1}>
         {chapter ? "Add this chapter?" : "The chapter was not opened"}
       </h1>
@@ -65,7 +65,7 @@ export function ChapterOffer({ place: { file = "", section } }: { readonly place
         </>
       ) : (
         <>
-          <section className="chapter-card">
+          <section className="card chapter-card">
             <h2>{withMaths(chapter.title)}</h2>
             <p>{withMaths(chapter.summary)}</p>
           </section>

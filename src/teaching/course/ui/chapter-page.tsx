@@ -163,9 +163,9 @@ function Article({
     (heading === headings[0] ? article.current : heading)?.scrollIntoView();
   });
   return (
-    <article className="chapter" ref={article}>
+    <article className="reading-frame chapter" ref={article}>
       <header className="chapter-header">
-        <p className="lesson-hint">{`${isListed ? `Chapter ${chapter.number}` : "Not part of this course"} · ${lengthOf(entry)}`}</p>
+        <p className="hint">{`${isListed ? `Chapter ${chapter.number}` : "Not part of this course"} · ${lengthOf(entry)}`}</p>
         <div className="control-row course-actions">
           <Button hint="The chapter as a Markdown file, to edit" onPress={() => void downloadChapter(entry)}>
             Download
@@ -173,7 +173,7 @@ function Article({
           <Button disabled={stills === undefined} onPress={() => void print()}>
             {isDrawing ? "Drawing…" : "Print"}
           </Button>
-          <label className="lesson-hint">
+          <label className="hint">
             <input
               type="checkbox"
               aria-label="Print with answers"

@@ -83,7 +83,7 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
   useReadingPosition(article, place, () => article.current?.querySelector("h1")?.focus());
   useTeachOnCourseHome();
   return (
-    <article className="chapter" ref={article}>
+    <article className="reading-frame chapter" ref={article}>
       <h1 tabIndex={-1}>Course</h1>
       {unknown && (
         <p
@@ -108,7 +108,7 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
             <h2>
               <a href={writeCoursePlace({ chapter: chapter.id })}>{withMaths(chapter.title)}</a>
             </h2>
-            <span className="lesson-hint">{standingIn(chapter).isDone ? "Done" : lengthOf(chapter)}</span>
+            <span className="hint">{standingIn(chapter).isDone ? "Done" : lengthOf(chapter)}</span>
             <p>{withMaths(chapter.summary)}</p>
             <Practice chapter={chapter} />
             <Thumbnail chapter={chapter} />
@@ -118,7 +118,7 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
       <div className="control-row course-actions">
         <OpenChapterButton />
       </div>
-      <section className="chapter-card">
+      <section className="card chapter-card">
         <h2>Your progress</h2>
         <p>
           It is saved in this browser. <PersistenceText /> To keep a copy or go on elsewhere, save it as a

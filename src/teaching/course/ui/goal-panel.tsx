@@ -165,7 +165,7 @@ export function PrintedGoal({ goal }: Pick<GoalProps, "goal">): ReactNode {
   const { hidesAnswers } = useChapter();
   const { controls, conditions, start, solution, because } = goal;
   return (
-    <div className="chapter-card goal-printed">
+    <div className="card chapter-card goal-printed">
       <p className="chapter-card-kind">Goal</p>
       <ul>
         {conditions.map(({ line, words }) => (

@@ -32,7 +32,7 @@ export function WithLesson({ id, line, children }: WithLessonProps): ReactNode {
   // A facade of its own, because one that has finished measuring stops all its workers.
   const { code: facade, failure } = useCode(useCallback(() => loadLessons(), []));
   if (failure !== undefined) return <LoadFailure subject="The lesson" failure={failure} />;
-  if (facade === undefined) return <div className="chapter-card" aria-busy="true" />;
+  if (facade === undefined) return <div className="card chapter-card" aria-busy="true" />;
   const lesson = facade.lessons.find((one) => one.id === id);
   const ids = facade.lessons.map((one) => one.id);
   return lesson ? (
@@ -58,9 +58,9 @@ export function LessonCard({ block: { id, line, text } }: { readonly block: Card
   return (
     <WithLesson id={id} line={line}>
       {(lesson) => (
-        <section className="chapter-card" aria-label={`Lesson: ${lesson.title.en}`}>
+        <section className="card chapter-card" aria-label={`Lesson: ${lesson.title.en}`}>
           <p className="chapter-card-kind">
-            Lesson <span className="lesson-hint">{`about ${lesson.minutes} minutes, in the dashboard`}</span>
+            Lesson <span className="hint">{`about ${lesson.minutes} minutes, in the dashboard`}</span>
             {score && (
               <span className="course-done">{`${score.right} of ${pluralize(score.of, "prediction")} right`}</span>
             )}
@@ -86,11 +86,11 @@ export function LabCard({ block: { id, line, text, minutes } }: { readonly block
   const { best, language } = progressOf(kept, id);
   const checked = recordOf(kept, "checked", `${id}.${language}`)?.result.stages;
   return (
-    <section className="chapter-card chapter-task chapter-lab" aria-label={`Lab: ${lab.title}`}>
+    <section className="card chapter-card chapter-task chapter-lab" aria-label={`Lab: ${lab.title}`}>
       <div>
         <p className="chapter-card-kind">
           Lab{" "}
-          <span className="lesson-hint">{`${minutes ? `about ${minutes} minutes, ` : ""}in Elixir or TypeScript`}</span>
+          <span className="hint">{`${minutes ? `about ${minutes} minutes, ` : ""}in Elixir or TypeScript`}</span>
         </p>
         <h3>{lab.title}</h3>
         <p>{text.length > 0 ? <Words parts={text} /> : lab.summary}</p>
@@ -120,10 +120,8 @@ function LabStages({ titles, checked, best }: LabStagesProps): ReactNode {
   const stages = checked ?? titles.map((title) => ({ title, passed: undefined }));
   const count = `${stages.filter(({ passed }) => passed).length} of ${pluralize(stages.length, "stage")} passed`;
   return (
-    <div className="chapter-lab-score">
-      <p className="lesson-hint">
-        {best === null ? count : `${count} · best score ${best} of ${FULL_MARKS}`}
-      </p>
+    <div className="slab chapter-lab-score">
+      <p className="hint">{best === null ? count : `${count} · best score ${best} of ${FULL_MARKS}`}</p>
       <ul aria-label="Stages">
         {stages.map(({ title, passed }) => (
           <li key={title} data-passed={passed}>

@@ -50,7 +50,7 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
         <PlaceLink place={{}} current={place.chapter === undefined && "page"}>
           Course
         </PlaceLink>
-        <span className="lesson-hint">{`${chapters.filter(({ isDone }) => isDone).length} of ${chapters.length} chapters done`}</span>
+        <span className="hint">{`${chapters.filter(({ isDone }) => isDone).length} of ${chapters.length} chapters done`}</span>
         <button
           type="button"
           className="button"
@@ -88,7 +88,7 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
                       <span>
                         <bdi>{withMaths(one.title)}</bdi>
                         {one.goals && (
-                          <span className="course-goal lesson-hint">
+                          <span className="course-goal hint">
                             {sectionsWithGoalsMet.includes(one.id) ? "Goal met" : "Goal to meet"}
                           </span>
                         )}

@@ -177,7 +177,7 @@ function Asking(props: AskingProps): ReactNode {
       <form
         ref={form}
         tabIndex={-1}
-        className="chapter-card chapter-predict"
+        className="card chapter-card chapter-predict"
         aria-label={`Predict: ${gate.question.en}`}
         data-figure={block.figure?.id}
         onSubmit={(event) => event.preventDefault()}
@@ -200,7 +200,7 @@ function Asking(props: AskingProps): ReactNode {
             explanation={wordsOf(block.because)}
             onReveal={begin}
           />
-          <span className="lesson-hint">
+          <span className="hint">
             {isMeasured(block) && hintFor(phase, block.figure && figureNumber(chapter, block.figure.id))}
           </span>
         </div>
@@ -227,7 +227,7 @@ function Asking(props: AskingProps): ReactNode {
 function Setting({ text, isOpen }: { readonly text: string; readonly isOpen: boolean }): ReactNode {
   if (text === "") return null;
   return (
-    <details className="lesson-hint" open={isOpen}>
+    <details className="hint" open={isOpen}>
       <summary>The experiment that measures the answer</summary>
       <p>{text}</p>
     </details>
@@ -269,14 +269,14 @@ function Result({
       </p>
     );
   if (figure === undefined || stated === undefined || done < of)
-    return <p className="lesson-hint">{of > 1 ? `Repeating the run: ${done} of ${of}` : "Measuring…"}</p>;
+    return <p className="hint">{of > 1 ? `Repeating the run: ${done} of ${of}` : "Measuring…"}</p>;
   // Confidence intervals and formulas are left to the lesson, which explains them.
   const { theory: _formula, ...plain } = figure;
   const runs = stated.interval?.count ?? 1;
   return (
     <div className="chapter-result">
       {runs > 1 && (
-        <p className="lesson-hint">{`The answer is the ${figure.median ? "middle one" : "average"} of ${runs} runs, so one run can differ from it.`}</p>
+        <p className="hint">{`The answer is the ${figure.median ? "middle one" : "average"} of ${runs} runs, so one run can differ from it.`}</p>
       )}
       <Verdict gate={gate} figure={plain} stated={{ ...stated, interval: null }} gradeOf={grade} />
       {block.because.length > 0 && (

@@ -119,7 +119,7 @@ function Editor(props: EditorProps): ReactNode {
         {isOriginal && replaced === undefined ? null : (
           <Button onPress={swap}>{isOriginal ? "Undo reset" : "Reset"}</Button>
         )}
-        <span className="lesson-hint">{running ? "Running…" : "Elixir. You can change it."}</span>
+        <span className="hint">{running ? "Running…" : "Elixir. You can change it."}</span>
       </div>
       <div className="program-output" role="status" data-ok={result?.isOk}>
         {isAsking && <Approval onApproved={runApproved} />}
@@ -177,7 +177,7 @@ export function Exercise({
     return "Correct: that is the expected output.";
   };
   return (
-    <section className="chapter-card chapter-task" aria-label={`Exercise: ${title}`}>
+    <section className="card chapter-card chapter-task" aria-label={`Exercise: ${title}`}>
       <p className="chapter-card-kind">
         Exercise
         {solved.includes(id) && (
@@ -200,7 +200,7 @@ export function Exercise({
             }
             judge={judge}
           />
-          <p className="lesson-hint">Expected output</p>
+          <p className="hint">Expected output</p>
           <Listing text={coding.solution.output} />
         </>
       )}

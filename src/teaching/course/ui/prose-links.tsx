@@ -68,6 +68,7 @@ export function FootnoteButton({
   return (
     <button
       type="button"
+      className="bare-button"
       data-footnote={number}
       data-mark={isMark}
       aria-label={isMark ? `Footnote ${number}` : `Back from footnote ${number}`}

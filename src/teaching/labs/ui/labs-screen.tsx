@@ -81,7 +81,7 @@ export function LabsScreen(): ReactNode {
   const drop = (event: DragEvent): void => onFileDrag(session, event.nativeEvent);
   return (
     <main className="labs" aria-label="Labs" onDropCapture={drop}>
-      <header className="labs-header">
+      <header className="dark-frame labs-header">
         <WayBack {...place} />
         <h1 ref={heading} tabIndex={-1}>
           {title}

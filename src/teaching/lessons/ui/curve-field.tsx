@@ -71,7 +71,7 @@ export function CurveField({ gate }: { readonly gate: CurveGate }) {
           />
         ))}
       </CurveFrame>
-      <p className="lesson-hint">{messages.draw}</p>
+      <p className="hint">{messages.draw}</p>
     </div>
   );
 }

@@ -73,7 +73,7 @@ export function CurveVerdict({ gate, figure, stated, guess }: CurveVerdictProps)
         rows={gate.x.values}
         rowId={String}
       />
-      {theory === undefined ? null : <p className="lesson-hint">{text(theory.text)}</p>}
+      {theory === undefined ? null : <p className="hint">{text(theory.text)}</p>}
     </>
   );
 }

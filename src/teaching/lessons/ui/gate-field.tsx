@@ -53,7 +53,7 @@ function NumberField({ gate }: { readonly gate: GateOf<"number"> }) {
         onChange={(event) => setGuess(event.currentTarget.value)}
       />
       <span>{unit}</span>
-      <p id={scale} className="lesson-hint" aria-live="polite" data-outside={isOutside}>
+      <p id={scale} className="hint" aria-live="polite" data-outside={isOutside}>
         {(isOutside ? messages.outside : messages.scale)
           .replace("{min}", min.toLocaleString(language))
           .replace("{max}", `${max.toLocaleString(language)}\u00a0${unit}`.trim())}
@@ -104,7 +104,7 @@ function PickField({ gate }: { readonly gate: GateOf<"pick"> }) {
         <input type="checkbox" checked={guess === ""} onChange={() => setGuess("")} />
         {messages.none}
       </label>
-      {gate.isInPicture === false ? null : <span className="lesson-hint">{messages.inPicture}</span>}
+      {gate.isInPicture === false ? null : <span className="hint">{messages.inPicture}</span>}
     </div>
   );
 }

@@ -30,7 +30,7 @@ export function LessonExplanation({ facade, measurement: { figures, done, of, er
   }, [facade, lesson, place.guesses, figures, done, of]);
   const progress =
     done === of ? null : (
-      <p className="lesson-hint" role="status">
+      <p className="hint" role="status">
         {error ?? `${messages.measuring}: ${done} / ${of} ${messages.seeds}`}
       </p>
     );
@@ -77,7 +77,7 @@ function Misconception({ facade }: { readonly facade: LessonFacade }) {
       <p>
         <Terms text={text(behind.text)} language={language} />
       </p>
-      <p className="lesson-hint">{text(counterExample.look)}</p>
+      <p className="hint">{text(counterExample.look)}</p>
       <OpenRun run={counterExample} label={messages.counterExample} />
     </section>
   );

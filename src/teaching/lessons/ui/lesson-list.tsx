@@ -51,7 +51,7 @@ export function LessonList({ facade: { lessons }, language }: ListProps) {
                   {`${minutes} ${messages.minutes}`}
                   {score === undefined ? "" : ` · ✓ ${score.right}/${score.of}`}
                 </span>
-                <span className="lesson-hint">{textIn(question, language)}</span>
+                <span className="hint">{textIn(question, language)}</span>
               </button>
             </li>
           );

@@ -43,14 +43,14 @@ export function LessonPanel() {
   const size = isCollapsed ? "bar" : place.step === "run" ? "caption" : "full";
   return (
     <aside
-      className="lesson"
+      className="side-panel lesson"
       data-size={size}
       ref={panel}
       tabIndex={-1}
       lang={language}
       aria-label={messages.lessons}
     >
-      <header className="lesson-header">
+      <header className="panel-header lesson-header">
         {chapter === undefined ? (
           <h2>{messages.lessons}</h2>
         ) : (
@@ -109,9 +109,9 @@ function OpenLesson({ facade, place, language: wanted }: ContentProps) {
     );
   return (
     <LessonContext value={context}>
-      {language === wanted ? null : <p className="lesson-hint">{MESSAGES[wanted].onlyEnglish}</p>}
+      {language === wanted ? null : <p className="hint">{MESSAGES[wanted].onlyEnglish}</p>}
       <div className="lesson-content" lang={language}>
-        <p className="lesson-title">{`${messages.lesson} · ${textIn(context.lesson.title, language)}`}</p>
+        <p className="hint lesson-title">{`${messages.lesson} · ${textIn(context.lesson.title, language)}`}</p>
         <LessonPlayer key={context.lesson.id} facade={facade} />
       </div>
     </LessonContext>

@@ -92,7 +92,7 @@ function Predict({ begin }: { readonly begin: () => void }) {
         </Button>
         {isAnswered ? null : <Button onPress={begin}>{messages.watch}</Button>}
       </div>
-      {isAnswered ? null : <p className="lesson-hint">{messages.answerAll}</p>}
+      {isAnswered ? null : <p className="hint">{messages.answerAll}</p>}
     </>
   );
 }
@@ -130,7 +130,7 @@ function Running({ measurement: { done, of, error, figures }, opening }: Running
       </p>
       <NodeValues figures={figures} />
       <LessonSeedSearches />
-      <p className="lesson-hint">
+      <p className="hint">
         {error ?? (figures === null ? `${messages.measuring}: ${done} / ${of} ${messages.seeds}` : "")}
       </p>
       <div className="control-row">

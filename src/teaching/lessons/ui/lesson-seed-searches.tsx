@@ -26,7 +26,7 @@ export function LessonSeedSearches() {
           </li>
         ))}
       </ol>
-      <p className="lesson-hint">{messages.afterSeedSearch}</p>
+      <p className="hint">{messages.afterSeedSearch}</p>
       <FoundRun />
     </section>
   );

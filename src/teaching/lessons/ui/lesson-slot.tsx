@@ -8,7 +8,7 @@ const LessonPanel = lazyComponent(async () => (await import("./lesson-panel.tsx"
   subject: "The lessons",
   place: "side",
   close: () => uiStore.setState({ lesson: null }),
-  placeholder: () => <div className="lesson" />,
+  placeholder: () => <div className="side-panel lesson" />,
 });
 
 export function LessonSlot() {

@@ -63,7 +63,7 @@ export function NumberVerdict({ gate: { min, max }, figure, stated, guess }: Num
           <Value mark="formula" name={messages.formula} value={write(formula, unit)} />
         )}
       </dl>
-      {theory === undefined ? null : <p className="lesson-hint">{text(theory.text)}</p>}
+      {theory === undefined ? null : <p className="hint">{text(theory.text)}</p>}
     </>
   );
 }
@@ -84,7 +84,7 @@ function Value({ mark, name, value, children }: ValueProps) {
       <dd>
         {value}
         {children ? (
-          <span className="lesson-hint">
+          <span className="hint">
             <Terms text={children} language={language} />
           </span>
         ) : null}

@@ -18,9 +18,9 @@ export const TOP = 25;
 export const FEW = 12;
 
 export const TONES: Readonly<Record<Standing, Tone>> = {
-  "on trial": "good",
+  "on trial": "vote",
   tried: "neutral",
-  proposed: "good",
+  proposed: "vote",
   forced: "warning",
   accepted: "good",
   rejected: "warning",

@@ -1,7 +1,7 @@
 /** The legend of the lanes. */
 export function LaneKey() {
   return (
-    <ul className="lane-key" aria-label="Legend">
+    <ul className="legend lane-key" aria-label="Legend">
       <li>
         <svg width="14" height="16" aria-hidden="true">
           <rect x="1.5" y="2" width="11" height="12" rx="2" />

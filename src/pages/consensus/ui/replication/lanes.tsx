@@ -134,7 +134,7 @@ function CursorTip({ assigns, layout, cursor }: CursorTipProps) {
   const side = isRight ? { right: layout.width - x } : { left: x };
   const place = isLow ? { bottom: layout.height - y + 6 } : { top: y + layout.cellHeight + 16 };
   return (
-    <p className="floating lanes-tip" aria-hidden="true" style={{ ...side, ...place }}>
+    <p className="floating tooltip lanes-tip" aria-hidden="true" style={{ ...side, ...place }}>
       {placeWords(assigns, cursor)}
     </p>
   );

@@ -62,6 +62,7 @@ function TermItem({ entry, next, onGo }: TermItemProps) {
       <li className="term-item" style={{ flexGrow: Math.min(6, Math.max(0.2, grow)) }}>
         <button
           type="button"
+          className="bare-button"
           data-colour={term % 5}
           data-won={leader !== null}
           title={`Go to just before this election${lasted === "" ? "" : `; it led${lasted.slice(1)}`}`}

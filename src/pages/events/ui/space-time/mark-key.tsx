@@ -6,7 +6,7 @@ const SIZE = 14;
 
 export function MarkKey() {
   return (
-    <ul className="spacetime-key" aria-label="Legend">
+    <ul className="legend spacetime-key" aria-label="Legend">
       {MARK_WORDS.map(([mark, words]) => (
         <li key={mark}>
           <svg width={SIZE} height={SIZE} viewBox={`0 0 ${SIZE} ${SIZE}`} aria-hidden="true" data-mark={mark}>

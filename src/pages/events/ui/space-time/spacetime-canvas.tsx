@@ -62,7 +62,7 @@ export function SpacetimeCanvas({
       : pointLines(point, canvasController.scene.sizeOf[index] ?? 1, assigns);
   return (
     <div
-      className="spacetime-frame"
+      className="canvas-frame spacetime-frame"
       ref={frame}
       role="application"
       aria-label="Space-time diagram"
@@ -102,7 +102,7 @@ function Tip({
   const isLow = y + TIP.gap + TIP.height > height;
   const place = isLow ? { bottom: height - y + TIP.gap } : { top: Math.max(4, y + TIP.gap) };
   return (
-    <div className="floating spacetime-tip" aria-hidden="true" style={{ left, ...place }}>
+    <div className="floating tooltip spacetime-tip" aria-hidden="true" style={{ left, ...place }}>
       {lines.map((line, i) => (
         <p key={line} className={i === 0 ? "spacetime-tip-head" : undefined}>
           {line}

@@ -41,7 +41,7 @@ export function DensityCanvas({ canvasController, density, theme, select }: Dens
   const lines = density.probe === null || pointed === null ? [] : probeLines(density.measure, density.probe);
   return (
     <div
-      className="density-frame"
+      className="canvas-frame density-frame"
       ref={frame}
       role="application"
       aria-label="Process map"
@@ -81,7 +81,11 @@ function Tooltip({
   const isLow = at.y + TOOLTIP.gap + TOOLTIP.height > height;
   const top = isLow ? at.y - TOOLTIP.gap - TOOLTIP.height : at.y + TOOLTIP.gap;
   return (
-    <div className="floating density-tooltip" aria-hidden="true" style={{ left, top: Math.max(4, top) }}>
+    <div
+      className="floating tooltip density-tooltip"
+      aria-hidden="true"
+      style={{ left, top: Math.max(4, top) }}
+    >
       {lines.map((line, i) => (
         <p key={line} className={i === 0 ? "density-tooltip-head" : undefined}>
           {line}

@@ -19,7 +19,7 @@ export function DensityLegend({ density }: { readonly density: DensityAssigns })
 
 function StateLegend({ states }: { readonly states: DensityAssigns["states"] }) {
   return (
-    <ul className="density-states">
+    <ul className="legend density-states">
       {STATES.map((state: ProcessStatus) => (
         <li key={state} data-none={(states[state] ?? 0) === 0 || undefined}>
           <span className={`density-swatch density-swatch-${state}`} aria-hidden="true" />

@@ -69,11 +69,17 @@ function Panel({ live }: { readonly live: LiveClass }) {
   };
   const isOver = status === "replaced" || status === "full";
   return (
-    <aside ref={panel} tabIndex={-1} className="live bench" data-compact={isCompact} aria-label="Live class">
-      <header className="live-header">
+    <aside
+      ref={panel}
+      tabIndex={-1}
+      className="side-panel live bench"
+      data-compact={isCompact}
+      aria-label="Live class"
+    >
+      <header className="panel-header live-header">
         <h2>
           <span className="live-code">{code === null ? "Live class" : spacedCode(code)}</span>
-          <span className="lesson-hint">{`${online} online${isLocked ? ", locked" : ""}`}</span>
+          <span className="hint">{`${online} online${isLocked ? ", locked" : ""}`}</span>
         </h2>
         <Button disabled={code === null || isOver} onPress={() => setShowsCode(true)}>
           QR code

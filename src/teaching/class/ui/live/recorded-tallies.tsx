@@ -58,7 +58,7 @@ function Recorded({ atUs, tally }: { readonly atUs: number | undefined; readonly
           <Button onPress={() => goTo(atUs)}>{`Go to ${formatTime(atUs)}`}</Button>
         )}
       </div>
-      <p className="lesson-hint">{isReached ? `${tally.students} answered` : "Asked later in the run"}</p>
+      <p className="hint">{isReached ? `${tally.students} answered` : "Asked later in the run"}</p>
       {isReached ? <HistogramBars bars={barsOfTally(tally)} /> : null}
     </section>
   );

@@ -9,8 +9,8 @@ import "./live.css";
 export function ReplayPanel() {
   const [isCompact, setIsCompact] = useState(false);
   return (
-    <aside className="live bench" data-compact={isCompact} aria-label="Class answers">
-      <header className="live-header">
+    <aside className="side-panel live bench" data-compact={isCompact} aria-label="Class answers">
+      <header className="panel-header live-header">
         <h2>Class answers</h2>
         <Button onPress={() => setIsCompact(!isCompact)}>{isCompact ? "Expand" : "Collapse"}</Button>
       </header>

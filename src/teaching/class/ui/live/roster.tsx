@@ -23,10 +23,10 @@ export function Roster({ live }: { readonly live: LiveClass }) {
           </Button>
         ) : null}
       </div>
-      <p className="lesson-hint">
+      <p className="hint">
         {isLocked ? "Only those listed here can reconnect." : "Anyone with the code can join."}
       </p>
-      <p className="lesson-hint">Tallies are saved in this browser, under Tools → Teach → Live.</p>
+      <p className="hint">Tallies are saved in this browser, under Tools → Teach → Live.</p>
       <ul className="live-roster" aria-label="Students">
         {students.map((student) => (
           <Row key={student.number} {...student} presenter={presenter} />
@@ -40,9 +40,9 @@ const Row = memo(({ number, nickname, isOnline, presenter }: Student & { readonl
   const [isRemoving, setIsRemoving] = useState(false);
   return (
     <li>
-      <span className="number lesson-hint">{number}</span>
+      <span className="number hint">{number}</span>
       <bdi>{nickname || `Student ${number}`}</bdi>
-      <span className="lesson-hint">{isOnline ? "" : "offline"}</span>
+      <span className="hint">{isOnline ? "" : "offline"}</span>
       <button
         type="button"
         className="button"

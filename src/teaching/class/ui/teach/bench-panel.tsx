@@ -40,9 +40,9 @@ export function BenchPanel() {
   useEffect(() => keepFocus(panel.current as HTMLElement, "[role=tab][aria-selected=true]"), [panel]);
   useQuizInterventions();
   return (
-    <aside className="lesson bench" ref={panel} tabIndex={-1} aria-label="Teach">
+    <aside className="side-panel lesson bench" ref={panel} tabIndex={-1} aria-label="Teach">
       <Tabs tab={tab} onChoose={chooseTab}>
-        <header className="lesson-header">
+        <header className="panel-header lesson-header">
           <TabList label="Teach" tabs={TABS} />
           <IconButton label="Close Teach" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
         </header>

@@ -56,7 +56,7 @@ export function ClassCode({ id, sheet, gates, work, words }: Props) {
           onChange={(event) => changeWork(id, { name: event.currentTarget.value.replace(/[:\n]/g, "") })}
         />
       </label>
-      <p className="lesson-hint">{words.aloud}</p>
+      <p className="hint">{words.aloud}</p>
       <section className="lesson-part class-review">
         <h3>{words.yours}</h3>
         <dl>
@@ -66,7 +66,7 @@ export function ClassCode({ id, sheet, gates, work, words }: Props) {
           ))}
         </dl>
       </section>
-      <p className="lesson-hint">{words.stored}</p>
+      <p className="hint">{words.stored}</p>
     </>
   );
 }

@@ -32,12 +32,12 @@ export function ClassPanel() {
   const title = (read.ok && read.value.title) || words.class;
   return (
     <aside
-      className="lesson class"
+      className="side-panel lesson class"
       data-size={isCollapsed ? "bar" : "full"}
       lang={language}
       aria-label={words.class}
     >
-      <header className="lesson-header">
+      <header className="panel-header lesson-header">
         <h2>{title}</h2>
         <CollapseButton language={language} isCollapsed={isCollapsed} onChange={setIsCollapsed} />
         <IconButton label={words.hide} icon={<Icon name="close" />} onPress={() => putAside(words)} />
@@ -75,7 +75,7 @@ function Remains({ questions, title }: RemainsProps) {
   if (questions.every((question) => question === null)) return null;
   return (
     <section>
-      <p className="lesson-hint">{title}</p>
+      <p className="hint">{title}</p>
       <ol className="class-remains">
         {questions.flatMap((question, i) =>
           question === null

@@ -58,7 +58,7 @@ export function ClassQuestions({ sheet, language }: Props) {
           {sheet.intro === undefined || step.kind === "explanation" ? null : (
             <p className="class-intro">{sheet.intro}</p>
           )}
-          <p className="lesson-title">{`${words.question} ${step.place + 1} ${words.of} ${sheet.questions.length}`}</p>
+          <p className="hint lesson-title">{`${words.question} ${step.place + 1} ${words.of} ${sheet.questions.length}`}</p>
           <AtItsMoment key={`${step.kind} ${step.place}`} step={step} words={words}>
             {step.kind === "question" ? (
               <Prediction {...{ gate, work, words, finishStep }} />

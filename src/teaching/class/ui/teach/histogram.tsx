@@ -31,7 +31,7 @@ export function Histogram({ place, question, answers }: Props) {
           Table
         </Button>
       </div>
-      <p className="lesson-hint">
+      <p className="hint">
         {`${given} of ${answers.length} answered`}
         {right === null ? "" : `, ${right} correct`}
       </p>

@@ -62,7 +62,7 @@ export function LinkTab() {
       </details>
       {sheet.ok && hash !== null ? (
         <>
-          <p className="lesson-hint">
+          <p className="hint">
             {hasActed
               ? `Opens “${scenario}” with your interventions and pauses at the first question.`
               : `Opens “${scenario}” and pauses at the first question. You have injected no fault.`}
@@ -109,7 +109,7 @@ function ReadyLink({ hash }: { readonly hash: string }) {
       </div>
       {hash.length > LINK_LENGTH_MAX ? <p role="status">{TOO_LONG}</p> : null}
       {isLoopback(link) ? (
-        <p className="lesson-hint">
+        <p className="hint">
           This link works only on your computer. For a class,{" "}
           <a href="./manual/deploy.html" target="_blank" rel="noreferrer">
             host the page

@@ -80,7 +80,7 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
         nowUs={nowUs}
         onHere={() => setTime({ explainAtUs: nowUs })}
       />
-      {question.ok ? null : <p className="lesson-hint" id={id}>{`Incomplete: ${question.error}`}</p>}
+      {question.ok ? null : <p className="hint" id={id}>{`Incomplete: ${question.error}`}</p>}
     </li>
   );
 }

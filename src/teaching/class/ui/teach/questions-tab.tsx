@@ -47,7 +47,7 @@ export function QuestionsTab() {
   return (
     <>
       <OtherRunNote />
-      <p className="lesson-hint">
+      <p className="hint">
         Inject the fault that you want to ask about, go back to before it, and add a question. For students,
         the run pauses there until they answer. With an explanation, it becomes a lesson: predict, run,
         explain.
@@ -144,7 +144,7 @@ export function FromLesson() {
         />
       </div>
       {status === "" ? null : (
-        <p role="status" className="lesson-hint">
+        <p role="status" className="hint">
           {status}
         </p>
       )}

@@ -51,7 +51,7 @@ export function TalkTab() {
   };
   return (
     <>
-      <p className="lesson-hint">
+      <p className="hint">
         Each slide is a run paused at a chosen time. Use the arrow keys or a clicker to change slides; Space
         plays.
       </p>

@@ -32,7 +32,7 @@ interface SidesProps {
 }
 
 const PADDING = 12;
-const BALLOT_TONES = { accept: "good", reject: "neutral", veto: "bad", abstain: "quiet" } as const;
+const BALLOT_TONES = { accept: "vote", reject: "neutral", veto: "bad", abstain: "quiet" } as const;
 /** Agents that stand closer are too small to press. The form below the picture moves them too. */
 const PITCH_MIN = { mouse: 24, touch: 47 } as const;
 

@@ -55,7 +55,7 @@ export function Heading({
 
 export function toneOf(voter: Voter): Tone {
   if (isLiar(voter) || voter.isMisreported) return "bad";
-  return voter.decision === "accept" ? "good" : voter.decision === "reject" ? "neutral" : "quiet";
+  return voter.decision === "accept" ? "vote" : voter.decision === "reject" ? "neutral" : "quiet";
 }
 
 interface VoterProps extends Pick<SceneProps, "controlOf"> {

@@ -19,7 +19,7 @@ interface Row {
 
 interface Side {
   readonly title: string;
-  readonly tone: "good" | "neutral";
+  readonly tone: "vote" | "neutral";
   readonly rows: readonly Row[];
 }
 
@@ -49,7 +49,7 @@ function sidesOf(shown: ShownProposal): readonly Side[] {
     const texts = new Set(voters.map((one) => reasonOf(one, shown)));
     return {
       title: `${name}: ${voters.length - late}${late > 0 ? `, and ${late} too late to count` : ""}`,
-      tone: decision === "accept" ? "good" : "neutral",
+      tone: decision === "accept" ? "vote" : "neutral",
       rows: [...texts].map((text) => ({
         text,
         voters: voters.filter((one) => reasonOf(one, shown) === text),

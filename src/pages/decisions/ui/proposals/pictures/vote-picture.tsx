@@ -23,14 +23,14 @@ const ORIGIN = { x: 0, y: 0 };
 
 function swatch(
   text: string,
-  tone: "good" | "neutral" | "bad" | "warning",
+  tone: "vote" | "neutral" | "bad" | "warning",
   fill: "solid" | "tint" = "solid",
 ): LegendEntry {
   return { text, mark: <Box at={{ x: -7, y: -7 }} width={14} height={14} radius={3} {...{ tone, fill }} /> };
 }
 
 const SIDES = [
-  ["for", "good"],
+  ["for", "vote"],
   ["against", "neutral"],
   ["lying", "bad"],
 ] as const;
@@ -64,7 +64,7 @@ function legendOf(
   if (shown !== null && weightsOf(shown) !== undefined)
     return [...sides, note("Width is voting weight. Click an agent to make it overstate its expertise.")];
   const late = voters.find(({ stage }) => stage === "late");
-  const lateTone = late?.decision === "accept" ? "good" : "neutral";
+  const lateTone = late?.decision === "accept" ? "vote" : "neutral";
   // Elsewhere the picture has room to say so.
   const isUnexplained =
     shown !== null && shown.source !== "live" && (protocol === "pbft" || budgetsOf(shown) !== undefined);

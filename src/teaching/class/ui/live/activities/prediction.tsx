@@ -69,7 +69,7 @@ function Poll({
   return (
     <section className="live-poll" data-hide={isRevealed ? "" : hide.join(" ")}>
       <h3 className="lesson-question">{question.text}</h3>
-      <p className="lesson-hint">{`${answers.length} of ${Math.max(answers.length, context.students().length)} answered`}</p>
+      <p className="hint">{`${answers.length} of ${Math.max(answers.length, context.students().length)} answered`}</p>
       {hidesTally && !isRevealed ? null : (
         <HistogramBars bars={labelledBars(isRevealed ? question : withoutRight(question), answers)} />
       )}
