@@ -274,7 +274,7 @@ function Result({
   const { theory: _formula, ...plain } = figure;
   const runs = stated.interval?.count ?? 1;
   return (
-    <div className="chapter-result">
+    <div className="card chapter-result">
       {runs > 1 && (
         <p className="hint">{`The answer is the ${figure.median ? "middle one" : "average"} of ${runs} runs, so one run can differ from it.`}</p>
       )}
