@@ -31,7 +31,9 @@ test("offline, a panel and a page fail in their own places, and load once the se
 
   await page.unrouteAll();
   await panel.getByRole("button", { name: "Try again" }).click();
-  await expect(page.locator(".lesson-header"), "with its style sheet").toHaveCSS("display", "flex");
+  await expect(page.locator(".lesson-body"), "with its style sheet").toHaveCSS("display", "flex");
+  // A second copy of the inlined sheet would come after the components' sheets, and win over them.
+  await expect(page.locator('link[rel="stylesheet"][href*="/index-"]')).toHaveCount(0);
   await expect(page.getByRole("main", { name: "Telemetry page" }).getByRole("figure").first()).toBeVisible();
   await expect(tryAgain(page)).toHaveCount(0);
   await waitForRun(page, isThere);
