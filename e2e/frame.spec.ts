@@ -8,14 +8,17 @@ import { openPaused } from "./virtual-time.ts";
 /** The size on screen of a sentence, a legend, and the first label of the cluster's picture and of a chart. */
 function measureTexts(page: Page): Promise<number[]> {
   return page.evaluate(() =>
-    [".page-intro > p", ".picture-legend li", ".picture-container text", ".overview-side .picture-container text"].map(
-      (selector) => {
-        const text = document.querySelector(selector);
-        if (text === null) return Number.NaN;
-        const scale = text instanceof SVGTextElement ? (text.getScreenCTM()?.a ?? 0) : 1;
-        return scale * Number.parseFloat(getComputedStyle(text).fontSize);
-      },
-    ),
+    [
+      ".page-intro > p",
+      ".picture-legend li",
+      ".picture-container text",
+      ".overview-side .picture-container text",
+    ].map((selector) => {
+      const text = document.querySelector(selector);
+      if (text === null) return Number.NaN;
+      const scale = text instanceof SVGTextElement ? (text.getScreenCTM()?.a ?? 0) : 1;
+      return scale * Number.parseFloat(getComputedStyle(text).fontSize);
+    }),
   );
 }
 

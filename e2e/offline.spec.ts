@@ -119,7 +119,9 @@ test("a page of the manual keeps itself for use offline, and downloads nothing o
 }) => {
   await page.goto(`${address}manual/labs.html`);
   const isKept = async () =>
-    (await Promise.all([location.href, "manual.css", "geist.woff2"].map((file) => caches.match(file)))).every(Boolean);
+    (await Promise.all([location.href, "manual.css", "geist.woff2"].map((file) => caches.match(file)))).every(
+      Boolean,
+    );
   await expect.poll(() => page.evaluate(isKept)).toBe(true);
   await page.evaluate(() => navigator.serviceWorker.ready);
   expect(host.requests.filter(({ file }) => !/^(manual\/|sw\.js|icon\.svg)/.test(file))).toEqual([]);

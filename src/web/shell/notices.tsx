@@ -33,7 +33,11 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
     return () => clearTimeout(timer);
   }, [notice]);
   return (
-    <div ref={card} tabIndex={takesFocus ? -1 : undefined} className={`floating notice notice-${notice.tone}`}>
+    <div
+      ref={card}
+      tabIndex={takesFocus ? -1 : undefined}
+      className={`floating notice notice-${notice.tone}`}
+    >
       <Icon name={notice.tone === "problem" ? "alert" : "info"} size={16} />
       <p>{notice.text}</p>
       {notice.action === undefined ? null : (

@@ -46,7 +46,9 @@ function isBox({ declarations }: Rule): boolean {
 
 /** A rule that draws a button, or that removes the browser's. */
 function isButton({ declarations }: Rule): boolean {
-  return declarations.get("cursor") === "pointer" && declarations.has("border") && declarations.has("background");
+  return (
+    declarations.get("cursor") === "pointer" && declarations.has("border") && declarations.has("background")
+  );
 }
 
 const CHECKS = {
@@ -58,7 +60,9 @@ const CHECKS = {
 
 function listFaults(css: string): readonly string[] {
   return parseRules(css).flatMap((rule) =>
-    Object.entries(CHECKS).flatMap(([fault, applies]) => (applies(rule) ? `${rule.selector} has ${fault}` : [])),
+    Object.entries(CHECKS).flatMap(([fault, applies]) =>
+      applies(rule) ? `${rule.selector} has ${fault}` : [],
+    ),
   );
 }
 
@@ -67,7 +71,10 @@ test.each([
   ["font: 400 0.9em / 1.4 var(--font-ui)", "a literal font size"],
   ["font-size: max(12px, 2vw)", "a literal font size"],
   ["border-top-left-radius: 6px", "a literal radius"],
-  ["border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface)", "its own card or field"],
+  [
+    "border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface)",
+    "its own card or field",
+  ],
   ["border: 0; & b { color: red; } background: none; cursor: pointer", "its own button"],
 ])("%s is refused", (declarations, fault) => {
   expect(listFaults(`@media print { .a:hover { ${declarations}; } }`)).toEqual([`.a:hover has ${fault}`]);
