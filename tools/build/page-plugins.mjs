@@ -125,8 +125,10 @@ export function styleInPage() {
     apply: "build",
     transformIndexHtml: {
       order: "post",
-      handler: (html, { bundle }) =>
+      handler: (html, { bundle, chunk }) =>
         withStyle(html, (file) => {
+          // Otherwise the first `import()` would load the sheet again, after the sheets that must win over it.
+          chunk?.viteMetadata?.importedCss.delete(file);
           const asset = bundle?.[file];
           return asset?.type === "asset" ? String(asset.source) : undefined;
         }),
