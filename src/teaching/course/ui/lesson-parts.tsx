@@ -60,7 +60,7 @@ export function LessonCard({ block: { id, line, text } }: { readonly block: Card
       {(lesson) => (
         <section className="card chapter-card" aria-label={`Lesson: ${lesson.title.en}`}>
           <p className="chapter-card-kind">
-            Lesson <span className="lesson-hint">{`about ${lesson.minutes} minutes, in the dashboard`}</span>
+            Lesson <span className="hint">{`about ${lesson.minutes} minutes, in the dashboard`}</span>
             {score && (
               <span className="course-done">{`${score.right} of ${pluralize(score.of, "prediction")} right`}</span>
             )}
@@ -90,7 +90,7 @@ export function LabCard({ block: { id, line, text, minutes } }: { readonly block
       <div>
         <p className="chapter-card-kind">
           Lab{" "}
-          <span className="lesson-hint">{`${minutes ? `about ${minutes} minutes, ` : ""}in Elixir or TypeScript`}</span>
+          <span className="hint">{`${minutes ? `about ${minutes} minutes, ` : ""}in Elixir or TypeScript`}</span>
         </p>
         <h3>{lab.title}</h3>
         <p>{text.length > 0 ? <Words parts={text} /> : lab.summary}</p>
@@ -121,9 +121,7 @@ function LabStages({ titles, checked, best }: LabStagesProps): ReactNode {
   const count = `${stages.filter(({ passed }) => passed).length} of ${pluralize(stages.length, "stage")} passed`;
   return (
     <div className="slab chapter-lab-score">
-      <p className="lesson-hint">
-        {best === null ? count : `${count} · best score ${best} of ${FULL_MARKS}`}
-      </p>
+      <p className="hint">{best === null ? count : `${count} · best score ${best} of ${FULL_MARKS}`}</p>
       <ul aria-label="Stages">
         {stages.map(({ title, passed }) => (
           <li key={title} data-passed={passed}>

@@ -119,7 +119,7 @@ function Editor(props: EditorProps): ReactNode {
         {isOriginal && replaced === undefined ? null : (
           <Button onPress={swap}>{isOriginal ? "Undo reset" : "Reset"}</Button>
         )}
-        <span className="lesson-hint">{running ? "Running…" : "Elixir. You can change it."}</span>
+        <span className="hint">{running ? "Running…" : "Elixir. You can change it."}</span>
       </div>
       <div className="program-output" role="status" data-ok={result?.isOk}>
         {isAsking && <Approval onApproved={runApproved} />}
@@ -200,7 +200,7 @@ export function Exercise({
             }
             judge={judge}
           />
-          <p className="lesson-hint">Expected output</p>
+          <p className="hint">Expected output</p>
           <Listing text={coding.solution.output} />
         </>
       )}
