@@ -103,14 +103,14 @@ test("the leader's crash is told in slow motion, and the speed returns", { tag: 
 
 test("a stroke across one link gets a hint, and the cut is completed and healed", async ({ page }) => {
   await openPlatform(page);
-  const ground = await cluster(page).locator(".cluster-ground").boundingBox();
+  const links = await cluster(page).locator(".cluster-mesh").first().boundingBox();
   const middle = await cluster(page).locator('[data-node="n3"] circle.picture-body').boundingBox();
-  if (ground === null || middle === null) throw new Error("The rows are not drawn");
+  if (links === null || middle === null) throw new Error("The rows are not drawn");
   // The link from the first row to the last reaches furthest to the right.
-  const [right, y] = [ground.x + ground.width, middle.y + middle.height / 2];
-  await page.mouse.move(right - 1, y);
+  const [right, y] = [links.x + links.width, middle.y + middle.height / 2];
+  await page.mouse.move(right + 4, y);
   await page.mouse.down();
-  await page.mouse.move(right - 14, y, { steps: 4 });
+  await page.mouse.move(right - 10, y, { steps: 4 });
   await page.mouse.up();
   await expect(cluster(page)).toContainText("The cut is incomplete");
   await page.getByRole("button", { name: /^Cut off n\d$/ }).click();

@@ -70,7 +70,7 @@ const TRUNK_X = 9;
 /** The side of a waiting request's cell. */
 const CELL = { min: 3, max: 15.5 } as const;
 /** Of queue and batch together. */
-const REQUESTS_WIDTH_MIN = 76;
+const REQUESTS_WIDTH_MIN = 79;
 /** The width of a row without requests, which still has room for two notes. */
 const BARE_ROW_WIDTH = 230;
 
@@ -156,7 +156,7 @@ function divideRow(
   const wanted = Math.max(44, own, Math.min(withGuest, 0.24 * width));
   const most = Math.min(0.44 * (end - start), end - start - REQUESTS_WIDTH_MIN);
   const agents = { left: hasRequests ? end - Math.round(Math.min(wanted, most)) : start, right: end };
-  const workRight = agents.left - Math.round(padding / 2);
+  const workRight = agents.left - Math.round(padding / 2) - 3;
   const workWidth = clamp((hasQueue ? 0.37 : 0.5) * (workRight - start), 36, 120);
   const work = { left: workRight - workWidth, right: workRight };
   const queue = { left: start + padding, right: work.left - Math.max(10, padding + 6) };
