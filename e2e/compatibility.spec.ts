@@ -1,6 +1,6 @@
 /** Links, result codes, progress files and browser storage of the released versions still open whole. See the README of the fixtures. */
 
-import { cpSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, type Page } from "playwright/test";
@@ -29,6 +29,14 @@ interface ReleasedLink {
   readonly answers?: readonly string[];
   /** The late or failed requests of a round of Tune it yourself. */
   readonly scores?: { readonly you: number; readonly agents: number; readonly untuned: number };
+  /** What the Sweep page's form shows, and the number of dots after Run. */
+  readonly sweep?: {
+    readonly vary: string;
+    readonly values: string;
+    readonly seeds: number;
+    readonly untilS: number;
+    readonly dots: number;
+  };
 }
 
 interface CourseLink {
@@ -98,6 +106,21 @@ async function expectResults(page: Page, { answers, scores }: ReleasedLink): Pro
   );
 }
 
+async function expectSweep(page: Page, { sweep }: ReleasedLink): Promise<void> {
+  if (sweep === undefined) return;
+  const form = page.getByRole("form", { name: worded("Sweep") });
+  for (const [label, value] of Object.entries({
+    "What to vary": sweep.vary,
+    "Values, separated by commas": sweep.values,
+    Seeds: sweep.seeds,
+    "End of each run, in seconds": sweep.untilS,
+  }))
+    await expect(form.getByLabel(worded(label), { exact: true })).toHaveValue(String(value));
+  await form.getByRole("button", { name: worded("Run") }).click();
+  await expect(page.locator(".sweep-plot [data-dot]")).toHaveCount(sweep.dots);
+  await expect(form.getByRole("button", { name: worded("Run") })).toBeVisible();
+}
+
 async function openAfterPress(page: Page, link: string, button: string, file?: string): Promise<void> {
   await page.goto(`./${link}`);
   const press = page.getByRole("button", { name: worded(button) });
@@ -108,7 +131,7 @@ async function openAfterPress(page: Page, link: string, button: string, file?: s
   await (await chooser)?.setFiles(pathOf(`504deaa5/${file}`));
 }
 
-for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada", "290687c3", "0d05e623"])
+for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada", "290687c3", "0d05e623", "b7c025df"])
   for (const [index, released] of readReleased<ReleasedLink[]>(`${release}/links.json`).entries()) {
     const { name, link, mustShow, engine4Only, engine5Only, engine6Only, firstPress, file } = released;
     test(`a link of ${release} opens: ${name}`, {
@@ -133,6 +156,7 @@ for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada", "290687c3"
       });
       await expectResults(page, released);
       for (const text of texts) await expect(page.getByText(worded(text)).first()).toBeVisible();
+      await expectSweep(page, released);
       if (released.telemetry === undefined) return;
       await expect(page.getByLabel(worded("Time range"))).toHaveValue(released.telemetry.range);
       const rows = page.getByRole("main").getByRole("figure");
@@ -360,9 +384,10 @@ touchTest("the saved work of 42dbeada opens", { tag: "@gate" }, async ({ page })
   await expect(page.locator(".notice-problem")).toHaveCount(0);
 });
 
-for (const release of ["290687c3", "0d05e623"])
+for (const release of ["290687c3", "0d05e623", "b7c025df"])
   test(`a link of ${release} brings a teacher's chapter`, async ({ page }) => {
-    const [{ link, firstPress, texts }] = readReleased<[CourseLink]>(`${release}/course-links.json`);
+    const links = readReleased<CourseLink[]>(`${release}/course-links.json`);
+    const [{ link, firstPress, texts }] = links.filter((one) => one.firstPress !== undefined);
     await openAfterPress(page, link, firstPress);
     for (const text of texts) await expect(page.getByText(text).first()).toBeVisible();
   });
@@ -448,3 +473,50 @@ test("the progress file of 0d05e623 adds a built-in goal and a teacher's", async
   await page.getByLabel(worded("Progress file")).setInputFiles(pathOf("0d05e623/files/mabeam-progress.json"));
   await expect(page.locator(".course-practice > li", { hasText: worded("Goal met") })).toHaveCount(2);
 });
+
+test("the chapters' paths of b7c025df lead to their chapters and sections", async ({ page, request }) => {
+  for (const path of readReleased<{ chapterPaths: string[] }>("b7c025df/surface.json").chapterPaths)
+    expect(await (await request.get(`./${path}`)).text(), path).toContain('id="static-page"');
+  const [{ link, texts }] = readReleased<[CourseLink]>("b7c025df/course-links.json");
+  await page.goto(`./${link}`);
+  await expect(page).toHaveURL(/#\/course\/raft\/a-partition$/);
+  for (const name of texts) await expect(page.getByRole("heading", { name: worded(name) })).toBeInViewport();
+});
+
+test("the Playground's drafts and sessions of b7c025df are read", { tag: "@gate" }, async ({ page }) => {
+  const press = (name: string) => page.getByRole("button", { name: worded(name), exact: true }).click();
+  await presetLocalStorage(page, "b7c025df");
+  await page.goto("./#/playground");
+  await expect(page.getByRole("textbox", { name: "Code of hives.ex" })).toContainText("defmodule Warden");
+  await press("Open");
+  await page.getByRole("menuitem", { name: "bakery.livemd" }).click();
+  await expect(page.getByText("my note: Grüße").first()).toBeVisible();
+  await press("Run");
+  await expect(answersOf(page).last()).toHaveText("56");
+  await expect(page.getByText(worded("Some saved work is damaged"))).toHaveCount(0);
+});
+
+test(
+  "a goal that b7c025df stored for a site's folder is met only there",
+  { tag: "@gate" },
+  async ({ page }, info) => {
+    const host = new StaticHost();
+    host.root = info.outputPath("site");
+    host.serveOptions = { trailingSlash: true };
+    mkdirSync(host.root, { recursive: true });
+    for (const name of readdirSync(DIST)) symlinkSync(join(DIST, name), join(host.root, name));
+    symlinkSync(DIST, join(host.root, "networks"));
+    await presetLocalStorage(page, "b7c025df");
+    const met = page.locator(".course-practice > li", { hasText: worded("Goal met") });
+    try {
+      const address = await host.start();
+      await page.goto(`${address}networks/#/course`);
+      await expect(met).toHaveText([/Choose the service time/]);
+      await page.goto(`${address}#/course`);
+      await expect(page.locator(".course-overview h2").first()).toBeVisible();
+      await expect(met).toHaveCount(0);
+    } finally {
+      host.stop();
+    }
+  },
+);

@@ -235,10 +235,13 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
     },
   );
 
-  it("runs a program that was written against release 504deaa5", async () => {
-    const released = "fixtures/released/504deaa5";
-    writeFileSync(join(app, "counter.mjs"), readFileSync(`${released}/examples/counter.mjs`));
-    expect(await sh(app, "node", "counter.mjs")).toBe(readFileSync(`${released}/counter.out.txt`, "utf8"));
+  it.each([
+    ["504deaa5", "counter.mjs", "counter.out.txt"],
+    ["b7c025df", "sweep.mjs", "files/sweep.out.txt"],
+  ])("runs a program that was written against release %s", async (release, program, output) => {
+    const released = `fixtures/released/${release}`;
+    writeFileSync(join(app, program), readFileSync(`${released}/examples/${program}`));
+    expect(await sh(app, "node", program)).toBe(readFileSync(`${released}/${output}`, "utf8"));
   });
 
   it("names the binary in its help, and runs the shipped example", async () => {

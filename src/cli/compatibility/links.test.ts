@@ -46,6 +46,8 @@ it.each([
   ["04-console", "c27d7183", 3],
   ["02-forced-rollback", "42dbeada", 0, 5_000_000],
   ["03-changed-interests", "290687c3", 0],
+  ["01-landing-surge", "b7c025df", 4],
+  ["02-learning-together", "b7c025df", 5],
 ])(
   "the link to journal %s of %s has the journal's parameters and time",
   async (name, release, index, atUs) => {

@@ -1,4 +1,4 @@
-/** The presets' golden traces follow the newest edition, so the runs that the galleries of 0.4.0 and 0.5.0 opened are pinned here. */
+/** The presets' golden traces follow the newest edition, so the runs that the galleries of 0.4.0 to 0.6.0 opened are pinned here. */
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
@@ -8,7 +8,7 @@ import { World } from "../../engine/world/world.ts";
 const presetsOf = (edition) =>
   JSON.parse(readFileSync(`fixtures/released/edition-${edition}/presets.json`, "utf8"));
 
-it.each([3, 4].flatMap(presetsOf))(
+it.each([3, 4, 5].flatMap(presetsOf))(
   "the released preset of $scenario keeps its hash in edition $parameters.edition",
   ({ scenario, parameters, events, hash }) => {
     const world = new World(optionsFor(scenario, 42, parameters));

@@ -11,7 +11,15 @@ import { type CliResult, runBinary } from "./binary.ts";
 import { captureOutput } from "./capture-output.ts";
 import { sharedInterpreter } from "./python.ts";
 
-export const RELEASES = ["0e92253", "504deaa5", "c27d7183", "42dbeada", "290687c3", "0d05e623"] as const;
+export const RELEASES = [
+  "0e92253",
+  "504deaa5",
+  "c27d7183",
+  "42dbeada",
+  "290687c3",
+  "0d05e623",
+  "b7c025df",
+] as const;
 export type Release = (typeof RELEASES)[number];
 
 /** Relative to the project root, where tests run. Each folder's README says what its files promise. */

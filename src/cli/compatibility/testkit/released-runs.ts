@@ -1,7 +1,9 @@
 /** The tests of a release's journals, plans, stories and commands. Each journal is simulated once. */
 
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
+import Papa from "papaparse";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { exportRun } from "../../../analysis/exports/exports.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -27,6 +29,10 @@ interface Story {
 
 interface Report {
   readonly invariants?: readonly { id: string; checked: number; violation: string | null }[];
+  /** Present in the report of a sweep. */
+  readonly vary?: readonly object[];
+  readonly results?: readonly { id: string; title: string }[];
+  readonly summary?: { readonly team?: object };
 }
 
 interface Command {
@@ -35,6 +41,8 @@ interface Command {
   /** Absent for a command that prints no JSON. */
   readonly prints?: Report;
   readonly printsFile?: string;
+  /** What `measure` wrote with `--csv`. */
+  readonly csvFile?: string;
 }
 
 /** For a fixture that contains a wrong result: the fields that may differ, and the time from which its moments may. */
@@ -53,6 +61,7 @@ const RELEASES_WITH_SAME_HASHES: readonly Release[] = [
   "42dbeada",
   "290687c3",
   "0d05e623",
+  "b7c025df",
 ];
 
 /** A new diagnosis may be worded differently, and runs in the newest edition. */
@@ -60,6 +69,13 @@ const DIAGNOSIS_FIELDS = [
   ...["findings.*.message", "findings.*.remedy", "spawns.*.reason"],
   ...["findings", "unsupervised", "servers"].map((list) => `${list}.*.moment.parameters.edition`),
 ];
+
+/** The sentences of a sweep may be reworded. */
+const SWEEP_FIELDS = ["answer.headline", "answer.detail"];
+
+/** 0.6.0 kept the quotes of an Elixir string in a result's id and in a team's summary. Both compare without them. */
+const QUOTED_RESULT = /^(agents\/\w+\/)"(\w+)"$/;
+const QUOTED_TEXT = /^()"(\w+)"$/;
 
 export function testJournals(
   release: Release,
@@ -121,16 +137,21 @@ export function testCommands(release: Release): void {
   const commands = readReleased<Command[]>(release, "commands.json");
   it.each(commands.map((one) => [one.command, one] as const))(
     "%s",
-    async (command, { exitCode, prints, printsFile }) => {
-      const result = await runCommand(releasedPath(release, ""), command.split(" "));
+    async (command, { exitCode, prints, printsFile, csvFile }) => {
+      const words = command.split(" ");
+      // Worker threads exist only in the bundle.
+      if (words[0] === "measure" && !words.includes("--threads")) words.push("--threads", "1");
+      const csv = csvFile === undefined ? undefined : temporaryFile("runs.csv");
+      const result = await runCommand(releasedPath(release, ""), csv ? [...words, "--csv", csv] : words);
       expect(result.exitCode, result.stderr).toBe(exitCode);
+      if (csv) expect(readRows(csv)).toMatchObject(readRows(releasedPath(release, csvFile)));
       if (printsFile !== undefined)
         expect(result.stdout).toBe(readFileSync(releasedPath(release, printsFile), "utf8"));
       // Training may get better, so only its fields are promised.
       else if (command.startsWith("train "))
         expect(fieldsOf(JSON.parse(result.stdout))).toEqual(expect.arrayContaining(fieldsOf(prints)));
       else if (prints !== undefined) {
-        const changing = command.startsWith("diagnose ") ? DIAGNOSIS_FIELDS : [];
+        const changing = { diagnose: DIAGNOSIS_FIELDS, measure: SWEEP_FIELDS }[words[0]] ?? [];
         expect(promised(release, JSON.parse(result.stdout), changing)).toMatchObject(
           promised(release, prints, changing),
         );
@@ -161,10 +182,15 @@ function promised(release: Release, report: Report, changing: readonly string[] 
     id,
     { holds: violation === null, ...(isExact && { checked }) },
   ]);
+  const unquoted = withoutQuotes(report, QUOTED_RESULT);
+  // A sweep may gain results, and their titles may change.
+  const results = report.vary && unquoted.results?.map((one) => [one.id, { ...one, title: "present" }]);
   const copy = {
-    ...structuredClone(report),
+    ...unquoted,
+    ...(results && { results: Object.fromEntries(results) }),
     ...(invariants && { invariants: Object.fromEntries(invariants) }),
   };
+  if (copy.summary?.team) copy.summary.team = withoutQuotes(copy.summary.team, QUOTED_TEXT);
   for (const path of [...(isExact ? [] : ENGINE_FIELDS), ...changing]) {
     const keys = path.split(".");
     const last = keys.pop() ?? "";
@@ -175,6 +201,26 @@ function promised(release: Release, report: Report, changing: readonly string[] 
     for (const parent of parents) if (last in parent) parent[last] = "present";
   }
   return copy;
+}
+
+/** A deep copy, in which each key and string that matches `quoted` has only the pattern's two groups. */
+function withoutQuotes<T>(value: T, quoted: RegExp): T {
+  if (typeof value === "string") return value.replace(quoted, "$1$2") as T;
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map((item) => withoutQuotes(item, quoted)) as T;
+  return Object.fromEntries(withoutQuotes(Object.entries(value), quoted)) as T;
+}
+
+/** The rows of a CSV file, by column name. */
+function readRows(path: string): object[] {
+  const { data } = Papa.parse<object>(readFileSync(path, "utf8"), { header: true, skipEmptyLines: true });
+  return withoutQuotes(data, QUOTED_RESULT);
+}
+
+function temporaryFile(name: string): string {
+  const folder = mkdtempSync(join(tmpdir(), "mabeam-released-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return join(folder, name);
 }
 
 /** The path and type of every value, such as `.report.classes.*.name: string`. */
