@@ -1,4 +1,5 @@
 // Which edition, preset and wording a chapter gets, and how a download records its edition.
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
@@ -49,14 +50,22 @@ test("a figure's own edition wins, an example project follows the chapter, and a
   expect((await specOf(body("rate-limiting"))).parameters).toEqual({ burstSize: 8 });
 });
 
-test("a change to the gallery reaches only chapters of the newest edition", async ({ onTestFinished }) => {
+test("a change to the gallery reaches no chapter of a released edition", async ({ onTestFinished }) => {
   const index = SCENARIO_OUTLINES.findIndex(({ id }) => id === "letters");
   const outline = SCENARIO_OUTLINES[index];
   onTestFinished(() => void SCENARIO_OUTLINES.splice(index, 1, outline));
   SCENARIO_OUTLINES.splice(index, 1, { ...outline, preset: { added: 1 }, opensWith: "stage" });
-  const [unnamed, newest] = [await specOf(body("letters")), await specOf(named("latest") + body("letters"))];
-  expect([unnamed.page, unnamed.parameters]).toEqual(["clocks", {}]);
-  expect([newest.page, newest.parameters]).toEqual(["stage", { added: 1 }]);
+  for (const header of ["", named(5)]) {
+    const { page, parameters } = await specOf(header + body("letters"));
+    expect([page, parameters]).toEqual(["clocks", {}]);
+  }
+});
+
+test("edition 5 has the presets of 0.6.0, and its new scenarios keep them in an older chapter", async () => {
+  const presets = JSON.parse(readFileSync("fixtures/released/edition-5/presets.json", "utf8"));
+  for (const { scenario, parameters } of presets)
+    expect((await specOf(named(5) + body(scenario))).parameters, scenario).toEqual(parameters);
+  expect((await specOf(body("learning-together"))).parameters).toEqual({ edition: 5 });
 });
 
 test("built-in chapters name the newest edition, and the one before it has frozen presets", () => {

@@ -14,7 +14,7 @@ const LONG = { timeout: 240_000 };
 
 const read = (path: string): string => readFileSync(`${FOLDER}/${path}`, "utf8");
 
-describe.each(["290687c3", "0d05e623"])("%s", (commit) => {
+describe.each(["290687c3", "0d05e623", "b7c025df"])("%s", (commit) => {
   for (const { file, figure, outcome, falseClaims, goal = [] } of JSON.parse(read(`${commit}/figures.json`)))
     test(`${file} ${figure}`, LONG, async () => {
       const chapter = chapterOf(read(`${commit}/${file}`), file);

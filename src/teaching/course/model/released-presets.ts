@@ -3,6 +3,7 @@
  * of defaults), and its figures start from that edition's table, so these tables never change.
  */
 
+import { EDITION_PARAMETER } from "../../../engine/world/edition.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 
 interface Opening {
@@ -152,11 +153,50 @@ const EDITION_4: Openings = {
   "who-noticed": { page: "restarts" },
 };
 
-/** Each release's newest edition with its table, oldest first. */
-const RELEASES: readonly (readonly [edition: number, openings: Openings])[] = [[4, EDITION_4]];
+/** The table of release 0.6.0, which differs in three scenarios. `releasedOpening` raises the edition of the others. */
+const EDITION_5: Openings = {
+  ...EDITION_4,
+  "learning-together": { page: "agents", preset: { edition: 5 } },
+  "voting-protocols": { page: "coordination", preset: { edition: 5, trialEveryTasks: 0 } },
+  "weighted-voting": {
+    page: "coordination",
+    preset: {
+      edition: 5,
+      trialEveryTasks: 0,
+      tuning: "off",
+      trafficPattern: "steady",
+      warmUpTasks: 2,
+      canaryRequests: 30,
+      learningRate: 0.1,
+      momentum: 0.7,
+      batchSize: 16,
+      with: "serving",
+      taskEveryMs: 250,
+      requestsPerSecond: 60,
+      maxBatchSize: 2,
+    },
+  },
+};
 
-/** How the gallery opened a scenario in an edition. Undefined for the newest edition, which has the gallery's presets, and for a scenario that no release had. */
-export function releasedOpening(scenario: string, edition: number): Opening | undefined {
-  const found = RELEASES.find(([last, openings]) => edition <= last && Object.hasOwn(openings, scenario));
-  return found?.[1][scenario];
+/** Each table with the editions that use it, oldest first. */
+const RELEASES: readonly (readonly [first: number, last: number, openings: Openings])[] = [
+  [1, 4, EDITION_4],
+  [5, 5, EDITION_5],
+];
+
+/** A preset that names no edition is the same in all of them. */
+export function setEdition(preset: Parameters, edition: number): Parameters {
+  return EDITION_PARAMETER in preset ? { ...preset, [EDITION_PARAMETER]: edition } : preset;
+}
+
+/**
+ * How the gallery opened a scenario in an edition. A scenario that is newer than the edition opens as in its first release.
+ * Undefined for an unreleased edition, which has the gallery's presets, and for a scenario that no release had.
+ */
+export function releasedOpening(scenario: string, edition: number): Required<Opening> | undefined {
+  for (const [first, last, openings] of RELEASES) {
+    const opening = edition <= last && Object.hasOwn(openings, scenario) ? openings[scenario] : undefined;
+    if (opening) return { ...opening, preset: setEdition(opening.preset ?? {}, Math.max(first, edition)) };
+  }
+  return undefined;
 }

@@ -2,16 +2,14 @@
 
 import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
 import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
-import { EDITION_PARAMETER } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
 import { loadCode } from "../../../host/load-code.ts";
 import { loadFaults } from "../../../host/load-faults.ts";
 import { EXAMPLE_PROJECTS, isExampleProject } from "../../../host/user-code.ts";
 import type { FigureOptions } from "../../../web/figures/spec.ts";
 import { firstPageOf, PAGE_IDS } from "../../../web/pages/index.ts";
 import type { FigureBlock } from "../model/chapter.ts";
-import { releasedOpening } from "../model/released-presets.ts";
+import { releasedOpening, setEdition } from "../model/released-presets.ts";
 
 export interface Mistake {
   readonly line: number;
@@ -41,11 +39,6 @@ async function inputsOf(
   return ok(inputs.sort((a, b) => a.atUs - b.atUs));
 }
 
-/** A preset that names no edition is the same in all of them. */
-function inEdition(preset: Parameters, edition: number): Parameters {
-  return EDITION_PARAMETER in preset ? { ...preset, [EDITION_PARAMETER]: edition } : preset;
-}
-
 /** A console line would run outside the sandbox, so only a built-in chapter may have one. It rejects if the reader of plans cannot be fetched. */
 export async function figureOptions(
   block: FigureBlock,
@@ -65,7 +58,7 @@ export async function figureOptions(
   const options = {
     scenario,
     seed,
-    preset: released && inEdition(released.preset ?? {}, block.edition),
+    preset: released?.preset,
     parameters,
     defects,
     inputs: inputs.value,
@@ -77,7 +70,7 @@ export async function figureOptions(
   if (!isExampleProject(scenario)) return ok(options);
   const example = (await loadCode(() => import("../../../host/diagnosis/examples.ts"))).exampleRun(scenario);
   const own = {
-    parameters: { ...inEdition(example.parameters, block.edition), ...parameters },
+    parameters: { ...setEdition(example.parameters, block.edition), ...parameters },
     page: page ?? firstPageOf(scenario),
   };
   return ok({ ...options, ...example, ...own });
