@@ -155,7 +155,11 @@ for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada", "290687c3"
         visible: lensRailVisible,
       });
       await expectResults(page, released);
-      for (const text of texts) await expect(page.getByText(worded(text)).first()).toBeVisible();
+      for (const text of texts.map(worded)) {
+        // A picture shortens a long label, and has the whole text as the name of its mark.
+        const shown = page.getByText(text).or(page.getByRole("option", { name: text }));
+        await expect(shown.filter({ visible: true }).first()).toBeVisible();
+      }
       await expectSweep(page, released);
       if (released.telemetry === undefined) return;
       await expect(page.getByLabel(worded("Time range"))).toHaveValue(released.telemetry.range);
