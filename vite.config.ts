@@ -4,6 +4,7 @@
 // dist/.vite/manifest.json exists, because e2e/start-up.spec.ts finds the page's chunks in it.
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
+import manifest from "./package.json" with { type: "json" };
 import * as outlines from "./src/catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "./src/catalog/provided.ts";
 import { firstPageOf } from "./src/web/pages/index.ts";
@@ -40,8 +41,12 @@ const optimization = { inlineConst: { mode: "all" } } as const;
 /** Timing advice depends on how busy the machine is, and counts the builds of workers as time spent in a plugin. */
 const checks = { bundlerTimings: false };
 
+/** The package's version, which a downloaded chapter records. */
+const define = { MABEAM_RELEASE: JSON.stringify(manifest.version) };
+
 export default defineConfig(({ isSsrBuild, mode }) => ({
   base: "./",
+  define,
   ...(mode !== "test" && { tsconfig }),
   plugins: [
     react(),

@@ -47,5 +47,29 @@ test("former wording loads when a goal is judged, and a download records the edi
 
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download", exact: true }).click();
-  expect(readFileSync(await (await download).path(), "utf8")).toBe(`---\nmabeam_edition: 3\n---\n${TEXT}`);
+  expect(readFileSync(await (await download).path(), "utf8")).toBe(
+    `---\nmabeam_edition: 3\nmabeam_release: 0.6.0\n---\n${TEXT}`,
+  );
+});
+
+test("a chapter that names 0.7.0 is judged on today's words alone", async ({ page }, info) => {
+  await page.goto("./#/course");
+  await expect(page.locator(".chapter h1")).toHaveText("Course");
+  await expect(page.locator("#still")).toHaveCount(0);
+  writeFileSync(info.outputPath("rush.md"), `---\nmabeam_edition: 3\nmabeam_release: 0.7.0\n---\n${TEXT}`);
+  await dropPath(page, info.outputPath("rush.md"), { x: 600, y: 300 });
+  const figure = page.locator(".chapter-figure");
+  await expect(figure.locator(".picture")).toBeVisible();
+  await figure.getByRole("slider", { name: "Requests a second" }).press("End");
+  await expect(figure).toContainText("Goal met");
+});
+
+test("the download of a built-in chapter names this release", async ({ page }) => {
+  const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
+  await page.goto("./#/course/overload");
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Download", exact: true }).click();
+  expect(readFileSync(await (await download).path(), "utf8")).toContain(
+    `\nmabeam_release: ${version}\n---\n`,
+  );
 });

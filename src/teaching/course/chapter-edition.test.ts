@@ -1,11 +1,11 @@
-// Which edition, preset and wording a chapter gets, and how a download records its edition.
+// Which edition, preset and wording a chapter gets, and how a download records its edition and release.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { figureSpec } from "../../web/figures/spec.ts";
 import { figuresOf } from "./model/contents.ts";
-import { withEditionRecorded } from "./model/header.ts";
+import { recordVersions } from "./model/header.ts";
 import { whyFalse } from "./model/judge-claim.ts";
 import { judgeCondition } from "./model/judge-goal.ts";
 import { publicText, readChapter } from "./model/read-chapter.ts";
@@ -16,6 +16,7 @@ import { figureOptions } from "./ui/figure-options.ts";
 const body = (scenario = "serving"): string =>
   `## A\n\`\`\`figure a\ntitle: F\nuntil: 2 s\nscenario: ${scenario}\n\`\`\`\n`;
 const named = (edition: number | string): string => `---\nmabeam_edition: ${edition}\n---\n`;
+const downloadOwn = (text: string): string => recordVersions(publicText(text), { isBuiltIn: false });
 
 async function specOf(text: string) {
   return figureSpec((await figureOptions(figuresOf(chapterOf(text))[0])).value);
@@ -33,15 +34,49 @@ test.each([
   [`<!-- private -->\n${named("latest")}`, NEWEST_EDITION],
 ])("a chapter that begins with %j runs in edition %d, and its download says so", async (header, edition) => {
   const text = header + body();
-  const download = withEditionRecorded(publicText(text));
+  const download = downloadOwn(text);
   expect(download.match(/mabeam_edition.*/gi)).toEqual([`mabeam_edition: ${edition}`]);
   for (const copy of [text, download]) expect((await specOf(copy)).parameters.edition).toBe(edition);
   expect(chapterOf(download).title).toBe(chapterOf(text).title);
-  expect(withEditionRecorded(publicText(download))).toBe(download);
+  expect(downloadOwn(download)).toBe(download);
 });
 
 test.each([0, 4.5, "fourth", NEWEST_EDITION + 1])("the edition %s is refused with its line", (edition) => {
   expect(readChapter("1-a.md", named(edition) + body()).error).toMatch(/^1-a.md:2: edition must be 1, 2/);
+});
+
+test.each([
+  ["", "0.6.0", true],
+  ["mabeam_release: 0.5.0\n", "0.5.0", true],
+  ["mabeam_release: 0.6.12\n", "0.6.12", true],
+  ["mabeam_release: 0.7.0\n", "0.7.0", false],
+  ["Mabeam_Release: '0.7' # mine\n", "0.7", false],
+  ["mabeam_release: 0.10.0\n", "0.10.0", false],
+  ["mabeam_release: 1.0.0-rc.1\n", "1.0.0-rc.1", false],
+])("a teacher's chapter with %j keeps the release %s (former wording: %s)", (row, release, expected) => {
+  const text = `---\n${row}title: T\n---\n${body()}`;
+  const download = downloadOwn(text);
+  expect(download.match(/mabeam_release.*/gi)).toEqual([`mabeam_release: ${release}`]);
+  for (const copy of [text, download]) expect(figuresOf(chapterOf(copy))[0].hasFormerWording).toBe(expected);
+});
+
+test.each(["latest", "7", "0.7.x"])("the release %s is refused with its line", (release) => {
+  expect(readChapter("1-a.md", `---\nmabeam_release: ${release}\n---\n${body()}`).error).toMatch(
+    /^1-a.md:2: “mabeam_release” must be a version/,
+  );
+});
+
+test("a renamed word counts as former wording", () => {
+  const facts = {
+    scenario: "shared-press",
+    outcome: "The store refuses n1.",
+    shows: [],
+    story: [],
+    invariants: [],
+  };
+  const check = { kind: "outcome", text: "the press refuses", isNegated: false };
+  expect(whyFalse(check, "", { ...facts, former: [] })).toBeUndefined();
+  expect(whyFalse(check, "", facts)).toContain("is not what the run gives");
 });
 
 test("a figure's own edition wins, an example project follows the chapter, and a scenario without editions gets none", async () => {

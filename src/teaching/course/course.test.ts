@@ -62,7 +62,9 @@ describe.skipIf(process.env["CHAPTER"])("the course", () => {
       for (const figure of figuresOf(chapter).filter(({ goal }) => goal)) {
         expect(inView.includes(figure), figure.id).toBe(true);
         for (const { check, words, measure } of figure.goal.conditions)
-          expect(measure !== undefined, words).toBe(check.kind === "count" || check.text.includes("#"));
+          expect(measure !== undefined, words).toBe(
+            ["count", "result"].includes(check.kind) || check.text.includes("#"),
+          );
       }
     },
   );

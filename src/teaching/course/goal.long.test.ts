@@ -1,4 +1,4 @@
-// A teacher's goal, starting from the example in the manual. course.long.test.ts runs the built-in goals at both ends.
+// A teacher's goal, with checks of text and with the manual's checks of results. course.long.test.ts runs the built-in goals at both ends.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { renderingWarnings } from "./checker/rendering.ts";
@@ -9,7 +9,8 @@ import { NOT_BEGUN, standingIn } from "./model/progress.ts";
 import { readChapter } from "./model/read-chapter.ts";
 import { BUILT_IN, chapterOf } from "./testkit/chapters.ts";
 
-const [EXAMPLE] = /```figure sleep.*?```/s.exec(readFileSync("docs/writing-chapters.md", "utf8"));
+const GUIDE = readFileSync("docs/writing-chapters.md", "utf8");
+const EXAMPLE = readFileSync("src/teaching/course/testkit/text-goal.md", "utf8").trim();
 const TEXT = `---\ntitle: T\nsummary: S\nminutes: 1\n---\n## A\n${EXAMPLE}\n`;
 
 async function mistakesIn(text: string, options = {}): Promise<string> {
@@ -17,7 +18,7 @@ async function mistakesIn(text: string, options = {}): Promise<string> {
   return chapter.ok ? (await verifyChapter(chapter.value, options)).join("\n") : chapter.error;
 }
 
-test("the manual's goal is a trade-off, and each value can be listed with its measurements", async () => {
+test("a goal can search text, and each value can be listed with its measurements", async () => {
   const lines: string[] = [];
   expect(await mistakesIn(TEXT, { isBuiltIn: true, onAttempt: (line) => lines.push(line) })).toBe("");
   expect(lines).toHaveLength(4);
@@ -53,26 +54,13 @@ test.each([
   expect(await mistakesIn(TEXT.replace(from, () => to))).toMatch(expected);
 });
 
-test("a goal can read a result by its id, whatever letters that has", async () => {
+test("the manual's goal reads results by their ids, whatever letters those have", async () => {
   const lines: string[] = [];
-  const goal = `\`\`\`figure queue
-title: Keep the wait short
-scenario: bottleneck
-from: 0.5 s
-until: 3 s
-set: callsPerSecond = 700
-set: serviceMs = 2
-control: Calls a second: callsPerSecond = 200, 450, 700
-ends: shorter waits, more answers
-goal: Calls wait at most 0.1 s
-check: result: calls/wait
-goal: At least 1000 calls are answered
-check: result: calls/answered
-solution: callsPerSecond = 450
-\`\`\``;
+  const [goal] = /```figure queue.*?```/s.exec(GUIDE);
   const text = TEXT.replace(EXAMPLE, goal);
   expect(await mistakesIn(text, { isBuiltIn: true, onAttempt: (line) => lines.push(line) })).toBe("");
-  expect(lines[2]).toMatch(/= 700: Missed. Measured: 0\.4\d+ s \| Met/);
+  expect(lines[0]).toBe("goal queue with callsPerSecond = 4: Met. Mean wait: 0 s | Missed. Answers: 31");
+  expect(lines[3]).toMatch(/= 16: Missed. Mean wait: \d\.\d\d? s \| Met/);
   expect(await mistakesIn(text.replace("calls/wait", "wait"))).toMatch(
     /no “wait”; there are calls\/timed_out/,
   );
@@ -81,6 +69,26 @@ solution: callsPerSecond = 450
   expect(
     judgeCondition(figure.goal.conditions[1], { outcome: "", shows: [], story: [], results }).isMet,
   ).toBe(true);
+});
+
+test("the manual's claims hold", async () => {
+  const [figure] = /```figure counters.*?```/s.exec(GUIDE);
+  const claims = GUIDE.match(/^.*\(claim:counters .*/gm);
+  expect(claims).toHaveLength(3);
+  expect(await mistakesIn(TEXT.replace(EXAMPLE, `${figure}\n\n${claims.join("\n")}`))).toBe("");
+});
+
+test.each([
+  ["At most 2% fail", "failed", 29.43396, "Missed. Failed runs: 29.4%"],
+  ["At most 2% fail", "failed", 2.0004, "Missed. Failed runs: 2.0004%"],
+  ["At most 2000 fail", "failed", 1234.56, "Met. Failed runs: 1235"],
+  ["Hardly any fail", "failed < 1%", 0.25, "Met. Failed runs: 0.25%"],
+])("“%s” with “result: %s” shows %d as “%s”", (words, check, value, expected) => {
+  const [{ goal }] = figuresOf(
+    chapterOf(TEXT.replace(/No run fails\n.*/, `${words}\ncheck: result: ${check}`)),
+  );
+  const facts = { outcome: "", shows: [], story: [], results: [{ id: "failed", unit: "%", value }] };
+  expect(verdictText(judgeCondition(goal.conditions[0], facts))).toBe(expected);
 });
 
 test("the check warns of bad TeX in the name of a measurement", () => {

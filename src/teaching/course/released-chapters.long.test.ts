@@ -59,3 +59,10 @@ test("a built-in chapter may not quote former wording", LONG, async () => {
     expect.stringContaining("filled the queues"),
   ]);
 });
+
+test("a chapter that names 0.7.0 may not quote former wording", LONG, async () => {
+  const naming = (release: string) =>
+    chapterOf(read("other-figures/01-busy-morning.md").replace("---\n", `---\nmabeam_release: ${release}\n`));
+  expect(await verifyChapter(naming("0.6.0"))).toEqual([]);
+  expect(await verifyChapter(naming("0.7.0"))).toEqual([expect.stringContaining("filled the queues")]);
+});

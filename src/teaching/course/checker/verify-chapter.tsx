@@ -34,11 +34,17 @@ interface VerifyOptions {
   readonly onEnd?: (block: FigureBlock, figure: HeadlessFigure) => void;
 }
 
-async function factsIn(reading: FigureReading, figure: HeadlessFigure, isBuiltIn = false): Promise<Facts> {
+async function factsIn(
+  reading: FigureReading,
+  figure: HeadlessFigure,
+  hasFormerWording: boolean,
+): Promise<Facts> {
   const { picture, outcome, run } = reading;
   const markup = renderToStaticMarkup(<PictureWidth value={COLUMN_PX}>{picture}</PictureWidth>);
   const facts = await figure.facts();
-  const former = isBuiltIn ? undefined : await formerWordingsOf(figure.spec.page, { ...reading, facts });
+  const former = hasFormerWording
+    ? await formerWordingsOf(figure.spec.page, { ...reading, facts })
+    : undefined;
   return factsOf({ facts, run }, outcome.text, markup, former);
 }
 
@@ -86,7 +92,7 @@ async function verifyRun(
   )) {
     const reading = figure.seek(atUs);
     const run = figure.simulation();
-    const facts = await factsIn(reading, figure, isBuiltIn);
+    const facts = await factsIn(reading, figure, block.hasFormerWording && !isBuiltIn);
     factsByTime.set(atUs, facts);
     onFacts?.(block, atUs, facts);
     for (const { line, check, words } of claims.filter((claim) => timeOf(claim) === atUs)) {

@@ -68,3 +68,10 @@ test("a claim in former wording passes with a note, and --facts has only today's
     expect.stringMatching(/:20: note: .*wording of 0.4.0/),
   ]);
 });
+
+test("show adds the package's version to the header, and changes nothing else", async () => {
+  const { version } = JSON.parse(readFileSync("package.json", "utf8"));
+  const source = readFileSync("src/teaching/course/chapters/06-raft.md", "utf8");
+  const { stdout } = await runBinary("chapter show raft");
+  expect(stdout).toBe(source.replace("\n---\n", `\nmabeam_release: ${version}\n---\n`));
+});

@@ -19,6 +19,7 @@ const FACTS: Facts = {
   charts: { "queue/length": 40 },
   results: [
     { id: "calls/wait", title: "Wait", unit: "ms", kind: "mean", value: 1_500 },
+    { id: "failed/is told", title: "Failed", unit: "%", kind: "final", value: 0.2 },
     { id: "price/price", title: "Price", unit: "", kind: "final", value: null },
   ],
   invariants: ["one_leader", "durable"],
@@ -65,10 +66,33 @@ test.each([
   ["outcome: 3 of 15", false],
   ["outcome: 13 of 1", false],
   ["story: after 3", false],
+  ["result: calls/wait = 1500", true],
+  ["result: calls/wait = 1.5 s", true],
+  ["result: calls/wait = 2 s", false],
+  ["result: calls/wait>1499", true],
+  ["result: calls/wait > 1500", false],
+  ["result: calls/wait >= 1500 ms", true],
+  ["result: calls/wait ≥ 2 s", false],
+  ["result: calls/wait < 1.5 s", false],
+  ["result: calls/wait <= 1.5 s", true],
+  ["not result: calls/wait ≤ 1 s", true],
+  ["result: failed/is told = 0", false],
+  ["result: failed/is told < 1%", true],
+  ["result: price/price = 0", false],
+  ["not result: calls/wiat > 0", false],
   ["invariants: durable", true],
   ["invariants: one_leader", false],
   ["invariants: hold", false],
   ["not invariants: one_leeder", false],
 ])("%s is %s", (text, expected) => {
   expect(holds("so it is", text)).toBe(expected);
+});
+
+test.each([
+  ["result: calls/wait", "calls wait", "as in “result: calls/wait > 0”"],
+  ["result: calls/wait > 1 s", "calls wait 3 s", "does not read 3 in “calls wait 3 s”: leave out"],
+  ["result: calls/wait == 0", "calls wait", "is not a comparison"],
+  ["result: calls/wait > long", "calls wait", "is not a comparison"],
+])("“%s” is refused for “%s”", (text, words, cause) => {
+  expect(readCheck(text, words).error).toContain(cause);
 });

@@ -5,6 +5,16 @@ import { parseTime } from "../../../engine/world/faults/quantities.ts";
 
 const KINDS = ["outcome", "shows", "story", "count", "chart", "result", "invariants"] as const;
 
+const RELATIONS: Readonly<Record<string, string>> = {
+  "=": "exactly",
+  "<": "less than",
+  "<=": "at most",
+  "≤": "at most",
+  ">": "more than",
+  ">=": "at least",
+  "≥": "at least",
+};
+
 export interface Check {
   readonly kind: (typeof KINDS)[number];
   readonly text: string;
@@ -24,6 +34,9 @@ const DIGITS = String.raw`(?<![\w.]|\d,)-?\d+(?:\.\d+)?(?![.,]?\d)`;
 export const NUMBER = String.raw`${DIGITS}|\b(?:${[...NUMBER_WORDS, ...Object.keys(OTHER_WORDS)].join("|")})\b`;
 const UNIT = String.raw` ?(%|(?:µs|ms|s|min|h)\b)`;
 const STATED = new RegExp(`(about |at least |at most |more than |less than )?(${NUMBER})(?:${UNIT})?`, "g");
+const BOUNDED = new RegExp(
+  String.raw`^([^<>=≤≥]*[^<>=≤≥\s]) *([<>]=?|[=≤≥]) *(-?\d+(?:\.\d+)?)(?:${UNIT})?$`,
+);
 
 export const US_PER_UNIT: Readonly<Record<string, number>> = { µs: 1, ms: 1_000, s: 1_000_000 };
 
@@ -51,8 +64,22 @@ export function toNumber(text: string): number {
   return word >= 0 ? word : (OTHER_WORDS[text] ?? Number(text));
 }
 
-/** A typed "1 379" is one number, unless the check reads its parts, as `vector # #` and `# waits of # ms` do. */
+/** The parts of a `result:` check's text: the result's id, and the bound that follows it in `calls/wait < 2 s`. */
+export function splitResultCheck(text: string): { readonly id: string; readonly bound?: Stated } {
+  const [, id, sign = "", number = "", unit] = BOUNDED.exec(text) ?? [];
+  return id === undefined
+    ? { id: text }
+    : { id, bound: { text: number, relation: RELATIONS[sign] ?? "", unit } };
+}
+
+/** The numbers with which a check compares: its own bound, or else those in the words. */
 export function numbersIn(words: string, check: Check): readonly Stated[] {
+  const bound = check.kind === "result" && splitResultCheck(check.text).bound;
+  return bound ? [bound] : numbersInWords(words, check);
+}
+
+/** A typed "1 379" is one number, unless the check reads its parts, as `vector # #` and `# waits of # ms` do. */
+function numbersInWords(words: string, check: Check): readonly Stated[] {
   const grouped = statedIn(check.text.includes("# #") ? words : words.replaceAll(" ", "\u00a0"));
   if (whyUnbound(check, words, grouped) === undefined) return grouped;
   const separate = statedIn(words.replace(/\s/g, " "));
@@ -73,12 +100,13 @@ function statedIn(words: string): readonly Stated[] {
  *
  * | check | holds if |
  * |---|---|
+ * | `result: ID` | the number in the words is that [result of the run](docs/measure.md#results), in the result's unit or, for a time, in µs, ms or s |
+ * | `result: ID > NUMBER` | that result is above the number, for words that state none. `=`, `<`, `<=` and `>=` work too, and nothing is rounded |
  * | `outcome: TEXT` | the figure's outcome sentence contains the text |
  * | `shows: TEXT` | the picture's labels or its text alternative contain it |
  * | `story: TEXT` | a sentence of the run's narration so far contains it |
  * | `count: TEXT` | the number in the words is the number of such sentences |
  * | `chart: CHART/LINE` | the number in the words is the last value of that line |
- * | `result: ID` | the number in the words is that [result of the run](docs/measure.md#results), in the result's unit or, for a time, in µs, ms or s |
  * | `invariants: hold`, `invariants: ID` | no invariant is violated, or that one is |
  *
  * A check looks at `until`, or at the time in front of it, as in `at 2.5 s, shows: open`. `not` in front reverses it. In a
@@ -96,21 +124,27 @@ export function readCheck(given: string, words: string): Result<Check> {
   const at = time === undefined ? undefined : parseTime(time);
   if (at?.ok === false) return at;
   const check = { kind, text, isNegated: not !== undefined, atUs: at?.value };
-  const problem = whyUnbound(check, words, numbersIn(words, check));
+  if (kind === "result" && /[<>=≤≥]/.test(text) && !BOUNDED.test(text))
+    return err(
+      `“${text}” is not a comparison: write one such as “calls/wait <= 1.5 s”, with =, <, <=, > or >=`,
+    );
+  const problem = whyUnbound(check, words, numbersInWords(words, check));
   return problem === undefined ? ok(check) : err(problem);
 }
 
 function whyUnbound({ kind, text }: Check, words: string, stated: readonly Stated[]): string | undefined {
   const quoted = [text, text.replaceAll(" ", "\u00a0")].flatMap(statedIn);
   const gaps = [...plain(text).matchAll(new RegExp(`#(?:${UNIT})?`, "g"))].map(([, unit]) => unit);
-  const units = kind === "count" || kind === "chart" || kind === "result" ? [undefined] : gaps;
-  if (stated.length < units.length) return `the check reads more numbers than “${words}” has`;
+  const isBareResult = kind === "result" && splitResultCheck(text).bound === undefined;
+  const units = kind === "count" || kind === "chart" || isBareResult ? [undefined] : gaps;
+  if (stated.length < units.length)
+    return `the check reads more numbers than “${words}” has${isBareResult ? `; compare in the check, as in “result: ${text} > 0”` : ""}`;
   for (const [i, { text: number, unit }] of stated.entries()) {
     if (unit !== undefined && units[i] !== undefined && unit !== units[i])
       return `“${words}” gives ${number} in ${unit}, and the check reads it in ${units[i]}`;
     const isRead = i < units.length || quoted.some((own) => toNumber(own.text) === toNumber(number));
     if (!isRead && /\d/.test(number))
-      return `the check does not read ${number} in “${words}”: put # in its place`;
+      return `the check does not read ${number} in “${words}”: ${kind === "result" && !isBareResult ? "leave out the check's comparison" : "put # in its place"}`;
   }
   return undefined;
 }

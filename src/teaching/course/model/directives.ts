@@ -17,7 +17,8 @@ export interface Fence {
 
 export interface Reader {
   readonly report: Report;
-  readonly edition: number;
+  /** What the chapter's header says about all its figures. */
+  readonly origin: Pick<FigureBlock, "edition" | "hasFormerWording">;
   /** Takes the block that comes next, if it is a fence that begins with these words. */
   readonly take: (...words: readonly string[]) => Fence | undefined;
 }
@@ -52,7 +53,7 @@ function idOf({ words: [kind, id = "", ...more], line }: Fence, report: Report):
  *
  * @format Chapter
  */
-function readFigure(fence: Fence, { report, edition }: Reader): FigureBlock {
+function readFigure(fence: Fence, { report, origin }: Reader): FigureBlock {
   const keys = {
     required: ["title", "scenario", "until"],
     optional: ["seed", "from", "speed", "page", "button", ...GOAL_KEYS.optional],
@@ -72,7 +73,7 @@ function readFigure(fence: Fence, { report, edition }: Reader): FigureBlock {
     seed: fields.number("seed", 0, SEED_MAX, true) ?? 1,
     page: fields.text("page"),
     lines: { scenario: lineOf("scenario"), page: lineOf("page") },
-    edition,
+    ...origin,
     parameters: withEditionNumber([editionSpec()], parametersOf(fields.all("set"), report)),
     params: parametersOf(fields.all("show"), report),
     defects: fields.all("bug").map(({ text }) => text),

@@ -15,7 +15,7 @@ export interface Facts extends RunFacts {
   readonly outcome: string;
   /** The picture's labels and its text alternative. */
   readonly shows: readonly string[];
-  /** Oldest first. Absent for a built-in chapter, which may quote only what its reader sees. */
+  /** Oldest first. Absent for a built-in chapter and one of 0.7.0 or later, which may quote only what their reader sees. */
   readonly former?: readonly FormerWording[] | undefined;
   /** The ids of the run's invariants, and of those that are violated. */
   readonly invariants: readonly string[];

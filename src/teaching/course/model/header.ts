@@ -17,9 +17,15 @@ const ENTRY = /^["']?([\p{L}_][^:="'\n]*?)(?<!\s)["']?\s*[:=]\s*(.*)$/u;
 const EDITION_KEY = "mabeam_edition";
 /** The edition of 0.5.0, the last release whose chapters named none. */
 const UNNAMED_EDITION = 4;
+const RELEASE_KEY = "mabeam_release";
+/** The last release whose chapters named none. It is also the last whose chapters get former wording. */
+const UNNAMED_RELEASE = "0.6.0";
+const RELEASE = /^v?(\d+)\.(\d+)(?:\.\d+)?(?:[-+][\w.+-]+)?$/;
+/** The package's version, which the bundler sets. */
+declare const MABEAM_RELEASE: string;
 const KEYS = {
   required: [],
-  optional: ["title", "summary", "description", "subtitle", "minutes", "everyday", EDITION_KEY],
+  optional: ["title", "summary", "description", "subtitle", "minutes", "everyday", EDITION_KEY, RELEASE_KEY],
   repeated: ["moved"],
 };
 const QUOTED = /^(?:"((?:\\.|[^"\\])*)"|'((?:''|[^'])*)')(?=\s+#|$)/;
@@ -86,18 +92,40 @@ export function readEdition(fields: Fields, report: Report): number {
   return value === LATEST ? NEWEST_EDITION : Number(value);
 }
 
-/** A chapter's public text, with the number of the edition in which it runs today. */
-export function withEditionRecorded(text: string): string {
+/** Whether the chapter's checks also search what earlier releases' pictures said, which holds for a release before 0.7.0. */
+export function readsFormerWording(fields: Fields, report: Report): boolean {
+  const release = fields.text(RELEASE_KEY) ?? UNNAMED_RELEASE;
+  const [, major, minor] = RELEASE.exec(release) ?? [];
+  if (major === undefined)
+    report(
+      fields.one(RELEASE_KEY)?.line ?? 1,
+      `“${RELEASE_KEY}” must be a version such as 0.7.0; got “${release}”`,
+    );
+  return Number(major) === 0 && Number(minor) < 7;
+}
+
+/**
+ * A chapter's public text for a download, with the number of its edition and its release. A built-in chapter belongs to this
+ * release. A teacher's keeps its own, because a later one would take the former wording from its checks.
+ */
+export function recordVersions(text: string, { isBuiltIn }: { readonly isBuiltIn: boolean }): string {
   const { header, body } = splitHeader(text);
   const ignore: Report = () => undefined;
   const fields = readHeader(header, ignore);
-  const row = `${EDITION_KEY}: ${readEdition(fields, ignore)}\n`;
-  const [, open, inside = "", close] = HEADER.exec(header) ?? [];
-  if (open === undefined) {
-    // Pandoc's title block has no place for another key.
-    const title = fields.text("title");
-    return `---\n${title === undefined ? "" : `title: ${JSON.stringify(title)}\n`}${row}---\n${body}`;
-  }
-  const entry = new RegExp(`^${EDITION_KEY}:.*\\n(?:\\n* .*\\n)*`, "m");
-  return `${open}${entry.test(inside) ? inside.replace(entry, row) : inside + row}${close}${body}`;
+  const release = isBuiltIn ? MABEAM_RELEASE : (fields.text(RELEASE_KEY) ?? UNNAMED_RELEASE);
+  const title = fields.text("title");
+  // Pandoc's title block has no place for another key.
+  const [
+    ,
+    open = "---\n",
+    inside = title === undefined ? "" : `title: ${JSON.stringify(title)}\n`,
+    close = "---\n",
+  ] = HEADER.exec(header) ?? [];
+  const rows = setKey(setKey(inside, EDITION_KEY, readEdition(fields, ignore)), RELEASE_KEY, release);
+  return `${open}${rows}${close}${body}`;
+}
+
+function setKey(rows: string, key: string, value: string | number): string {
+  const [entry, row] = [new RegExp(`^${key}:.*\\n(?:\\n* .*\\n)*`, "m"), `${key}: ${value}\n`];
+  return entry.test(rows) ? rows.replace(entry, () => row) : rows + row;
 }

@@ -1,12 +1,21 @@
 /** Whether what a figure says and shows bears out a claim. */
 
-import { type Check, NUMBER, numbersIn, plain, type Stated, toNumber, US_PER_UNIT } from "./check.ts";
+import {
+  type Check,
+  NUMBER,
+  numbersIn,
+  plain,
+  type Stated,
+  splitResultCheck,
+  toNumber,
+  US_PER_UNIT,
+} from "./check.ts";
 import type { Facts, FormerWording } from "./facts.ts";
 
 /** How far off a number may be after "about". */
 const ABOUT_SHARE = 0.1;
 
-/** By scenario, the words of a released picture and today's words for them. A teacher's claim may quote either. */
+/** By scenario, the words of a released picture and today's words for them. A chapter that gets former wording may quote either. */
 const RENAMED_WORDS: Readonly<Record<string, ReadonlyMap<string, string>>> = {
   "shared-press": new Map([
     ["press", "store"],
@@ -17,6 +26,7 @@ const RENAMED_WORDS: Readonly<Record<string, ReadonlyMap<string, string>>> = {
 
 function fits({ text, relation }: Stated, actual: number): boolean {
   const stated = toNumber(text);
+  if (relation === "exactly") return actual === stated;
   if (relation === "at least") return actual >= stated;
   if (relation === "at most") return actual <= stated;
   if (relation === "more than") return actual > stated;
@@ -25,8 +35,8 @@ function fits({ text, relation }: Stated, actual: number): boolean {
   return Number(actual.toFixed(text.split(".")[1]?.length ?? 0)) === stated;
 }
 
-function patternOf(text: string, scenario: string): RegExp {
-  const renamed = RENAMED_WORDS[scenario];
+function patternOf(text: string, { scenario, former }: Facts): RegExp {
+  const renamed = former && RENAMED_WORDS[scenario];
   const source = plain(text)
     .replace(/[.+?^${}()|[\]\\]/g, "\\$&")
     .replace(/[a-z]+/g, (word) => (renamed?.has(word) ? `(?:${word}|${renamed.get(word)})` : word))
@@ -78,7 +88,7 @@ export function compare({ kind, text }: Check, stated: readonly Stated[], facts:
   }
   if (kind === "chart") return ofNumber(facts.charts[text] ?? Number.NaN, "it is");
   if (kind === "result") {
-    const value = resultIn(facts, text, stated[0]?.unit);
+    const value = resultIn(facts, splitResultCheck(text).id, stated[0]?.unit);
     if (value !== undefined) return ofNumber(value, "it is");
     return { isTrue: false, found: "it has no value", numbers: [], occurs: false };
   }
@@ -86,7 +96,7 @@ export function compare({ kind, text }: Check, stated: readonly Stated[], facts:
     kind
   ];
   const found = texts
-    .map((one) => [...plain(one).matchAll(patternOf(text, facts.scenario))])
+    .map((one) => [...plain(one).matchAll(patternOf(text, facts))])
     .filter(({ length }) => length > 0);
   if (kind === "count") return ofNumber(found.length, "there are");
   const matches = found.flat();
@@ -127,9 +137,10 @@ export function whyUncheckable({ kind, text, isNegated }: Check, facts: Facts): 
     return "the run has too many events to count; use “shows:”";
   if (kind === "result") {
     const ids = facts.results.map(({ id }) => id);
-    return ids.includes(text)
+    const named = splitResultCheck(text).id;
+    return ids.includes(named)
       ? undefined
-      : `the run has no “${text}”; there are ${ids.join(", ") || "no results"}`;
+      : `the run has no “${named}”; there are ${ids.join(", ") || "no results"}`;
   }
   const names = kind === "chart" ? Object.keys(facts.charts) : ["hold", ...facts.invariants];
   if ((kind === "chart" || kind === "invariants") && !names.includes(text))

@@ -1,7 +1,7 @@
 /** Whether a run meets the conditions of a goal, and what it measured for each. */
 
 import type { Condition } from "./chapter.ts";
-import { numbersIn, plain, US_PER_UNIT } from "./check.ts";
+import { numbersIn, plain, type Stated, toNumber, US_PER_UNIT } from "./check.ts";
 import type { Facts } from "./facts.ts";
 import { wordsToCheck } from "./goal.ts";
 import { compare, inFormerWordings, whyUncheckable } from "./judge-claim.ts";
@@ -24,6 +24,12 @@ export interface Verdict {
 const TIME = /(\d+(?:\.\d+)?)\s(µs|ms|s)\b/g;
 
 const rounded = (value: number): number => Number(value.toPrecision(6));
+
+/** A result has more digits than a reader needs. It keeps them if it would otherwise look equal to its limit. */
+function roundResult(value: number, limit: Stated | undefined): number {
+  const short = Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
+  return limit !== undefined && short === toNumber(limit.text) ? rounded(value) : short;
+}
 
 /** As a slider moves, "950 ms" becomes "1.2 s". One check must read both forms. */
 function normaliserFor(pattern: string): (text: string) => string {
@@ -56,7 +62,8 @@ export function judgeCondition(condition: Condition, facts: Facts, edition: numb
   const former = inFormerWordings(check, facts).find((one) => one.edition >= edition && read(one).occurs);
   const { isTrue, found, numbers, occurs } = former ? read(former) : today;
   const formerRelease = today.occurs && today.numbers.join() === numbers.join() ? undefined : former?.release;
-  const values = numbers.map((value, i) => `${rounded(value)} ${stated[i]?.unit ?? ""}`.trim());
+  const round = check.kind === "result" ? roundResult : rounded;
+  const values = numbers.map((value, i) => `${round(value, stated[i])} ${stated[i]?.unit ?? ""}`.trim());
   const lacking = check.kind === "result" || check.text.includes("#") ? "It did not happen." : undefined;
   const measured = values.length > 0 ? `${measure}: ${values.join(", ").replaceAll(" %", "%")}` : lacking;
   const mistake = whyUncheckable(check, facts);

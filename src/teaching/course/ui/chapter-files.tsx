@@ -10,7 +10,7 @@ import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Warning } from "../model/chapter.ts";
 import { CHAPTER_BYTES_MAX, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
-import { withEditionRecorded } from "../model/header.ts";
+import { recordVersions } from "../model/header.ts";
 import { chapterIdOf, readOwnChapter, withUnusedId } from "../model/own-course.ts";
 import { publicText, whyUnreadable } from "../model/read-chapter.ts";
 import { assembleCourse, placeInCourse, setAddedChapter } from "./chapter-library.ts";
@@ -80,7 +80,9 @@ export function OpenChapterButton(): ReactNode {
 }
 
 export async function downloadChapter({ file, text, source }: CourseChapter): Promise<void> {
-  const content = source === undefined ? await text() : withEditionRecorded(publicText(source.text));
+  const content = recordVersions(source ? publicText(source.text) : await text(), {
+    isBuiltIn: source === undefined,
+  });
   saveFile(file.replace(/.*\//, ""), new Blob([content], { type: "text/markdown" }));
 }
 

@@ -10,7 +10,7 @@ import { CourseHome } from "./course-home.tsx";
 vi.mock("./teach-figure.ts", () => ({ useTeachOnCourseHome: () => undefined }));
 
 test("the course's first page names a goal by its figure, and not by its section", () => {
-  const [example] = /```figure sleep.*?```/s.exec(readFileSync("docs/writing-chapters.md", "utf8"));
+  const [example] = /```figure queue.*?```/s.exec(readFileSync("docs/writing-chapters.md", "utf8"));
   const figure = example.replace(/^title: .*/m, "title: Sleep long enough");
   const chapter = chapterOf(`---\ntitle: T\nsummary: S\nminutes: 1\n---\n## Flaky tests\n${figure}\n`);
   chaptersStore.setState({ chapters: [entryOf(chapter)] });

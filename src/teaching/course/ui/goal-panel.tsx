@@ -103,7 +103,7 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
   const attempt = useAttempt(player, {
     conditions: goal.conditions,
     edition: block.edition,
-    isBuiltIn: ownText === undefined,
+    hasFormerWording: block.hasFormerWording && ownText !== undefined,
   });
   const isAltered = useStore(player.store, (state) => state.isAltered);
   const problem = useStore(player.store, (state) => refusal ?? state.problem ?? attempt.problem);

@@ -33,12 +33,12 @@ interface Judging {
   readonly conditions: readonly Condition[];
   /** The chapter's edition. */
   readonly edition: number;
-  readonly isBuiltIn: boolean;
+  readonly hasFormerWording: boolean;
 }
 
 async function judgeRun(
   spec: FigureSpec,
-  { conditions, edition, isBuiltIn }: Judging,
+  { conditions, edition, hasFormerWording }: Judging,
   signal: AbortSignal,
 ): Promise<readonly Verdict[]> {
   const open = await loadRenderer();
@@ -52,9 +52,9 @@ async function judgeRun(
       const { outcome, picture } = await renderer.frameAt(us);
       const markup = picture.outerHTML;
       const frame = await renderer.facts();
-      const former = isBuiltIn
-        ? undefined
-        : await formerWordingsOf(spec.page, { ...frame, params: spec.params });
+      const former = hasFormerWording
+        ? await formerWordingsOf(spec.page, { ...frame, params: spec.params })
+        : undefined;
       factsByTime.set(us, factsOf(frame, outcome.text, markup, former));
     }
     return conditions.map((one) => judgeCondition(one, factsByTime.get(one.atUs) as Facts, edition));
@@ -63,7 +63,7 @@ async function judgeRun(
   }
 }
 
-export function useAttempt(player: Player, { conditions, edition, isBuiltIn }: Judging): Attempt {
+export function useAttempt(player: Player, { conditions, edition, hasFormerWording }: Judging): Attempt {
   const spec = useStore(player.store, ({ opening }) => opening);
   const hasBegun = useStore(player.store, ({ furthestUs }) => furthestUs > spec.startUs);
   const dueUs = useStore(player.store, ({ furthestUs }) =>
@@ -74,7 +74,7 @@ export function useAttempt(player: Player, { conditions, edition, isBuiltIn }: J
     if (!hasBegun) return undefined;
     const stop = new AbortController();
     const keep = (result: Judged): void => void (stop.signal.aborted || setJudged(result));
-    judgeRun(spec, { conditions, edition, isBuiltIn }, stop.signal).then(
+    judgeRun(spec, { conditions, edition, hasFormerWording }, stop.signal).then(
       (verdicts) => keep({ spec, verdicts }),
       (error: unknown) => keep({ spec, problem: error instanceof Error ? error.message : String(error) }),
     );
@@ -82,7 +82,7 @@ export function useAttempt(player: Player, { conditions, edition, isBuiltIn }: J
       stop.abort();
       setJudged(undefined);
     };
-  }, [spec, conditions, edition, isBuiltIn, hasBegun]);
+  }, [spec, conditions, edition, hasFormerWording, hasBegun]);
   const { verdicts = [], problem }: Partial<Judged> = judged?.spec === spec ? judged : {};
   return {
     hasBegun,
