@@ -20,12 +20,14 @@ import {
   LINT_LOG,
   type SourceWarning,
 } from "../../engine/world/console.ts";
+import { hasRule } from "../editions.ts";
 import type { NativeModule } from "../natives/native-module.ts";
 import { CHANGE_KINDS, changeCode, withChanges } from "../runtime/code-changes.ts";
 import { CONSOLE_PROGRAMS, countUp, ROW, transcribe } from "../runtime/console-state.ts";
 import { NODE_STORE, putStored } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { ELIXIR, type Settings, sinceEdition } from "../runtime/execution.ts";
+import { ELIXIR, type Settings } from "../runtime/execution.ts";
+import { MACHINE } from "../runtime/machine.ts";
 import { activate, EMPTY_PROGRAM, type Program } from "../runtime/modules.ts";
 import { spawnable } from "../runtime/processes.ts";
 import { CompileError } from "../syntax/compile-error.ts";
@@ -79,7 +81,7 @@ function createTable(ctx: Context): Term {
 function warningsOf({ replaced, modules, warnings, earlierWarnings = warnings }: Entry): Term {
   const texts = [
     ...replaced.map((name) => `redefining module ${moduleText(name)} (current version defined in memory)`),
-    ...(sinceEdition(4) ? warnings : earlierWarnings)
+    ...(hasRule(MACHINE.context, "extendedLibrary") ? warnings : earlierWarnings)
       .filter(({ isLikelyTypo, isUnsupported }) => modules.length > 0 || isLikelyTypo || isUnsupported)
       .map(({ file, line, message }) => `${message}\n  ${file}:${line}`),
   ];
@@ -133,7 +135,7 @@ function compile(ctx: Context, source: EntrySource, parse: Parse): Term {
   } catch (thrown) {
     if (!(thrown instanceof CompileError)) throw thrown;
     // The text is part of the run, and stored runs have neither advice nor a hint after a missing terminator.
-    const error = sinceEdition(5) ? thrown : (thrown.withoutAdvice ?? thrown);
+    const error = hasRule(ctx, "consoleAdvice") ? thrown : (thrown.withoutAdvice ?? thrown);
     const [firstLine = ""] = error.message.split("\n");
     const message = error.kind === "TokenMissingError" ? firstLine : error.message;
     return ["error", stringOf(message.replace("this program uses", "this entry uses"))];

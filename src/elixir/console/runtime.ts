@@ -34,6 +34,7 @@ import {
   consoleSessionOf,
 } from "../../engine/world/console.ts";
 import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { hasRule } from "../editions.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { CALLS_MAX } from "../runtime/execution.ts";
 import { EMPTY_PROGRAM, type Library, type Program } from "../runtime/modules.ts";
@@ -77,8 +78,8 @@ export function createConsole(library: Library, parse: Parse, extension: Console
     return code;
   };
   return {
-    // Editions 2 to 4 were released with the first edition's Elixir in the console of a TypeScript scenario.
-    findModule: (name, edition) => codeOf(edition >= 5 ? edition : FIRST_EDITION).get(name),
+    findModule: (name, edition) =>
+      codeOf(hasRule(edition, "consoleEdition") ? edition : FIRST_EDITION).get(name),
     evaluate,
     interrupt: (node, inputSeq) => sendFromOutside(node, CONSOLE_SERVER, "interrupt", inputSeq),
     complete: (node, text) => complete(node, text, library, parse),

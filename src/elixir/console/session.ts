@@ -9,6 +9,7 @@ import { editionNamedIn } from "../../engine/world/edition.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 import { isSetting } from "../compiler/compilation.ts";
 import { isDefinition, statementsOf } from "../compiler/top-level.ts";
+import { hasRule } from "../editions.ts";
 import { PROJECT_DISKS } from "../natives/files.ts";
 import type { Application } from "../project/application.ts";
 import type { ProjectFile } from "../project/bundle.ts";
@@ -170,6 +171,7 @@ export function sessionStart(project: CompiledProject, { boot, notes }: Applicat
     scriptEntries: scripts.map(entryOf),
     files: new Set([...project.ownFiles, ...scripts.map(({ file }) => file)]),
     lints: project.lints,
+    hasGroupLeaders: (node) => hasRule(node, "groupLeaders"),
     suggest: (node, entries) =>
       suggestCalls(node, (program) => ownModules(project, program), {
         scripts: scripts.flatMap((one) => (entries.includes(entryOf(one)) ? one.text : [])),
@@ -186,7 +188,9 @@ export function sessionStart(project: CompiledProject, { boot, notes }: Applicat
       const entries = listOf(
         session.scriptEntries.slice(0, node === 0 ? undefined : startupCount).map(stringOf),
       );
-      const lines = editionNamedIn(parameters) >= 5 ? greeting : earlierGreeting;
+      const lines = hasRule(editionNamedIn(parameters), "quietBundledApplications")
+        ? greeting
+        : earlierGreeting;
       const open = ["apply", externalFun(SESSION, "open", 2), [lines, entries]];
       return [module, name, [[...(frames as Tuple), open], ...rest]];
     },

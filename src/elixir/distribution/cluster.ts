@@ -45,11 +45,12 @@ import type {
   ParametersOf,
   Scenario,
 } from "../../engine/world/scenario.ts";
+import { EDITION_RULES, hasRule, listDistributionDefaults } from "../editions.ts";
 import type { Settings } from "../runtime/execution.ts";
 import { ErlangDistribution } from "./erlang-distribution.ts";
-import { DISTRIBUTION_EDITION, JOIN_MODES } from "./state.ts";
+import { JOIN_MODES } from "./state.ts";
 
-const OF_CLUSTER = { group: "Cluster", sinceEdition: DISTRIBUTION_EDITION };
+const OF_CLUSTER = { group: "Cluster", sinceEdition: EDITION_RULES.distribution };
 
 export const CLUSTER_PARAMETERS = [
   { ...OF_CLUSTER, name: "join", title: "How nodes join", initial: "connected", choices: JOIN_MODES },
@@ -59,8 +60,7 @@ export const CLUSTER_PARAMETERS = [
     title: "Node names with @host",
     initial: false,
     survivesReset: true,
-    // Edition 4 was released with short names, and its stored runs depend on them.
-    initialByEdition: { [DISTRIBUTION_EDITION]: true, 4: false, 5: true },
+    initialByEdition: listDistributionDefaults(true, false),
   },
   { ...OF_CLUSTER, name: "preventOverlap", title: "Prevent overlapping partitions", initial: true },
 ] as const satisfies readonly ParameterSpec[];
@@ -78,7 +78,8 @@ const BEAM_FAULTS: FaultModel = {
 };
 
 export function clusterScenario(parameters: Parameters): Pick<Scenario, "distribution" | "faultModel"> {
-  if (editionNamedIn(parameters) < DISTRIBUTION_EDITION) return {};
+  const edition = editionNamedIn(parameters);
+  if (!hasRule(edition, "distribution")) return {};
   const { join = "connected", preventOverlap = true }: ClusterParameters = parameters;
   return {
     distribution: (world) =>
@@ -87,10 +88,9 @@ export function clusterScenario(parameters: Parameters): Pick<Scenario, "distrib
         preventsOverlap: preventOverlap,
         crashNoticeUs: CRASH_NOTICE_US,
       }),
-    faultModel:
-      editionNamedIn(parameters) > DISTRIBUTION_EDITION
-        ? { ...BEAM_FAULTS, slowRestartUs: SLOW_RESTART_US }
-        : BEAM_FAULTS,
+    faultModel: hasRule(edition, "slowRestarts")
+      ? { ...BEAM_FAULTS, slowRestartUs: SLOW_RESTART_US }
+      : BEAM_FAULTS,
   };
 }
 
@@ -99,7 +99,7 @@ export function clusterSettings(
   nodes: number,
 ): Pick<Settings, "edition" | "clusterNames"> {
   const edition = editionNamedIn(parameters);
-  if (edition < DISTRIBUTION_EDITION) return { edition };
+  if (!hasRule(edition, "distribution")) return { edition };
   const { hostNames = true }: ClusterParameters = parameters;
   const host = hostNames ? "@localhost" : "";
   return { edition, clusterNames: Array.from({ length: nodes }, (_, index) => nodeName(index) + host) };

@@ -3,9 +3,6 @@
 import { type Lanes, mixNumber } from "../../engine/base/index.ts";
 import { mixSignal, mixTerm, type RemoteSignal } from "../../engine/kernel/index.ts";
 
-/** The first edition whose Elixir nodes have Erlang's distribution. */
-export const DISTRIBUTION_EDITION = 3;
-
 export const JOIN_MODES = ["connected", "seeded", "manual"] as const;
 
 export interface ClusterOptions {

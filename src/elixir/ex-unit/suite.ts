@@ -14,12 +14,13 @@
  */
 
 import type { Code, Mfa, Node, Term } from "../../engine/kernel/index.ts";
-import { FIRST_EDITION, NEWEST_EDITION } from "../../engine/world/edition.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { World } from "../../engine/world/world.ts";
 import type { WorldSnapshot } from "../../engine/world/world-snapshot.ts";
 import { LOOPBACK, Localhost } from "../distribution/localhost.ts";
 import { nodeAt } from "../distribution/stream.ts";
+import { hasRule } from "../editions.ts";
 import { type ListedTest, SEED_STREAM, TEST_EVENTS, type TestConfiguration } from "../natives/ex-unit.ts";
 import type { CompiledProject } from "../project/compile-project.ts";
 import { isTestFile } from "../project/files.ts";
@@ -74,9 +75,6 @@ export interface TestOptions extends Filters {
 }
 
 const NO_OPTIONS: TestOptions = { include: [], exclude: [], startsApplication: true };
-
-/** The first edition in which loading has the options, the alias `test` and the settings of test modules' bodies. */
-export const TEST_OPTIONS_EDITION = 3;
 
 export interface RunOptions {
   /** In steps, for loading and for the test, each. */
@@ -204,8 +202,8 @@ export class TestSuite {
   boot(number: number, seed: number, edition = NEWEST_EDITION, options = this.options): Mfa {
     const { main, applications } = this.project;
     const task = this.taskOf(number);
-    if (edition >= TEST_OPTIONS_EDITION) return this.main(task, seed, options);
-    if (edition > FIRST_EDITION)
+    if (hasRule(edition, "testOptions")) return this.main(task, seed, options);
+    if (hasRule(edition, "testEnvironment"))
       return spawnable(externalFun("elixir_suite", "main", 4), [main, listOf(applications), seed, task]);
     return spawnable(externalFun("elixir_test", "main", 3), [main, listOf(applications), task]);
   }

@@ -1,17 +1,17 @@
 /** What macros and module bodies call: attributes, struct definitions and macro expansion. */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { astOf, scopeOf } from "../compiler/compile-time.ts";
 import { nativeDefinition, OPEN_MODULES, openModule } from "../compiler/definitions.ts";
 import { expand, expandOnce, findImported } from "../compiler/expand.ts";
 import { definitionsOf, structInfo } from "../compiler/module-info.ts";
 import { evaluate } from "../compiler/modules.ts";
 import type { Scope } from "../compiler/scope.ts";
+import { hasRule } from "../editions.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { isKnownPartOfElixir } from "../runtime/elixir-modules.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
-import { callNow, editionOf } from "../runtime/execution.ts";
+import { callNow } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import {
   type DefinitionKind,
@@ -193,7 +193,7 @@ const expanding =
 function whyUnsupported(module: Term, name: Term, arity: Term): Term {
   if (typeof module !== "string" || typeof name !== "string" || typeof arity !== "number") return null;
   // A process may keep the message, so the hashes of the first edition contain Elixir's.
-  if (MACHINE.context !== undefined && editionOf(MACHINE.context) === FIRST_EDITION) return null;
+  if (MACHINE.context !== undefined && !hasRule(MACHINE.context, "unsupportedMessages")) return null;
   const what = unsupportedBehind(module, name, arity);
   return what === undefined ? null : stringOf(unsupportedText(what));
 }

@@ -1,14 +1,15 @@
 /** The public names of functions that came with edition 4. They stay unsupported in earlier editions, as stored runs found them. */
 
 import { Pid, type Term } from "../../engine/kernel/index.ts";
+import { hasRule } from "../editions.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { sinceEdition } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { listArgument } from "./arguments.ts";
 import { delegatesIf, type NativeModule } from "./native-module.ts";
 
-const isAvailable = (): boolean => MACHINE.context === undefined || sinceEdition(4);
+const isAvailable = (): boolean =>
+  MACHINE.context === undefined || hasRule(MACHINE.context, "extendedLibrary");
 
 function added(name: string, helper: string, targets: Readonly<Record<string, string>>): NativeModule {
   return { name, blocking: delegatesIf(isAvailable, [name, helper], targets) };

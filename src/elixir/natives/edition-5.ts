@@ -3,11 +3,11 @@
  * saved runs replay.
  */
 
-import { sinceEdition } from "../runtime/execution.ts";
+import { hasRule } from "../editions.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { delegatesIf, type NativeModule } from "./native-module.ts";
 
-const isAvailable = (): boolean => MACHINE.context === undefined || sinceEdition(5);
+const isAvailable = (): boolean => MACHINE.context === undefined || hasRule(MACHINE.context, "kinoInputs");
 
 function added(name: string, helper: string, targets: Readonly<Record<string, string>>): NativeModule {
   return { name, blocking: delegatesIf(isAvailable, [name, helper], targets) };

@@ -1,7 +1,7 @@
 /** What ExUnit's runner, captures and doctests need from the simulator. */
 
 import type { Pid, Term } from "../../engine/kernel/index.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { hasRule } from "../editions.ts";
 import {
   capturedInput,
   closeCapture,
@@ -10,7 +10,6 @@ import {
   writeCaptured,
 } from "../runtime/captures.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
-import { editionOf } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { activeProgram, findModule, isLibraryModule, readCode } from "../runtime/modules.ts";
 import { putSchedule, scheduleOf } from "../scheduling/policies.ts";
@@ -90,9 +89,6 @@ function configured(notes: Term, plurals: Term): Term {
   });
 }
 
-const isAfterFirstEdition = (): boolean =>
-  MACHINE.context !== undefined && editionOf(MACHINE.context) > FIRST_EDITION;
-
 function watch(pid: Term, label: Term): Term {
   if (MACHINE.scheduler === undefined) return "ok";
   const ctx = context();
@@ -111,7 +107,7 @@ function watch(pid: Term, label: Term): Term {
 /** The hashes of the first edition's runs depend on which operations are listed. */
 function noteOutcome(outcome: Term): Term {
   const [status, failure] = outcome as Tuple;
-  if (status === "error" && isAfterFirstEdition())
+  if (status === "error" && hasRule(MACHINE.context, "detailedOperations"))
     MACHINE.scheduler?.noteFailure(context(), failure as Tuple);
   return "ok";
 }
@@ -148,8 +144,7 @@ export const EX_UNIT_MODULES: readonly NativeModule[] = [
       },
       "list/4": list,
       "configured/2": configured,
-      "has_environment?/0": isAfterFirstEdition,
-      "use_seed/0": () => (isAfterFirstEdition() ? context().draw(SEED_STREAM) : null),
+      "use_seed/0": () => (hasRule(MACHINE.context, "testEnvironment") ? context().draw(SEED_STREAM) : null),
       "watch/2": watch,
       "note_outcome/1": noteOutcome,
       "watched_stack/0": watchedStack,

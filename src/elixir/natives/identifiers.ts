@@ -16,10 +16,9 @@
 
 import { resumePrng } from "../../engine/base/index.ts";
 import type { Context, Term } from "../../engine/kernel/index.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { hasRule } from "../editions.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { badArgument, context } from "../runtime/errors.ts";
-import { editionOf } from "../runtime/execution.ts";
 import { integer } from "../terms/numbers.ts";
 import { integerArgument, listArgument } from "./arguments.ts";
 import { binaryOf } from "./data/bytes.ts";
@@ -45,7 +44,7 @@ function uniqueInteger(modifiers: readonly Term[]): Term {
   const ctx = context();
   const isPositive = modifiers.includes("positive");
   // Stored runs of the first edition rely on the serials of references, which go on counting after a restart.
-  if (editionOf(ctx) === FIRST_EDITION) {
+  if (!hasRule(ctx, "uniqueIntegerCounters")) {
     const { serial } = ctx.makeRef();
     return isPositive ? serial : integer(SMALLEST_INTEGER + BigInt(serial));
   }

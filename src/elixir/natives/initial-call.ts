@@ -2,10 +2,9 @@
 
 import type { Node, Process, Term } from "../../engine/kernel/index.ts";
 import { SUPERVISOR_MODULES } from "../../engine/otp/index.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { hasRule } from "../editions.ts";
 import { dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { editionOf } from "../runtime/execution.ts";
 import { isLibraryModule } from "../runtime/modules.ts";
 import { type Fun, isFun, isTuple, type Tuple } from "../terms/kinds.ts";
 import { listArgument, textArgument } from "./arguments.ts";
@@ -46,7 +45,7 @@ function initialCallOf(work: Term): Term {
 function note(call: () => Term): Term {
   const ctx = context();
   const store = dictionaryOf(ctx.self);
-  if (editionOf(ctx) !== FIRST_EDITION && storedAt(ctx, store, KEY) === undefined)
+  if (hasRule(ctx, "initialCall") && storedAt(ctx, store, KEY) === undefined)
     putStored(ctx, store, KEY, call());
   return "ok";
 }

@@ -2,7 +2,8 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import type { ConsoleFigure } from "../../engine/world/console.ts";
-import { sinceEdition } from "../runtime/execution.ts";
+import { hasRule } from "../editions.ts";
+import { MACHINE } from "../runtime/machine.ts";
 import { activeProgram } from "../runtime/modules.ts";
 import { writeOutput } from "../runtime/output.ts";
 import type { Tuple } from "../terms/kinds.ts";
@@ -28,8 +29,12 @@ function figureOf([kind, ...parts]: Tuple): ConsoleFigure {
 
 /** Code that looks for Kino at compile time, or in a run of an older edition, must not find the stand-ins. */
 export function isKinoAbsent(module: string): boolean {
-  const edition = module === "Elixir.Kino.Input" ? 5 : 4;
-  return module.startsWith("Elixir.Kino.") && !sinceEdition(edition) && !activeProgram().modules.has(module);
+  const rule = module === "Elixir.Kino.Input" ? "kinoInputs" : "extendedLibrary";
+  return (
+    module.startsWith("Elixir.Kino.") &&
+    !hasRule(MACHINE.context, rule) &&
+    !activeProgram().modules.has(module)
+  );
 }
 
 export const KINO_MODULE: NativeModule = {

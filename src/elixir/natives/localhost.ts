@@ -23,6 +23,7 @@
  */
 
 import { exit, type Term } from "../../engine/kernel/index.ts";
+import { hasRule } from "../editions.ts";
 import { context } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { raiseUndefined } from "../runtime/modules.ts";
@@ -31,7 +32,6 @@ import { textOf } from "../terms/binaries.ts";
 import type { Binary } from "../terms/kinds.ts";
 import { listArgument } from "./arguments.ts";
 import { delegatesIf, type NativeModule } from "./native-module.ts";
-import { isCorrected } from "./nodes.ts";
 
 const HOST = "elixir_host";
 
@@ -57,6 +57,8 @@ function ofHost(
   });
   return { name: module, blocking: delegatesIf(isAvailable, [module, HOST], Object.fromEntries(targets)) };
 }
+
+const hasHostFunctions = (): boolean => hasRule(MACHINE.context, "hostFunctions");
 
 export const LOCALHOST_MODULES: readonly NativeModule[] = [
   {
@@ -84,8 +86,8 @@ export const LOCALHOST_MODULES: readonly NativeModule[] = [
   ofHost("os", { "cmd/1": "os_cmd", "find_executable/1": "find_executable" }),
   ofHost("erl_epmd", { "names/0,1": "names" }),
   ofHost("net_adm", { "names/0,1": "names" }),
-  ofHost("net_adm", { "localhost/0": "host_name" }, isCorrected),
-  ofHost("inet", { "gethostname/0": "fetch_host_name" }, isCorrected),
-  ofHost("erlang", { "halt/0,2": "halt" }, isCorrected),
-  ofHost("init", { "stop/0,1": "stop" }, isCorrected),
+  ofHost("net_adm", { "localhost/0": "host_name" }, hasHostFunctions),
+  ofHost("inet", { "gethostname/0": "fetch_host_name" }, hasHostFunctions),
+  ofHost("erlang", { "halt/0,2": "halt" }, hasHostFunctions),
+  ofHost("init", { "stop/0,1": "stop" }, hasHostFunctions),
 ];

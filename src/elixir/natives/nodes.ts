@@ -10,10 +10,9 @@
 
 import type { Context, Pid, Term } from "../../engine/kernel/index.ts";
 import { cookieKey, DEFAULT_COOKIE, NET_KERNEL, PASSIVE, SUBSCRIPTIONS } from "../distribution/net-kernel.ts";
-import { DISTRIBUTION_EDITION } from "../distribution/state.ts";
+import { hasRule } from "../editions.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { sinceEdition } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { indexOfNode, NO_NAME, nameOfNode, ownName } from "../runtime/node-names.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
@@ -36,11 +35,10 @@ const SPAWNING: Functions = Object.fromEntries(
 
 const isDistributed = (): boolean => MACHINE.context?.clusterNames !== undefined;
 
-export const isCorrected = (): boolean => sinceEdition(DISTRIBUTION_EDITION);
-
 /** Functions that `:elixir_net` has under the given names. They stay undefined in older editions, and on a scenario's own network. */
 function ofDistribution(module: string, targets: Readonly<Record<string, string>>): Functions {
-  const isAvailable = (): boolean => isDistributed() || (isCorrected() && context().nodeName === NO_NAME);
+  const isAvailable = (): boolean =>
+    isDistributed() || (hasRule(MACHINE.context, "distribution") && context().nodeName === NO_NAME);
   return delegatesIf(isAvailable, [module, NET], targets);
 }
 
@@ -63,8 +61,6 @@ const NET_MODULE: NativeModule = {
   name: NET,
   guards: {
     "distributed?/0": isDistributed,
-    "corrected?/0": isCorrected,
-    "since_edition?/1": (edition) => sinceEdition(edition as number),
   },
   functions: {
     "never_connect/0": () => {

@@ -2,9 +2,9 @@
 
 import { type Context, isTagged, type Pid, Raise, type Term } from "../../engine/kernel/index.ts";
 import * as otp from "../../engine/otp/index.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { hasRule } from "../editions.ts";
 import { raiseMessage } from "../runtime/errors.ts";
-import { editionOf, inspected } from "../runtime/execution.ts";
+import { inspected } from "../runtime/execution.ts";
 import { type Code, waitFor } from "../runtime/machine.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
 import { listOf } from "../terms/lists.ts";
@@ -29,7 +29,7 @@ const operation = (run: (ctx: Context, registry: string, first: Term, second: Te
 
 /** The first edition has the engine's flags, which allow one restart. */
 function flagsOf(ctx: Context, keys: Term): Pick<otp.RegistryStart, "flags"> {
-  if (editionOf(ctx) === FIRST_EDITION) return {};
+  if (!hasRule(ctx, "registryRestarts")) return {};
   return { flags: { strategy: keys === "unique" ? "one_for_all" : "one_for_one", intensity: 3 } };
 }
 

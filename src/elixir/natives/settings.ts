@@ -2,9 +2,10 @@
 
 import { type Context, isTagged, type Term } from "../../engine/kernel/index.ts";
 import { termKey } from "../../engine/otp/index.ts";
+import { hasRule } from "../editions.ts";
 import { NODE_STORE, putStored, storedAt, storedRows } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { type Host, hostOf, sinceEdition } from "../runtime/execution.ts";
+import { type Host, hostOf } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
 import { activeProgram, type Program } from "../runtime/modules.ts";
 import { type ElixirMap, isTuple, type Tuple } from "../terms/kinds.ts";
@@ -80,7 +81,7 @@ export function noteBodyChange(change: BodyChange): void {
 }
 
 export function applyBodyChanges(changes: readonly BodyChange[]): void {
-  if (sinceEdition(4)) for (const change of changes) change(context());
+  if (hasRule(MACHINE.context, "bodySettings")) for (const change of changes) change(context());
 }
 
 /** The library stores all variables as one map, and the node may have others than the compiler. */

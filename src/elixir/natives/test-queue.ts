@@ -2,9 +2,10 @@
 
 import type { Context, Term } from "../../engine/kernel/index.ts";
 import { REMARK_LOG } from "../../engine/world/console.ts";
+import { hasRule } from "../editions.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { sinceEdition } from "../runtime/execution.ts";
+import { MACHINE } from "../runtime/machine.ts";
 import type { ElixirModule } from "../runtime/modules.ts";
 import { listOf } from "../terms/lists.ts";
 
@@ -19,7 +20,7 @@ const queueOf = (ctx: Context): readonly string[] =>
 
 /** As in Elixir, a module that is defined twice runs twice. */
 export function queueTestModule(ctx: Context, name: string): void {
-  if (sinceEdition(5)) putStored(ctx, NODE_STORE, KEY, [...queueOf(ctx), name]);
+  if (hasRule(ctx, "testQueue")) putStored(ctx, NODE_STORE, KEY, [...queueOf(ctx), name]);
 }
 
 export function takeTestModules(): Term {
@@ -40,6 +41,6 @@ export function hasRunBefore(): boolean {
 
 /** On a node that runs a file's tests, `ExUnit.run/0` reads how far they are. The console can run tests once they have finished. */
 export function noteSuitePhase(event: Term): void {
-  if ((event === "loaded" || event === "finished") && sinceEdition(5))
+  if ((event === "loaded" || event === "finished") && hasRule(MACHINE.context, "testQueue"))
     putStored(context(), NODE_STORE, ["Elixir.ExUnit", "phase"], event);
 }

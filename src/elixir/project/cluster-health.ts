@@ -3,13 +3,14 @@
 import type { WorldView } from "../../engine/world/checkers/checker.ts";
 import { isFaultFree } from "../../engine/world/checkers/fault-free.ts";
 import { endOfInputUs } from "../../engine/world/input.ts";
+import { hasRule } from "../editions.ts";
 import { hasLastingFault } from "./application-exit.ts";
-import { hasStrictChecks } from "./node-facts.ts";
 
 /** How long the cluster must have been healthy until a fault no longer excuses a crash. */
 const RECOVERY_US = 2_000_000;
 
-export const isStrict = ({ nodes }: WorldView): boolean => nodes.some(hasStrictChecks);
+export const isStrict = ({ nodes }: WorldView): boolean =>
+  nodes.some((node) => hasRule(node, "strictChecks"));
 
 export const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
   inputs.findLast(({ atUs }) => atUs <= nowUs)?.atUs;

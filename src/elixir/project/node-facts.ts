@@ -9,24 +9,20 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { callbackStateOf, serverModuleOf, serverStateOf, statemStateOf } from "../../engine/otp/index.ts";
+import { hasRule } from "../editions.ts";
 import { withHostEntries } from "../natives/settings.ts";
 import { allObjects, EtsTable, NAMES, ROW, type Stored, storeOf } from "../natives/tables/ets-store.ts";
 import { TELEMETRY_TABLE, type TelemetryRow } from "../natives/telemetry.ts";
 import { settingOn, settingRowOn } from "../runtime/dictionary.ts";
-import { editionOf, hostOf } from "../runtime/execution.ts";
+import { hostOf } from "../runtime/execution.ts";
 import { describeUnsupported, UNSUPPORTED_SETTING, type UnsupportedUse } from "../runtime/unsupported.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 
-/** The first edition that checks recovery after faults, and shows invariants a node's environment. Earlier editions keep their exit codes. */
-const STRICT_EDITION = 3;
-
-export const hasStrictChecks = (node: Node): boolean => editionOf(node) >= STRICT_EDITION;
-
 /** Whether the checkers expect the application on this node. Earlier editions expect it on every node. */
 export const hasApplication = (node: Node): boolean =>
-  !hasStrictChecks(node) || (hostOf(node)?.runsOn(node) ?? true);
+  !hasRule(node, "strictChecks") || (hostOf(node)?.runsOn(node) ?? true);
 
 /** Why its application did not start or has ended, or why its workload has crashed. */
 export function failureOn(node: Node): string | undefined {

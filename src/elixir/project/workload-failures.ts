@@ -3,14 +3,11 @@
 import type { Node, Process, Term } from "../../engine/kernel/index.ts";
 import type { WorldView } from "../../engine/world/checkers/checker.ts";
 import { Cell } from "../../engine/world/checkers/memory/memory.ts";
-import { editionOf } from "../runtime/execution.ts";
+import { hasRule } from "../editions.ts";
 import { hasLastingFault } from "./application-exit.ts";
 import { hasRecovered, lastInputUs, undisturbedUs } from "./cluster-health.ts";
 import { failureOn, failureRowOn, initOn } from "./node-facts.ts";
 import { describeExit } from "./print-values.ts";
-
-/** The first edition in which an exit of the workload counts, and not only an exception. */
-const EXITS_EDITION = 4;
 
 /** How long calls may go on failing after a fault. It allows for a program that retries or takes over after 5 s. */
 const FAILING_CALLS_US = 6_000_000;
@@ -43,7 +40,7 @@ export class WorkloadFailures {
   /** This also sees an exit through a link, which the workload cannot catch. */
   recordExit(node: Node, process: Process, reason: Term): void {
     if (reason === "normal" || reason === "shutdown" || !isWorkload(node, process)) return;
-    if (editionOf(node) < EXITS_EDITION) return;
+    if (!hasRule(node, "workloadExits")) return;
     this.exit.value = reason;
     this.lastExitUs.value = this.world.nowUs;
   }
@@ -51,7 +48,7 @@ export class WorkloadFailures {
   /** Whether a workload has failed since the last fault, or may be about to. */
   isUndecided(): boolean {
     const { world } = this;
-    if (world.nodes.every((node) => editionOf(node) < EXITS_EDITION) || hasLastingFault(world)) return false;
+    if (world.nodes.every((node) => !hasRule(node, "workloadExits")) || hasLastingFault(world)) return false;
     const sinceExitUs = world.nowUs - this.lastExitUs.value;
     return sinceExitUs < Math.min(undisturbedUs(world), FAILING_CALLS_US) || world.nodes.some(awaitsAnswer);
   }

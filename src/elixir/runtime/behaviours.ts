@@ -14,11 +14,12 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { DECLINED, type Then } from "../../engine/otp/index.ts";
+import { hasRule } from "../editions.ts";
 import { isSmall, isTuple, type Tuple } from "../terms/kinds.ts";
 import { EMPTY } from "../terms/lists.ts";
 import { dictionaryOf, NODE_STORE, putStored, storedAt } from "./dictionary.ts";
 import { exitReason, traced } from "./errors.ts";
-import { callEagerly, editionOf } from "./execution.ts";
+import { callEagerly } from "./execution.ts";
 import { findExported, linkTo } from "./modules.ts";
 
 type MayBlock = Term | Blocking<Term>;
@@ -64,7 +65,7 @@ function initResult(result: Term): Term {
 
 /** Whether `:sys` has debugged some server of the node. Reading the setting would change the hashes of earlier editions. */
 const mayBeDebugged = (ctx: Context): boolean =>
-  editionOf(ctx) >= 4 && storedAt(ctx, NODE_STORE, "sys_debug") === true;
+  hasRule(ctx, "extendedLibrary") && storedAt(ctx, NODE_STORE, "sys_debug") === true;
 
 /** One of `handle_call/3`, `handle_cast/2`, `handle_info/2` and `handle_continue/2`. */
 class Handler {

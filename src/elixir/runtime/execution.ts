@@ -21,7 +21,6 @@ import {
   work,
 } from "../../engine/kernel/index.ts";
 import { CONSOLE_TABLE } from "../../engine/world/console.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { METER } from "../terms/meter.ts";
@@ -171,15 +170,6 @@ function settingsOf(ctx: Context): Settings {
   const program =
     CONSOLE_PROGRAMS.get(ctx.tableGet(CONSOLE_TABLE, ROW.program) as string) ?? settings.program;
   return { ...settings, program, callsMax: Math.min(settings.callsMax, CONSOLE_CALLS_MAX) };
-}
-
-export function editionOf({ code }: Context | Node): number {
-  return (code.get(ELIXIR)?.callbacks as Settings | undefined)?.edition ?? FIRST_EDITION;
-}
-
-/** Whether the running process belongs to a run of this edition or a later one. False at compile time. */
-export function sinceEdition(edition: number): boolean {
-  return MACHINE.context !== undefined && editionOf(MACHINE.context) >= edition;
 }
 
 export function hostOf({ code }: Context | Node): Host | undefined {

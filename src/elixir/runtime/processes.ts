@@ -12,7 +12,7 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { enterServer, enterStatem, OTP_MODULES } from "../../engine/otp/index.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { hasRule } from "../editions.ts";
 import { MILLISECOND_TIMERS } from "../scheduling/timers.ts";
 import { isTuple, type Tuple } from "../terms/kinds.ts";
 import { kernelModuleOf } from "./behaviours.ts";
@@ -75,7 +75,7 @@ function elixirModule(settings: Settings): Module {
     },
     callbacks: settings,
     ...(settings.clusterNames && { clusterNames: settings.clusterNames }),
-    ...((settings.edition ?? FIRST_EDITION) !== FIRST_EDITION && { timing: MILLISECOND_TIMERS }),
+    ...(hasRule(settings.edition, "millisecondTimers") && { timing: MILLISECOND_TIMERS }),
     findModule: (name) =>
       name.startsWith("Elixir.") || settings.program.modules.has(name) || isLibraryModule(name)
         ? kernelModuleOf(name)
@@ -93,10 +93,10 @@ function withPartitionReport(module: Module): Module {
   return { ...module, callbacks: { ...module.callbacks, terminate } };
 }
 
-const EDITION_4_OTP = OTP_MODULES.map(withPartitionReport);
+const REPORTING_OTP = OTP_MODULES.map(withPartitionReport);
 
 /** The code of a node that runs a program beside `others`. Its `values()` are what a scenario lists. */
 export function createElixirCode(settings: Settings, others: readonly Module[] = []): Code {
-  const otp = (settings.edition ?? FIRST_EDITION) >= 4 ? EDITION_4_OTP : OTP_MODULES;
+  const otp = hasRule(settings.edition, "partitionReports") ? REPORTING_OTP : OTP_MODULES;
   return createCode([...otp, ...others, elixirModule(settings)]);
 }

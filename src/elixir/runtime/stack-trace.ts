@@ -13,10 +13,11 @@
  */
 
 import type { RaiseClass, Term } from "../../engine/kernel/index.ts";
+import { hasRule } from "../editions.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import { same } from "../terms/order.ts";
 import { TracedRaise, traced } from "./errors.ts";
-import { sinceEdition } from "./execution.ts";
+import { MACHINE } from "./machine.ts";
 
 /** The BEAM's default `backtrace_depth`. */
 const ENTRIES_MAX = 8;
@@ -33,7 +34,7 @@ export function raiseWithStack(raiseClass: RaiseClass, reason: Term, stack: Term
  * gives one entry.
  */
 export function withCaller<Thrown>(thrown: Thrown, caller: Term): Thrown | TracedRaise {
-  if (thrown instanceof RaiseWithGivenStack || !sinceEdition(5)) return thrown;
+  if (thrown instanceof RaiseWithGivenStack || !hasRule(MACHINE.context, "callerFrames")) return thrown;
   const raised = traced(thrown);
   const entries = itemsOf(raised.stack) ?? [];
   if (entries.length >= ENTRIES_MAX || same(entries.at(-1) ?? null, caller)) return raised;

@@ -1,9 +1,9 @@
 /** Describes shared operations in the words of the user's code, as domain events. */
 
 import { type Context, emit, isTagged, type Term } from "../../engine/kernel/index.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { hasRule } from "../editions.ts";
 import { dictionaryOf, storedAt } from "../runtime/dictionary.ts";
-import { atCompileTime, editionOf, elixirText } from "../runtime/execution.ts";
+import { atCompileTime, elixirText } from "../runtime/execution.ts";
 import type { SourceFile } from "../syntax/read-source.ts";
 import { isFun, isPid, isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
@@ -90,7 +90,7 @@ function nameOf(ctx: Context, term: Term): string | undefined {
 
 /** Of the running process, if it has no name. These reads would change the hashes of the first edition. */
 function roleOf(ctx: Context, show: typeof brief): string | undefined {
-  if (editionOf(ctx) === FIRST_EDITION) return undefined;
+  if (!hasRule(ctx, "detailedOperations")) return undefined;
   const stored = (key: string): Term => storedAt(ctx, dictionaryOf(ctx.self), key);
   const label = stored("$process_label");
   if (label !== undefined) return show(label);

@@ -29,8 +29,8 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { type From, replyTo } from "../../engine/otp/index.ts";
-import { FIRST_EDITION, NEWEST_EDITION } from "../../engine/world/edition.ts";
-import { DISTRIBUTION_EDITION } from "../distribution/state.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
+import { hasRule } from "../editions.ts";
 import { NATIVE_MODULES } from "../natives/all.ts";
 import { deleteStored, dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context, currentStack } from "../runtime/errors.ts";
@@ -245,12 +245,12 @@ function withLateReaction(module: Module): Module {
 
 /** With a `log`, the run has the same order, and tells its operations. */
 export function createScheduledCode(program: Program, log?: OperationLog, edition = NEWEST_EDITION): Code {
-  const isFirst = edition === FIRST_EDITION;
-  const scheduler = new SeededScheduler(log, isFirst ? FIRST_EDITION_CLOCK : SEEDED_CLOCK);
+  const hasSeededTimers = hasRule(edition, "seededTestTimers");
+  const scheduler = new SeededScheduler(log, hasSeededTimers ? SEEDED_CLOCK : FIRST_EDITION_CLOCK);
   const servers = new Map<string, Module | undefined>();
   const scheduled = (elixir: Module): Module => ({
     ...elixir,
-    ...(!isFirst && { timing: SEEDED_TIMING, nodeName: NO_NAME }),
+    ...(hasSeededTimers && { timing: SEEDED_TIMING, nodeName: NO_NAME }),
     functions: {
       ...elixir.functions,
       resume: withExitPoint(elixir.functions?.["resume"] as ProcessFunction, scheduler),
@@ -261,7 +261,7 @@ export function createScheduledCode(program: Program, log?: OperationLog, editio
       return servers.get(name);
     },
   });
-  const cluster = edition >= DISTRIBUTION_EDITION && { clusterNames: [NO_NAME], startsNodes: true };
+  const cluster = hasRule(edition, "distribution") && { clusterNames: [NO_NAME], startsNodes: true };
   const modules = [
     ...createElixirCode({ program, callsMax: CALLS_MAX, scheduler, edition, ...cluster }).values(),
   ];

@@ -11,14 +11,14 @@
  */
 
 import type { Context, Timing } from "../../engine/kernel/index.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
-import { ELIXIR, editionOf, type Settings } from "../runtime/execution.ts";
+import { hasRule } from "../editions.ts";
+import { ELIXIR, type Settings } from "../runtime/execution.ts";
 
 export const TICK_US = 1000;
 
 /** Timers are exact in the first edition, and in the console of a TypeScript scenario. */
 export const roundsTimers = (ctx: Context): boolean =>
-  editionOf(ctx) !== FIRST_EDITION &&
+  hasRule(ctx, "millisecondTimers") &&
   !(ctx.code.get(ELIXIR)?.callbacks as Settings | undefined)?.hasExactTimers;
 
 export const tickAfter = (timeUs: number): number => (Math.floor(timeUs / TICK_US) + 1) * TICK_US;

@@ -126,6 +126,8 @@ export interface ConsoleSession {
   readonly files: ReadonlySet<string>;
   /** The compiler's warnings about those files that the run itself does not print. */
   readonly lints: readonly SourceWarning[];
+  /** Whether output follows the group leader, so that the node's console shows only what that node has written. */
+  readonly hasGroupLeaders: (node: Node) => boolean;
   /** Likely next calls, after these entries have succeeded. It does not touch the node. */
   readonly suggest: (node: Node, entries: readonly string[]) => readonly string[];
 }

@@ -4,7 +4,6 @@ import { newestOfEachKind, nextEntryNumber, readTranscript } from "../../analysi
 import type { Run } from "../../analysis/run/run.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { consoleSessionOf } from "../../engine/world/console.ts";
-import { editionNamedIn } from "../../engine/world/edition.ts";
 import type { ConsoleExample, ConsoleLine } from "../assigns/console.ts";
 import { type LiveView, textParam } from "../live-view.ts";
 import { examplesFor } from "./examples.ts";
@@ -43,8 +42,7 @@ export function createConsoleView(): LiveView<"console"> {
       const key = `${node.name} ${node.names.size} ${Math.floor(nowUs / EXAMPLES_EVERY_US)}`;
       if (hasExamples && key !== found.key) found = { key, examples: examplesFor(node) };
       const kills = timeline?.exchanges?.kills() ?? [];
-      // From edition 5 on, output follows the group leader, so each console of a session shows only its own node's.
-      const isOwnOnly = consoleSessionOf(node) !== undefined && editionNamedIn(run.world.parameters) >= 5;
+      const isOwnOnly = consoleSessionOf(node)?.hasGroupLeaders(node) === true;
       const present = (all: readonly ConsoleLine[], isLater: boolean): readonly ConsoleLine[] => {
         const some = isOwnOnly ? all.filter((line) => line.node === node.name) : all;
         const own = kills.filter((kill) => kill.isLater === isLater);

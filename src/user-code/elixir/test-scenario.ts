@@ -5,15 +5,17 @@ import { defineScenario } from "../../api/define-scenario.ts";
 import {
   DEADLOCK,
   describeUnsupported,
+  EDITION_RULES,
   type Elixir,
   failureIn,
+  hasRule,
+  listDistributionDefaults,
   NAME_TABLES,
   NAMED_EVENT,
   OPERATION_EVENT,
   PEERS_MAX,
   TEST_EVENTS,
   TEST_NODE,
-  TEST_OPTIONS_EDITION,
   type TestOptions,
   TestSuite,
   testCluster,
@@ -95,7 +97,7 @@ const OPTION_PARAMETERS: readonly ParameterSpec[] = [
   { name: "exclude", title: "Excluded tags", initial: "" },
   { name: "start", title: "Start the application", initial: true },
   { name: "erl", title: "Flags of erl", initial: "" },
-].map((spec) => ({ ...spec, group: "Options of mix test", sinceEdition: TEST_OPTIONS_EDITION }));
+].map((spec) => ({ ...spec, group: "Options of mix test", sinceEdition: EDITION_RULES.testOptions }));
 
 /** The parameters with which a journal repeats these options. */
 export function parametersOf({
@@ -153,17 +155,16 @@ export function testScenario(suite: TestSuite, fileName: string): Scenario {
         name: "peers",
         title: "Nodes that the tests may start",
         initial: 0,
-        // Edition 4 was released with no room by default, and its stored runs depend on that.
-        initialByEdition: { [TEST_OPTIONS_EDITION]: room, 4: 0, 5: room },
+        initialByEdition: listDistributionDefaults(room, 0),
         survivesReset: true,
         min: 0,
         max: PEERS_MAX,
         isWhole: true,
-        sinceEdition: TEST_OPTIONS_EDITION,
+        sinceEdition: EDITION_RULES.distribution,
       },
     ],
     withParameters: ({ edition = FIRST_EDITION, peers = room }) =>
-      Number(edition) >= TEST_OPTIONS_EDITION ? testCluster(Number(peers)) : {},
+      hasRule(Number(edition), "distribution") ? testCluster(Number(peers)) : {},
     newRunParameters: { edition: NEWEST_EDITION },
     checkers: [testsPass(uncompiled)],
     nameTables: NAME_TABLES,

@@ -53,7 +53,7 @@ defmodule :elixir_capture do
   # A read from `:stdio`. `amount` is `:line`, `:eof`, `{:chars, count}` or `{:bytes, count}`.
   def read(prompt, amount) do
     case input() do
-      nil when :elixir_net.since_edition?(5) ->
+      nil when :elixir_edition.has_rule?(:consoleAdvice) ->
         :elixir_advice.no_keyboard()
 
       nil ->

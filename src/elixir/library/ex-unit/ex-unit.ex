@@ -20,7 +20,7 @@ defmodule ExUnit do
   # As in Elixir, any key is kept, and the options are the environment of `:ex_unit`. The runner reads a copy, because
   # reading an application's environment is a scheduling point.
   def configure(options) when is_list(options) do
-    if :elixir_test.has_environment?() do
+    if :elixir_edition.has_rule?(:testEnvironment) do
       all = :elixir_test.options() |> Keyword.merge(Application.get_all_env(:ex_unit)) |> Keyword.merge(options)
       Application.put_all_env(ex_unit: Keyword.new(all))
       :elixir_process.put_setting(ExUnit, Keyword.new(all))
@@ -62,7 +62,7 @@ defmodule ExUnit do
   def fetch_test_supervisor,
     do: if(:elixir_test.owned(self()), do: {:ok, ExUnit.Callbacks.__supervisor__()}, else: :error)
 
-  def run() when :elixir_net.since_edition?(5) do
+  def run() when :elixir_edition.has_rule?(:testQueue) do
     is_suite = :elixir_process.setting({ExUnit, :has_run}, false)
 
     case is_suite && :elixir_process.setting({ExUnit, :phase}, :loading) do

@@ -33,7 +33,7 @@ defmodule :elixir_leader do
   end
 
   # As in OTP, a log goes to the console of the leader's node, whatever the leader is, and does not wait for it.
-  def log(device, text) when device in [:stdio, :standard_io] and :elixir_net.since_edition?(5) do
+  def log(device, text) when device in [:stdio, :standard_io] and :elixir_edition.has_rule?(:groupLeaders) do
     leader = device()
 
     if leader != nil and node(leader) in Node.list(),

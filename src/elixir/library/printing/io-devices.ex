@@ -23,7 +23,7 @@ defmodule :elixir_io do
     do: with({:error, reason} <- request(device, {:put_chars, encoding, bytes}), do: :erlang.error(reason))
 
   # `amount` is `:line`, `:eof` or a count.
-  def read(device, encoding, prompt, amount) when device in [:stdio, :standard_io] and :elixir_net.since_edition?(5),
+  def read(device, encoding, prompt, amount) when device in [:stdio, :standard_io] and :elixir_edition.has_rule?(:groupLeaders),
     do: :elixir_leader.read(encoding, prompt, amount)
 
   def read(device, encoding, prompt, amount) when device in [:stdio, :standard_io, :user] do

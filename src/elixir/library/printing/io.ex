@@ -1,7 +1,7 @@
 defmodule IO do
   def write(device \\ :stdio, item)
 
-  def write(device, item) when device in [:stdio, :standard_io] and :elixir_net.since_edition?(5),
+  def write(device, item) when device in [:stdio, :standard_io] and :elixir_edition.has_rule?(:groupLeaders),
     do: write_to_leader(item)
 
   def write(device, item) when device in [:stdio, :standard_io, :user],

@@ -11,7 +11,7 @@ defmodule Application do
   @built_in [:logger, :elixir, :stdlib, :kernel]
   # Projects name them as dependencies. They can be started, which starts no process of theirs.
   @loadable [:crypto, :runtime_tools, :sasl, :telemetry, :poolboy]
-  @loadable_since_edition_3 [:compiler, :eex, :ex_unit, :global_flags, :iex, :mix]
+  @bundled [:compiler, :eex, :ex_unit, :global_flags, :iex, :mix]
 
   defmacro __using__(_options) do
     quote do
@@ -125,10 +125,10 @@ defmodule Application do
 
   def load(:fuse), do: :application.load({:application, :fuse, [vsn: ~c"2.5.0", mod: {:fuse_app, []}]})
 
-  def load(:telemetry_poller) when :elixir_net.corrected?(),
+  def load(:telemetry_poller) when :elixir_edition.has_rule?(:bundledApplications),
     do: :application.load({:application, :telemetry_poller, [mod: {:telemetry_poller_app, []}]})
 
-  def load(app) when app in @loadable or (app in @loadable_since_edition_3 and :elixir_net.corrected?()),
+  def load(app) when app in @loadable or (app in @bundled and :elixir_edition.has_rule?(:bundledApplications)),
     do: :application.load({:application, app, []})
 
   def load(app) when is_atom(app),

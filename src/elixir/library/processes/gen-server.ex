@@ -162,7 +162,7 @@ defmodule :elixir_server do
 
   defp tuned(plan, nil, []), do: plan
 
-  defp tuned(plan, [_ | _] = debug, spawn_options) when :elixir_net.since_edition?(5),
+  defp tuned(plan, [_ | _] = debug, spawn_options) when :elixir_edition.has_rule?(:debugOption),
     do: debugged(plan, debug, spawn_options)
 
   defp tuned(plan, debug, spawn_options) do

@@ -200,7 +200,7 @@ defmodule :elixir_project do
     apply_config()
 
     for {app, spec, modules, missing} <- applications do
-      spec = Keyword.update!(spec, :applications, &(&1 -- if(:elixir_net.corrected?(), do: missing -- [:telemetry_poller], else: missing)))
+      spec = Keyword.update!(spec, :applications, &(&1 -- if(:elixir_edition.has_rule?(:bundledApplications), do: missing -- [:telemetry_poller], else: missing)))
       :application.load({:application, app, [modules: modules] ++ spec})
     end
 
