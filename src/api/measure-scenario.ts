@@ -8,6 +8,7 @@ import { marksOf, markText, type SweepRun } from "../analysis/experiments/sweep-
 import { answerText } from "../analysis/experiments/sweep-text.ts";
 import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { describeError } from "../engine/base/index.ts";
 import type { RunResult } from "../engine/world/run-result.ts";
 import { prepareInputs } from "../host/load-console.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
@@ -161,7 +162,7 @@ function runJob(
   } catch (error) {
     if (options.vary === undefined) throw error;
     return {
-      run: { values, seed, outcome: null, error: error instanceof Error ? error.message : String(error) },
+      run: { values, seed, outcome: null, error: describeError(error) },
     };
   }
   const outcome = trial.outcome();

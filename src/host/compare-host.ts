@@ -10,7 +10,7 @@ import { differenceOf } from "../analysis/compare/difference.ts";
 import { type Divergence, Lockstep } from "../analysis/compare/divergence.ts";
 import { firstFieldDifference } from "../analysis/compare/field-difference.ts";
 import type { Run } from "../analysis/run/run.ts";
-import { nodeName } from "../engine/base/index.ts";
+import { describeError, nodeName } from "../engine/base/index.ts";
 import { withMeasurementSeries } from "./board/measurement-board.ts";
 import { changeFeatures } from "./change-features.ts";
 import type {
@@ -134,7 +134,7 @@ export class CompareHost implements CompareApi {
     const endMs = clock() + PIECE_MS;
     return work(() => clock() < endMs).catch((error: unknown) => ({
       ok: false,
-      error: error instanceof Error ? error.message : String(error),
+      error: describeError(error),
     }));
   }
 
@@ -146,7 +146,7 @@ export class CompareHost implements CompareApi {
       return reply;
     } catch (error) {
       this.#lockstep = undefined;
-      const why = error instanceof Error ? error.message : String(error);
+      const why = describeError(error);
       return { ok: false, error: `One of the runs stopped with an internal error: ${why}` };
     }
   }

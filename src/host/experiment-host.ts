@@ -8,7 +8,7 @@ import { searchSeed } from "../analysis/experiments/seed-search.ts";
 import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
 import { JOB_RUNNER_LOADERS } from "../catalog/generated/job-runners.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
-import { err, type Result } from "../engine/base/index.ts";
+import { describeError, err, type Result } from "../engine/base/index.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
 import {
   type Parameters,
@@ -73,9 +73,7 @@ export function createExperimentHost(options: ExperimentHostOptions): Experiment
   };
   return {
     run: (order) =>
-      compute(order, options, { load, resourcesOf }).catch((error: unknown) =>
-        err(error instanceof Error ? error.message : String(error)),
-      ),
+      compute(order, options, { load, resourcesOf }).catch((error: unknown) => err(describeError(error))),
   };
 }
 

@@ -2,6 +2,7 @@
 
 import { Run, type RunOptions } from "../analysis/run/run.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
+import { describeError } from "../engine/base/index.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
 import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { parseInputs, parseSeed } from "../engine/world/journal.ts";
@@ -66,7 +67,7 @@ async function resourcesOf(
     try {
       resources[name] = await loadResource(name);
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
+      const why = describeError(error);
       return { ok: false, error: `the data file "${name}" could not be read (${why})` };
     }
   }

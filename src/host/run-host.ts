@@ -13,6 +13,7 @@
 import type { InputInContext } from "../analysis/console/input-context.ts";
 import { roleOf } from "../analysis/run/action-role.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { describeError } from "../engine/base/index.ts";
 import { consoleSessionOf, needsConsole } from "../engine/world/console.ts";
 import { meansLatest, NEWEST_EDITION } from "../engine/world/edition.ts";
 import { parseAction } from "../engine/world/input.ts";
@@ -317,7 +318,7 @@ export class RunHost implements WorkerApi {
     if (world !== this.#driver?.run.world) return;
     const message: HaltMessage = {
       kind: "halt",
-      message: error instanceof Error ? `${error.name}: ${error.message}` : String(error),
+      message: error instanceof Error ? `${error.name}: ${describeError(error)}` : describeError(error),
       seed: world?.seed ?? 0,
       atUs: world?.nowUs ?? 0,
       lastEvents: (world && describer?.lastEventLines(world)) ?? [],

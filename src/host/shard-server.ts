@@ -6,7 +6,7 @@
  */
 
 import { loadScenario } from "../catalog/load-scenario.ts";
-import type { Result } from "../engine/base/index.ts";
+import { describeError, type Result } from "../engine/base/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import type { Member, MemberMetrics } from "../engine/world/shards/member.ts";
 import { openMember, type ShardOrder } from "../engine/world/shards/order.ts";
@@ -67,7 +67,7 @@ export function serveShard(host: ShardHost): void {
     try {
       act();
     } catch (error) {
-      answer({ kind: "failed", message: error instanceof Error ? error.message : String(error) });
+      answer({ kind: "failed", message: describeError(error) });
     }
     busyMs += host.nowMs() - startedMs;
   };

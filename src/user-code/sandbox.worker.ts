@@ -5,7 +5,7 @@
 
 import { expose } from "comlink";
 import { isElixirFile } from "../elixir/project/files.ts";
-import { decodeBytes, ensure } from "../engine/base/index.ts";
+import { decodeBytes, describeError, ensure } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { CompareHost } from "../host/compare-host.ts";
@@ -129,7 +129,7 @@ self.onmessage = async ({ data: start, ports }: MessageEvent<SandboxStart>) => {
     const missingPackages = error instanceof CodeError ? error.missingPackages : undefined;
     report({
       kind: "failed",
-      message: error instanceof Error ? error.message : String(error),
+      message: describeError(error),
       missingPackages,
     });
   }

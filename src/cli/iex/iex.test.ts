@@ -50,7 +50,7 @@ test.each([
   const lines = `ExUnit.start(autorun: false)\n${runOf(2)}${runOf(3)}`;
   const { stdout, stderr } = await piped(lines, "--until", "0s", "--set", `edition=${edition}`);
   expect(stdout.match(/failures: \d/g)).toEqual(expected);
-  expect(stderr.includes("No tests ran")).toBe(edition === "4");
+  expect(/No tests ran.*Add --set edition=latest/.test(stderr)).toBe(edition === "4");
 });
 
 test("without editions, an entry whose ExUnit.run() ran no tests gets one note", async () => {

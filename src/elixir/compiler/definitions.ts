@@ -97,7 +97,8 @@ function compileDefinition(definition: Definition, source: Source, id: string, o
     open.attributes = clause.attributes;
     const scope = compileClause(clause, { definition, overridden }, builder);
     entry ??= scope.stackEntry(scope.line);
-    if (open.attributes !== clause.attributes && !open.expandsAtOnce) throw new LateAttributeChange();
+    if (open.attributes !== clause.attributes && !open.expandsAtOnce)
+      throw new LateAttributeChange(`an attribute changed while ${id} was compiled`);
   }
   raiseNoClause(entry ?? [], builder.parameters, builder);
   return builder.finishLater();

@@ -179,10 +179,15 @@ export function buildModule(
   runOnLoad(open, scope);
   runHooks(open, "after_verify", scope, []);
   linter?.finishModule(module, [onLoadKey(open) ?? [], ...open.overridable].flat());
+  const attributesAtEnd = open.attributes;
   const extend = (more: Ast): void => {
+    // This may happen while another function is being compiled, which must not see a `def` use up an attribute such as `@doc`.
+    const interrupted = open.attributes;
+    open.attributes = attributesAtEnd;
     OPEN_MODULES.set(module, open);
     evaluate(more, scope, []);
     OPEN_MODULES.delete(module);
+    open.attributes = interrupted;
   };
   return { value: ["module", module.name, binary(""), value], extend };
 }

@@ -11,7 +11,8 @@ import { listOf } from "../terms/lists.ts";
 
 const KEY = ["Elixir.ExUnit", "queue"];
 const NO_TESTS_RAN =
-  "No tests ran. Before edition 5, and in a scenario without editions, only the first ExUnit.run() runs tests.";
+  "No tests ran. Before edition 5, and in a scenario without editions, only the first ExUnit.run() runs tests. " +
+  "Add --set edition=latest, or on the page change Edition under Tools → Parameters.";
 
 export const isTestModule = ({ functions }: ElixirModule): boolean => functions.has("__ex_unit__/0");
 

@@ -150,7 +150,9 @@ function evaluate(
   try {
     const how = { program, callsMax: CALLS_MAX, read };
     const [tag, value] = observe(APPLICATION, "check", [module, name, memory], how) as Tuple;
-    return tag === "ok" ? (value as Tuple) : textOf(value as Binary).replace(NO_PROCESS, READ_ONLY);
+    if (tag === "ok") return value as Tuple;
+    const text = textOf(value as Binary).replace(NO_PROCESS, READ_ONLY);
+    return text.trim() === "" ? `${name} returned an error without a message` : text;
   } catch (thrown) {
     if (!(thrown instanceof Raise)) throw thrown;
     const place = / at .*$/.exec(describeCrash(traced(thrown).reason) ?? "")?.[0] ?? "";

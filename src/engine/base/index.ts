@@ -2,6 +2,7 @@
 
 export { AssertionError, assert, ensure, mistake, unreachable } from "./assert.ts";
 export { decodeBytes, decodeText, normaliseText, utf16Of } from "./decode-text.ts";
+export { describeError } from "./describe-error.ts";
 export type { Draft } from "./draft.ts";
 export { groupBy } from "./group-by.ts";
 export { createMarkSet, IDENTITIES, keepIdentity, MARK_SETS } from "./identity.ts";

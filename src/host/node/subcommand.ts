@@ -1,7 +1,7 @@
 /** The interface of a CLI subcommand, and option parsing. */
 
 import { parseArgs } from "node:util";
-import { err, nearestName, ok, type Result } from "../../engine/base/index.ts";
+import { describeError, err, nearestName, ok, type Result } from "../../engine/base/index.ts";
 import { parseDuration } from "./duration.ts";
 
 export interface CommandBody {
@@ -155,7 +155,7 @@ export function note(message: string): void {
 }
 
 export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  return describeError(error);
 }
 
 export function fail(message: string): number {

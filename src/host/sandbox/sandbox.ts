@@ -1,7 +1,7 @@
 /** A worker for a run with a user's code: the same interface as a `Worker`, but without network and storage. See README.md. */
 
 import { isElixirFile } from "../../elixir/project/files.ts";
-import { ensure } from "../../engine/base/index.ts";
+import { describeError, ensure } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 import { keepParts } from "../keep-offline.ts";
@@ -81,9 +81,7 @@ export class Sandbox extends EventTarget {
       if (data.kind === "failed") this.#fail(data.message, data.missingPackages);
       return true;
     });
-    this.#start(parameters).catch((error: unknown) =>
-      this.#fail(error instanceof Error ? error.message : String(error)),
-    );
+    this.#start(parameters).catch((error: unknown) => this.#fail(describeError(error)));
   }
 
   postMessage(message: unknown, transfer: Transferable[] = []): void {

@@ -87,6 +87,7 @@ it.each([
   ["{:error, servers(My.Counter)}", /\[\{#PID<1\.\d+\.0>, %My.Counter\{count: 0/],
   ["length(up_nodes()) == 2 and now_ms() < 900", /returned false/],
   ["Stream.run(Stream.cycle([1]))", /did not end/],
+  [`{:error, ""}`, /invariant_x returned an error without a message/],
   [":yes", /must return :ok or \{:error, message\}, got: :yes/],
 ])("an invariant that is %s fails", async (body, message) => {
   const violations = await violationsOf(await load(simulation(`def invariant_x, do: ${body}`)));

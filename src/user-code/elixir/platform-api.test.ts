@@ -40,6 +40,28 @@ it("lets a file on the platform propose, read settings and import the API, also 
   expect(await outputOf(text, "town.iex.ex")).toBe(":accepted\n{:ok, 0.25}\n{:ok, 1}\n");
 });
 
+it("runs the roadmap's three snippets as they are written, in a file that defines their free names", async () => {
+  const text = town(`{request, agent_id} = {{:get, [:cluster, :nodes]}, :agent_01}
+    {:ok, config_pid} = Foundation.ProcessRegistry.lookup(:production, :config_server)
+    IO.inspect(config_pid == Process.whereis(:config_server))
+    MABEAM.Foundation.Interface.with_service_fallback(
+      :config_server,
+      fn pid -> GenServer.call(pid, request) end,
+      fn -> get_cached_config() end
+    )
+    |> IO.inspect()
+    MABEAM.Events.emit_agent_event(agent_id, :parameter_updated, %{variable: :learning_rate, value: 0.01})
+    |> IO.inspect()
+    {:ok, consensus} = MABEAM.Coordination.propose_variable_change(:batch_size, 128)
+    IO.inspect(consensus.outcome in [:accepted, :rejected])
+    {:ok, events} = MABEAM.Events.query_agent_history(agent_id)
+    IO.inspect(for %{type: :parameter_updated, data: data} <- events, do: data.value)`).replace(
+    "  def children",
+    "  def get_cached_config, do: :cached\n  def children",
+  );
+  expect(await outputOf(text)).toBe("true\n{:ok, 1}\n:ok\ntrue\n[0.01]\n");
+});
+
 it("prefers the user's module of the same name, also one that is defined after its use", async () => {
   const own = `defmodule MABEAM.Coordination do\n  def get_variable(_), do: :mine\nend\n`;
   const text = town("import MABEAM.Coordination\n IO.inspect(get_variable(:tax))") + own;
