@@ -3,8 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { readSource } from "../dev/testkit/architecture/syntax.ts";
-import { NEWEST_EDITION } from "../engine/world/edition.ts";
-import { EDITION_RULES, hasRule } from "./editions.ts";
+import { EDITION_RULES, hasRule, UNSTORED_EDITION } from "./editions.ts";
 
 const FOLDERS = ["elixir", "user-code/elixir", "analysis/console", "host/console", "cli/iex", "cli/ex-unit"];
 
@@ -78,12 +77,13 @@ it("has exactly the rules that are asked for", () => {
   expect(Object.keys(EDITION_RULES).filter((rule) => !isAsked(rule))).toEqual([]);
 });
 
-it("gives the first edition no rule, and the newest all of them", () => {
-  for (const rule of Object.keys(EDITION_RULES))
-    expect([undefined, 1, NEWEST_EDITION].map((edition) => hasRule(edition, rule))).toEqual([
-      false,
-      false,
-      true,
-    ]);
-  expect([4, 5].map((edition) => hasRule(edition, "groupLeaders"))).toEqual([false, true]);
+it("gives a run the rules of its edition and of earlier ones", () => {
+  const editions = [undefined, 1, 4, 5, UNSTORED_EDITION];
+  expect(editions.filter((edition) => hasRule(edition, "millisecondTimers"))).toEqual([
+    4,
+    5,
+    UNSTORED_EDITION,
+  ]);
+  expect(editions.filter((edition) => hasRule(edition, "groupLeaders"))).toEqual([5, UNSTORED_EDITION]);
+  expect(editions.filter((edition) => hasRule(edition, "directiveLists"))).toEqual([UNSTORED_EDITION]);
 });

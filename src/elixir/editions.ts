@@ -9,6 +9,9 @@ import { mistake } from "../engine/base/index.ts";
 import type { Context, Node } from "../engine/kernel/index.ts";
 import { ELIXIR, type Settings } from "./runtime/execution.ts";
 
+/** The edition of a script under `mabeam elixir` or in a chapter. Such a run is never stored, so it has no hash to keep. */
+export const UNSTORED_EDITION = Number.POSITIVE_INFINITY;
+
 /** The first edition that has each rule. Edition 1 has none. */
 export const EDITION_RULES = {
   /** Timers fire on whole milliseconds, as on the BEAM. */
@@ -72,6 +75,16 @@ export const EDITION_RULES = {
   quietBundledApplications: 5,
   /** The console of a TypeScript scenario has the run's edition. Without it, that console has the first. */
   consoleEdition: 5,
+
+  // These corrections would change the hashes of stored runs. They belong in the next edition.
+  /** `Exception.format_exit/1` returns Elixir's wording for a supervisor's start error. */
+  startErrorStrings: UNSTORED_EDITION,
+  /** The value of `alias A.{B, C}` is the list of the modules, not the last one. */
+  directiveLists: UNSTORED_EDITION,
+  /** `Process.info/2` gives the `:current_function` of another process. */
+  currentFunction: UNSTORED_EDITION,
+  /** `Task.Supervisor.start_link/1` takes the deprecated options `:restart` and `:shutdown`. */
+  taskSupervisorDefaults: UNSTORED_EDITION,
 } as const;
 
 export type EditionRule = keyof typeof EDITION_RULES;

@@ -1,10 +1,11 @@
 /** Runs a script on one node, as the command `elixir` does. */
 
 import { Node, type Term } from "../engine/kernel/index.ts";
-import { NEWEST_EDITION } from "../engine/world/edition.ts";
 import type { Compiled } from "./compiler/compile-source.ts";
+import { UNSTORED_EDITION } from "./editions.ts";
 import { HALT_EVENT } from "./natives/processes.ts";
 import { externalFun } from "./runtime/closures.ts";
+import { keepWaitingFrames } from "./runtime/current-function.ts";
 import { CALLS_MAX } from "./runtime/execution.ts";
 import { OUTPUT_EVENT, type Output } from "./runtime/output.ts";
 import { createElixirCode, spawnable } from "./runtime/processes.ts";
@@ -22,11 +23,12 @@ export function bootScript(
   { program, main }: Compiled,
   { seed = 1, callsMax = CALLS_MAX }: Omit<ScriptOptions, "write">,
 ): Node {
+  keepWaitingFrames();
   const node = new Node({
     index: 0,
     name: "nonode@nohost",
     seed,
-    code: createElixirCode({ program, callsMax, edition: NEWEST_EDITION }),
+    code: createElixirCode({ program, callsMax, edition: UNSTORED_EDITION }),
     containsErrors: () => true,
   });
   node.boot(spawnable(externalFun("elixir", "run_script", 1), [main]), 0);

@@ -1,6 +1,6 @@
 /** Reads what a node's console has been given and has answered. It is rewound with the run, and outlasts a crash of the node. */
 
-import type { Node, ObservationLog } from "../../engine/kernel/index.ts";
+import { type Node, type ObservationLog, readObservations } from "../../engine/kernel/index.ts";
 import {
   CELL_LOG,
   type CellDependencies,
@@ -12,9 +12,12 @@ import {
   ENTRY_COUNT_ROW,
   ENTRY_LOG,
   type EntryLints,
+  FIRST_REMARK_LOG,
   LINT_LOG,
   OUTPUT_LOG,
   REMARK_LOG,
+  SHOWN_RESULT_LOG,
+  type ShownResult,
   type SourceWarning,
   warningText,
 } from "../../engine/world/console.ts";
@@ -68,7 +71,10 @@ function factsOf(node: Node, log: ObservationLog, count: number): Placed[] {
 /** The node's remarks from that time on, as notices. Each instant has at most one, after its other facts. */
 export function remarksSince(node: Node, sinceUs: number): Placed[] {
   const notice = { kind: "notice", number: 0, writer: 0, order: REMARK_ORDER } as const;
-  return [...(node.observations.read()[REMARK_LOG.name] ?? [])].flatMap(([atUs, texts]) =>
+  const remarks = new Map(node.observations.read()[REMARK_LOG.name]);
+  for (const [atUs, text] of readObservations<[number, string]>([node], FIRST_REMARK_LOG, 0))
+    remarks.set(atUs, [...(remarks.get(atUs) ?? []), text]);
+  return [...remarks].flatMap(([atUs, texts]) =>
     atUs < sinceUs ? [] : { atUs, node, fact: { ...notice, text: [...new Set(texts)].join("\n") } },
   );
 }
@@ -185,6 +191,11 @@ export function readTranscript(nodes: readonly Node[], own: Node): Transcript {
   const isLost = (fact: ConsoleFact): boolean => !ended.has(keyOf(fact)) && fact.writer !== server;
   const cellFacts = [...(own.observations.read()[CELL_LOG.name]?.values() ?? [])].flat() as CellFact[];
   const cells = new Map(cellFacts.map((fact) => [keyOf(fact), { dependencies: fact.dependencies }]));
+  const results = [
+    ...(own.observations.read()[SHOWN_RESULT_LOG.name]?.values() ?? []),
+  ].flat() as ShownResult[];
+  const shownText = ({ kind, number, text }: ConsoleFact): string =>
+    (kind === "result" && results.find((one) => one.number === number && one.kept === text)?.shown) || text;
   let unfinished = 0;
   const statusOf = (fact: ConsoleFact): NonNullable<TranscriptLine["status"]> => {
     if (ended.has(keyOf(fact))) return "done";
@@ -194,7 +205,8 @@ export function readTranscript(nodes: readonly Node[], own: Node): Transcript {
   const lines = inTurn(placed, isLost)
     .filter(({ fact }) => fact.kind !== "result" || fact.text !== "")
     .map(({ atUs, node, fact }): TranscriptLine => {
-      const { kind, number, text, order, figure } = fact;
+      const { kind, number, order, figure } = fact;
+      const text = shownText(fact);
       const line = { id: `${node.name} ${atUs} ${order}`, atUs, node: node.name, kind, number, text };
       if (figure !== undefined) return { ...line, figure };
       return kind === "entry" ? { ...line, status: statusOf(fact), ...cells.get(keyOf(fact)) } : line;

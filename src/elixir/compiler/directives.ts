@@ -1,5 +1,7 @@
 /** `alias`, `import` and `require`, which change the scope of what follows them. */
 
+import { hasRule } from "../editions.ts";
+import { MACHINE } from "../runtime/machine.ts";
 import {
   activeProgram,
   type Definition,
@@ -10,13 +12,22 @@ import {
 import { type Ast, argument, atomIn, type Call, isCall, keywordsIn } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { isTuple, moduleText } from "../terms/kinds.ts";
-import { itemsOf } from "../terms/lists.ts";
+import { itemsOf, listOf } from "../terms/lists.ts";
 import type { Operand } from "./builder.ts";
 import { expand, isMacro } from "./expand.ts";
 import { quotedAlias, type Scope } from "./scope.ts";
 
 const segmentsOf = (ast: Ast): string[] =>
   (isCall(ast, "__aliases__") ? ast.args : [ast]).map((one) => atomIn(one) ?? "");
+
+/**
+ * The console prints `alias A.{B, C}` as the list of the modules. Its value is the last module, except under `mabeam elixir`.
+ *
+ * @difference Compilation
+ */
+
+/** The modules of each compiled directive that has the form `A.{B, C}`. */
+export const NAMED_MODULES = new WeakMap<Ast, readonly string[]>();
 
 /** `A.{B, C}` names two. */
 function modulesIn(node: Call, scope: Scope): string[] {
@@ -30,7 +41,9 @@ function modulesIn(node: Call, scope: Scope): string[] {
   if (first.kind !== "call" || !isCall(first.target, ".", 2) || atomIn(first.target.args[1]) !== "{}")
     return [moduleIn(first)];
   const base = moduleIn(argument(first.target, 0));
-  return first.args.map((rest) => [base, ...segmentsOf(rest)].join("."));
+  const modules = first.args.map((rest) => [base, ...segmentsOf(rest)].join("."));
+  NAMED_MODULES.set(node, modules);
+  return modules;
 }
 
 /** `source` is the node that names the alias. Quoted code sees only the aliases that quoted code has made. */
@@ -101,5 +114,7 @@ export function compileDirective(node: Call, scope: Scope): Operand {
       scope.imports = [{ module, accepts }, ...scope.imports.filter((one) => one.module !== module)];
     }
   }
-  return scope.builder.constant(modules.at(-1) ?? null);
+  const last = modules.at(-1) ?? null;
+  if (!NAMED_MODULES.has(node)) return scope.builder.constant(last);
+  return scope.builder.apply(() => (hasRule(MACHINE.context, "directiveLists") ? listOf(modules) : last));
 }

@@ -13,6 +13,7 @@
 
 import { CONSOLE_TABLE } from "../../engine/world/console.ts";
 import { type Compiled, check, compileSource } from "../compiler/compile-source.ts";
+import { NAMED_MODULES } from "../compiler/directives.ts";
 import { type Binding, KERNEL, keyOf, type Scope } from "../compiler/scope.ts";
 import { statementsOf } from "../compiler/top-level.ts";
 import { isAddedInEdition4 } from "../natives/edition-4.ts";
@@ -97,6 +98,8 @@ export interface Entry extends Compiled {
   readonly isKept: boolean;
   /** Its warnings before edition 4, if it calls a function that came with that. Stored runs have printed them. */
   readonly earlierWarnings: Compiled["warnings"] | undefined;
+  /** If it ends with a directive such as `alias A.{B, C}`. */
+  readonly namedModules: readonly string[] | undefined;
 }
 
 /** A restored process compiles its entry again, and that must be quick and give the same closures. */
@@ -172,6 +175,7 @@ function compileEntry(
   let earlierWarnings: Entry["earlierWarnings"];
   let [variables, directives] = [given, before];
   let cell: Entry["cell"];
+  let namedModules: Entry["namedModules"];
   const result = compileSource(source, parse, base, (scope, ast) => {
     Object.assign(scope, before);
     scope.unit.origin = history;
@@ -180,6 +184,7 @@ function compileEntry(
     const isCell = isSession && isDependentCell(text);
     if (isCell) scope.unit.variablesRead = names.read;
     variables = compileBody(scope, ast, tuple(...names.given));
+    namedModules = NAMED_MODULES.get(statementsOf(ast).at(-1) ?? ast);
     if (isCell) cell = namesOfCell(ast, { ...names, before, initial: SESSION_DIRECTIVES });
     directives = { aliases: scope.aliases, imports: scope.imports, requires: scope.requires };
     if (scope.unit.references.some(isAddedInEdition4)) earlierWarnings = check(scope.unit, isAddedInEdition4);
@@ -193,6 +198,7 @@ function compileEntry(
   return {
     ...result,
     earlierWarnings,
+    namedModules,
     variables,
     directives,
     modules,

@@ -12,6 +12,7 @@ import {
 import { context, raiseMessage } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { activeProgram, findModule, isLibraryModule, readCode } from "../runtime/modules.ts";
+import { rewordReport } from "../runtime/shown-text.ts";
 import { putSchedule, scheduleOf } from "../scheduling/policies.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { binary } from "../terms/binaries.ts";
@@ -140,7 +141,7 @@ export const EX_UNIT_MODULES: readonly NativeModule[] = [
       "has_run?/0": hasRunBefore,
       "announce/3": (name, title, report) => {
         noteSuitePhase(name);
-        return emit(name, { title: textArgument(title), report: textArgument(report) });
+        return emit(name, { title: textArgument(title), report: rewordReport(textArgument(report)) });
       },
       "list/4": list,
       "configured/2": configured,

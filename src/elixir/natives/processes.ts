@@ -10,6 +10,7 @@
 import type { Context, Mfa, Pid, ProcessInfoItem, Term } from "../../engine/kernel/index.ts";
 import { hasRule } from "../editions.ts";
 import { externalFun, publicModule } from "../runtime/closures.ts";
+import { findCurrentFunction } from "../runtime/current-function.ts";
 import { badArgument, context } from "../runtime/errors.ts";
 import { inheritLeader } from "../runtime/group-leaders.ts";
 import type { Code } from "../runtime/machine.ts";
@@ -168,6 +169,7 @@ export const PROCESS_MODULES: readonly NativeModule[] = [
       },
       "is_present/1": (pid) =>
         context().processInfo(localPidArgument(context(), pid), "status") !== undefined,
+      "waiting_function/1": (pid) => findCurrentFunction(pid as Pid),
       "kernel_info/2": (pid, item) => {
         const value = context().processInfo(pid as Pid, item as ProcessInfoItem);
         return isTuple(value) ? listOf(value) : (value ?? null);

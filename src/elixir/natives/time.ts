@@ -1,7 +1,7 @@
 /** The node's clocks, in Erlang's time units. The native unit is the nanosecond. */
 
 /**
- * A run begins at 2020-01-01T00:00:00Z, and short computations take no time. The only time zone is UTC.
+ * A run begins at 2020-01-01T00:00:00Z, and short computations take no time, so `:timer.tc` says nothing about speed. The only time zone is UTC.
  *
  * @difference Tables and time
  */

@@ -13,6 +13,7 @@ import { CONSOLE_PROGRAMS, ROW } from "../runtime/console-state.ts";
 import { ELIXIR, type Settings } from "../runtime/execution.ts";
 import { activeProgram, type Program } from "../runtime/modules.ts";
 import { withNodeNames } from "../runtime/node-names.ts";
+import { isStartErrorTag } from "../runtime/shown-text.ts";
 import { textOf } from "../terms/binaries.ts";
 import { type Binary, isBinary, isList, isTuple } from "../terms/kinds.ts";
 import { observe } from "./observe.ts";
@@ -60,9 +61,9 @@ export function programOn(node: Node): Program | undefined {
   );
 }
 
-/** The exception and its line, for a reason `{error, stacktrace}`. */
+/** The exception and its line, for a reason `{error, stacktrace}`, or the wording of a supervisor's start error. */
 export function describeCrash(reason: Term, program: Program = activeProgram()): string | undefined {
-  const isCrash = isTuple(reason) && reason.length === 2 && isList(reason[1]);
+  const isCrash = isTuple(reason) && reason.length === 2 && (isList(reason[1]) || isStartErrorTag(reason[0]));
   return isCrash ? textFrom(program, "crash", [reason]) : undefined;
 }
 

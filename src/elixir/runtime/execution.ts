@@ -27,6 +27,7 @@ import { METER } from "../terms/meter.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
 import { withChanges } from "./code-changes.ts";
 import { CONSOLE_PROGRAMS, ROW } from "./console-state.ts";
+import { noteWaitingFrames } from "./current-function.ts";
 import { currentStack, type TracedRaise, traced } from "./errors.ts";
 import { type Code, MACHINE, type Scheduler, SUSPEND } from "./machine.ts";
 import { activate, type Program } from "./modules.ts";
@@ -202,6 +203,7 @@ function* drive(ctx: Context, execution: Execution, isProcess: boolean, firstWai
       wait = takeWait();
       if (wait === undefined) execution.countQuantum(callsMax);
     }
+    noteWaitingFrames(ctx.self, execution.frames);
     if (wait === undefined) yield* work(QUANTUM_US);
     else {
       execution.quanta = 0;

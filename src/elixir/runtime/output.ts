@@ -2,11 +2,12 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { CONSOLE_TABLE, type ConsoleFigure } from "../../engine/world/console.ts";
-import { textOf } from "../terms/binaries.ts";
+import { binary, textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { capture } from "./captures.ts";
 import { transcribe } from "./console-state.ts";
 import { MACHINE } from "./machine.ts";
+import { rewordReport } from "./shown-text.ts";
 
 export type Output = readonly [device: "stdio" | "stderr", text: Binary];
 
@@ -26,12 +27,16 @@ export const COMPILE_TIME_OUTPUT: Tuple[] = [];
 
 export function writeOutput(device: Term, text: Term, figure?: ConsoleFigure): Term {
   if (MACHINE.context !== undefined && capture(MACHINE.context, device, (text as Binary).bytes)) return "ok";
-  if (MACHINE.context === undefined) COMPILE_TIME_OUTPUT.push([device, text]);
-  else MACHINE.context.emit(OUTPUT_EVENT, [device, text]);
-  if (MACHINE.context?.tableExists(CONSOLE_TABLE) === true) {
+  if (MACHINE.context === undefined) {
+    COMPILE_TIME_OUTPUT.push([device, text]);
+    return "ok";
+  }
+  const shown = binary(rewordReport((text as Binary).bytes));
+  MACHINE.context.emit(OUTPUT_EVENT, [device, shown]);
+  if (MACHINE.context.tableExists(CONSOLE_TABLE)) {
     transcribe(
       MACHINE.context,
-      { kind: device === "stderr" ? device : "stdio", number: 0, text: textOf(text as Binary) },
+      { kind: device === "stderr" ? device : "stdio", number: 0, text: textOf(shown) },
       figure,
     );
     // Writing is slow, so it counts as many calls: an endless loop that prints is stopped as soon as any other.

@@ -23,6 +23,14 @@ const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
     /^(Node|:net_kernel)\.(start|stop)\//,
     "Each node has its name from the start. For several nodes, choose More → Use 3 nodes.",
   ],
+  [
+    /^Kino\b(?!\.(Input|DataTable|Process)\b)/,
+    "Of Kino, the simulator has only Kino.Input, Kino.DataTable and Kino.Process. In place of Kino.start_child!, call the module's start_link.",
+  ],
+  [
+    /option \{:(restart|shutdown), /,
+    "The options :restart and :shutdown of Task.Supervisor.start_link/1 are deprecated. Pass them to start_child/3 instead.",
+  ],
 ];
 
 export function remarkOnUnsupported(what: string): void {

@@ -7,7 +7,8 @@
 
 /**
  * A stack trace has the function that failed and your own callers, without the library's. It ends at the `try` that has
- * caught it, also after `reraise`. An anonymous function has the name of the function around it.
+ * caught it, also after `reraise`. An anonymous function has the name of the function around it. If the library raises
+ * after it has called one of your functions, the trace can begin with that function, although it has returned.
  *
  * @difference Values and printing
  */

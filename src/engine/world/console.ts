@@ -80,6 +80,18 @@ export const OUTPUT_LOG: ObservationLog = { name: "console output", keysKept: 30
 /** The texts of notices that are no part of the run, so that a stored run can get them and keep its hash. Filed by time. */
 export const REMARK_LOG: ObservationLog = { name: "console remarks", keysKept: 100 };
 
+/** A remark that a node makes only once, under the key 0. Its fact is `[atUs, text]`. */
+export const FIRST_REMARK_LOG: ObservationLog = {
+  name: "console first remark",
+  keysKept: 1,
+  reduce: (first, text, nowUs) => first ?? [nowUs, text],
+};
+
+/** What the console shows as an entry's result, where stored runs hash another text. */
+export type ShownResult = { readonly number: number; readonly kept: string; readonly shown: string };
+/** Its facts are `ShownResult`s. Filed by time. */
+export const SHOWN_RESULT_LOG: ObservationLog = { name: "console shown results", keysKept: 300 };
+
 /** What a notebook's cell takes from earlier cells, and gives to later ones: variables, modules, and aliases and imports. */
 export type CellDependencies = {
   readonly uses: readonly string[];

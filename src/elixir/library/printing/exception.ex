@@ -76,7 +76,10 @@ defmodule Exception do
   defp format_arity(args) when is_list(args), do: "(#{Enum.map_join(args, ", ", &inspect/1)})"
   defp format_arity(arity), do: "/#{arity}"
 
+  def format_exit(reason) when :elixir_edition.has_rule?(:startErrorStrings), do: reworded_exit(reason)
   def format_exit(reason), do: exit_text(reason, "\n    ")
+
+  defp reworded_exit(reason), do: :elixir_advice.reword_exit(exit_text(reason, "\n    "))
 
   defp exit_text({:endless_loop, stacktrace}, indent),
     do:

@@ -295,10 +295,31 @@ defmodule Application.Master do
 
   def report_exit(app, reason) do
     Logger.bare_log(:notice, fn ->
-      "Application #{app} exited: " <>
-        if(reason == :stopped, do: ":stopped", else: Exception.format_exit(reason))
+      intro = "Application #{app} exited: "
+      released = intro <> if(reason == :stopped, do: ":stopped", else: Exception.format_exit(reason))
+      with_start_error(released, intro, reason)
     end)
   end
+
+  defp with_start_error(released, intro, reason) do
+    case start_error(reason) do
+      nil -> released
+      text -> :elixir_advice.show_instead(released, intro <> text)
+    end
+  end
+
+  # As `Application.format_error/1` words it.
+  defp start_error({:bad_return, {{_, :start, _} = call, {:EXIT, reason}}}), do: exit_text({reason, call})
+
+  defp start_error({:bad_return, {{module, :start, args}, value}}),
+    do: Exception.format_mfa(module, :start, args) <> " returned a bad value: " <> inspect(value)
+
+  defp start_error({reason, {module, :start, args}}) when is_atom(module) and is_list(args),
+    do: Exception.format_mfa(module, :start, args) <> " returned an error: " <> exit_text(reason)
+
+  defp start_error(_reason), do: nil
+
+  defp exit_text(reason), do: :elixir_advice.reword_exit(Exception.format_exit(reason))
 end
 
 defmodule :application do

@@ -1,4 +1,5 @@
-# A supervisor's `:sys.get_state` has the simulator's form, and supervisors log nothing.
+# A supervisor's `:sys.get_state` has the simulator's form. Supervisors log nothing, where Elixir's report an unexpected
+# message and a stop with an abnormal reason. A start error that quotes a wrong specification can have tuples in place of its lists.
 # @difference OTP
 
 defmodule Supervisor do

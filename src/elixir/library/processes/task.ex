@@ -294,15 +294,39 @@ defmodule Task.Supervised do
   end
 end
 
+# `Task.Supervisor.start_link/1` takes the deprecated options `:restart` and `:shutdown` only under `mabeam elixir`.
+# @difference OTP
+
 defmodule Task.Supervisor do
   def child_spec(options) when is_list(options), do: :elixir_supervisor.named_spec(Task.Supervisor, options)
 
-  def start_link(options \\ []) do
+  def start_link(options \\ [])
+
+  def start_link(options) when :elixir_edition.has_rule?(:taskSupervisorDefaults),
+    do: start_with_defaults(options)
+
+  def start_link(options) do
     for {key, _} = option <- options,
         key in [:restart, :shutdown],
         do: :elixir_process.unsupported("option", option)
 
     :elixir_supervisor.start_dynamic(:task_supervisor, Task.Supervisor, options, options)
+  end
+
+  defp start_with_defaults(options) do
+    {defaults, options} = Keyword.split(options, [:restart, :shutdown])
+
+    if defaults[:restart] || defaults[:shutdown] do
+      IO.warn(
+        ":restart and :shutdown options in Task.Supervisor.start_link/1 are deprecated. " <>
+          "Please pass those options on start_child/3 instead"
+      )
+    end
+
+    with {:ok, pid} <- :elixir_supervisor.start_dynamic(:task_supervisor, Task.Supervisor, options, options) do
+      if defaults != [], do: :elixir_process.put_setting({Task.Supervisor, pid}, defaults)
+      {:ok, pid}
+    end
   end
 
   def init(options),
@@ -316,7 +340,13 @@ defmodule Task.Supervisor do
   def start_child(supervisor, fun, options \\ []) when is_function(fun, 0),
     do: start_child(supervisor, :erlang, :apply, [fun, []], options)
 
-  def start_child(supervisor, module, name, args, options \\ []) when is_atom(name) and is_list(args) do
+  def start_child(supervisor, module, name, args, options \\ [])
+
+  def start_child(supervisor, module, name, args, options)
+      when is_atom(name) and is_list(args) and :elixir_edition.has_rule?(:taskSupervisorDefaults),
+      do: add_with_defaults(supervisor, {module, name, args}, options)
+
+  def start_child(supervisor, module, name, args, options) when is_atom(name) and is_list(args) do
     start = {Task.Supervised, :start, [Task.Supervised.origin(), {module, name, args}, true]}
     add(supervisor, start, options[:restart] || :temporary, options)
   end
@@ -360,6 +390,12 @@ defmodule Task.Supervisor do
                   "option passed to Task.Supervisor.start_link/1"
       end
     end
+  end
+
+  defp add_with_defaults(supervisor, work, options) do
+    options = options ++ :elixir_process.setting({Task.Supervisor, GenServer.whereis(supervisor)}, [])
+    start = {Task.Supervised, :start, [Task.Supervised.origin(), work, true]}
+    add(supervisor, start, options[:restart] || :temporary, options)
   end
 
   defp add(supervisor, start, restart, options),

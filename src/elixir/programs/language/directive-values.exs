@@ -1,0 +1,5 @@
+IO.inspect(alias String.{Chars, Break})
+IO.inspect(alias Task.{Supervisor})
+IO.inspect(alias List.Chars)
+IO.inspect(require Inspect.{Algebra, Opts})
+IO.inspect((fn -> alias IO.{ANSI, Stream} end).())
