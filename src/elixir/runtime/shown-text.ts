@@ -72,9 +72,9 @@ const BEFORE_REASON = [
 
 const IN_EXIT_TEXT = new RegExp(String.raw`(^|\*\* \(EXIT\) )${START_ERROR}`);
 const IN_REPORT = new RegExp(`(${BEFORE_REASON})${START_ERROR}`, "g");
-/** `Mix.install` accepts Kino, so it is not the module that is missing. */
+/** `Mix.install` accepts Kino, so it is not the module that is missing. The excepted modules are missing only in older editions. */
 const MISSING_KINO =
-  /(?:function )?\b(Kino\.\S+) is undefined \(module Kino\S* is not available[^)]*\)(?:\. Make sure .*)?/g;
+  /(?:function )?\b(Kino\.(?!(?:Input|DataTable|Process)\.)\S+) is undefined \(module Kino\S* is not available[^)]*\)(?:\. Make sure .*)?/g;
 
 /** For the result of `Exception.format_exit/1`. */
 export const rewordExit = (text: string): string => text.replace(IN_EXIT_TEXT, describeStartError);
