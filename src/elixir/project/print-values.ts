@@ -63,6 +63,10 @@ export function programOn(node: Node): Program | undefined {
 
 /** The exception and its line, for a reason `{error, stacktrace}`, or the wording of a supervisor's start error. */
 export function describeCrash(reason: Term, program: Program = activeProgram()): string | undefined {
+  // An application adds the call of its `start/2` to the error.
+  const [inner, call] = isTuple(reason) ? reason : [];
+  if (isTuple(inner) && isStartErrorTag(inner[0]) && isTuple(call) && call[1] === "start")
+    return describeCrash(inner, program);
   const isCrash = isTuple(reason) && reason.length === 2 && (isList(reason[1]) || isStartErrorTag(reason[0]));
   return isCrash ? textFrom(program, "crash", [reason]) : undefined;
 }

@@ -86,7 +86,11 @@ it("words start errors in the Playground, but not a reason that the user prints"
   expect(answers[0]).toMatch(/ {4}\]\n\nThis is a new shell/);
   expect(answers[1]).toContain(`** (exit) ${WORDS}`);
   expect([answers[2], texts("stdio").at(-1)]).toEqual([TUPLE, `Reason: ${TUPLE}\n`]);
-  expect(describeElixirCrash(["start_spec", ["duplicate_child_name", "Elixir.Agent"]])).toBe(PROBLEM);
+  const reason = ["start_spec", ["duplicate_child_name", "Elixir.Agent"]];
+  expect([reason, [reason, ["Elixir.Shop", "start", []]]].map(describeElixirCrash)).toEqual([
+    PROBLEM,
+    PROBLEM,
+  ]);
 });
 
 it("prints all modules of an alias, and advises on Kino, old options and timings", async () => {
