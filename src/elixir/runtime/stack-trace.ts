@@ -7,16 +7,18 @@
 
 /**
  * A stack trace has the function that failed and your own callers, without the library's. It ends at the `try` that has
- * caught it, also after `reraise`. An anonymous function has the name of the function around it.
+ * caught it, also after `reraise`. An anonymous function has the name of the function around it. If the library raises
+ * after it has called one of your functions, the trace can begin with that function, although it has returned.
  *
  * @difference Values and printing
  */
 
 import type { RaiseClass, Term } from "../../engine/kernel/index.ts";
+import { hasRule } from "../editions.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import { same } from "../terms/order.ts";
 import { TracedRaise, traced } from "./errors.ts";
-import { sinceEdition } from "./execution.ts";
+import { MACHINE } from "./machine.ts";
 
 /** The BEAM's default `backtrace_depth`. */
 const ENTRIES_MAX = 8;
@@ -33,7 +35,7 @@ export function raiseWithStack(raiseClass: RaiseClass, reason: Term, stack: Term
  * gives one entry.
  */
 export function withCaller<Thrown>(thrown: Thrown, caller: Term): Thrown | TracedRaise {
-  if (thrown instanceof RaiseWithGivenStack || !sinceEdition(5)) return thrown;
+  if (thrown instanceof RaiseWithGivenStack || !hasRule(MACHINE.context, "callerFrames")) return thrown;
   const raised = traced(thrown);
   const entries = itemsOf(raised.stack) ?? [];
   if (entries.length >= ENTRIES_MAX || same(entries.at(-1) ?? null, caller)) return raised;

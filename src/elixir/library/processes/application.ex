@@ -11,7 +11,7 @@ defmodule Application do
   @built_in [:logger, :elixir, :stdlib, :kernel]
   # Projects name them as dependencies. They can be started, which starts no process of theirs.
   @loadable [:crypto, :runtime_tools, :sasl, :telemetry, :poolboy]
-  @loadable_since_edition_3 [:compiler, :eex, :ex_unit, :global_flags, :iex, :mix]
+  @bundled [:compiler, :eex, :ex_unit, :global_flags, :iex, :mix]
 
   defmacro __using__(_options) do
     quote do
@@ -125,10 +125,10 @@ defmodule Application do
 
   def load(:fuse), do: :application.load({:application, :fuse, [vsn: ~c"2.5.0", mod: {:fuse_app, []}]})
 
-  def load(:telemetry_poller) when :elixir_net.corrected?(),
+  def load(:telemetry_poller) when :elixir_edition.has_rule?(:bundledApplications),
     do: :application.load({:application, :telemetry_poller, [mod: {:telemetry_poller_app, []}]})
 
-  def load(app) when app in @loadable or (app in @loadable_since_edition_3 and :elixir_net.corrected?()),
+  def load(app) when app in @loadable or (app in @bundled and :elixir_edition.has_rule?(:bundledApplications)),
     do: :application.load({:application, app, []})
 
   def load(app) when is_atom(app),
@@ -295,10 +295,31 @@ defmodule Application.Master do
 
   def report_exit(app, reason) do
     Logger.bare_log(:notice, fn ->
-      "Application #{app} exited: " <>
-        if(reason == :stopped, do: ":stopped", else: Exception.format_exit(reason))
+      intro = "Application #{app} exited: "
+      released = intro <> if(reason == :stopped, do: ":stopped", else: Exception.format_exit(reason))
+      with_start_error(released, intro, reason)
     end)
   end
+
+  defp with_start_error(released, intro, reason) do
+    case start_error(reason) do
+      nil -> released
+      text -> :elixir_advice.show_instead(released, intro <> text)
+    end
+  end
+
+  # As `Application.format_error/1` words it.
+  defp start_error({:bad_return, {{_, :start, _} = call, {:EXIT, reason}}}), do: exit_text({reason, call})
+
+  defp start_error({:bad_return, {{module, :start, args}, value}}),
+    do: Exception.format_mfa(module, :start, args) <> " returned a bad value: " <> inspect(value)
+
+  defp start_error({reason, {module, :start, args}}) when is_atom(module) and is_list(args),
+    do: Exception.format_mfa(module, :start, args) <> " returned an error: " <> exit_text(reason)
+
+  defp start_error(_reason), do: nil
+
+  defp exit_text(reason), do: :elixir_advice.reword_exit(Exception.format_exit(reason))
 end
 
 defmodule :application do
