@@ -267,3 +267,30 @@ test.describe("offline", () => {
     await expect(editor(page).getByRole("status")).toContainText("No type errors");
   });
 });
+
+test("a scenario, a feature and an action keep names that built-in ones have taken since", async ({
+  page,
+}) => {
+  const readLens = (): string | null => new URLSearchParams(page.url().split("?")[1]).get("lens");
+  await openEditor(page);
+  await run(page, example("gen-server.ts").replace(/id: "[\w-]+",(\s+title)/, 'id: "raft-basics",$1'));
+  await waitFor(page, "raft-basics");
+  await page.waitForURL(/raft-basics/);
+  await page.reload();
+  await waitForRun(page, (run) => run.scenarioTitle === "Counter");
+  expect(readLens() ?? "stage").toBe("stage");
+
+  await openTool(page, "Edit code");
+  await run(
+    page,
+    `import { defineFeature } from "mabeam-live";
+import { definePlatform } from "mabeam-live/platform";
+const actions = { set_limit: { fields: { size: { initial: 1, min: 0, max: 9 } }, run: (_ctx, { size }) => size } };
+const mine = defineFeature({ id: "learning-together", defaults: { nodes: 1 }, agent: { state: 0, actions } });
+export default definePlatform({ edition: 4, features: [mine] });`,
+  );
+  await waitFor(page, "platform");
+  await page.waitForURL(/platform/);
+  await page.goto(`${page.url().replace(/&t=[\d.]+/, "")}&do=1:do:set_limit:agent_01=size~2&t=2&lens=events`);
+  await expect(page.getByText(/set_limit on agent_01 size 2/).first()).toBeAttached();
+});

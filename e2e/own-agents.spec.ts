@@ -118,6 +118,34 @@ test("an edit runs, a mistake is named and marked at its line, and both outlast 
   await isNamed();
 });
 
+test("a state that grows without end is named, and the code can be repaired", async ({ page }) => {
+  await openPaused(page, "#/playground");
+  await page.getByRole("button", { name: "Examples" }).click();
+  await page.getByRole("menuitem", { name: /^Contract net/ }).click();
+  await expect(page.getByRole("main")).toContainText(/6 agents (are starting|run)/);
+  const run = async (heard: string): Promise<void> => {
+    await codeOf(page).getByRole("textbox").press("ControlOrMeta+a");
+    await page.keyboard.insertText(`defmodule Rumour do
+  use MABEAM.Agent, count: 10, every_ms: 500
+  def init(agent), do: %{heard: [agent.name]}
+  def step(state, agent), do: tap(state, &send_to(Enum.random(agent.peers), &1.heard))
+  def handle_message(heard, state, _agent), do: %{heard: ${heard}}
+end`);
+    await codeOf(page).getByRole("button", { name: "Run", exact: true }).click();
+  };
+  await run("state.heard ++ heard");
+  await expect(rowsOf(page)).toHaveCount(10);
+  await advance(page, 12);
+  await expect(page.getByRole("alert")).toContainText(
+    /agent_\d+ \(Rumour\) failed in Rumour.handle_message\/3, line 5: its state has more than 500,000 values/,
+  );
+  await expect(codeOf(page).locator(".editor-error-line")).toContainText("state.heard ++ heard");
+  await run("Enum.uniq(state.heard ++ heard)");
+  await expect(page.getByRole("alert")).toHaveCount(0);
+  await seek(page, 12);
+  await expect(page.getByRole("main")).toContainText("10 agents run");
+});
+
 test("TypeScript agents print, and an endless exchange stops with a mistake", async ({ page }) => {
   await withoutTypeChecker(page);
   await openFromGallery(page, /^Traders in TypeScript/);

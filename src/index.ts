@@ -6,6 +6,7 @@
  * generator callback, on a node that runs `counter` (from 0) and the example's `children`.
  */
 
+export type { AgentBehaviour } from "./api/agent-behaviour.ts";
 export { type Checker, type Cluster, defineChecker } from "./api/define-checker.ts";
 export { defineFeature, type Feature } from "./api/define-feature.ts";
 export type {
@@ -20,7 +21,7 @@ export type {
 export { address, defineLab, defineSolution } from "./api/define-lab.ts";
 export { defineObjective } from "./api/define-objective.ts";
 export { defineScenario, type Scenario } from "./api/define-scenario.ts";
-export type { AgentBehaviour, Service } from "./api/feature-options.ts";
+export type { Service } from "./api/feature-options.ts";
 export { type FailingSeed, findFailingSeed } from "./api/find-failing-seed.ts";
 export { type Measurement, measureScenario } from "./api/measure-scenario.ts";
 export type { Blocking, Context, Module, Pid, Result, Term } from "./api/processes.ts";

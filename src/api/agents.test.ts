@@ -54,6 +54,29 @@ const counter = {
   }),
 };
 
+describe("a behaviour of the learning agents", () => {
+  const FIRST_FACTS = ["name", "index", "tasks", "accuracy", "validationLoss"];
+
+  it.each([4, 5])(
+    "reads all facts in edition %i, and its checker may change what agentStates gives",
+    async (edition) => {
+      const onStart = (_ctx, _state, agent) => [agent.kind, agent.peers, agent.from, Object.keys(agent)];
+      const sizes = new Set();
+      const check = (cluster) => {
+        const states = cluster.agentStates("team");
+        sizes.add(Object.keys(states).length);
+        delete states.agent_01;
+      };
+      const checkers = [defineChecker({ id: "deletes", fromMs: 900, check })];
+      const features = [defineFeature({ id: "team", agent: { state: null, onStart }, checkers })];
+      const run = await runFor(1.5, definePlatform({ edition, features }), { parameters: { nodes: 1 } });
+      const listed = edition === 4 ? FIRST_FACTS : FIRST_FACTS.toSpliced(2, 0, "kind", "peers", "from");
+      expect(statesOf(run).agent_01).toEqual([null, ["agent_02"], null, listed]);
+      expect([...sizes]).toEqual([2]);
+    },
+  );
+});
+
 describe("a team of one's own", () => {
   it("begins when all have joined, knows kinds and senders, and loses no greeting", async () => {
     const greeter = {

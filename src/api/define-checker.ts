@@ -30,14 +30,11 @@ export interface Cluster {
    * The state of the server registered under `name` on each node, n1 first; undefined where it is not running.
    * For a state machine it is `{ state, data }`.
    */
-  readonly statesOf: <State extends Term = Term>(name: string) => readonly (State | undefined)[];
+  readonly statesOf: <State = Term>(name: string) => readonly (State | undefined)[];
   /** The state of a feature's agent behaviour in each running agent that has it, by the agent's name; with `kind`, only in agents of that kind. */
-  readonly agentStates: <State extends Term = Term>(
-    featureId: string,
-    kind?: string,
-  ) => Readonly<Record<string, State>>;
+  readonly agentStates: <State = Term>(featureId: string, kind?: string) => Readonly<Record<string, State>>;
   /** The living processes of all nodes, named or not; with `module`, only those that run it. It looks at every process. */
-  readonly processes: <State extends Term = Term>(module?: string) => readonly ProcessFacts<State>[];
+  readonly processes: <State = Term>(module?: string) => readonly ProcessFacts<State>[];
   /** All nodes, n1 first. */
   readonly nodes: () => readonly NodeFacts[];
   /**
@@ -99,8 +96,8 @@ interface CheckerDefinition<Memory> {
    * platform has run exactly once. With this or `fromMs`, a campaign waits for the check in every seed, and fails a seed without it.
    */
   readonly healthyForMs?: number;
-  /** Says what is wrong, or returns undefined. To remember something, replace `memory.value`; never mutate it. */
-  readonly check: (cluster: Cluster, memory: { value: Memory }) => string | undefined;
+  /** Returns undefined or true if the invariant holds, and otherwise false or a message that says what is wrong. To remember something, replace `memory.value`; never mutate it. */
+  readonly check: (cluster: Cluster, memory: { value: Memory }) => string | boolean | undefined;
 }
 
 /**
@@ -193,7 +190,10 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
       eventsMet.value = world.emitted?.count ?? 0;
       if (hasFound !== false) compared();
       if (problem === undefined || typeof problem === "string") return problem;
-      throw new Error(`the checker ${id} must return a message or undefined; got ${String(problem)}`);
+      if (typeof problem === "boolean") return problem ? undefined : "its check returned false";
+      throw new Error(
+        `the checker ${id} must return a message, a boolean or undefined; got ${String(problem)}`,
+      );
     },
   });
 }
@@ -213,7 +213,7 @@ function trackedCluster(world: WorldView, { asked, read, agentStates, eventsMet 
     get nowUs() {
       return read(world.nowUs);
     },
-    statesOf<State extends Term>(name: string) {
+    statesOf<State>(name: string) {
       const states = statesOf<State>(world.nodes, name);
       return asked(
         name,
@@ -221,11 +221,16 @@ function trackedCluster(world: WorldView, { asked, read, agentStates, eventsMet 
         states,
       );
     },
-    agentStates<State extends Term>(featureId: string, kind?: string) {
-      const { states, count } = agentStates.read(world.nodes, featureId, kind);
-      return asked(featureId, count > 0, states as Readonly<Record<string, State>>);
+    agentStates<State>(featureId: string, kind?: string) {
+      const { states, count, isTeam } = agentStates.read(world.nodes, featureId, kind);
+      // A check of the learning agents may change its answer. A team can be large, so its checks share a frozen one.
+      return asked(
+        featureId,
+        count > 0,
+        (isTeam || count === 0 ? states : { ...states }) as Readonly<Record<string, State>>,
+      );
     },
-    processes<State extends Term>(module?: string) {
+    processes<State>(module?: string) {
       const found = processesOf<State>(world.nodes, module);
       return module === undefined ? read(found) : asked(module, found.length > 0, found);
     },
@@ -245,7 +250,7 @@ export function clusterOf({ nodes, nowUs }: WorldView, emitted: WorldView["emitt
   };
 }
 
-function statesOf<State extends Term>(nodes: readonly Node[], name: string): readonly (State | undefined)[] {
+function statesOf<State>(nodes: readonly Node[], name: string): readonly (State | undefined)[] {
   return nodes.map((node) => {
     const pid = node.up ? node.names.get(name) : undefined;
     const process = pid === undefined ? undefined : node.find(pid);

@@ -1,6 +1,6 @@
 /** Public API: a user's platform feature. It has the same contract as the built-in ones. */
 
-import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
+import { RESERVED_FEATURES, RESERVED_PARAMETERS } from "../catalog/reserved-names.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
 import type { PlatformFeature } from "../platform/cluster/index.ts";
 import type {
@@ -68,8 +68,7 @@ export function defineFeature<AgentState extends Term>(definition: FeatureDefini
   const { id, title = id, summary = "" } = definition;
   if (typeof id !== "string" || !/^[a-z][a-z0-9_-]{0,59}$/.test(id))
     throw new Error(`defineFeature needs an id of up to 60 lower-case letters, digits, - and _; got ${id}`);
-  if (FEATURE_SUMMARIES.some((builtIn) => builtIn.id === id))
-    throw new Error(`"${id}" is the id of a built-in feature; choose another`);
+  if (RESERVED_FEATURES.has(id)) throw new Error(`"${id}" is the id of a built-in feature; choose another`);
   if (typeof title !== "string" || typeof summary !== "string")
     throw new Error(`feature ${id}: title and summary must be strings`);
   const interests = interestDefinitions(`feature ${id}: interests`, definition.interests);
@@ -78,6 +77,10 @@ export function defineFeature<AgentState extends Term>(definition: FeatureDefini
     title,
     summary,
     ...partsOf(definition),
+    isOwn: true,
+    hidingParameters: Object.keys(definition.parameters ?? {}).filter(
+      (name) => !RESERVED_PARAMETERS.has(name),
+    ),
     defaults: defaultsIn(definition),
     variables: variableDefinitions({ ...definition, interests }),
     interests: () => interests,

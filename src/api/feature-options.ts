@@ -141,7 +141,7 @@ export interface AgentFacts {
 
 type Decision = "accept" | "reject" | "abstain";
 
-interface AgentBallot {
+export interface AgentBallot {
   readonly proposer: string;
   readonly changes: readonly { readonly variable: string; readonly from: Term; readonly to: Term }[];
   /** How the agent is about to vote, after measuring the proposal. In `agents` it is "accept" unless the variable can be measured. */
@@ -152,15 +152,8 @@ interface AgentBallot {
  * What agents do: one kind in a feature's `agents`, or what its `agent` adds to the learning agents. Hooks run in the agent's
  * process and give the next state; one that returns nothing keeps it. They must not wait; see `runInBackground`.
  * [The guide](docs/agents.md) has examples and the guarantees.
- *
- * @example
- * const agent: AgentBehaviour<number> = { state: 0, only: ["agent_02"], onStart: (_ctx, starts) => starts + 1 };
- * const scenario = definePlatform({ edition: "latest", features: [defineFeature({ id: "starts", agent })] });
- * const options = { seeds: 1, until: "2s", parameters: { nodes: 1 } };
- * const agents = (cluster: Cluster) => Object.keys(cluster.agentStates("starts")).length;
- * (await measureScenario(scenario, { ...options, metrics: { agents } })).metrics["agents"]?.median; // => 1
  */
-export interface AgentBehaviour<State> {
+export interface AgentOptions<State> {
   /** The first state, unless `init` computes it. */
   readonly state?: State;
   /** Gives the first state, once the whole team has joined. */
@@ -204,10 +197,10 @@ export interface PartOptions<AgentState> {
   /** Settings of the config server, which change at run time, by dotted names. A number needs `min` and `max`. */
   readonly settings?: Readonly<Record<string, ValueOption>>;
   /** What it adds to the platform's learning agents. */
-  readonly agent?: AgentBehaviour<AgentState>;
+  readonly agent?: AgentOptions<AgentState>;
   /** A team of your own in place of the learning agents, by kind. Its agents are numbered in this order, and never train. */
   // biome-ignore lint/suspicious/noExplicitAny: each kind has a state of its own type
-  readonly agents?: Readonly<Record<string, AgentBehaviour<any>>>;
+  readonly agents?: Readonly<Record<string, AgentOptions<any>>>;
   /** A result of `defineServer` stands for a service without options. The root supervisor allows 12 restarts in 30 s. */
   // biome-ignore lint/suspicious/noExplicitAny: each service has a state of its own type
   readonly services?: readonly (Module | Service<any>)[];

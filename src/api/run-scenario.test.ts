@@ -89,8 +89,12 @@ describe("defineChecker", () => {
     expect((await resultOf(({ statesOf }) => void statesOf("holder")))?.checked).toBeGreaterThan(0);
   });
 
-  it("refuses a boolean, which could mean either", async () => {
-    await expect(resultOf((() => false) as never)).rejects.toThrow("must return a message or undefined");
+  it("takes true for an invariant that holds and false for a violation, and refuses a number", async () => {
+    expect(await resultOf(({ nowUs }) => nowUs >= 0)).toMatchObject({ violation: null });
+    expect(await resultOf(({ nowUs }) => nowUs < 0)).toMatchObject({ violation: "its check returned false" });
+    await expect(resultOf((() => 1) as never)).rejects.toThrow(
+      "must return a message, a boolean or undefined",
+    );
   });
 });
 

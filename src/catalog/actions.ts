@@ -1,12 +1,14 @@
 /** Every action of the engine, the platform and the features, for parsers that have no scenario. Not for the first load. */
 
-import type { ActionSet } from "../engine/world/faults/action-set.ts";
+import { ActionSet } from "../engine/world/faults/action-set.ts";
+import type { ActionSpec } from "../engine/world/faults/action-spec.ts";
 import { CORE_ACTIONS } from "../engine/world/faults/core-actions.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { ALERT_ACTIONS } from "../platform/foundation/alerts/index.ts";
 import { CONSENSUS_ACTIONS } from "../platform/foundation/consensus/index.ts";
 import { VARIABLE_ACTIONS } from "../platform/mabeam/variables/index.ts";
 import { ACTION_LISTS } from "./generated/actions.ts";
+import { RESERVED_ACTIONS } from "./reserved-names.ts";
 
 export const ALL_ACTIONS: ActionSet = CORE_ACTIONS.with([
   ...VARIABLE_ACTIONS,
@@ -15,7 +17,15 @@ export const ALL_ACTIONS: ActionSet = CORE_ACTIONS.with([
   ...ACTION_LISTS.flat(),
 ]);
 
+/** All actions and a user's own. A plan tries phrases in order, so the user's come before those whose names are not reserved. */
+export function addOwnActions(own: readonly ActionSpec[]): ActionSet {
+  if (own.length === 0) return ALL_ACTIONS;
+  const builtIn = ALL_ACTIONS.specs.filter(({ kind }) => own.every((one) => one.kind !== kind));
+  const isReserved = ({ kind }: ActionSpec): boolean => RESERVED_ACTIONS.has(kind);
+  return new ActionSet([...builtIn.filter(isReserved), ...own, ...builtIn.filter((one) => !isReserved(one))]);
+}
+
 /** With the actions that a user's features add to this scenario. */
 export function allActionsFor({ actions = [] }: Pick<Scenario, "actions">): ActionSet {
-  return ALL_ACTIONS.with(actions.filter(({ family }) => family === "custom"));
+  return addOwnActions(actions.filter(({ family }) => family === "custom"));
 }

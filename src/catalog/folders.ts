@@ -1,11 +1,14 @@
 /** Which folders of `features/` and `scenarios/` a run is made of. Workers use this instead of the manifests, which they do not load. */
 
+import { CODE_PARAMETER } from "../engine/world/attachments.ts";
 import { PLATFORM_FEATURE_FOLDERS, SCENARIO_FOLDERS } from "./generated/folders.ts";
 
 export interface RunOutline {
   readonly scenario: string;
   /** Its platform features; undefined unless it is built on the platform. */
-  readonly features?: readonly { readonly id: string; readonly ownTeam?: unknown }[] | undefined;
+  readonly features?:
+    | readonly { readonly id: string; readonly ownTeam?: unknown; readonly isOwn?: unknown }[]
+    | undefined;
   /** It runs a solution of a lab. */
   readonly isLab?: boolean;
   readonly parameters?: Readonly<Record<string, unknown>> | undefined;
@@ -16,13 +19,24 @@ export function hasOwnTeam(run: Pick<RunOutline, "features"> | undefined): boole
   return run?.features?.some(({ ownTeam }) => ownTeam) === true;
 }
 
+/** The built-in scenarios that run a user's code. */
+const HOSTS_OF_CODE = ["platform", "objective", "python-policy", "python-objective"];
+
+/** The id under which the catalog may list the run's scenario. A user's own has none, even if a built-in one has its id. */
+export function findCatalogId({ scenario, parameters }: RunOutline): string | undefined {
+  return !parameters?.[CODE_PARAMETER] || HOSTS_OF_CODE.includes(scenario) ? scenario : undefined;
+}
+
 /** The folder that has this scenario. */
-export function featureOf(scenario: string): string | undefined {
-  return SCENARIO_FOLDERS.get(scenario);
+export function featureOf(scenario: string | undefined): string | undefined {
+  return SCENARIO_FOLDERS.get(scenario ?? "");
 }
 
 /** The dashboard first and the scenario's own folder last. A user's scenario or feature has none. */
-export function foldersOf({ scenario, features }: RunOutline): readonly string[] {
-  const ofPlatform = features && ["dashboard", ...features.map(({ id }) => PLATFORM_FEATURE_FOLDERS.get(id))];
-  return [...new Set([...(ofPlatform ?? []), featureOf(scenario)])].filter((id) => id !== undefined);
+export function foldersOf(run: RunOutline): readonly string[] {
+  const builtIn = run.features?.filter(({ isOwn }) => !isOwn);
+  const ofPlatform = builtIn && ["dashboard", ...builtIn.map(({ id }) => PLATFORM_FEATURE_FOLDERS.get(id))];
+  return [...new Set([...(ofPlatform ?? []), featureOf(findCatalogId(run))])].filter(
+    (id) => id !== undefined,
+  );
 }

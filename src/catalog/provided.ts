@@ -2,7 +2,7 @@
 
 import { ensure } from "../engine/base/index.ts";
 import { ELIXIR_APPLICATION, isProjectScenario } from "../host/user-code.ts";
-import { foldersOf, hasOwnTeam, type RunOutline } from "./folders.ts";
+import { findCatalogId, foldersOf, hasOwnTeam, type RunOutline } from "./folders.ts";
 import { FEATURE_OUTLINES, SCENARIO_OUTLINES, type ScenarioOutline } from "./outlines.ts";
 
 /** What the page opens when the link names nothing. */
@@ -10,7 +10,7 @@ export const DEFAULT_SCENARIO: ScenarioOutline = ensure(SCENARIO_OUTLINES[0], "t
 
 /** What a run has for pages to show. */
 export function providedBy(run: RunOutline): ReadonlySet<string> {
-  const ofScenario = SCENARIO_OUTLINES.find(({ id }) => id === run.scenario)?.provides ?? [];
+  const ofScenario = SCENARIO_OUTLINES.find(({ id }) => id === findCatalogId(run))?.provides ?? [];
   // For a feature that a user's file brings, and that is therefore in no manifest.
   const ofFeatures = run.features?.map(({ id }) => `feature:${id}`) ?? [];
   const provided = new Set([...foldersOf(run), ...ofScenario, ...ofFeatures]);

@@ -229,7 +229,7 @@ export function notesOf(
     const { script = [] } = settled(scenario, seed, parameters);
     const isScripted = (input.number ?? Number.POSITIVE_INFINITY) <= script.length;
     notes.push(
-      `${input.status} ${inputText(input)}${isScripted ? " (the scenario's script)" : ""}: ${reason}`,
+      `${input.status} ${inputText(input, scenario)}${isScripted ? " (the scenario's script)" : ""}: ${reason}`,
     );
   }
   if (others.length > OUTCOMES_SHOWN)
@@ -240,7 +240,7 @@ export function notesOf(
   if (late[0] !== undefined) {
     const which =
       late.length === 1 ? "1 input was not applied" : `${late.length} inputs were not applied; the first`;
-    notes.push(`the run ends at ${untilUs / 1e6} s (--until), so ${which}: ${inputText(late[0])}`);
+    notes.push(`the run ends at ${untilUs / 1e6} s (--until), so ${which}: ${inputText(late[0], scenario)}`);
   }
   const [first, ...more] = run?.checks.states().filter(({ isIncomplete }) => isIncomplete) ?? [];
   if (first !== undefined) {
@@ -255,9 +255,9 @@ export function notesOf(
   ];
 }
 
-function inputText({ atUs, action }: InputRecord): string {
+function inputText({ atUs, action }: InputRecord, scenario: Scenario): string {
   // A plan names an Elixir process without the prefix of its atom.
-  return `at ${atUs / 1e6} s, ${describeAction(action, ALL_ACTIONS).replace(/\b(n\d+:)Elixir\./, "$1")}`;
+  return `at ${atUs / 1e6} s, ${describeAction(action, allActionsFor(scenario)).replace(/\b(n\d+:)Elixir\./, "$1")}`;
 }
 
 /** The inputs of a plan that was written as sentences. */

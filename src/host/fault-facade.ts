@@ -1,6 +1,6 @@
 /** The fault palette and the plan language, for the page. Load it on demand. */
 
-import { ALL_ACTIONS } from "../catalog/actions.ts";
+import { ALL_ACTIONS, addOwnActions } from "../catalog/actions.ts";
 import { decodeText, err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
 import type { ActionSet } from "../engine/world/faults/action-set.ts";
 import type { ActionSpec } from "../engine/world/faults/action-spec.ts";
@@ -79,5 +79,5 @@ export type FaultFacade = ReturnType<typeof facadeFor>;
 export const faultFacade = {
   ...facadeFor(ALL_ACTIONS),
   /** The same with the actions of a user's features. */
-  with: (custom: readonly CustomAction[]): FaultFacade => facadeFor(ALL_ACTIONS.with(custom.map(specOf))),
+  with: (custom: readonly CustomAction[]): FaultFacade => facadeFor(addOwnActions(custom.map(specOf))),
 };

@@ -22,7 +22,7 @@ export async function openSpec(
   const [found] = await Promise.all([loadScenario(spec.scenario, spec.parameters), loadViewExtensions(spec)]);
   if (!found.ok) return found;
   const scenario = found.value;
-  await loadViewExtensions({ scenario: scenario.id, features: scenario.features });
+  await loadViewExtensions({ ...spec, scenario: scenario.id, features: scenario.features });
   const parameters = resolveParameters(scenario, spec.parameters ?? {});
   if (!parameters.ok) return parameters;
   const seed = parseSeed(String(spec.seed));

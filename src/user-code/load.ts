@@ -5,7 +5,7 @@
  */
 
 import { isBuiltOnListed } from "../analysis/catalog.ts";
-import { featureOf } from "../catalog/folders.ts";
+import { RESERVED_SCENARIOS } from "../catalog/reserved-names.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { CODE_PARAMETER, type UserCode } from "../host/user-code.ts";
 import { CodeError, needsItsLab } from "./code-error.ts";
@@ -86,12 +86,12 @@ function whyNoScenario(exported: { readonly lab?: unknown; readonly stages?: unk
   return needsItsLab(exported.lab);
 }
 
-/** The id goes into links and file names, and a built-in one selects that scenario's pages. */
+/** The id goes into links and file names. */
 function namingProblem(scenario: Scenario): string | undefined {
   const { id, parameters } = scenario;
   if (parameters.some(({ name }) => name === CODE_PARAMETER))
     return `the parameter name "${CODE_PARAMETER}" is reserved`;
   if (!/^[\w-]{1,60}$/.test(id)) return `a scenario's id is up to 60 letters, digits, - and _; got "${id}"`;
-  if (featureOf(id) === undefined || isBuiltOnListed(scenario)) return undefined;
+  if (!RESERVED_SCENARIOS.has(id) || isBuiltOnListed(scenario)) return undefined;
   return `"${id}" is the id of a built-in scenario; choose another`;
 }

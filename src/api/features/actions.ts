@@ -1,6 +1,7 @@
 /** A feature's actions: each is a message to a service or an agent, whose handler reports the outcome. */
 
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
+import { addOwnActions } from "../../catalog/actions.ts";
+import { RESERVED_ACTIONS } from "../../catalog/reserved-names.ts";
 import { type Context, isTagged, type Node, sendFromOutside, type Term } from "../../engine/kernel/index.ts";
 import { type Action, type ActionKind, fieldOf } from "../../engine/world/faults/action.ts";
 import type { ActionSpec, Affected, FieldSpec } from "../../engine/world/faults/action-spec.ts";
@@ -34,8 +35,7 @@ export function actionSpecs<State>(
     const here = `${where}: ${kind}`;
     if (!/^[a-z][a-z0-9_]{0,59}$/.test(kind))
       throw new Error(`${where}: "${kind}" must be up to 60 lower-case letters, digits and _`);
-    if (ALL_ACTIONS.find(kind) !== undefined)
-      throw new Error(`${here} is a built-in action; choose another name`);
+    if (RESERVED_ACTIONS.has(kind)) throw new Error(`${here} is a built-in action; choose another name`);
     refuseUnknown(here, option, ["title", "summary", "fields", "phrase", "inCampaigns", "whyRefused", "run"]);
     requireTypes(here, option, "string", ["title", "summary", "phrase"]);
     requireTypes(here, option, "function", ["whyRefused"]);
@@ -107,7 +107,7 @@ function checkPhrase(where: string, spec: ActionSpec, words: string): void {
     { ...values, kind: spec.kind, target: spec.target === "node" ? "n1" : "agent_01" } as Action,
     spec,
   );
-  const read = readPhrase(example, ALL_ACTIONS.with([spec]));
+  const read = readPhrase(example, addOwnActions([spec]));
   if (!read.ok)
     throw new Error(
       `${where}: a plan cannot read "${example}"; use lower-case words between spaces (${read.error})`,

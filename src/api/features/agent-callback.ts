@@ -24,6 +24,7 @@ import {
   recordSent,
   sendEnvelope,
 } from "../../platform/cluster/index.ts";
+import { whyTooLarge } from "./term-size.ts";
 
 /**
  * Messages and timers that one of your agents may send or set in a virtual second. More are taken for an endless exchange, which
@@ -31,6 +32,11 @@ import {
  * @limit Your code
  */
 const MESSAGES_PER_SECOND_MAX = 2_000;
+/**
+ * Messages in the mailbox of one of your agents that keeps adding to them with `ctx.send` or `ctx.sendAfter`.
+ * @limit Your code
+ */
+const MAILBOX_MAX = 10_000;
 /** The delay before an agent checks again whether its team has joined, or tries again to send messages whose recipient it could not find. */
 export const RETRY_US = 20_000;
 export const RETRY = "$agent_retry";
@@ -61,6 +67,10 @@ interface Running {
   readonly feature: string;
   readonly messages: { readonly to: string; readonly body: Term }[];
   outbox: Outbox | undefined;
+  /** Calls of `ctx.send` and `ctx.sendAfter`. */
+  directSends: number;
+  /** Whether its state or a message was over the limit. Such an error names the agent in every edition. */
+  isTooLarge?: true;
 }
 
 /** The callback that is running now. Callbacks are synchronous, so there is at most one, and none while a snapshot of the world is taken. */
@@ -83,15 +93,28 @@ export function countTraffic(ctx: Context): void {
     );
 }
 
-/** Throws if a state or message of a user's own agent is not plain data. Otherwise the run would stop later, when it hashes the value. */
-export function requireTerm(value: Term): Term {
+/** The reason of the mistake, if a state or message of the running callback is too large. */
+export function checkSize(what: "state" | "message", value: Term): string | undefined {
+  if (running === undefined) return undefined;
+  const problem = whyTooLarge(what, value);
+  if (problem !== undefined) running.isTooLarge = true;
+  return problem;
+}
+
+/**
+ * Throws if a state or message is too large, or if that of a user's own agent is not plain data. Otherwise the run would stop
+ * later, when it hashes the value.
+ */
+export function requireTerm(what: "state" | "message", value: Term): Term {
+  const problem = checkSize(what, value);
+  if (problem !== undefined) throw new Error(problem);
   if (running?.agent.spec.kind !== undefined) mixTerm(createLanes(), value);
   return value;
 }
 
 export function queueMessage(ctx: Context, to: string, body: Term): void {
   countTraffic(ctx);
-  running?.messages.push({ to, body: requireTerm(body) });
+  running?.messages.push({ to, body: requireTerm("message", body) });
 }
 
 export interface Callback<T> {
@@ -103,13 +126,13 @@ export interface Callback<T> {
 }
 
 export function runCallback<T>(ctx: Context, agent: AgentState, callback: Callback<T>): AgentState {
-  const own: Running = { agent, feature: callback.feature, messages: [], outbox: undefined };
+  const own: Running = { agent, feature: callback.feature, messages: [], outbox: undefined, directSends: 0 };
   let result: T;
   running = own;
   try {
-    result = callback.run(hasReplicatedBehaviours(ctx) ? checkingNames(ctx) : ctx);
+    result = callback.run(hasReplicatedBehaviours(ctx) ? checkingSends(ctx) : ctx);
   } catch (thrown) {
-    throw named(ctx, agent, callback.name, thrown);
+    throw named(ctx, own, callback.name, thrown);
   } finally {
     running = undefined;
   }
@@ -142,27 +165,53 @@ export function sendHeld(ctx: Context, feature: string, agent: AgentState): Agen
     : slot.withLive(agent, { ...outbox, held: sendOrHold(ctx, feature, outbox.held) });
 }
 
-/** Wraps a context so that `send` to an agent's name throws an error that explains itself. The kernel would only crash the sender. */
-const checkingNames = memoizeByObject((ctx: Context): Context => {
+/**
+ * Checks a message that bypasses the outbox. Counting it there would change the hashed state, so the mailbox shows whether such
+ * messages multiply, which takes at least two from one callback.
+ */
+function checkDirectSend(ctx: Context, message: Term): void {
+  if (running === undefined) return;
+  requireTerm("message", message);
+  if (++running.directSends > 1 && Number(ctx.processInfo(ctx.self, "message_queue_len")) > MAILBOX_MAX)
+    throw new Error(
+      `its mailbox has more than ${MAILBOX_MAX / 1_000},000 messages. Check whether each message leads to several more`,
+    );
+}
+
+/**
+ * Wraps a context so that its messages are checked. A `send` to an agent's name throws an error that explains itself, where the
+ * kernel would only crash the sender.
+ */
+const checkingSends = memoizeByObject((ctx: Context): Context => {
   const send = (to: Address, message: Term): void => {
     const isOwn = running?.agent.spec.kind !== undefined;
     if (typeof to === "string" && /^agent_\d+$/.test(to) && (isOwn || ctx.whereis(to) === undefined))
       throw new Error(
         `ctx.send finds only the names of its own node; use sendToAgent(ctx, "${to}", message)`,
       );
+    checkDirectSend(ctx, message);
     ctx.send(to, message);
   };
-  return Object.create(ctx, { send: { value: send } });
+  const sendAfter: Context["sendAfter"] = (us, to, message) => {
+    checkDirectSend(ctx, message);
+    return ctx.sendAfter(us, to, message);
+  };
+  return Object.create(ctx, { send: { value: send }, sendAfter: { value: sendAfter } });
 });
 
 /**
  * Handles what a callback threw. A user's own agent crashes and records the mistake. For a built-in learning agent, it returns what
  * to rethrow.
  */
-function named(ctx: Context, { spec }: AgentState, callback: string, thrown: unknown): unknown {
+function named(
+  ctx: Context,
+  { agent: { spec }, isTooLarge }: Running,
+  callback: string,
+  thrown: unknown,
+): unknown {
   const isMistake = thrown instanceof Error || (thrown instanceof Raise && thrown.class !== "exit");
   if (spec.kind === undefined || !isMistake) {
-    if (thrown instanceof Error && hasReplicatedBehaviours(ctx))
+    if (thrown instanceof Error && (hasReplicatedBehaviours(ctx) || isTooLarge))
       thrown.message += ` (in ${callback} of ${spec.id})`;
     return thrown;
   }

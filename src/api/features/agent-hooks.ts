@@ -36,7 +36,10 @@ const DEFAULT_EVERY_MS = 500;
 /** Sets a timer whose message goes to the `onMessage` of the agent whose callback is running. */
 export function startOwnTimer(ctx: Context, afterMs: number, message: Term): Ref {
   countTraffic(ctx);
-  return ctx.sendAfter(Math.round(1_000 * afterMs), ctx.self, [FOR_BEHAVIOUR, message]);
+  return ctx.sendAfter(Math.round(1_000 * afterMs), ctx.self, [
+    FOR_BEHAVIOUR,
+    requireTerm("message", message),
+  ]);
 }
 
 export class BehaviourHooks {
@@ -90,7 +93,7 @@ export class BehaviourHooks {
     return runCallback(ctx, agent, {
       name,
       feature: this.#feature,
-      run: (own) => requireTerm(nextState(this.#where + name, hook(own, state), state)),
+      run: (own) => requireTerm("state", nextState(this.#where + name, hook(own, state), state)),
       commit: (next) => this.#store(ctx, agent, next),
     });
   }
@@ -125,7 +128,7 @@ export class BehaviourHooks {
             name: "init",
             feature: this.#feature,
             run: (own) =>
-              requireTerm(nextState(`${this.#where}init`, init?.(own, factsOf(ctx, agent)), state)),
+              requireTerm("state", nextState(`${this.#where}init`, init?.(own, factsOf(ctx, agent)), state)),
             commit: (first) => this.#store(ctx, marked, first),
           });
     // A random first delay makes the agents take their steps in a random order.
@@ -235,13 +238,22 @@ export class BehaviourHooks {
   };
 }
 
+/** A hook may keep its facts in its state, which is hashed. The hashes of editions 1 to 4 do not include these. */
+const UNHASHED_FACTS = {
+  kind: { enumerable: false },
+  peers: { enumerable: false },
+  from: { enumerable: false },
+};
+
 function factsOf(ctx: Context, { spec, learnt }: AgentState, from: string | null = null): AgentFacts {
   const { id: name, index, kind = null, teamSize } = spec;
   const { tasks, lastAccuracy: accuracy, validationLoss } = learnt;
+  const isReplicated = hasReplicatedBehaviours(ctx);
   // Reading a table can change a run's hash, so editions 1 to 4, whose runs must replay exactly, list only the initial agents.
-  const names = hasReplicatedBehaviours(ctx)
+  const names = isReplicated
     ? teamNames(ctx, teamSize)
     : Array.from({ length: teamSize }, (_, at) => agentName(at));
   const peers = names.filter((other) => other !== name);
-  return { name, index, kind, peers, from, tasks, accuracy, validationLoss };
+  const facts = { name, index, kind, peers, from, tasks, accuracy, validationLoss };
+  return isReplicated ? facts : Object.defineProperties(facts, UNHASHED_FACTS);
 }

@@ -2,9 +2,9 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import type { ParameterSpec } from "../../engine/world/scenario.ts";
-import type { OwnTeamIn } from "../../platform/cluster/index.ts";
+import { type OwnTeamIn, restoreOwnParameters } from "../../platform/cluster/index.ts";
 import { refuseUnknown } from "../arguments.ts";
-import type { AgentBehaviour } from "../feature-options.ts";
+import type { AgentOptions } from "../feature-options.ts";
 import { behaviourField } from "./agent-states.ts";
 import { entriesOf, requireTypes } from "./options.ts";
 
@@ -22,7 +22,7 @@ const EVERY_MS = { min: 10, max: 3_600_000 } as const;
 /** The number of agents in a team that has one kind and gives no `count`. */
 const DEFAULT_COUNT = 10;
 
-export type Behaviour = AgentBehaviour<Term>;
+export type Behaviour = AgentOptions<Term>;
 
 function checkShared(where: string, behaviour: Behaviour): void {
   requireTypes(where, behaviour, "function", [...HOOKS, ...TRAINING_HOOKS, ...VIEWS]);
@@ -83,7 +83,8 @@ export function teamOf(
       throw new Error(`${where}: "${name}" must be a word of up to 60 letters, digits and _`);
     checkKind(`${where}: ${name}`, behaviour, parameters);
   }
-  const teamIn: OwnTeamIn = (values) => {
+  const teamIn: OwnTeamIn = (given) => {
+    const values = restoreOwnParameters(given);
     const counted = kinds.map(
       ([name, { count = kinds.length === 1 ? DEFAULT_COUNT : 1, fields, formatMessage }]) => {
         const value =

@@ -42,8 +42,16 @@ interface Answer {
   readonly kind: string | undefined;
   readonly states: Readonly<Record<string, Term>>;
   readonly count: number;
+  /** Whether the agents are a user's own team. */
+  readonly isTeam: boolean;
   /** For each node, a number that changes when a process starts or ends there. Null once the states must be read again. */
   readonly populations: readonly number[] | null;
+}
+
+function isOwnAgent(node: Node, name = ""): boolean {
+  const pid = node.names.get(name);
+  const process = pid && node.find(pid);
+  return (process && (serverStateOf(process)?.state as AgentState | undefined))?.spec?.kind !== undefined;
 }
 
 function populationOf({ up, serial, processCount }: Node): number {
@@ -71,7 +79,15 @@ export class AgentStatesCache {
     const names = Object.keys(fresh);
     const isSame = known?.count === names.length && names.every((name) => known.states[name] === fresh[name]);
     const states = isSame ? known.states : Object.freeze(fresh);
-    const answer = { featureId, kind, states, count: names.length, populations: nodes.map(populationOf) };
+    const isTeam = known?.isTeam || nodes.some((node) => isOwnAgent(node, names[0]));
+    const answer = {
+      featureId,
+      kind,
+      states,
+      count: names.length,
+      isTeam,
+      populations: nodes.map(populationOf),
+    };
     this.memory.value = [...this.memory.value.filter((one) => one !== known), answer];
     return answer;
   }

@@ -10,7 +10,7 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../engine/otp/index.ts";
-import type { PlatformFeature } from "../../platform/cluster/index.ts";
+import { type PlatformFeature, restoreOwnParameters } from "../../platform/cluster/index.ts";
 import {
   createEventBuffer,
   type EventBuffer,
@@ -67,7 +67,7 @@ export const RUNTIME: PlatformFeature = {
   id: "shared:runtime",
   title: "Runtime of users' features",
   summary: "",
-  hooks: ({ parameters }) => [RUN_PARAMETERS.add(parameters)],
+  hooks: ({ parameters }) => [RUN_PARAMETERS.add(restoreOwnParameters(parameters))],
   cluster: () => ({
     modules: [eventBuffer, background, agentProposalsModule],
     children: () => [serverChild(eventBuffer)],

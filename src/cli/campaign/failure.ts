@@ -1,7 +1,7 @@
 /** Formats a failing seed as a report, and as a journal that other commands and the page can open. */
 
 import { replaySeed } from "../../analysis/campaign/seed-run.ts";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
+import { allActionsFor } from "../../catalog/actions.ts";
 import { providedScenario } from "../../catalog/load-scenario.ts";
 import { pluralize } from "../../engine/base/index.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
@@ -49,12 +49,13 @@ export function failureText(
   // Time, text and faults are all those of the run that `journalText` saves.
   const { violation, faults, inputs, seed } = small?.outcome ?? outcome;
   const shrinking = small === undefined ? "" : `, ${faults.length} after shrinking`;
+  const actions = allActionsFor(providedScenario(scenario) ?? {});
   const healing = inputs[faults.length];
   return [
     `FAILED ${name} seed ${seed}: ${violation?.checker} at t ${secondsOf(violation?.atUs ?? 0)} s`,
     `  ${violation?.text}`,
     `  ${pluralize(outcome.faults.length, "fault")}${shrinking}${faults.length === 0 ? ": it fails without any fault" : ":"}`,
-    ...faults.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
+    ...faults.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, actions)}`),
     ...(healing === undefined ? [] : [`    t ${secondsOf(healing.atUs)} s  heal all faults`]),
     `  reproduce: mabeam campaign ${file?.includes(" ") ? file : `--scenario ${file ?? scenario}`} --first ${seed} --seeds 1${chosen}${phaseOptions}${planted}`,
   ].join("\n");

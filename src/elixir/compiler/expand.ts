@@ -45,12 +45,19 @@ function exported(module: string, key: string): Definition | undefined {
   return definition?.kind === "def" || definition?.kind === "defmacro" ? definition : undefined;
 }
 
+/** The functions of `use MABEAM.Agent` that hide an earlier import. Never add one: a user's import wins over all others. */
+const FIRST_AGENT_FUNCTIONS =
+  /^(send_to\/2|propose\/2|agents\/[01]|now_ms\/0|(variable|parameter|states)\/1)$/;
+
 export function findImported(scope: Scope, key: string): Definition | undefined {
+  let ofAgent: Definition | undefined;
   for (const { module, accepts } of scope.imports) {
     const definition = exported(module, key);
-    if (definition !== undefined && accepts(definition)) return definition;
+    if (definition === undefined || !accepts(definition)) continue;
+    if (module !== "Elixir.MABEAM.Agent" || FIRST_AGENT_FUNCTIONS.test(key)) return definition;
+    ofAgent = definition;
   }
-  return undefined;
+  return ofAgent;
 }
 
 /** The module and name of a call `Module.name(…)` whose module is known at compile time. */

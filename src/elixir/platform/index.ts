@@ -39,7 +39,14 @@ import text from "./platform.ex?raw";
 import { SERVICE_FUNCTIONS } from "./services.ts";
 import { VARIABLE_FUNCTIONS } from "./variables.ts";
 
-export { CallbackError, printed, runCallback, runInvariant, teamCode } from "./agent-callbacks.ts";
+export {
+  CallbackError,
+  callbackError,
+  printed,
+  runCallback,
+  runInvariant,
+  teamCode,
+} from "./agent-callbacks.ts";
 export type { AgentHost } from "./agent-calls.ts";
 export { type AgentInvariant, type AgentKind, type Team, teamOf } from "./agent-team.ts";
 export { agentTerm, ballotTerms, checkedState, fieldsOf, messageTerm, voteOf } from "./agent-terms.ts";

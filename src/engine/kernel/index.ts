@@ -34,6 +34,7 @@ export {
 export { isConsoleProcess, markConsoleProcess, REX } from "./console-effects.ts";
 export type { Context, SpawnOptions } from "./context.ts";
 export { DAMAGED, isDamaged } from "./damaged.ts";
+export { fillBottomUp, isStackOverflow } from "./deep-terms.ts";
 export { mixTerm, ORDER_FIELD } from "./digest.ts";
 export type { DiskMode, StorageFate } from "./disk.ts";
 export { getDoubleWritten, putDoubleWritten } from "./double-written-record.ts";

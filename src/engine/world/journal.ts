@@ -173,7 +173,10 @@ export function otherEngineNote({ engine }: Pick<Journal, "engine">): string | u
   return `the journal was made by engine ${engine}, this is ${ENGINE_VERSION}: ${difference}`;
 }
 
-/** With `hasCode`, unknown actions are kept: user code may define them, and the inputs are parsed again once it is loaded. */
+/**
+ * With `hasCode`, an action is kept as it is if user code may define it, also in place of a known one. The inputs are parsed
+ * again once that code is loaded.
+ */
 export function parseInputs(
   value: unknown,
   actions: ActionSet,
@@ -186,7 +189,8 @@ export function parseInputs(
     if (!isTime(atUs)) return err(`journal.inputs[${i}].atUs must be a time in whole microseconds`);
     if (atUs < (inputs.at(-1)?.atUs ?? 0))
       return err(`journal.inputs[${i}] is earlier than the input before it`);
-    const isDeferred = hasCode && hasKind(action) && actions.find(action.kind) === undefined;
+    const isDeferred =
+      hasCode && hasKind(action) && (actions.find(action.kind) === undefined || plainAction(action).ok);
     const parsed = isDeferred ? plainAction(action) : parseAction(action, actions);
     if (!parsed.ok) return err(`journal.inputs[${i}]: ${parsed.error}`);
     inputs.push({ atUs, action: parsed.value });

@@ -160,6 +160,8 @@ export interface ActiveFeature extends FeatureSummary {
   readonly isFixed: boolean;
   /** Present if a user's own agents replace the learning ones. */
   readonly ownTeam?: true;
+  /** Present in a user's feature, which may have the id of a built-in one. */
+  readonly isOwn?: true;
 }
 
 /** One sentence of the narration, at the level of expertise that the view's `level` parameter selects. */

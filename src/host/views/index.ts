@@ -67,14 +67,11 @@ export function createView(name: ViewName): LiveView<ViewName> | undefined {
     background: view.background,
     render(run, driving, params, timeline) {
       const assigns = view.render(run, driving, params, timeline);
-      const { id, features } = run.world.scenario;
-      extenders ??= foldersOf({ scenario: id, features }).flatMap(
-        (folder) => extensions.get(folder)?.get(name)?.() ?? [],
-      );
+      const { scenario, parameters } = run.world;
+      const outline = { scenario: scenario.id, features: scenario.features, parameters };
+      extenders ??= foldersOf(outline).flatMap((folder) => extensions.get(folder)?.get(name)?.() ?? []);
       if (extenders.length === 0) return assigns;
-      const telemetry = foldersOf({ scenario: id, features }).flatMap(
-        (folder) => declarations.get(folder) ?? [],
-      );
+      const telemetry = foldersOf(outline).flatMap((folder) => declarations.get(folder) ?? []);
       const added = extenders.map((extend) => extend(run, params, { driving, timeline, telemetry, assigns }));
       return Object.assign({}, assigns, ...added);
     },

@@ -24,9 +24,17 @@ export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
     ...(world.scenario.trainedModel && { trainsModel: true }),
     ...(baselines && { baselines }),
     ...(features && {
-      features: features.map(({ id, title, summary, exclusive = [], ownTeam }) => {
+      features: features.map(({ id, title, summary, exclusive = [], ownTeam, isOwn }) => {
         const isFixed = presetFeatures.some((one) => one.id === id);
-        return { id, title, summary, exclusive, isFixed, ...(ownTeam && { ownTeam: true as const }) };
+        return {
+          id,
+          title,
+          summary,
+          exclusive,
+          isFixed,
+          ...(isOwn && { isOwn }),
+          ...(ownTeam && { ownTeam: true as const }),
+        };
       }),
     }),
     ...(world.distribution && { needsOneWorker: true }),

@@ -33,6 +33,7 @@ export type {
   PlatformSetup,
 } from "./features/feature.ts";
 export { MODEL_SOURCES, type ModelOffer, type ModelSource } from "./features/model-source.ts";
+export { restoreOwnParameters } from "./features/own-names.ts";
 export { featureMeasure, featureSample, featureSections } from "./features/readers.ts";
 export { type FeatureSummary, featureIdsIn, WITH_PARAMETER, whyInConflict } from "./features/summary.ts";
 export {

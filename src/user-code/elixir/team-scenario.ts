@@ -8,8 +8,8 @@ import { readParameter } from "../../api/configuration.ts";
 import { type Checker, type Cluster, defineChecker } from "../../api/define-checker.ts";
 import { defineFeature } from "../../api/define-feature.ts";
 import { definePlatform } from "../../api/define-platform.ts";
-import type { AgentBehaviour, AgentFacts } from "../../api/feature-options.ts";
-import { AgentMistake } from "../../api/features/agent-callback.ts";
+import type { AgentFacts, AgentOptions } from "../../api/feature-options.ts";
+import { AgentMistake, checkSize } from "../../api/features/agent-callback.ts";
 import { startOwnTimer } from "../../api/features/agent-hooks.ts";
 import { wantedAgents } from "../../api/features/checker-gate.ts";
 import { RUN_PARAMETERS } from "../../api/features/values.ts";
@@ -22,6 +22,7 @@ import {
   agentTerm,
   ballotTerms,
   CallbackError,
+  callbackError,
   checkedState,
   fieldsOf,
   messageTerm,
@@ -71,13 +72,16 @@ function namingMistakes<T>(act: () => T): T {
   }
 }
 
-function behaviourOf(team: Team, kind: AgentKind): AgentBehaviour<Term> {
+function behaviourOf(team: Team, kind: AgentKind): AgentOptions<Term> {
   const call = (ctx: Context, name: StateCallback | "handle_vote", args: Term[], agent: AgentFacts): Term =>
     runCallback(ctx, { team, kind, host: hostOf(ctx) }, name, [...args, agentTerm(kind, agent)]);
   const nextState = (ctx: Context, name: StateCallback, args: Term[], agent: AgentFacts): Term =>
     namingMistakes(() => {
       const before = args.at(-1);
-      const next = checkedState(team, kind, name, { before, next: call(ctx, name, args, agent) });
+      const result = call(ctx, name, args, agent);
+      const problem = checkSize("state", result);
+      if (problem !== undefined) throw callbackError(kind, name, problem);
+      const next = checkedState(team, kind, name, { before, next: result });
       // `fields/1` is also called here, so that an error in it fails the run. The pages call it outside the run, where it could not.
       if (kind.callback("fields") && next !== before) fieldsOf(team, kind, next);
       return next;

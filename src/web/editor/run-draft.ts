@@ -1,6 +1,6 @@
 /** Runs a draft in place of the open run. */
 
-import { featureOf, hasOwnTeam } from "../../catalog/folders.ts";
+import { featureOf, findCatalogId, hasOwnTeam } from "../../catalog/folders.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { definesAgents, isElixirFile, runsOnPlatform } from "../../elixir/project/files.ts";
 import { ok, type Result } from "../../engine/base/index.ts";
@@ -63,7 +63,10 @@ function firstPageOfCode(scenario: string, code: UserCode): PageId {
   if (scenario === ELIXIR_APPLICATION && isMixProject(code)) return "distribution";
   // Any other Elixir runs on the platform, as a feature, a team of agents or a voting policy.
   const isPolicy = isElixirFile(code.fileName) && !runsOnPlatform([code]);
-  return FIRST_PAGES.get(scenario) ?? (isPolicy ? "policy" : firstPageOf(scenario));
+  return (
+    FIRST_PAGES.get(scenario) ??
+    (isPolicy ? "policy" : firstPageOf(scenario, { [CODE_PARAMETER]: code.fileName }))
+  );
 }
 
 /** The further parameters that a lab's solution needs: the lab file of the open run, or else the one in the list of labs. */
@@ -107,7 +110,9 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const pages = run?.scenario === scenario ? pagesOf(run) : [];
   const lens = shown !== "diagnosis" && pages.includes(shown) && pages.includes(first) ? shown : first;
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
-  const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
+  const isBuiltOn =
+    run?.scenario === scenario &&
+    featureOf(findCatalogId({ scenario, parameters: { [CODE_PARAMETER]: reference } })) !== undefined;
   // The data and the edition of the learning agents do not suit a user's own.
   const inherits = isBuiltOn && (first !== "team" || hasOwnTeam(run));
   const kept = inheritedBy(text, (inherits && specOfHash(session.linkHash(), runStore)?.parameters) || {});

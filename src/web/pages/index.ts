@@ -1,7 +1,7 @@
 /** The pages: the generic ones and those that the features' manifests declare. */
 
 import type { PageEntry } from "../../analysis/catalog.ts";
-import { hasOwnTeam, type RunOutline } from "../../catalog/folders.ts";
+import { findCatalogId, hasOwnTeam, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_OUTLINES, SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { providedBy } from "../../catalog/provided.ts";
 import type { ViewName } from "../../host/assigns/views.ts";
@@ -154,15 +154,17 @@ export function pathOf(id: PageId): string {
 }
 
 /** The page that a scenario opens on when the link names none. */
-export function firstPageOf(scenario: string): PageId {
+export function firstPageOf(scenario: string, parameters?: RunOutline["parameters"]): PageId {
   if (isExampleProject(scenario)) return scenario.startsWith(CLUSTER_EXAMPLE) ? "distribution" : "diagnosis";
-  const opensWith = SCENARIO_OUTLINES.find(({ id }) => id === scenario)?.opensWith;
+  const opensWith = SCENARIO_OUTLINES.find(
+    ({ id }) => id === findCatalogId({ scenario, parameters }),
+  )?.opensWith;
   return PAGE_IDS.find((id) => id === opensWith) ?? "stage";
 }
 
 /** Whether a run has a user's own agents is known only once its code has loaded. */
 export function firstPageOfRun(run: RunOutline): PageId {
-  return hasOwnTeam(run) ? "team" : firstPageOf(run.scenario);
+  return hasOwnTeam(run) ? "team" : firstPageOf(run.scenario, run.parameters);
 }
 
 /** The pages that have something to show in a run. A link or a key opens the others too. */

@@ -2,10 +2,12 @@
 
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { defaultsOf } from "../../engine/world/edition.ts";
+import { ActionSet } from "../../engine/world/faults/action-set.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
 import type { InputRecord } from "../../host/protocol.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import { runStore } from "./hooks.ts";
 import { writeSeconds } from "./virtual-time.ts";
 
 export interface SpecDifference {
@@ -56,5 +58,7 @@ export function specDifferences(
 
 /** An intervention as a line: when, and what. */
 export function inputTitle({ atUs, action }: InputRecord): string {
-  return `t ${writeSeconds(atUs)} s: ${describeAction(action, ALL_ACTIONS)}`;
+  // A user's action is written by its kind and fields, also if a built-in one has its name.
+  const isOwn = runStore.getState().assigns.run?.customActions?.some(({ kind }) => kind === action.kind);
+  return `t ${writeSeconds(atUs)} s: ${describeAction(action, isOwn ? new ActionSet([]) : ALL_ACTIONS)}`;
 }

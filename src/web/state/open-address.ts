@@ -1,6 +1,6 @@
 /** Opens the run that an address describes, with the views that are on the screen. */
 
-import { hasOwnTeam } from "../../catalog/folders.ts";
+import { findCatalogId, hasOwnTeam } from "../../catalog/folders.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { referencesIn } from "../../engine/world/attachments.ts";
@@ -158,7 +158,7 @@ export function resetLinkedParams(uiStore: UiStore, pages: readonly Address["len
 
 function requestOf(address: Address, playing: boolean): OpenRequest {
   const speed =
-    address.speed ?? SCENARIO_OUTLINES.find((entry) => entry.id === address.scenario)?.defaultSpeed;
+    address.speed ?? SCENARIO_OUTLINES.find((entry) => entry.id === findCatalogId(address))?.defaultSpeed;
   return {
     scenario: address.scenario,
     seed: address.seed,

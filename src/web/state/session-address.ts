@@ -304,7 +304,7 @@ export function resolveLink(
 ): ParsedAddress {
   const fallback = defaultAddress(/^#\/?\?./.test(hash) ? [IMPLIED_SCENARIO] : scenarios);
   const { address, ...remarks } = parseAddress(hash, scenarios, fallback, engineVersion);
-  const lens = /[?&]lens=/.test(hash) ? address.lens : firstPageOf(address.scenario);
+  const lens = /[?&]lens=/.test(hash) ? address.lens : firstPageOf(address.scenario, address.parameters);
   const preset = /^#?\/?$/.test(hash) && SCENARIO_OUTLINES.find(({ id }) => id === address.scenario)?.preset;
   return { address: { ...address, lens, ...(preset && { parameters: preset }) }, ...remarks };
 }

@@ -21,6 +21,7 @@ import { targetOf } from "../tuning/targets.ts";
 import { hasLoop, hasTuningParameter } from "../tuning/wiring.ts";
 import type { PlatformFeature } from "./feature.ts";
 import { inOrder } from "./layout.ts";
+import { keepHiddenDefaults, removeHiddenNames } from "./own-names.ts";
 import { composeParameters, mergeNeeds } from "./parameters.ts";
 import { composeReaders, composeResults } from "./readers.ts";
 import { featureIdsIn, WITH_PARAMETER, whyInConflict } from "./summary.ts";
@@ -68,10 +69,13 @@ function compose(platform: Scenario, preset: Preset, given: readonly PlatformFea
   const own = inOrder(preset.features ?? []);
   const team = own.find(({ ownTeam }) => ownTeam);
   if (team && given[0]) return err(whyNotWithOwnTeam(given[0].id));
-  const base = team?.ownTeam ? withoutTraining(platform, team.ownTeam) : platform;
-  const added = inOrder(given.filter(({ id }) => own.every((one) => one.id !== id)));
+  const whole = team?.ownTeam ? withoutTraining(platform, team.ownTeam) : platform;
+  const base = removeHiddenNames(whole, own);
+  const builtIn = inOrder(given.filter(({ id }) => own.every((one) => one.id !== id)));
+  const added = builtIn.map((one) => removeHiddenNames(one, own));
   const chosen = inOrder([...own, ...added]);
-  const features = inOrder([...chosen, ...new Set(chosen.flatMap(({ needs = [] }) => needs))]);
+  const needed = [...new Set(chosen.flatMap(({ needs = [] }) => needs))];
+  const features = inOrder([...chosen, ...needed.map((one) => removeHiddenNames(one, own))]);
   const variables = variablesOfFeatures(features);
   if (!variables.ok) return variables;
   const problem = whyInConflict(features) ?? whyNamesClash(base, features);
@@ -124,7 +128,7 @@ function compose(platform: Scenario, preset: Preset, given: readonly PlatformFea
     presetFeatures: own,
     withFeatures: (others) => compose(platform, preset, others),
   };
-  return ok(team ? composed : withReport(composed));
+  return ok(keepHiddenDefaults(team ? composed : withReport(composed), whole, [...builtIn, ...needed]));
 }
 
 function labelled(variable: ScenarioVariable, features: readonly PlatformFeature[]): ScenarioVariable {

@@ -88,6 +88,10 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   readonly parameters?: readonly ParameterSpec[];
   /** Those of them that only its modules read. They stay out of the boot arguments, so adding one changes no hash. */
   readonly unhashedParameters?: readonly string[];
+  /** Set in a user's feature. It gets nothing of a built-in feature with its id, and its actions hide built-in ones. */
+  readonly isOwn?: true;
+  /** The names of those of its parameters that hide a built-in one, where any other is refused as a clash. */
+  readonly hidingParameters?: readonly string[];
   /** Initial values of the platform's parameters that it needs in order to work. What only suits a demonstration belongs in a preset. */
   readonly defaults?: P;
   /** Other limits or titles for the platform's parameters, by name. */

@@ -26,7 +26,9 @@ export function composeParameters(
     return { ...withDefault, ...(group !== undefined && { group }) };
   };
   return [
-    ...own.flatMap(({ id, parameters = [] }) => parameters.map((spec) => grouped(spec, undefined, id))),
+    ...own.flatMap(({ id, isOwn, parameters = [] }) =>
+      parameters.map((spec) => grouped(spec, undefined, isOwn ? "" : id)),
+    ),
     ...platform.map((spec) => grouped([...own, ...added].reduce(narrowed, spec), platformGroup)),
     ...added.flatMap(({ id, parameters = [], title }) =>
       parameters.map((spec) => ({ ...grouped(spec, title, id), group: title })),

@@ -1,6 +1,8 @@
 /** The labs that this browser has: the built-in ones, and those that the user has added from a file or a link. */
 
+import type { LabEntry } from "../../../catalog/lab-entry.ts";
 import { LABS } from "../../../catalog/labs.ts";
+import { RESERVED_LABS } from "../../../catalog/reserved-names.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { tryLoadCode } from "../../../host/load-code.ts";
 import type { UserCode } from "../../../host/user-code.ts";
@@ -8,7 +10,7 @@ import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { describeLab } from "../host/lab-client.ts";
 import { labFileName } from "../host/lab-files.ts";
 import type { LabInfo, LabLanguage } from "../model/results.ts";
-import { keep, keptStore, recordOf } from "./storage.ts";
+import { type Kept, keep, keptStore, recordOf } from "./storage.ts";
 
 export interface OpenLab {
   readonly file: UserCode;
@@ -25,8 +27,9 @@ export const LANGUAGES: Readonly<
 /** By the lab file's text. */
 const described = new Map<string, LabInfo>();
 
-function isBuiltIn(id: string): boolean {
-  return LABS.some((lab) => lab.id === id);
+/** The built-in labs, except those whose id the user has given to an added lab. */
+export function listBuiltInLabs(kept: Kept = keptStore.getState()): readonly LabEntry[] {
+  return LABS.filter(({ id }) => RESERVED_LABS.has(id) || recordOf(kept, "file", id) === undefined);
 }
 
 export function solutionName(id: string, language: LabLanguage): string {
@@ -34,7 +37,7 @@ export function solutionName(id: string, language: LabLanguage): string {
 }
 
 export async function labFileOf(id: string): Promise<Result<UserCode>> {
-  const builtIn = LABS.find((lab) => lab.id === id);
+  const builtIn = listBuiltInLabs().find((lab) => lab.id === id);
   const file = (text: string): Result<UserCode> => ok({ fileName: labFileName(id), text });
   if (builtIn !== undefined) {
     const text = await tryLoadCode(builtIn.lab);
@@ -57,7 +60,7 @@ export async function openLab(id: string): Promise<Result<OpenLab>> {
   if (!file.ok) return file;
   const info = await describe(file.value);
   if (!info.ok) return info;
-  const starters = LABS.find((lab) => lab.id === id)?.starters;
+  const starters = listBuiltInLabs().find((lab) => lab.id === id)?.starters;
   if (starters === undefined) return ok({ file: file.value, info: info.value });
   const texts = await tryLoadCode(() => Promise.all([starters.elixir(), starters.typescript()]));
   if (!texts.ok) return texts;
@@ -70,7 +73,7 @@ export async function addLab(file: UserCode): Promise<Result<string>> {
   const info = await describe(file);
   if (!info.ok) return info;
   const { id, title, summary } = info.value;
-  if (isBuiltIn(id)) return err(`“${id}” is the id of a built-in lab. Give this lab another id.`);
+  if (RESERVED_LABS.has(id)) return err(`“${id}” is the id of a built-in lab. Give this lab another id.`);
   keep("file", id, { title, summary, text: file.text });
   noteDeliberateSave();
   return ok(id);

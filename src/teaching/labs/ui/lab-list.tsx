@@ -2,7 +2,6 @@
 
 import type { MouseEvent, ReactNode } from "react";
 import { useStore } from "zustand";
-import { LABS } from "../../../catalog/labs.ts";
 import { PersistenceText } from "../../../web/saved/persistence-text.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
@@ -13,6 +12,7 @@ import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { ProgressFileButtons } from "../../course/ui/progress-actions.tsx";
 import { labFileName } from "../host/lab-files.ts";
+import { listBuiltInLabs } from "./lab-library.ts";
 import { OpenFileButton } from "./open-file.tsx";
 import { type AddedLab, forget, keep, keptStore, namesOf, progressOf, recordOf } from "./storage.ts";
 
@@ -86,7 +86,7 @@ function OfferedRow({ name }: { readonly name: string }): ReactNode {
 
 export function LabList(): ReactNode {
   const kept = useStore(keptStore);
-  const next = LABS.find(({ id }) => progressOf(kept, id).best !== 100);
+  const next = listBuiltInLabs(kept).find(({ id }) => progressOf(kept, id).best !== 100);
   return (
     <div className="lab-list">
       <div className="lab-intro">
@@ -101,7 +101,7 @@ export function LabList(): ReactNode {
         )}
       </div>
       <ol aria-label="Built-in labs">
-        {LABS.map((lab) => (
+        {listBuiltInLabs(kept).map((lab) => (
           <Row key={lab.id} lab={lab} />
         ))}
       </ol>

@@ -2,7 +2,6 @@
 
 import { type DragEvent, type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import { LABS } from "../../../catalog/labs.ts";
 import { keepParts } from "../../../host/keep-offline.ts";
 import { onFileDrag } from "../../../web/shell/file-drop.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
@@ -20,6 +19,7 @@ import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { useChapterWith } from "../../course/ui/stored-course.ts";
 import { closeLabs } from "./close-labs.ts";
+import { listBuiltInLabs } from "./lab-library.ts";
 import { LabList } from "./lab-list.tsx";
 import { LabPage } from "./lab-page.tsx";
 import { LabReview } from "./lab-review.tsx";
@@ -31,7 +31,7 @@ import "./lab-page.css";
 
 function titleOf({ id, file }: LabPlace, kept: Kept): string {
   if (file !== undefined) return "Add this lab?";
-  const builtIn = LABS.find((lab) => lab.id === id);
+  const builtIn = listBuiltInLabs(kept).find((lab) => lab.id === id);
   if (builtIn !== undefined) return `Lab ${builtIn.order}: ${builtIn.title}`;
   return recordOf(kept, "file", id ?? "")?.title ?? "Labs";
 }
