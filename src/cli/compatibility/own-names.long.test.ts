@@ -26,7 +26,7 @@ import { faultFacade } from "../../host/fault-facade.ts";
 import { inputFacts } from "../../host/input-facts.ts";
 import { defineFeature, measureScenario } from "../../index.ts";
 import { playTeam } from "../../user-code/elixir/testkit/play-team.ts";
-import { firstPageOfRun, pagesOf } from "../../web/pages/index.ts";
+import { firstPageOfRun, pagesOf } from "../../web/navigation/index.ts";
 
 const surfaceOf = (release: string) =>
   JSON.parse(readFileSync(`fixtures/released/${release}/surface.json`, "utf8"));
