@@ -18,10 +18,10 @@ import { uiStore, useRunState, useUi } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { EnlargeButton } from "./enlarge.tsx";
-import { type EntryGroup, sinceClear } from "./entry-groups.ts";
+import { type EntryGroup, showsNewestEntry, sinceClear } from "./entry-groups.ts";
 import { playgroundStore, withdrawEarlier } from "./playground-store.ts";
 import { previewOf, type RecordedInput, repeatLabel } from "./recorded-inputs.ts";
-import { inputsOf, repeatStore } from "./repeat-inputs.ts";
+import { repeatStore } from "./repeat-inputs.ts";
 import { asksToRecompile, recompile, runAgain, untilConsoleIsReady } from "./use-runs.ts";
 
 const PROMPT = "iex>";
@@ -44,7 +44,7 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
   const isAskedFor = useUi((state) => state.consoleOpen && state.lineOffer === null);
   const repeating = useStore(repeatStore, (state) => state.opened);
   const isRepeating = useRunState(({ opened }) => opened === repeating);
-  const isBehind = useRunState((state) => (inputsOf(state)?.length ?? 0) < session.client.inputs().length);
+  const isBehind = !showsNewestEntry(assigns, session.client.inputs());
   const { spoken, listen } = useSpokenAnswer(assigns, isBehind, isRepeating);
   // The console's key, its menu entry and the approval of a link lead here.
   useEffect(() => {

@@ -1,6 +1,7 @@
 /** Groups a console's lines under the entries that they follow. */
 
-import type { ConsoleLine } from "../../host/assigns/console.ts";
+import type { ConsoleAssigns, ConsoleLine } from "../../host/assigns/console.ts";
+import type { InputRecord } from "../../host/protocol.ts";
 import { missedNotice, type RecordedInput } from "./recorded-inputs.ts";
 
 export interface EntryGroup {
@@ -57,4 +58,17 @@ export function sinceClear(groups: readonly EntryGroup[]): readonly EntryGroup[]
       groups.findLastIndex(({ lines, isLater }) => lines[0]?.isClear && !isLater),
     ),
   );
+}
+
+/**
+ * Whether the frame shows the console of the newest entry, after that entry has taken effect. The run lists an input 1 µs before it
+ * takes effect, and a frame from that moment has neither the entry nor a waiting console.
+ */
+export function showsNewestEntry(
+  { node, reachedInputs = [] }: Pick<ConsoleAssigns, "node" | "reachedInputs">,
+  given: readonly InputRecord[],
+): boolean {
+  const newest = given.findLast(({ action }) => action.kind === "console");
+  if (newest === undefined) return true;
+  return newest.action.target === node && newest.atUs <= (reachedInputs.at(-1)?.atUs ?? -1);
 }
