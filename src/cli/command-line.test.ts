@@ -50,6 +50,28 @@ describe("the text of run", () => {
     expect(stdout).toMatch(/^two-halves, seed 9: FAILED, (raft_\w+) violated at [\d.]+ s\n {2}BROKEN {2}\1/);
   });
 
+  it.each([
+    ["at 100 ms: crash n1", "", "passed"],
+    ["at 100 ms: restart n1", "", "passed, but 1 action was skipped"],
+    ["at 2 s: crash n1\nat 3 s: crash n2", "", "passed, but 2 actions came after the end"],
+    ["at 2 s: crash n1", " --no-checks", "finished, no invariants checked; 1 action came after the end"],
+  ])("counts the actions of %j that had no effect in its first line", async (plan, flag, verdict) => {
+    save("plan.txt", plan);
+    const { code, stdout } = await cli(`${SHORT} --faults plan.txt${flag}`);
+    expect([code, stdout.split("\n")[0]]).toEqual([0, `consensus-five, seed 42: ${verdict}`]);
+  });
+
+  it("says in its first line that an action was refused, and exits with 0", async () => {
+    save("refused.txt", "at 1 s: configure serving.batch_size = 999\nat 9 s: crash n1");
+    const { code, stdout } = await cli(
+      "run platform --set edition=5,nodes=2,agentsPerNode=1 --until 2s --faults refused.txt",
+    );
+    expect([code, stdout.split("\n")[0]]).toEqual([
+      0,
+      "platform, seed 42: passed, but 1 action was refused and 1 action came after the end",
+    ]);
+  });
+
   it("does not say that a run without checks passed", async () => {
     expect((await cli(`${SHORT} --no-checks`)).stdout).toMatch(/^.*: finished, no invariants checked\n/);
   });

@@ -236,7 +236,7 @@ export function notesOf(
     notes.push(
       `${others.length - OUTCOMES_SHOWN} more were skipped, refused or pending; run --json lists all`,
     );
-  const late = inputs.filter(({ atUs }) => atUs > untilUs);
+  const late = listLateInputs({ inputs, untilUs });
   if (late[0] !== undefined) {
     const which =
       late.length === 1 ? "1 input was not applied" : `${late.length} inputs were not applied; the first`;
@@ -278,4 +278,12 @@ function readJournal(file: string | undefined, limits: InputLimits): Result<Jour
   const bytes = readBytes(file, limits.bytes);
   const journal = bytes.ok ? parseJournal(decodeBytes(bytes.value), ALL_ACTIONS, limits) : bytes;
   return journal.ok ? journal : err(`${file}: ${journal.error}`);
+}
+
+/** The inputs that lie after the end of the run. */
+export function listLateInputs({
+  inputs,
+  untilUs,
+}: Pick<RunPlan, "inputs" | "untilUs">): readonly InputRecord[] {
+  return inputs.filter(({ atUs }) => atUs > untilUs);
 }

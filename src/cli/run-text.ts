@@ -1,7 +1,7 @@
 /** The text that `run` prints: the verdict, the scenario's results, then actions, invariants and the hash. */
 
 import type { RunReport } from "../api/run-scenario.ts";
-import { pluralize } from "../engine/base/index.ts";
+import { listed, pluralize } from "../engine/base/index.ts";
 
 type Invariant = RunReport["invariants"][number];
 
@@ -18,6 +18,10 @@ export interface RunText {
   readonly isVerbose?: boolean;
   /** How each of the user's inputs ended; absent when that is not known. */
   readonly statuses?: readonly string[];
+  /** How many of the user's inputs were skipped, where only that is known. */
+  readonly skippedCount?: number;
+  /** How many of the user's inputs lay after the end of the run. */
+  readonly lateCount?: number;
   /** Lines about how the run was computed. */
   readonly details?: readonly string[];
   readonly editionNote?: string | undefined;
@@ -27,7 +31,7 @@ export function runText(text: RunText): string {
   const { report, results, statuses = [], details = [] } = text;
   const { seed, invariants, events, virtualUs, hash } = report;
   const lines = [
-    `${text.name}, seed ${seed}: ${verdictOf(text)}`,
+    `${text.name}, seed ${seed}: ${withMissedActions(verdictOf(text), text)}`,
     ...invariants.filter(isFinding).map(invariantLine),
     ...invariants.flatMap(({ id, notChecked }) => (notChecked ? `  not checked  ${id}: ${notChecked}` : [])),
     ...invariants.flatMap(({ warning }) => warning?.details ?? []).map((detail) => `  warning  ${detail}`),
@@ -55,6 +59,22 @@ function verdictOf({ report: { invariants, virtualUs }, isHashWrong }: RunText):
   const warnings = invariants.flatMap(({ warning }) => warning?.summary ?? []);
   if (warnings.length > 0) return `passed, with ${warnings.join(" and ")}`;
   return invariants.some((one) => stateOf(one) === "hold") ? "passed" : "finished, no invariants checked";
+}
+
+/** A run whose fault never happened must not read as a run that has withstood it. */
+function withMissedActions(verdict: string, { statuses = [], skippedCount, lateCount = 0 }: RunText): string {
+  const count = (status: string): number => statuses.filter((one) => one === status).length;
+  const was = (number: number): string => (number === 1 ? "was" : "were");
+  const [refused, skipped] = [count("refused"), skippedCount ?? count("skipped")];
+  const missed = (
+    [
+      [refused, `${was(refused)} refused`],
+      [skipped, `${was(skipped)} skipped`],
+      [lateCount, "came after the end"],
+    ] as const
+  ).flatMap(([number, what]) => (number === 0 ? [] : `${pluralize(number, "action")} ${what}`));
+  if (missed.length === 0) return verdict;
+  return `${verdict}${verdict.startsWith("passed") ? ", but" : ";"} ${listed(missed)}`;
 }
 
 function invariantLines(invariants: readonly Invariant[], isVerbose: boolean): string[] {

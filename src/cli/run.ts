@@ -29,6 +29,7 @@ import { failedGuessOf, failedGuessText } from "./failed-guess.ts";
 import {
   finishStart,
   impossibleInputs,
+  listLateInputs,
   notesOf,
   openPlan,
   planOf as planOfRun,
@@ -46,7 +47,8 @@ const USAGE = `usage: mabeam run SCENARIO [options]
 
 SCENARIO is the id of a built-in scenario, your own FILE.ts or FILE.py (docs/code.md), or Elixir files or a project folder.
 In a folder with a mix.exs it may be left out, and is then that project.
-The first line of the output is the verdict. Violations follow, then the summary, how the actions ended, and the hash.
+The first line of the output is the verdict. It also counts the actions that were refused, were skipped or came after the end,
+which do not change the exit code. Violations follow, then the summary, how the actions ended, and the hash.
 Notes, such as a refused action or a journal of another engine version, go to standard error.
 
 ${PLAN_USAGE}
@@ -188,6 +190,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
       isVerbose: flags.has("verbose"),
     },
     statuses: outcomes.filter(({ number }) => number > scripted).map(({ status }) => status),
+    lateCount: listLateInputs(plan).length,
   };
   const notes = [...notesOf(plan, outcomes, run)];
   if (read === undefined)
@@ -280,6 +283,8 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
     name,
     wallMs,
     details,
+    skippedCount: skipped.length,
+    lateCount: listLateInputs(plan).length,
     editionNote: plan.editionNote,
     isHashWrong: isHashWrong(plan, hashMatches),
   };
