@@ -125,6 +125,7 @@ function healthLines(world: World, summary: Summary): string[] {
       "errors reported",
       errors.map(({ type }) => type),
     ),
+    ...(summary.callbackFailure === undefined ? [] : [`callback failure: ${summary.callbackFailure}`]),
     ...(data || accuracy === null || readOwnService(world.nodes)
       ? []
       : [`agents' validation accuracy: ${percentText(accuracy, 1)}${control}`]),

@@ -17,7 +17,14 @@
  * @reference api Determinism
  */
 
-import { type Blocking, type Context, isBlocking, Steps } from "../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  isBlocking,
+  Raise,
+  Steps,
+  traceRaises,
+} from "../engine/kernel/index.ts";
 import { BlockingCalls } from "./blocking-calls.ts";
 import { CodeError, FatalCodeError } from "./code-error.ts";
 import { freezeTerm } from "./freeze.ts";
@@ -118,7 +125,7 @@ export class Guard {
     this.#iterationsMax = iterationsMax;
     this.#iterations = 0;
     try {
-      const result = work();
+      const result = traceRaises(work);
       this.#requireStarted(calls);
       // The user's own `catch` may have swallowed the error.
       if (this.#iterations > iterationsMax) throw new Error(this.#endlessLoop());
@@ -157,15 +164,21 @@ export class Guard {
     return `endless loop: stopped after ${this.#iterationsMax / 1e6} million iterations in one call`;
   }
 
-  /** Simulated exits are objects but no `Error`s, and pass unchanged. */
+  /** Simulated exceptions are objects but no `Error`s. They only get their place. */
   #locate(error: unknown): unknown {
+    if (error instanceof Raise) error.place ??= this.#source.errorAt(lineIn(error.trace), "");
     if (typeof error !== "object") return this.#source.errorAt(undefined, `threw ${String(error)}`);
     if (!(error instanceof Error) || error instanceof CodeError) return error;
-    const line = FRAME.exec(error.stack ?? "")?.[1];
     const text = error.name === "Error" ? error.message : `${error.name}: ${error.message}`;
     const message = error instanceof TypeError && WRITE_TO_FROZEN.test(text) ? `${text}. ${IMMUTABLE}` : text;
-    return this.#source.errorAt(line === undefined ? undefined : Number(line), message);
+    return this.#source.errorAt(lineIn(error), message);
   }
+}
+
+/** The innermost line of the user's script in an error's stack. */
+function lineIn(error: Error | undefined): number | undefined {
+  const line = FRAME.exec(error?.stack ?? "")?.[1];
+  return line === undefined ? undefined : Number(line);
 }
 
 function isContext(value: unknown): value is Context {

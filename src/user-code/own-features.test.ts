@@ -90,3 +90,33 @@ describe("examples/own-agent.ts", () => {
     );
   });
 });
+
+describe("a hook that crashes a learning agent", () => {
+  const withHook = (hook: string) =>
+    loadCode({
+      fileName: "books.ts",
+      text: `import { defineFeature, exit } from "mabeam-live";
+        import { definePlatform } from "mabeam-live/platform";
+        const agent = { state: 0, only: ["agent_01"],
+          ${hook} };
+        export default definePlatform({ features: [defineFeature({ id: "books", agent })] });`,
+    });
+  const NO_LEDGER = 'no process on n1 has the name "ledger" (badarg)';
+
+  it.each([
+    ["afterTask", 'ctx.send("ledger", "done")', 5, NO_LEDGER],
+    ["afterTask", 'ctx.send("ledger", "done")', 4, NO_LEDGER],
+    ["mayTrain", 'ctx.send("ledger", "done")', 5, NO_LEDGER],
+    ["onStart", 'ctx.tablePut("debts", 1, 2)', 5, 'n1 has no table "debts" (badarg)'],
+    ["afterTask", 'exit("broke")', 5, "broke"],
+  ])("is named in the summary: %s with %s in edition %i", async (hook, body, edition, reason) => {
+    const parameters = { edition, nodes: 1, taskEveryMs: 100 };
+    const { run } = await runPlatform(withHook(`${hook}: (ctx) => { ${body}; }`), {
+      until: "1s",
+      parameters,
+    });
+    expect(sectionOf(run, "callbackFailure")).toBe(
+      `agent_01 (books) failed in ${hook} at books.ts:4: ${reason}`,
+    );
+  });
+});

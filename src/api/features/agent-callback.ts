@@ -9,18 +9,22 @@ import { createLanes, memoizeByObject } from "../../engine/base/index.ts";
 import {
   type Address,
   type Context,
+  exitReasonOf,
   formatTerm,
   mixTerm,
   Raise,
   type Term,
 } from "../../engine/kernel/index.ts";
+import { decideRestart } from "../../engine/otp/index.ts";
 import {
   type AgentState,
   crashWith,
   type Envelope,
   hasReplicatedBehaviours,
+  type Mistake,
   messageSlot,
   type Outbox,
+  recordMistake,
   recordSent,
   sendEnvelope,
 } from "../../platform/cluster/index.ts";
@@ -102,6 +106,8 @@ export interface Callback<T> {
   readonly commit: (result: T) => AgentState;
 }
 
+type Hook = Pick<Callback<unknown>, "name" | "feature">;
+
 export function runCallback<T>(ctx: Context, agent: AgentState, callback: Callback<T>): AgentState {
   const own: Running = { agent, feature: callback.feature, messages: [], outbox: undefined };
   let result: T;
@@ -109,7 +115,7 @@ export function runCallback<T>(ctx: Context, agent: AgentState, callback: Callba
   try {
     result = callback.run(hasReplicatedBehaviours(ctx) ? checkingNames(ctx) : ctx);
   } catch (thrown) {
-    throw named(ctx, agent, callback.name, thrown);
+    throw named(ctx, agent, callback, thrown);
   } finally {
     running = undefined;
   }
@@ -156,26 +162,42 @@ const checkingNames = memoizeByObject((ctx: Context): Context => {
 });
 
 /**
- * Handles what a callback threw. A user's own agent crashes and records the mistake. For a built-in learning agent, it returns what
- * to rethrow.
+ * Records what a callback threw. A user's own agent then crashes. For a built-in learning agent, it returns what to rethrow, so that
+ * the exit reason stays the callback's own.
  */
-function named(ctx: Context, { spec }: AgentState, callback: string, thrown: unknown): unknown {
+function named(ctx: Context, agent: AgentState, hook: Hook, thrown: unknown): unknown {
+  const { id, kind } = agent.spec;
   const isMistake = thrown instanceof Error || (thrown instanceof Raise && thrown.class !== "exit");
-  if (spec.kind === undefined || !isMistake) {
-    if (thrown instanceof Error && hasReplicatedBehaviours(ctx))
-      thrown.message += ` (in ${callback} of ${spec.id})`;
-    return thrown;
-  }
+  if (kind !== undefined && isMistake) return crashWith(ctx, describeMistake(ctx, agent, hook, thrown));
+  if (kind === undefined) recordHookFailure(ctx, agent, hook, thrown);
+  if (thrown instanceof Error && hasReplicatedBehaviours(ctx))
+    thrown.message += ` (in ${hook.name} of ${id})`;
+  return thrown;
+}
+
+/** Keeps the reason why a hook has crashed a built-in learning agent, for the run's summary. */
+export function recordHookFailure(ctx: Context, agent: AgentState, hook: Hook, thrown: unknown): void {
+  const isCrash = thrown instanceof Raise && decideRestart("transient", exitReasonOf(thrown)) === "restart";
+  if (isCrash || thrown instanceof Error) recordMistake(ctx, describeMistake(ctx, agent, hook, thrown));
+}
+
+function describeMistake(ctx: Context, { spec }: AgentState, hook: Hook, thrown: Error | Raise): Mistake {
   // The errors of a user's file have the same fields as an `AgentMistake`.
   const given: Partial<AgentMistake> =
-    thrown instanceof Raise ? { reason: formatTerm(thrown.reason) } : thrown;
-  return crashWith(ctx, {
+    thrown instanceof Raise
+      ? { file: thrown.place?.file, line: thrown.place?.line, reason: describeRaise(thrown) }
+      : thrown;
+  return {
     agent: spec.id,
-    kind: spec.kind,
-    callback: given.callback ?? callback,
+    kind: spec.kind ?? hook.feature,
+    callback: given.callback ?? hook.name,
     reason: given.reason ?? String(given.message),
     file: given.file ?? null,
     line: given.line ?? null,
     atUs: ctx.now(),
-  });
+  };
+}
+
+function describeRaise({ reason, explanation }: Raise): string {
+  return explanation === undefined ? formatTerm(reason) : `${explanation} (${formatTerm(reason)})`;
 }

@@ -20,7 +20,15 @@ import {
 import { saveAgent } from "../../platform/mabeam/agents/index.ts";
 import type { AgentFacts } from "../feature-options.ts";
 import { isActionRequest, requestIn, runAction } from "./actions.ts";
-import { countTraffic, RETRY, RETRY_US, requireTerm, runCallback, sendHeld } from "./agent-callback.ts";
+import {
+  countTraffic,
+  RETRY,
+  RETRY_US,
+  recordHookFailure,
+  requireTerm,
+  runCallback,
+  sendHeld,
+} from "./agent-callback.ts";
 import type { Behaviour } from "./agent-options.ts";
 import { behaviourField } from "./agent-states.ts";
 import { voteOf } from "./agent-vote.ts";
@@ -217,8 +225,13 @@ export class BehaviourHooks {
   mayTrain(ctx: Context, agent: AgentState): boolean {
     const state = this.#read(agent);
     if (state === undefined || this.#behaviour.mayTrain === undefined) return true;
-    const answer = this.#behaviour.mayTrain(ctx, state, factsOf(ctx, agent));
-    return withoutWaiting(`${this.#where}mayTrain`, answer) !== false;
+    try {
+      const answer = this.#behaviour.mayTrain(ctx, state, factsOf(ctx, agent));
+      return withoutWaiting(`${this.#where}mayTrain`, answer) !== false;
+    } catch (thrown) {
+      recordHookFailure(ctx, agent, { name: "mayTrain", feature: this.#feature }, thrown);
+      throw thrown;
+    }
   }
 
   afterTask(ctx: Context, agent: AgentState): AgentState {

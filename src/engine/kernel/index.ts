@@ -77,7 +77,7 @@ export { type ObservationLog, readObservations } from "./observations.ts";
 export type { AliasMode, Process } from "./process.ts";
 export type { ProcessInfoItem } from "./process-info.ts";
 export type { RaiseClass } from "./raise.ts";
-export { error, exit, exitReasonOf, Raise, raiseThrow, STACK } from "./raise.ts";
+export { error, exit, exitReasonOf, Raise, raiseThrow, STACK, traceRaises } from "./raise.ts";
 export { keepAllResults, withinTurn } from "./replay-buffer.ts";
 export { Rows } from "./rows.ts";
 export type { RemoteSignal, SignalKind } from "./signal.ts";

@@ -9,7 +9,7 @@ import { SelfExit } from "./raise.ts";
 import { SIGNAL, type SignalKind } from "./signal.ts";
 import { SIGNAL_STRIDE } from "./signal-queue.ts";
 import { dropAlias, dropWatch } from "./signals.ts";
-import { refuse } from "./syscall-results.ts";
+import { refuse, refuseName } from "./syscall-results.ts";
 import { isTagged, Pid, Ref, type RemoteName, type Term } from "./term.ts";
 import { isElsewhere, unwatch, type Watch, watch } from "./watch.ts";
 
@@ -195,7 +195,7 @@ export function register(node: Node, name: string, pid: Pid): void {
 
 export function unregister(node: Node, name: string): void {
   if (node.isConsoleTurn) noteChangeOf(node, name);
-  const pid = node.names.get(name) ?? refuse(node, "badarg");
+  const pid = node.names.get(name) ?? refuseName(node, name);
   const process = node.find(pid);
   node.names.delete(name);
   node.nameObserver?.changed({ kind: "local", registry: "", key: name, pid, isHeld: false });

@@ -15,7 +15,7 @@ import type { ObservationLog } from "./observations.ts";
 import type { AliasMode } from "./process.ts";
 import { type ProcessInfoItem, processInfo } from "./process-info.ts";
 import { SIGNAL } from "./signal.ts";
-import { answer, isReplaying, refuse, replay } from "./syscall-results.ts";
+import { answer, isReplaying, refuseName, replay } from "./syscall-results.ts";
 import { TableContext } from "./table-context.ts";
 import type { Address, Pid, Ref, RemoteName, Term } from "./term.ts";
 import * as timers from "./timer-calls.ts";
@@ -82,7 +82,7 @@ export class NodeContext extends TableContext implements Context {
   private sendToName(name: string, message: Term): void {
     const node = this.home;
     if (isReplaying(node)) replay(node);
-    else answer(node, node.emit(SIGNAL.message, node.names.get(name) ?? refuse(node, "badarg"), message));
+    else answer(node, node.emit(SIGNAL.message, node.names.get(name) ?? refuseName(node, name), message));
   }
 
   cast(to: Pid | RemoteName, request: Term): void {

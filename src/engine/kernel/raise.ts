@@ -13,14 +13,34 @@ export type RaiseClass = "exit" | "error" | "throw";
 /** Stands where Erlang would put a stack trace: host stacks differ between engines and must not enter a run. */
 export const STACK = "$stack";
 
+let isTracing = false;
+
+/** Runs a user's code, so that each `Raise` in it keeps the host's stack, from which the user's line can be read. */
+export function traceRaises<T>(work: () => T): T {
+  const outer = isTracing;
+  isTracing = true;
+  try {
+    return work();
+  } finally {
+    isTracing = outer;
+  }
+}
+
 /** Not an `Error`, because capturing the unused host stack would cost more than the rest of a crash. */
 export class Raise {
   readonly class: RaiseClass;
   readonly reason: Term;
+  /** The cause in words. Like the two fields below, it is only for reports, and never enters the run. */
+  readonly explanation: string | undefined;
+  /** Has the host's stack, if it was raised within `traceRaises`. */
+  readonly trace: Error | undefined = isTracing ? new Error() : undefined;
+  /** Where the user's code raised it, once that is known. */
+  place: { readonly file: string; readonly line: number | undefined } | undefined = undefined;
 
-  constructor(raiseClass: RaiseClass, reason: Term) {
+  constructor(raiseClass: RaiseClass, reason: Term, explanation?: string) {
     this.class = raiseClass;
     this.reason = reason;
+    this.explanation = explanation;
   }
 
   /** Gives a readable message if one is raised outside any process by mistake. */

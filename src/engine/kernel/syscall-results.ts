@@ -6,7 +6,7 @@
  */
 
 import type { Node } from "./node.ts";
-import { error } from "./raise.ts";
+import { error, Raise } from "./raise.ts";
 import type { Term } from "./term.ts";
 
 /** A recorded syscall result that was an error. Other results are stored unwrapped. */
@@ -37,7 +37,12 @@ export function answer<T>(node: Node, value: T): T {
 }
 
 /** Raises an error in the caller. */
-export function refuse(node: Node, reason: Term): never {
+export function refuse(node: Node, reason: Term, explanation?: string): never {
   answer(node, new Refusal(reason));
-  return error(reason);
+  throw new Raise("error", reason, explanation);
+}
+
+/** Raises the error for a name that is not registered. */
+export function refuseName(node: Node, name: string): never {
+  return refuse(node, "badarg", `no process on ${node.name} has the name "${name}"`);
 }

@@ -36,7 +36,9 @@ function transfer(node: Node, table: Table, to: Process): void {
 
 function owned(node: Node, process: Process, name: string): Table {
   const table = readable(node, name);
-  return table.owner === process.pid ? table : refuse(node, "badarg");
+  return table.owner === process.pid
+    ? table
+    : refuse(node, "badarg", `another process owns the table "${name}"`);
 }
 
 const localProcess = (node: Node, pid: Pid): Process | undefined =>
@@ -73,12 +75,13 @@ export function passToHeirs(node: Node, process: Process, tables: readonly strin
 }
 
 export function readable(node: Node, name: string): Table {
-  return node.tables.get(name) ?? refuse(node, "badarg");
+  return node.tables.get(name) ?? refuse(node, "badarg", `${node.name} has no table "${name}"`);
 }
 
 export function writable(node: Node, process: Process, name: string): Table {
   const table = readable(node, name);
-  if (table.owner !== process.pid && table.access === "protected") refuse(node, "badarg");
+  if (table.owner !== process.pid && table.access === "protected")
+    refuse(node, "badarg", `only its owner may write to the table "${name}"`);
   if (node.isConsoleTurn === true) noteTableWrite(node, table);
   return table;
 }

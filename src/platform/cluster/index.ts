@@ -114,7 +114,7 @@ export {
   sendEnvelope,
   teamNames,
 } from "./own-agents/messages.ts";
-export { crashWith, type Mistake, readMistake } from "./own-agents/mistakes.ts";
+export { crashWith, type Mistake, readMistake, recordMistake } from "./own-agents/mistakes.ts";
 export { shownMetrics } from "./own-agents/no-training.ts";
 export { readPrinted, recordPrinted } from "./own-agents/printed.ts";
 export { messageText, type OwnAgentReading, readOwnAgents } from "./own-agents/readings.ts";

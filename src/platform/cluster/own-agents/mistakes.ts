@@ -16,6 +16,7 @@ const EXIT_TAG = "callback_failed";
 
 export type Mistake = {
   readonly agent: string;
+  /** The kind of a user's own agent, or the feature whose hook ran in a learning agent. */
   readonly kind: string;
   readonly callback: string;
   readonly reason: string;
@@ -35,8 +36,12 @@ const MISTAKES: ObservationLog = {
   reduce: (first, fact) => first ?? fact,
 };
 
-export function crashWith(ctx: Context, mistake: Mistake): never {
+export function recordMistake(ctx: Context, mistake: Mistake): void {
   ctx.observe(MISTAKES, 0, mistake);
+}
+
+export function crashWith(ctx: Context, mistake: Mistake): never {
+  recordMistake(ctx, mistake);
   return exit([EXIT_TAG, mistake.callback]);
 }
 
@@ -45,7 +50,7 @@ export function readMistake(nodes: readonly Node[]): Mistake | undefined {
   return readObservations<Mistake>(nodes, MISTAKES, 0).toSorted((a, b) => a.atUs - b.atUs)[0];
 }
 
-function mistakeText({ agent, kind, callback, reason, file, line }: Mistake): string {
+export function mistakeText({ agent, kind, callback, reason, file, line }: Mistake): string {
   const place = file === null ? "" : ` at ${file}${line === null ? "" : `:${line}`}`;
   return `${agent} (${kind}) failed in ${callback}${place}: ${reason}`;
 }

@@ -45,7 +45,13 @@ export function withoutTraining(platform: Scenario, teamIn: OwnTeamIn): Scenario
         ...given,
         parameters: withTrainingOff(given.parameters),
       });
-      const { accuracy: _own, baselineAccuracy: _control, ...kept } = summary as Record<string, unknown>;
+      // The invariant `agents_run` reports a failed callback.
+      const {
+        accuracy: _own,
+        baselineAccuracy: _control,
+        callbackFailure: _failure,
+        ...kept
+      } = summary as Record<string, unknown>;
       return { team: summarizeTeam(nodes, given), ...kept };
     },
   };

@@ -12,6 +12,7 @@ import {
 } from "../../mabeam/variables/index.ts";
 import { LOOP } from "../../tuning/model/index.ts";
 import { readAlertHistory, readConfig, readEventTotals } from "../foundation/index.ts";
+import { mistakeText, readMistake } from "../own-agents/mistakes.ts";
 import { NO_OUTCOMES } from "../slo/burn-rate.ts";
 import { type ObjectiveReading, readObjectives } from "../slo/read-objectives.ts";
 import type { Outcomes } from "../slo/report.ts";
@@ -83,6 +84,8 @@ export interface PlatformSummary {
   readonly config: { readonly cacheHits: number; readonly queued: number; readonly drained: number };
   /** The newest report of each error code; absent while there is none. */
   readonly errors?: readonly ErrorReading[];
+  /** The first failure of a callback that you gave the agents, in words: agent, callback, line and reason. Absent while there is none. */
+  readonly callbackFailure?: string;
   /** The state rebuilt from the event stores, against the live state. */
   readonly replay: {
     readonly events: number;
@@ -103,6 +106,7 @@ export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observ
     name,
     { value: decodeValue(spec, value), version },
   ]);
+  const mistake = readMistake(nodes);
   const errors = [
     ...new Map(
       readErrors(nodes)
@@ -130,6 +134,7 @@ export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observ
     })),
     config: { cacheHits, queued, drained },
     ...(errors.length > 0 && { errors }),
+    ...(mistake !== undefined && { callbackFailure: mistakeText(mistake) }),
     replay: { events, gaps, differences },
   };
 }
