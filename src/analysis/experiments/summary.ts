@@ -8,6 +8,7 @@ import {
 } from "../../engine/world/run-result.ts";
 import { type MedianInterval, medianInterval } from "./median.ts";
 import { isComparable, marksOf, resultsOf, type SweepRun } from "./sweep-runs.ts";
+import { dropCrowdedFields } from "./text-fields.ts";
 
 export interface MetricSummary {
   readonly spec: ResultSpec;
@@ -27,7 +28,8 @@ export function summarise(runs: readonly SweepRun[]): readonly MetricSummary[] {
     .flatMap((run) => (run.outcome !== null && isComparable(marksOf(run)) ? run.outcome : []))
     .toSorted((a, b) => a.seed - b.seed);
   const lists: readonly (readonly RunResult[])[] = measured.map(resultsOf);
-  return mergeResultSpecs([...measured.map(({ results }) => results), ...lists]).flatMap((spec) => {
+  const specs = mergeResultSpecs([...measured.map(({ results }) => results), ...lists]);
+  return dropCrowdedFields(specs).flatMap((spec) => {
     const values = measured.flatMap(({ seed }, at) => {
       const value = resultValue(lists[at] ?? [], spec);
       return value === null ? [] : { seed, value };

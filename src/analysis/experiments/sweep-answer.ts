@@ -9,6 +9,7 @@
  */
 
 import {
+  findResult,
   mergeResultSpecs,
   type ResultSpec,
   type RunResult,
@@ -16,6 +17,7 @@ import {
 } from "../../engine/world/run-result.ts";
 import type { Factor, SweepPlan, SweepPoint } from "./sweep.ts";
 import { isComparable, marksOf, type RunMark, resultsOf, type SweepRun } from "./sweep-runs.ts";
+import { dropCrowdedFields, listCrowdedFields } from "./text-fields.ts";
 
 export interface AnsweredRun {
   readonly seed: number;
@@ -57,6 +59,8 @@ export interface SweepAnswer {
   readonly bestBySeed: readonly (readonly number[])[];
   /** How many of the run's own inputs were left out, because they change what is varied. */
   readonly inputsLeftOut: number;
+  /** The agents' text fields that have too many values to be among the results. */
+  readonly fieldsLeftOut: readonly string[];
 }
 
 interface Measured {
@@ -75,7 +79,9 @@ export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId
   const byPoint = groupByPoint(plan, runs);
   const lists = byPoint.flatMap((point) => point.runs.map(({ results }) => results));
   const ownIds = new Set(runs.flatMap(({ outcome }) => outcome?.results.map(({ id }) => id) ?? []));
-  const results = mergeResultSpecs(lists)
+  const specs = mergeResultSpecs(lists);
+  const wanted = resultId === undefined ? undefined : findResult(specs, resultId);
+  const results = dropCrowdedFields(specs, wanted)
     .filter((spec) => lists.some((list) => list.some(({ id, value }) => id === spec.id && value !== null)))
     .toSorted((a, b) => Number(ownIds.has(b.id)) - Number(ownIds.has(a.id)));
   const limits = results.filter(({ limit }) => limit !== undefined);
@@ -86,7 +92,7 @@ export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId
   const rivals = meeting.length > 0 ? meeting : known;
   const own = results.filter(({ id }) => ownIds.has(id));
   const result =
-    results.find(({ id }) => id === resultId) ??
+    results.find((spec) => spec === wanted) ??
     tellingResult(own.length > 0 ? own : results, rivals.length > 1 ? rivals : known);
   const isComplete = runs.length === plan.jobs.length;
   const winners = isComplete && result !== null && known.length > 1 ? winnersBySeed(rivals, result) : [];
@@ -104,6 +110,7 @@ export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId
     agents: judged.filter((point) => !fixed.includes(point)).map(answered),
     bestBySeed: winners.map((best) => best.map((point) => fixed.indexOf(point))),
     inputsLeftOut: plan.leftOut.length,
+    fieldsLeftOut: listCrowdedFields(specs),
   };
 }
 

@@ -7,6 +7,7 @@ import { settingText, variableTitle } from "../tuning/variable-wording.ts";
 import type { Factor, SweepPoint } from "./sweep.ts";
 import { type AnsweredPoint, comparableValues, type SweepAnswer } from "./sweep-answer.ts";
 import { isComparable } from "./sweep-runs.ts";
+import { TEXT_VALUES_MAX } from "./text-fields.ts";
 
 export interface AnswerText {
   /** One sentence. */
@@ -250,6 +251,10 @@ function marksText(answer: SweepAnswer, isActionNamed: boolean): readonly string
     inputsLeftOut > 0
       ? `These runs leave out ${pluralize(inputsLeftOut, "change")} that you made to “${names}”.`
       : "",
+    ...answer.fieldsLeftOut.map(
+      (field) =>
+        `The agents’ field “${field}” is left out, because it has more than ${TEXT_VALUES_MAX} different values.`,
+    ),
   ];
 }
 

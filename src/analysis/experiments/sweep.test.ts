@@ -54,6 +54,11 @@ describe("planning a sweep", () => {
     [[{ name: "tuning", values: ["maybe"] }], "one of on, off"],
     [[{ name: "batch" }, { name: "app.batch" }], "varied twice"],
     [[{ name: "batch" }, { name: "tuning" }], "cannot be varied together"],
+    ...["1 2 4", "1;2;4", "1..4", "[1,2,4]"].map((list) => [
+      [{ name: "batch", values: list.split(",") }],
+      "commas separate the values, as in 2,8",
+    ]),
+    [[{ name: "tuning", values: ["on off"] }], "commas separate the values"],
     [[{ name: "batch", values: "8,1,000".split(",") }], "batch got 000; commas separate the values"],
   ])("refuses %j", (vary, message) => expect(() => planOf(vary)).toThrow(message));
 
@@ -323,5 +328,50 @@ describe("the answer", () => {
       "1 run failed, 1 run violated an invariant and 1 run did not keep the fixed value",
     );
     expect(detail).toContain("In 1 run, an action was skipped or refused.");
+  });
+});
+
+describe("an agents' text field in a sweep", () => {
+  const answerWith = (values: readonly string[], resultId?: string) => {
+    const plan = planOf([], { seeds: values.map((_, at) => at) });
+    const counted = (id: string) => ({
+      id,
+      title: id,
+      unit: "",
+      kind: "final",
+      isZeroIfAbsent: true,
+      value: 1,
+    });
+    const runs = values.map((value, seed) => ({
+      values: [],
+      seed,
+      error: null,
+      outcome: {
+        seed,
+        figures: new Proxy({}, { get: () => null }),
+        violation: null,
+        missedInputs: [],
+        lost: [],
+        results: [counted("agents/mood/:calm"), counted(`agents/tag/${value}`)],
+      },
+    }));
+    return answerSweep(plan, runs, resultId);
+  };
+  const tags = (count: number): string[] => Array.from({ length: count }, (_, at) => `t/${at}`);
+
+  it("is left out only above 20 different values, except for the result that was asked for", () => {
+    expect(answerWith([...tags(20), ...tags(20)]).results).toHaveLength(21);
+    const crowded = answerWith(tags(21));
+    expect(crowded.results.map(({ id }) => id)).toEqual(["agents/mood/:calm"]);
+    expect(answerText(crowded).detail).toContain("field “tag” is left out");
+    expect(answerWith(tags(21), "agents/tag/t/3").result?.id).toBe("agents/tag/t/3");
+  });
+
+  it.each([
+    ['agents/tag/"a"', "a"],
+    ['agents/tag/"a/\\"b\\"\\n"', 'a/"b"\n'],
+    ['agents/tag/"own"', '"own"'],
+  ])("is found by %s", (id, value) => {
+    expect(answerWith(["a", 'a/"b"\n', "own", '"own"'], id).result?.id).toBe(`agents/tag/${value}`);
   });
 });

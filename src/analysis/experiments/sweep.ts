@@ -71,6 +71,10 @@ export const SWEEP_RUNS_MAX = 1_000;
 /** The virtual time at which a varied setting or variable gets its value. The cluster has started by then. */
 export const HOLD_AT_US = SECOND_US;
 
+export const SEPARATOR_HINT = "commas separate the values";
+/** What lists and ranges look like elsewhere: `1 2`, `1;2`, `1|2`, `1/2`, `1:4`, `1..4`, `1-4`, `[1,2]`. */
+const OTHER_SEPARATOR = /[\s;|/:[\]{}()]|\.\.|\d-\d/;
+
 export function planSweep(sweep: Sweep, factors: readonly Factor[]): Result<SweepPlan> {
   const varied: SweepPlan["varied"][number][] = [];
   for (const { name, values } of sweep.vary) {
@@ -130,6 +134,8 @@ function checkValues(
   const values = new Set<SweepValue>();
   for (const one of given) {
     const value = checkValue(name, factor, one);
+    if (!value.ok && OTHER_SEPARATOR.test(String(one).trim()))
+      return err(`${value.error}; ${SEPARATOR_HINT}, as in ${factor.suggested.slice(0, 3).join(",")}`);
     if (!value.ok) return value;
     values.add(value.value);
   }
@@ -148,9 +154,7 @@ function checkValue(name: string, factor: Factor, given: SweepValue): Result<Swe
   }
   if (typeof current !== "number") return ok(text);
   if (/^0\d+$/.test(text))
-    return err(
-      `${name} got ${text}; commas separate the values, so write a thousand as 1000 and a half as 0.5`,
-    );
+    return err(`${name} got ${text}; ${SEPARATOR_HINT}, so write a thousand as 1000 and a half as 0.5`);
   const value = text === "" || Number.isNaN(Number(text)) ? text : Number(text);
   const problem = problemWith({ name, title: name, initial: current, min, max, isWhole }, value);
   return problem === undefined ? ok(value) : err(problem);

@@ -5,13 +5,14 @@ import { SWEEP_RUNS_MAX } from "../../analysis/experiments/sweep.ts";
 import { answerSweep } from "../../analysis/experiments/sweep-answer.ts";
 import { isComparable, marksOf } from "../../analysis/experiments/sweep-runs.ts";
 import { sweepCsv } from "../../analysis/experiments/sweep-table.ts";
+import { findResult } from "../../engine/world/run-result.ts";
 import { natsUsage } from "../../host/node/nats-options.ts";
 import { PLAN_USAGE } from "../../host/node/run-options.ts";
 import { type CommandBody, fail, note, noteUnused, parseOptions } from "../../host/node/subcommand.ts";
 import { tableNotesField } from "../../host/node/table-text.ts";
 import { notesOf } from "../run-plan.ts";
 import { measureJson } from "./measure-json.ts";
-import { DEFAULT_SEEDS, measurePlanOf, OPTIONS } from "./measure-plan.ts";
+import { DEFAULT_SEEDS, describeRepeatedValues, measurePlanOf, OPTIONS } from "./measure-plan.ts";
 import { measureText } from "./measure-text.ts";
 import { runJobs } from "./run-jobs.ts";
 
@@ -43,10 +44,10 @@ export const measureCommand: CommandBody = {
     if (!planned.ok) return fail(planned.error);
     const { run, sweep, where, resultId, csvPath } = planned.value;
     if (typeof where !== "number") noteUnused(parsed.value, ["threads"], "with --nats");
-    for (const text of notesOf(run, [])) note(text);
+    for (const text of [...notesOf(run, []), ...describeRepeatedValues(sweep)]) note(text);
     const runs = await runJobs(sweep, where);
     const answer = answerSweep(sweep, runs, resultId);
-    if (resultId !== undefined && answer.result?.id !== resultId)
+    if (resultId !== undefined && findResult(answer.results, resultId) === undefined)
       note(`no run has a value for ${resultId}, so --result has no effect`);
     process.stdout.write(
       parsed.value.flags.has("json")

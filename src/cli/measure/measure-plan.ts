@@ -3,10 +3,16 @@
 import { availableParallelism } from "node:os";
 import { readFactors } from "../../analysis/experiments/factors.ts";
 import { METRICS } from "../../analysis/experiments/metric-list.ts";
-import { planSweep, SWEEP_RUNS_MAX, type Sweep, type SweepPlan } from "../../analysis/experiments/sweep.ts";
+import {
+  planSweep,
+  SEPARATOR_HINT,
+  SWEEP_RUNS_MAX,
+  type Sweep,
+  type SweepPlan,
+} from "../../analysis/experiments/sweep.ts";
 import { pointText } from "../../analysis/experiments/sweep-text.ts";
 import { readResults } from "../../analysis/run/results.ts";
-import { err, ok, type Result } from "../../engine/base/index.ts";
+import { err, listed, ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import { outputPath } from "../../host/node/files.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nats-options.ts";
@@ -67,6 +73,15 @@ function parseVary(text: string | undefined): Result<Sweep["vary"]> {
     vary.push({ name: name.trim(), values: list?.split(",") });
   }
   return ok(vary);
+}
+
+/** Notes on numbers that `--vary` lists twice, which is how decimal commas look: `0,5,0,9`. */
+export function describeRepeatedValues({ sweep, varied }: SweepPlan): readonly string[] {
+  return varied.flatMap(({ factor, values }, at) => {
+    const { name, values: given = values } = sweep.vary[at] as Sweep["vary"][number];
+    if (given.length === values.length || typeof factor.current !== "number") return [];
+    return `--vary ${name} repeats a value, and tries ${listed(values.map(String))}; ${SEPARATOR_HINT}, so write a half as 0.5`;
+  });
 }
 
 function sweepOf(run: RunPlan, vary: Sweep["vary"], count: number): Result<SweepPlan> {

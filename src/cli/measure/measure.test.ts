@@ -145,3 +145,20 @@ test("a user's text stays text in the CSV and in the terminal, and a name never 
   expect(stdout).toContain("\\u001b[2J");
   expect(stdout).not.toContain("\u001b");
 });
+
+test.each(["serviceMs=1, 2, 4", "serviceMs=1 2 4", "serviceMs=1 ,2"])(
+  "--vary %s, split by the shell, is refused with the right form",
+  async (list) => {
+    const { exitCode, stderr } = await measure(`${QUEUE} --vary ${list}`);
+    expect([exitCode, stderr]).toEqual([2, expect.stringContaining("with commas and without spaces")]);
+  },
+);
+
+test("--vary notes values that look like decimal commas, and runs them", async () => {
+  const { exitCode, stderr } = await measure(`${QUEUE} --vary serviceMs=1,5,1,9 --seeds 1`);
+  expect([exitCode, stderr]).toEqual([
+    0,
+    expect.stringContaining("tries 1, 5 and 9; commas separate the values"),
+  ]);
+  expect((await measure(`${QUEUE} --vary serviceMs=1,5 --seeds 1`)).stderr).not.toContain("commas");
+});

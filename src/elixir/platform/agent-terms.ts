@@ -103,7 +103,7 @@ export function voteOf(
   throw callbackError(kind, "handle_vote", problem);
 }
 
-/** What pages and exports show of a state: numbers and booleans as they are, and other values as Elixir prints them. */
+/** What pages and exports show of a state: numbers, booleans and strings as they are, and other values as Elixir prints them. */
 export function fieldsOf(
   team: Team,
   kind: AgentKind,
@@ -117,9 +117,14 @@ export function fieldsOf(
   return Object.fromEntries(
     (pairs ?? [["state", shown]])
       .filter(([name]) => name !== "__struct__")
-      .map(([name, value]) => [
-        name,
-        isNumber(value) ? toNumber(value) : typeof value === "boolean" ? value : printed(value, team.program),
-      ]),
+      .map(([name, value]) => [name, fieldValue(team, value)]),
   );
+}
+
+function fieldValue({ program }: Team, value: Term): number | boolean | string {
+  if (isNumber(value)) return toNumber(value);
+  if (typeof value === "boolean") return value;
+  const text = printed(value, program);
+  // Elixir prints a binary between quotes only if it is readable text.
+  return isBinary(value) && text.startsWith('"') ? textOf(value) : text;
 }

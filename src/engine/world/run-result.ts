@@ -47,3 +47,25 @@ export function resultValue(results: readonly RunResult[], spec: ResultSpec): nu
   const found = results.find(({ id }) => id === spec.id);
   return found === undefined && spec.isZeroIfAbsent ? 0 : (found?.value ?? null);
 }
+
+const QUOTED_ID = /^(agents\/.+?\/)"(.*)"$/s;
+const ESCAPES: Readonly<Record<string, string>> = {
+  a: "\x07",
+  b: "\b",
+  t: "\t",
+  n: "\n",
+  v: "\v",
+  f: "\f",
+  r: "\r",
+  e: "\x1b",
+};
+
+/** Finds the result that a user has named. An agent's text may be written as an Elixir string, as in `agents/last/"agent_05"`. */
+export function findResult<Spec extends ResultSpec>(results: readonly Spec[], id: string): Spec | undefined {
+  const unquoted = id.replace(
+    QUOTED_ID,
+    (_, field: string, text: string) =>
+      field + text.replace(/\\(.)/gs, (_, char: string) => ESCAPES[char] ?? char),
+  );
+  return results.find((one) => one.id === id) ?? results.find((one) => one.id === unquoted);
+}

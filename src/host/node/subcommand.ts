@@ -58,6 +58,17 @@ export function parseOptions(args: readonly string[], spec: OptionSpec): Result<
   for (const token of tokens) {
     if (token.kind === "option-terminator") continue;
     if (token.kind === "positional") {
+      // The shell has split `--vary size=1, 2, 4`. Without a scenario before it, the 2 would be taken for one.
+      const before = tokens[tokens.indexOf(token) - 1];
+      const isRestOfList =
+        before?.kind === "option" &&
+        repeated.includes(before.name) &&
+        before.value?.includes("=") &&
+        (before.value.endsWith(",") || /^(,|-?[\d.]+,?$)/.test(token.value));
+      if (isRestOfList)
+        return err(
+          `unexpected argument "${token.value}"; write the values of --${before.name} with commas and without spaces, as in NAME=1,2,4`,
+        );
       const isAnother = takesSeveral !== undefined && [...positional, token.value].every(takesSeveral);
       if (!takesScenario || (positional.length > 0 && !isAnother))
         return err(strayWord(token.value, args[token.index - 1], known));

@@ -17,6 +17,18 @@ const stepping = (body: string): string =>
   );
 
 describe("a team", () => {
+  it("shows a string as its text, and any other term as Elixir prints it", async () => {
+    const team = await playTeam(
+      agent('def fields(_state), do: [text: "Grüße \\"a\\"", atom: :ok, bytes: <<255>>, list: ["a"]]'),
+    );
+    expect(team.agentsAt(2)[0].fields).toEqual({
+      text: 'Grüße "a"',
+      atom: ":ok",
+      bytes: "<<255>>",
+      list: '["a"]',
+    });
+  });
+
   it("has kinds in the file's order, which find each other, and any term as state and message", async () => {
     const team = await playTeam(
       `defmodule Queen do

@@ -1,5 +1,6 @@
 /** Whether what a figure says and shows bears out a claim. */
 
+import { findResult } from "../../../engine/world/run-result.ts";
 import { type Check, NUMBER, numbersIn, plain, type Stated, toNumber, US_PER_UNIT } from "./check.ts";
 import type { Facts, FormerWording } from "./facts.ts";
 
@@ -52,7 +53,7 @@ interface Comparison {
 
 /** A time is converted to the unit that the words give. */
 function resultIn({ results }: Facts, name: string, statedUnit = ""): number | undefined {
-  const { value = null, unit = "" } = results.find(({ id }) => id === name) ?? {};
+  const { value = null, unit = "" } = findResult(results, name) ?? {};
   const [from, to] = [US_PER_UNIT[unit], US_PER_UNIT[statedUnit]];
   if (value === null) return undefined;
   return from && to ? (value * from) / to : value;
