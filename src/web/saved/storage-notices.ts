@@ -2,7 +2,7 @@
 
 import { prefetchCode } from "../../host/load-code.ts";
 import { addNotice, type NoticeAction, type UiStore } from "../state/ui-store.ts";
-import { refreshUnreadable, unreadableStore } from "../storage/stored-record.ts";
+import { markAnnounced, needsNotice, refreshUnreadable, unreadableStore } from "../storage/stored-record.ts";
 import { freeSpaceWith, unsavedStore } from "../storage/stored-text.ts";
 import { openSavedWork } from "./open-list.ts";
 
@@ -28,11 +28,15 @@ export function followStorage(uiStore: UiStore): () => void {
   const update = (): void => {
     // An embedded figure has no use for the reader's records.
     if (uiStore.getState().display.frame === "embed") return;
+    const unreadable = unreadableStore
+      .getState()
+      .filter((one) => told.get(UNREADABLE)?.includes(one.text) || needsNotice(one));
     show(
       UNREADABLE,
-      unreadableStore.getState().map(({ text }) => text),
+      unreadable.map(({ text }) => text),
       { label: "Saved work", press: openSavedWork },
     );
+    for (const one of unreadable) markAnnounced(one);
     show(
       UNSAVED,
       Object.keys(unsavedStore.getState()).filter((key) => WORK_KEY.test(key)),

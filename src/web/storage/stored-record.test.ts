@@ -122,3 +122,40 @@ test("what earlier releases set aside is still listed", () => {
   refreshUnreadable();
   expect(unreadableTexts()).toEqual(["{"]);
 });
+
+/** Loads the page again, and returns how many notices it shows once `open` has run. */
+async function countNoticesOfLoad(open = (): unknown => undefined): Promise<number> {
+  forgetStorageState();
+  const uiStore = createUiStore();
+  const stop = followStorage(uiStore);
+  open();
+  await Promise.resolve();
+  await Promise.resolve();
+  stop();
+  return uiStore.getState().notices.length;
+}
+
+test("a copy that an older version has made of a whole record is kept, but neither announced nor listed", async () => {
+  const copy = { "mabeam.unreadable.1.mabeam.later": '{"names":["a"]}' };
+  const { texts } = fakeStorage(copy);
+  expect(await countNoticesOfLoad()).toBe(0);
+  expect(await countNoticesOfLoad(() => storedRecord("mabeam.later", (json) => json).read())).toBe(0);
+  expect(unreadableTexts()).toEqual([]);
+  expect({ ...texts }).toMatchObject(copy);
+});
+
+test.each([
+  ["is no JSON", "mabeam.unreadable.1.mabeam.unopened", "{", undefined],
+  ["its module cannot read", `mabeam.unreadable.1.${KEY}`, '{"names":[7]}', undefined],
+  [
+    "a module that loads later cannot read",
+    "mabeam.unreadable.1.mabeam.lazy",
+    "7",
+    () => storedRecord("mabeam.lazy", () => undefined).read(),
+  ],
+  ["an earlier release has kept", "mabeam.teach.unreadable", "[]", undefined],
+])("a copy that %s is announced once, and stays listed", async (_what, key, text, open) => {
+  fakeStorage({ [key]: text });
+  expect([await countNoticesOfLoad(open), await countNoticesOfLoad(open)]).toEqual([1, 0]);
+  expect(unreadableTexts()).toEqual([text]);
+});

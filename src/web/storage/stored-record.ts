@@ -3,6 +3,7 @@
  *
  * Invariants
  * - A text that cannot be read whole is listed as unreadable until the user deletes it.
+ * - A copy that this version reads whole, which a tab of an older version has made, is kept but not listed.
  * - It stays under its key, where a newer version of the app finds it, until that key is written. It is then copied first.
  * - While the storage refuses the copy, nothing is overwritten.
  */
@@ -22,12 +23,19 @@ import {
  * A record in local storage that is damaged or from a newer version is read as far as possible, and listed under
  * **Share → Saved work**, where it can be downloaded. Before its key is written again, its text is copied to
  * `mabeam.unreadable.N.KEY`, with the first free number N. The copies that earlier releases kept in
- * `mabeam.labs.unreadable.…` and `mabeam.teach.unreadable` are listed too.
+ * `mabeam.labs.unreadable.…` and `mabeam.teach.unreadable` are listed too. A copy that the page can read whole is not listed,
+ * and any other is announced once; `mabeam.copies` remembers both.
  *
  * @format Unreadable records
  */
 const COPY_PREFIX = "mabeam.unreadable.";
 const COPY_KEY = /^mabeam\.(unreadable\.|labs\.unreadable\.|teach\.unreadable$)/;
+const ORIGINAL_KEY = /^mabeam\.unreadable\.\d+\.(.+)/s;
+/** Holds a word `VERDICT:HASH` for each verdict on a text. */
+const VERDICTS_KEY = "mabeam.copies";
+const VERDICTS_MAX = 200;
+
+type Verdict = "whole" | "announced";
 
 export interface Unreadable {
   /** Where the text is now. */
@@ -35,7 +43,12 @@ export interface Unreadable {
   readonly text: string;
   /** The readable part as JSON, if the text is still under the record's own key and has such a part. */
   readonly rest?: string | undefined;
+  /** Marks a copy that may be whole: the module that reads its record has not been loaded yet. */
+  readonly isUnchecked?: boolean;
 }
+
+/** By the key of each record that a module has opened, whether it reads a text whole. */
+const wholeChecks = new Map<string, (text: string) => boolean>();
 
 export const unreadableStore: StoreApi<readonly Unreadable[]> = createStore((): readonly Unreadable[] => []);
 
@@ -66,6 +79,7 @@ export function storedRecord<T>(
       return { isWhole: false };
     }
   };
+  wholeChecks.set(key, (text) => parse(text).isWhole);
   // It reads the key again, because another tab may have written it.
   const setAside = (): void => {
     const text = localStorage.getItem(key);
@@ -76,6 +90,8 @@ export function storedRecord<T>(
   };
   return {
     read() {
+      if (unreadableStore.getState().some((one) => one.isUnchecked && originalKeyOf(one.key) === key))
+        refreshUnreadable();
       const text = readText(key);
       if (text === null) return undefined;
       const { value, isWhole } = parse(text);
@@ -134,7 +150,53 @@ export function refreshUnreadable(): void {
     .map((key) => ({ key, text: readStoredText(key) ?? "" }))
     // Teach emptied its key instead of removing it.
     .filter(({ key, text }) => text !== "" || key.startsWith(COPY_PREFIX));
-  unreadableStore.setState([...inPlace, ...copies], true);
+  unreadableStore.setState([...inPlace, ...copies.flatMap(checkCopy)], true);
+}
+
+const originalKeyOf = (copyKey: string): string | undefined => ORIGINAL_KEY.exec(copyKey)?.[1];
+
+/** Returns the copy, unless it is whole. */
+function checkCopy(found: Unreadable): readonly Unreadable[] {
+  if (hasVerdict("whole", found.text)) return [];
+  const key = originalKeyOf(found.key);
+  if (key === undefined) return [found];
+  const isWhole = wholeChecks.get(key)?.(found.text);
+  if (isWhole === undefined) return [{ ...found, isUnchecked: isJson(found.text) }];
+  if (isWhole) keepVerdict("whole", found.text);
+  return isWhole ? [] : [found];
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function wordOf(verdict: Verdict, text: string): string {
+  let hash = 0;
+  for (let at = 0; at < text.length; at++) hash = (Math.imul(hash, 31) + text.charCodeAt(at)) >>> 0;
+  return `${verdict}:${text.length}.${hash}`;
+}
+
+const readVerdicts = (): readonly string[] => readText(VERDICTS_KEY)?.split(" ") ?? [];
+const hasVerdict = (verdict: Verdict, text: string): boolean =>
+  readVerdicts().includes(wordOf(verdict, text));
+
+function keepVerdict(verdict: Verdict, text: string): void {
+  if (!hasVerdict(verdict, text))
+    writeText(VERDICTS_KEY, [...readVerdicts(), wordOf(verdict, text)].slice(-VERDICTS_MAX).join(" "));
+}
+
+/** Whether to tell the user about it. A text that is still under its own key is told at each load, and a copy only once. */
+export function needsNotice({ key, text, isUnchecked }: Unreadable): boolean {
+  return !isCopyKey(key) || (!isUnchecked && !hasVerdict("announced", text));
+}
+
+export function markAnnounced({ key, text }: Unreadable): void {
+  if (isCopyKey(key)) keepVerdict("announced", text);
 }
 
 /** Deletes an unreadable text. What could be read of it stays, and so does newer work that was waiting for its key. */
