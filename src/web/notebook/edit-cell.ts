@@ -1,11 +1,12 @@
 /**
  * Writes a cell's code into the notebook's text.
  *
- * Invariant: only the lines between the cell's fences change, and the fences themselves if the code would close them.
+ * Invariant: only the lines between the cell's fences change, and the fences themselves if the code would close them. An edited
+ * smart cell also loses its comment, from which Livebook would generate the former code again.
  */
 
 import { err, ok, type Result } from "../../engine/base/index.ts";
-import { cellsIn, readNotebook } from "./read-notebook.ts";
+import { type Cell, cellsIn, readNotebook } from "./read-notebook.ts";
 
 /** Splits after each kind of line end that the notebook's parser accepts. */
 const AFTER_LINE_END = /(?<=\n|\r(?!\n)|[\u2028\u2029])/;
@@ -18,9 +19,10 @@ export function withCellCode(text: string, number: number, code: string): Result
   if (cell === undefined) return err(`The notebook has no cell ${number}.`);
   const { firstLine, lineCount, indent, fence } = cell.place;
   const lines = text.split(AFTER_LINE_END);
+  const codeLines = code.split(LINE_END);
+  if (cell.smartComment && codeLines.join("\n") !== cell.code) eraseComment(lines, cell.smartComment);
   const [opening = "", closing = ""] = [lines[firstLine - 1], lines[firstLine + lineCount]];
   const end = /\r\n?|\n/.exec(opening)?.[0] ?? "\n";
-  const codeLines = code.split(LINE_END);
   const mark = fence.charAt(0);
   const closers = codeLines.map((line) => line.trim()).filter((line) => line.replaceAll(mark, "") === "");
   const longer = mark.repeat(Math.max(fence.length, ...closers.map(({ length }) => length + 1)));
@@ -37,4 +39,15 @@ export function withCellCode(text: string, number: number, code: string): Result
   const after = blocks.value.filter((block) => block.kind === "cell");
   const isSame = after.length === cells.length && after[number - 1]?.code === codeLines.join("\n");
   return isSame ? ok(edited) : err("It would change the notebook's other blocks.");
+}
+
+/** Erases a comment and the blank line after it. The lines keep their numbers, and other text on them stays. */
+function eraseComment(lines: string[], { firstLine, lineCount }: NonNullable<Cell["smartComment"]>): void {
+  const after = firstLine + lineCount;
+  const rest = lines
+    .slice(firstLine, after)
+    .join("")
+    .replace(/ *<!--.*-->(\s*$)?/s, "");
+  lines.fill("", firstLine, lines[after]?.trim() === "" && !LINE_END.test(rest) ? after + 1 : after);
+  lines[after - 1] = rest;
 }

@@ -90,6 +90,25 @@ describe("an edit of a cell", () => {
     expect(withCellCode(around(before), 2, code).value).toBe(around(after));
   });
 
+  it.each([
+    ["a blank line", (comment: string) => `${comment}\n\n`],
+    ["CRLF", (comment: string) => `${comment}\r\n\r\n`],
+    ["no blank line", (comment: string) => `${comment}\n`],
+    ["the fence on its line", (comment: string) => comment],
+    ["several lines", (comment: string) => `${comment.replace("{", "{\n")}\n\n`],
+  ])("makes a smart cell an ordinary one, if its comment has %s", (_what, write) => {
+    const smart = write(annotated({ attrs: "e30", livebook_object: "smart_cell" }));
+    const notebook = (first: string): string => `# A\n\n${first}\n\n${smart}${fenced("other")}\n`;
+    const text = notebook(smart + fenced("old"));
+    expect(withCellCode(text, 1, "new").value).toBe(notebook(fenced("new")));
+    expect(withCellCode(text, 1, "old").value).toBe(text);
+  });
+
+  it("keeps the settings of an ordinary cell", () => {
+    const settings = `${annotated({ reevaluate_automatically: true })}\n\n`;
+    expect(withCellCode(settings + fenced("old"), 1, "new").value).toBe(settings + fenced("new"));
+  });
+
   it("reaches a last cell that is not closed", () => {
     for (const text of ["```elixir", "```elixir\n", "```elixir\nold\n"])
       expect(withCellCode(text, 1, "a\n").value).toBe("```elixir\na\n");

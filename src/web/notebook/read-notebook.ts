@@ -16,13 +16,18 @@ export interface Cell {
   readonly after: number;
   readonly isInBranch: boolean;
   readonly place: FencedLines;
+  /** The lines of the comment that makes it a smart cell, whose code Livebook generates from that comment. */
+  readonly smartComment?: Lines;
 }
 
-/** The lines between two fences. */
-interface FencedLines {
+interface Lines {
   /** From 0. */
   readonly firstLine: number;
   readonly lineCount: number;
+}
+
+/** The lines between two fences. */
+interface FencedLines extends Lines {
   readonly indent: string;
   readonly fence: string;
 }
@@ -49,7 +54,9 @@ const LIST_ITEM = /^\s*(?:[-+*]|\d+[.)])\s/;
 const SUMMARY = /<summary\b[^<>]*>(.{0,1000}?)<\/summary>/is;
 
 /** The settings of a `<!-- livebook:{…} -->` comment, which apply to the next block. */
-type Annotation = Readonly<Record<string, unknown>>;
+type Annotation = Readonly<Record<string, unknown>> & { readonly [SMART_COMMENT]?: Lines };
+/** A symbol, so that no key of the comment's JSON can take its place. */
+const SMART_COMMENT = Symbol();
 
 interface Reading {
   readonly lines: string[];
@@ -84,12 +91,15 @@ function takeCode(reading: Reading, indent: string, fence: string): Pick<Cell, "
 }
 
 function takeComment(reading: Reading): Annotation {
+  const firstLine = reading.at;
   const text = takeThrough(reading, (line) => line.includes("-->")).join("\n");
+  const lines = { firstLine, lineCount: reading.at - firstLine };
   // The attributes of an older smart cell may contain an arrow.
   const end = text.lastIndexOf("-->");
   if (end >= 0) putBack(reading, text.slice(end + "-->".length));
   try {
-    return { ...JSON.parse(/^\s*<!--\s*livebook:(.*)/s.exec(text.slice(0, end))?.[1] ?? "{}") };
+    const settings = { ...JSON.parse(/^\s*<!--\s*livebook:(.*)/s.exec(text.slice(0, end))?.[1] ?? "{}") };
+    return settings.livebook_object === "smart_cell" ? { ...settings, [SMART_COMMENT]: lines } : settings;
   } catch {
     return {};
   }
@@ -109,7 +119,7 @@ function textBlock(markdown: string): NotebookBlock[] {
   return markdown.trim() === "" ? [] : [{ kind: "text", markdown: markdown.replace(/^\n+/, "").trimEnd() }];
 }
 
-function nextCell(reading: Reading, fenced: Pick<Cell, "code" | "place">): Cell {
+function nextCell(reading: Reading, fenced: Pick<Cell, "code" | "place" | "smartComment">): Cell {
   const section = reading.sections.at(-1);
   const after = section?.last ?? reading.lastMain;
   const number = ++reading.cellCount;
@@ -140,7 +150,9 @@ function takeBlock(
     // A stored output is from another run.
     if (annotation["output"] === true || language === "output") return [];
     const isText = annotation["force_markdown"] === true || depth > 0 || indent.length > 3;
-    if (language === "elixir" && !isText) return [nextCell(reading, { code, place })];
+    const smartComment = annotation[SMART_COMMENT];
+    if (language === "elixir" && !isText)
+      return [nextCell(reading, { code, place, ...(smartComment && { smartComment }) })];
     return code.trim() === "" ? [] : [{ kind: "listing", language, code }];
   }
   if (/^\s*<details\b/i.test(line) && depth < DETAILS_DEPTH_MAX) return [takeDetails(reading, depth)];
