@@ -74,6 +74,10 @@ test("a crash lowers the traders' sum, which a rewind, a link and a journal show
   await visitor.goto(new URL(link, page.url()).href);
   await expect(visitor.getByRole("heading", { name: "Run this code?" })).toBeVisible();
   await expect(visitor.getByRole("main")).toHaveText("", { useInnerText: true });
+  await visitor.keyboard.press("Escape");
+  await expect(visitor.getByRole("log", { name: "Notices" })).toContainText("traders.ex was not opened");
+  expect(new URL(visitor.url()).hash).toBe(link);
+  await visitor.getByRole("button", { name: "Show the code" }).click();
   await visitor.getByRole("button", { name: "Run this code" }).click();
   await waitForRun(visitor, (run) => run.hash === hash);
   await expect(rowsOf(visitor)).toHaveCount(10);
@@ -90,6 +94,22 @@ test("a crash lowers the traders' sum, which a rewind, a link and a journal show
   ]);
   await chooser.setFiles(journal);
   await waitForRun(page, (run) => run.hash === hash);
+});
+
+test("the gallery says when it runs a saved draft in place of its example, and offers the original", async ({
+  page,
+}) => {
+  const own = "defmodule Mine do\n  use MABEAM.Agent, count: 2\n  def init(_agent), do: 0\nend\n";
+  await page.addInitScript((text) => localStorage.setItem("mabeam.code.draft.traders.ex", text), own);
+  await openPaused(page, "#/run/supervision-basics?t=0.1");
+  await page.getByRole("button", { name: /^Scenario:/ }).click();
+  await page.getByRole("searchbox").pressSequentially("own agent");
+  await page.getByRole("button", { name: /^Traders Your/ }).click();
+  await expect(codeOf(page)).toContainText("defmodule Mine");
+  await expect(page.getByRole("log", { name: "Notices" })).toContainText("your own version of traders.ex");
+  await page.getByRole("button", { name: "Run the original" }).click();
+  await expect(rowsOf(page)).toHaveCount(10);
+  expect(await page.evaluate(() => localStorage.getItem("mabeam.code.draft.traders.ex"))).toBe(own);
 });
 
 test("an edit runs, a mistake is named and marked at its line, and both outlast a reload", async ({

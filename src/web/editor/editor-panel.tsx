@@ -23,7 +23,7 @@ import { HIGHLIGHTING } from "./use-language.ts";
 import "./editor.css";
 
 function close(): void {
-  uiStore.getState().codeOffer?.decide(false);
+  uiStore.getState().codeOffer?.postpone();
   uiStore.setState({ editorOpen: false });
 }
 

@@ -13,7 +13,7 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { type Item, itemsOfFiles, readProject } from "../state/project-files.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { noteDeliberateSave } from "../storage/persistence.ts";
-import { draftStore, importDraft, openDraft, requestRun } from "./drafts.ts";
+import { draftStore, importDraft, keepDraft, openDraft, requestRun, templateOf } from "./drafts.ts";
 import { languageOf } from "./languages.ts";
 
 function showEditor(): void {
@@ -21,9 +21,16 @@ function showEditor(): void {
   uiStore.setState({ editorOpen: true });
 }
 
+/** A draft of the template's name takes its place, so the user is told, and can run the original as a new draft. */
 export function runTemplate(fileName: string): void {
   requestRun(fileName);
   showEditor();
+  const original = templateOf(fileName);
+  if (original === undefined || original === draftStore.getState().files[fileName]) return;
+  addNotice(uiStore, "info", `This is your own version of ${fileName}, which this browser has saved.`, {
+    label: "Run the original",
+    press: () => runTemplate(keepDraft(fileName, original)),
+  });
 }
 
 async function readElixir(items: readonly Item[]): Promise<Result<UserCode>> {

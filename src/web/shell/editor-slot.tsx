@@ -12,7 +12,7 @@ const EditorPanel = lazyComponent(async () => (await import("../editor/editor-pa
 
 export function toggleEditor(): void {
   const { editorOpen, codeOffer } = uiStore.getState();
-  codeOffer?.decide(false);
+  codeOffer?.postpone();
   uiStore.setState({ editorOpen: !editorOpen });
 }
 

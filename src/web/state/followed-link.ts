@@ -5,8 +5,11 @@
 
 import type { SessionOptions } from "./session.ts";
 
+/** Keeps the link in the address bar. A link that the user has postponed is intact, so no newer version is looked for. */
+export type RefuseLink = (why?: "postponed") => void;
+
 /** Opens the link in the address bar, and calls `refuse` if a part of it cannot be used. */
-export type LinkOpener = (refuse: () => void) => Promise<void>;
+export type LinkOpener = (refuse: RefuseLink) => Promise<void>;
 
 interface FollowedLink {
   readonly follow: (open: LinkOpener) => Promise<void>;
@@ -30,19 +33,19 @@ export function trackFollowedLink(options: SessionOptions): FollowedLink {
   let link: Link | undefined;
   const hasMovedOn = (): boolean => link?.place !== undefined && link.place !== describePlace(options);
   const isKept = (): boolean => link?.isRefused === true && !hasMovedOn();
-  const refuse = (): void => {
+  const refuse: RefuseLink = (why) => {
     if (link !== undefined && !hasMovedOn()) {
       link.isRefused = true;
       if (options.readHash() !== link.hash) options.writeHash(link.hash, false);
     }
-    options.onLinkRefused?.(isKept);
+    if (why === undefined) options.onLinkRefused?.(isKept);
   };
   return {
     async follow(open) {
       const followed: Link = { hash: options.readHash() };
       link = followed;
       try {
-        await open(() => link === followed && refuse());
+        await open((why) => link === followed && refuse(why));
       } finally {
         followed.place = describePlace(options);
       }

@@ -3,7 +3,7 @@
 import { hasOwnTeam } from "../../catalog/folders.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { referencesIn } from "../../engine/world/attachments.ts";
+import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { isLoadFailure, naming, tryLoadCode } from "../../host/load-code.ts";
 import type { MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
@@ -15,16 +15,17 @@ import { noticeLoadFailure } from "../loading/retry.ts";
 import { firstPageOf, firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
 import { untilState } from "./arrival.ts";
+import type { RefuseLink } from "./followed-link.ts";
 import { BEHIND_SCREEN } from "./lab-place.ts";
 import { countOpenRequest, isSameRunAs, type RunStore } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
-import { setParams, showPlayground, type UiState, type UiStore } from "./ui-store.ts";
+import { addNotice, setParams, showPlayground, type UiState, type UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
 
 interface Opening {
   readonly isPlaying?: boolean | undefined;
-  /** Called if the run cannot open, but not if the user declines its code. */
-  readonly onRefused?: (() => void) | undefined;
+  /** Called if the run cannot open, or if the user postpones the decision on its code, but not if the user declines it. */
+  readonly onRefused?: RefuseLink | undefined;
 }
 
 /** Counts the addresses that were asked for. Only the latest says whether the Playground still covers the run. */
@@ -92,7 +93,13 @@ async function openRun(
   for (const reference of programsIn(address.parameters)) {
     if (isApproved(reference) || (reference !== code && (await approveIfKnown(reference)))) continue;
     await showAnother();
-    if (!(await askToRun(uiStore, reference, address))) return false;
+    const answer = await askToRun(uiStore, reference, address);
+    if (answer === "postponed") {
+      onRefused?.("postponed");
+      const text = `The run of ${fileNameOf(reference)} was not opened, because its code needs your approval.`;
+      addNotice(uiStore, "info", text, { label: "Show the code", press: () => void retry() });
+    }
+    if (answer !== "approved") return false;
   }
   const { lens, selection, runId } = address;
   const isSaved = runId !== undefined && isRunSaved(runId);
@@ -213,17 +220,25 @@ async function approveIfKnown(lab: string): Promise<boolean> {
 }
 
 /** Shows the code in the editor or the Playground, and waits for the user's decision. */
-function askToRun(uiStore: UiStore, reference: string, { inputs, parameters }: Address): Promise<boolean> {
+function askToRun(
+  uiStore: UiStore,
+  reference: string,
+  { inputs, parameters }: Address,
+): Promise<"approved" | "declined" | "postponed"> {
   const nodes = Number(parameters?.["nodes" satisfies keyof PlatformParameters]) || undefined;
   return new Promise((resolve) => {
     const decide = (isWanted: boolean): void => {
       if (isWanted) approveCode(reference);
       uiStore.setState({ codeOffer: null });
-      resolve(isWanted);
+      resolve(isWanted ? "approved" : "declined");
+    };
+    const postpone = (): void => {
+      uiStore.setState({ codeOffer: null });
+      resolve("postponed");
     };
     uiStore.setState({
       editorOpen: !isSessionRun({ code: reference }),
-      codeOffer: { reference, inputs, nodes, decide },
+      codeOffer: { reference, inputs, nodes, decide, postpone },
     });
   });
 }

@@ -14,6 +14,7 @@ import { createRunStore } from "./run-store.ts";
 import { createSession, type Session } from "./session.ts";
 import { defaultAddress, LANDING_RUN } from "./session-address.ts";
 import { createUiStore, select, setPage, setParams } from "./ui-store.ts";
+import { writeAddress } from "./url-state.ts";
 
 function setUp(hash = "", replies: Parameters<typeof recordingClient>[0] = {}) {
   const { subject: client, calls } = recordingClient(replies);
@@ -656,6 +657,26 @@ describe("the Playground", () => {
     expect(named(calls, "open").at(-1)).toMatchObject({ parameters, inputs });
     expect(uiStore.getState().playground).toBeNull();
   });
+});
+
+test("a link whose code is neither approved nor declined stays in the address bar, and can be offered again", async () => {
+  const parameters = { code: attach("postponed.ts", "export default 1") };
+  const link = writeAddress({ ...defaultAddress(["platform"]), parameters });
+  const { session, uiStore, bar, show, calls, onLinkRefused } = setUp(link);
+  const opening = session.begin();
+  await vi.waitUntil(() => uiStore.getState().codeOffer);
+  show();
+  uiStore.getState().codeOffer?.postpone();
+  await opening;
+  await vi.runAllTimersAsync();
+  expect([bar.hash, texts(uiStore)]).toEqual([
+    link,
+    [expect.stringContaining("postponed.ts was not opened")],
+  ]);
+  expect(onLinkRefused).not.toHaveBeenCalled();
+  uiStore.getState().notices[0].action?.press();
+  (await vi.waitUntil(() => uiStore.getState().codeOffer)).decide(true);
+  await vi.waitFor(() => expect(named(calls, "open").at(-1)).toMatchObject({ parameters }));
 });
 
 test.each([

@@ -25,6 +25,7 @@ import { NOTHING_CARRIED } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
 import { followViews } from "./follow-views.ts";
+import type { RefuseLink } from "./followed-link.ts";
 import { applyViewParams, openAddress, resetLinkedParams } from "./open-address.ts";
 import { countOpenRequest, dropAllViews, type RunStore } from "./run-store.ts";
 import {
@@ -178,7 +179,7 @@ export function createSession(options: SessionOptions): Session {
 function openersOf(options: SessionOptions) {
   const { runStore, uiStore } = options;
   const { report, tellAboutLink } = reportersOf(uiStore);
-  const open = (address: Address, isPlaying?: boolean, refuse?: () => void): Promise<boolean> => {
+  const open = (address: Address, isPlaying?: boolean, refuse?: RefuseLink): Promise<boolean> => {
     dismissRunProblems(uiStore);
     return openAddress(options, address, report, { isPlaying, onRefused: refuse });
   };
@@ -187,7 +188,7 @@ function openersOf(options: SessionOptions) {
     uiStore.setState({ course: null, isFresh: false });
     return open(address, ...request);
   };
-  const openRunOfBar = async (refuse: () => void): Promise<void> => {
+  const openRunOfBar = async (refuse: RefuseLink): Promise<void> => {
     const link = readBar(options);
     // The labs and the course cover the run that is open, and do not replace it.
     const isKept = isCovered(link.address) && runStore.getState().assigns.run;
@@ -224,7 +225,7 @@ function reportersOf(uiStore: UiStore) {
     if (!reply.ok) addRunProblem(uiStore, reply.error);
     return reply.ok;
   };
-  const tellAboutLink = ({ problems, note }: ParsedAddress, refuse: () => void): void => {
+  const tellAboutLink = ({ problems, note }: ParsedAddress, refuse: RefuseLink): void => {
     if (problems.length > 0) refuse();
     for (const problem of problems) addRunProblem(uiStore, problem);
     if (note !== undefined) addNotice(uiStore, "info", note);
@@ -250,7 +251,7 @@ function readBar(options: SessionOptions): ParsedAddress {
   );
 }
 
-async function begin(options: SessionOptions, refuse: () => void, isPlaying?: boolean): Promise<void> {
+async function begin(options: SessionOptions, refuse: RefuseLink, isPlaying?: boolean): Promise<void> {
   const { open, openRunOfBar, tellAboutLink } = openersOf(options);
   const { client, runStore, uiStore } = options;
   // Apply the link's UI settings before the first frame, so that nothing is rendered only to be replaced.

@@ -59,6 +59,8 @@ export interface CodeOffer {
   /** Undefined if the run names no number. */
   readonly nodes: number | undefined;
   readonly decide: (isApproved: boolean) => void;
+  /** Closes the offer without a decision. Its link stays in the address bar, and a notice leads back to the offer. */
+  readonly postpone: () => void;
 }
 
 /** Console lines from a link, journal or plan, which the console shows until the user decides whether to run them. */
