@@ -167,6 +167,35 @@ test("a repetition speaks its last answer, and is offered only until a new entry
   await expect(again).toHaveText("Run the entry again");
 });
 
+test("a deadlock is told with both of its crashes, and long labels keep their ends", async ({ page }) => {
+  const [one, other] = ["One", "All"].map((end) => `Supervise.Strategies.Examples.SuperviseOneFor${end}`);
+  await openExample(page);
+  await run(
+    page,
+    `defmodule Clerk do
+  use GenServer
+  def start_link(name), do: GenServer.start_link(Clerk, 0, name: name)
+  def child_spec(name), do: %{id: name, start: {Clerk, :start_link, [name]}}
+  def init(n), do: {:ok, n}
+  def handle_call([next | rest], _from, n), do: {:reply, GenServer.call(next, rest), n}
+end
+
+Supervisor.start_link(for(name <- [:a, :b, ${one}, ${other}], do: {Clerk, name}), strategy: :one_for_one)`,
+  );
+  const picture = page.getByRole("region", { name: "Processes" });
+  await expect(picture).toContainText(/SuperviseOneForOne.*SuperviseOneForAll/);
+  await enter(page, "GenServer.call(:a, [:b, :a], 9000)");
+  await expect(picture.getByRole("status")).toContainText(
+    /^Deadlock: a and b each waited for the other.*b also crashed/,
+  );
+  await expect(picture.getByText(/^restarted/)).toHaveCount(2);
+  const [box, text] = await Promise.all(
+    [picture.getByTitle(String(other)), picture.getByText(String(other))].map((part) => part.boundingBox()),
+  );
+  expect(text?.x).toBeLessThan(Number(box?.x));
+  expect(Number(text?.x) + Number(text?.width)).toBeLessThan(Number(box?.x) + Number(box?.width));
+});
+
 test("a reload after a rewind keeps the later entries, and a new entry follows them", async ({ page }) => {
   await openExample(page);
   await enter(page, 'Chat.Room.say("lobby", "again")');

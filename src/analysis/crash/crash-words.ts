@@ -1,6 +1,6 @@
 /** Puts the exits of a crash into words: as three cards, as a forecast, and in full. */
 
-import { groupBy, listedUpTo, nodeName, pluralize } from "../../engine/base/index.ts";
+import { groupBy, listed, listedUpTo, nodeName, pluralize } from "../../engine/base/index.ts";
 import { formatTerm, type Pid, type Term } from "../../engine/kernel/index.ts";
 import { decideRestart } from "../../engine/otp/index.ts";
 import { formatCount, formatNumber } from "../figures/numbers.ts";
@@ -22,6 +22,8 @@ export interface CrashCard {
 
 /** Different names in one sentence of the full account. */
 const LISTED_MAX = 100;
+
+const CIRCLE_LISTED_MAX = 5;
 
 const PENDING = "the restart is still to come";
 
@@ -266,6 +268,25 @@ export function crashCards(full: Telling, { isByUser, isSettled }: Circumstances
     ...(response ? [{ tone: "response" as const, ...response }] : []),
     ...(isOver && !isTruncated(telling) ? [resultCard(telling)] : []),
   ];
+}
+
+/** Tells the processes of further crashes, which the first one did not cause. */
+export function describeOtherCrashes(exits: readonly Exit[], isSettled: boolean): string {
+  const hasCrashed = ({ reason }: Exit): boolean =>
+    reason !== "killed" && decideRestart("transient", reason) === "restart";
+  const start = `${inShort(exits)} also ${exits.every(hasCrashed) ? "crashed" : "stopped"}`;
+  const lost = exits.filter(isLost);
+  if (lost.length === 0) return `${start}, and ${exits.length === 1 ? "was" : "were"} restarted.`;
+  if (!isSettled) return `${start}.`;
+  return `${start}, and ${lost.length === exits.length ? "" : `${inShort(lost)} `}did not come back.`;
+}
+
+/** Each process of `circle` had called the next. */
+export function describeDeadlock(circle: readonly Exit[]): string {
+  const names = circle.map(({ name }) => name);
+  if (names.length === 2) return `Deadlock: ${listed(names)} each waited for the other.`;
+  const calls = names.map((name, at) => `${name} for ${names[(at + 1) % names.length]}`);
+  return `Deadlock: calls waited in a circle, ${listedUpTo(CIRCLE_LISTED_MAX, calls)}.`;
 }
 
 function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "tone"> | undefined {

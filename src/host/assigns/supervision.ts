@@ -41,6 +41,10 @@ export interface CrashStory {
   /** The row of the process that had the first one started again. */
   readonly restarter: string | null;
   readonly cards: readonly CrashCard[];
+  /** In a session, a sentence on the other crashes of the same console entry. Their rows are at the end of `exited`. */
+  readonly others?: string;
+  /** In a session, a sentence on the calls that waited in a circle. */
+  readonly deadlock?: string;
   /** Everything that stopped and why, and what came back. */
   readonly lines: readonly string[];
 }

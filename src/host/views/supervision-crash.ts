@@ -1,12 +1,20 @@
 /** The run's latest crash for the Supervisors page: its cards, its rows in the tree, and its numbered steps. */
 
 import { type Crash, type Exit, exitsOf, liveProcess } from "../../analysis/crash/crash.ts";
-import { causeText, crashCards, crashLines, type Telling } from "../../analysis/crash/crash-words.ts";
+import {
+  causeText,
+  crashCards,
+  crashLines,
+  describeDeadlock,
+  describeOtherCrashes,
+  type Telling,
+} from "../../analysis/crash/crash-words.ts";
+import { findDeadlock } from "../../analysis/crash/deadlock.ts";
 import { isRuntimeProcess, processName } from "../../analysis/narration/process-name.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { nodeName, SECOND_US } from "../../engine/base/index.ts";
-import { describeElixirCrash, formatTerm, type Pid } from "../../engine/kernel/index.ts";
+import { describeElixirCrash, type Pid } from "../../engine/kernel/index.ts";
 import { decideRestart } from "../../engine/otp/index.ts";
 import { consoleSessionOf } from "../../engine/world/console.ts";
 import { valueText } from "../../engine/world/messages.ts";
@@ -21,6 +29,7 @@ import type {
 import { namesOf } from "./names.ts";
 import { type FactsInTree, factsInTree } from "./process-facts.ts";
 import { type DrawnExit, restartOf } from "./restart-steps.ts";
+import { formatChildId } from "./supervision-lives.ts";
 
 type Rows = SupervisionAssigns["rows"];
 
@@ -148,8 +157,9 @@ export function readCrash(
         waiting.has(living.get(supervisor.toString()) ?? ""))
     );
   };
-  const isSettled =
-    hasHalted || (world.nowUs - (exits.at(-1) as Exit).atUs >= SETTLED_US && !exits.some(isDue));
+  const hasSettled = (some: readonly Exit[]): boolean =>
+    hasHalted || (world.nowUs - (some.at(-1) as Exit).atUs >= SETTLED_US && !some.some(isDue));
+  const isSettled = hasSettled(exits);
   const { successor } = exits[0] as Exit;
   const write = (): Pick<CrashStory, "cards" | "lines"> => ({
     cards: crashCards(telling, { isByUser, isSettled }),
@@ -162,7 +172,47 @@ export function readCrash(
     restarter: living.get(String(successor?.by)) ?? null,
     ...keptStories(crashes.shown, exits, write, isSettled),
   };
-  return { crash, restart: restartOf(drawnExits(telling, exited)) };
+  const restart = restartOf(drawnExits(telling, exited));
+  if (consoleSessionOf(world) === undefined) return { crash, restart };
+  const further = tellingOf(world, listFurtherExits(run, exits), formerName);
+  const circle = findDeadlock(
+    [...exits.slice(0, DRAWN_MAX), ...further.exits].sort((a, b) => a.atUs - b.atUs),
+  );
+  const story = withFurtherExits(crash, further, placeExits(further.exits, rows, living), hasSettled);
+  return { crash: { ...story, ...(circle && { deadlock: describeDeadlock(circle) }) }, restart };
+}
+
+/** `placed` has a row for each further exit. A process that has crashed several times is in the sentence only once. */
+function withFurtherExits(
+  story: CrashStory,
+  further: Telling,
+  placed: readonly ExitedRow[],
+  hasSettled: (exits: readonly Exit[]) => boolean,
+): CrashStory {
+  if (placed.length === 0) return story;
+  const places = new Map(placed.map(({ id }, place) => [id, place]));
+  for (const { id } of story.exited) places.delete(id);
+  const kept = new Set(places.values());
+  const exits = further.exits.filter((_, place) => kept.has(place));
+  return {
+    ...story,
+    exited: [...story.exited, ...placed.filter((_, place) => kept.has(place))],
+    lines: [...new Set([...story.lines, ...crashLines(further).map(({ text }) => text)])],
+    ...(exits.length > 0 && { others: describeOtherCrashes(exits, hasSettled(exits)) }),
+  };
+}
+
+/** The exits of the other crashes that followed the same console entry as `told`, in order of time. */
+function listFurtherExits({ world, crashes, notes }: Run, told: readonly Exit[]): readonly Exit[] {
+  const inputBefore = ({ atUs }: Exit) => notes.findLast(({ record }) => record.atUs <= atUs);
+  const input = inputBefore(told[0] as Exit);
+  if (input !== undefined && input.record.action.kind !== "console") return [];
+  const pids = new Set(told.map(({ pid }) => pid));
+  return crashes.recent
+    .filter(({ exits: [first] }) => !pids.has(first.pid) && inputBefore(first) === input)
+    .flatMap((crash) => exitsOf(world, crash).slice(0, DRAWN_MAX))
+    .sort((a, b) => a.atUs - b.atUs)
+    .slice(0, DRAWN_MAX);
 }
 
 /** An exit belongs to the row of its successor or of its child specification. Otherwise it gets a row below its supervisor's. */
@@ -176,7 +226,7 @@ function placeExits(exits: readonly Exit[], rows: Rows, living: ReturnType<typeo
     const { successor, spec, pid } = exit;
     return (
       living.get(String(successor?.pid)) ??
-      `${parentOf(exit)}/${spec?.isDynamic === false ? formatTerm(spec.id, 40) : pid}`
+      `${parentOf(exit)}/${spec?.isDynamic === false ? formatChildId(spec.id) : pid}`
     );
   };
   return exits.slice(0, DRAWN_MAX).map((exit) => {

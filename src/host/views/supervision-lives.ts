@@ -125,7 +125,7 @@ export class Lives {
     const facts = { pid, supervisor, bornUs: atUs, bornEvent: eventIdText(node, seq) };
     const isOfMany = this.isOfMany(supervisor);
     const incarnation = run.world.nodes[pid.node]?.incarnation ?? 0;
-    const name = isOfMany ? this.#number(supervisor, id) : formatTerm(id, 40);
+    const name = isOfMany ? this.#number(supervisor, id) : formatChildId(id);
     const end = {
       row: undefined,
       diedUs: undefined,
@@ -236,4 +236,9 @@ function foundDead(run: Run, { pid }: Life) {
     return { ...lost, diedUs: record.timeUs, reason: record.payload, endEvent: eventIdText(pid.node, seq) };
   }
   return lost;
+}
+
+/** A child's id as the last part of its row's id. It is longer than a label, because the names of modules may differ only at their ends. */
+export function formatChildId(id: Term): string {
+  return formatTerm(id, 300);
 }

@@ -22,7 +22,7 @@ import { readCrash } from "./supervision-crash.ts";
 import { createDelayedExits } from "./supervision-delayed.ts";
 import { readFailover } from "./supervision-failover.ts";
 import { focusOf } from "./supervision-focus.ts";
-import { Lives } from "./supervision-lives.ts";
+import { formatChildId, Lives } from "./supervision-lives.ts";
 import {
   backlogOf,
   type IsListed,
@@ -209,7 +209,7 @@ function idsOf(
     const count = listed.get(parent) ?? 0;
     if (isOfMany && !isListed(row.process, count)) continue;
     listed.set(parent, count + 1);
-    const name = isOfMany ? nameOfMany(row, count, lives) : row.label;
+    const name = isOfMany ? nameOfMany(row, count, lives) : formatChildId(row.child?.id);
     ids.set(row, `${above}/${name}`);
   }
   return ids;

@@ -21,6 +21,12 @@ export function shortened(text: string, length: number): string {
   return text.length > length ? `${text.slice(0, Math.max(1, length - 1))}…` : text;
 }
 
+/** As `shortened`, but a module's name loses its start, because related modules differ at their ends. */
+export function shortenLabel(label: string, length: number): string {
+  const isCutOnLeft = label.length > length && /^[A-Z]\w*\./.test(label);
+  return isCutOnLeft ? `…${label.slice(-Math.max(1, length - 1))}` : shortened(label, length);
+}
+
 /** A note on a table names the command line's option, for which the page has a field. */
 export function withoutSplitOption(note: string): string {
   return note.replace(/ \(--split [^()]*\)/, "");

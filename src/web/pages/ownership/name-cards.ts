@@ -2,11 +2,11 @@
 
 import type { ChosenName, NameStory } from "../../../host/assigns/ownership.ts";
 import type { StoryCard } from "../../parts/story-cards.tsx";
-import { counted, shortened } from "../../widgets/words.ts";
+import { counted, shortenLabel } from "../../widgets/words.ts";
 
 const NAME_LENGTH_MAX = 32;
 
-export const shortName = ({ label }: ChosenName): string => shortened(label, NAME_LENGTH_MAX);
+export const shortName = ({ label }: ChosenName): string => shortenLabel(label, NAME_LENGTH_MAX);
 
 function lossCard(name: string, { during: { left, holderCount }, killedBy }: NameStory): StoryCard {
   const card = (

@@ -16,11 +16,13 @@ import "./live-picture.css";
 
 type Headline = readonly [title: string, detail: string];
 
-function storyOf({ cards: [problem, ...later], exited }: CrashStory): Headline {
+function storyOf({ cards: [problem, ...later], exited, others = "", deadlock }: CrashStory): Headline {
   const isAllBack = exited.every(({ isBack, isRefilled }) => isBack && !isRefilled);
   // The picture marks what is back, but new workers in a pool need a sentence.
   const told = later.filter(({ tone }) => !isAllBack || tone === "response").map(({ title }) => title);
-  return [problem?.title ?? "", [problem?.detail?.replace(/[^.…]$/, "$&.") ?? [], told].flat().join(" ")];
+  const sentences = [deadlock, problem?.title, problem?.detail?.replace(/[^.…]$/, "$&."), ...told, others];
+  const [title = "", ...details] = sentences.filter(Boolean);
+  return [title, details.join(" ")];
 }
 
 const isOfProgram = ({ isIncidental, label }: SupervisionRow): boolean =>

@@ -16,7 +16,7 @@ import {
 import { Box, Label } from "../../picture/shapes.tsx";
 import type { Tone } from "../../picture/tone.ts";
 import { formatDuration } from "../../widgets/format.ts";
-import { counted, shortened } from "../../widgets/words.ts";
+import { counted, shortened, shortenLabel } from "../../widgets/words.ts";
 import { type Lane, ruleCaptions } from "./restart-lanes.ts";
 
 interface RestartPictureProps extends Pick<PictureProps, "playing" | "drawTimeUs"> {
@@ -164,7 +164,7 @@ function Name(props: {
   readonly isChosen: boolean;
 }): ReactNode {
   const { lane, x, y, room, row, isChosen } = props;
-  const name = shortened(lane.label, Math.floor((room - 10) / (LETTER + 0.4)));
+  const name = shortenLabel(lane.label, Math.floor((room - 10) / (LETTER + 0.4)));
   const width = Math.min(room, name.length * (LETTER + 0.4) + 18);
   const policy = POLICIES[lane.strategy ?? lane.restart ?? ""] ?? lane.strategy ?? lane.restart ?? "";
   return (

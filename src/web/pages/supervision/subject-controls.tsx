@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { PageProps } from "../../page.ts";
 import { Choice } from "../../parts/choice.tsx";
 import { PlayButton } from "../../parts/story-actions.tsx";
-import { shortened } from "../../widgets/words.ts";
+import { shortenLabel } from "../../widgets/words.ts";
 import { rowAction } from "./row-actions.ts";
 import type { Subject } from "./use-subject.ts";
 
@@ -38,7 +38,7 @@ export function KillButton(props: ControlProps & { readonly isBrief?: boolean })
     <PlayButton
       isPrimary={!props.isBrief}
       label={
-        isDown ? `Restart ${node}` : `Kill ${props.isBrief ? "it" : shortened(label, BUTTON_LENGTH_MAX)}`
+        isDown ? `Restart ${node}` : `Kill ${props.isBrief ? "it" : shortenLabel(label, BUTTON_LENGTH_MAX)}`
       }
       onPress={isDown || row?.pid ? () => actOn(props, isDown ? node : id) : null}
     />

@@ -212,7 +212,9 @@ function NameCell({ row, guides, level, setSize, posInSet, expanded }: TreeRowPr
         )}
       </span>
       <StateGlyph kind={glyphKind(row.kind)} state={glyphState(row.state)} size={16} />
-      <span className="tree-label">{row.label}</span>
+      <span className="tree-label">
+        <bdi dir="ltr">{row.label}</bdi>
+      </span>
       <span className="visually-hidden">{row.kind}</span>
     </Cell>
   );

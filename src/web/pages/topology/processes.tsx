@@ -5,7 +5,7 @@ import type { Point } from "../../picture/geometry.ts";
 import { AgentShape, Box, type Fill, Label, NodeShape } from "../../picture/shapes.tsx";
 import type { Tone } from "../../picture/tone.ts";
 import { formatCount } from "../../widgets/format.ts";
-import { shortened } from "../../widgets/words.ts";
+import { shortenLabel } from "../../widgets/words.ts";
 import { type EntityState, entityProps } from "./entity.ts";
 import type { Size } from "./layout.ts";
 import { layoutProcesses, type ProcessCell, type ProcessLayout } from "./process-layout.ts";
@@ -146,12 +146,12 @@ function Texts({ process, at, style, cell }: TextsProps): ReactNode {
         <Label at={{ x: at.x + 15, y: at.y }} anchor="start" size={11} tone={tone}>
           {note !== "" && label.length + note.length + 2 <= characters
             ? `${label}: ${note}`
-            : shortened(label, characters)}
+            : shortenLabel(label, characters)}
         </Label>
       ) : null}
       {style === "tree" ? (
         <Label at={{ x: at.x, y: at.y + 22 }} size={11}>
-          {shortened(label, characters)}
+          {shortenLabel(label, characters)}
         </Label>
       ) : null}
       {style === "tree" && note !== "" ? (
