@@ -91,3 +91,18 @@ export const PLATFORM_FEATURE_FOLDERS: ReadonlyMap<string, string> = new Map([
   ["security", "security"],
   ["serving", "serving"],
 ]);
+
+export const PAGE_FOLDERS: readonly string[] = [
+  "pages/agents",
+  "pages/cluster",
+  "pages/consensus",
+  "pages/decisions",
+  "pages/demo",
+  "pages/diagnosis",
+  "pages/events",
+  "pages/overview",
+  "pages/registry",
+  "pages/shared",
+  "pages/supervisors",
+  "pages/telemetry",
+];

@@ -1,9 +1,9 @@
 /**
- * The live views by name: those of the host and those of the features. Each is fetched when it is first mounted. A
+ * The live views by name: those of the host, the pages and the features. Each is fetched when it is first mounted. A
  * feature may also add assigns to another's view, in the runs that it is part of.
  */
 
-import { foldersOf, type RunOutline } from "../../catalog/folders.ts";
+import { listExtenders, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_VIEWS } from "../../catalog/generated/views.ts";
 import type { ViewName } from "../assigns/views.ts";
 import type { LiveView, ViewExtension, ViewLoaders } from "../live-view.ts";
@@ -15,22 +15,10 @@ import { createTimelineView } from "./timeline-view.ts";
 type Create = () => LiveView<ViewName>;
 
 const HOST_VIEWS: ViewLoaders = {
-  stage: async () => (await import("./stage-view.ts")).createStageView,
-  supervision: async () => (await import("./supervision-view.ts")).createSupervisionView,
-  processes: async () => (await import("./processes-view.ts")).createProcessesView,
-  ownership: async () => (await import("./ownership-view.ts")).createOwnershipView,
-  density: async () => (await import("./density-view.ts")).createDensityView,
-  variables: async () => (await import("./variables-view.ts")).createVariablesView,
-  telemetry: async () => (await import("./telemetry-view.ts")).createTelemetryView,
   output: async () => (await import("./output-view.ts")).createOutputView,
   facts: async () => (await import("./facts-view.ts")).createFactsView,
   sweep: async () => (await import("./sweep-view.ts")).createSweepView,
-  events: async () => (await import("./events-view.ts")).createEventsView,
-  spacetime: async () => (await import("./spacetime-view.ts")).createSpacetimeView,
   lab: async () => (await import("../../teaching/labs/host/lab-view.ts")).createLabView,
-  diagnosis: async () => (await import("./diagnosis-view.ts")).createDiagnosisView,
-  // With "elixir" in its path, a sandbox gets this view with Elixir instead of with its first script.
-  distribution: async () => (await import("./elixir-distribution-view.ts")).createDistributionView,
   inspector: async () => (await import("./inspector-view.ts")).createInspectorView,
   console: async () => (await import("../console/console-view.ts")).createConsoleView,
   exchanges: async () => (await import("../console/exchanges-view.ts")).createExchangesView,
@@ -68,11 +56,11 @@ export function createView(name: ViewName): LiveView<ViewName> | undefined {
     render(run, driving, params, timeline) {
       const assigns = view.render(run, driving, params, timeline);
       const { id, features } = run.world.scenario;
-      extenders ??= foldersOf({ scenario: id, features }).flatMap(
+      extenders ??= listExtenders({ scenario: id, features }).flatMap(
         (folder) => extensions.get(folder)?.get(name)?.() ?? [],
       );
       if (extenders.length === 0) return assigns;
-      const telemetry = foldersOf({ scenario: id, features }).flatMap(
+      const telemetry = listExtenders({ scenario: id, features }).flatMap(
         (folder) => declarations.get(folder) ?? [],
       );
       const added = extenders.map((extend) => extend(run, params, { driving, timeline, telemetry, assigns }));
@@ -99,7 +87,7 @@ export function loadView(name: ViewName): Promise<void> | undefined {
 
 /** Fetches what the features of a run add to the views in use. Called before it is opened. */
 export async function loadViewExtensions(run: RunOutline): Promise<void> {
-  const folders = foldersOf(run);
+  const folders = listExtenders(run);
   for (const folder of folders) if (!extensions.has(folder)) extensions.set(folder, new Map());
   await loadExtensions(folders, [...wantedViews]);
 }

@@ -128,7 +128,7 @@ export function whyUncheckable({ kind, text, isNegated }: Check, facts: Facts): 
     return "the run has too many events to count; use “shows:”";
   if (kind === "result") {
     const ids = facts.results.map(({ id }) => id);
-    return ids.includes(text)
+    return findResult(facts.results, text)
       ? undefined
       : `the run has no “${text}”; there are ${ids.join(", ") || "no results"}`;
   }

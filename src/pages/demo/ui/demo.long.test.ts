@@ -1,0 +1,247 @@
+// The demo's script on the real session and run host, with a manual clock: what it promises has to happen in the run.
+// @vitest-environment happy-dom
+
+import { expect, onTestFinished, test, vi } from "vitest";
+import { incidentText } from "../../../analysis/incident/cards.ts";
+import { openLivePage } from "../../../dev/testkit/live-page.tsx";
+import { scriptedDigits } from "../../../dev/testkit/scripted-digits.ts";
+import { testSeeds } from "../../../dev/testkit/seeds.ts";
+import { createPrng } from "../../../engine/base/index.ts";
+import { readTeam } from "../../../platform/cluster/index.ts";
+import { pixelsOf } from "../../../platform/drawing.ts";
+import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import { CAPTIONS } from "./captions.ts";
+import { createDirector } from "./director.ts";
+import { factsOf, newestInput } from "./facts.ts";
+import { SCENES, SUBJECT_PAGES } from "./scenes.ts";
+
+const TICK_MS = 500;
+const LEFT_ALONE = 0;
+const AFTERWARDS_US = 6_000_000;
+const WORDS_MAX = 320;
+const WORDS_PER_SECOND = 4;
+const JARGON = /stage|roadmap|probation|p95|quorum|holdback|hyperparam|\w_\w|undefined|NaN|null/i;
+
+/** With one frame a tick, the run falls behind to half its speed, as on a slow machine. */
+async function openDemo(framesPerTick) {
+  const { session, pass, run } = await openLivePage("platform", 1_000, {
+    isDrawn: false,
+    // Work that takes no time gets no checkpoints, so each rewind would replay the whole run.
+    msPerReading: 0.05,
+  });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  uiStore.setState({ demoOpen: true });
+  const director = createDirector(session);
+  onTestFinished(() => {
+    director.close();
+    uiStore.setState({ demoOpen: false });
+    vi.useRealTimers();
+  });
+  const tick = async () => {
+    for (let frame = 0; frame < framesPerTick; frame++) await pass(TICK_MS / framesPerTick);
+    await vi.advanceTimersByTimeAsync(TICK_MS);
+    return [SCENES[director.progress.getState().index], factsOf(runStore.getState())];
+  };
+  return { session, director, tick, run };
+}
+
+const readingIn = ({ prediction }) => String(prediction.watched?.answer?.result);
+
+/** With any other seed than `LEFT_ALONE`, a visitor draws a digit and presses each button, each after a random time. */
+async function watchDemo({ session, director, tick }, seed) {
+  const prng = createPrng("visitor", seed);
+  const { digit, strokes } = scriptedDigits(100)[seed % 100];
+  const drawing = { kind: "watch_prediction", target: "network", request: JSON.stringify(pixelsOf(strokes)) };
+  const seen = {};
+  let ms = 0;
+  for (; seen.end === undefined && ms < 400_000; ms += TICK_MS) {
+    const [scene, facts] = await tick();
+    if (facts === undefined) continue;
+    seen[scene.id] ??= { scene, captions: [], all: [], obeysMs: ms + TICK_MS * (2 + prng.nextBelow(13)) };
+    const own = seen[scene.id];
+    own.captions.push(CAPTIONS[scene.id](facts));
+    own.all.push(facts);
+    own.facts = facts;
+    own.page = runStore.getState().assigns[SUBJECT_PAGES[scene.subject]];
+    const staysWrong =
+      scene.id === "answer" &&
+      own.all.slice(-5).every((one) => scene.isOver(one) && readingIn(one) !== String(digit));
+    if (seed !== LEFT_ALONE && staysWrong)
+      own.hasTaught ??= await session.act({ ...drawing, kind: "label_example", label: digit });
+    if (seed === LEFT_ALONE || ms !== own.obeysMs || !scene.ask) continue;
+    if (scene.id === "draw") await session.act(drawing);
+    else director.turn(1);
+  }
+  const sample = seen.draw.facts.prediction.inputs.examples[0].actual;
+  return { seen, seconds: ms / 1_000, digit: seed === LEFT_ALONE ? sample : digit };
+}
+
+const wordsOf = (text) => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
+const phrasesOf = (text) =>
+  wordsOf(text).flatMap((_, at, words) => (at < 2 ? [] : words.slice(at - 2, at + 1).join(" ")));
+const sizesIn = ({ clients }) => [...new Set(clients.queues.flatMap((queue) => queue?.concurrency ?? []))];
+const isDigitLost = ({ prediction: { watched } }) => watched.isSilent || watched.answer?.servedBy === null;
+
+/** Every sentence that appears counts, also one that another replaces. */
+function expectReadable(seen) {
+  const texts = Object.values(seen).map(({ scene, captions, all }) => {
+    const text = [...new Set(captions.flatMap((caption) => caption.split(/(?<=[.?]) /)))].join(" ");
+    if (scene.id !== "end")
+      expect(wordsOf(text).length / scene.seconds, text).toBeLessThanOrEqual(WORDS_PER_SECOND);
+    const told = scene.hasCards ? all.flatMap(({ incident }) => phrasesOf(incidentText(incident))) : [];
+    expect.soft(phrasesOf(text).filter((phrase) => told.includes(phrase))).toEqual([]);
+    return text;
+  });
+  const script = texts.join(" ");
+  expect(wordsOf(script).length).toBeLessThanOrEqual(WORDS_MAX);
+  for (const term of ["Elixir", "OTP", "supervisor", "registry"]) expect(script).toContain(term);
+  expect(script).not.toMatch(JARGON);
+  // Figures belong to the cards and the pictures.
+  expect(script).not.toMatch(/\d/);
+}
+
+function expectQuietSteps({ answer, team, supervisor, registry, weigh, contest, surge }, digit) {
+  // The model misreads a few drawings. Teaching it, as the caption advises, must then help.
+  expect.soft(readingIn((answer.hasTaught ? surge : answer).facts)).toBe(String(digit));
+
+  expect.soft(team.page.data.team.rows).toHaveLength(10);
+  expect
+    .soft(team.page.data.team)
+    .toMatchObject({ sendsModels: true, arrows: expect.arrayContaining([expect.anything()]) });
+
+  const { restart, incident, figures } = supervisor.facts;
+  expect.soft([restart.isAgent, incident.impact.failed, figures.running]).toEqual([true, 0, 10]);
+  expect.soft(supervisor.page.crash.exited[0].label).toBe(restart.process);
+  expect.soft(registry.page.chosen).toMatchObject({ label: restart.process, holder: { pid: restart.pid } });
+
+  expect.soft(weigh.all.some((facts) => sizesIn(facts).includes(16) && sizesIn(facts).length > 1)).toBe(true);
+  const { decision } = contest.facts;
+  expect
+    .soft(decision)
+    .toMatchObject({ outcome: "rejected", decidedBy: "protocol", tally: { for: 4, against: 6 } });
+  expect.soft(contest.page.data.shown.number).toBe(decision.proposal);
+  expect.soft(contest.captions.at(-1)).toContain("the agents disagree");
+  expect.soft(sizesIn(contest.facts)).not.toContain(16);
+  expect.soft([supervisor, weigh, contest, surge].flatMap(({ all }) => all).some(isDigitLost)).toBe(false);
+}
+
+function expectIncidentSteps({ overload, trial, vote, election, log, recovery, past, end }) {
+  expect.soft(overload.facts.clients.queues.some((queue) => queue?.failedShare > 0)).toBe(true);
+  expect.soft(Math.max(...trial.all.map((facts) => sizesIn(facts).length))).toBeGreaterThan(2);
+
+  const { leader, decision } = vote.all[0];
+  const crash = newestInput(end.facts.inputs, "crash_node");
+  expect.soft([decision.outcome, crash.action.target]).toEqual(["open", leader]);
+  expect.soft(vote.captions[0]).toContain("Time is stopped");
+  expect.soft(election.all.some((facts) => facts.leader === undefined)).toBe(true);
+  expect.soft([leader, undefined]).not.toContain(log.facts.leader);
+  expect.soft(log.facts.decision).toMatchObject({ proposal: decision.proposal, outcome: "accepted" });
+  expect.soft(log.facts.decision.atUs).toBeGreaterThan(crash.atUs);
+  // The proposal is in the old leader's term, and its acceptance in the new one's.
+  const terms = log.page.log.columns.flatMap(({ proposal, term }) => (proposal === null ? [] : term));
+  expect.soft(terms.at(-1)).toBeGreaterThan(terms[0]);
+  expect.soft(log.page.log.story.vote?.outcome).toBe("accepted");
+
+  const { incident, harm, clients, figures, nowUs } = recovery.facts;
+  expect
+    .soft([incident.status, harm.status, clients.failed, figures.running])
+    .toEqual(["fixed", "fixed", 0, 10]);
+  expect.soft(recovery.captions.at(-1)).toContain("above the traffic");
+  expect.soft(past.all[0].nowUs).toBe(harm.impact.worstUs);
+  expect.soft(past.all[0].clients.failed).toBeGreaterThan(0);
+  expect.soft(end.facts.nowUs).toBe(nowUs);
+  expect(uiStore.getState()).toMatchObject({ lens: "overview", params: { overview: { untuned: true } } });
+
+  // A caption claims nothing that did not happen.
+  expect(CAPTIONS.contest(log.facts)).not.toContain("disagree");
+  expect(CAPTIONS.vote(log.facts)).not.toContain("middle of");
+  expect(CAPTIONS.recovery({ lastSecond: { sent: 1_000, capacity: 385 } })).not.toContain("above");
+}
+
+/** From the scene "vote" to "rewind". A visitor who presses Next at once still has time to read the result. */
+async function skipToRewind({ director, tick }) {
+  director.progress.setState({ isAutomatic: true });
+  let resultMs = 0;
+  for (
+    let [scene, facts] = await tick(), pressedIn = "";
+    scene.id !== "rewind";
+    [scene, facts] = await tick()
+  ) {
+    if (pressedIn !== scene.id) director.turn(1);
+    pressedIn = scene.id;
+    if (facts.incident.status === "fixed" && facts.nowUs === (await tick())[1].nowUs) resultMs += 2 * TICK_MS;
+  }
+  expect(resultMs).toBeGreaterThanOrEqual(3_000);
+}
+
+// With the third seed, a burst of requests slows all nodes during the trial of the visitor's proposal. With the fourth, the surge
+// meets a routine vote.
+test.each(testSeeds([LEFT_ALONE, 23_009, 910_007, 920_006, 980_008], 10))(
+  "the demo's story happens, and its captions say so (seed %i)",
+  async (seed) => {
+    const demo = await openDemo(seed % 2 === 0 ? 2 : 1);
+    const { seen, seconds, digit } = await watchDemo(demo, seed);
+    expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
+    expectReadable(seen);
+    expect.soft(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 150 : 90);
+    expect.soft(seconds).toBeLessThan(180);
+    expect(demo.run().checks.firstViolation).toBeUndefined();
+    expectQuietSteps(seen, digit);
+    expectIncidentSteps(seen);
+
+    // A visitor who stays in this run goes on getting answers.
+    demo.director.resumeRun();
+    for (
+      let [, facts] = await demo.tick();
+      facts.nowUs < seen.end.facts.nowUs + AFTERWARDS_US;
+      [, facts] = await demo.tick()
+    )
+      expect(isDigitLost(facts), JSON.stringify(facts.inputs.slice(1))).toBe(false);
+    if (seed !== LEFT_ALONE) return;
+
+    // Going back takes back the later actions, and stops the captions from moving on.
+    const kinds = ["watch_prediction", "kill_process", "propose", "set_inference_load", "crash_node"];
+    for (const [id, count] of Object.entries({ rewind: 5, vote: 4 })) {
+      demo.director.turn(-1);
+      for (let i = 0; i < 6; i++) await demo.tick();
+      const [scene, { inputs }] = await demo.tick();
+      expect([scene.id, inputs.map(({ action }) => action.kind)]).toEqual([id, kinds.slice(0, count)]);
+    }
+    expect((await demo.tick())[1].decision.outcome).toBe("open");
+    expect(demo.director.progress.getState().isAutomatic).toBe(false);
+    await skipToRewind(demo);
+  },
+  // It only ends a test that hangs.
+  600_000,
+);
+
+test.for(["waits", "skips ahead"])(
+  "a proposal that meets a vote of the agents is repeated, if the visitor %s",
+  { timeout: 600_000 },
+  async (pace) => {
+    const { session, director, tick, run } = await openDemo(2);
+    director.progress.setState({ isAutomatic: false });
+    let pressedIn = "";
+    async function goTo(id, isPressing) {
+      for (let ticks = 0; ticks < 200; ticks++) {
+        const [scene, facts] = await tick();
+        if (scene.id === id) return facts;
+        if (facts === undefined || pressedIn === scene.id || !isPressing(scene, facts)) continue;
+        pressedIn = scene.id;
+        director.turn(1);
+      }
+    }
+    await goTo("propose", () => true);
+    const isOpen = ({ state, changes }) => state === "open" && changes[0].variable === "inference_batch_size";
+    while (!readTeam(run().world.nodes).proposals.some(isOpen)) {
+      await session.transport({ kind: "seek", us: run().world.nowUs + 50_000 });
+      await tick();
+    }
+    const { inputs, decision } = await goTo(
+      "contest",
+      (scene, facts) => scene.id === "propose" || pace === "skips ahead" || scene.isOver(facts),
+    );
+    expect(inputs.filter(({ action }) => action.kind === "propose")).toHaveLength(2);
+    expect(decision.tally).toEqual({ for: 4, against: 6 });
+  },
+);

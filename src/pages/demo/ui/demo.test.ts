@@ -1,0 +1,56 @@
+// The demo's keys, and what closing it leaves behind.
+// @vitest-environment happy-dom
+
+import { cleanup, fireEvent, renderHook } from "@testing-library/react";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
+import { runStore } from "../../../web/state/hooks.ts";
+import { EMPTY_RUN } from "../../../web/state/run-store.ts";
+import { createDirector } from "./director.ts";
+import { SCENES } from "./scenes.ts";
+import { useKeys } from "./use-keys.ts";
+
+afterEach(cleanup);
+
+test("the keys turn the scenes, also in the notes' window, but the pad keeps its arrows", () => {
+  const director = { turn: vi.fn(), postpone: vi.fn() };
+  const popup = Object.assign(new EventTarget(), { closed: false });
+  renderHook(() => useKeys(director, vi.fn(), vi.fn(), popup));
+  const pad = document.body.appendChild(document.createElement("div"));
+  pad.setAttribute("role", "application");
+  fireEvent.keyDown(pad, { key: "ArrowRight" });
+  fireEvent.pointerDown(pad);
+  expect([director.turn.mock.calls, director.postpone.mock.calls.length]).toEqual([[], 2]);
+  fireEvent.keyDown(document.body, { key: "ArrowLeft" });
+  popup.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown" }));
+  expect(director.turn.mock.calls).toEqual([[-1], [1]]);
+});
+
+test("closed while its run is still opening, the run plays at normal speed", async () => {
+  const { subject, calls } = recordingSession();
+  createDirector(subject).close();
+  await vi.waitFor(() =>
+    expect(calls.slice(1)).toEqual([
+      ["transport", { kind: "speed", speed: 1 }],
+      ["transport", { kind: "play" }],
+    ]),
+  );
+});
+
+test("left after the rewind, the rewound run plays on from its latest moment", () => {
+  const { subject, calls } = recordingSession();
+  const director = createDirector(subject);
+  runStore.setState({ assigns: { timeline: { frontierUs: 48_000_000 } } });
+  onTestFinished(() => {
+    director.close();
+    runStore.setState(EMPTY_RUN, true);
+  });
+  for (const id of ["recovery", "past"]) {
+    director.progress.setState({ index: SCENES.findIndex((scene) => scene.id === id) });
+    director.resumeRun();
+  }
+  expect(calls.slice(1)).toEqual([
+    ["transport", { kind: "seek", us: 48_000_000 }],
+    ["transport", { kind: "play" }],
+  ]);
+});

@@ -1,0 +1,78 @@
+/** What the demo knows of the run on the screen. Its captions and its waiting use nothing else. */
+
+import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
+import type { TrafficSecond } from "../../../analysis/cluster/traffic.ts";
+import {
+  findResponse,
+  harmedRecord,
+  type Incident,
+  type ResponseOf,
+} from "../../../analysis/incident/incident.ts";
+import type { AssignsByView } from "../../../host/assigns/views.ts";
+import type { InputRecord } from "../../../host/protocol.ts";
+import type { RunState } from "../../../web/state/run-store.ts";
+
+type OverviewData = NonNullable<AssignsByView["overview"]["data"]>;
+
+export interface Facts extends Pick<OverviewData, "figures" | "offers"> {
+  readonly nowUs: number;
+  /** The latest moment of the open branch. */
+  readonly frontierUs: number;
+  /** Those of the open branch, also if they lie ahead. */
+  readonly inputs: readonly InputRecord[];
+  readonly leader: string | undefined;
+  readonly clients: PictureClients;
+  readonly lastSecond: TrafficSecond | undefined;
+  readonly prediction: NonNullable<AssignsByView["overview"]["prediction"]>;
+  /** The record that the cards tell. */
+  readonly incident: Incident | undefined;
+  /** The record that counts the most failed requests. After the crash in the surge, it is that of the surge. */
+  readonly harm: Incident | undefined;
+  readonly decision: ResponseOf<"decision"> | undefined;
+  readonly restart: ResponseOf<"restart"> | undefined;
+  /** On any variable, whoever has proposed it. */
+  readonly isVoteOpen: boolean;
+}
+
+/** Undefined while the Overview of a run with clients is not mounted. */
+export function factsOf({ assigns: { run, timeline, overview } }: RunState): Facts | undefined {
+  const { data, prediction, requests } = overview ?? {};
+  if (run === undefined || data?.loop == null || prediction === undefined || requests?.clients === undefined)
+    return undefined;
+  const { figures, offers, picture, loop, chart } = data;
+  const incident = run.incident ?? undefined;
+  const harm = incident && costliestRecord(incident);
+  return {
+    nowUs: run.nowUs,
+    frontierUs: timeline?.frontierUs ?? run.nowUs,
+    inputs: timeline?.inputs ?? [],
+    figures,
+    offers,
+    leader: picture.nodes[picture.leader ?? -1]?.name,
+    clients: requests.clients,
+    lastSecond: chart.traffic?.seconds.at(-1),
+    prediction,
+    incident,
+    harm,
+    decision: (incident && findResponse(incident, "decision")) ?? (harm && findResponse(harm, "decision")),
+    restart: incident && findResponse(incident, "restart"),
+    isVoteOpen: loop.vote !== null,
+  };
+}
+
+export function newestInput(inputs: readonly InputRecord[], kind: string): InputRecord | undefined {
+  return inputs.findLast(({ action }) => action.kind === kind);
+}
+
+export function hasSpareCapacity({ lastSecond }: Facts): boolean {
+  return lastSecond !== undefined && (lastSecond.capacity ?? 0) > lastSecond.sent;
+}
+
+/** A crash in the surge can have a few late answers of its own, which are not the run's worst harm. */
+function costliestRecord(incident: Incident): Incident {
+  const failedIn = ({ impact }: Incident): number => impact?.failed ?? 0;
+  return incident.earlier.reduce(
+    (worst, one) => (failedIn(one) > failedIn(worst) ? one : worst),
+    harmedRecord(incident),
+  );
+}

@@ -1,0 +1,228 @@
+/** The view of the Registry page: the lanes of the names that match a search, and the story of one name. */
+
+import { isRuntimeProcess } from "../../../analysis/narration/process-name.ts";
+import type { InputNote } from "../../../analysis/run/input-note.ts";
+import { type Holding, isVoluntary, NAMES_MAX } from "../../../analysis/run/ownership-log.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { groupBy, nodeName } from "../../../engine/base/index.ts";
+import { formatTerm, type Node, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import { isSupervisor } from "../../../engine/otp/index.ts";
+import { clusterNodes } from "../../../engine/world/scenario.ts";
+import type { World } from "../../../engine/world/world.ts";
+import type { ChosenName, NamePeriod, NameStory, OwnershipAssigns } from "../../../host/assigns/registry.ts";
+import { type LiveView, numberParam, textParam } from "../../../host/live-view.ts";
+import { createNodeReading } from "../../../host/views/moment.ts";
+import {
+  holdersOf,
+  laneOf,
+  periodsOf,
+  type RecordedName,
+  recordedNames,
+} from "../../../host/views/name-lanes.ts";
+import { outageWindowOf } from "../../../host/views/outages.ts";
+import { withSessionPids } from "../../../host/views/session-pids.ts";
+import { readClusterNames, readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
+import {
+  backendsIn,
+  type RegistryEntry,
+  readRegistry,
+} from "../../../platform/foundation/registry/process/index.ts";
+
+const LANES = { initial: 10, max: 500 } as const;
+const NOTES_MAX = 20;
+
+const entriesOn = createNodeReading((node) => groupBy(readRegistry(node)?.entries ?? [], ({ key }) => key));
+
+function entryOn(node: Node | undefined, { kind, registry, key }: RecordedName): RegistryEntry | undefined {
+  if (node === undefined || kind !== "platform") return undefined;
+  return entriesOn(node)
+    .get(String(key))
+    ?.find(({ namespace }) => namespace === registry);
+}
+
+function plainText(value: Term): string {
+  if (Array.isArray(value)) return value.map(plainText).join(", ") || "none";
+  return typeof value === "string" ? value : formatTerm(value);
+}
+
+function metadataOf(name: RecordedName, { nodes }: World): string {
+  const metadata = entryOn(nodes[holdersOf(name)[0]?.node ?? -1], name)?.metadata ?? {};
+  return Object.entries(metadata)
+    .map(([field, value]) => `${field}: ${plainText(value)}`)
+    .join("; ");
+}
+
+function lookUp(node: Node, name: RecordedName, { scenario }: World): Pid | undefined {
+  if (name.kind === "global") return scenario.nameTables?.lookup(node, name.registry, name.key);
+  const shared = readClusterNames(node, name.registry);
+  return (shared === undefined ? entryOn(node, name) : shared.find(({ key }) => key === name.key))?.pid;
+}
+
+/** Without replicas a node knows only its own processes, which is worth showing only while two nodes have a holder. */
+function answersOf(name: RecordedName, world: World): ChosenName["answers"] {
+  if (!name.isClusterWide || world.nodes.length === 1) return [];
+  const holders = holdersOf(name);
+  const isAsked = (node: Node): boolean =>
+    name.kind === "global"
+      ? world.scenario.nameTables !== undefined
+      : backendOn(node, world)?.active === "replicated" ||
+        (holders.length > 1 && holders.some((pid) => pid.node === node.index));
+  const byAnswer = groupBy(
+    clusterNodes(world).filter((node) => node.up && isAsked(node)),
+    (node) => {
+      const pid = lookUp(node, name, world);
+      return pid === undefined || (pid.node === node.index && !node.find(pid)) ? null : pid.toString();
+    },
+  );
+  return Array.from(byAnswer, ([pid, nodes]) => ({ pid, nodes: nodes.map((node) => node.name) }));
+}
+
+function backendOn(node: Node, { scenario }: World): OwnershipAssigns["backend"] {
+  const status = readRegistryStatus(node);
+  const active = status?.active ?? readRegistry(node)?.backend;
+  if (active === undefined || active === "switchable") return null;
+  const canSwitch = active !== "legacy" && scenario.actions?.some(({ kind }) => kind === "switch_registry");
+  const choices = canSwitch
+    ? backendsIn(node.code).filter((one) => one !== "switchable" && one !== "legacy")
+    : [];
+  const next = status?.migration?.to ?? active;
+  return { active, next: next === active ? null : next, choices };
+}
+
+/** Trouble stays on the page when an orderly handover follows it, such as an agent's return to its node. */
+function storyOf(name: RecordedName, run: Run): NameStory | null {
+  const periods = periodsOf(name);
+  const killOf = ({ left }: NamePeriod): InputNote | undefined =>
+    run.notes.findLast(({ killed, pid }) => killed !== undefined && pid === left?.pid);
+  const beginsTrouble = (period: NamePeriod, index: number): boolean =>
+    period.state === "conflict"
+      ? periods[index - 1]?.state !== "conflict"
+      : period.state === "lost" || (period.state !== "regained" && killOf(period) !== undefined);
+  const trouble = periods.findLastIndex(beginsTrouble);
+  const isFree = periods.at(-1)?.state === "free";
+  const index = trouble > 0 && !isFree ? trouble : periods.findLastIndex(({ state }) => state === "free");
+  const [before, during] = [periods[index - 1], periods[index]];
+  if (before === undefined || during === undefined) return null;
+  const kill = killOf(during);
+  const cut = outageWindowOf(run, run.world.nowUs).outages.findLast(
+    ({ kind, fromUs, toUs }) =>
+      (kind === "cut off" || kind === "links cut") &&
+      fromUs <= during.fromUs &&
+      during.fromUs <= (toUs ?? during.fromUs),
+  );
+  const scripted = run.world.scenario.script?.length ?? 0;
+  return {
+    before,
+    during,
+    after: periods.slice(index + 1).find(({ state }) => state === "held" || state === "regained") ?? null,
+    killedBy: kill === undefined ? null : kill.number > scripted ? "user" : "script",
+    partition: cut === undefined ? null : cut.toUs === null ? "ongoing" : "healed",
+  };
+}
+
+function isHitBy({ record: { atUs, action }, killed, pid }: InputNote, holding: Holding): boolean {
+  if (holding.start.atUs > atUs || (holding.end?.atUs ?? atUs) < atUs) return false;
+  if (killed !== undefined) return pid === holding.pid.toString() || pid === holding.tableOwner?.toString();
+  const node = nodeName(holding.pid.node);
+  return action.kind === "partition" ? action.group.includes(node) : action.target === node;
+}
+
+/** The first name that the latest fault has hit, or else the first of a worker that has never given it up. */
+function defaultName(names: readonly RecordedName[], { notes, world }: Run): RecordedName | undefined {
+  const faults = notes.filter(({ record }) =>
+    /^(kill_process|crash_node|partition)$/.test(record.action.kind),
+  );
+  for (const note of faults.slice(-NOTES_MAX).reverse()) {
+    const hit = names.find(({ holdings }) => holdings.some((holding) => isHitBy(note, holding)));
+    if (hit !== undefined) return hit;
+  }
+  const isWorker = (pid: Pid): boolean => {
+    const process = world.nodes[pid.node]?.find(pid);
+    return process !== undefined && !isSupervisor(process);
+  };
+  const isSteady = ({ holdings }: RecordedName): boolean =>
+    !holdings.some(({ end }) => isVoluntary(end?.cause));
+  return names.find((name) => isSteady(name) && holdersOf(name).some(isWorker)) ?? names[0];
+}
+
+function unreachableFrom(index: number, world: World): number {
+  return clusterNodes(world).filter(
+    (other) => other.index !== index && world.network.isBlocked(index, other.index),
+  ).length;
+}
+
+function chosenOf(name: RecordedName, all: readonly RecordedName[], run: Run): ChosenName {
+  const { world } = run;
+  const [pid] = holdersOf(name);
+  const nodeCount = clusterNodes(world).length;
+  return {
+    ...laneOf(name),
+    story: storyOf(name, run),
+    holder: pid
+      ? {
+          pid: pid.toString(),
+          node: nodeName(pid.node),
+          isCutOff: 2 * unreachableFrom(pid.node, world) >= nodeCount,
+        }
+      : null,
+    isClusterWide: name.isClusterWide && nodeCount > 1,
+    otherConflicts: all.filter((one) => one !== name && one.kind !== "duplicate" && holdersOf(one).length > 1)
+      .length,
+    answers: answersOf(name, world),
+    metadata: metadataOf(name, world),
+  };
+}
+
+/** Names that match by their registry, holder or metadata alone come last. */
+function search(names: readonly RecordedName[], filter: string, run: Run): readonly RecordedName[] {
+  if (filter === "") return names;
+  const words = filter.toLowerCase().split(/\s+/);
+  const isNamed = ({ label }: RecordedName): boolean =>
+    words.some((word) => label.toLowerCase().includes(word));
+  const found = names.filter((name) => {
+    const pids = withSessionPids(run, name.holdings.map(({ pid }) => pid).join());
+    const text = `${name.label} ${name.group} ${pids} ${metadataOf(name, run.world)}`.toLowerCase();
+    return words.every((word) => text.includes(word));
+  });
+  return found.sort((a, b) => Number(isNamed(b)) - Number(isNamed(a)));
+}
+
+/** Such a name is listed only when it is searched for. */
+function isOfRuntime({ kind, key, label }: RecordedName): boolean {
+  return (
+    kind === "local" && (isRuntimeProcess({ name: String(key), label: "" }) || label.endsWith(".partition"))
+  );
+}
+
+export function createRegistryView(): LiveView<"ownership"> {
+  return {
+    name: "ownership",
+    render(run, _driving, params) {
+      const { world } = run;
+      const names = recordedNames(run);
+      const [wanted, filter] = [textParam(params, "name"), textParam(params, "filter").trim()];
+      const matching = search(names, filter, run).filter(
+        (name) => filter !== "" || name.id === wanted || name.label === wanted || !isOfRuntime(name),
+      );
+      const asked = matching.filter(({ id, label }) => id === wanted || label === wanted);
+      const chosen = defaultName(asked.length > 0 ? asked : matching, run);
+      const shown = matching.slice(
+        0,
+        Math.min(LANES.max, Math.max(1, numberParam(params, "count", LANES.initial))),
+      );
+      const nodes = clusterNodes(world);
+      const home = nodes[(chosen && holdersOf(chosen)[0]?.node) ?? -1] ?? nodes.find(({ up }) => up);
+      return withSessionPids(run, {
+        lanes: (chosen === undefined || shown.includes(chosen) ? shown : [chosen, ...shown.slice(0, -1)]).map(
+          laneOf,
+        ),
+        matchCount: matching.length,
+        canShowMore: shown.length < Math.min(LANES.max, matching.length),
+        reachedLimit: run.owners.capture().length >= NAMES_MAX ? NAMES_MAX : null,
+        chosen: chosen === undefined ? null : chosenOf(chosen, names, run),
+        backend: home === undefined ? null : backendOn(home, world),
+        hasCut: nodes.some(({ index }) => unreachableFrom(index, world) > 0),
+      });
+    },
+  };
+}

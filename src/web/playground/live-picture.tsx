@@ -1,0 +1,147 @@
+/** The Playground's picture: the program's processes, under what a crash would do or what the last one did. */
+import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from "react";
+import { EVALUATOR_LABEL } from "../../engine/world/console.ts";
+import type { CrashStory, SupervisionAssigns, SupervisionRow } from "../../host/assigns/supervision.ts";
+import type { PageProps } from "../page.ts";
+import { ProcessTree } from "../picture/supervision/process-tree.tsx";
+import { KillButton, NodeChoice, nodeLabel, treeKeys } from "../picture/supervision/subject-controls.tsx";
+import { needOfTree, type TreeNeed } from "../picture/supervision/tree-fit.ts";
+import { nodeOf } from "../picture/supervision/tree-fold.ts";
+import { type Subject, useSubject } from "../picture/supervision/use-subject.ts";
+import { uiStore } from "../state/hooks.ts";
+import { setPage } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import { useContainerSize } from "../widgets/use-container-size.ts";
+import "./live-picture.css";
+
+type Headline = readonly [title: string, detail: string];
+
+function storyOf({ cards: [problem, ...later], exited, others = "", deadlock }: CrashStory): Headline {
+  const isAllBack = exited.every(({ isBack, isRefilled }) => isBack && !isRefilled);
+  // The picture marks what is back, but new workers in a pool need a sentence.
+  const told = later.filter(({ tone }) => !isAllBack || tone === "response").map(({ title }) => title);
+  const sentences = [deadlock, problem?.title, problem?.detail?.replace(/[^.…]$/, "$&."), ...told, others];
+  const [title = "", ...details] = sentences.filter(Boolean);
+  return [title, details.join(" ")];
+}
+
+const isOfProgram = ({ isIncidental, label }: SupervisionRow): boolean =>
+  !isIncidental && label !== EVALUATOR_LABEL;
+
+function headlineOf({ crash, preview, rows }: SupervisionAssigns, { node, id, row }: Subject): Headline {
+  if (crash !== undefined) return storyOf(crash);
+  if (rows[node]?.state === "down") return [`${node} is down.`, ""];
+  if (row === undefined)
+    return Object.values(rows).some((one) => one.kind !== "node" && isOfProgram(one))
+      ? ["Select a process to see what its crash would do.", ""]
+      : ["Processes appear here when you start them.", ""];
+  if (row.pid === null) return [`${row.label} is not running.`, ""];
+  return preview !== null && preview.row === id ? preview.headline : [`If ${row.label} crashes, …`, ""];
+}
+
+/** The story of a crash is about its first exit. The console and the runtime are a subject only when selected. */
+function subjectOf({ crash, rows }: SupervisionAssigns, subject: Subject): Subject {
+  const first = crash?.exited[0];
+  if (first !== undefined) return { ...subject, node: nodeOf(first.id), id: first.id, row: rows[first.id] };
+  const { isSelected, row } = subject;
+  return isSelected || row === undefined || isOfProgram(row)
+    ? subject
+    : { ...subject, id: undefined, row: undefined };
+}
+
+/** A node is drawn beside the others only in a column of this width, and if its whole tree is no higher. */
+const SMALL_NODE_PX = { width: 190, height: 330 } as const;
+/** A higher tree is folded on a laptop anyway, so it does not squeeze the diagram below it. */
+const WHOLE_TREE_PX_MAX = 560;
+const BORDERS_PX = 2;
+const NODE_NAME_PX = 32;
+
+/** All nodes if each is small, and otherwise the subject's. */
+function drawnNodes(
+  assigns: SupervisionAssigns,
+  node: string,
+  widthPx: number,
+): ReadonlyMap<string, TreeNeed> {
+  const nodes = assigns.order.filter((id) => assigns.rows[id]?.kind === "node");
+  const columnPx = widthPx / nodes.length;
+  if (nodes.length > 1 && columnPx >= SMALL_NODE_PX.width) {
+    const all = new Map(nodes.map((one) => [one, needOfTree(assigns, one, columnPx)]));
+    if ([...all.values()].every(({ easyPx, fitsWidth }) => fitsWidth && easyPx <= SMALL_NODE_PX.height))
+      return all;
+  }
+  return new Map([[node, needOfTree(assigns, node, widthPx)]]);
+}
+
+/** The section's heights, from which the style sheet divides the column. */
+function heightsOf(needs: readonly TreeNeed[], headerPx: number): CSSProperties {
+  const abovePx = headerPx + BORDERS_PX + (needs.length > 1 ? NODE_NAME_PX : 0);
+  const highest = (key: "leastPx" | "easyPx"): string =>
+    `${abovePx + Math.min(2 * WHOLE_TREE_PX_MAX, Math.max(...needs.map((need) => need[key])))}px`;
+  return { "--tree-least": highest("leastPx"), "--tree-easy": highest("easyPx") } as CSSProperties;
+}
+
+/** `children` are further buttons of its header. */
+export function LivePicture(props: PageProps<"supervision"> & { readonly children: ReactNode }): ReactNode {
+  // A story stays until the next entry or selection.
+  const [dismissed, dismiss] = useState<string | undefined>(undefined);
+  const { crash } = props.assigns;
+  const isTold = crash?.isLatest === true && crash.event !== dismissed;
+  const assigns = useMemo(
+    () => (isTold ? props.assigns : { ...props.assigns, crash: undefined }),
+    [props.assigns, isTold],
+  );
+  const followed = useSubject({ ...props, assigns });
+  const choose = (id: string): void => {
+    dismiss(crash?.event);
+    followed.choose(id);
+  };
+  const subject = subjectOf(assigns, { ...followed, choose });
+  const { node, id, row } = subject;
+  const [title, detail] = headlineOf(assigns, subject);
+  const header = useRef<HTMLElement>(null);
+  const { width = 0, height: headerPx = 0 } = useContainerSize(header, true) ?? {};
+  const drawn = useMemo(() => drawnNodes(assigns, node, width), [assigns, node, width]);
+  const needs = [...drawn.values()];
+  return (
+    <section
+      className="live-picture"
+      aria-label="Processes"
+      data-large={needs.some(({ leastPx }) => leastPx > WHOLE_TREE_PX_MAX)}
+      data-nodes={drawn.size > 1}
+      style={heightsOf(needs, headerPx)}
+    >
+      <header ref={header}>
+        <p role="status" title={isTold ? crash.lines.join("\n") : (assigns.preview?.basis ?? undefined)}>
+          <b>{title}</b> <span>{detail}</span>
+        </p>
+        {drawn.size === 1 && <NodeChoice {...{ assigns, subject }} />}
+        {followed.isSelected && row?.pid && <Button onPress={() => props.select(row.pid)}>Inspect</Button>}
+        {(id !== undefined || assigns.rows[node]?.state === "down") && (
+          <KillButton {...props} subject={subject} isBrief />
+        )}
+        {props.children}
+      </header>
+      <div className="live-nodes">
+        {[...drawn.keys()].map((one) => (
+          <div key={one}>
+            {drawn.size > 1 && (
+              <Button pressed={one === node} onPress={() => choose(one)}>
+                {nodeLabel(assigns, one)}
+              </Button>
+            )}
+            <ProcessTree
+              assigns={assigns}
+              node={one}
+              isCompact
+              subject={id}
+              isSelected={!isTold}
+              onSelect={choose}
+              onKey={treeKeys({ ...props, subject })}
+              onUnlisted={() => setPage(uiStore, "processes")}
+            />
+          </div>
+        ))}
+      </div>
+    </section>
+  );
+}
