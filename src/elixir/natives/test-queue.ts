@@ -2,15 +2,17 @@
 
 import type { Context, Term } from "../../engine/kernel/index.ts";
 import { REMARK_LOG } from "../../engine/world/console.ts";
+import { hasRule } from "../editions.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { sinceEdition } from "../runtime/execution.ts";
+import { MACHINE } from "../runtime/machine.ts";
 import type { ElixirModule } from "../runtime/modules.ts";
 import { listOf } from "../terms/lists.ts";
 
 const KEY = ["Elixir.ExUnit", "queue"];
 const NO_TESTS_RAN =
-  "No tests ran. Before edition 5, and in a scenario without editions, only the first ExUnit.run() runs tests.";
+  "No tests ran. Before edition 5, and in a scenario without editions, only the first ExUnit.run() runs tests. " +
+  "Add --set edition=latest, or on the page change Edition under Tools → Parameters.";
 
 export const isTestModule = ({ functions }: ElixirModule): boolean => functions.has("__ex_unit__/0");
 
@@ -19,7 +21,7 @@ const queueOf = (ctx: Context): readonly string[] =>
 
 /** As in Elixir, a module that is defined twice runs twice. */
 export function queueTestModule(ctx: Context, name: string): void {
-  if (sinceEdition(5)) putStored(ctx, NODE_STORE, KEY, [...queueOf(ctx), name]);
+  if (hasRule(ctx, "testQueue")) putStored(ctx, NODE_STORE, KEY, [...queueOf(ctx), name]);
 }
 
 export function takeTestModules(): Term {
@@ -40,6 +42,6 @@ export function hasRunBefore(): boolean {
 
 /** On a node that runs a file's tests, `ExUnit.run/0` reads how far they are. The console can run tests once they have finished. */
 export function noteSuitePhase(event: Term): void {
-  if ((event === "loaded" || event === "finished") && sinceEdition(5))
+  if ((event === "loaded" || event === "finished") && hasRule(MACHINE.context, "testQueue"))
     putStored(context(), NODE_STORE, ["Elixir.ExUnit", "phase"], event);
 }
