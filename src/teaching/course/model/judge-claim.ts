@@ -1,5 +1,6 @@
 /** Whether what a figure says and shows bears out a claim. */
 
+import { findResult } from "../../../engine/world/run-result.ts";
 import {
   type Check,
   NUMBER,
@@ -62,7 +63,7 @@ interface Comparison {
 
 /** A time is converted to the unit that the words give. */
 function resultIn({ results }: Facts, name: string, statedUnit = ""): number | undefined {
-  const { value = null, unit = "" } = results.find(({ id }) => id === name) ?? {};
+  const { value = null, unit = "" } = findResult(results, name) ?? {};
   const [from, to] = [US_PER_UNIT[unit], US_PER_UNIT[statedUnit]];
   if (value === null) return undefined;
   return from && to ? (value * from) / to : value;
@@ -138,7 +139,7 @@ export function whyUncheckable({ kind, text, isNegated }: Check, facts: Facts): 
   if (kind === "result") {
     const ids = facts.results.map(({ id }) => id);
     const named = splitResultCheck(text).id;
-    return ids.includes(named)
+    return findResult(facts.results, named)
       ? undefined
       : `the run has no “${named}”; there are ${ids.join(", ") || "no results"}`;
   }
