@@ -21,13 +21,13 @@ import {
   work,
 } from "../../engine/kernel/index.ts";
 import { CONSOLE_TABLE } from "../../engine/world/console.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { METER } from "../terms/meter.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
 import { withChanges } from "./code-changes.ts";
 import { CONSOLE_PROGRAMS, ROW } from "./console-state.ts";
+import { noteWaitingFrames } from "./current-function.ts";
 import { currentStack, type TracedRaise, traced } from "./errors.ts";
 import { type Code, MACHINE, type Scheduler, SUSPEND } from "./machine.ts";
 import { activate, type Program } from "./modules.ts";
@@ -173,15 +173,6 @@ function settingsOf(ctx: Context): Settings {
   return { ...settings, program, callsMax: Math.min(settings.callsMax, CONSOLE_CALLS_MAX) };
 }
 
-export function editionOf({ code }: Context | Node): number {
-  return (code.get(ELIXIR)?.callbacks as Settings | undefined)?.edition ?? FIRST_EDITION;
-}
-
-/** Whether the running process belongs to a run of this edition or a later one. False at compile time. */
-export function sinceEdition(edition: number): boolean {
-  return MACHINE.context !== undefined && editionOf(MACHINE.context) >= edition;
-}
-
 export function hostOf({ code }: Context | Node): Host | undefined {
   return (code.get(ELIXIR)?.callbacks as Settings | undefined)?.host;
 }
@@ -212,6 +203,7 @@ function* drive(ctx: Context, execution: Execution, isProcess: boolean, firstWai
       wait = takeWait();
       if (wait === undefined) execution.countQuantum(callsMax);
     }
+    noteWaitingFrames(ctx.self, execution.frames);
     if (wait === undefined) yield* work(QUANTUM_US);
     else {
       execution.quanta = 0;

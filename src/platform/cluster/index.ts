@@ -33,6 +33,7 @@ export type {
   PlatformSetup,
 } from "./features/feature.ts";
 export { MODEL_SOURCES, type ModelOffer, type ModelSource } from "./features/model-source.ts";
+export { restoreOwnParameters } from "./features/own-names.ts";
 export { featureMeasure, featureSample, featureSections } from "./features/readers.ts";
 export { type FeatureSummary, featureIdsIn, WITH_PARAMETER, whyInConflict } from "./features/summary.ts";
 export {
@@ -114,7 +115,7 @@ export {
   sendEnvelope,
   teamNames,
 } from "./own-agents/messages.ts";
-export { crashWith, type Mistake, readMistake } from "./own-agents/mistakes.ts";
+export { crashWith, type Mistake, readMistake, recordMistake } from "./own-agents/mistakes.ts";
 export { shownMetrics } from "./own-agents/no-training.ts";
 export { readPrinted, recordPrinted } from "./own-agents/printed.ts";
 export { messageText, type OwnAgentReading, readOwnAgents } from "./own-agents/readings.ts";

@@ -5,7 +5,7 @@ import type { Point } from "../../../../web/picture/geometry.ts";
 import { AgentShape, Box, type Fill, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
-import { shortened } from "../../../../web/widgets/words.ts";
+import { shortenLabel } from "../../../../web/widgets/words.ts";
 import { type EntityState, entityProps } from "./entity.ts";
 import type { Size } from "./layout.ts";
 import { layoutProcesses, type ProcessCell, type ProcessLayout } from "./process-layout.ts";
@@ -146,12 +146,12 @@ function Texts({ process, at, style, cell }: TextsProps): ReactNode {
         <Label at={{ x: at.x + 15, y: at.y }} anchor="start" size={11} tone={tone}>
           {note !== "" && label.length + note.length + 2 <= characters
             ? `${label}: ${note}`
-            : shortened(label, characters)}
+            : shortenLabel(label, characters)}
         </Label>
       ) : null}
       {style === "tree" ? (
         <Label at={{ x: at.x, y: at.y + 22 }} size={11}>
-          {shortened(label, characters)}
+          {shortenLabel(label, characters)}
         </Label>
       ) : null}
       {style === "tree" && note !== "" ? (
