@@ -61,7 +61,8 @@ test.describe("without JavaScript", () => {
       host.requests.length = 0;
       await page.locator("a[rel=next]").click();
       await page.waitForURL((url) => !url.pathname.endsWith(`-${chapter.id}.html`));
-      expect(requested()).toHaveLength(1);
+      // The last chapter leads to the index, which has pictures.
+      if (!page.url().endsWith("course-index.html")) expect(requested()).toHaveLength(1);
     }
   });
 });
