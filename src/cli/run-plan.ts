@@ -229,18 +229,18 @@ export function notesOf(
     const { script = [] } = settled(scenario, seed, parameters);
     const isScripted = (input.number ?? Number.POSITIVE_INFINITY) <= script.length;
     notes.push(
-      `${input.status} ${inputText(input)}${isScripted ? " (the scenario's script)" : ""}: ${reason}`,
+      `${input.status} ${inputText(input, scenario)}${isScripted ? " (the scenario's script)" : ""}: ${reason}`,
     );
   }
   if (others.length > OUTCOMES_SHOWN)
     notes.push(
       `${others.length - OUTCOMES_SHOWN} more were skipped, refused or pending; run --json lists all`,
     );
-  const late = inputs.filter(({ atUs }) => atUs > untilUs);
+  const late = listLateInputs({ inputs, untilUs });
   if (late[0] !== undefined) {
     const which =
       late.length === 1 ? "1 input was not applied" : `${late.length} inputs were not applied; the first`;
-    notes.push(`the run ends at ${untilUs / 1e6} s (--until), so ${which}: ${inputText(late[0])}`);
+    notes.push(`the run ends at ${untilUs / 1e6} s (--until), so ${which}: ${inputText(late[0], scenario)}`);
   }
   const [first, ...more] = run?.checks.states().filter(({ isIncomplete }) => isIncomplete) ?? [];
   if (first !== undefined) {
@@ -255,9 +255,9 @@ export function notesOf(
   ];
 }
 
-function inputText({ atUs, action }: InputRecord): string {
+function inputText({ atUs, action }: InputRecord, scenario: Scenario): string {
   // A plan names an Elixir process without the prefix of its atom.
-  return `at ${atUs / 1e6} s, ${describeAction(action, ALL_ACTIONS).replace(/\b(n\d+:)Elixir\./, "$1")}`;
+  return `at ${atUs / 1e6} s, ${describeAction(action, allActionsFor(scenario)).replace(/\b(n\d+:)Elixir\./, "$1")}`;
 }
 
 /** The inputs of a plan that was written as sentences. */
@@ -278,4 +278,12 @@ function readJournal(file: string | undefined, limits: InputLimits): Result<Jour
   const bytes = readBytes(file, limits.bytes);
   const journal = bytes.ok ? parseJournal(decodeBytes(bytes.value), ALL_ACTIONS, limits) : bytes;
   return journal.ok ? journal : err(`${file}: ${journal.error}`);
+}
+
+/** The inputs that lie after the end of the run. */
+export function listLateInputs({
+  inputs,
+  untilUs,
+}: Pick<RunPlan, "inputs" | "untilUs">): readonly InputRecord[] {
+  return inputs.filter(({ atUs }) => atUs > untilUs);
 }

@@ -1,7 +1,7 @@
 /** What ExUnit's runner, captures and doctests need from the simulator. */
 
 import type { Pid, Term } from "../../engine/kernel/index.ts";
-import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { hasRule } from "../editions.ts";
 import {
   capturedInput,
   closeCapture,
@@ -10,9 +10,9 @@ import {
   writeCaptured,
 } from "../runtime/captures.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
-import { editionOf } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { activeProgram, findModule, isLibraryModule, readCode } from "../runtime/modules.ts";
+import { rewordReport } from "../runtime/shown-text.ts";
 import { putSchedule, scheduleOf } from "../scheduling/policies.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { binary } from "../terms/binaries.ts";
@@ -90,9 +90,6 @@ function configured(notes: Term, plurals: Term): Term {
   });
 }
 
-const isAfterFirstEdition = (): boolean =>
-  MACHINE.context !== undefined && editionOf(MACHINE.context) > FIRST_EDITION;
-
 function watch(pid: Term, label: Term): Term {
   if (MACHINE.scheduler === undefined) return "ok";
   const ctx = context();
@@ -111,7 +108,7 @@ function watch(pid: Term, label: Term): Term {
 /** The hashes of the first edition's runs depend on which operations are listed. */
 function noteOutcome(outcome: Term): Term {
   const [status, failure] = outcome as Tuple;
-  if (status === "error" && isAfterFirstEdition())
+  if (status === "error" && hasRule(MACHINE.context, "detailedOperations"))
     MACHINE.scheduler?.noteFailure(context(), failure as Tuple);
   return "ok";
 }
@@ -144,12 +141,11 @@ export const EX_UNIT_MODULES: readonly NativeModule[] = [
       "has_run?/0": hasRunBefore,
       "announce/3": (name, title, report) => {
         noteSuitePhase(name);
-        return emit(name, { title: textArgument(title), report: textArgument(report) });
+        return emit(name, { title: textArgument(title), report: rewordReport(textArgument(report)) });
       },
       "list/4": list,
       "configured/2": configured,
-      "has_environment?/0": isAfterFirstEdition,
-      "use_seed/0": () => (isAfterFirstEdition() ? context().draw(SEED_STREAM) : null),
+      "use_seed/0": () => (hasRule(MACHINE.context, "testEnvironment") ? context().draw(SEED_STREAM) : null),
       "watch/2": watch,
       "note_outcome/1": noteOutcome,
       "watched_stack/0": watchedStack,

@@ -34,6 +34,7 @@ export {
 export { isConsoleProcess, markConsoleProcess, REX } from "./console-effects.ts";
 export type { Context, SpawnOptions } from "./context.ts";
 export { DAMAGED, isDamaged } from "./damaged.ts";
+export { fillBottomUp, isStackOverflow } from "./deep-terms.ts";
 export { mixTerm, ORDER_FIELD } from "./digest.ts";
 export type { DiskMode, StorageFate } from "./disk.ts";
 export { getDoubleWritten, putDoubleWritten } from "./double-written-record.ts";
@@ -77,7 +78,7 @@ export { type ObservationLog, readObservations } from "./observations.ts";
 export type { AliasMode, Process } from "./process.ts";
 export type { ProcessInfoItem } from "./process-info.ts";
 export type { RaiseClass } from "./raise.ts";
-export { error, exit, exitReasonOf, Raise, raiseThrow, STACK } from "./raise.ts";
+export { error, exit, exitReasonOf, Raise, raiseThrow, STACK, traceRaises } from "./raise.ts";
 export { keepAllResults, withinTurn } from "./replay-buffer.ts";
 export { Rows } from "./rows.ts";
 export type { RemoteSignal, SignalKind } from "./signal.ts";
