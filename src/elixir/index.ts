@@ -30,7 +30,7 @@ export { hasStartedOn, telemetryOn } from "./project/node-facts.ts";
 export { type Policy, policyOf } from "./project/policy.ts";
 export { printValue } from "./project/print-values.ts";
 export { solutionOf } from "./project/solution.ts";
-export { describeWait } from "./project/stuck-start.ts";
+export { describeWait, isStartUnderWay } from "./project/stuck-start.ts";
 export { mayBeOfDependency } from "./runtime/elixir-modules.ts";
 export type { Host } from "./runtime/execution.ts";
 export { OUTPUT_EVENT, outputTextOf } from "./runtime/output.ts";

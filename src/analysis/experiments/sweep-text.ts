@@ -2,12 +2,12 @@
 
 import { listed, listedUpTo, pluralize, SECOND_US } from "../../engine/base/index.ts";
 import type { ResultSpec } from "../../engine/world/run-result.ts";
+import { TEXT_VALUES_MAX } from "../../engine/world/run-result.ts";
 import { formatCount, formatNumber, formatSeconds } from "../figures/numbers.ts";
 import { settingText, variableTitle } from "../tuning/variable-wording.ts";
 import type { Factor, SweepPoint } from "./sweep.ts";
 import { type AnsweredPoint, comparableValues, type SweepAnswer } from "./sweep-answer.ts";
 import { isComparable } from "./sweep-runs.ts";
-import { TEXT_VALUES_MAX } from "./text-fields.ts";
 
 export interface AnswerText {
   /** One sentence. */

@@ -4,13 +4,7 @@
  */
 
 import { groupBy } from "../../engine/base/index.ts";
-import type { ResultSpec } from "../../engine/world/run-result.ts";
-
-/**
- * Distinct values of a text field of your agents, over all runs of a sweep. A field with more is left out of the results.
- * @limit Sweeps
- */
-export const TEXT_VALUES_MAX = 20;
+import { type ResultSpec, TEXT_VALUES_MAX } from "../../engine/world/run-result.ts";
 
 /** The field whose value a result counts. Its id is `agents/FIELD/VALUE`. */
 const fieldOf = ({ id, isZeroIfAbsent }: ResultSpec): string | undefined =>

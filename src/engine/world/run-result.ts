@@ -48,6 +48,12 @@ export function resultValue(results: readonly RunResult[], spec: ResultSpec): nu
   return found === undefined && spec.isZeroIfAbsent ? 0 : (found?.value ?? null);
 }
 
+/**
+ * Distinct values of a text field of your agents, over all runs of a sweep. A field with more is left out of the results.
+ * @limit Sweeps
+ */
+export const TEXT_VALUES_MAX = 20;
+
 const QUOTED_ID = /^(agents\/.+?\/)"(.*)"$/s;
 const ESCAPES: Readonly<Record<string, string>> = {
   a: "\x07",

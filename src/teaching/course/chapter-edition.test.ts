@@ -96,6 +96,16 @@ test("a change to the gallery reaches no chapter of a released edition", async (
   }
 });
 
+test("a change to the gallery does not reach a newer scenario in an older chapter", async ({
+  onTestFinished,
+}) => {
+  const index = SCENARIO_OUTLINES.findIndex(({ id }) => id === "learning-together");
+  const outline = SCENARIO_OUTLINES[index];
+  onTestFinished(() => void SCENARIO_OUTLINES.splice(index, 1, outline));
+  SCENARIO_OUTLINES.splice(index, 1, { ...outline, preset: { edition: 5, nodes: 3 } });
+  expect((await specOf(body("learning-together"))).parameters).toEqual({ edition: 5 });
+});
+
 test("edition 5 has the presets of 0.6.0, and its new scenarios keep them in an older chapter", async () => {
   const presets = JSON.parse(readFileSync("fixtures/released/edition-5/presets.json", "utf8"));
   for (const { scenario, parameters } of presets)

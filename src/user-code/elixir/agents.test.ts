@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { createOutputView } from "../../host/views/output-view.ts";
+import { TEAM_RESULTS } from "../../platform/cluster/own-agents/results.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 import { playTeam } from "./testkit/play-team.ts";
 
@@ -17,6 +18,16 @@ const stepping = (body: string): string =>
   );
 
 describe("a team", () => {
+  it("has a result for each of up to 20 values of a text field", async () => {
+    const fields = 'def init(a), do: %{twenty: "k#{rem(a.index, 20)}", many: "m#{a.index}"}';
+    const team = await playTeam(
+      `defmodule Tag do\n  use MABEAM.Agent, count: 21, nodes: 1\n  ${fields}\nend\n`,
+    );
+    team.agentsAt(2);
+    const results = TEAM_RESULTS.results(team.run.world.nodes);
+    expect(results.map(({ id }) => id.split("/")[1])).toEqual(Array(20).fill("twenty"));
+  });
+
   it("shows a string as its text, and any other term as Elixir prints it", async () => {
     const team = await playTeam(
       agent('def fields(_state), do: [text: "Grüße \\"a\\"", atom: :ok, bytes: <<255>>, list: ["a"]]'),

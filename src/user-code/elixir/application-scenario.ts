@@ -11,6 +11,7 @@ import {
   clusterSettings,
   describeWait,
   hasStartedOn,
+  isStartUnderWay,
   NAME_TABLES,
   NODES_MAX,
 } from "../../elixir/index.ts";
@@ -29,7 +30,7 @@ const NOTES_SHOWN = 3;
 function notRunning(nodes: readonly Node[]): string[] {
   const names = (some: readonly Node[]): string => some.map(({ name }) => name).join(", ");
   const down = nodes.filter(({ up }) => !up);
-  const starting = nodes.filter((node) => node.up && !hasStartedOn(node));
+  const starting = nodes.filter((node) => node.up && !hasStartedOn(node) && isStartUnderWay(node));
   return [
     ...(down.length > 0 ? [`down at the end: ${names(down)}`] : []),
     ...starting

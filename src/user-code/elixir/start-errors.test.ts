@@ -29,11 +29,13 @@ async function play(fileName: string, text: string) {
   };
   for (let step = 0; step < 2_000 && !run.stopped && run.step(100_000); step++)
     digest.update(run.world.hash());
-  return { told, verdict: run.checks.firstViolation?.text, hash: digest.digest("hex").slice(0, 16) };
+  const notes = scenario.warnings(run.world.nodes, {});
+  return { told, notes, verdict: run.checks.firstViolation?.text, hash: digest.digest("hex").slice(0, 16) };
 }
 
 it("words the failed start of an application in its log and its verdict", async () => {
-  const { told, verdict, hash } = await play("shop.ex", application(START));
+  const { told, notes, verdict, hash } = await play("shop.ex", application(START));
+  expect(notes.join()).not.toMatch(/not finished starting on n1/);
   expect(hash).toBe("959298727d3da8b8");
   expect(told).toContain(`Application shop exited: Shop.start(:normal, []) returned an error: ${WORDS}`);
   expect(verdict).toContain(`could not start application shop: ${WORDS}`);

@@ -1,7 +1,7 @@
 /** What a run keeps of a user's own agents for every second, their results, and their section of the summary. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import type { RunResult } from "../../../engine/world/run-result.ts";
+import { type RunResult, TEXT_VALUES_MAX } from "../../../engine/world/run-result.ts";
 import type { SummaryInput } from "../../../engine/world/scenario.ts";
 import type { PlatformFeature } from "../features/feature.ts";
 import { featureSample } from "../features/readers.ts";
@@ -86,7 +86,7 @@ function fieldResults(nodes: readonly Node[]): readonly RunResult[] {
   const agents = readOwnAgents(nodes);
   return fieldNames(agents).flatMap((field) => {
     const isNumeric = agents.some(({ fields }) => typeof fields?.[field] === "number");
-    const [[, figures = {}] = []] = statisticsOf(agents, field);
+    const [[, figures = {}] = []] = statisticsOf(agents, field, TEXT_VALUES_MAX);
     return Object.entries(figures).map(([key, value]) => ({
       id: `agents/${field}/${key}`,
       title: isNumeric ? `${STATISTIC_TITLES[key]} ${field}` : `Agents whose ${field} is ${key}`,
@@ -111,6 +111,7 @@ function tally(words: readonly string[]): Readonly<Record<string, number>> {
 function statisticsOf(
   agents: readonly OwnAgentReading[],
   name: string,
+  categoriesMax: number = CATEGORIES_MAX,
 ): readonly (readonly [string, Readonly<Record<string, number>>])[] {
   const values = agents.flatMap(({ fields }) =>
     fields && Object.hasOwn(fields, name) ? [fields[name]] : [],
@@ -124,6 +125,6 @@ function statisticsOf(
   }
   const words = values.map(String);
   const isCategory =
-    new Set(words).size <= CATEGORIES_MAX && words.every(({ length }) => length <= CATEGORY_LENGTH_MAX);
+    new Set(words).size <= categoriesMax && words.every(({ length }) => length <= CATEGORY_LENGTH_MAX);
   return isCategory ? [[name, tally(words)]] : [];
 }
