@@ -5,7 +5,7 @@
  * a time. A node owns a name if its own copy of the registry gives a process on that node. Names without exactly one owner
  * come first. One that is gone stays listed if it was lost in a crash or during a fault.
  * The page draws up to {@value NODES_MAX} nodes and offers {@value NAMES_MAX} names. Owners are recorded by event. Connections have a resolution of
- * {@value ../../analysis/cluster/connection-history.ts#INTERVAL_US}, and the last {@value ../../analysis/cluster/connection-history.ts#STATES_MAX} changes are kept.
+ * {@value ../../../analysis/cluster/connection-history.ts#INTERVAL_US}, and the last {@value ../../../analysis/cluster/connection-history.ts#STATES_MAX} changes are kept.
  *
  * @format Elixir cluster
  */
