@@ -2,6 +2,7 @@
 
 import { Run, type RunOptions } from "../analysis/run/run.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
+import { describeError } from "../engine/base/index.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
 import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { parseInputs, parseSeed } from "../engine/world/journal.ts";
@@ -22,7 +23,7 @@ export async function openSpec(
   const [found] = await Promise.all([loadScenario(spec.scenario, spec.parameters), loadViewExtensions(spec)]);
   if (!found.ok) return found;
   const scenario = found.value;
-  await loadViewExtensions({ scenario: scenario.id, features: scenario.features });
+  await loadViewExtensions({ ...spec, scenario: scenario.id, features: scenario.features });
   const parameters = resolveParameters(scenario, spec.parameters ?? {});
   if (!parameters.ok) return parameters;
   const seed = parseSeed(String(spec.seed));
@@ -66,7 +67,7 @@ async function resourcesOf(
     try {
       resources[name] = await loadResource(name);
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
+      const why = describeError(error);
       return { ok: false, error: `the data file "${name}" could not be read (${why})` };
     }
   }

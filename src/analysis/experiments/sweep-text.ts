@@ -2,6 +2,7 @@
 
 import { listed, listedUpTo, pluralize, SECOND_US } from "../../engine/base/index.ts";
 import type { ResultSpec } from "../../engine/world/run-result.ts";
+import { TEXT_VALUES_MAX } from "../../engine/world/run-result.ts";
 import { formatCount, formatNumber, formatSeconds } from "../figures/numbers.ts";
 import { settingText, variableTitle } from "../tuning/variable-wording.ts";
 import type { Factor, SweepPoint } from "./sweep.ts";
@@ -250,6 +251,10 @@ function marksText(answer: SweepAnswer, isActionNamed: boolean): readonly string
     inputsLeftOut > 0
       ? `These runs leave out ${pluralize(inputsLeftOut, "change")} that you made to “${names}”.`
       : "",
+    ...answer.fieldsLeftOut.map(
+      (field) =>
+        `The agents’ field “${field}” is left out, because it has more than ${TEXT_VALUES_MAX} different values.`,
+    ),
   ];
 }
 

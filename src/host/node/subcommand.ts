@@ -1,7 +1,7 @@
 /** The interface of a CLI subcommand, and option parsing. */
 
 import { parseArgs } from "node:util";
-import { err, nearestName, ok, type Result } from "../../engine/base/index.ts";
+import { describeError, err, nearestName, ok, type Result } from "../../engine/base/index.ts";
 import { parseDuration } from "./duration.ts";
 
 export interface CommandBody {
@@ -58,6 +58,17 @@ export function parseOptions(args: readonly string[], spec: OptionSpec): Result<
   for (const token of tokens) {
     if (token.kind === "option-terminator") continue;
     if (token.kind === "positional") {
+      // The shell has split `--vary size=1, 2, 4`. Without a scenario before it, the 2 would be taken for one.
+      const before = tokens[tokens.indexOf(token) - 1];
+      const isRestOfList =
+        before?.kind === "option" &&
+        repeated.includes(before.name) &&
+        before.value?.includes("=") &&
+        (before.value.endsWith(",") || /^(,|-?[\d.]+,?$)/.test(token.value));
+      if (isRestOfList)
+        return err(
+          `unexpected argument "${token.value}"; write the values of --${before.name} with commas and without spaces, as in NAME=1,2,4`,
+        );
       const isAnother = takesSeveral !== undefined && [...positional, token.value].every(takesSeveral);
       if (!takesScenario || (positional.length > 0 && !isAnother))
         return err(strayWord(token.value, args[token.index - 1], known));
@@ -155,7 +166,7 @@ export function note(message: string): void {
 }
 
 export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  return describeError(error);
 }
 
 export function fail(message: string): number {

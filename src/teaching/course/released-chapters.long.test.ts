@@ -14,7 +14,7 @@ const LONG = { timeout: 240_000 };
 
 const read = (path: string): string => readFileSync(`${FOLDER}/${path}`, "utf8");
 
-describe.each(["290687c3", "0d05e623"])("%s", (commit) => {
+describe.each(["290687c3", "0d05e623", "b7c025df"])("%s", (commit) => {
   for (const { file, figure, outcome, falseClaims, goal = [] } of JSON.parse(read(`${commit}/figures.json`)))
     test(`${file} ${figure}`, LONG, async () => {
       const chapter = chapterOf(read(`${commit}/${file}`), file);
@@ -58,4 +58,11 @@ test("a built-in chapter may not quote former wording", LONG, async () => {
   expect(await verifyChapter(chapter, { isBuiltIn: true })).toEqual([
     expect.stringContaining("filled the queues"),
   ]);
+});
+
+test("a chapter that names 0.7.0 may not quote former wording", LONG, async () => {
+  const naming = (release: string) =>
+    chapterOf(read("other-figures/01-busy-morning.md").replace("---\n", `---\nmabeam_release: ${release}\n`));
+  expect(await verifyChapter(naming("0.6.0"))).toEqual([]);
+  expect(await verifyChapter(naming("0.7.0"))).toEqual([expect.stringContaining("filled the queues")]);
 });

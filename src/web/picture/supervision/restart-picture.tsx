@@ -5,7 +5,7 @@
 import { type ReactNode, use } from "react";
 import type { Restart } from "../../../host/assigns/supervision.ts";
 import { formatDuration } from "../../widgets/format.ts";
-import { counted, shortened } from "../../widgets/words.ts";
+import { counted, shortened, shortenLabel } from "../../widgets/words.ts";
 import { Control } from "../control.tsx";
 import { Lifeline } from "../lifeline.tsx";
 import { type Canvas, type LegendEntry, Picture, type PictureProps, PictureWidth } from "../picture.tsx";
@@ -158,7 +158,7 @@ function Name(props: {
   readonly isChosen: boolean;
 }): ReactNode {
   const { lane, x, y, room, row, isChosen } = props;
-  const name = shortened(lane.label, Math.floor((room - 10) / (LETTER + 0.4)));
+  const name = shortenLabel(lane.label, Math.floor((room - 10) / (LETTER + 0.4)));
   const width = Math.min(room, name.length * (LETTER + 0.4) + 18);
   const policy = POLICIES[lane.strategy ?? lane.restart ?? ""] ?? lane.strategy ?? lane.restart ?? "";
   return (
