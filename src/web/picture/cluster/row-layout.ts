@@ -182,7 +182,10 @@ export function fitQueue(
   places: number,
 ): Grid & { readonly perCell: number } {
   const width = queue.right - queue.left;
-  const lines = Math.min(Math.max(4, Math.floor(Math.sqrt(places / 3))), Math.ceil(contentHeight / 6));
+  const lines = Math.min(
+    Math.max(4, Math.floor(Math.sqrt(places / 3))),
+    Math.max(2, Math.floor(contentHeight / 6)),
+  );
   const perCell = Math.ceil(places / (lines * Math.floor(width / CELL.min)));
   const columns = Math.ceil(Math.ceil(places / perCell) / lines);
   return { lines, side: Math.min(CELL.max, contentHeight / lines, width / columns), perCell };
