@@ -6,6 +6,7 @@ import { incidentCards } from "../analysis/incident/cards.ts";
 import { readTimedProposals } from "../analysis/incident/decisions.ts";
 import { countsHarm, type Incident } from "../analysis/incident/incident.ts";
 import { readIncidents } from "../analysis/incident/read-incident.ts";
+import { listTimeline } from "../analysis/incident/timeline-text.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { isTrainingBesideService, listedObjectives } from "../analysis/tuning/in-play.ts";
 import { missesText } from "../analysis/tuning/objective-costs.ts";
@@ -64,7 +65,7 @@ export function briefLines(run: Run, given: unknown, hasTotals = true): string[]
 }
 
 /**
- * Incidents in the words of the dashboard's cards, and an empty line. If not all fit, the newest one and those that did harm come
+ * Incidents in the words of the dashboard's cards and timeline, and an empty line. If not all fit, the newest one and those that did harm come
  * first. Commands that did no harm are left out.
  */
 export function incidentLines(run: Run, countMax = INCIDENTS_SHOWN): string[] {
@@ -74,7 +75,8 @@ export function incidentLines(run: Run, countMax = INCIDENTS_SHOWN): string[] {
       one.cause.role !== "order" ||
       one.status === "fixed" ||
       countsHarm(one) ||
-      one.remaining.length > 0,
+      one.timeline !== undefined ||
+      one.remaining.length + one.breaches.length > 0,
   );
   const matters = (one: Incident): boolean => one === all.at(-1) || countsHarm(one);
   const shown = all.toSorted((a, b) => Number(matters(a)) - Number(matters(b))).slice(-countMax);
@@ -82,7 +84,7 @@ export function incidentLines(run: Run, countMax = INCIDENTS_SHOWN): string[] {
     .filter((one) => shown.includes(one))
     .flatMap((incident) => [
       `incident at ${formatSeconds(incident.atUs / 1e6)}:`,
-      ...incidentCards(incident).map((card) => printable(`  ${cardText(card).replaceAll(NBSP, " ")}`)),
+      ...[...(incident.timeline ? listTimeline(incident.timeline) : []), ...incidentCards(incident).map(cardText)].map((text) => printable(`  ${text.replaceAll(NBSP, " ")}`)),
     ]);
   const omitted = all.length > countMax ? [`incidents not shown: ${all.length - countMax}`] : [];
   return lines.length === 0 ? [] : [...omitted, ...lines, ""];

@@ -1,6 +1,5 @@
-/** Describes an action in words: the sentence on its incident's first card, and the phrases by which other incidents refer to it. */
+/** Describes an action in words: the sentence on its incident's first card, its title on a timeline, and that it is still in effect. */
 
-import { nodeName } from "../../engine/base/index.ts";
 import { describeInput } from "../narration/action-descriptions.ts";
 import { isScripted } from "../narration/outcome.ts";
 import { observedSpec } from "../run/action-role.ts";
@@ -8,8 +7,7 @@ import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 import { variableNames } from "../tuning/variable-wording.ts";
 import { CUTS, type Fault, HANGS, KILLS } from "./faults.ts";
-import type { ActionCause, StandingFault } from "./incident.ts";
-import type { NodeStates } from "./node-history.ts";
+import type { ActionCause, TimelineBar } from "./incident.ts";
 import { nodesText } from "./words.ts";
 
 const MISBEHAVIOURS: Readonly<Record<string, string>> = {
@@ -42,7 +40,6 @@ export function describeCause(run: Run, fault: Fault, sent: number): ActionCause
     role,
     retunes: spec?.retunes ?? null,
     text: opening ? opening + where : (faultText(run, fault) ?? declaredText(run, note)),
-    noun: nounOf(run, fault),
     endedUs: role === "fault" && endedUs !== Infinity ? endedUs : null,
     agentsLost: [...note.placed.values()].filter((node) => lostNodes.includes(node ?? -1)).length,
   };
@@ -117,56 +114,46 @@ function declaredText({ world }: Run, note: InputNote): string {
   });
 }
 
-/** The action as a noun phrase that completes "during …", such as "the outage of n2". */
-export function nounOf({ world }: Run, { note, role, lostNodes }: Fault): string {
+/** The names of the rows in which a timeline can draw the action. */
+export function nameRows({ world }: Run, { note, role, lostNodes }: Fault): Pick<TimelineBar, "title" | "family"> {
   const { action } = note.record;
   const { kind, target } = action;
   const spec = observedSpec(world, action);
-  if (spec?.retunes === "live") return role === "fault" ? "the surge" : "the change in traffic";
-  if (kind === "pause_node") return `the pause of ${target}`;
-  if (CUTS.test(kind)) return "the partition";
-  if (kind === "crash_node" || lostNodes.length > 0)
-    return `the outage of ${lostNodes[0] === undefined ? target : nodeName(lostNodes[0])}`;
-  if (KILLS.test(kind)) return `the loss of ${processOf(note)}`;
-  if (HANGS.test(kind)) return `the hang of ${processOf(note)}`;
-  if (kind === "restart_node" || kind === "resume_node") return `the return of ${target}`;
-  if (kind === "force") return "the forced value";
-  if (action.kind === "set_config")
-    return `the change of ${variableNames(world.scenario).setting(String(action.path))}`;
-  if (kind === "propose") return "the trial of the proposal";
-  return `the ${role === "fault" ? "fault" : "action"} “${spec?.title ?? kind}”`;
+  const [family, process] = ["Nodes and links", note.isLeaderProcess ? "Raft" : processOf(note)] as const;
+  if (spec?.retunes === "live")
+    return { title: role === "fault" ? "Traffic surge" : "Traffic set", family: "Traffic and data" };
+  if (spec?.retunes === "training") return { title: "Data changed", family: "Traffic and data" };
+  if (kind === "crash_node") return { title: `${target} down`, family };
+  if (kind === "pause_node") return { title: `${target} paused`, family };
+  if (CUTS.test(kind))
+    return { title: lostNodes.length > 0 ? `${nodesText(lostNodes)} cut off` : "Links cut", family };
+  if (KILLS.test(kind))
+    return { title: `${note.placed.has(process) ? "Agent" : process} killed`, family: "Processes" };
+  if (HANGS.test(kind)) return { title: `${process} hung`, family: "Processes" };
+  const isLiar = kind === "set_agent_behaviour" && role === "fault";
+  const title = isLiar ? "Byzantine agent" : kind === "force" ? "Forced value" : (spec?.title ?? kind);
+  return { title, family: spec?.target === "node" || spec?.target === "link" ? family : "Other actions" };
 }
 
 /**
- * The clauses that say a fault was, or still is, in effect. Undefined if the state of its nodes already says so, either in `nodes`
- * or now. `nodes` are the states at `atUs`.
+ * The clause that says a fault is still in effect. Undefined if the state of its nodes says so, and for a change of the traffic or
+ * the data, which may last without harm.
  */
-export function standingWords(
+export function describeStanding(
   { world }: Run,
-  { note, lostNodes, after, delayedUntilUs = 0 }: Fault,
-  nodes: NodeStates,
-  atUs: number,
-): StandingFault | undefined {
+  { note, lostNodes, after, delayedUntilUs }: Fault,
+): string | undefined {
   const { action } = note.record;
   const spec = observedSpec(world, action);
-  const lasting = spec?.opening?.(action, world.parameters, 0).lasting;
-  if (lasting !== undefined)
-    return delayedUntilUs > atUs
-      ? { was: "the surge was delayed", is: "the surge has not begun" }
-      : { was: lasting, is: null };
-  const state = (subject: string, text: string): StandingFault => ({
-    was: `${subject} was ${text}`,
-    is: `${subject} is still ${text}`,
-  });
+  if (spec?.opening?.(action, world.parameters, 0).lasting !== undefined)
+    return delayedUntilUs === Infinity ? "the surge has not begun" : undefined;
   if (CUTS.test(action.kind))
-    return lostNodes.some((node) => nodes[node] !== "up" || after.at(-1)?.nodes[node] !== "up")
-      ? undefined
-      : state("the network", "cut");
+    return lostNodes.some((node) => after.at(-1)?.nodes[node] !== "up") ? undefined : "the network is still cut";
   if (lostNodes.length > 0) return undefined;
-  if (action.kind === "crash_node" || action.kind === "pause_node")
-    return state(action.target, action.kind === "crash_node" ? "down" : "paused");
-  if (KILLS.test(action.kind)) return state(processOf(note), "down");
-  if (HANGS.test(action.kind)) return state(processOf(note), "not answering");
-  if (action.kind === "set_agent_behaviour") return state(action.target, "Byzantine");
-  return state(`the fault “${spec?.title ?? action.kind}”`, "on");
+  if (action.kind === "crash_node") return `${action.target} is still down`;
+  if (action.kind === "pause_node") return `${action.target} is still paused`;
+  if (KILLS.test(action.kind)) return `${processOf(note)} is still down`;
+  if (HANGS.test(action.kind)) return `${processOf(note)} is still not answering`;
+  if (action.kind === "set_agent_behaviour") return `${action.target} is still Byzantine`;
+  return `the fault “${spec?.title ?? action.kind}” is still on`;
 }

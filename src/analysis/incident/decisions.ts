@@ -70,6 +70,15 @@ export function changesOf({ world }: Run, { changes }: Pick<Trial, "changes">): 
   }));
 }
 
+/** Of these values, those that a later change or a rollback has replaced. `to` is the value in force. */
+export function findReplaced({ world }: Run, told: readonly Change[]): readonly Change[] {
+  const team = readTeam(world.nodes);
+  return told.flatMap(({ words, to: from }) => {
+    const to = String(variableOf(team, words.name)?.history.at(-1)?.value ?? from);
+    return to === from ? [] : { words, from, to };
+  });
+}
+
 export function readDecision(run: Run, timed: TimedProposal): ResponseOf<"decision"> {
   const { proposal, decidedUs } = timed;
   const { state, protocol = "majority" } = proposal;
@@ -134,11 +143,14 @@ function effect(
   return isMeasured ? [{ name, before, after, isGain: after > before === isMaximized }] : [];
 }
 
-/** The search's trials on running nodes, with the times that pages show. */
-export function readLiveTrials(run: Run): readonly (Trial & { readonly startedUs: number })[] {
+/** The trials on running nodes that have one of these purposes, with the times that pages show. */
+export function readLiveTrials(
+  run: Run,
+  purposes: readonly Trial["purpose"][] = ["search"],
+): readonly (Trial & { readonly startedUs: number })[] {
   const timesOf = trialTimesIn(run);
   return readTuning(run.world.nodes).trials.flatMap((trial) => {
-    if (trial.source !== "live" || trial.purpose !== "search" || trial.finding?.kind === "recalled")
+    if (trial.source !== "live" || !purposes.includes(trial.purpose) || trial.finding?.kind === "recalled")
       return [];
     const { startedUs, endedUs } = timesOf(trial);
     return startedUs === null ? [] : { ...trial, startedUs, endedUs };

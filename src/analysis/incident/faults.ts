@@ -50,7 +50,7 @@ export function readFaults(run: Run, { observations, placesAfter }: NodeHistory)
     const after = observations.slice(placesAfter[at]);
     const known = {
       ...effects,
-      role: roleIn(run, effects.note),
+      role: endsHang(effects.note, notes.slice(0, at)) ? "cure" : roleIn(run, effects.note),
       events: [...effects.events, ...(faults[0]?.events ?? [])],
       later: notes.slice(at + 1),
       after,
@@ -73,6 +73,12 @@ function findDelay(run: Run, note: InputNote): number | undefined {
   const isPending = statusOf(run, note).status === "pending";
   const untilUs = isPending ? Infinity : (run.reports.about(note.number)?.atUs ?? atUs);
   return Math.min(untilUs, run.world.nowUs) - atUs > MEASURED_AFTER_US ? untilUs : undefined;
+}
+
+/** Whether the action kills a process that an earlier one has hung, and that has not been resumed since. */
+function endsHang({ record, pid }: InputNote, earlier: readonly InputNote[]): boolean {
+  const last = earlier.findLast((one) => pid !== undefined && one.pid === pid);
+  return KILLS.test(record.action.kind) && HANGS.test(last?.record.action.kind ?? "");
 }
 
 function roleIn({ world }: Run, { record: { action } }: InputNote): ActionCause["role"] {

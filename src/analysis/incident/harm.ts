@@ -1,10 +1,8 @@
-/** What counts as harm to clients, and what a period of it has cost. */
+/** What counts as harm to clients, and how harmed seconds form periods. */
 
 import { SECOND_US } from "../../engine/base/index.ts";
-import { sumBy } from "../../engine/numeric/index.ts";
 import { failedShareOf } from "../cluster/picture-data.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
-import type { Impact } from "./incident.ts";
 
 export interface Clients {
   readonly seconds: readonly TrafficSecond[];
@@ -21,6 +19,8 @@ export interface Harm {
   readonly seconds: readonly TrafficSecond[];
 }
 
+/** A period that is still too small to report is continued if harm returns within this time. */
+const RELAPSE_US = 2 * SECOND_US;
 /** Without an action, less than this is no incident. */
 const NOTABLE = { failed: 3, share: 0.01, seconds: 3 } as const;
 /** Time for a new value to reach every node, and to be measured there. */
@@ -68,61 +68,69 @@ export function notableSinceUs(
 }
 
 /** Whether an unharmed second has followed the period. */
-export function isOver({ seconds }: Clients, { toUs }: Harm): boolean {
+export function isOver({ seconds }: Clients, { toUs }: Pick<Harm, "toUs">): boolean {
   return toUs < (seconds.at(-1)?.atS ?? 0) * SECOND_US;
 }
 
-export interface ImpactWindow {
-  readonly atUs: number;
-  /** When its result was final; infinite until then. */
-  readonly settledUs: number;
-  /** The periods that the incident counts. */
-  readonly harms: readonly Harm[];
-  /** From when until when the value was in force that was chosen in response. */
-  readonly changed?: readonly [fromUs: number, toUs: number] | undefined;
+/** The end of the first whole second after an action. Only that can show that the action has done no harm. */
+export function measuredUs(atUs: number): number {
+  return (Math.ceil(atUs / SECOND_US) + 1) * SECOND_US;
 }
 
-export function measureImpact(
-  { seconds, objectiveMs, errorBudget }: Clients,
-  { atUs, settledUs, harms, changed: [changedUs, replacedUs] = [Infinity, Infinity] }: ImpactWindow,
-): Omit<
-  Impact,
-  | "suspects"
-  | "lateSuspects"
-  | "isRenewed"
-  | "otherHarm"
-  | "harmEndUs"
-  | "capacityBefore"
-  | "isBeyondCapacity"
-> {
-  const after = seconds.filter((one) => endUsOf(one) > atUs && endUsOf(one) <= settledUs);
-  const [harmed, last] = [harms.flatMap((harm) => harm.seconds), after.at(-1)];
-  // A second's figures outlast a cure that came within it, and a rewind should show this incident uncured.
-  const own = harmed.filter((one) => endUsOf(one) > atUs);
-  const shown =
-    [own.filter((one) => endUsOf(one) <= changedUs), own].find(({ length }) => length > 0) ?? harmed;
-  const [worst] = shown.toSorted((a, b) => b.failed - a.failed || (b.p95Ms ?? 0) - (a.p95Ms ?? 0));
-  const latenciesMs = harmed.flatMap(({ p95Ms }) => p95Ms ?? []);
-  const withValue = seconds.find(
-    (one) =>
-      endUsOf(one) >= changedUs + MEASURED_AFTER_US &&
-      endUsOf(one) < replacedUs &&
-      one.agreedCapacity !== null,
-  );
-  return {
-    isMeasured: last !== undefined,
-    failed: sumBy(harmed, ({ failed }) => failed),
-    late: harmed.some(({ late }) => late === null) ? null : sumBy(harmed, ({ late }) => late ?? 0),
-    harmedSeconds: harmed.length,
-    isOnlyLate: harmed.slice(-NOTABLE.seconds).every(({ failed }) => failed === 0),
-    isOverloaded: settledUs === Infinity && last !== undefined && isOverloaded(last),
-    worstP95Ms: latenciesMs.length === 0 ? null : Math.max(...latenciesMs),
-    objectiveMs,
-    capacityAfter: withValue?.agreedCapacity ?? null,
-    ...(errorBudget && [...harmed, ...after].some(({ failed }) => failed > 0)
-      ? { usesErrorBudget: true }
-      : {}),
-    isSilent: last?.sent === 0,
-    worstUs: worst ? endUsOf(worst) : null,
-  };
+/** The seconds that end after `fromUs`, and no later than `toUs`. */
+export function listSeconds({ seconds }: Clients, fromUs: number, toUs: number): readonly TrafficSecond[] {
+  return seconds.filter((one) => endUsOf(one) > fromUs && endUsOf(one) <= toUs);
+}
+
+export interface Period extends Harm {
+  /** When the period became large enough to report; undefined while it is too small. */
+  readonly notableUs: number | undefined;
+}
+
+/** The periods of harm among the seconds that end after `fromUs`, and no later than `toUs`. */
+export function findPeriods(clients: Clients, fromUs = 0, toUs = Infinity): readonly Period[] {
+  const periods: (Period & { seconds: TrafficSecond[]; toUs: number; notableUs: number | undefined })[] = [];
+  for (const second of listSeconds(clients, fromUs, toUs).filter((one) => isHarmed(clients, one))) {
+    const [last, startUs] = [periods.at(-1), endUsOf(second) - SECOND_US];
+    const period =
+      last !== undefined && startUs - last.toUs <= (last.notableUs === undefined ? RELAPSE_US : 0)
+        ? last
+        : { fromUs: startUs, toUs: startUs, seconds: [], notableUs: undefined };
+    if (period !== last) periods.push(period);
+    period.toUs = endUsOf(second);
+    period.seconds.push(second);
+    period.notableUs ??= notableSinceUs(period, clients.errorBudget);
+  }
+  return periods;
+}
+
+/** What `findSettledUs` needs to know of an action. */
+export interface Awaited {
+  readonly atUs: number;
+  /** When the cluster had finished its response to the action; infinite until then. */
+  readonly doneUs: number;
+  readonly affectsClients: boolean;
+  /**
+   * For a fault that the cluster does not repair, such as packet loss: the second after its end. Without harm, its result stays
+   * open until then.
+   */
+  readonly watchedUntilUs?: number | undefined;
+}
+
+/**
+ * When an action's result became final: the response is done, and a whole second has passed without harm or overload. It is
+ * infinite until then, and no later second changes it.
+ */
+export function findSettledUs(clients: Clients, action: Awaited, nowUs: number): number {
+  const { atUs, affectsClients, watchedUntilUs = 0 } = action;
+  let hasHarmed = false;
+  for (const second of listSeconds(clients, atUs, Infinity)) {
+    const [endUs, isBad] = [endUsOf(second), isHarmed(clients, second)];
+    hasHarmed ||= isBad;
+    if (endUs < measuredUs(atUs)) continue;
+    if (affectsClients && (isBad || (second.sent > 0 && isOverloaded(second)))) continue;
+    const doneUs = Math.max(endUs, action.doneUs, hasHarmed ? 0 : watchedUntilUs);
+    if (doneUs <= nowUs && doneUs < endUs + SECOND_US) return doneUs;
+  }
+  return Infinity;
 }

@@ -1,100 +1,93 @@
 /** Measures an incident's impact: what the clients got during it, and the cluster's capacity before it and after the response. */
 
 import { SECOND_US } from "../../engine/base/index.ts";
-import { endUsOf, isOver, MEASURED_AFTER_US, measureImpact } from "./harm.ts";
-import { explainPeriod, type FollowedAction, type History, suspectedActions } from "./history.ts";
-import type { Impact, Suspect } from "./incident.ts";
-import type { Period } from "./periods.ts";
+import { sumBy } from "../../engine/numeric/index.ts";
+import { failedShareOf } from "../cluster/picture-data.ts";
+import type { TrafficSecond } from "../cluster/traffic.ts";
+import { type Clients, endUsOf, isHarmed, isOver, isOverloaded, listSeconds, MEASURED_AFTER_US } from "./harm.ts";
+import type { History } from "./history.ts";
+import type { Impact } from "./incident.ts";
 
 export interface ImpactSpan {
   readonly atUs: number;
+  /** When its result was final; infinite until then. */
   readonly settledUs: number;
-  /** The periods of harm whose cost is attributed to this incident. */
-  readonly counted: readonly Period<FollowedAction>[];
-  /** The periods in which the incident may have had a part, including the `counted` ones. */
-  readonly involved: readonly Period<FollowedAction>[];
+  /** Until then its fault stood, so harm after the result still belongs to it. */
+  readonly overUs?: number;
+  /** Whether the harm of its time is not its own, because it cannot affect clients. */
+  readonly isBystander?: boolean;
   /** When a value was changed in response. */
   readonly changedUs?: number | undefined;
 }
 
-/** When the last of the periods ended; infinite while it goes on, and undefined if there are no periods. */
-export function harmEndUsOf(
-  { clients }: History,
-  periods: readonly Period<FollowedAction>[],
-): number | undefined {
-  const last = periods.at(-1);
-  return last && clients && (isOver(clients, last) ? last.toUs : Infinity);
+/** After this many harmed seconds without a failure, the answers are only late. */
+const ONLY_LATE_SECONDS = 3;
+
+export function readImpact(history: Pick<History, "clients" | "proposals">, span: ImpactSpan): Impact | null {
+  const { clients } = history;
+  if (clients === undefined) return null;
+  const { atUs, settledUs, overUs = settledUs, isBystander, changedUs = Infinity } = span;
+  const [during, all] = [settledUs, Math.max(settledUs, overUs)].map((us) => listSeconds(clients, atUs, us)) as [Seconds, Seconds];
+  const harmedIn = (seconds: Seconds): Seconds => seconds.filter((one) => isHarmed(clients, one));
+  const [harmed, later] = isBystander ? [[], []] : [harmedIn(during), harmedIn(all.slice(during.length))];
+  const [last, lastHarmed, newest] = [during.at(-1), harmed.at(-1), later.at(-1) ?? harmed.at(-1)];
+  const lastLater = later.findLast(({ failed }) => failed > 0) ?? later.at(-1);
+  // A second's figures outlast a cure that came within it, and a rewind should show this incident uncured.
+  const shown = [harmed.filter((one) => endUsOf(one) <= changedUs), harmed].find(({ length }) => length > 0) ?? later;
+  const [worst] = shown.toSorted((a, b) => b.failed - a.failed || (b.p95Ms ?? 0) - (a.p95Ms ?? 0));
+  const latenciesMs = harmed.flatMap(({ p95Ms }) => p95Ms ?? []);
+  const { errorBudget = 0, objectiveMs } = clients;
+  const isFailing = newest !== undefined && failedShareOf(newest) > errorBudget;
+  return {
+    isMeasured: last !== undefined,
+    ...countCost(harmed),
+    harmedSeconds: harmed.length,
+    ...(lastLater && { later: { ...countCost(later), lastUs: endUsOf(lastLater) } }),
+    ...(isBystander && harmedIn(all).length > 0 && { failedMeanwhile: countCost(all).failed }),
+    harmEndUs: lastHarmed && isOver(clients, { toUs: endUsOf(lastHarmed) }) ? endUsOf(lastHarmed) : null,
+    harmNow: newest && newest === clients.seconds.at(-1) ? (isFailing ? "failures" : "lateness") : null,
+    isOnlyLate: harmed.slice(-ONLY_LATE_SECONDS).every(({ failed }) => failed === 0),
+    isOverloaded: !isBystander && settledUs === Infinity && last !== undefined && isOverloaded(last),
+    worstP95Ms: latenciesMs.length === 0 ? null : Math.max(...latenciesMs),
+    objectiveMs,
+    ...readCapacities(clients, history, span),
+    ...(errorBudget > 0 && all.some(({ failed }) => failed > 0) && { usesErrorBudget: true }),
+    isSilent: last?.sent === 0,
+    worstUs: worst ? endUsOf(worst) : null,
+  };
 }
 
-/** When the agreed value of a live variable changed, in order of time. */
-function changesUsOf({ proposals }: History): readonly number[] {
-  return proposals
+type Seconds = readonly TrafficSecond[];
+
+export function countCost(seconds: Seconds): Pick<Impact, "failed" | "late"> {
+  return {
+    failed: sumBy(seconds, ({ failed }) => failed),
+    late: seconds.some(({ late }) => late === null) ? null : sumBy(seconds, ({ late }) => late ?? 0),
+  };
+}
+
+function readCapacities(
+  { seconds }: Clients,
+  { proposals }: Pick<History, "proposals">,
+  { atUs, changedUs = Infinity }: ImpactSpan,
+): Pick<Impact, "capacityBefore" | "capacityAfter" | "isBeyondCapacity"> {
+  // A training setting has no effect on the capacity.
+  const changesUs = proposals
     .flatMap(({ source, activeUs, rolledBackUs }) =>
       source === "live" ? [activeUs ?? [], rolledBackUs ?? []].flat() : [],
     )
     .sort((a, b) => a - b);
-}
-
-/** The part of a period that can have caused its failed requests. Where some failures are normal, its cost includes the late answers. */
-export function untilLastFailure(
-  { clients }: History,
-  period: Period<FollowedAction>,
-): Period<FollowedAction> {
-  const last = period.seconds.findLast(({ failed }) => failed > 0);
-  return last && !clients?.errorBudget ? { ...period, toUs: endUsOf(last) } : period;
-}
-
-function suspectsOf(
-  history: History,
-  periods: ImpactSpan["counted"],
-): Pick<Impact, "suspects" | "lateSuspects"> {
-  const failing = periods.filter(({ seconds }) => seconds.some(({ failed }) => failed > 0));
-  const listOf = (some: typeof periods): readonly Suspect[] =>
-    some.flatMap((one) => explainPeriod(history, one).suspects);
-  const suspects = listOf(
-    failing.length > 0 ? failing.map((one) => untilLastFailure(history, one)) : periods,
-  );
-  const lateSuspects = listOf(periods).filter(({ noun }) => !suspects.some((one) => one.noun === noun));
-  return { suspects, lateSuspects };
-}
-
-function isRenewed(history: History, [first]: ImpactSpan["counted"]): boolean {
-  const faults = first ? suspectedActions(history, first) : [];
-  return history.periods.some(
-    ({ toUs, owner, seconds }) =>
-      toUs <= (first?.fromUs ?? 0) &&
-      owner !== undefined &&
-      faults.includes(owner) &&
-      seconds.some(({ failed }) => failed > 0),
-  );
-}
-
-export function readImpact(history: History, span: ImpactSpan): Impact | null {
-  const { clients, periods } = history;
-  if (clients === undefined) return null;
-  const { atUs, settledUs, counted, involved, changedUs = Infinity } = span;
-  const changesUs = changesUsOf(history);
-  // A figure from before the last change belongs to an earlier value.
-  const agreedUs = (changesUs.findLast((us) => us < atUs) ?? -Infinity) + MEASURED_AFTER_US;
-  const before = clients.seconds.findLast(
-    (one) => endUsOf(one) <= atUs && endUsOf(one) >= agreedUs && one.agreedCapacity !== null,
-  );
-  const first = clients.seconds.find((one) => endUsOf(one) >= atUs + SECOND_US / 2);
-  const changed = [changedUs, changesUs.find((us) => us > changedUs) ?? Infinity] as const;
-  const other = periods.find(
-    (one) => !counted.includes(one) && one.toUs > atUs && one.fromUs + SECOND_US <= settledUs,
-  );
-  const shared = involved.find((one) => !counted.includes(one));
-  const harmEndUs = harmEndUsOf(history, involved) ?? Infinity;
+  // A figure from before a change belongs to an earlier value.
+  const measuredBetween = (fromUs: number, toUs: number): readonly number[] =>
+    seconds.flatMap((one) =>
+      endUsOf(one) >= fromUs + MEASURED_AFTER_US && endUsOf(one) <= toUs ? (one.agreedCapacity ?? []) : [],
+    );
+  const before = measuredBetween(changesUs.findLast((us) => us < atUs) ?? -Infinity, atUs).at(-1);
+  const [after] = measuredBetween(changedUs, changesUs.find((us) => us > changedUs) ?? Infinity);
+  const first = seconds.find((one) => endUsOf(one) >= atUs + SECOND_US / 2);
   return {
-    ...measureImpact(clients, { atUs, settledUs, harms: counted, changed }),
-    // The capacity afterwards is reported only for a change of a live variable. A training setting has no effect on it.
-    ...(!changesUs.includes(changedUs) && { capacityAfter: null }),
-    ...suspectsOf(history, counted),
-    isRenewed: isRenewed(history, counted),
-    ...(other && { otherHarm: { countedAtUs: shared ? (shared.owner?.atUs ?? shared.fromUs) : null } }),
-    harmEndUs: harmEndUs === Infinity ? null : harmEndUs,
-    capacityBefore: before?.agreedCapacity ?? null,
-    isBeyondCapacity: (first?.sent ?? 0) > (before?.agreedCapacity ?? Infinity),
+    capacityBefore: before ?? null,
+    capacityAfter: changesUs.includes(changedUs) ? (after ?? null) : null,
+    isBeyondCapacity: (first?.sent ?? 0) > (before ?? Infinity),
   };
 }

@@ -3,9 +3,8 @@
  *
  * Terms used in this folder
  * - A fault "stands" while it is in effect: a crash, for example, stands until the node is back.
- * - A period of harm is a stretch of seconds in which requests failed or were late.
- * - An incident "counts" a period if the period's failed and late requests are attributed to it. At most one incident counts
- *   each period, so overlapping incidents never report the same cost twice.
+ * - Harm is a second in which requests failed or were late.
+ * - A cure is an action that ends a fault. It belongs to that fault's record, and has none of its own.
  * - The pages "tell" an incident when they display it. They display one at a time, which `readIncident` chooses.
  * - An incident's result is "open" until the response is done and the clients' figures show the outcome.
  */
@@ -20,11 +19,14 @@ export interface Incident {
   /** `input 3` for an action, as in the run's outcome. */
   readonly id: string;
   readonly atUs: number;
+  /** With a timeline, that of the newest fault. */
   readonly cause: Cause;
-  /** The other faults that were in effect when the incident began. */
-  readonly alongside: readonly StandingFault[];
-  /** The faults still in effect and the broken constraints, as clauses: "n1 is still down". Only the newest record has them. */
+  /** The numbers of its actions, with their cures, in order of time. */
+  readonly inputs: readonly number[];
+  /** The faults still in effect, as clauses: "n1 is still down". Only the newest record has them, and the next field. */
   readonly remaining: readonly string[];
+  /** The constraints that are broken now, as clauses. */
+  readonly breaches: readonly string[];
   /** The state of each node as its cause has left it. */
   readonly nodes: TelemetrySample["nodes"];
   /**
@@ -42,13 +44,14 @@ export interface Incident {
     /** Present if the data have not changed: a sentence that explains the fall. */
     readonly reason?: string;
   };
-  /** Present if this action ended a traffic surge: the failed requests and the agents' last change during the surge. */
-  readonly ended?: { readonly failed: number; readonly decision: Decision | null };
-  /**
-   * The earlier incidents whose result was still open when this one began. The list is filled only for an incident that is read
-   * for display, and is empty in `readIncidents`.
-   */
-  readonly earlier: readonly Incident[];
+  /** The action that ended its fault, in a sentence without a full stop, and what the cluster did after that. */
+  readonly cure?: { readonly atUs: number; readonly text: string; readonly responses: readonly Response[] };
+  /** The values that its cards name and that are no longer in force. `to` is the present value. */
+  readonly replaced?: readonly Change[];
+  /** Present if faults overlap. The other fields then cover all of them, and the timeline takes the cards' place. */
+  readonly timeline?: Timeline;
+  /** For a routine change: the finished incident of the newest action, which has given way to it. */
+  readonly previous?: Incident;
   readonly status: Status;
   /** When the harm and the repairs had ended. Null until then. */
   readonly endUs: number | null;
@@ -58,11 +61,51 @@ export interface Incident {
   readonly why: string | null;
 }
 
-export interface StandingFault {
-  /** A clause in the past tense: "n1 was down". */
-  readonly was: string;
-  /** The clause that `remaining` has for it. It is null for a change of the traffic or the data, which may last without harm. */
-  readonly is: string | null;
+/** Overlapping faults as facts in time. It names no cause. */
+export interface Timeline {
+  /** The whole seconds that it covers. They end with the incident, or at present. */
+  readonly fromS: number;
+  readonly toS: number;
+  /** One for each action that is no cure, oldest first. */
+  readonly bars: readonly TimelineBar[];
+  /** Oldest first. */
+  readonly marks: readonly TimelineMark[];
+  /** The harmed seconds, each with the time of its end. */
+  readonly seconds: readonly { readonly atS: number; readonly failed: number; readonly late: number }[];
+  /** Whether a traffic surge goes on. */
+  readonly isSurging: boolean;
+  /** The totals of all its seconds. */
+  readonly failed: number;
+  readonly late: number;
+}
+
+export interface TimelineBar {
+  readonly input: number;
+  readonly action: Action;
+  /** "n2 down". Bars of one title share a row. */
+  readonly title: string;
+  /** The row that it shares with others of its kind, if the titles do not all fit. */
+  readonly family: "Traffic and data" | "Nodes and links" | "Processes" | "Other actions";
+  /** The action's sentence, without a full stop. */
+  readonly text: string;
+  readonly fromUs: number;
+  /** Null while the fault stands, or a command awaits its result. */
+  readonly toUs: number | null;
+  /** Its repairs, its cure and other consequences, in a few words each. Those that are awaited have no time, and come last. */
+  readonly steps: readonly { readonly atUs: number | null; readonly text: string }[];
+}
+
+/** A `check` puts some nodes back to the old value, to see whether a change does harm. */
+export interface TimelineMark {
+  readonly kind: "trial" | "check" | "change" | "rollback";
+  readonly fromUs: number;
+  /** Null while a trial or a check runs. */
+  readonly toUs: number | null;
+  /** "a batch size of 16". */
+  readonly values: string;
+  readonly isHarmful: boolean;
+  /** The nodes that a trial or a check runs on. */
+  readonly nodes: readonly number[];
 }
 
 /**
@@ -95,8 +138,6 @@ export type Cause =
   | { readonly kind: "missed"; readonly changes: readonly Change[] }
   /** The agents' routine search found other values, and was not reacting to harm. */
   | { readonly kind: "search"; readonly interest: string | null; readonly isTraining: boolean }
-  /** Faults or trials were in effect during the harm, and nothing shows which of them caused it. `Impact.suspects` lists them. */
-  | { readonly kind: "suspects" }
   | { readonly kind: "unknown" };
 
 export interface ActionCause {
@@ -108,8 +149,6 @@ export interface ActionCause {
   readonly retunes: string | null;
   /** A sentence in the action's own words, without a full stop. */
   readonly text: string;
-  /** It completes "during …", as "the crash of n2" does. */
-  readonly noun: string;
   /** When the fault was over. It is null while the fault is in effect, and for an action that is not a fault. */
   readonly endedUs: number | null;
   /** The agents on the nodes that it took out. */
@@ -120,31 +159,20 @@ export interface ActionCause {
 export interface Impact {
   /** False until a second has ended since the incident began. */
   readonly isMeasured: boolean;
-  /** The number of failed requests in the periods of harm that are attributed to this incident. */
+  /** The failed requests until its result was final. */
   readonly failed: number;
   /** The late answers of the harmed seconds; null where the clients do not count them. */
   readonly late: number | null;
   /** The seconds in which a request failed or the latency objective was missed. */
   readonly harmedSeconds: number;
-  /**
-   * The possible causes: whatever was in effect during this incident's periods of harm and can affect clients. If requests
-   * failed, only the periods with failures are considered, each up to its last failure.
-   */
-  readonly suspects: readonly Suspect[];
-  /** Whether requests had already failed in an earlier period of one of its suspects. */
-  readonly isRenewed: boolean;
-  /** The possible causes that are not in `suspects`, because they were in effect only while answers were late and none failed. */
-  readonly lateSuspects: readonly Suspect[];
-  /** Present if clients were also harmed during this incident, in a period that is not attributed to it. */
-  readonly otherHarm?: {
-    /** The start of the incident to which that period is attributed. Null unless this incident may have contributed to the harm. */
-    readonly countedAtUs: number | null;
-  };
-  /**
-   * The end of the last period of harm that is attributed to this incident, or to which it may have contributed. Null while
-   * that period goes on, and if there is none.
-   */
+  /** Present if clients were harmed after its result, while its fault still stood. `lastUs` is that of the last failure, if any. */
+  readonly later?: { readonly failed: number; readonly late: number | null; readonly lastUs: number };
+  /** Present if clients were harmed although its action cannot affect them: the requests that failed meanwhile. */
+  readonly failedMeanwhile?: number;
+  /** The end of the harm that `failed` counts. Null while that goes on, and if there is none. */
   readonly harmEndUs: number | null;
+  /** What clients suffered in the newest whole second, if that belongs to this incident. */
+  readonly harmNow: "failures" | "lateness" | null;
   /** Whether requests have stopped failing for some seconds, in which answers were still late. */
   readonly isOnlyLate: boolean;
   /** Whether its result is open, and requests arrive faster than the cluster can answer them. */
@@ -162,14 +190,6 @@ export interface Impact {
   readonly isSilent: boolean;
   /** The worst whole second before the cure, which a rewind goes to. Null without harm. */
   readonly worstUs: number | null;
-}
-
-/** An action, a trial, a change or a rise of the traffic that may have caused a period of harm. */
-export interface Suspect {
-  /** It completes "during …", as "the crash of n2" does. */
-  readonly noun: string;
-  /** Present for an action. */
-  readonly input?: number;
 }
 
 interface Moment {
@@ -224,7 +244,7 @@ export type Response = { readonly atUs: number | null } & (
       readonly status: string;
     }
   /** What became of a Byzantine agent's ballot in the first vote that ended. */
-  | { readonly kind: "false_vote"; readonly ballot: "missing" | "outvoted" | "counted" }
+  | { readonly kind: "false_vote"; readonly ballot: "missing" | "replaced" | "outvoted" | "counted" }
   | {
       readonly kind: "trials";
       readonly words: readonly VariableWords[];
@@ -271,18 +291,14 @@ export function findResponse<Kind extends Response["kind"]>(
   return responses.findLast((one): one is ResponseOf<Kind> => one.kind === kind);
 }
 
-/** Whether any harm is attributed to this incident: failed or late requests, or a fall of the agents' score. */
+/** Whether it has any harm: failed or late requests, or a fall of the agents' score. */
 export function countsHarm({ impact, dip }: Incident): boolean {
-  return Boolean(impact?.harmedSeconds || dip?.fell);
+  return Boolean(impact?.harmedSeconds || impact?.later || dip?.fell);
 }
 
-/**
- * The incident whose harm the pages should display, out of this one and its `earlier` ones. It is the newest with harm that has
- * not ended, or else the newest with any harm, or else `incident` itself.
- */
-export function harmedRecord(incident: Incident): Incident {
-  const harmed = [...incident.earlier, incident].filter(countsHarm);
-  return harmed.findLast(({ endUs }) => endUs === null) ?? harmed.at(-1) ?? incident;
+/** The time of its newest action that is no cure, or else of its start. */
+export function findNewestUs({ atUs, timeline }: Incident): number {
+  return timeline?.bars.at(-1)?.fromUs ?? atUs;
 }
 
 export const ACTION_TARGET = "action.";

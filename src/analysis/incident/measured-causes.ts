@@ -1,4 +1,4 @@
-/** Finds the causes of harm other than actions: a rise of the traffic, and the agents' own trials and changes. */
+/** Finds the cause of harm that no action began: a rise of the traffic, or the agents' own trials and changes. */
 
 import { SECOND_US } from "../../engine/base/index.ts";
 import { sumBy } from "../../engine/numeric/index.ts";
@@ -7,14 +7,7 @@ import type { TrafficSecond } from "../cluster/traffic.ts";
 import type { Run } from "../run/run.ts";
 import { changesOf, readLiveTrials, type TimedProposal } from "./decisions.ts";
 import { endUsOf, type Harm } from "./harm.ts";
-import type { Cause, Suspect } from "./incident.ts";
-import { settingsText } from "./words.ts";
-
-export interface MeasuredCauses {
-  /** The cause that explains the harm's beginning, or `unknown`. */
-  readonly cause: Cause;
-  readonly suspects: readonly Suspect[];
-}
+import type { Cause } from "./incident.ts";
 
 /** A change of the rate by this factor is a change of the load. */
 const LOAD_FACTOR = 1.5;
@@ -53,54 +46,26 @@ function findOverload({ world }: Run, harm: Harm, seconds: readonly TrafficSecon
   return load && load.toPerSecond > load.fromPerSecond && isSaturated ? load : undefined;
 }
 
-interface Known {
-  readonly proposals?: readonly TimedProposal[];
-  /** Whether an action had just set the traffic or a value. A routine trial at that time is then not a suspect. */
-  readonly isJustSet?: boolean;
-  /** Whether an action has set the traffic. Its rise is then not a separate cause. */
-  readonly isSteady?: boolean;
-}
-
+/** The measured cause of a period's beginning, or `unknown`. */
 export function explainHarm(
   run: Run,
   harm: Harm,
   seconds: readonly TrafficSecond[],
-  { proposals = [], isJustSet = false, isSteady = false }: Known = {},
-): MeasuredCauses {
-  const load = isSteady ? undefined : findOverload(run, harm, seconds);
-  const overlaps = (toUs: number, startUs = Infinity, endUs: number | null = null): boolean =>
-    startUs < toUs && (endUs ?? Infinity) > harm.fromUs;
-  const onsetUs = harm.fromUs + SECOND_US;
-  const undone = proposals.filter(
+  proposals: readonly TimedProposal[] = [],
+): Cause {
+  const spansOnset = (startUs = Infinity, endUs: number | null = null): boolean =>
+    startUs < harm.fromUs + SECOND_US && (endUs ?? Infinity) > harm.fromUs;
+  const change = proposals.findLast(
     ({ proposal, source, isUsers, activeUs, rolledBackUs }) =>
-      source === "live" &&
-      !isUsers &&
-      proposal.probation === "failed" &&
-      overlaps(harm.toUs, activeUs, rolledBackUs),
+      source === "live" && !isUsers && proposal.probation === "failed" && spansOnset(activeUs, rolledBackUs),
   );
-  // A trial can delay answers on its nodes without being judged "harmful". Wide trials (several at once) respond to harm, and are
-  // not suspects.
-  const mayBeAnyTrial = !isJustSet && load === undefined && harm.seconds[0]?.failed === 0;
-  const trials = readLiveTrials(run).filter(
-    ({ verdict, isWide, startedUs, endedUs }) =>
-      !isWide &&
-      (verdict === "harmful" || mayBeAnyTrial) &&
-      overlaps(verdict === "harmful" ? harm.toUs : onsetUs, startedUs, endedUs),
+  // Wide trials, which run several at once, respond to harm and are not its cause.
+  const trial = readLiveTrials(run).findLast(
+    ({ verdict, isWide, startedUs, endedUs }) => verdict === "harmful" && !isWide && spansOnset(startedUs, endedUs),
   );
-  const change = undone.findLast(({ activeUs = Infinity }) => activeUs < onsetUs);
-  const trial = trials.findLast(({ verdict, startedUs }) => verdict === "harmful" && startedUs < onsetUs);
-  const nouns = [
-    ...(load ? ["the rise in traffic"] : []),
-    ...undone.map(({ proposal }) => `the change to ${settingsText(changesOf(run, proposal))}`),
-    ...(trials.length > 1
-      ? [`${trials.length} of the agents' trials`]
-      : trials.map((one) => `a trial of ${settingsText(changesOf(run, one))}`)),
-  ];
-  return {
-    cause:
-      load ??
-      (change && { kind: "change", changes: changesOf(run, change.proposal) }) ??
-      (trial ? { kind: "trial", changes: changesOf(run, trial) } : { kind: "unknown" }),
-    suspects: nouns.map((noun) => ({ noun })),
-  };
+  return (
+    findOverload(run, harm, seconds) ??
+    (change && { kind: "change", changes: changesOf(run, change.proposal) }) ??
+    (trial ? { kind: "trial", changes: changesOf(run, trial) } : { kind: "unknown" })
+  );
 }

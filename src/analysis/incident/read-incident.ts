@@ -8,32 +8,20 @@ import { SECOND_US } from "../../engine/base/index.ts";
 import { readInterests, readOwnService } from "../../platform/cluster/index.ts";
 import { eventIdText } from "../narration/why.ts";
 import { eventsOfNames } from "../run/event-index.ts";
+import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 import { isBackground } from "../tuning/in-play.ts";
 import { missedAt } from "../tuning/returns.ts";
-import { findEnded, readActionIncident } from "./action-incident.ts";
-import { changesOf, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
-import { isMostlyLate, isOver, MEASURED_AFTER_US } from "./harm.ts";
-import {
-  explainPeriod,
-  type FollowedAction,
-  findRemaining,
-  findStanding,
-  type History,
-  readHistory,
-} from "./history.ts";
-import { harmEndUsOf, readImpact, untilLastFailure } from "./impact.ts";
-import {
-  type Cause,
-  type Change,
-  findResponse,
-  HARM_TARGET,
-  type Incident,
-  ROUTINE_WORDS_MAX,
-} from "./incident.ts";
-import { findLoadChange } from "./measured-causes.ts";
-import type { Period } from "./periods.ts";
+import { readActionIncident } from "./action-incident.ts";
+import { changesOf, findReplaced, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
+import { type Episode, findEpisodes } from "./episodes.ts";
+import { findPeriods, isMostlyLate, isOver, MEASURED_AFTER_US, type Period } from "./harm.ts";
+import { findBreaches, findRemaining, type History, readHistory } from "./history.ts";
+import { readImpact } from "./impact.ts";
+import { type Cause, type Change, findResponse, HARM_TARGET, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
+import { explainHarm, findLoadChange } from "./measured-causes.ts";
 import { judge } from "./status.ts";
+import { readOverlap } from "./timeline.ts";
 import { followAgents } from "./tuning-responses.ts";
 
 const WORDS_PER_SECOND = 4;
@@ -53,66 +41,102 @@ interface Candidate {
   readonly read: () => Incident;
 }
 
-/** Each action, and all notable harm that no action counts; oldest first. */
+interface HarmCandidate extends Candidate {
+  readonly fromUs: number;
+}
+
+/** Each action with its cure, each timeline, and all notable harm outside these; oldest first. */
 export function readIncidents(run: Run): readonly Incident[] {
   const history = readHistory(run);
+  const episodes = findEpisodes(history);
   const all = [
-    ...history.actions.flatMap((one) => (one.isSampled ? readActionIncident(history, one) : [])),
-    ...unpromptedHarms(history).map(({ read }) => read()),
+    ...episodes.flatMap((one) => (one.members.at(-1)?.action.isSampled ? readEpisode(history, one) : [])),
+    ...unpromptedHarms(history, episodes).map(({ read }) => read()),
   ].sort((a, b) => a.atUs - b.atUs);
-  return all.map((one) => (one === all.at(-1) ? { ...one, remaining: findRemaining(history) } : one));
+  return all.map((one) => (one === all.at(-1) ? withPresent(history, one) : one));
 }
 
-/** The incident of the input with this number, as pages tell it after that input. Undefined once the run has dropped it. */
-export function readIncidentOf(run: Run, input: number): Incident | undefined {
+/** One action's own record, and the incident that tells it. They differ if the action is part of a timeline. */
+export interface ActionRecord {
+  readonly own: Incident;
+  readonly told: Incident;
+}
+
+/** The records of the actions that `isWanted` chooses, oldest first. A cure stands for the fault that it has ended. */
+export function readActionRecords(run: Run, isWanted: (note: InputNote) => boolean): readonly ActionRecord[] {
   const history = readHistory(run);
-  const action = history.actions.find(({ note, isSampled }) => note.number === input && isSampled);
-  const only = action === history.actions.at(-1) ? undefined : action;
-  return action && { ...readToldAction(history, action), remaining: findRemaining(history, only) };
+  return findEpisodes(history).flatMap((episode, at, all) => {
+    const members = episode.members.filter(
+      ({ action, cure }) => action.isSampled && (isWanted(action.note) || (cure && isWanted(cure.note))),
+    );
+    if (members.length === 0) return [];
+    const whole = readEpisode(history, episode);
+    const told = at === all.length - 1 ? withPresent(history, whole) : whole;
+    return members.map((one) => ({ own: episode.isOverlap ? readActionIncident(history, one) : told, told }));
+  });
 }
 
-/** The newest incident. Until the first action, the agents' changes are told too, and each for long enough to be read. */
+/** The newest incident. Once it is finished and has been read, the agents' next change takes its place. */
 export function readIncident(run: Run): Incident | null {
   const history = readHistory(run);
   const told = chooseIncident(history);
-  return told && { ...told, remaining: findRemaining(history) };
+  return told && withPresent(history, told);
+}
+
+function readEpisode(history: History, episode: Episode): Incident {
+  return episode.isOverlap ? readOverlap(history, episode) : readActionIncident(history, episode.members[0]);
+}
+
+/** Adds what is still wrong, and what has become of the values that the cards name. */
+function withPresent(history: History, incident: Incident): Incident {
+  const replaced = incident.timeline ? [] : findReplaced(history.run, listValuesSet(history, incident));
+  return {
+    ...incident,
+    remaining: findRemaining(history),
+    breaches: findBreaches(history.run),
+    ...(replaced.length > 0 && { replaced }),
+  };
+}
+
+/** The values that an incident's last decision, check or rollback has left in force. */
+function listValuesSet({ run, proposals }: History, incident: Incident): readonly Change[] {
+  const last = incident.responses.findLast(({ kind }) => /^(decision|rollback|probation)$/.test(kind));
+  if (last?.atUs == null) return [];
+  if (last.kind === "rollback") return last.changes.map((one) => ({ ...one, to: one.from }));
+  const number = findResponse(incident, "decision")?.proposal;
+  const timed = proposals.find(({ proposal, isUsers, openedUs }) =>
+    number === undefined ? isUsers && openedUs >= incident.atUs : proposal.number === number,
+  );
+  return timed?.activeUs === undefined ? [] : changesOf(run, timed.proposal);
 }
 
 function chooseIncident(history: History): Incident | null {
-  const [action, harms] = [history.actions.at(-1), unpromptedHarms(history)];
-  if (action === undefined || !action.isSampled) {
-    const old = action && harms.length === 0 ? readActionIncident(history, action) : undefined;
-    // Without the samples, nothing shows that an action was harmless. Its events still tell what was repaired or is still broken.
-    if (old?.status === "fixed" || old?.status === "unresolved") return old;
-    return chooseInTurn([...harms, ...changes(history)], history.run.world.nowUs)?.read() ?? null;
-  }
-  const harm = harms.findLast(({ fromUs, dueUs }) => dueUs > action.atUs && fromUs + SECOND_US > action.atUs);
-  return harm ? withEarlier(history, harm.read(), history.actions) : readToldAction(history, action);
+  const episodes = findEpisodes(history);
+  const [episode, harms] = [episodes.at(-1), unpromptedHarms(history, episodes)];
+  const { nowUs } = history.run.world;
+  const told = episode && readEpisode(history, episode);
+  // Without the samples, nothing shows that an action was harmless. Its events still tell what was repaired or is still broken.
+  const isKnown = told?.timeline || episode?.members[0].action.isSampled || /^(fixed|unresolved)$/.test(told?.status ?? "");
+  if (!told || !isKnown) return chooseInTurn([...harms, ...changes(history, harms)], nowUs)?.read() ?? null;
+  const pressedUs = history.actions.at(-1)?.atUs ?? 0;
+  const finalUs = Math.max(pressedUs, findFinalUs(history, told));
+  const own = findResponse(told, "decision")?.proposal;
+  const later = [
+    // Harm does not wait until the cards of an action have been read.
+    ...harms.flatMap((one) => (one.dueUs > pressedUs ? { ...one, isUrgent: true } : [])),
+    ...changes(history, harms, finalUs, own),
+  ];
+  const chosen = chooseInTurn([{ dueUs: pressedUs, finalUs, isUrgent: true, read: () => told }, ...later], nowUs);
+  const incident = chosen?.read() ?? told;
+  return incident.status === "routine" ? { ...incident, previous: told } : incident;
 }
 
-function readToldAction(history: History, action: FollowedAction): Incident {
-  const incident = { ...readActionIncident(history, action), ...findEnded(history, action) };
-  return withEarlier(history, incident, history.actions.slice(0, history.actions.indexOf(action)));
-}
-
-/** Adds the records whose result was open when the incident began, so that a later action hides no response and no harm. */
-function withEarlier(history: History, incident: Incident, actions: readonly FollowedAction[]): Incident {
-  const { atUs } = incident;
-  const open = actions.filter(
-    (one) =>
-      one.isSampled &&
-      (history.settledUsOf(one) > atUs || (one.dip?.fell && (one.dip.recovered?.atUs ?? Infinity) > atUs)),
-  );
-  const harms = unpromptedHarms(history).filter(({ fromUs, finalUs }) => fromUs < atUs && finalUs > atUs);
-  const earlier = [
-    ...open.map((one) => readActionIncident(history, one)),
-    ...harms.map(({ read }) => read()),
-  ].sort((a, b) => a.atUs - b.atUs);
-  return {
-    ...incident,
-    earlier,
-    phase: incident.phase ?? earlier.findLast(({ phase }) => phase)?.phase ?? null,
-  };
+/** When an incident's cards stopped changing. Infinite while it goes on, or while a fault stands that needs a cure. */
+function findFinalUs(history: History, { endUs, phase, responses, impact, timeline }: Incident): number {
+  if (endUs === null || phase !== null || findRemaining(history).length > 0) return Infinity;
+  const lastUs = Math.max(endUs, impact?.later?.lastUs ?? 0, ...responses.map(({ atUs }) => atUs ?? 0));
+  // A timeline takes about twice as long to read.
+  return lastUs + (timeline ? READING_US : 0);
 }
 
 /**
@@ -120,12 +144,14 @@ function withEarlier(history: History, incident: Incident, actions: readonly Fol
  * Such harm is often too brief for an incident.
  */
 export function readHarmfulTrial(run: Run): readonly Change[] | undefined {
-  const history = readHistory(run);
-  const { clients, periods } = history;
-  const harm = periods.at(-1);
-  if (clients === undefined || harm === undefined || harm.owner !== undefined) return undefined;
-  if (run.world.nowUs - harm.toUs >= TRIAL_TOLD_US) return undefined;
-  const { cause } = explainPeriod(history, harm);
+  const { clients, actions, proposals } = readHistory(run);
+  const harm = clients && findPeriods(clients).at(-1);
+  if (!clients || !harm || run.world.nowUs - harm.toUs >= TRIAL_TOLD_US) return undefined;
+  const isOfAction = actions.some(
+    (one) => one.affectsClients && one.atUs < harm.fromUs + SECOND_US && one.settledUs > harm.fromUs,
+  );
+  if (isOfAction) return undefined;
+  const cause = explainHarm(run, harm, clients.seconds, proposals);
   if (cause.kind === "trial") return cause.changes;
   if (cause.kind !== "unknown" || isOver(clients, harm)) return undefined;
   // The clients feel the harm before the trial has its verdict.
@@ -147,9 +173,14 @@ function chooseInTurn(candidates: readonly Candidate[], nowUs: number): Candidat
   return chosen;
 }
 
-function unpromptedHarms(history: History): readonly (Candidate & { readonly fromUs: number })[] {
-  return history.periods.flatMap((harm) => {
-    const dueUs = harm.owner ? undefined : harm.notableUs;
+/** The notable harm between the episodes. An action that cannot affect clients leaves its seconds to these records too. */
+function unpromptedHarms(history: History, episodes: readonly Episode[]): readonly HarmCandidate[] {
+  const { clients } = history;
+  const spans = episodes.filter(({ isOverlap, members }) => isOverlap || members[0].action.affectsClients);
+  const startsUs = [0, ...spans.map(({ overUs }) => overUs)];
+  const periods = startsUs.flatMap((us, at) => (clients ? findPeriods(clients, us, spans[at]?.fromUs) : []));
+  return periods.flatMap((harm) => {
+    const dueUs = harm.notableUs;
     if (dueUs === undefined) return [];
     const isUrgent = harm.seconds.some((second) => second.failed > 0 || isMostlyLate(second));
     const [fromUs, finalUs] = [harm.fromUs, harm.toUs + SECOND_US];
@@ -157,11 +188,11 @@ function unpromptedHarms(history: History): readonly (Candidate & { readonly fro
   });
 }
 
-function readHarm(history: History, harm: Period<FollowedAction>): Incident {
-  const { run, actions, proposals, observations } = history;
-  const [atUs, harmEndUs = Infinity] = [harm.fromUs, harmEndUsOf(history, [harm])];
+function readHarm(history: History, harm: Period): Incident {
+  const { run, clients, proposals, observations } = history;
+  const [atUs, harmEndUs] = [harm.fromUs, clients && isOver(clients, harm) ? harm.toUs : Infinity];
   const settledUs = harmEndUs + SECOND_US;
-  const { cause: measured, suspects } = explainPeriod(history, untilLastFailure(history, harm));
+  const measured = explainHarm(run, harm, clients?.seconds ?? [], proposals);
   const retunes = measured.kind === "load" ? "live" : null;
   const { responses, phase, changedUs } = followAgents(run, proposals, {
     sinceUs: atUs,
@@ -170,43 +201,31 @@ function readHarm(history: History, harm: Period<FollowedAction>): Incident {
     retunes,
   });
   const decision = findResponse({ responses }, "decision");
-  const before = actions.filter((one) => one.atUs < atUs + SECOND_US);
-  const hasFault = before.some(({ note }) => suspects.some(({ input }) => input === note.number));
   const cause: Cause =
-    measured.kind === "load" || (measured.kind !== "unknown" && !hasFault)
-      ? measured
-      : decision?.isReturn && !hasFault
-        ? { kind: "missed", changes: decision.changes }
-        : { kind: hasFault || suspects.some(({ input }) => input === undefined) ? "suspects" : "unknown" };
+    measured.kind === "unknown" && decision?.isReturn ? { kind: "missed", changes: decision.changes } : measured;
   const nodes = observations.find((one) => one.atUs > atUs)?.nodes ?? [];
-  const facts = {
-    id: `harm ${atUs}`,
-    atUs,
-    cause,
-    nodes,
-    responses,
-    repairedUs: null,
-    earlier: [],
-    remaining: [],
-    phase,
-  };
+  const facts = { ...SETTLED, id: `harm ${atUs}`, atUs, cause, nodes, responses, phase };
   return {
     ...facts,
-    alongside: findStanding(history, before, nodes, atUs),
-    impact: readImpact(history, { atUs, settledUs, counted: [harm], involved: [harm], changedUs }),
+    impact: readImpact(history, { atUs, settledUs, changedUs }),
     ...judge(facts, { nowUs: run.world.nowUs, harmEndUs, isWaiting: false, isSettled: true }),
     why:
-      readOwnService(run.world.nodes) || cause.kind === "suspects"
+      readOwnService(run.world.nodes)
         ? HARM_TARGET + atUs
         : findEvent(run, "variables.proposal_decided", decision?.proposal),
   };
 }
 
-/** The agents' changes and rollbacks, except those that an incident tells as its response. */
-function changes(history: History): readonly Candidate[] {
-  const told = history.periods.filter(({ notableUs }) => notableUs !== undefined);
+/** The agents' changes and rollbacks after `sinceUs`, except those that an incident tells as its response. */
+function changes(
+  history: History,
+  harms: readonly HarmCandidate[],
+  sinceUs = 0,
+  toldProposal?: number,
+): readonly Candidate[] {
   const candidate = (atUs: number | undefined, read: (atUs: number) => Incident): Candidate | [] => {
-    if (atUs === undefined || told.some(({ fromUs, toUs }) => atUs >= fromUs && atUs <= toUs)) return [];
+    if (atUs === undefined || atUs <= sinceUs) return [];
+    if (harms.some(({ fromUs, finalUs }) => atUs >= fromUs && atUs <= finalUs - SECOND_US)) return [];
     const dueUs = Math.ceil((atUs + MEASURED_AFTER_US) / SECOND_US) * SECOND_US + 1;
     return { dueUs, finalUs: dueUs, read: () => read(atUs) };
   };
@@ -214,17 +233,17 @@ function changes(history: History): readonly Candidate[] {
     .filter(({ isUsers, proposal }) => !isUsers && !isBackground(history.run.world.nodes, proposal))
     .flatMap((timed) =>
       [
-        candidate(timed.activeUs, (atUs) => readChange(history, timed, atUs)),
+        candidate(timed.proposal.number === toldProposal ? undefined : timed.activeUs, (atUs) => readChange(history, timed, atUs)),
         candidate(timed.rolledBackUs, (atUs) => readRollback(history, timed, atUs)),
       ].flat(),
     );
 }
 
 const SETTLED = {
-  alongside: [],
+  inputs: [],
   remaining: [],
+  breaches: [],
   nodes: [],
-  earlier: [],
   repairedUs: null,
   status: "routine",
   phase: null,
@@ -242,7 +261,7 @@ function readChange(history: History, timed: TimedProposal, atUs: number): Incid
     timed.isReturn && missedAt(run.world.nodes, timed.openedUs).length > 0
       ? { kind: "missed", changes: changesOf(run, proposal) }
       : { kind: "search", interest, isTraining: source === "training" };
-  const span = { atUs, settledUs: atUs + 2 * SECOND_US, counted: [], involved: [], changedUs: atUs };
+  const span = { atUs, settledUs: atUs + 2 * SECOND_US, isBystander: true, changedUs: atUs };
   return {
     ...SETTLED,
     id: `change ${proposal.number}`,

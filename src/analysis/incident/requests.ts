@@ -1,9 +1,10 @@
 /** What became of an action that asks the agents for something: a proposal, a forced value, or a change of an agent's honesty. */
 
 import { eventsNamed } from "../../engine/world/domain-log.ts";
+import { readInterestVote } from "../../platform/cluster/index.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
-import { isAccepted } from "../tuning/vote-wording.ts";
+import { isAccepted, isByInterest } from "../tuning/vote-wording.ts";
 import { readDecision, type TimedProposal } from "./decisions.ts";
 import type { Fault } from "./faults.ts";
 import { findOwnProposal, followProposal, type Reaction } from "./tuning-responses.ts";
@@ -80,6 +81,9 @@ function followLiar(
   const own = next.proposal.votes.find(({ agent }) => agent === action.target)?.decision;
   const decision = readDecision(run, next);
   const losing = isAccepted(next.proposal) ? "reject" : decision.outcome === "rejected" && "accept";
-  const ballot = own === undefined ? "missing" : own === losing ? "outvoted" : "counted";
+  const vote = readInterestVote(run.world.nodes, next.proposal.id);
+  const isReplaced = isByInterest(vote) && vote.sides.some((side) => side.ballot.corrected.includes(action.target));
+  const cast = isReplaced ? "replaced" : own === losing ? "outvoted" : "counted";
+  const ballot = own === undefined ? "missing" : cast;
   return { responses: [{ kind: "false_vote", atUs: next.openedUs, ballot }, decision], phase: null };
 }

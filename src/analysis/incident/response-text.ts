@@ -9,6 +9,7 @@ import { nodesText, settingsText, shortValue } from "./words.ts";
 
 const BALLOTS = {
   missing: "A vote ended without its ballot.",
+  replaced: "Its false ballot was replaced by the vote that the measurements support.",
   outvoted: "Its false ballot was outvoted.",
   counted: "Its ballot was counted in a vote.",
 } as const;
@@ -72,27 +73,12 @@ export function responseSentences(response: Response, incident: Incident): reado
 }
 
 /** For a card that has several responses to tell. */
-export function briefSentence(response: Response, incident: Incident): string | undefined {
+export function shortenResponse(response: Response, incident: Incident): string | undefined {
   if (response.kind === "election" && response.leader !== null)
     return `${response.leader} was elected leader.`;
   if (response.kind === "failover" && response.atUs !== null)
     return `${pluralize(response.agents, "agent")} restarted.`;
   return responseSentences(response, incident)[0];
-}
-
-/** A response to an earlier fault, for the cards of a later action. Undefined where the sentence would be about an unnamed "it". */
-export function sentenceBesideOthers(response: Response, incident: Incident): string | undefined {
-  if (response.kind === "restart")
-    return response.atUs === null ? undefined : `A supervisor restarted ${response.process}.`;
-  if (response.kind === "trials" && findResponse(incident, "decision")) return undefined;
-  if (response.kind === "decision" && response.outcome === "accepted")
-    return `The agents ${changeText(response)}.`;
-  if (response.kind === "decision" && response.outcome === "open")
-    return `The agents are deciding on ${settingsText(response.changes)}.`;
-  const isNamed = /^(election|failover|rejoin|no_majority|no_failover|tuning_off|trials|rollback)$/.test(
-    response.kind,
-  );
-  return isNamed ? briefSentence(response, incident) : undefined;
 }
 
 function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: Incident): readonly string[] {

@@ -3,24 +3,19 @@
  * effect.
  *
  * Invariants
- * - A cost is given without naming its causes only if the incident's own cause was the only possible one.
- * - The card is green only while no fault is in effect and no harm goes on.
+ * - The card is green only while no fault is in effect, no constraint is broken and no harm goes on.
+ * - It never says that no request failed if one did during the incident.
+ * - The card of a timeline names no cause.
  */
 
-import { listed, percentText, pluralize, SECOND_US } from "../../engine/base/index.ts";
-import { formatCount, formatLatency, formatNumber, formatRoundedDuration } from "../figures/numbers.ts";
+import { percentText, pluralize, SECOND_US } from "../../engine/base/index.ts";
+import { formatCount, formatLatency, formatNumber, formatRoundedDuration, formatSeconds } from "../figures/numbers.ts";
 import { withCapitalArticle } from "../tuning/variable-wording.ts";
 import { card, type IncidentCard, type Sentences } from "./card.ts";
-import {
-  countsHarm,
-  type Effect,
-  findResponse,
-  type Impact,
-  type Incident,
-  type Suspect,
-} from "./incident.ts";
+import { type Effect, findResponse, type Impact, type Incident, type Timeline } from "./incident.ts";
+import { responseSentences } from "./response-text.ts";
 import { awaitsRepair } from "./status.ts";
-import { nodesText } from "./words.ts";
+import { HARM_SENTENCES, nodesText } from "./words.ts";
 
 type Tone = IncidentCard["tone"];
 
@@ -30,99 +25,69 @@ type Result = readonly [tone: Tone, sentences: Sentences];
 /** A smaller change of the capacity may be noise. */
 const CAPACITY_CHANGE_MIN = 0.05;
 const OVERLOAD = "Requests arrive faster than the cluster can answer them.";
-const BY_SEVERITY: readonly Tone[] = ["good", "neutral", "warning", "problem"];
+const SILENCE = "The clients are sending no requests.";
 
-/** The result card. `remaining` has a clause for each fault that is still in effect, such as "n1 is still down". */
-export function resultCard(incident: Incident, remaining = incident.remaining): IncidentCard {
-  const { status, alongside, earlier } = incident;
-  const harmed = earlier.filter(countsHarm);
-  const own = ownResult(incident, harmed.length > 0);
-  const hasVerdict = own[1].some(Boolean);
-  const others = harmed.map((record, at) => earlierResult(incident, record, hasVerdict || at > 0));
-  // While a response is pending, the other two cards already show this fault. It is repeated only if an earlier incident's harm is
-  // reported too.
-  const standing = remaining.filter(
-    (clause) => status !== "pending" || harmed.length > 0 || alongside.some(({ is }) => is === clause),
-  );
-  const isOverloaded = earlier.some((one) => isOfTraffic(one) && isOverloading(one));
-  const isOpen =
-    isOverloaded ||
-    standing.length > 0 ||
-    earlier.some(
-      (one) =>
-        one.status === "pending" &&
-        one.phase !== null &&
-        one.cause.kind === "action" &&
-        one.cause.role === "fault",
-    );
-  const tones = [
-    ...(hasVerdict ? [own[0]] : []),
-    ...others.map(([tone]) => tone),
-    ...(isOpen ? (["warning"] as const) : []),
-  ];
-  const alsoLate = [incident, ...harmed].map(({ impact, endUs }) =>
-    endUs !== null && impact?.lateSuspects.length
-      ? `Answers were also late during ${nounsText(impact.lateSuspects)}.`
-      : undefined,
-  );
+export function resultCard(incident: Incident): IncidentCard {
+  const { status, remaining, breaches, cure, timeline } = incident;
+  const [tone, sentences] = timeline ? timelineResult(incident, timeline) : ownResult(incident);
+  // While its response is pending, the other two cards already show the only fault.
+  const standing = [...(status === "pending" && !timeline ? [] : remaining), ...breaches];
+  const isRejoining = cure?.responses.some(({ atUs }) => atUs === null);
   return card(
-    BY_SEVERITY.findLast((tone) => tones.includes(tone)) ?? "neutral",
+    standing.length > 0 && tone !== "problem" ? "warning" : isRejoining && tone === "good" ? "neutral" : tone,
     [
-      ...own[1],
-      ...others.flatMap(([, sentences]) => sentences),
-      ...alsoLate,
-      isOverloaded && OVERLOAD,
+      ...sentences,
+      cure && `${cure.text} at ${formatSeconds(cure.atUs / SECOND_US)}.`,
       ...standing.map((clause) => `${withCapitalArticle(clause)}.`),
     ],
-    hasVerdict ? harmed.map(fixedSurgeSentence) : [],
+    cure?.responses.map((one) => responseSentences(one, { ...incident, atUs: cure.atUs })[0]),
   );
 }
 
-/** Whether this incident's action is the one that ended the fault of `earlier`. */
-export function isCureOf({ atUs, cause }: Incident, earlier: Incident): boolean {
-  return (
-    cause.kind === "action" &&
-    cause.role === "cure" &&
-    earlier.cause.kind === "action" &&
-    earlier.cause.endedUs === atUs
-  );
+/** The present state, and the totals since the first fault. */
+function timelineResult(incident: Incident, timeline: Timeline): Result {
+  const { impact, endUs, dip, status, responses, breaches } = incident;
+  const { fromS, toS, seconds, failed, late } = timeline;
+  const totals = [
+    failed > 0 && `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} failed`,
+    late > 0 && seconds.length > 0 && `${formatCount(late)} ${late === 1 ? "answer" : "answers"} came late`,
+  ].filter(Boolean);
+  const span = endUs === null ? `Since ${fromS} s` : `From ${fromS} to ${toS} s`;
+  const cost = totals.length > 0 && `${span}, ${totals.join(" and ")}.`;
+  if (endUs !== null) {
+    const title = breaches.length > 0 ? "A constraint is broken." : `All over at ${formatSeconds(endUs / SECOND_US)}.`;
+    return ["good", [title, cost || (impact && "No request failed."), impact?.isSilent && SILENCE]];
+  }
+  const isDown = dip?.fell != null && dip.recovered === null;
+  const problems = [
+    impact?.harmNow && HARM_SENTENCES[impact.harmNow],
+    impact?.isSilent && SILENCE,
+    impact?.isOverloaded && !impact.harmNow && OVERLOAD,
+    responses.some(({ kind }) => kind === "no_majority") && "No majority is left to elect a leader.",
+    isDown && `${scoreName(dip)} is down at ${scoreText(dip, dip.now)}.`,
+    breaches.length > 0 && "A constraint is broken.",
+    awaitsRepair(incident) && "Repairs are under way.",
+  ].filter(Boolean);
+  const surge = timeline.isSurging && "The surge goes on.";
+  const [first, ...others] = problems;
+  if (first)
+    return [impact?.harmNow === "failures" || status === "unresolved" ? "problem" : "warning", [first, cost, ...others, surge]];
+  return [status === "pending" ? "neutral" : "good", [calmSentence(incident, timeline), cost, surge]];
 }
 
-/** Lists the suspected causes: "the surge and the outage of n2". */
-export function nounsText(suspects: readonly Suspect[] = []): string {
-  return listed([...new Set(suspects.map(({ noun }) => noun))]);
+/** How long the clients of a timeline have been served well. */
+function calmSentence({ impact, status }: Incident, { seconds, failed }: Timeline): string {
+  if (!impact?.isMeasured) return status === "pending" ? "It is too early to tell." : "No repair is under way.";
+  if (impact.usesErrorBudget)
+    return `The objective has been met ${seconds.length > 0 ? `since ${seconds.at(-1)?.atS} s` : "so far"}.`;
+  return `No request has failed ${failed > 0 ? `since ${seconds.findLast((one) => one.failed > 0)?.atS} s` : "so far"}.`;
 }
 
-/** The phrase that names a cost's causes, such as " during the surge". It is empty if the first card has named the only possible cause. */
-function duringText(record: Incident, told: Incident): string {
-  const nouns = new Set(record.impact?.suspects.map(({ noun }) => noun));
-  const { cause } = record;
-  // The last harm of a fault may be attributed to its cure, whose first card does not name that fault.
-  const isOwn = cause.kind === "action" ? nouns.has(cause.noun) : cause.kind !== "unknown";
-  const isNamed =
-    record === told
-      ? cause.kind === "suspects" || (nouns.size === 1 && isOwn)
-      : nouns.size === 1 &&
-        (isCureOf(told, record) || (told.cause.kind === "action" && nouns.has(told.cause.noun)));
-  if (isNamed) return "";
-  if (nouns.size > 0) return ` during ${nounsText(record.impact?.suspects)}`;
-  return record === told ? "" : ` in the trouble that began at ${Math.round(record.atUs / SECOND_US)} s`;
-}
-
-/** Whether requests are piling up, although none has been late or failed yet. */
-function isOverloading({ status, impact }: Incident): boolean {
-  return status === "pending" && impact !== null && impact.isOverloaded && !impact.otherHarm;
-}
-
-/** The verdict on the incident itself. `isBesideHarm`: the card also reports the harm of an earlier incident. */
-function ownResult(incident: Incident, isBesideHarm: boolean): Result {
-  const { status, impact, cause, earlier } = incident;
-  // "No request failed" would contradict the earlier cost that follows it.
-  const isBesideCost = earlier.some((one) => one.impact?.harmedSeconds);
-  const cost = (isOpen: boolean): string | undefined =>
-    (isBesideCost || (isBesideHarm && impact?.otherHarm)) && !impact?.harmedSeconds
-      ? undefined
-      : costSentence(incident, isOpen, duringText(incident, incident));
+/** The verdict on a single fault, command or period of harm. */
+function ownResult(incident: Incident): Result {
+  const { status, impact, cause, breaches } = incident;
+  if (impact?.later && impact.harmNow)
+    return ["warning", [HARM_SENTENCES[impact.harmNow], totalSentence(impact, impact.later)]];
   switch (status) {
     case "routine":
       if (cause.kind === "missed") return ["neutral", ["The earlier setting is in force again."]];
@@ -130,39 +95,25 @@ function ownResult(incident: Incident, isBesideHarm: boolean): Result {
     case "refused":
       return ["warning", ["Nothing changed."]];
     case "pending": {
-      // The end of an earlier harm would read as the end of this fault.
-      const isOtherOver = earlier.some((one) => countsHarm(one) && one.endUs !== null);
-      if (isOtherOver && cause.kind === "action" && cause.role === "fault" && awaitsRepair(incident))
-        return ["warning", ["Not fixed yet."]];
-      const overload = isOverloading(incident) && OVERLOAD;
-      const sentences = isBesideHarm ? [repairSentence(incident)] : [overload, cost(true)];
-      const tone = overload ? "warning" : "neutral";
+      const sentences = [impact?.isOverloaded && OVERLOAD, ...costSentences(incident, true)];
       return [
-        tone,
-        sentences.some(Boolean) || isBesideHarm
-          ? sentences
-          : [repairSentence(incident) ?? "It is too early to tell."],
+        impact?.isOverloaded ? "warning" : "neutral",
+        sentences.some(Boolean) ? sentences : [repairSentence(incident) ?? "It is too early to tell."],
       ];
     }
     case "ongoing":
     case "unresolved":
-      return [
-        status === "ongoing" ? "warning" : "problem",
-        [...openSentences(incident, cost), repairSentence(incident)],
-      ];
-    case "harmless":
-      return harmlessResult(incident, isBesideHarm, cost);
-    case "fixed":
-      return [impact?.isSilent ? "warning" : "good", [...endSentences(incident, isBesideHarm), cost(false)]];
+      return [status === "ongoing" ? "warning" : "problem", [...openSentences(incident), repairSentence(incident)]];
   }
+  const isKept = findResponse(incident, "probation")?.atUs != null && !incident.replaced;
+  if (isKept && breaches.length > 0)
+    return ["warning", ["The value was kept, but a constraint is broken.", ...costSentences(incident, false)]];
+  if (status === "harmless") return harmlessResult(incident);
+  return [impact?.isSilent ? "warning" : "good", [...endSentences(incident), ...costSentences(incident, false)]];
 }
 
-function harmlessResult(
-  incident: Incident,
-  isBesideHarm: boolean,
-  cost: (isOpen: boolean) => string | undefined,
-): Result {
-  const { impact, cause, ended } = incident;
+function harmlessResult(incident: Incident): Result {
+  const { impact, cause } = incident;
   const decision = findResponse(incident, "false_vote") ? undefined : findResponse(incident, "decision");
   const isOrder = cause.kind === "action" && cause.role === "order";
   const isLasting =
@@ -170,57 +121,13 @@ function harmlessResult(
     cause.role === "fault" &&
     cause.endedUs === null &&
     (cause.retunes === null || (cause.retunes === "live" && impact?.capacityBefore === null));
-  const failedEarlier =
-    !isBesideHarm && !impact?.otherHarm && !impact?.isSilent && !impact?.usesErrorBudget
-      ? (ended?.failed ?? 0)
-      : 0;
-  const costText =
-    failedEarlier > 0
-      ? "No more requests failed."
-      : cost(isLasting && impact?.otherHarm === undefined && !findResponse(incident, "false_vote"));
+  const cost = costSentences(incident, isLasting && !findResponse(incident, "false_vote"));
   const tone = impact?.isSilent ? "warning" : "good";
-  if (decision?.outcome === "accepted") return [tone, [...gainAndCost(incident), costText]];
-  if (decision && isOrder) return ["neutral", ["Nothing changed.", costText]];
-  if (isBesideHarm) return [tone, []];
-  const earlier = failedEarlier > 0 && `${formatCount(failedEarlier)} requests had failed before.`;
+  if (decision?.outcome === "accepted") return [tone, [...gainAndCost(incident), ...cost]];
+  if (decision && isOrder) return ["neutral", ["Nothing changed.", ...cost]];
+  const isCostFirst = cost.length > 0 && !impact?.later && !impact?.failedMeanwhile;
   // A command's result is neutral, not green: that nothing broke does not show that it did what it should.
-  return [
-    isOrder && tone === "good" ? "neutral" : tone,
-    [costText ?? "Nothing had to be repaired.", earlier],
-  ];
-}
-
-/** Reports the harm of an earlier incident. With `isBrief`, a verdict precedes it, so it gives only the cost and its causes. */
-function earlierResult(told: Incident, record: Incident, isBrief: boolean): Result {
-  const { status, dip, impact } = record;
-  const isOpen = record.endUs === null;
-  const tone = status === "unresolved" ? "problem" : isOpen ? "warning" : "good";
-  const cost = (isGoingOn: boolean): string | undefined =>
-    costSentence(record, isGoingOn, duringText(record, told));
-  if (dip?.fell && !impact?.harmedSeconds)
-    return [
-      tone,
-      [
-        dip.recovered
-          ? recoverySentence(record)
-          : `${scoreName(dip)} is still down at ${scoreText(dip, dip.now)}.`,
-      ],
-    ];
-  if (isBrief) return [tone, [cost(isOpen)]];
-  return [tone, isOpen ? openSentences(record, cost) : [...endSentences(record, false), cost(false)]];
-}
-
-function isOfTraffic({ cause }: Incident): boolean {
-  return cause.kind === "action" && cause.retunes === "live";
-}
-
-function fixedSurgeSentence(record: Incident): string | false {
-  return (
-    isOfTraffic(record) &&
-    record.endUs !== null &&
-    isFixedByAgents(record) &&
-    `The agents handled the surge in ${harmTimeText(record)}.`
-  );
+  return [isOrder && tone === "good" ? "neutral" : tone, [!isCostFirst && "Nothing had to be repaired.", ...cost]];
 }
 
 function scoreName({ metric }: NonNullable<Incident["dip"]>): string {
@@ -242,18 +149,16 @@ function recoverySentence({ dip, atUs }: Incident): string | undefined {
     : undefined;
 }
 
-function openSentences(
-  { status, impact, dip }: Incident,
-  cost: (isOpen: boolean) => string | undefined,
-): Sentences {
+function openSentences(incident: Incident): Sentences {
+  const { status, impact, dip } = incident;
   const isHarmed = impact !== null && impact.harmedSeconds > 0;
   if (isHarmed && impact.failed > 0 && impact.isOnlyLate && impact.harmEndUs === null)
-    return ["Requests no longer fail, but answers are late.", cost(false)];
+    return ["Requests no longer fail, but answers are late.", ...costSentences(incident, false)];
   const title =
     status === "unresolved" ? (isHarmed ? "Nothing has fixed it." : "Not fixed.") : "Not fixed yet.";
   if (dip?.fell && dip.recovered === null && !isHarmed)
     return [title, `${scoreName(dip)} is ${scoreText(dip, dip.now)}.`];
-  return [title, cost(true)];
+  return [title, ...costSentences(incident, true)];
 }
 
 /** Says what was repaired and how long that took, for a card on which a bare "Recovered" would also seem to cover other harm. */
@@ -294,13 +199,9 @@ function isFixedByAgents(incident: Incident): boolean {
   );
 }
 
-function endSentences(incident: Incident, isBesideHarm: boolean): Sentences {
-  const { atUs, endUs, repairedUs, impact, dip, responses, cause, earlier } = incident;
+function endSentences(incident: Incident): Sentences {
+  const { atUs, endUs, repairedUs, impact, dip, responses, cause } = incident;
   if (dip?.recovered && dip.recovered.atUs === endUs) return [recoverySentence(incident)];
-  // Beside harm that another record counts, "Fixed" would read as the end of that harm.
-  const rolledBackUs = findResponse(incident, "rollback")?.atUs;
-  if (rolledBackUs != null && impact?.otherHarm && !impact.harmedSeconds)
-    return [`The value was rolled back after ${formatRoundedDuration(rolledBackUs - atUs)}.`];
   const harmEnd = `${isFixedByAgents(incident) ? "Fixed in" : "The trouble ended after"} ${harmTimeText(incident)}.`;
   if (repairedUs === null) {
     if (impact?.harmEndUs == null) return [`Fixed in ${formatRoundedDuration((endUs ?? atUs) - atUs)}.`];
@@ -318,41 +219,44 @@ function endSentences(incident: Incident, isBesideHarm: boolean): Sentences {
     cause.action.kind === "pause_node" &&
     cause.agentsLost > 0 &&
     !findResponse(incident, "failover");
-  if (isBesideHarm || impact?.otherHarm || stayedFrozen) return [repairSentence(incident)];
+  if (stayedFrozen) return [repairSentence(incident)];
   const isRestart = !impact?.harmedSeconds && responses.length === 1 && findResponse(incident, "restart");
-  // "Recovered" would also cover the repairs of an earlier fault, which take longer.
-  if (!isRestart && earlier.some((one) => awaitsRepair(one) || (one.repairedUs ?? 0) > repairedUs))
-    return [repairSentence(incident)];
   return [`${isRestart ? "Back at work" : "Recovered"} in ${formatRoundedDuration(repairedUs - atUs)}.`];
 }
 
-function costSentence({ impact }: Incident, isOpen: boolean, during: string): string | undefined {
-  if (impact === null || !impact.isMeasured) return undefined;
-  if (impact.harmedSeconds > 0) return `${harmText(impact, isOpen, during)}.`;
-  const { otherHarm, isSilent, usesErrorBudget } = impact;
-  if (otherHarm)
-    return otherHarm.countedAtUs === null
-      ? undefined
-      : `Its cost is part of the incident at ${Math.round(otherHarm.countedAtUs / SECOND_US)} s.`;
-  if (isSilent) return "The clients are sending no requests.";
-  if (usesErrorBudget) return `The objective was met${isOpen ? " so far" : ""}.`;
-  return isOpen ? "No request has failed so far." : "No request failed.";
+function costSentences({ impact }: Incident, isOpen: boolean): readonly string[] {
+  if (impact === null || !impact.isMeasured) return [];
+  const { harmedSeconds, later, failedMeanwhile, isSilent, usesErrorBudget } = impact;
+  const own = harmedSeconds > 0 ? [`${harmText(impact, isOpen)}.`] : [];
+  if (later) return [...own, laterSentence(impact, later)];
+  if (own.length > 0) return own;
+  if (failedMeanwhile) return [`Meanwhile, ${pluralize(failedMeanwhile, "request")} failed.`];
+  if (isSilent) return [SILENCE];
+  if (usesErrorBudget) return [`The objective was met${isOpen ? " so far" : ""}.`];
+  return [isOpen ? "No request has failed so far." : "No request failed."];
 }
 
-function harmText(
-  { failed, late, worstP95Ms, usesErrorBudget, isRenewed }: Impact,
-  isOpen: boolean,
-  during: string,
-): string {
-  const suffix = (isOpen ? " so far" : "") + during;
-  const more = isRenewed ? " more" : "";
+function laterSentence(impact: Impact, { failed, late, lastUs }: NonNullable<Impact["later"]>): string {
+  const time = `${lastUs / SECOND_US} s`;
+  if (failed === 0) return `Later, ${late ? `${pluralize(late, "answer")} came` : "answers were"} late, the last at ${time}.`;
+  const count = `${formatCount(failed)}${impact.failed > 0 ? " more" : ""}`;
+  return `Later, ${count} ${failed === 1 ? `request failed, at` : "requests failed, the last at"} ${time}.`;
+}
+
+/** The whole cost, while harm has returned. */
+function totalSentence(impact: Impact, later: NonNullable<Impact["later"]>): string | false {
+  const [failed, late] = [impact.failed + later.failed, (impact.late ?? 0) + (later.late ?? 0)];
+  return failed + late > 0 && `${harmText({ ...impact, failed, late }, true)}.`;
+}
+
+function harmText({ failed, late, worstP95Ms, usesErrorBudget }: Impact, isOpen: boolean): string {
+  const suffix = isOpen ? " so far" : "";
   // Where some failures are normal, they alone would understate the harm.
   if (failed > 0 && late && usesErrorBudget)
-    return `${formatCount(failed + late)}${more} requests were late or failed${suffix || " in this incident"}`;
+    return `${formatCount(failed + late)} requests were late or failed${suffix || " in this incident"}`;
   const verb = isOpen ? (failed > 1 ? "have failed" : "has failed") : "failed";
-  if (failed > 0)
-    return `${formatCount(failed)}${more} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}`;
-  if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}${during}`;
+  if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}`;
+  if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}`;
   return `${formatCount(late)} ${late === 1 ? "answer" : "answers"} came late${suffix}`;
 }
 

@@ -7,6 +7,8 @@ import type { Change, Incident } from "./incident.ts";
 const ABSENCES = { down: "down", paused: "paused", cut_off: "cut off" } as const;
 const VALUE_LENGTH_MAX = 24;
 
+export const HARM_SENTENCES = { failures: "Requests are failing.", lateness: "Answers are late." } as const;
+
 /** "n1", "n1 and n2", or "3 nodes". */
 export function nodesText(nodes: readonly number[]): string {
   const names = [...new Set(nodes)].sort((a, b) => a - b).map(nodeName);

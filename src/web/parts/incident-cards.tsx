@@ -1,7 +1,10 @@
-/** The open run's incident as three cards: problem, response and result. */
+/** The open run's incident as three cards: problem, response and result. Where faults overlap, a timeline takes their place. */
 import { memo, type ReactNode } from "react";
 import { incidentCards } from "../../analysis/incident/cards.ts";
 import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
+import { formatSeconds } from "../../analysis/figures/numbers.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { select, setPage, setParams } from "../state/ui-store.ts";
 import { unbroken } from "../widgets/format.ts";
@@ -18,6 +21,11 @@ interface IncidentCardsProps {
 
 const PAUSED: StoryCard = { tone: "prompt", title: "The run is paused.", detail: "Press Play to go on." };
 
+const IncidentTimeline = lazyComponent<{ readonly incident: Incident }>(
+  async () => (await import("./incident-timeline.tsx")).IncidentTimeline,
+  { subject: "The timeline", placeholder: ({ incident }) => <StoryCards cards={incidentCards(incident)} /> },
+);
+
 export const IncidentCards = memo(function IncidentCards(props: IncidentCardsProps): ReactNode {
   const { suggestion, resultActions, onReplay } = props;
   const incident = useRun((run) => run.incident);
@@ -32,11 +40,17 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
     return (
       <StoryCards cards={[promptCard(isInLesson || locks.includes("faults") ? undefined : suggestion)]} />
     );
-  const { why, cause, atUs } = incident;
+  if (incident.timeline) return <IncidentTimeline incident={incident} />;
+  const { why, cause, atUs, endUs } = incident;
   const restart = findResponse(incident, "restart");
   const canReplay = onReplay && cause.kind === "action" && !isInLesson && !locks.includes("time");
   const actions = [
-    canReplay ? <CardButton key="replay" label="Replay" onPress={() => onReplay(atUs)} /> : undefined,
+    canReplay || endUs !== null ? (
+      <>
+        {endUs !== null && <span>{unbroken(`At ${formatSeconds(atUs / SECOND_US)}`)}</span>}
+        {canReplay && <CardButton label="Replay" onPress={() => onReplay(atUs)} />}
+      </>
+    ) : undefined,
     findResponse(incident, "election") && !locks.includes("lens") ? (
       <CardButton key="election" label="Consensus" onPress={() => setPage(uiStore, "decision-log")} />
     ) : undefined,

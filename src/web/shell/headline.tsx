@@ -41,7 +41,8 @@ function HeadlineBar() {
   const incident = useRun((run) => (language === "en" ? run.incident : null));
   // A command's own sentence says more than its incident.
   const isTold =
-    incident?.id === general?.id && incident?.cause.kind === "action" && incident.cause.role !== "order";
+    incident?.cause.kind === "action" &&
+ incident.inputs.some((number) => general?.id === `input ${number}`) && (incident.cause.role !== "order" || incident.timeline !== undefined);
   const outcome =
     general && isTold
       ? {

@@ -7,7 +7,6 @@ import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/c
 import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { Picture } from "../../../web/picture/picture.tsx";
 import { useEarlyPress } from "../../../web/picture/use-early-press.ts";
-import { IncidentLine } from "../../../web/shell/incident-line.tsx";
 import type { ServingProps } from "./props.ts";
 import { nextStep, type ReleaseStep, releaseOutcome } from "./release-outcome.ts";
 import { ReleaseScene } from "./release-picture.tsx";
@@ -83,7 +82,6 @@ export function ReleaseTopic(props: ServingProps): ReactNode {
     <PageTopic
       of={(input) => topicOf(input, deferred)}
       page={page}
-      incident={<IncidentLine omit={["failures"]} />}
     />
   );
 }

@@ -142,12 +142,12 @@ function expectIncidentSteps({ overload, trial, vote, election, log, recovery, p
   expect.soft(terms.at(-1)).toBeGreaterThan(terms[0]);
   expect.soft(log.page.log.story.vote?.outcome).toBe("accepted");
 
-  const { incident, harm, clients, figures, nowUs } = recovery.facts;
+  const { incident, clients, figures, nowUs } = recovery.facts;
   expect
-    .soft([incident.status, harm.status, clients.failed, figures.running])
-    .toEqual(["fixed", "fixed", 0, 10]);
+    .soft([incident.status, incident.timeline.bars.length, clients.failed, figures.running])
+    .toEqual(["fixed", 2, 0, 10]);
   expect.soft(recovery.captions.at(-1)).toContain("above the traffic");
-  expect.soft(past.all[0].nowUs).toBe(harm.impact.worstUs);
+  expect.soft(past.all[0].nowUs).toBe(incident.impact.worstUs);
   expect.soft(past.all[0].clients.failed).toBeGreaterThan(0);
   expect.soft(end.facts.nowUs).toBe(nowUs);
   expect(uiStore.getState()).toMatchObject({ lens: "overview", params: { overview: { untuned: true } } });

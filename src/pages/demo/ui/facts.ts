@@ -4,7 +4,6 @@ import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { TrafficSecond } from "../../../analysis/cluster/traffic.ts";
 import {
   findResponse,
-  harmedRecord,
   type Incident,
   type ResponseOf,
 } from "../../../analysis/incident/incident.ts";
@@ -24,10 +23,8 @@ export interface Facts extends Pick<OverviewData, "figures" | "offers"> {
   readonly clients: PictureClients;
   readonly lastSecond: TrafficSecond | undefined;
   readonly prediction: NonNullable<AssignsByView["overview"]["prediction"]>;
-  /** The record that the cards tell. */
+  /** The incident of the newest action. */
   readonly incident: Incident | undefined;
-  /** The record that counts the most failed requests. After the crash in the surge, it is that of the surge. */
-  readonly harm: Incident | undefined;
   readonly decision: ResponseOf<"decision"> | undefined;
   readonly restart: ResponseOf<"restart"> | undefined;
   /** On any variable, whoever has proposed it. */
@@ -40,8 +37,7 @@ export function factsOf({ assigns: { run, timeline, overview } }: RunState): Fac
   if (run === undefined || data?.loop == null || prediction === undefined || requests?.clients === undefined)
     return undefined;
   const { figures, offers, picture, loop, chart } = data;
-  const incident = run.incident ?? undefined;
-  const harm = incident && costliestRecord(incident);
+  const incident = run.incident?.previous ?? run.incident ?? undefined;
   return {
     nowUs: run.nowUs,
     frontierUs: timeline?.frontierUs ?? run.nowUs,
@@ -53,8 +49,7 @@ export function factsOf({ assigns: { run, timeline, overview } }: RunState): Fac
     lastSecond: chart.traffic?.seconds.at(-1),
     prediction,
     incident,
-    harm,
-    decision: (incident && findResponse(incident, "decision")) ?? (harm && findResponse(harm, "decision")),
+    decision: incident && findResponse(incident, "decision"),
     restart: incident && findResponse(incident, "restart"),
     isVoteOpen: loop.vote !== null,
   };
@@ -66,13 +61,4 @@ export function newestInput(inputs: readonly InputRecord[], kind: string): Input
 
 export function hasSpareCapacity({ lastSecond }: Facts): boolean {
   return lastSecond !== undefined && (lastSecond.capacity ?? 0) > lastSecond.sent;
-}
-
-/** A crash in the surge can have a few late answers of its own, which are not the run's worst harm. */
-function costliestRecord(incident: Incident): Incident {
-  const failedIn = ({ impact }: Incident): number => impact?.failed ?? 0;
-  return incident.earlier.reduce(
-    (worst, one) => (failedIn(one) > failedIn(worst) ? one : worst),
-    harmedRecord(incident),
-  );
 }

@@ -94,8 +94,8 @@ function sendSample({ prediction }: Facts): Action {
 const hasAllAgents = ({ figures }: Facts): boolean => figures.running === figures.agents;
 
 /** The agents' routine search may open a vote just as the surge begins, which is no response to it. */
-const hasVoteOnCure = ({ decision, harm }: Facts): boolean =>
-  decision !== undefined && Boolean(harm?.impact?.harmedSeconds);
+const hasVoteOnCure = ({ decision, incident }: Facts): boolean =>
+  decision !== undefined && Boolean(incident?.impact?.harmedSeconds);
 
 export const SCENES: readonly [Scene, ...Scene[]] = [
   {
@@ -196,7 +196,6 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     },
     isOver: (facts, sinceUs) =>
       facts.incident?.status === "fixed" &&
-      facts.harm?.status === "fixed" &&
       hasSpareCapacity(facts) &&
       hasAllAgents(facts) &&
       facts.nowUs - sinceUs >= SETTLED_US,
@@ -206,7 +205,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     params: () => ({ range: "all" }),
     ask: {
       label: "Rewind",
-      action: ({ harm, nowUs }) => ({ seekUs: harm?.impact?.worstUs ?? Math.round(nowUs / 2) }),
+      action: ({ incident, nowUs }) => ({ seekUs: incident?.impact?.worstUs ?? Math.round(nowUs / 2) }),
     },
     isOver: ({ nowUs }, sinceUs) => nowUs < sinceUs,
   },

@@ -94,7 +94,7 @@ function incidentGroups(run: Run): readonly Group[] {
   const { proposals } = readTeam(run.world.nodes);
   return readIncidents(run).map((incident) => {
     const { id, atUs, cause } = incident;
-    const isFault = cause.kind === "action" && cause.role === "fault";
+    const isFault = incident.timeline || (cause.kind === "action" && cause.role === "fault");
     const proposal =
       proposals.find(({ number }) => number === findResponse(incident, "decision")?.proposal)?.id ?? null;
     return {
@@ -156,7 +156,8 @@ function groupsOf(run: Run): Group[] {
 
 /** A fault's row does not say which value the agents chose, so their decision has a row of its own. */
 function tellsDecision({ incident }: Group): boolean {
-  return incident === undefined || (incident.cause.kind === "action" && incident.cause.role === "order");
+  if (incident === undefined) return true;
+  return !incident.timeline && incident.cause.kind === "action" && incident.cause.role === "order";
 }
 
 /** The event that stands for a group that is no incident. Such a group is never empty. */
@@ -167,10 +168,11 @@ function headOf({ events }: Group): DomainEvent {
 
 function textOf(run: Run, group: Group, level: Level): string {
   const { incident, events } = group;
-  if (incident !== undefined)
-    return incidentCards(incident)
-      .map(({ title }) => title)
-      .join(" ");
+  if (incident !== undefined) {
+    const faults = [...new Set(incident.timeline?.bars.map(({ title }) => title))];
+    const titles = incidentCards(incident).map(({ title }) => title);
+    return [...(faults.length > 0 ? [`${faults.join("; ")}.`] : []), ...titles].join(" ");
+  }
   // The last of many starts, as when the cluster boots, would read as if only that process had started.
   const areStarts = events.length > 1 && events.every(({ name }) => name === "placement.copy_started");
   return areStarts
@@ -179,7 +181,7 @@ function textOf(run: Run, group: Group, level: Level): string {
 }
 
 function eventsOf(run: Run, { incident, events }: Group, level: Level): readonly EventRow[] {
-  const input = incident?.cause.kind === "action" && inputRow(run, incident.cause.input, languageOf(level));
+  const inputs = incident?.inputs.flatMap((number) => inputRow(run, number, languageOf(level)) ?? []) ?? [];
   const shown = incident ? events.slice(0, EVENTS_SHOWN) : events.slice(-EVENTS_SHOWN);
-  return [...(input ? [input] : []), ...shown.map((event) => domainRow(run, event, level))];
+  return [...inputs, ...shown.map((event) => domainRow(run, event, level))].sort((a, b) => a.atUs - b.atUs);
 }

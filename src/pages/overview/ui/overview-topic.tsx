@@ -19,10 +19,19 @@ function outcomeAtRest({ picture: { nodes, leader }, figures }: OverviewData): T
 }
 
 function stepsIn(incident: Incident): readonly StoryStep[] {
-  const [problem, , result] = incidentCards(incident);
+  const { atUs, responses, cure, timeline } = incident;
+  const cards = incidentCards(incident);
+  const result = cards[timeline ? 0 : 2];
+  const story = timeline?.bars.flatMap(({ fromUs, text, title, steps }) => [
+    [fromUs, `${text}.`] as const,
+    ...steps.map((one) => [one.atUs, `${title}: ${one.text}.`] as const),
+  ]) ?? [
+    [atUs, cards[0]?.title] as const,
+    ...responses.map((one) => [one.atUs, responseSentences(one, incident)[0]] as const),
+    [cure?.atUs ?? null, `${cure?.text}.`] as const,
+  ];
   const steps = [
-    [incident.atUs, problem?.title] as const,
-    ...incident.responses.map((one) => [one.atUs, responseSentences(one, incident)[0]] as const),
+    ...story,
     [incident.endUs, result?.title] as const,
   ].flatMap(([atUs, caption]) => (atUs === null || caption === undefined ? [] : { atUs, caption }));
   return steps
@@ -36,13 +45,13 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   const { data, requests, tuning } = assigns;
   if (data === null) return null;
   const showsTuning = params["picture"] === "tuning" || params["picture"] === "search";
-  const incident = showsTuning || run.incident?.status !== "routine" ? run.incident : null;
+  // A figure is about its own action, however long it runs.
+  const newest = run.incident?.previous ?? run.incident;
+  const incident = showsTuning || newest?.status !== "routine" ? newest : null;
   // A decision cannot be seen without its trials and votes.
   const hasMarks =
     showsTuning ||
-    [incident, ...(incident?.earlier ?? [])].some((one) =>
-      one?.responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind)),
-    );
+    incident?.responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind));
   const { crash, traffic, handwriting } = data.offers;
   const chosen = new Map(Object.entries({ crash, traffic, handwriting })).get(String(params["action"]));
   const offer = chosen ?? (showsTuning ? (traffic ?? handwriting) : undefined) ?? crash;

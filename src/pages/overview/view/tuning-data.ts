@@ -77,8 +77,7 @@ export function readTuningData(run: Run): TuningData | null {
   const { nodes, parameters } = run.world;
   if (!hasLoop(parameters)) return null;
   const incident = readIncident(run);
-  const records = incident ? [...incident.earlier, incident] : [];
-  const decision = findResponse({ responses: records.flatMap(({ responses }) => responses) }, "decision");
+  const decision = incident && findResponse(incident, "decision");
   const findVote = (isWanted: (proposal: Proposal) => boolean): VoteData | null => {
     const found = readTeam(nodes).proposals.findLast((one) => one.electorate.length > 0 && isWanted(one));
     const [proposal] = found ? readProposals(nodes, 1, found.id) : [];
@@ -87,11 +86,11 @@ export function readTuningData(run: Run): TuningData | null {
   const newestVote = (isOpen: boolean): VoteData | null =>
     findVote((one) => (one.state === "open") === isOpen && !isBackground(nodes, one));
   const digits = readDriftedDigits(nodes, parameters);
-  const dip = records.findLast((one) => one.dip?.fell)?.dip ?? incident?.dip ?? null;
+  const dip = incident?.dip ?? null;
   return {
     vote: newestVote(true),
     lastVote: newestVote(false),
-    told: records.some(tellsTuning)
+    told: incident && tellsTuning(incident)
       ? { vote: findVote(({ number }) => number === decision?.proposal) }
       : null,
     leases: readTuning(nodes)
@@ -104,11 +103,10 @@ export function readTuningData(run: Run): TuningData | null {
   };
 }
 
-function tellsTuning({ cause, responses, ended }: Incident): boolean {
+function tellsTuning({ cause, responses }: Incident): boolean {
   return (
     /^(trial|change|missed)$/.test(cause.kind) ||
     (cause.kind === "action" && /^(propose|force)$/.test(cause.action.kind)) ||
-    ended?.decision != null ||
     responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind))
   );
 }

@@ -12,14 +12,13 @@ import { canAffectClients } from "../../../analysis/incident/faults.ts";
 import {
   ACTION_TARGET,
   actionTarget,
-  countsHarm,
   findResponse,
   HARM_TARGET,
   type Incident,
 } from "../../../analysis/incident/incident.ts";
-import { readIncidentOf, readIncidents } from "../../../analysis/incident/read-incident.ts";
+import { type ActionRecord, readActionRecords, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { responseSentences } from "../../../analysis/incident/response-text.ts";
-import { dipSentence, isCureOf, resultCard } from "../../../analysis/incident/result-card.ts";
+import { dipSentence, resultCard } from "../../../analysis/incident/result-card.ts";
 import { inLowerCase } from "../../../analysis/incident/words.ts";
 import { eventsFrom } from "../../../analysis/run/event-index.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
@@ -67,16 +66,16 @@ export function inspectMechanism(
   // The story of an incident runs on to its end, so a vote within it is told on its own.
   if (isEvent && note.record.action.kind !== "propose" && vote.length > 0)
     return { mechanism: vote, proposal: id };
-  const incident = readIncidentOf(run, note.number);
-  const named = namedInputs(run, note, incident && explainedRecord(incident));
-  const steps = [...vote, ...(incident ? stepsAfter(run, incident, named, features) : [])];
+  const [record] = readActionRecords(run, ({ number }) => number === note.number);
+  const named = namedInputs(run, note, record);
+  const steps = [...vote, ...(record ? stepsAfter(run, record, named, features) : [])];
   const done = named
     .map((number) => inputRow(run, number, "en")?.text ?? "")
     // Links that were cut at one instant share a sentence.
     .filter((text, index, texts) => text !== texts[index - 1])
     .map((text, index) => (index === 0 ? text : `Then ${inLowerCase(text)}`))
     .join(" ");
-  const proposal = id ?? (incident && evidenceIn(run, incident)?.id);
+  const proposal = id ?? (record && evidenceIn(run, record.own)?.id);
   if (isEvent) return steps.length === 0 ? {} : { mechanism: [done, ...steps], proposal };
   return {
     kind: "event",
@@ -94,7 +93,6 @@ function inspectHarm(run: Run, target: string): Partial<InspectorAssigns> {
   const clients = readClientFigures(run.world.nodes);
   if (incident === undefined || clients === undefined) return {};
   const { atUs, endUs, responses } = incident;
-  // An action during the harm is among its suspects, which the result names.
   const next = run.actionEffects.find(({ note }) => note.record.atUs > (endUs ?? Infinity));
   const untilUs = Math.min(next?.note.record.atUs ?? Infinity, (endUs ?? Infinity) + FOLLOWED_US);
   const before = run.samples.findLast((one) => one.atUs <= atUs - BUILD_UP_US);
@@ -143,17 +141,12 @@ function earlierInSameSecond(run: Run, { record: { atUs } }: InputNote): readonl
   );
 }
 
-/** The action's own record or, if it has ended a surge whose harm went on, the record of that surge. */
-function explainedRecord(incident: Incident): Incident {
-  const isOfTraffic = incident.cause.kind === "action" && incident.cause.retunes === "live";
-  const cured = incident.earlier.find((one) => countsHarm(one) && isCureOf(incident, one));
-  return (isOfTraffic && cured) || incident;
-}
-
 /** The action, and every other that may have had a part in the figures that follow; in order of time. */
-function namedInputs(run: Run, note: InputNote, explained: Incident | undefined): readonly number[] {
-  const { impact, cause, atUs = 0, repairedUs = null } = explained ?? {};
-  const suspects = [...(impact?.suspects ?? []), ...(impact?.lateSuspects ?? [])];
+function namedInputs(run: Run, note: InputNote, { own, told }: Partial<ActionRecord> = {}): readonly number[] {
+  const { impact, inputs = [], atUs = 0, repairedUs = null } = own ?? {};
+  const duringHarm = (told?.timeline?.bars ?? []).filter(
+    ({ fromUs, toUs }) => impact?.harmedSeconds && fromUs < (impact.harmEndUs ?? Infinity) && (toUs ?? Infinity) > atUs,
+  );
   // A fault during the repair may have delayed it.
   const duringRepair = run.actionEffects.filter(
     ({ note: { record, processLabel } }) =>
@@ -162,8 +155,8 @@ function namedInputs(run: Run, note: InputNote, explained: Incident | undefined)
   const numbers = [
     ...[...earlierInSameSecond(run, note), note].map(({ number }) => number),
     ...duringRepair.map((one) => one.note.number),
-    ...(cause?.kind === "action" ? [cause.input] : []),
-    ...suspects.flatMap(({ input }) => input ?? []),
+    ...inputs,
+    ...duringHarm.map(({ input }) => input),
   ];
   const timeOf = (number: number): number => run.world.inputs[number - 1]?.atUs ?? 0;
   return [...new Set(numbers)].sort((a, b) => timeOf(a) - timeOf(b) || a - b);
@@ -175,11 +168,10 @@ function hasElection({ responses }: Incident): boolean {
 
 function stepsAfter(
   run: Run,
-  told: Incident,
+  { own: incident, told }: ActionRecord,
   named: readonly number[],
   features: readonly DeclareTelemetry[],
 ): readonly string[] {
-  const incident = explainedRecord(told);
   const { cause, atUs, endUs } = incident;
   const before = run.samples.findLast((one) => one.atUs < atUs);
   const note = run.notes.find(({ number }) => cause.kind === "action" && number === cause.input);
@@ -201,7 +193,7 @@ function stepsAfter(
   // The steps of the user's own vote have just been told.
   const responses = incident.responses.filter(({ kind }) => kind !== "decision" || action.kind !== "propose");
   // The figures of another incident's harm would read as this action's effect.
-  const isBystander = incident.impact?.otherHarm?.countedAtUs === null && !incident.impact.harmedSeconds;
+  const isBystander = incident.impact?.failedMeanwhile !== undefined;
   const parts: readonly Mechanism[] = [
     lostNodes(aftermath, note),
     forcedValue(run, aftermath),

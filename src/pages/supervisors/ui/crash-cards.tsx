@@ -1,6 +1,6 @@
 /** The three cards of the Supervisors page: the latest crash, or the run's incident where that is about an agent or a node. */
 import { type ReactNode, use } from "react";
-import { findResponse, type Incident } from "../../../analysis/incident/incident.ts";
+import { findNewestUs, type Incident } from "../../../analysis/incident/incident.ts";
 import { listedUpTo } from "../../../engine/base/index.ts";
 import type { CrashStory } from "../../../host/assigns/supervision.ts";
 import type { PageProps } from "../../../web/page.ts";
@@ -18,9 +18,9 @@ interface CrashCardsProps extends Pick<PageProps<"supervision">, "assigns"> {
 function isIncidentTold(incident: Incident | null | undefined, crash: CrashStory | undefined): boolean {
   if (incident?.cause.kind !== "action") return false;
   if (!crash?.isByUser) return true;
-  return incident.atUs === crash.atUs
-    ? findResponse(incident, "restart")?.isAgent === true
-    : incident.atUs > crash.atUs;
+  const atUs = findNewestUs(incident);
+  if (atUs !== crash.atUs) return atUs > crash.atUs;
+  return incident.responses.some((one) => one.kind === "restart" && one.isAgent && (one.atUs ?? atUs) >= atUs);
 }
 
 export function CrashCards({

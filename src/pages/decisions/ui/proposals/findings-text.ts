@@ -1,6 +1,6 @@
 /** The headline of a vote that the measurements have decided: what happened, what the agents did about it, and the result. */
 
-import { incidentCards, incidentTone } from "../../../../analysis/incident/cards.ts";
+import { incidentTone, problemCard } from "../../../../analysis/incident/cards.ts";
 import type { Incident } from "../../../../analysis/incident/incident.ts";
 import { changeText } from "../../../../analysis/incident/response-text.ts";
 import { resultCard } from "../../../../analysis/incident/result-card.ts";
@@ -11,7 +11,7 @@ import type { CoordinationData, Findings, ShownProposal } from "../../view/propo
 
 /** "Traffic rose to 1 000 requests a second.", as on the Overview's first card. */
 export function causeText(incident: Incident | null | undefined): string | undefined {
-  return incident ? incidentCards(incident)[0]?.title : undefined;
+  return incident ? problemCard(incident).title : undefined;
 }
 
 /** What the agents did with the proposal, as the rest of a sentence that begins with "The agents". */
@@ -53,7 +53,7 @@ export function findingsOutcome({ shown, findings, occasion }: CoordinationData)
     `The agents ${earlierCure ? changeText(earlierCure) : deed}.`,
     // If the change restored an objective, the picture already shows the trial's figures.
     (hasFailed || (result === null && !findings.isCure)) && trialText(shown, findings),
-    result && resultCard(result, []).title,
+    result && resultCard(result).title,
     earlierCure && `${shown.state === "open" ? "Now" : "Later"} they ${deed}.`,
     causeText(later),
   ];

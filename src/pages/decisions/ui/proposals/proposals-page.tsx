@@ -1,7 +1,6 @@
 /** The proposals tab of the Decisions page: the conflict or one proposal's vote as a picture, with its evidence below. */
 
 import { type CSSProperties, type ReactNode, type Ref, useRef } from "react";
-import { harmedRecord } from "../../../../analysis/incident/incident.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Grid, Page } from "../../../../web/parts/page.tsx";
 import { PageIntro } from "../../../../web/parts/story-cards.tsx";
@@ -112,7 +111,7 @@ function whileReplaying(
 
 /** The bar also tells an incident, and an earlier vote's success must not colour that green. */
 function duringIncident(parts: TopicParts | null, { run }: TopicInput<"coordination">): TopicParts | null {
-  const status = run.incident && harmedRecord(run.incident).status;
+  const status = run.incident?.status;
   const isOpen = status === "ongoing" || status === "unresolved";
   return isOpen && parts?.outcome.tone === "good"
     ? { ...parts, outcome: { ...parts.outcome, tone: "neutral" } }
@@ -198,7 +197,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
         <PageTopic
           of={(input) => whileReplaying(duringIncident(topicOf(input, carryOut), input), input)}
           page={props}
-          incident={tellsIncident ? null : <IncidentLine omit={["nodes"]} proposal={shown?.number} />}
+          incident={tellsIncident ? null : <IncidentLine omit={["nodes"]} />}
         />
         {conflict && <RecountRow {...{ data, onShow }} />}
       </div>

@@ -6,7 +6,8 @@
  */
 
 import { findResponse, type Incident } from "../../../../analysis/incident/incident.ts";
-import { readIncidents } from "../../../../analysis/incident/read-incident.ts";
+import { readActionRecords, readIncidents } from "../../../../analysis/incident/read-incident.ts";
+import { observedSpec } from "../../../../analysis/run/action-role.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { isAccepted } from "../../../../analysis/tuning/vote-wording.ts";
 import type { SessionReading } from "../../../../platform/cluster/index.ts";
@@ -19,19 +20,24 @@ function changesTraffic({ cause }: Incident): boolean {
 export function readOccasion(run: Run, proposal: SessionReading | undefined): Occasion | null {
   if (proposal?.source !== "live" || proposal.votes.length === 0) return null;
   const openedUs = proposal.openedUs ?? run.world.nowUs;
-  const incidents = readIncidents(run);
-  const before = incidents.filter((one) => changesTraffic(one) && one.atUs <= openedUs);
+  const records = readActionRecords(run, ({ record }) => observedSpec(run.world, record.action)?.retunes === "live");
+  const incidents = [...records.map(({ own }) => own), ...readIncidents(run).filter(({ cause }) => cause.kind === "load")].filter(changesTraffic).sort((a, b) => a.atUs - b.atUs);
+  const before = incidents.filter((one) => one.atUs <= openedUs);
   // The vote that fixes a surge may open just after the user has ended the surge.
   const newest =
     before.find((one) => findResponse(one, "decision")?.proposal === proposal.number) ?? before.at(-1);
   if (newest?.impact == null) return null;
   const decision = findResponse(newest, "decision");
   const isCredited = decision?.proposal === proposal.number;
-  const later = incidents.findLast((one) => changesTraffic(one) && one.atUs > newest.atUs) ?? null;
+  const later = incidents.findLast((one) => one.atUs > newest.atUs) ?? null;
+  // Where faults overlap, the result is that of their timeline.
+  const result = records.find(({ own }) => own === newest)?.told ?? newest;
   const occasion = { cause: newest, later, result: null, earlierCure: null };
-  if (!newest.impact.harmedSeconds && newest.impact.otherHarm?.countedAtUs == null)
+  // A vote after the end of a surge has another occasion.
+  if (!isCredited && openedUs > (newest.cure?.atUs ?? Infinity)) return null;
+  if (!newest.impact.harmedSeconds)
     return isCredited ? occasion : null;
-  if (isCredited || newest.endUs === null) return { ...occasion, result: newest };
+  if (isCredited || newest.endUs === null) return { ...occasion, result };
   if (openedUs <= newest.endUs) return occasion;
   // Agents without interests go on refining their fix. The traffic is known to be unchanged only if an action had set it.
   const isRefinement =
@@ -40,6 +46,6 @@ export function readOccasion(run: Run, proposal: SessionReading | undefined): Oc
     proposal.byInterest === undefined &&
     (isAccepted(proposal) || proposal.state === "open");
   return isRefinement && decision?.outcome === "accepted"
-    ? { ...occasion, result: newest, earlierCure: decision }
+    ? { ...occasion, result, earlierCure: decision }
     : null;
 }

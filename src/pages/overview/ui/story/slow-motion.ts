@@ -5,7 +5,7 @@
  * Invariant: it ends with the response, on Skip, when the user chooses a speed, and when the run goes elsewhere.
  */
 
-import { findResponse, type Incident, type Phase } from "../../../../analysis/incident/incident.ts";
+import { findNewestUs, findResponse, type Incident, type Phase } from "../../../../analysis/incident/incident.ts";
 import type { EventPattern } from "../../../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../../../host/protocol.ts";
 import type { RunState, RunStore } from "../../../../web/state/run-store.ts";
@@ -40,12 +40,13 @@ const PACES: Readonly<Partial<Record<Phase, { readonly speed: number; readonly u
 const DECIDING = { speed: 0.04, forUs: 250_000 } as const;
 const RUN_UP = { speed: 0.15, us: 50_000 } as const;
 
-function paceOf({ phase, cause, atUs }: Incident, nowUs: number): number | undefined {
+function paceOf(incident: Incident, nowUs: number): number | undefined {
+  const { phase, cause } = incident;
   // Only after a fault is there anything to see before the trials, such as queues that fill.
   if (phase === null || (phase === "searching" && (cause.kind !== "action" || cause.role !== "fault")))
     return undefined;
   const pace = PACES[phase];
-  return pace !== undefined && nowUs - atUs < pace.untilUs ? pace.speed : undefined;
+  return pace !== undefined && nowUs - findNewestUs(incident) < pace.untilUs ? pace.speed : undefined;
 }
 
 /** A vote or a rollback is over within a frame, so the worker has to slow down by itself at the event before it. */
@@ -90,7 +91,7 @@ export function createSlowMotion({ session, runStore, isAutomatic }: SlowMotionO
     if (isLeft || run.speed !== before.assigns.run?.speed || run.nowUs < inputUs - 2 * RUN_UP.us)
       return end();
     const { incident, nowUs } = run;
-    if (incident == null || incident.atUs < inputUs) return nowUs <= inputUs ? send(RUN_UP.speed) : end();
+    if (incident == null || findNewestUs(incident) < inputUs) return nowUs <= inputUs ? send(RUN_UP.speed) : end();
     // The worker may have slowed down at an event that decided nothing, and then has to be told again.
     if (run.slowMotion === DECIDING.speed && before.assigns.run?.slowMotion === undefined) sent = "";
     follow(incident, nowUs);

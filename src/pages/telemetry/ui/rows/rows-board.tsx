@@ -1,7 +1,6 @@
 /** Rows on one time axis, which a cursor reads and a click rewinds. */
 
 import { type ComponentType, memo, type ReactNode, useState } from "react";
-import { harmedRecord } from "../../../../analysis/incident/incident.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Board } from "../../../../host/assigns/board.ts";
 import { idsIn, RANGE_S } from "../../../../host/board/params.ts";
@@ -87,7 +86,7 @@ interface RewindProps {
 
 /** Leads to the moment that is read, or else back from the past, into the incident, or to the newest mark. */
 function RewindButton({ board: { nowS, latestS, happenings, span }, cursorS, go }: RewindProps): ReactNode {
-  const worstUs = useRun((run) => run.incident && harmedRecord(run.incident).impact?.worstUs);
+  const worstUs = useRun(({ incident }) => (incident?.previous ?? incident)?.impact?.worstUs);
   const notableS = worstUs
     ? worstUs / SECOND_US
     : happenings.findLast(({ label, kind }) => label && kind !== "context")?.atS;

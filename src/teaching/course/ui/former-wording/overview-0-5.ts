@@ -1,37 +1,18 @@
 /** What the Overview of 0.5.0 said about a capacity, a decision and an interest's lower limit, and about a vote that its cards did not tell. */
 
-import { cardText } from "../../../../analysis/incident/card.ts";
-import { incidentCards, incidentText } from "../../../../analysis/incident/cards.ts";
-import { findResponse, harmedRecord, type Incident } from "../../../../analysis/incident/incident.ts";
+import { incidentText } from "../../../../analysis/incident/cards.ts";
+import { findResponse, type Incident } from "../../../../analysis/incident/incident.ts";
 import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
 import type { FormerInput, FormerWords } from "./releases.ts";
 
 const BALLOTS_SHOWN_US = 4_000_000;
-
-/** The cards of 0.5.0 belonged to the newest action. They left out the responses to earlier faults, and took over their cost. */
-function textOfNewestAction(incident: Incident): string {
-  const { impact } = harmedRecord(incident);
-  const isCostTakenOver = impact !== incident.impact;
-  const alone: Incident = {
-    ...incident,
-    earlier: [],
-    repairedUs: isCostTakenOver ? null : incident.repairedUs,
-    impact: impact && {
-      ...impact,
-      lateSuspects: [],
-      isRenewed: false,
-      ...(isCostTakenOver && { suspects: [] }),
-    },
-  };
-  return [...incidentCards(incident).slice(0, 1), ...incidentCards(alone).slice(1)].map(cardText).join(" ");
-}
 
 /** The cards before their sentences got nouns, and times of recovery got tenths of a second. */
 function formerText(incident: Incident): string {
   const { cause, impact } = incident;
   const { limit, changes } = findResponse(incident, "decision") ?? {};
   const unit = cause.kind === "action" && cause.action.kind === "set_config" ? " a second" : "";
-  return textOfNewestAction(incident)
+  return incidentText(incident)
     .replace(/could answer (?:only )?([\d\s]+) requests a second/, `could answer $1${unit}`)
     .replace(
       /They (chose|voted for|voted to set) .*?\.(?= |$)/,
@@ -45,10 +26,11 @@ function formerText(incident: Incident): string {
 }
 
 export function formerWords({ assigns: { data }, run }: FormerInput<"overview">): FormerWords {
-  const { incident, nowUs } = run;
+  const { nowUs } = run;
+  const incident = run.incident?.previous ?? run.incident;
   const vote = data?.loop?.vote ?? data?.loop?.lastVote;
   const isNoted = vote && nowUs - (vote.decidedUs ?? nowUs) < BALLOTS_SHOWN_US && data?.loop?.told;
-  const isToldAction = incident?.status !== "routine" && vote?.id === data?.loop?.told?.vote?.id;
+  const isToldAction = run.incident?.status !== "routine" && vote?.id === data?.loop?.told?.vote?.id;
   return {
     outcome: incident && formerText(incident) !== incidentText(incident) ? formerText(incident) : undefined,
     shows: isNoted && !isToldAction ? [`vote: ${variableTitle(vote.words)} ${vote.candidate}`] : undefined,

@@ -1,0 +1,92 @@
+/**
+ * Groups a run's actions into episodes. A cure joins the fault that it ends. Any other action joins the episode before it, unless
+ * that is over.
+ */
+
+import { SECOND_US } from "../../engine/base/index.ts";
+import { findPeriods, findSettledUs } from "./harm.ts";
+import type { FollowedAction, History } from "./history.ts";
+
+export interface Member {
+  readonly action: FollowedAction;
+  readonly cure: FollowedAction | undefined;
+  /** When its fault, its repairs and its harm had all ended. Infinite until then. */
+  readonly overUs: number;
+}
+
+export interface Episode {
+  /** Oldest first. */
+  readonly members: readonly [Member, ...Member[]];
+  /** The time of its first action, or the start of the harm during which that came. */
+  readonly fromUs: number;
+  readonly overUs: number;
+  /** Whether it has several actions, or harm that its only action cannot have begun. It is then told as a timeline. */
+  readonly isOverlap: boolean;
+}
+
+/** Oldest first. */
+export function findEpisodes(history: History): readonly Episode[] {
+  const episodes: Episode[] = [];
+  for (const member of listMembers(history)) {
+    const last = episodes.at(-1);
+    if (last === undefined || !joins(history, last, member)) episodes.push(beginEpisode(history, member, last));
+    else
+      episodes[episodes.length - 1] = {
+        members: [...last.members, member],
+        fromUs: last.fromUs,
+        overUs: extendPastHarm(history, Math.max(last.overUs, member.overUs)),
+        isOverlap: true,
+      };
+  }
+  return episodes;
+}
+
+function isCureOf(cure: FollowedAction, fault: FollowedAction): boolean {
+  // Data that change back are new to the models again, so that change has its own record.
+  if (cure.role !== "cure" || cure.dip !== undefined || fault.role !== "fault" || cure.atUs < fault.atUs) return false;
+  // A hung process that is killed is back only a moment later.
+  const isOfProcess = cure.note.pid !== undefined && cure.note.pid === fault.note.pid;
+  return fault.endedUs === cure.atUs || (isOfProcess && fault.endedUs > cure.atUs);
+}
+
+function listMembers({ actions }: History): readonly Member[] {
+  const cures = actions.map((fault, at) => actions.slice(at + 1).findLast((one) => isCureOf(one, fault)));
+  return actions.flatMap((action, at) => {
+    if (cures.includes(action)) return [];
+    const { affectsClients, settledUs, doneUs, endedUs, dip } = action;
+    const cure = cures[at];
+    const dipEndUs = dip?.fell ? (dip.recovered?.atUs ?? Infinity) : 0;
+    const resultUs = affectsClients ? Math.max(settledUs, cure?.settledUs ?? 0) : doneUs;
+    return { action, cure, overUs: Math.max(endedUs, resultUs, dipEndUs) };
+  });
+}
+
+/** Commands that do no harm are told one by one, however quickly they follow each other. */
+function joins({ clients }: History, { members, fromUs, overUs, isOverlap }: Episode, member: Member): boolean {
+  const { atUs } = member.action;
+  if (atUs >= overUs) return false;
+  const isFault = ({ action }: Member): boolean => action.role === "fault" || action.note.record.action.kind === "force";
+  const hasHarm = clients !== undefined && findPeriods(clients, fromUs, atUs).length > 0;
+  return isOverlap || hasHarm || isFault(members[0]) || isFault(member);
+}
+
+function beginEpisode(history: History, member: Member, last: Episode | undefined): Episode {
+  const { clients } = history;
+  const { atUs, affectsClients } = member.action;
+  const alone = { members: [member], fromUs: atUs, overUs: member.overUs, isOverlap: false } as const;
+  if (clients === undefined) return alone;
+  const before = findPeriods(clients, last?.overUs, atUs).at(-1);
+  const isDuringHarm = before?.notableUs !== undefined && before.toUs + SECOND_US > atUs;
+  const isBesideHarm =
+    !affectsClients && findPeriods(clients, atUs, member.overUs).some(({ notableUs }) => notableUs !== undefined);
+  if (!isDuringHarm && !isBesideHarm) return alone;
+  const overUs = extendPastHarm(history, member.overUs);
+  return { ...alone, fromUs: isDuringHarm ? before.fromUs : atUs, overUs, isOverlap: true };
+}
+
+/** A timeline lasts until the clients' figures show an unharmed second. */
+function extendPastHarm({ clients, run }: History, overUs: number): number {
+  if (clients === undefined || overUs === Infinity) return overUs;
+  const atUs = Math.ceil(overUs / SECOND_US - 1) * SECOND_US;
+  return findSettledUs(clients, { atUs, doneUs: overUs, affectsClients: true }, run.world.nowUs);
+}

@@ -1,0 +1,59 @@
+/** A timeline as a list of sentences, for a phone, a screen reader and `--summary`. */
+
+import { listed, nodeName, SECOND_US } from "../../engine/base/index.ts";
+import { formatCount } from "../figures/numbers.ts";
+import type { Timeline, TimelineBar, TimelineMark } from "./incident.ts";
+
+/** The list has only the newest trials and changes, and the newest periods of harm. */
+const MARKS_LISTED = 8;
+
+function timeText(us: number): string {
+  return (us / SECOND_US).toFixed(1);
+}
+
+function spanText({ fromUs, toUs }: TimelineBar | TimelineMark): string {
+  const from = timeText(fromUs);
+  if (toUs === null) return `Since ${from} s`;
+  return timeText(toUs) === from ? `At ${from} s` : `From ${from} to ${timeText(toUs)} s`;
+}
+
+export function describeBar(bar: TimelineBar): string {
+  const steps = bar.steps.map(({ atUs, text }) => (atUs === null ? text : `${text} at ${timeText(atUs)} s`));
+  return `${spanText(bar)}: ${[bar.text, ...steps].join("; ")}.`;
+}
+
+export function describeMark(mark: TimelineMark): string {
+  const { kind, toUs, values, isHarmful } = mark;
+  const nodes = listed(mark.nodes.map(nodeName));
+  const text = {
+    trial: `The agents ${toUs === null ? "are trying" : "tried"} ${values} on ${nodes}${isHarmful ? ", and found harm" : ""}`,
+    check: `A check for harm put ${nodes} back to ${values}`,
+    change: `The cluster changed to ${values}`,
+    rollback: `The cluster rolled back to ${values}`,
+  }[kind];
+  return `${spanText(mark)}: ${text}.`;
+}
+
+/** One sentence for each stretch of seconds in which requests failed, or in which answers were only late. */
+function describeHarm({ seconds }: Timeline): readonly string[] {
+  const stretches: { fromS: number; toS: number; failed: number }[] = [];
+  for (const { atS, failed } of seconds) {
+    const last = stretches.at(-1);
+    if (last?.toS !== atS - 1 || last.failed > 0 !== failed > 0) stretches.push({ fromS: atS - 1, toS: atS, failed });
+    else Object.assign(last, { toS: atS, failed: last.failed + failed });
+  }
+  return stretches.map(({ fromS, toS, failed }) => `From ${fromS} to ${toS} s: ${failed === 0 ? "Answers were late" : `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} failed`}.`);
+}
+
+/** The faults, then the trials and changes, then the harm; each oldest first. */
+export function listTimeline(timeline: Timeline): readonly string[] {
+  const newest = (lines: readonly string[], noun: string): readonly string[] => [
+    ...(lines.length > MARKS_LISTED ? [`Earlier ${noun} not listed: ${lines.length - MARKS_LISTED}.`] : []),
+    ...lines.slice(-MARKS_LISTED),
+  ];
+  return [
+    ...timeline.bars.map(describeBar),
+    ...newest(timeline.marks.map(describeMark), "trials and changes"),
+    ...newest(describeHarm(timeline), "periods of harm"),
+  ];
+}

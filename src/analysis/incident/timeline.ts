@@ -1,0 +1,162 @@
+/**
+ * The incident of overlapping faults: a bar for each fault, a mark for each trial and change, and what the clients got.
+ *
+ * Invariant: it holds what happened and when, and attributes no harm to any fault.
+ */
+
+import { nodeName, pluralize, SECOND_US } from "../../engine/base/index.ts";
+import { isBackground } from "../tuning/in-play.ts";
+import { settingText } from "../tuning/variable-wording.ts";
+import { readActionIncident } from "./action-incident.ts";
+import { nameRows } from "./action-words.ts";
+import { changesOf, readLiveTrials } from "./decisions.ts";
+import type { Episode, Member } from "./episodes.ts";
+import { isHarmed, listSeconds } from "./harm.ts";
+import type { History } from "./history.ts";
+import { countCost, readImpact } from "./impact.ts";
+import type { Change, Incident, Response, TimelineBar, TimelineMark } from "./incident.ts";
+import { dipSentence } from "./result-card.ts";
+import { inLowerCase, nodesText, settingsText, shortValue } from "./words.ts";
+
+/** Trials that start within this time of each other run at once. */
+const AT_ONCE_US = 60_000;
+
+export function readOverlap(history: History, { members, fromUs, overUs }: Episode): Incident {
+  const { run, clients } = history;
+  const records = members.map((one) => readActionIncident(history, one));
+  const newest = records.at(-1) as Incident;
+  // A long run has dropped its oldest samples.
+  const fromS = Math.max(Math.floor(fromUs / SECOND_US), (clients?.seconds[0]?.atS ?? 0) - 1);
+  const toUs = Math.min(overUs, run.world.nowUs);
+  const seconds = clients ? listSeconds(clients, fromUs, overUs) : [];
+  const harmed = seconds.filter((one) => clients && isHarmed(clients, one));
+  const { failed, late } = countCost(seconds);
+  const bars = members.map((one, at) => readBar(history, one, records[at] ?? newest));
+  const responses = records
+    .flatMap((one) => [...one.responses, ...(one.cure?.responses ?? [])])
+    .toSorted((a, b) => (a.atUs ?? Number.MAX_VALUE) - (b.atUs ?? Number.MAX_VALUE));
+  const endsUs = [...bars.map((one) => one.toUs), ...responses.map(({ atUs }) => atUs), (harmed.at(-1)?.atS ?? 0) * SECOND_US, ...records.map(({ dip }) => dip?.recovered?.atUs)];
+  const impact = readImpact(history, { atUs: fromUs, settledUs: overUs });
+  const dip = (records.findLast((one) => one.dip?.fell && !one.dip.recovered) ?? records.findLast((one) => one.dip))?.dip;
+  const statuses = records.map(({ status }) => status);
+  const isPending = history.actions.at(-1)?.settledUs === Infinity && history.actions.at(-1)?.role === "cure";
+  const open = (["unresolved", "ongoing", "pending"] as const).find((one) => statuses.includes(one));
+  return {
+    ...{ id: records[0]?.id ?? newest.id, atUs: fromUs, cause: newest.cause, nodes: newest.nodes, why: null },
+    ...{ responses, impact, remaining: [], breaches: [], repairedUs: null, ...(dip && { dip }) },
+    inputs: history.actions.flatMap(({ note }) => records.some(({ inputs }) => inputs.includes(note.number)) ? note.number : []),
+    status: open ?? (impact?.harmNow ? "ongoing" : isPending ? "pending" : "fixed"),
+    endUs: overUs > run.world.nowUs ? null : Math.max(...endsUs.map((us) => us ?? 0)),
+    phase: records.findLast(({ phase }) => phase)?.phase ?? null,
+    timeline: {
+      ...{ fromS, bars, failed, late: late ?? 0 },
+      toS: Math.ceil(toUs / SECOND_US),
+      marks: readMarks(history, fromUs, toUs),
+      seconds: harmed.map((one) => ({ atS: one.atS, failed: one.failed, late: one.late ?? 0 })),
+      isSurging: members.some(
+        ({ action }) => action.setsTraffic && action.endedUs === Infinity && action.delayedUntilUs !== Infinity,
+      ),
+    },
+  };
+}
+
+function readBar({ run }: History, { action }: Member, record: Incident): TimelineBar {
+  const { note, atUs, role, endedUs, doneUs, request } = action;
+  const { cause, cure, dip } = record;
+  // The agents' answer to harm has its own row, because nothing shows which fault prompted it.
+  const own = record.responses.filter(({ kind }) => request || !/^(trials|decision|rollback|tuning_off)$/.test(kind));
+  const steps = [
+    ...[...own, ...(cure?.responses ?? [])].flatMap((one) => {
+      const text = role === "fault" && one.kind === "decision" ? undefined : describeStep(one);
+      return text === undefined ? [] : { atUs: one.atUs, text };
+    }),
+    ...(cure ? [{ atUs: cure.atUs, text: inLowerCase(cure.text) }] : []),
+    ...(dip?.fell ? [{ atUs: dip.lowestUs, text: inLowerCase(dipSentence(record)?.slice(0, -1) ?? "") }] : []),
+    ...(dip?.recovered ? [{ atUs: dip.recovered.atUs, text: "the score recovered" }] : []),
+  ].sort((a, b) => (a.atUs ?? Number.MAX_VALUE) - (b.atUs ?? Number.MAX_VALUE));
+  const toUs = role === "fault" ? endedUs : doneUs;
+  return {
+    ...{ input: note.number, action: note.record.action, fromUs: atUs, steps, ...nameRows(run, action) },
+    text: cause.kind === "action" ? cause.text : "",
+    toUs: toUs > run.world.nowUs ? null : toUs,
+  };
+}
+
+/** A response in a few words, without a subject that would have to be guessed. */
+function describeStep(response: Response): string | undefined {
+  const isDone = response.atUs !== null;
+  switch (response.kind) {
+    case "election":
+      return isDone ? `${response.leader} elected` : "no leader yet";
+    case "failover":
+      return `${pluralize(response.agents, "agent")} ${isDone ? `restarted on ${nodesText(response.nodes)}` : "not restarted yet"}`;
+    case "rejoin":
+      return isDone ? `${pluralize(response.agents, "agent")} returned` : "agents returning";
+    case "restart":
+      return `${response.process} ${isDone ? "restarted" : "not restarted yet"}`;
+    case "no_majority":
+      return "no majority";
+    case "no_failover":
+    case "no_restart":
+      return "not restarted";
+    case "node_stop":
+      return `${nodeName(response.node)} stopped`;
+    case "health_check":
+      return `${response.service} on ${nodeName(response.node)} found ${response.status}`;
+    case "false_vote":
+      return isDone ? `ballot ${response.ballot}` : undefined;
+    case "decision":
+      return response.outcome === "open" ? "not decided yet" : response.outcome;
+    case "probation":
+      return isDone ? "kept after its check" : response.isQueued ? "waits for an earlier check" : "being checked";
+    case "rollback":
+      return `rolled back to ${settingsText(response.changes, "from")}`;
+    case "refusal":
+      return `refused: ${response.reason.replace(/\.$/, "")}`;
+    case "report":
+      return inLowerCase(response.text.replace(/\.$/, ""));
+    default:
+      return undefined;
+  }
+}
+
+function readMarks({ run, proposals }: History, fromUs: number, toUs: number): readonly TimelineMark[] {
+  const trials = readLiveTrials(run, ["search", "vote", "holdback"]).filter(
+    // A candidate for which no node was left has not been tried.
+    ({ startedUs, endedUs, leased }) => startedUs <= toUs && (endedUs ?? Infinity) > fromUs && leased.length > 0,
+  );
+  const firsts = trials.map((trial) =>
+    trial.isWide ? trials.find((one) => one.isWide && Math.abs(one.startedUs - trial.startedUs) < AT_ONCE_US) : trial,
+  );
+  const ofTrials = trials.flatMap((first): TimelineMark | [] => {
+    const all = trials.filter((_, at) => firsts[at] === first);
+    if (all.length === 0) return [];
+    const isCheck = first.purpose === "holdback";
+    const endsUs = all.map(({ endedUs }) => endedUs ?? Infinity);
+    return {
+      kind: isCheck ? "check" : "trial",
+      fromUs: first.startedUs,
+      toUs: endsUs.includes(Infinity) ? null : Math.max(...endsUs),
+      values: isCheck ? settingsText(changesOf(run, first), "from") : describeValues(all.map((one) => changesOf(run, one))),
+      isHarmful: !isCheck && all.every(({ verdict }) => verdict === "harmful"),
+      nodes: [...new Set(all.flatMap(({ leased }) => leased))].sort((a, b) => a - b),
+    };
+  });
+  const ofChanges = proposals.flatMap(({ proposal, activeUs, rolledBackUs }) =>
+    ([["change", activeUs, "to"], ["rollback", rolledBackUs, "from"]] as const).flatMap(([kind, atUs, field]): TimelineMark | [] => {
+      if (atUs === undefined || atUs < fromUs || atUs > toUs || isBackground(run.world.nodes, proposal)) return [];
+      const values = settingsText(changesOf(run, proposal), field);
+      return { kind, fromUs: atUs, toUs: atUs, values, isHarmful: false, nodes: [] };
+    }),
+  );
+  return [...ofTrials, ...ofChanges].sort((a, b) => a.fromUs - b.fromUs);
+}
+
+/** "batch sizes of 4, 8 and 16", for the trials that run at once. */
+function describeValues(trials: readonly (readonly Change[])[]): string {
+  const [first, ...others] = trials.flat();
+  if (trials.length === 1 || first === undefined) return settingsText(trials.flat());
+  return others.every(({ words }) => words.name === first.words.name)
+    ? settingText(first.words, ...trials.flat().map(({ to }) => shortValue(to)))
+    : `${trials.length} settings`;
+}
