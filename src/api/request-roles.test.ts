@@ -3,9 +3,8 @@
 import { expect, test } from "vitest";
 import { readNewestSecond } from "../analysis/cluster/traffic.ts";
 import { formatLatency } from "../analysis/figures/numbers.ts";
-import { notableSinceUs } from "../analysis/incident/harm.ts";
+import { findPeriods, notableSinceUs } from "../analysis/incident/harm.ts";
 import { explainHarm } from "../analysis/incident/measured-causes.ts";
-import { divideHarm } from "../analysis/incident/periods.ts";
 import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
 import { actionText } from "../analysis/narration/action-descriptions.ts";
 import { outcomeOf } from "../analysis/narration/outcome.ts";
@@ -195,14 +194,14 @@ test.each([
   [[5, 5, 5], 1],
 ])("with a budget of 4 failures a second, %j make %i incidents", (failures, count) => {
   const seconds = failures.map((failed, at) => ({ atS: at + 1, sent: 200, succeeded: 200 - failed, failed }));
-  const harms = divideHarm({ seconds, objectiveMs: 100, errorBudget: 0.02 }, [], 0).periods;
+  const harms = findPeriods({ seconds, objectiveMs: 100, errorBudget: 0.02 });
   expect(harms.filter((harm) => notableSinceUs(harm, 0.02))).toHaveLength(count);
 });
 
 test("a rise of traffic that a service's queue has hidden for eight seconds is the cause of its harm", () => {
   const seconds = Array.from({ length: 20 }, (_, at) => ({ atS: at + 1, sent: at < 11 ? 100 : 200 }));
   const harm = { fromUs: 19_000_000, seconds: seconds.slice(-1) };
-  const causeIn = (scenario) => explainHarm(new Run(settingsOf(scenario, {})), harm, seconds).cause;
+  const causeIn = (scenario) => explainHarm(new Run(settingsOf(scenario, {})), harm, seconds);
   expect(causeIn(platformWith({}))).toEqual({ kind: "load", fromPerSecond: 100, toPerSecond: 200 });
   expect(causeIn(platformWith(undefined))).toEqual({ kind: "unknown" });
 });

@@ -84,7 +84,10 @@ export function incidentLines(run: Run, countMax = INCIDENTS_SHOWN): string[] {
     .filter((one) => shown.includes(one))
     .flatMap((incident) => [
       `incident at ${formatSeconds(incident.atUs / 1e6)}:`,
-      ...[...(incident.timeline ? listTimeline(incident.timeline) : []), ...incidentCards(incident).map(cardText)].map((text) => printable(`  ${text.replaceAll(NBSP, " ")}`)),
+      ...[
+        ...(incident.timeline ? listTimeline(incident.timeline) : []),
+        ...incidentCards(incident).map(cardText),
+      ].map((text) => printable(`  ${text.replaceAll(NBSP, " ")}`)),
     ]);
   const omitted = all.length > countMax ? [`incidents not shown: ${all.length - countMax}`] : [];
   return lines.length === 0 ? [] : [...omitted, ...lines, ""];

@@ -29,7 +29,8 @@ export function readActionIncident(whole: History, { action, cure, overUs }: Mem
     ({ kind }) => kind !== "tuning_off" || cluster.responses.length === 0,
   );
   const responses = completeResponses(run, action, [...cluster.responses, ...tuned], retunes);
-  const impact = clients && tuning.changedUs ? readImpact(history, { ...span, changedUs: tuning.changedUs }) : harm;
+  const impact =
+    clients && tuning.changedUs ? readImpact(history, { ...span, changedUs: tuning.changedUs }) : harm;
   const facts = {
     ...{ id: `input ${note.number}`, atUs, cause, nodes, responses, impact, remaining: [], breaches: [] },
     inputs: cure ? [note.number, cure.note.number] : [note.number],
@@ -53,11 +54,19 @@ export function readActionIncident(whole: History, { action, cure, overUs }: Mem
 }
 
 function describeAction({ run, clients }: History, action: FollowedAction): ReturnType<typeof describeCause> {
-  return describeCause(run, action, clients?.seconds.findLast((one) => endUsOf(one) <= action.atUs)?.sent ?? 0);
+  return describeCause(
+    run,
+    action,
+    clients?.seconds.findLast((one) => endUsOf(one) <= action.atUs)?.sent ?? 0,
+  );
 }
 
 /** A cure's responses leave out those that the fault has too. Agents that start again on their own node have not also returned. */
-function readCure(history: History, cure: FollowedAction, told: readonly Response[]): NonNullable<Incident["cure"]> {
+function readCure(
+  history: History,
+  cure: FollowedAction,
+  told: readonly Response[],
+): NonNullable<Incident["cure"]> {
   const isTold = ({ kind, atUs }: Response): boolean =>
     told.some(
       (one) =>

@@ -115,7 +115,10 @@ function declaredText({ world }: Run, note: InputNote): string {
 }
 
 /** The names of the rows in which a timeline can draw the action. */
-export function nameRows({ world }: Run, { note, role, lostNodes }: Fault): Pick<TimelineBar, "title" | "family"> {
+export function nameRows(
+  { world }: Run,
+  { note, role, lostNodes }: Fault,
+): Pick<TimelineBar, "title" | "family"> {
   const { action } = note.record;
   const { kind, target } = action;
   const spec = observedSpec(world, action);
@@ -148,7 +151,9 @@ export function describeStanding(
   if (spec?.opening?.(action, world.parameters, 0).lasting !== undefined)
     return delayedUntilUs === Infinity ? "the surge has not begun" : undefined;
   if (CUTS.test(action.kind))
-    return lostNodes.some((node) => after.at(-1)?.nodes[node] !== "up") ? undefined : "the network is still cut";
+    return lostNodes.some((node) => after.at(-1)?.nodes[node] !== "up")
+      ? undefined
+      : "the network is still cut";
   if (lostNodes.length > 0) return undefined;
   if (action.kind === "crash_node") return `${action.target} is still down`;
   if (action.kind === "pause_node") return `${action.target} is still paused`;

@@ -92,9 +92,7 @@ export function problemCard(incident: Incident): IncidentCard {
     case "change":
       return card("problem", [`The change to ${settingsText(cause.changes)} did harm.`]);
     case "missed":
-      return card("problem", [
-        `An objective was missed with ${settingsText(cause.changes, "from")}.`,
-      ]);
+      return card("problem", [`An objective was missed with ${settingsText(cause.changes, "from")}.`]);
     case "search":
       return card("neutral", [
         cause.interest === null

@@ -29,7 +29,8 @@ export function findEpisodes(history: History): readonly Episode[] {
   const episodes: Episode[] = [];
   for (const member of listMembers(history)) {
     const last = episodes.at(-1);
-    if (last === undefined || !joins(history, last, member)) episodes.push(beginEpisode(history, member, last));
+    if (last === undefined || !joins(history, last, member))
+      episodes.push(beginEpisode(history, member, last));
     else
       episodes[episodes.length - 1] = {
         members: [...last.members, member],
@@ -43,7 +44,8 @@ export function findEpisodes(history: History): readonly Episode[] {
 
 function isCureOf(cure: FollowedAction, fault: FollowedAction): boolean {
   // Data that change back are new to the models again, so that change has its own record.
-  if (cure.role !== "cure" || cure.dip !== undefined || fault.role !== "fault" || cure.atUs < fault.atUs) return false;
+  if (cure.role !== "cure" || cure.dip !== undefined || fault.role !== "fault" || cure.atUs < fault.atUs)
+    return false;
   // A hung process that is killed is back only a moment later.
   const isOfProcess = cure.note.pid !== undefined && cure.note.pid === fault.note.pid;
   return fault.endedUs === cure.atUs || (isOfProcess && fault.endedUs > cure.atUs);
@@ -62,10 +64,15 @@ function listMembers({ actions }: History): readonly Member[] {
 }
 
 /** Commands that do no harm are told one by one, however quickly they follow each other. */
-function joins({ clients }: History, { members, fromUs, overUs, isOverlap }: Episode, member: Member): boolean {
+function joins(
+  { clients }: History,
+  { members, fromUs, overUs, isOverlap }: Episode,
+  member: Member,
+): boolean {
   const { atUs } = member.action;
   if (atUs >= overUs) return false;
-  const isFault = ({ action }: Member): boolean => action.role === "fault" || action.note.record.action.kind === "force";
+  const isFault = ({ action }: Member): boolean =>
+    action.role === "fault" || action.note.record.action.kind === "force";
   const hasHarm = clients !== undefined && findPeriods(clients, fromUs, atUs).length > 0;
   return isOverlap || hasHarm || isFault(members[0]) || isFault(member);
 }
@@ -78,7 +85,8 @@ function beginEpisode(history: History, member: Member, last: Episode | undefine
   const before = findPeriods(clients, last?.overUs, atUs).at(-1);
   const isDuringHarm = before?.notableUs !== undefined && before.toUs + SECOND_US > atUs;
   const isBesideHarm =
-    !affectsClients && findPeriods(clients, atUs, member.overUs).some(({ notableUs }) => notableUs !== undefined);
+    !affectsClients &&
+    findPeriods(clients, atUs, member.overUs).some(({ notableUs }) => notableUs !== undefined);
   if (!isDuringHarm && !isBesideHarm) return alone;
   const overUs = extendPastHarm(history, member.overUs);
   return { ...alone, fromUs: isDuringHarm ? before.fromUs : atUs, overUs, isOverlap: true };

@@ -1,8 +1,8 @@
-// Periods of harm: who counts each, when a result is final, and the moment that a rewind goes to.
+// Periods of harm: how they form, when a result is final, and the moment that a rewind goes to.
 
 import { expect, test } from "vitest";
-import { isOver, measureImpact, notableSinceUs } from "./harm.ts";
-import { divideHarm } from "./periods.ts";
+import { findPeriods, findSettledUs, isOver, notableSinceUs } from "./harm.ts";
+import { readImpact } from "./impact.ts";
 
 /**
  * The failures of each second, of 1,000 requests. "late" is a second without any that misses the objective. In a "full" one,
@@ -21,92 +21,62 @@ function clientsWith(...counts: readonly (number | "late" | "full")[]) {
   return { seconds, objectiveMs: 150 };
 }
 
-const action = (name: string, atS: number, more = {}) => ({
-  ...{ name, atUs: atS * 1e6, doneUs: atS * 1e6, endedUs: Infinity, affectsClients: true, isSurge: false },
-  ...more,
-});
-const surge = (atS: number) => action("surge", atS, { isSurge: true });
-const kill = (atS: number) => action("kill", atS, { affectsClients: false });
-const crash = (atS: number, doneS: number) => action("crash", atS, { doneUs: doneS * 1e6 });
-const divide = (counts, actions = []) => divideHarm(clientsWith(...counts), actions, counts.length * 1e6);
+const action = (atS: number, more = {}) => ({ atUs: atS * 1e6, doneUs: atS * 1e6, affectsClients: true, ...more });
+const settledS = (counts, one) => findSettledUs(clientsWith(...counts), one, counts.length * 1e6) / 1e6;
+const impactOf = (counts, span, proposals = []) => readImpact({ clients: clientsWith(...counts), proposals }, span);
 
 test.each([
-  ["late answers prolong it", [0, 50, "late", 0], [], "1-3"],
-  ["harm that returns after a result is a new period", [50, 0, 50], [surge(0)], "0-1 surge,2-3"],
-  ["harm that is too small to tell continues", ["late", 0, 0, "late"], [], "0-4"],
-  ["but not for ever", ["late", 0, 0, 0, "late"], [], "0-1,4-5"],
-  [
-    "a few late answers are not the cost of the surge after them",
-    ["late", 50, 0],
-    [surge(1.2)],
-    "0-1,1-2 surge",
-  ],
-  ["a killed agent counts none", [0, 50, 0], [kill(1.1)], "1-2"],
-  ["a later action does not take it over", [50, 50, 50, 0], [surge(0), crash(1.5, 2)], "0-3 surge"],
-  ["a surge comes before a newer fault", [0, 50, 0], [surge(1.1), crash(1.5, 2)], "1-2 surge"],
-  [
-    "a fault comes before its cure",
-    [0, 50, 0],
-    [crash(0, 3), action("cure", 1, { isCure: true })],
-    "1-2 crash",
-  ],
-  ["a surge counts harm that comes late", [...Array(9).fill("full"), 50, 0], [surge(0)], "9-10 surge"],
-  ["but not after the capacity has sufficed", ["full", 0, 50, 0], [surge(0)], "2-3"],
-  ["a crash counts harm until its repair", [0, 0, 0, 0, 0, 0, 50, 0], [crash(0, 6.5)], "6-7"],
-  ["and harm that began before its repair", [0, 0, 0, 0, 0, 0, 50, 0], [crash(0, 7.5)], "6-7 crash"],
-  [
-    "packet loss waits for its first harm only",
-    [0, 0, 0, 50, 0, 50],
-    [action("loss", 0, { watchedUntilUs: Infinity })],
-    "3-4 loss,5-6",
-  ],
-])("a period of harm: %s", (_name, counts, actions, expected) => {
-  const spans = divide(counts, actions).periods.map(({ fromUs, toUs, owner }) =>
-    `${fromUs / 1e6}-${toUs / 1e6} ${owner?.name ?? ""}`.trim(),
-  );
+  ["late answers prolong it", [0, 50, "late", 0], "1-3"],
+  ["harm that returns is a new period", [50, 0, 50], "0-1,2-3"],
+  ["harm that is too small to tell continues", ["late", 0, 0, "late"], "0-4"],
+  ["but not for ever", ["late", 0, 0, 0, "late"], "0-1,4-5"],
+])("a period of harm: %s", (_name, counts, expected) => {
+  const spans = findPeriods(clientsWith(...counts)).map(({ fromUs, toUs }) => `${fromUs / 1e6}-${toUs / 1e6}`);
   expect(spans.join()).toBe(expected);
 });
 
 test("a result is final after the repair and an unharmed second, and later seconds do not move it", () => {
-  const actions = [surge(0), kill(0.5), crash(0.7, 4.2)];
-  const settledS = (counts) => actions.map((one) => divide(counts, actions).settledUs.get(one) / 1e6 || null);
-  expect(settledS([50, 50])).toEqual([null, 2, null]);
-  expect(settledS([50, 50, "full"])).toEqual([null, 2, null]);
-  expect(settledS([50, 50, "full", 0, 0])).toEqual([4, 2, 4.2]);
-  expect(settledS([50, 50, "full", 0, 50, 50])).toEqual([4, 2, 4.2]);
+  const actions = [action(0), action(0.5, { affectsClients: false }), action(0.7, { doneUs: 4.2e6 })];
+  const allS = (counts) => actions.map((one) => settledS(counts, one));
+  expect(allS([50, 50])).toEqual([Infinity, 2, Infinity]);
+  expect(allS([50, 50, "full"])).toEqual([Infinity, 2, Infinity]);
+  expect(allS([50, 50, "full", 0, 0])).toEqual([4, 2, 4.2]);
+  expect(allS([50, 50, "full", 0, 50, 50])).toEqual([4, 2, 4.2]);
+});
+
+test("packet loss waits for its first harm only", () => {
+  const loss = action(0, { watchedUntilUs: Infinity });
+  expect([settledS([0, 0, 0], loss), settledS([0, 0, 0, 50, 0, 50], loss)]).toEqual([Infinity, 5]);
 });
 
 test("without a capacity, a surge is open while requests pile up", () => {
   const clients = clientsWith("full", "full", 0);
   const seconds = clients.seconds.map((one) => ({ ...one, capacity: null, agreedCapacity: null }));
-  expect([...divideHarm({ ...clients, seconds }, [surge(0)], 3e6).settledUs.values()]).toEqual([3e6]);
+  expect(findSettledUs({ ...clients, seconds }, action(0), 3e6)).toBe(3e6);
 });
 
 test("harm is over only once an unharmed second has been measured", () => {
-  const isOverWith = (counts) => isOver(clientsWith(...counts), divide(counts).periods[0]);
-  expect([isOverWith([0, 50]), isOverWith([0, 50, 0])]).toEqual([false, true]);
+  const isOverWith = (clients) => isOver(clients, findPeriods(clients)[0]);
+  expect([clientsWith(0, 50), clientsWith(0, 50, 0)].map(isOverWith)).toEqual([false, true]);
 });
 
 test("a blip is no incident of its own", () => {
-  const sinceUs = (counts) => notableSinceUs(divide(counts).periods[0]);
-  expect([[4], ["late", "late"], ["late", "late", "late"], [0, 40]].map(sinceUs)).toEqual([
-    undefined,
-    undefined,
-    3e6,
-    2e6,
-  ]);
+  const sinceUs = (counts) => findPeriods(clientsWith(...counts))[0].notableUs;
+  expect([[4], ["late", "late"], ["late", "late", "late"], [0, 40]].map(sinceUs)).toEqual([undefined, undefined, 3e6, 2e6]);
 });
 
-const loss = action("loss", 0, { watchedUntilUs: Infinity });
+test("harm that begins after the result belongs to the fault for as long as that stands", () => {
+  const counts = [50, 0, 0, 7, "late", 0, 9];
+  expect(impactOf(counts, { atUs: 0, settledUs: 2e6, overUs: 6e6 })).toMatchObject({
+    ...{ failed: 50, harmEndUs: 1e6, harmNow: null },
+    later: { failed: 7, late: 90, lastUs: 4e6 },
+  });
+  expect(impactOf(counts, { atUs: 0, settledUs: 2e6, overUs: Infinity }).harmNow).toBe("failures");
+});
 
-test.each([
-  ["is told as the first harm of a surge", [0, 0, "late", 0, "late"], surge(0), [3e6, undefined]],
-  ["is not told after the surge has its cost", [50, 0, "late"], surge(0), [1e6, undefined]],
-  ["is not told after the surge has ended", [0, 0, "late"], { ...surge(0), endedUs: 1e6 }, [undefined]],
-  ["is told if a request fails under packet loss", [50, 0, 1, 0, "late"], loss, [1e6, 3e6, undefined]],
-  ["is not told after a crash has been repaired", [0, 0, 1], crash(0, 1), [undefined]],
-])("a blip %s", (_name, counts, fault, expected) => {
-  expect(divide(counts, [fault]).periods.map(({ notableUs }) => notableUs)).toEqual(expected);
+test("late answers just before an action are not its cost, and a killed agent has none", () => {
+  expect(impactOf(["late", 50, 0], { atUs: 1.2e6, settledUs: 3e6 })).toMatchObject({ failed: 50, late: 0 });
+  expect(impactOf([0, 50, 0], { atUs: 1.1e6, settledUs: 3e6, isBystander: true })).toMatchObject({ failed: 0, failedMeanwhile: 50 });
 });
 
 test("one second whose answers are mostly late is an incident, although nothing failed", () => {
@@ -115,15 +85,13 @@ test("one second whose answers are mostly late is an incident, although nothing 
   expect([50, 51].map(sinceUs)).toEqual([undefined, 1e6]);
 });
 
-test("the cost covers the whole period, and a rewind lands between the action and the cure", () => {
-  const counts = [900, 200, 400, 700, 0];
-  const window = { atUs: 1.2e6, settledUs: 5e6, changed: [3.8e6, Infinity], harms: divide(counts).periods };
-  expect(measureImpact(clientsWith(...counts), window)).toMatchObject({ failed: 2_200, worstUs: 3e6 });
+test("a rewind lands between the action and the cure", () => {
+  const span = { atUs: 1.2e6, settledUs: 5e6, changedUs: 3.8e6 };
+  expect(impactOf([900, 200, 400, 700, 0], span)).toMatchObject({ failed: 1_300, worstUs: 3e6 });
 });
 
 test("the capacity after a change is not read from the time of a later value", () => {
-  const capacityUntil = (toUs) =>
-    measureImpact(clientsWith(0, 0, 0), { atUs: 0, settledUs: 1e6, harms: [], changed: [1e6, toUs] })
-      .capacityAfter;
+  const capacityUntil = (rolledBackUs) =>
+    impactOf([0, 0, 0], { atUs: 0, settledUs: 1e6, changedUs: 1e6 }, [{ source: "live", activeUs: 1e6, rolledBackUs }]).capacityAfter;
   expect([2.5e6, 1.9e6].map(capacityUntil)).toEqual([2_000, null]);
 });

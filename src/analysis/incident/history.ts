@@ -52,7 +52,7 @@ export function readHistory(run: Run): History {
 }
 
 function computeHistory(run: Run): History {
-  const { nodes, nowUs } = run.world;
+  const { nodes } = run.world;
   const figures = readClientFigures(nodes);
   const clients = figures && {
     seconds: readTrafficSeconds(run),

@@ -4,7 +4,15 @@ import { SECOND_US } from "../../engine/base/index.ts";
 import { sumBy } from "../../engine/numeric/index.ts";
 import { failedShareOf } from "../cluster/picture-data.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
-import { type Clients, endUsOf, isHarmed, isOver, isOverloaded, listSeconds, MEASURED_AFTER_US } from "./harm.ts";
+import {
+  type Clients,
+  endUsOf,
+  isHarmed,
+  isOver,
+  isOverloaded,
+  listSeconds,
+  MEASURED_AFTER_US,
+} from "./harm.ts";
 import type { History } from "./history.ts";
 import type { Impact } from "./incident.ts";
 
@@ -27,13 +35,16 @@ export function readImpact(history: Pick<History, "clients" | "proposals">, span
   const { clients } = history;
   if (clients === undefined) return null;
   const { atUs, settledUs, overUs = settledUs, isBystander, changedUs = Infinity } = span;
-  const [during, all] = [settledUs, Math.max(settledUs, overUs)].map((us) => listSeconds(clients, atUs, us)) as [Seconds, Seconds];
+  const [during, all] = [settledUs, Math.max(settledUs, overUs)].map((us) =>
+    listSeconds(clients, atUs, us),
+  ) as [Seconds, Seconds];
   const harmedIn = (seconds: Seconds): Seconds => seconds.filter((one) => isHarmed(clients, one));
   const [harmed, later] = isBystander ? [[], []] : [harmedIn(during), harmedIn(all.slice(during.length))];
   const [last, lastHarmed, newest] = [during.at(-1), harmed.at(-1), later.at(-1) ?? harmed.at(-1)];
   const lastLater = later.findLast(({ failed }) => failed > 0) ?? later.at(-1);
   // A second's figures outlast a cure that came within it, and a rewind should show this incident uncured.
-  const shown = [harmed.filter((one) => endUsOf(one) <= changedUs), harmed].find(({ length }) => length > 0) ?? later;
+  const shown =
+    [harmed.filter((one) => endUsOf(one) <= changedUs), harmed].find(({ length }) => length > 0) ?? later;
   const [worst] = shown.toSorted((a, b) => b.failed - a.failed || (b.p95Ms ?? 0) - (a.p95Ms ?? 0));
   const latenciesMs = harmed.flatMap(({ p95Ms }) => p95Ms ?? []);
   const { errorBudget = 0, objectiveMs } = clients;

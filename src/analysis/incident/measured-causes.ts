@@ -61,7 +61,8 @@ export function explainHarm(
   );
   // Wide trials, which run several at once, respond to harm and are not its cause.
   const trial = readLiveTrials(run).findLast(
-    ({ verdict, isWide, startedUs, endedUs }) => verdict === "harmful" && !isWide && spansOnset(startedUs, endedUs),
+    ({ verdict, isWide, startedUs, endedUs }) =>
+      verdict === "harmful" && !isWide && spansOnset(startedUs, endedUs),
   );
   return (
     findOverload(run, harm, seconds) ??

@@ -18,7 +18,14 @@ import { type Episode, findEpisodes } from "./episodes.ts";
 import { findPeriods, isMostlyLate, isOver, MEASURED_AFTER_US, type Period } from "./harm.ts";
 import { findBreaches, findRemaining, type History, readHistory } from "./history.ts";
 import { readImpact } from "./impact.ts";
-import { type Cause, type Change, findResponse, HARM_TARGET, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
+import {
+  type Cause,
+  type Change,
+  findResponse,
+  HARM_TARGET,
+  type Incident,
+  ROUTINE_WORDS_MAX,
+} from "./incident.ts";
 import { explainHarm, findLoadChange } from "./measured-causes.ts";
 import { judge } from "./status.ts";
 import { readOverlap } from "./timeline.ts";
@@ -116,7 +123,8 @@ function chooseIncident(history: History): Incident | null {
   const { nowUs } = history.run.world;
   const told = episode && readEpisode(history, episode);
   // Without the samples, nothing shows that an action was harmless. Its events still tell what was repaired or is still broken.
-  const isKnown = told?.timeline || episode?.members[0].action.isSampled || /^(fixed|unresolved)$/.test(told?.status ?? "");
+  const isKnown =
+    told?.timeline || episode?.members[0].action.isSampled || /^(fixed|unresolved)$/.test(told?.status ?? "");
   if (!told || !isKnown) return chooseInTurn([...harms, ...changes(history, harms)], nowUs)?.read() ?? null;
   const pressedUs = history.actions.at(-1)?.atUs ?? 0;
   const finalUs = Math.max(pressedUs, findFinalUs(history, told));
@@ -126,7 +134,10 @@ function chooseIncident(history: History): Incident | null {
     ...harms.flatMap((one) => (one.dueUs > pressedUs ? { ...one, isUrgent: true } : [])),
     ...changes(history, harms, finalUs, own),
   ];
-  const chosen = chooseInTurn([{ dueUs: pressedUs, finalUs, isUrgent: true, read: () => told }, ...later], nowUs);
+  const chosen = chooseInTurn(
+    [{ dueUs: pressedUs, finalUs, isUrgent: true, read: () => told }, ...later],
+    nowUs,
+  );
   const incident = chosen?.read() ?? told;
   return incident.status === "routine" ? { ...incident, previous: told } : incident;
 }
@@ -202,17 +213,18 @@ function readHarm(history: History, harm: Period): Incident {
   });
   const decision = findResponse({ responses }, "decision");
   const cause: Cause =
-    measured.kind === "unknown" && decision?.isReturn ? { kind: "missed", changes: decision.changes } : measured;
+    measured.kind === "unknown" && decision?.isReturn
+      ? { kind: "missed", changes: decision.changes }
+      : measured;
   const nodes = observations.find((one) => one.atUs > atUs)?.nodes ?? [];
   const facts = { ...SETTLED, id: `harm ${atUs}`, atUs, cause, nodes, responses, phase };
   return {
     ...facts,
     impact: readImpact(history, { atUs, settledUs, changedUs }),
     ...judge(facts, { nowUs: run.world.nowUs, harmEndUs, isWaiting: false, isSettled: true }),
-    why:
-      readOwnService(run.world.nodes)
-        ? HARM_TARGET + atUs
-        : findEvent(run, "variables.proposal_decided", decision?.proposal),
+    why: readOwnService(run.world.nodes)
+      ? HARM_TARGET + atUs
+      : findEvent(run, "variables.proposal_decided", decision?.proposal),
   };
 }
 
@@ -233,7 +245,9 @@ function changes(
     .filter(({ isUsers, proposal }) => !isUsers && !isBackground(history.run.world.nodes, proposal))
     .flatMap((timed) =>
       [
-        candidate(timed.proposal.number === toldProposal ? undefined : timed.activeUs, (atUs) => readChange(history, timed, atUs)),
+        candidate(timed.proposal.number === toldProposal ? undefined : timed.activeUs, (atUs) =>
+          readChange(history, timed, atUs),
+        ),
         candidate(timed.rolledBackUs, (atUs) => readRollback(history, timed, atUs)),
       ].flat(),
     );

@@ -82,7 +82,8 @@ function followLiar(
   const decision = readDecision(run, next);
   const losing = isAccepted(next.proposal) ? "reject" : decision.outcome === "rejected" && "accept";
   const vote = readInterestVote(run.world.nodes, next.proposal.id);
-  const isReplaced = isByInterest(vote) && vote.sides.some((side) => side.ballot.corrected.includes(action.target));
+  const isReplaced =
+    isByInterest(vote) && vote.sides.some((side) => side.ballot.corrected.includes(action.target));
   const cast = isReplaced ? "replaced" : own === losing ? "outvoted" : "counted";
   const ballot = own === undefined ? "missing" : cast;
   return { responses: [{ kind: "false_vote", atUs: next.openedUs, ballot }, decision], phase: null };

@@ -9,7 +9,13 @@
  */
 
 import { percentText, pluralize, SECOND_US } from "../../engine/base/index.ts";
-import { formatCount, formatLatency, formatNumber, formatRoundedDuration, formatSeconds } from "../figures/numbers.ts";
+import {
+  formatCount,
+  formatLatency,
+  formatNumber,
+  formatRoundedDuration,
+  formatSeconds,
+} from "../figures/numbers.ts";
 import { withCapitalArticle } from "../tuning/variable-wording.ts";
 import { card, type IncidentCard, type Sentences } from "./card.ts";
 import { type Effect, findResponse, type Impact, type Incident, type Timeline } from "./incident.ts";
@@ -55,7 +61,8 @@ function timelineResult(incident: Incident, timeline: Timeline): Result {
   const span = endUs === null ? `Since ${fromS} s` : `From ${fromS} to ${toS} s`;
   const cost = totals.length > 0 && `${span}, ${totals.join(" and ")}.`;
   if (endUs !== null) {
-    const title = breaches.length > 0 ? "A constraint is broken." : `All over at ${formatSeconds(endUs / SECOND_US)}.`;
+    const title =
+      breaches.length > 0 ? "A constraint is broken." : `Back to normal at ${formatSeconds(endUs / SECOND_US)}.`;
     return ["good", [title, cost || (impact && "No request failed."), impact?.isSilent && SILENCE]];
   }
   const isDown = dip?.fell != null && dip.recovered === null;
@@ -71,13 +78,17 @@ function timelineResult(incident: Incident, timeline: Timeline): Result {
   const surge = timeline.isSurging && "The surge goes on.";
   const [first, ...others] = problems;
   if (first)
-    return [impact?.harmNow === "failures" || status === "unresolved" ? "problem" : "warning", [first, cost, ...others, surge]];
+    return [
+      impact?.harmNow === "failures" || status === "unresolved" ? "problem" : "warning",
+      [first, cost, ...others, surge],
+    ];
   return [status === "pending" ? "neutral" : "good", [calmSentence(incident, timeline), cost, surge]];
 }
 
 /** How long the clients of a timeline have been served well. */
 function calmSentence({ impact, status }: Incident, { seconds, failed }: Timeline): string {
-  if (!impact?.isMeasured) return status === "pending" ? "It is too early to tell." : "No repair is under way.";
+  if (!impact?.isMeasured)
+    return status === "pending" ? "It is too early to tell." : "No repair is under way.";
   if (impact.usesErrorBudget)
     return `The objective has been met ${seconds.length > 0 ? `since ${seconds.at(-1)?.atS} s` : "so far"}.`;
   return `No request has failed ${failed > 0 ? `since ${seconds.findLast((one) => one.failed > 0)?.atS} s` : "so far"}.`;
@@ -103,13 +114,22 @@ function ownResult(incident: Incident): Result {
     }
     case "ongoing":
     case "unresolved":
-      return [status === "ongoing" ? "warning" : "problem", [...openSentences(incident), repairSentence(incident)]];
+      return [
+        status === "ongoing" ? "warning" : "problem",
+        [...openSentences(incident), repairSentence(incident)],
+      ];
   }
   const isKept = findResponse(incident, "probation")?.atUs != null && !incident.replaced;
   if (isKept && breaches.length > 0)
-    return ["warning", ["The value was kept, but a constraint is broken.", ...costSentences(incident, false)]];
+    return [
+      "warning",
+      ["The value was kept, but a constraint is broken.", ...costSentences(incident, false)],
+    ];
   if (status === "harmless") return harmlessResult(incident);
-  return [impact?.isSilent ? "warning" : "good", [...endSentences(incident), ...costSentences(incident, false)]];
+  return [
+    impact?.isSilent ? "warning" : "good",
+    [...endSentences(incident), ...costSentences(incident, false)],
+  ];
 }
 
 function harmlessResult(incident: Incident): Result {
@@ -127,7 +147,10 @@ function harmlessResult(incident: Incident): Result {
   if (decision && isOrder) return ["neutral", ["Nothing changed.", ...cost]];
   const isCostFirst = cost.length > 0 && !impact?.later && !impact?.failedMeanwhile;
   // A command's result is neutral, not green: that nothing broke does not show that it did what it should.
-  return [isOrder && tone === "good" ? "neutral" : tone, [!isCostFirst && "Nothing had to be repaired.", ...cost]];
+  return [
+    isOrder && tone === "good" ? "neutral" : tone,
+    [!isCostFirst && "Nothing had to be repaired.", ...cost],
+  ];
 }
 
 function scoreName({ metric }: NonNullable<Incident["dip"]>): string {
@@ -238,7 +261,8 @@ function costSentences({ impact }: Incident, isOpen: boolean): readonly string[]
 
 function laterSentence(impact: Impact, { failed, late, lastUs }: NonNullable<Impact["later"]>): string {
   const time = `${lastUs / SECOND_US} s`;
-  if (failed === 0) return `Later, ${late ? `${pluralize(late, "answer")} came` : "answers were"} late, the last at ${time}.`;
+  if (failed === 0)
+    return `Later, ${late ? `${pluralize(late, "answer")} came` : "answers were"} late, the last at ${time}.`;
   const count = `${formatCount(failed)}${impact.failed > 0 ? " more" : ""}`;
   return `Later, ${count} ${failed === 1 ? `request failed, at` : "requests failed, the last at"} ${time}.`;
 }

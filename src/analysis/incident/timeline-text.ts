@@ -39,10 +39,14 @@ function describeHarm({ seconds }: Timeline): readonly string[] {
   const stretches: { fromS: number; toS: number; failed: number }[] = [];
   for (const { atS, failed } of seconds) {
     const last = stretches.at(-1);
-    if (last?.toS !== atS - 1 || last.failed > 0 !== failed > 0) stretches.push({ fromS: atS - 1, toS: atS, failed });
+    if (last?.toS !== atS - 1 || last.failed > 0 !== failed > 0)
+      stretches.push({ fromS: atS - 1, toS: atS, failed });
     else Object.assign(last, { toS: atS, failed: last.failed + failed });
   }
-  return stretches.map(({ fromS, toS, failed }) => `From ${fromS} to ${toS} s: ${failed === 0 ? "Answers were late" : `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} failed`}.`);
+  return stretches.map(
+    ({ fromS, toS, failed }) =>
+      `From ${fromS} to ${toS} s: ${failed === 0 ? "Answers were late" : `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} failed`}.`,
+  );
 }
 
 /** The faults, then the trials and changes, then the harm; each oldest first. */

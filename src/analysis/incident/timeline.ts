@@ -35,16 +35,25 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
   const responses = records
     .flatMap((one) => [...one.responses, ...(one.cure?.responses ?? [])])
     .toSorted((a, b) => (a.atUs ?? Number.MAX_VALUE) - (b.atUs ?? Number.MAX_VALUE));
-  const endsUs = [...bars.map((one) => one.toUs), ...responses.map(({ atUs }) => atUs), (harmed.at(-1)?.atS ?? 0) * SECOND_US, ...records.map(({ dip }) => dip?.recovered?.atUs)];
+  const endsUs = [
+    ...bars.map((one) => one.toUs),
+    ...responses.map(({ atUs }) => atUs),
+    (harmed.at(-1)?.atS ?? 0) * SECOND_US,
+    ...records.map(({ dip }) => dip?.recovered?.atUs),
+  ];
   const impact = readImpact(history, { atUs: fromUs, settledUs: overUs });
-  const dip = (records.findLast((one) => one.dip?.fell && !one.dip.recovered) ?? records.findLast((one) => one.dip))?.dip;
+  const dip = (
+    records.findLast((one) => one.dip?.fell && !one.dip.recovered) ?? records.findLast((one) => one.dip)
+  )?.dip;
   const statuses = records.map(({ status }) => status);
   const isPending = history.actions.at(-1)?.settledUs === Infinity && history.actions.at(-1)?.role === "cure";
   const open = (["unresolved", "ongoing", "pending"] as const).find((one) => statuses.includes(one));
   return {
     ...{ id: records[0]?.id ?? newest.id, atUs: fromUs, cause: newest.cause, nodes: newest.nodes, why: null },
     ...{ responses, impact, remaining: [], breaches: [], repairedUs: null, ...(dip && { dip }) },
-    inputs: history.actions.flatMap(({ note }) => records.some(({ inputs }) => inputs.includes(note.number)) ? note.number : []),
+    inputs: history.actions.flatMap(({ note }) =>
+      records.some(({ inputs }) => inputs.includes(note.number)) ? note.number : [],
+    ),
     status: open ?? (impact?.harmNow ? "ongoing" : isPending ? "pending" : "fixed"),
     endUs: overUs > run.world.nowUs ? null : Math.max(...endsUs.map((us) => us ?? 0)),
     phase: records.findLast(({ phase }) => phase)?.phase ?? null,
@@ -54,7 +63,8 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
       marks: readMarks(history, fromUs, toUs),
       seconds: harmed.map((one) => ({ atS: one.atS, failed: one.failed, late: one.late ?? 0 })),
       isSurging: members.some(
-        ({ action }) => action.setsTraffic && action.endedUs === Infinity && action.delayedUntilUs !== Infinity,
+        ({ action }) =>
+          action.setsTraffic && action.endedUs === Infinity && action.delayedUntilUs !== Infinity,
       ),
     },
   };
@@ -64,14 +74,18 @@ function readBar({ run }: History, { action }: Member, record: Incident): Timeli
   const { note, atUs, role, endedUs, doneUs, request } = action;
   const { cause, cure, dip } = record;
   // The agents' answer to harm has its own row, because nothing shows which fault prompted it.
-  const own = record.responses.filter(({ kind }) => request || !/^(trials|decision|rollback|tuning_off)$/.test(kind));
+  const own = record.responses.filter(
+    ({ kind }) => request || !/^(trials|decision|rollback|tuning_off)$/.test(kind),
+  );
   const steps = [
     ...[...own, ...(cure?.responses ?? [])].flatMap((one) => {
       const text = role === "fault" && one.kind === "decision" ? undefined : describeStep(one);
       return text === undefined ? [] : { atUs: one.atUs, text };
     }),
     ...(cure ? [{ atUs: cure.atUs, text: inLowerCase(cure.text) }] : []),
-    ...(dip?.fell ? [{ atUs: dip.lowestUs, text: inLowerCase(dipSentence(record)?.slice(0, -1) ?? "") }] : []),
+    ...(dip?.fell
+      ? [{ atUs: dip.lowestUs, text: inLowerCase(dipSentence(record)?.slice(0, -1) ?? "") }]
+      : []),
     ...(dip?.recovered ? [{ atUs: dip.recovered.atUs, text: "the score recovered" }] : []),
   ].sort((a, b) => (a.atUs ?? Number.MAX_VALUE) - (b.atUs ?? Number.MAX_VALUE));
   const toUs = role === "fault" ? endedUs : doneUs;
@@ -108,7 +122,11 @@ function describeStep(response: Response): string | undefined {
     case "decision":
       return response.outcome === "open" ? "not decided yet" : response.outcome;
     case "probation":
-      return isDone ? "kept after its check" : response.isQueued ? "waits for an earlier check" : "being checked";
+      return isDone
+        ? "kept after its check"
+        : response.isQueued
+          ? "waits for an earlier check"
+          : "being checked";
     case "rollback":
       return `rolled back to ${settingsText(response.changes, "from")}`;
     case "refusal":
@@ -123,10 +141,13 @@ function describeStep(response: Response): string | undefined {
 function readMarks({ run, proposals }: History, fromUs: number, toUs: number): readonly TimelineMark[] {
   const trials = readLiveTrials(run, ["search", "vote", "holdback"]).filter(
     // A candidate for which no node was left has not been tried.
-    ({ startedUs, endedUs, leased }) => startedUs <= toUs && (endedUs ?? Infinity) > fromUs && leased.length > 0,
+    ({ startedUs, endedUs, leased }) =>
+      startedUs <= toUs && (endedUs ?? Infinity) > fromUs && leased.length > 0,
   );
   const firsts = trials.map((trial) =>
-    trial.isWide ? trials.find((one) => one.isWide && Math.abs(one.startedUs - trial.startedUs) < AT_ONCE_US) : trial,
+    trial.isWide
+      ? trials.find((one) => one.isWide && Math.abs(one.startedUs - trial.startedUs) < AT_ONCE_US)
+      : trial,
   );
   const ofTrials = trials.flatMap((first): TimelineMark | [] => {
     const all = trials.filter((_, at) => firsts[at] === first);
@@ -137,14 +158,22 @@ function readMarks({ run, proposals }: History, fromUs: number, toUs: number): r
       kind: isCheck ? "check" : "trial",
       fromUs: first.startedUs,
       toUs: endsUs.includes(Infinity) ? null : Math.max(...endsUs),
-      values: isCheck ? settingsText(changesOf(run, first), "from") : describeValues(all.map((one) => changesOf(run, one))),
+      values: isCheck
+        ? settingsText(changesOf(run, first), "from")
+        : describeValues(all.map((one) => changesOf(run, one))),
       isHarmful: !isCheck && all.every(({ verdict }) => verdict === "harmful"),
       nodes: [...new Set(all.flatMap(({ leased }) => leased))].sort((a, b) => a - b),
     };
   });
   const ofChanges = proposals.flatMap(({ proposal, activeUs, rolledBackUs }) =>
-    ([["change", activeUs, "to"], ["rollback", rolledBackUs, "from"]] as const).flatMap(([kind, atUs, field]): TimelineMark | [] => {
-      if (atUs === undefined || atUs < fromUs || atUs > toUs || isBackground(run.world.nodes, proposal)) return [];
+    (
+      [
+        ["change", activeUs, "to"],
+        ["rollback", rolledBackUs, "from"],
+      ] as const
+    ).flatMap(([kind, atUs, field]): TimelineMark | [] => {
+      if (atUs === undefined || atUs < fromUs || atUs > toUs || isBackground(run.world.nodes, proposal))
+        return [];
       const values = settingsText(changesOf(run, proposal), field);
       return { kind, fromUs: atUs, toUs: atUs, values, isHarmful: false, nodes: [] };
     }),

@@ -34,7 +34,7 @@ describe.each(["290687c3", "0d05e623"])("%s", (commit) => {
       expect.soft(list()).toEqual([]);
       expect.soft(attempts).toEqual(goal);
       if (`${file} ${figure}` !== REWORDED)
-      expect.soft([atEnd, ...atEnd.former].map((wording) => wording.outcome)).toContain(outcome);
+        expect.soft([atEnd, ...atEnd.former].map((wording) => wording.outcome)).toContain(outcome);
       const passing = falseClaims
         .map((index: number) => claims[index])
         .filter(

@@ -1,5 +1,5 @@
 /** The form that chooses how run B differs and starts the comparison. */
-import { type FormEvent, useId, useState } from "react";
+import { type FormEvent, useEffect, useId, useState } from "react";
 import { useCompare } from "../state/compare-store.ts";
 import { runStore, useAssigns, useRun } from "../state/hooks.ts";
 import type { ComparisonActions } from "./use-comparison.ts";
@@ -26,6 +26,11 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   const features = useRun((run) => run.features) ?? null;
   const groups = choiceGroups(a, choices, branches, features);
   const [chosen, setChosen] = useState(parameter === undefined ? null : `parameter ${parameter.name}`);
+  // A timeline starts its comparison without this form.
+  const omitted = compared?.kind === "without_input" ? compared.index : undefined;
+  useEffect(() => {
+    if (omitted !== undefined) setChosen(`input ${omitted}`);
+  }, [omitted]);
   const [typed, setTyped] = useState(parameter === undefined ? null : String(parameter.value));
   const [problem, setProblem] = useState<string | null>(null);
   const ids = groups.flatMap(({ entries }) => entries.map((entry) => entry.id));

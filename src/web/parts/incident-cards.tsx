@@ -1,9 +1,9 @@
 /** The open run's incident as three cards: problem, response and result. Where faults overlap, a timeline takes their place. */
 import { memo, type ReactNode } from "react";
+import { formatSeconds } from "../../analysis/figures/numbers.ts";
 import { incidentCards } from "../../analysis/incident/cards.ts";
 import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
-import { formatSeconds } from "../../analysis/figures/numbers.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { select, setPage, setParams } from "../state/ui-store.ts";
@@ -45,12 +45,7 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
   const restart = findResponse(incident, "restart");
   const canReplay = onReplay && cause.kind === "action" && !isInLesson && !locks.includes("time");
   const actions = [
-    canReplay || endUs !== null ? (
-      <>
-        {endUs !== null && <span>{unbroken(`At ${formatSeconds(atUs / SECOND_US)}`)}</span>}
-        {canReplay && <CardButton label="Replay" onPress={() => onReplay(atUs)} />}
-      </>
-    ) : undefined,
+    canReplay ? <CardButton key="replay" label="Replay" onPress={() => onReplay(atUs)} /> : undefined,
     findResponse(incident, "election") && !locks.includes("lens") ? (
       <CardButton key="election" label="Consensus" onPress={() => setPage(uiStore, "decision-log")} />
     ) : undefined,
@@ -60,11 +55,13 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
       {resultActions?.(incident)}
     </>,
   ];
+  // A finished incident can stay for long, so its first card says when it began.
+  const times = endUs === null ? [] : [`At ${formatSeconds(atUs / SECOND_US)}.`];
   const cards = incidentCards(incident).map(
     ({ tone, title, detail }, place): StoryCard => ({
       tone,
       title: unbroken(title),
-      detail: detail && unbroken(detail),
+      detail: unbroken([detail, times[place]].filter(Boolean).join(" ")) || undefined,
       actions: actions[place],
     }),
   );

@@ -34,6 +34,8 @@ interface StoryCardsProps {
   readonly cards: readonly StoryCard[];
   /** The cards hold running counts, which a screen reader should not announce. */
   readonly isCounting?: boolean;
+  /** A list item that takes the place of the first two cards. */
+  readonly picture?: ReactNode;
 }
 
 /** A title or a detail may be markup, so its words are read from the page. */
@@ -42,11 +44,17 @@ function wordsOf(card: Element): SpokenCard {
   return { title: textOf("strong"), detail: textOf("span:not(.story-card-actions)") };
 }
 
-export function StoryCards({ label = "What happened", cards, isCounting }: StoryCardsProps): ReactNode {
+export function StoryCards({
+  label = "What happened",
+  cards,
+  isCounting,
+  picture,
+}: StoryCardsProps): ReactNode {
   const list = useRef<HTMLOListElement>(null);
   useSpokenCards(!isCounting, () => Array.from(list.current?.children ?? [], wordsOf));
   return (
     <ol ref={list} className="story-cards" aria-label={label}>
+      {picture}
       {cards.map(({ tone, title, detail, actions }, place) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a card is identified by its place.
         <li key={place} data-tone={tone}>

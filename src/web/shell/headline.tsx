@@ -42,7 +42,8 @@ function HeadlineBar() {
   // A command's own sentence says more than its incident.
   const isTold =
     incident?.cause.kind === "action" &&
- incident.inputs.some((number) => general?.id === `input ${number}`) && (incident.cause.role !== "order" || incident.timeline !== undefined);
+    incident.inputs.some((number) => general?.id === `input ${number}`) &&
+    (incident.cause.role !== "order" || incident.timeline !== undefined);
   const outcome =
     general && isTold
       ? {

@@ -1,5 +1,5 @@
 /**
- * Presses the Overview's buttons on the landing page, and checks the cards of every half second against two things that they are
+ * Presses the Overview's buttons on the landing page, and checks the cards or the timeline of every half second against two things that they are
  * not made from: the run's raw events, and a second run of the same seed without the action that a card blames.
  */
 
@@ -8,17 +8,19 @@ import { readTrafficSeconds, type TrafficSecond } from "../../../analysis/cluste
 import { cardText } from "../../../analysis/incident/card.ts";
 import { incidentCards } from "../../../analysis/incident/cards.ts";
 import type { Incident } from "../../../analysis/incident/incident.ts";
-import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
+import { readActionRecords, readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import type { RunCapture } from "../../../analysis/run/run-capture.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
 import { type DomainEvent, eventsNamed } from "../../../engine/world/domain-log.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { findProcess } from "../../../engine/world/find-process.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
-import type { InputRecord } from "../../../engine/world/input.ts";
+import type { Action, InputRecord } from "../../../engine/world/input.ts";
 import { readOffers } from "../../../pages/shared/view/offers.ts";
+import { checkTimeline } from "./raw-timeline.ts";
 import { readClientFigures } from "../../../platform/cluster/index.ts";
 
 /** The titles of the buttons that are pressed in pairs. */
@@ -45,23 +47,27 @@ interface Landing {
   readonly events: readonly DomainEvent[];
 }
 
-const landings = new Map<number, Landing>();
+const landings = new Map<string, Landing>();
 
-function landingOf(seed: number): Landing {
-  const known = landings.get(seed);
+function landingOf(seed: number, scenario = "platform"): Landing {
+  const known = landings.get(`${scenario} ${seed}`);
   if (known !== undefined) return known;
-  const run = new Run({ ...optionsFor("platform", seed, DEFAULT_SCENARIO.preset), checks: false });
+  const run = new Run({ ...optionsFor(scenario, seed, scenario === "platform" ? DEFAULT_SCENARIO.preset : { edition: NEWEST_EDITION }), checks: false });
   const events: DomainEvent[] = [];
   run.onDomainEvent = (event) => events.push(event);
   run.advance(START_US, Infinity);
   const landing = { run, start: run.capture(), events };
-  landings.set(seed, landing);
+  landings.set(`${scenario} ${seed}`, landing);
   return landing;
 }
 
 function offersOf(run: Run): readonly ReturnType<typeof readOffers>["kill"][] {
   const { traffic, handwriting, kill, crash, faults, cures } = readOffers(run);
-  return [traffic, handwriting, kill, crash, ...faults, ...cures].filter((one) => one !== null);
+  // Learning together has one more button, which starts and stops the sharing of models.
+  const isSharing = run.notes.findLast(({ record }) => record.action.kind.endsWith("_sharing"))?.record.action.kind === "start_sharing";
+  const kind = isSharing ? "stop_sharing" : "start_sharing";
+  const sharing = run.world.actions.find(kind) ? { title: kind, description: "", action: { kind, target: "network" } as Action } : null;
+  return [traffic, handwriting, kill, crash, ...faults, ...cures, sharing].filter((one) => one !== null);
 }
 
 /** The titles of all buttons on an untouched landing page. */
@@ -72,6 +78,7 @@ export function faultTitles(): readonly string[] {
 }
 
 interface Frame {
+  readonly nowUs: number;
   readonly told: Incident;
   readonly all: readonly Incident[];
   readonly cards: readonly string[];
@@ -87,6 +94,8 @@ interface Story {
   readonly events: readonly DomainEvent[];
   readonly seconds: readonly TrafficSecond[];
   readonly objectiveMs: number;
+  /** Each action's own record at the end. */
+  readonly records: readonly Incident[];
 }
 
 function frameOf(run: Run): Frame {
@@ -97,8 +106,8 @@ function frameOf(run: Run): Frame {
     ({ record, pid = "" }) => record.action.kind === "hang_process" && findProcess(run.world, pid),
   );
   return {
-    ...{ told, all: readIncidents(run), cards: cards.map(cardText) },
-    isGreen: cards[2]?.tone === "good",
+    ...{ nowUs: run.world.nowUs, told, all: readIncidents(run), cards: cards.map(cardText) },
+    isGreen: cards.at(-1)?.tone === "good",
     broken: [
       ...nodes.flatMap(({ name, up, paused }) => (up && !paused ? [] : name)),
       ...hung.map(({ processLabel = "" }) => processLabel),
@@ -107,23 +116,27 @@ function frameOf(run: Run): Frame {
   };
 }
 
-function play(seed: number, presses: readonly Press[], forS: number): Story {
-  const { run, start, events: before } = landingOf(seed);
+/** `choose` returns the actions of each half second, from the buttons on offer. */
+function play(
+  { run, start, events: before }: Landing,
+  forS: number,
+  choose: (afterS: number, offers: ReturnType<typeof offersOf>) => readonly (Action | null | undefined)[],
+): Story {
   run.restore(start);
   const [events, frames, inputs]: [DomainEvent[], Frame[], InputRecord[]] = [[...before], [], []];
   run.onDomainEvent = (event) => events.push(event);
   for (let us = 0; us < forS * SECOND_US; us += STEP_US) {
-    for (const [title] of presses.filter(([, afterS]) => afterS * SECOND_US === us)) {
-      const action = offersOf(run).find((one) => title.test(one.title))?.action;
+    for (const action of choose(us / SECOND_US, offersOf(run))) {
       const input = action && giveInput(run.world, action);
-      if (!input?.ok) throw new Error(`The button ${title} cannot be pressed at ${run.world.nowUs} µs.`);
+      if (!input?.ok) throw new Error(`A button cannot be pressed at ${run.world.nowUs} µs.`);
       inputs.push(input.value);
     }
     run.advance(START_US + us + STEP_US, Infinity);
     frames.push(frameOf(run));
   }
   const objectiveMs = readClientFigures(run.world.nodes)?.objectiveMs ?? 0;
-  return { inputs, frames, events, seconds: readTrafficSeconds(run), objectiveMs };
+  const records = readActionRecords(run, () => true).map(({ own }) => own);
+  return { inputs, frames, events, seconds: readTrafficSeconds(run), objectiveMs, records };
 }
 
 function secondsWith(
@@ -166,20 +179,22 @@ function restartedUs({ events }: Story, { cause, atUs, nodes }: Incident): numbe
   return finite(Math.max(...stranded.map(([id]) => nextStartUs(id, lost))));
 }
 
-function checkFrames({ frames }: Story): void {
+function checkFrames(story: Story): void {
   const announced = new Map<string, unknown>();
-  for (const { told, all, cards, isGreen, broken, lastSecond } of frames) {
+  for (const { nowUs, told, all, cards, isGreen, broken, lastSecond } of story.frames) {
     const text = cards.join(" | ");
+    if (told.timeline) checkTimeline(told, story, nowUs);
     expect(text).not.toMatch(/undefined|null|NaN|Infinity|…/);
     for (const name of broken)
       expect(text, "a standing fault is named").toMatch(new RegExp(`${name}|\\d nodes`));
     if (broken.length > 0 || (lastSecond?.failed ?? 0) > 0.01 * (lastSecond?.sent ?? 0))
       expect(isGreen, text).toBe(false);
-    for (const { impact } of [told, ...told.earlier]) {
-      const nouns = new Set(impact?.suspects.map(({ noun }) => noun));
-      if (nouns.size > 1) for (const noun of nouns) expect(text, "all suspects are named").toContain(noun);
-    }
-    for (const { id, status, endUs, repairedUs, impact } of all) {
+    const cureUs = told.cure?.atUs ?? (told.cause.kind === "action" && told.cause.role === "fault" ? told.cause.endedUs : 0);
+    const untilUs = Math.min(nowUs, Math.max(told.endUs ?? nowUs, cureUs ?? nowUs));
+    const failing = story.seconds.filter(({ atS, failed }) => failed > 0 && atS * SECOND_US > told.atUs && atS * SECOND_US <= untilUs);
+    if (failing.length > 0) expect(text, "no failure is denied").not.toMatch(/No request (failed|has failed so far)/);
+    for (const { id, status, endUs, repairedUs, impact, timeline } of all) {
+      if (timeline || impact?.harmNow) continue;
       const result = { status, endUs, repairedUs, failed: impact?.failed, late: impact?.late };
       if (announced.has(id))
         expect(result, `an announced result is final: ${text}`).toEqual(announced.get(id));
@@ -196,9 +211,9 @@ function checkBlame(seed: number, { frames, inputs, objectiveMs }: Story): void 
   >();
   for (const { all, lastSecond } of frames)
     for (const record of all) {
-      const [only, ...others] = new Set(record.impact?.suspects.map(({ input }) => input));
+      const [only] = record.timeline || !record.impact?.harmedSeconds ? [] : record.inputs;
       const untilUs = record.impact?.harmEndUs ?? (lastSecond?.atS ?? 0) * SECOND_US;
-      if (only !== undefined && others.length === 0) blames.set(record.id, { record, input: only, untilUs });
+      if (only !== undefined) blames.set(record.id, { record, input: only, untilUs });
     }
   for (const { record, input, untilUs } of blames.values()) {
     const { failed = 0, late = 0 } = record.impact ?? {};
@@ -216,14 +231,40 @@ function checkBlame(seed: number, { frames, inputs, objectiveMs }: Story): void 
 
 /** Returns the last cards. */
 export function checkStory(presses: readonly Press[], forS: number, seed = 42): readonly string[] {
-  const story = play(seed, presses, forS);
-  const { all = [], cards = [] } = story.frames.at(-1) ?? {};
+  const story = play(landingOf(seed), forS, (nowS, offers) =>
+    presses.flatMap(([title, afterS]) => (afterS === nowS ? [offers.find((one) => title.test(one.title))?.action] : [])),
+  );
   checkFrames(story);
-  for (const record of all) {
+  for (const record of story.records) {
     const rawUs = restartedUs(story, record);
     if (rawUs !== undefined) expect(record.repairedUs, `the recovery of ${record.id}`).toBe(rawUs);
   }
-  const counted = all.reduce((sum, { impact }) => sum + (impact?.failed ?? 0), 0);
+  checkCost(story);
+  checkBlame(seed, story);
+  return story.frames.at(-1)?.cards ?? [];
+}
+
+/** Presses a random button every one to three seconds. Returns the incident at the end. */
+export function checkRandomPresses(scenario: string, seed: number, count: number): Incident | undefined {
+  let [state, nextS, left] = [seed, 0, count];
+  const draw = (below: number): number => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return (state >>> 16) % below;
+  };
+  const story = play(landingOf(seed, scenario), 2 * count + 4, (nowS, offers) => {
+    if (nowS < nextS || left-- <= 0) return [];
+    nextS = nowS + 1 + draw(5) / 2;
+    const actions = offers.flatMap(({ action }) => action ?? []);
+    return actions.length === 0 ? [] : [actions[draw(actions.length)]];
+  });
+  checkFrames(story);
+  checkCost(story);
+  return story.frames.at(-1)?.told;
+}
+
+function checkCost(story: Story): void {
+  const { all = [] } = story.frames.at(-1) ?? {};
+  const counted = all.reduce((sum, { impact }) => sum + (impact?.failed ?? 0) + (impact?.later?.failed ?? 0), 0);
   const failures = story.seconds.map(({ failed }) => failed);
   const total = failures.reduce((sum, failed) => sum + failed, 0);
   // A few failures long after an action are too few for an incident.
@@ -233,8 +274,6 @@ export function checkStory(presses: readonly Press[], forS: number, seed = 42): 
   );
   expect(counted, "no failure is counted twice").toBeLessThanOrEqual(total);
   expect(counted, "no failure is lost").toBeGreaterThanOrEqual(total - strays);
-  checkBlame(seed, story);
-  return cards;
 }
 
 /** Every ordered pair of the buttons. The surge's button cannot be pressed twice. */

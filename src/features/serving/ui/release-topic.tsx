@@ -78,10 +78,5 @@ export function ReleaseTopic(props: ServingProps): ReactNode {
   const isEarly = props.assigns.release.stable === null;
   const deferred = useEarlyPress(deployAction(props), isEarly, "Waiting for the first model…");
   const page: PageProps<"serving"> = { ...props, assigns: { data: props.assigns } };
-  return (
-    <PageTopic
-      of={(input) => topicOf(input, deferred)}
-      page={page}
-    />
-  );
+  return <PageTopic of={(input) => topicOf(input, deferred)} page={page} />;
 }

@@ -2,11 +2,7 @@
 
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { TrafficSecond } from "../../../analysis/cluster/traffic.ts";
-import {
-  findResponse,
-  type Incident,
-  type ResponseOf,
-} from "../../../analysis/incident/incident.ts";
+import { findResponse, type Incident, type ResponseOf } from "../../../analysis/incident/incident.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import type { InputRecord } from "../../../host/protocol.ts";
 import type { RunState } from "../../../web/state/run-store.ts";

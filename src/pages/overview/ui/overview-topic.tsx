@@ -30,10 +30,9 @@ function stepsIn(incident: Incident): readonly StoryStep[] {
     ...responses.map((one) => [one.atUs, responseSentences(one, incident)[0]] as const),
     [cure?.atUs ?? null, `${cure?.text}.`] as const,
   ];
-  const steps = [
-    ...story,
-    [incident.endUs, result?.title] as const,
-  ].flatMap(([atUs, caption]) => (atUs === null || caption === undefined ? [] : { atUs, caption }));
+  const steps = [...story, [incident.endUs, result?.title] as const].flatMap(([atUs, caption]) =>
+    atUs === null || caption === undefined ? [] : { atUs, caption },
+  );
   return steps
     .filter(({ atUs }, at) => steps.findIndex((one) => one.atUs === atUs) === at)
     .sort((a, b) => a.atUs - b.atUs);

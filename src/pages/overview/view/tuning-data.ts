@@ -90,9 +90,10 @@ export function readTuningData(run: Run): TuningData | null {
   return {
     vote: newestVote(true),
     lastVote: newestVote(false),
-    told: incident && tellsTuning(incident)
-      ? { vote: findVote(({ number }) => number === decision?.proposal) }
-      : null,
+    told:
+      incident && tellsTuning(incident)
+        ? { vote: findVote(({ number }) => number === decision?.proposal) }
+        : null,
     leases: readTuning(nodes)
       .trials.filter(holdsLease)
       .map((trial) => ({ ...joinChanges(run, trial), purpose: trial.purpose, leased: trial.leased })),

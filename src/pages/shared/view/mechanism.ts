@@ -16,7 +16,11 @@ import {
   HARM_TARGET,
   type Incident,
 } from "../../../analysis/incident/incident.ts";
-import { type ActionRecord, readActionRecords, readIncidents } from "../../../analysis/incident/read-incident.ts";
+import {
+  type ActionRecord,
+  readActionRecords,
+  readIncidents,
+} from "../../../analysis/incident/read-incident.ts";
 import { responseSentences } from "../../../analysis/incident/response-text.ts";
 import { dipSentence, resultCard } from "../../../analysis/incident/result-card.ts";
 import { inLowerCase } from "../../../analysis/incident/words.ts";
@@ -142,10 +146,15 @@ function earlierInSameSecond(run: Run, { record: { atUs } }: InputNote): readonl
 }
 
 /** The action, and every other that may have had a part in the figures that follow; in order of time. */
-function namedInputs(run: Run, note: InputNote, { own, told }: Partial<ActionRecord> = {}): readonly number[] {
+function namedInputs(
+  run: Run,
+  note: InputNote,
+  { own, told }: Partial<ActionRecord> = {},
+): readonly number[] {
   const { impact, inputs = [], atUs = 0, repairedUs = null } = own ?? {};
   const duringHarm = (told?.timeline?.bars ?? []).filter(
-    ({ fromUs, toUs }) => impact?.harmedSeconds && fromUs < (impact.harmEndUs ?? Infinity) && (toUs ?? Infinity) > atUs,
+    ({ fromUs, toUs }) =>
+      impact?.harmedSeconds && fromUs < (impact.harmEndUs ?? Infinity) && (toUs ?? Infinity) > atUs,
   );
   // A fault during the repair may have delayed it.
   const duringRepair = run.actionEffects.filter(

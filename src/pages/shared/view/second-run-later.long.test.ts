@@ -4,5 +4,5 @@ import { expect, test } from "vitest";
 import { checkPair, pairs } from "../../../features/dashboard/testkit/second-run.ts";
 
 test.each(pairs())("%s, and %s 15 seconds later", (first, second) => {
-  expect(checkPair(first, second, 15)).toHaveLength(3);
+  expect(checkPair(first, second, 15).at(-1)).not.toMatch(/during|too early/);
 });

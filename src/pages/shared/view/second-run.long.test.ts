@@ -10,5 +10,5 @@ test.each(faultTitles())("“%s” alone", (title) => {
 });
 
 test.each(pairs())("%s, and %s one second later", (first, second) => {
-  expect(checkPair(first, second, 1)).toHaveLength(3);
+  expect(checkPair(first, second, 1).at(-1)).not.toMatch(/during|too early/);
 });

@@ -11,20 +11,18 @@ const resultOf = (first: RegExp, second: RegExp, forS: number) =>
       [second, 1],
     ],
     forS,
-  )[2];
+  ).at(-1);
 
-test("a killed agent is back at once, and the surge keeps its cost", () => {
+test("after a kill in a surge, the card has the surge's failures and names no cause", () => {
   expect(resultOf(surge, kill, 4.5)).toMatch(
-    /^agent_01 was back in \d\d ms\. \d{3} requests failed during the surge\./,
+    /^No request has failed since \d s\. Since 4 s, \d{3} requests failed and [\d\s]+ answers came late\. The surge goes on\.$/,
   );
 }, 60_000);
 
-test("a hung service stays on the cards after a kill", () => {
-  expect(resultOf(hang, kill, 3)).toMatch(
-    /^Back at work in \d\d ms\. No request failed\. config_server is still not answering\.$/,
-  );
+test("a hung service stays on the card after a kill", () => {
+  expect(resultOf(hang, kill, 3)).toMatch(/ config_server is still not answering\.$/);
 }, 60_000);
 
-test("a crash and a surge are named together", () => {
-  expect(resultOf(crash, surge, 4)).toMatch(/failed so far during the outage of n\d and the surge\./);
+test("a crash and a surge share one total", () => {
+  expect(resultOf(crash, surge, 4)).toMatch(/^Requests are failing\. Since 4 s, .* n\d is still down\.$/);
 }, 60_000);

@@ -20,7 +20,9 @@ function isIncidentTold(incident: Incident | null | undefined, crash: CrashStory
   if (!crash?.isByUser) return true;
   const atUs = findNewestUs(incident);
   if (atUs !== crash.atUs) return atUs > crash.atUs;
-  return incident.responses.some((one) => one.kind === "restart" && one.isAgent && (one.atUs ?? atUs) >= atUs);
+  return incident.responses.some(
+    (one) => one.kind === "restart" && one.isAgent && (one.atUs ?? atUs) >= atUs,
+  );
 }
 
 export function CrashCards({

@@ -20,8 +20,16 @@ function changesTraffic({ cause }: Incident): boolean {
 export function readOccasion(run: Run, proposal: SessionReading | undefined): Occasion | null {
   if (proposal?.source !== "live" || proposal.votes.length === 0) return null;
   const openedUs = proposal.openedUs ?? run.world.nowUs;
-  const records = readActionRecords(run, ({ record }) => observedSpec(run.world, record.action)?.retunes === "live");
-  const incidents = [...records.map(({ own }) => own), ...readIncidents(run).filter(({ cause }) => cause.kind === "load")].filter(changesTraffic).sort((a, b) => a.atUs - b.atUs);
+  const records = readActionRecords(
+    run,
+    ({ record }) => observedSpec(run.world, record.action)?.retunes === "live",
+  );
+  const incidents = [
+    ...records.map(({ own }) => own),
+    ...readIncidents(run).filter(({ cause }) => cause.kind === "load"),
+  ]
+    .filter(changesTraffic)
+    .sort((a, b) => a.atUs - b.atUs);
   const before = incidents.filter((one) => one.atUs <= openedUs);
   // The vote that fixes a surge may open just after the user has ended the surge.
   const newest =
@@ -35,8 +43,7 @@ export function readOccasion(run: Run, proposal: SessionReading | undefined): Oc
   const occasion = { cause: newest, later, result: null, earlierCure: null };
   // A vote after the end of a surge has another occasion.
   if (!isCredited && openedUs > (newest.cure?.atUs ?? Infinity)) return null;
-  if (!newest.impact.harmedSeconds)
-    return isCredited ? occasion : null;
+  if (!newest.impact.harmedSeconds) return isCredited ? occasion : null;
   if (isCredited || newest.endUs === null) return { ...occasion, result };
   if (openedUs <= newest.endUs) return occasion;
   // Agents without interests go on refining their fix. The traffic is known to be unchanged only if an action had set it.

@@ -5,7 +5,12 @@
  * Invariant: it ends with the response, on Skip, when the user chooses a speed, and when the run goes elsewhere.
  */
 
-import { findNewestUs, findResponse, type Incident, type Phase } from "../../../../analysis/incident/incident.ts";
+import {
+  findNewestUs,
+  findResponse,
+  type Incident,
+  type Phase,
+} from "../../../../analysis/incident/incident.ts";
 import type { EventPattern } from "../../../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../../../host/protocol.ts";
 import type { RunState, RunStore } from "../../../../web/state/run-store.ts";
@@ -91,7 +96,8 @@ export function createSlowMotion({ session, runStore, isAutomatic }: SlowMotionO
     if (isLeft || run.speed !== before.assigns.run?.speed || run.nowUs < inputUs - 2 * RUN_UP.us)
       return end();
     const { incident, nowUs } = run;
-    if (incident == null || findNewestUs(incident) < inputUs) return nowUs <= inputUs ? send(RUN_UP.speed) : end();
+    if (incident == null || findNewestUs(incident) < inputUs)
+      return nowUs <= inputUs ? send(RUN_UP.speed) : end();
     // The worker may have slowed down at an event that decided nothing, and then has to be told again.
     if (run.slowMotion === DECIDING.speed && before.assigns.run?.slowMotion === undefined) sent = "";
     follow(incident, nowUs);

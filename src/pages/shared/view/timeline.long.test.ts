@@ -1,0 +1,93 @@
+// The timeline equals the raw events under random presses, and the cards keep a fault's cost when it is cured.
+
+import { expect, test } from "vitest";
+import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
+import { incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
+import { readIncident } from "../../../analysis/incident/read-incident.ts";
+import { listTimeline } from "../../../analysis/incident/timeline-text.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import { ALL_ACTIONS } from "../../../catalog/actions.ts";
+import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
+import { incidentLines } from "../../../cli/summary-brief.ts";
+import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { testSeeds } from "../../../dev/testkit/seeds.ts";
+import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { checkRandomPresses } from "../../../features/dashboard/testkit/second-run.ts";
+import { readVariableValues } from "../../../platform/cluster/index.ts";
+import { arrangeRows } from "../../../web/parts/timeline-layout.ts";
+
+const SURGE = "generate 1000 inference requests per second";
+
+test.each(testSeeds([1, 2, 3, 4]))("random presses on the Overview (seed %i)", (seed) => {
+  expect(checkRandomPresses("platform", seed, 8)).toBeDefined();
+});
+
+test.each(testSeeds([5, 6]))("twenty random presses in Learning together fit four rows (seed %i)", (seed) => {
+  const { bars = [] } = checkRandomPresses("learning-together", seed, 20).timeline ?? {};
+  const rows = arrangeRows(bars);
+  expect(rows.length).toBeLessThanOrEqual(4);
+  expect(rows.flatMap(({ lanes }) => lanes.flat())).toHaveLength(bars.length);
+});
+
+/** Plays the landing page with presses, which are given with their times in seconds. */
+function play(presses: Readonly<Record<number, string>>) {
+  const plan = Object.entries(presses).toSorted(([a], [b]) => a - b).map(([atS, words]) => `at ${(Number(atS) + 1e-6).toFixed(6)} s: ${words}`);
+  const inputs = scriptOf(plan.join("\n"), ALL_ACTIONS.specs);
+  const run = new Run({ ...optionsFor("platform", 42, DEFAULT_SCENARIO.preset), checks: false, inputs });
+  return (atS: number) => {
+    run.advance(atS * 1e6 + 1, Number.POSITIVE_INFINITY);
+    const incident = readIncident(run);
+    const plain = (text: string) => text.replaceAll("\u00a0", " ");
+    return {
+      ...{ run, incident, text: plain(incidentText(incident)), tone: incidentCards(incident).at(-1).tone },
+      rows: incident.timeline && listTimeline(incident.timeline).map(plain),
+      failed: readTrafficSeconds(run).reduce((sum, second) => sum + second.failed, 0),
+    };
+  };
+}
+
+test("a restart during a surge keeps the cost of both faults, also in the summary", () => {
+  const { run, text, rows } = play({ 7.7: "crash n2", 12.5: SURGE, 20: "restart n2" })(23);
+  expect(text).toMatch(/^No request has failed since 18 s\. Since 7 s, 3 236 requests failed and .* The surge goes on\.$/);
+  expect(rows[0]).toMatch(/^From 7\.7 to 20\.0 s: The leader's machine, n2, crashed; .* you restarted n2 at 20\.0 s/);
+  expect(incidentLines(run)).toEqual(["incident at 7.7 s:", ...[...rows, text].map((line) => `  ${line}`), ""]);
+});
+
+test("a resume ends the record of its pause, which keeps its failures", () => {
+  const { incident, text, failed } = play({ 6.6: "pause n2", 14: "resume n2" })(17);
+  expect(text).toMatch(/^The leader's machine, n2, froze\..* You resumed n2 at 14\.0 s\./);
+  expect([incident.impact.failed + (incident.impact.later?.failed ?? 0), failed]).toEqual([20, 20]);
+  expect(text).not.toContain("No request");
+});
+
+test("agents that start again on their own node are counted once", () => {
+  expect(play({ 6.2: "crash n2", 6.8: "restart n2" })(10).text.match(/2 agents (restarted|returned)/g)).toHaveLength(1);
+});
+
+test("the check of a forced value is a mark, and each election belongs to its fault", () => {
+  expect(play({ 7.3: "force inference_batch_size = 32", 8.8: SURGE })(11).rows).toContain(
+    "From 8.1 to 10.6 s: A check for harm put n1 and n2 back to a batch size of 2.",
+  );
+  const [pause, crash] = play({ 10.6: "pause n2", 14.9: "crash n1" })(16).rows;
+  expect(pause).toContain("n1 elected at 11.1 s");
+  expect(crash).toContain("n4 elected at 15.4 s");
+});
+
+test("with all nodes down, no election is promised", () => {
+  const { text, tone } = play(Object.fromEntries([1, 2, 3, 4, 5].map((node) => [6 + node / 100, `crash n${node}`])))(9);
+  expect([text, tone]).toEqual([expect.stringMatching(/^Requests are failing\..* No majority .* 5 nodes are still down\.$/), "problem"]);
+});
+
+test("a finished surge gives way to the agents' next change, and no card states a former value alone", () => {
+  const at = play({ 6: SURGE, 12: "generate 100 inference requests per second" });
+  expect(at(13).text).toMatch(/voted for a batch size of (\d+)\..* Fixed in \d s\. \d+ requests failed\..* Traffic returned to 100 requests a second at 12\.0 s\.$/);
+  const stories = new Set<string>();
+  for (let atS = 14; atS <= 50; atS++) {
+    const { run, incident, text } = at(atS);
+    const stated = [...text.matchAll(/(?<!training )batch size (?:of|to|is now) (\d+)/g)].at(-1)?.[1];
+    const inForce = readVariableValues(run.world.nodes).find(({ name }) => name === "inference_batch_size").value;
+    if (stated !== undefined) expect(stated, text).toBe(String(inForce));
+    stories.add(incident.status);
+  }
+  expect(stories).toContain("routine");
+});

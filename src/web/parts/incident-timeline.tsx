@@ -1,0 +1,272 @@
+/** Overlapping faults on one time axis, above the agents' trials and the failed requests, beside one card with the present state. */
+
+import { type CSSProperties, type ReactNode, useRef, useState } from "react";
+import { formatCount, formatSeconds } from "../../analysis/figures/numbers.ts";
+import {
+  actionTarget,
+  type Incident,
+  type Timeline,
+  type TimelineBar,
+} from "../../analysis/incident/incident.ts";
+import { resultCard } from "../../analysis/incident/result-card.ts";
+import { describeBar, describeMark, listTimeline } from "../../analysis/incident/timeline-text.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
+import { useComparison } from "../compare/use-comparison.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
+import { compareStore } from "../state/compare-store.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { select, setPage } from "../state/ui-store.ts";
+import { unbroken } from "../widgets/format.ts";
+import { StoryCards } from "./story-cards.tsx";
+import {
+  arrangeRows,
+  findNotePlace,
+  listTicks,
+  type NotePlace,
+  type TimelineRow,
+} from "./timeline-layout.ts";
+import "./incident-timeline.css";
+
+const Menu = lazyComponent(async () => (await import("../aria/menu.tsx")).Menu, {
+  subject: "The menu",
+  place: "floating",
+  close: ({ onOpenChange }) => onOpenChange(false),
+});
+
+/** A time as a share of the axis. Null stands for the present. */
+type Scale = (us: number | null) => number;
+
+/** A bar that shares its row has a label only if it covers this share of the axis. */
+const LABELLED_SHARE = 0.15;
+
+export function IncidentTimeline({ incident }: { readonly incident: Incident }): ReactNode {
+  const locks = useUi((state) => state.display.lock);
+  const { timeline } = incident;
+  if (timeline === undefined) return null;
+  const { tone, title, detail } = resultCard(incident);
+  const actions = (
+    <>
+      {!locks.includes("tools") && <CompareButton bars={timeline.bars} />}
+      {!locks.includes("lens") && (
+        <button type="button" onClick={() => setPage(uiStore, "events")}>
+          Events
+        </button>
+      )}
+    </>
+  );
+  return (
+    <StoryCards
+      cards={[{ tone, title: unbroken(title), detail: detail && unbroken(detail), actions }]}
+      picture={
+        <li className="incident-timeline" data-tone="neutral">
+          <Picture timeline={timeline} />
+          <ul aria-label="Timeline">
+            {listTimeline(timeline).map((line, at) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: two lines can have the same text.
+              <li key={at}>{unbroken(line)}</li>
+            ))}
+          </ul>
+        </li>
+      }
+    />
+  );
+}
+
+function place(from: number, to = from): CSSProperties {
+  return { left: `${100 * from}%`, width: `${100 * (to - from)}%` };
+}
+
+function Picture({ timeline }: { readonly timeline: Timeline }): ReactNode {
+  const { fromS, toS, bars, marks, seconds } = timeline;
+  const spanS = Math.max(1, toS - fromS);
+  const scale: Scale = (us) => (us === null ? 1 : Math.min(1, Math.max(0, (us / SECOND_US - fromS) / spanS)));
+  const ticks = listTicks(fromS, fromS + spanS);
+  return (
+    <div className="timeline-picture" aria-hidden="true">
+      {arrangeRows(bars).map((row) => (
+        <Row key={row.title} title={row.title}>
+          <Bars {...{ row, scale }} />
+        </Row>
+      ))}
+      {marks.length > 0 && (
+        <Row title="Tuning">
+          <Marks {...{ marks, scale }} />
+        </Row>
+      )}
+      {seconds.length > 0 && (
+        <Row
+          title={
+            <>
+              <span data-harm="failed">Failed</span> and <span data-harm="late">late</span>
+            </>
+          }
+        >
+          <Harm {...{ seconds, scale }} />
+        </Row>
+      )}
+      <div className="timeline-axis">
+        {ticks.map((atS) => (
+          <span key={atS} style={place(scale(atS * SECOND_US))}>
+            <span>{`${atS}\u00a0s`}</span>
+          </span>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function Row({ title, children }: { readonly title: ReactNode; readonly children: ReactNode }): ReactNode {
+  return (
+    <>
+      <b>{title}</b>
+      <div className="timeline-lane">{children}</div>
+    </>
+  );
+}
+
+function Note({
+  place: [side, left, right],
+  text,
+}: {
+  readonly place: NotePlace;
+  readonly text: string;
+}): ReactNode {
+  return (
+    <span className="timeline-note" data-side={side} style={place(left, right)}>
+      {text}
+    </span>
+  );
+}
+
+function Bars({
+  row: { lanes, title },
+  scale,
+}: {
+  readonly row: TimelineRow;
+  readonly scale: Scale;
+}): ReactNode {
+  const isAlone = lanes.flat().length === 1;
+  return lanes.flatMap((lane, depth) =>
+    lane.map((bar) => {
+      const [from, to] = [scale(bar.fromUs), scale(bar.toUs)];
+      const steps = bar.steps.map(({ text }) => text).join(", ");
+      const text = bar.title === title ? steps || bar.text : [bar.title, steps].filter(Boolean).join(": ");
+      const hasRoom = isAlone || (lanes.length === 1 && to - from >= LABELLED_SHARE);
+      return (
+        <div
+          key={bar.input}
+          style={{ top: `${(100 * depth) / lanes.length}%`, height: `${100 / lanes.length}%` }}
+        >
+          {/* biome-ignore lint/a11y: Events has the same explanation for the keyboard. */}
+          <span
+            className="timeline-bar"
+            data-stands={bar.toUs === null}
+            style={place(from, to)}
+            title={describeBar(bar)}
+            onClick={() => select(uiStore, actionTarget(bar.input))}
+          />
+          {bar.steps.map(({ atUs, text }) =>
+            atUs === null ? null : (
+              <span key={atUs + text} className="timeline-step" style={{ left: place(scale(atUs)).left }} />
+            ),
+          )}
+          {isAlone && <Note place={findNotePlace(from, to)} text={text} />}
+          {hasRoom && !isAlone && (
+            <Note place={["within", from, to]} text={bar.title === title ? text : bar.title} />
+          )}
+        </div>
+      );
+    }),
+  );
+}
+
+function Marks({ marks, scale }: Pick<Timeline, "marks"> & { readonly scale: Scale }): ReactNode {
+  const named = marks.findLast(({ kind }) => kind === "change" || kind === "rollback") ?? marks.at(-1);
+  const [from, to] = [scale(named?.fromUs ?? 0), scale(named?.toUs ?? null)];
+  // The label ends at the change before it.
+  const previous = marks.findLast((one) => one.toUs === one.fromUs && one.fromUs < (named?.fromUs ?? 0));
+  const verb = { trial: "trial of", check: "check with", change: "changed to", rollback: "rolled back to" };
+  return (
+    <>
+      {marks.map((mark) => (
+        <span
+          key={`${mark.kind} ${mark.fromUs} ${mark.values}`}
+          className="timeline-mark"
+          data-kind={mark.kind}
+          data-harmful={mark.isHarmful || mark.kind === "rollback"}
+          style={place(scale(mark.fromUs), scale(mark.toUs))}
+          title={describeMark(mark)}
+        />
+      ))}
+      {named && (
+        <Note
+          place={findNotePlace(from, to, scale(previous?.fromUs ?? 0))}
+          text={`${verb[named.kind]} ${named.values}`}
+        />
+      )}
+    </>
+  );
+}
+
+function Harm({ seconds, scale }: Pick<Timeline, "seconds"> & { readonly scale: Scale }): ReactNode {
+  const highest = Math.max(1, ...seconds.map(({ failed, late }) => failed + late));
+  return seconds.map(({ atS, failed, late }) => (
+    <span
+      key={atS}
+      className="timeline-second"
+      style={place(scale((atS - 1) * SECOND_US), scale(atS * SECOND_US))}
+      title={`From ${atS - 1} to ${atS} s: ${formatCount(failed)} failed, ${formatCount(late)} late`}
+    >
+      {(late > 0 || failed === 0) && (
+        <span data-harm="late" style={{ height: `${(100 * late) / highest}%` }} />
+      )}
+      {failed > 0 && <span data-harm="failed" style={{ height: `${(100 * failed) / highest}%` }} />}
+    </span>
+  ));
+}
+
+/** The timeline names no cause. A second run without one of its faults shows what that has cost. */
+function CompareButton({ bars }: Pick<Timeline, "bars">): ReactNode {
+  const [isOpen, setIsOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const comparison = useComparison();
+  const entryOf = ({ title, text, fromUs, action }: TimelineBar) => {
+    const inputs = comparison.readRun()?.inputs ?? [];
+    const index = inputs.findIndex(
+      (one) => one.atUs === fromUs && one.action.kind === action.kind && one.action.target === action.target,
+    );
+    return {
+      title: `${title}, at ${formatSeconds(fromUs / SECOND_US)}`,
+      description: text,
+      // A scenario's own script is in both runs.
+      isDisabled: index < 0,
+      run: () => {
+        compareStore.setState({ isOpen: true });
+        void comparison.start({ kind: "without_input", index });
+      },
+    };
+  };
+  return (
+    <>
+      <button
+        ref={button}
+        type="button"
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        onClick={() => setIsOpen(true)}
+      >
+        Compare without one fault
+      </button>
+      {isOpen ? (
+        <Menu
+          label="Compare without"
+          groups={[{ title: "Compare without", entries: bars.map(entryOf) }]}
+          triggerRef={button}
+          onOpenChange={setIsOpen}
+          isOpen
+          isDense
+        />
+      ) : null}
+    </>
+  );
+}

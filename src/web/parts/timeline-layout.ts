@@ -1,0 +1,45 @@
+/** Arranges an incident's timeline, so that any number of faults fits the height of the cards. */
+
+import type { TimelineBar } from "../../analysis/incident/incident.ts";
+
+export interface TimelineRow {
+  readonly title: string;
+  /** Bars that overlap in time are in different lanes, which divide the row's height. */
+  readonly lanes: readonly (readonly TimelineBar[])[];
+}
+
+/** With more titles than this, each family of faults gets one row. There are no more families than that. */
+const ROWS_MAX = 4;
+const TICKS_MAX = 8;
+
+export function arrangeRows(bars: readonly TimelineBar[]): readonly TimelineRow[] {
+  const key = new Set(bars.map(({ title }) => title)).size > ROWS_MAX ? "family" : "title";
+  return [...new Set(bars.map((bar) => bar[key]))].map((name) => {
+    const own = bars.filter((bar) => bar[key] === name);
+    const lanes: TimelineBar[][] = [];
+    for (const bar of own) {
+      const free = lanes.find((lane) => (lane.at(-1)?.toUs ?? Infinity) <= bar.fromUs);
+      if (free) free.push(bar);
+      else lanes.push([bar]);
+    }
+    const [title = name, other] = new Set(own.map((bar) => bar.title));
+    return { title: other === undefined ? title : name, lanes };
+  });
+}
+
+/** Round times on the axis, in seconds. */
+export function listTicks(fromS: number, toS: number): readonly number[] {
+  const stepS = [1, 2, 5, 10, 20, 50, 100, 200].find((step) => (toS - fromS) / step <= TICKS_MAX) ?? 500;
+  const firstS = Math.ceil(fromS / stepS) * stepS;
+  return Array.from({ length: Math.floor((toS - firstS) / stepS) + 1 }, (_, at) => firstS + at * stepS);
+}
+
+/** Both ends are shares of the axis. */
+export type NotePlace = readonly [side: "before" | "within" | "after", left: number, right: number];
+
+/** The widest space for a text: before, within or after a stretch. With `start`, it is beside the stretch, and begins no earlier. */
+export function findNotePlace(from: number, to: number, start?: number): NotePlace {
+  const before = from - (start ?? 0);
+  if (start === undefined && to - from >= Math.max(before, 1 - to)) return ["within", from, to];
+  return before > 1 - to ? ["before", start ?? 0, from] : ["after", to, 1];
+}
