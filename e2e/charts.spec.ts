@@ -56,7 +56,8 @@ test("the platform's rows are read, zoomed, added, downloaded and rewound, and t
   await expect(layer).toHaveAttribute("aria-valuemin", "2");
 
   await page.getByRole("button", { name: "Add a row" }).click();
-  await page.getByLabel("Find a metric or variable").fill("mailb");
+  await expect(page.getByLabel("Find a metric or variable")).toBeFocused();
+  await page.keyboard.type("mailb");
   for (const name of ["Mailboxes", "Options of Mailboxes", "Show by node"])
     await page.getByRole("button", { name, exact: true }).click();
   await expect(page.getByRole("figure", { name: "Mailboxes" })).toContainText("n3");

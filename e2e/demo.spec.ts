@@ -196,7 +196,7 @@ test.describe("on a phone", () => {
     await pass(page, "contest");
     await pass(page, "surge", "overload", "trial", "vote", "election", "log");
     await expect(scene(page, "recovery")).toBeVisible();
-    await expect(cards(page).getByRole("listitem")).toHaveCount(3);
+    await expect(cards(page).locator(".timeline-bar")).toHaveCount(2);
     expect(await overflowing(page, ".story-cards > li, .demo .button")).toEqual([]);
     const results = await page.evaluateHandle(() => {
       const seen = new Set<string>();

@@ -10,7 +10,7 @@ import { advance, advanceUntil, openPaused, seek } from "./virtual-time.ts";
 test.use({ viewport: { width: 1440, height: 900 } });
 
 const cluster = (page: Page) => page.getByRole("region", { name: "Cluster", exact: true });
-const cards = (page: Page) => page.getByRole("list", { name: "What happened" }).getByRole("listitem");
+const cards = (page: Page) => page.getByRole("list", { name: "What happened" }).locator("> li");
 
 test("the three actions combine by keys alone, and each button keeps the focus", { tag: "@smoke" }, async ({
   page,
@@ -26,12 +26,14 @@ test("the three actions combine by keys alone, and each button keeps the focus",
     await page.keyboard.press("Tab");
   }
   await advanceUntil(cluster(page).locator("[data-trial]").first(), { stepSeconds: 0.5 });
-  await expect(cards(page).first()).toContainText(`${leader}, crashed. Meanwhile the traffic surge went on.`);
+  await expect(page.getByRole("list", { name: "Timeline" })).toContainText(
+    new RegExp(`Traffic rose.*was killed.*${leader}, crashed`),
+  );
   await expect(cluster(page).locator(`[data-lane="${leader}"] [data-lost]`)).toHaveCount(1);
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test("a cured surge keeps its cards on Telemetry and after a rewind, until an agent is killed", {
+test("a cured surge keeps its cards on Telemetry and after a rewind, and a kill turns them into a timeline", {
   tag: "@gate",
 }, async ({ page }) => {
   await openPaused(page, "");
@@ -53,6 +55,17 @@ test("a cured surge keeps its cards on Telemetry and after a rewind, until an ag
   await cards(page).getByRole("button", { name: "Why?" }).click();
   await expect(page.getByRole("list", { name: "Mechanism" })).toContainText(/queues had filled.*Fixed in/);
 
+  await page.getByRole("button", { name: "Kill an agent" }).click();
+  await advance(page, 2.1);
+  await expect(cards(page)).toHaveText([/Traffic surge.*Agent killed/, /requests failed.*The surge goes on/]);
+  await page.getByRole("button", { name: "Compare without one fault" }).click();
+  await page.getByRole("menuitem", { name: /^Traffic surge/ }).click();
+  await expect(page.getByLabel("Change in B")).toHaveValue("input 0");
+});
+
+test("the cards of a killed agent lead to its name", async ({ page }) => {
+  await openPaused(page, "");
+  await seek(page, 3);
   await page.getByRole("button", { name: "Kill an agent" }).click();
   await advance(page, 2.1);
   await expect(cards(page)).toHaveText([/was killed/, /distributed supervisor/, /No request failed/]);
@@ -94,7 +107,7 @@ test("the focus survives a cure and a card's link, and one live region tells the
   await advance(page, 0.1);
   await expect(spoken).toHaveText([new RegExp(`^(?!.*Replay).*${leader}`)]);
   await page.getByRole("button", { name: `Resume ${leader}` }).press("Enter");
-  await advance(page, 1);
+  await advance(page, 3);
   await expect(page.getByRole("region", { name: "Overview", exact: true })).toBeFocused();
   await page.getByRole("button", { name: "Kill an agent" }).press("Enter");
   const link = cards(page).getByRole("button", { name: "Supervisors" });

@@ -95,7 +95,7 @@ test("the leader's crash is told in slow motion, and the speed returns", { tag: 
   await expect(page.getByRole("button", { name: `Restart ${leader}` })).toBeVisible();
   await page.getByRole("button", { name: "Other faults" }).click();
   await page.getByRole("menuitem", { name: /^Crash the leader too/ }).click();
-  await expect(story).toContainText("electing a new leader");
+  await expect(story).toContainText("no leader yet");
   await page.getByRole("button", { name: "Skip", exact: true }).click();
   await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
 });

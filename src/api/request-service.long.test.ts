@@ -3,10 +3,11 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { incidentCards, incidentText } from "../analysis/incident/cards.ts";
-import { readIncident, readIncidentOf, readIncidents } from "../analysis/incident/read-incident.ts";
+import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
 import { tellEvent } from "../analysis/narration/narrate.ts";
 import { Run } from "../analysis/run/run.ts";
 import { briefLines, incidentLines } from "../cli/summary-brief.ts";
+import { describeIncident } from "../dev/testkit/incident-words.ts";
 import { runCommand } from "../dev/testkit/released.ts";
 import { inputRow } from "../host/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
@@ -118,19 +119,17 @@ test("a spike whose harm outlasts it is told from its rise, with its whole cost"
   );
   const { run, goTo, show } = await open(loadCode(example("request-service.ts")), plan);
   goTo(28);
-  const [rise, end] = [1, 2].map((input) => readIncidentOf(run, input));
+  const [end] = readIncidents(run);
   const { bad } = show("overview", { untuned: true }).data.chart.objectives.outcomes.at(-1).totals.in_time;
-  expect(incidentText(end)).toMatch(
-    /^Traffic returned to normal\. Earlier, at 10 s, traffic went to 5 times/,
-  );
+  expect(incidentText(end)).toMatch(/^Traffic went to 5 times.* Traffic returned to normal at 12\.0 s\.$/);
   expect(incidentText(end)).toContain(`${bad} requests were late or failed`);
-  const [done, before] = show("inspector", { target: end.why }).mechanism;
+  const [done, before] = show("inspector", { target: "action.2" }).mechanism;
   expect(done).toMatch(/to 5\..* to 1\.$/);
-  expect(before).toBe(show("inspector", { target: rise.why }).mechanism[1]);
+  expect(before).toBe(show("inspector", { target: end.why }).mechanism[1]);
   // Later incidents without harm do not push it out of the short summary.
-  expect(incidentLines(run).filter((line) => line.startsWith("incident"))).toEqual([
-    "incidents not shown: 2",
-    ...[10, 22, 24].map((atS) => `incident at ${atS}.0 s:`),
+  expect(incidentLines(run, 2).filter((line) => line.startsWith("incident"))).toEqual([
+    "incidents not shown: 1",
+    ...[10, 24].map((atS) => `incident at ${atS}.0 s:`),
   ]);
 });
 
@@ -138,27 +137,27 @@ test.each([
   [
     "a spike that ends during its trials tells the vote",
     ["at 6.3 s: configure app.traffic = 5", "at 8.176 s: configure app.traffic = 1"],
-    /raised the workers to 16\. The trouble ended/,
+    / 16\. The trouble ended/,
   ],
   [
     "harm that shows when a server resumes names its suspension",
     ["at 7 s: suspend n2:backend for 3 s"],
-    /^You resumed backend\. Earlier, at 7 s, you suspended backend\./,
+    /^You suspended backend\..* You resumed backend at 10\.0 s\./,
   ],
   [
-    "a surge names the nodes that it has reached, and not the capacity of all",
+    "a surge names the nodes that it has reached",
     ["at 4 s: cut off n4, n5", "at 9 s: configure app.traffic = 5"],
-    /^Traffic went to 5 times the normal rate on 3 nodes\. The agents/,
+    /Since 9\.0 s: Traffic went to 5 times the normal rate on 3 nodes\./,
   ],
   [
-    "a setting that may have done harm is named",
+    "a setting during an outage is on the timeline",
     ["at 10.4 s: crash n3", "at 10.6 s: configure app.workers = 64"],
-    /during the outage of n3(,| and) the change of “Workers”/,
+    /n3,? crashed.*“Workers” to 64/,
   ],
 ])("%s", async (_what, plan, text) => {
   const { run, goTo } = await open(loadCode(example("request-service.ts")), plan);
   goTo(15);
-  expect(incidentText(readIncident(run))).toMatch(text);
+  expect(describeIncident(run)).toMatch(text);
 });
 
 test("a surge whose harm comes late is one incident, and is never green while it overloads the service", async () => {

@@ -116,8 +116,8 @@ test("a surge is told from the full queues to the kept value, and a forced value
   await session.act({ kind: "force", target: "inference_batch_size", value: 1 });
   await pass(20);
   await until(() => assigns().run.slowMotion !== undefined);
-  await until(() => incident().status === "fixed");
-  expect(cards().join()).toMatch(/^You forced a batch size of 1\..*rolled back to a batch size of \d+/);
+  await until(() => incident().status === "fixed" && cards().length === 2);
+  expect(cards()[0]).toMatch(/You forced a batch size of 1; rolled back to a batch size of \d+/);
   const causes = why("variables.rolled_back");
   expect(causes[0]).toMatch(/^You forced/);
   expect(causes.at(-2)).toContain("failed its probation");
@@ -135,15 +135,14 @@ test("a crash during the vote that follows a new handwriting is told with it, up
   expect(cards()[0]).toMatch(/accuracy fell from \d+% to \d+%/);
   const { leader } = worker.run();
   await press("Crash the leader");
-  expect(cards()[0]).toContain(`${leader}, crashed. Meanwhile the digits were slanted.`);
-  // The handwriting keeps its own record, which counts the lost accuracy.
-  await until(() => incident().status === "fixed" && incident().earlier[0].dip.recovered !== null);
-  expect(incident().dip).toBeUndefined();
-  expect(cards()[1]).toContain("was elected leader");
-  expect(cards()[2]).toMatch(/accuracy recovered in .* is still down/);
+  await until(() => incident().status === "fixed" && cards().length === 2);
+  expect(cards()[0]).toMatch(
+    new RegExp(`began to slant; .*the score recovered at .*${leader}, crashed; n\\d elected at`),
+  );
+  expect(cards()[1]).toContain(`${leader} is still down`);
 
   await press("Restore the handwriting");
-  expect(cards()[0]).toMatch(new RegExp(`upright again.* ${leader} was down`));
+  expect(cards()[0]).toContain("upright again");
 });
 
 test("the cards first say what to press, and then tell the agents' own decision without slow motion", async () => {

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// The pages describe one fault alike.
+// A page has an incident's cards, or says only what is wrong now.
 
 import { act, fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
@@ -38,7 +38,7 @@ async function openLanding(atUs: number, set = {}) {
     expect(story).not.toBe("");
     await open("events");
     const rows = [...document.querySelectorAll(".digest > li > button > span")];
-    expect(rows.map(({ textContent }) => textContent.replaceAll("\u00a0", " "))).toContain(story);
+    expect(rows.map(({ textContent }) => textContent.replaceAll("\u00a0", " ")).join()).toContain(story);
   };
   return { ...live, open, expectOnEveryPage };
 }
@@ -48,24 +48,20 @@ const PAGES = ["coordination", "variables", "agents", "serving"];
 const NODE_TABS = ["services", "cluster", "consensus"];
 
 // Edition 2 is frozen, so these times do not move with the tuning loop.
-test("every page states a forced value, a surge and a crash, each once", async () => {
+test("pages without cards state the present harm and lost nodes, each once", async () => {
   const { session, seek, run, open, expectOnEveryPage } = await openLanding(3_500_000, { edition: 2 });
   await open("agents");
   expect(textOf(".incident-line")).toBe("");
   await session.act({ kind: "force", target: "inference_batch_size", value: 32 });
-  await seek(4_000_000);
-  await expectOnEveryPage(PAGES, /You forced a batch size of 32/);
-
   await seek(10_000_000);
-  await open("coordination");
-  expect(textOf(".incident-line")).toContain("rolled back to a batch size of 2");
+  expect(textOf("main")).not.toContain("You forced");
 
   await session.act({ kind: "set_inference_load", target: "network", requests: 1_000 });
   await seek(12_500_000);
   await open("overview");
   const facts = [/Traffic rose to 1.000 requests a second/, /Not fixed yet/];
   for (const fact of facts) expect(textOf(".story-cards")).toMatch(fact);
-  await expectOnEveryPage(PAGES, ...facts);
+  await expectOnEveryPage(["variables", "agents", "serving"], /Requests are failing/);
   for (const tab of [...NODE_TABS, "alerts", "processes", "registry"]) {
     await open(tab);
     expect(textOf("main"), tab).not.toMatch(/Traffic rose/);

@@ -107,6 +107,13 @@ export const MUTATIONS = [
     tests: ["src/pages/shared/view/incident.test.ts"],
   },
   {
+    id: "story-cure",
+    what: "a cure gets cards of its own, which hide its fault's cost",
+    file: "src/analysis/incident/episodes.ts",
+    replace: ["if (cures.includes(action)) return [];", ""],
+    tests: ["src/pages/shared/view/incident.test.ts"],
+  },
+  {
     id: "grader-seed",
     what: "the grader repeats one seed",
     file: "src/teaching/labs/model/check.ts",

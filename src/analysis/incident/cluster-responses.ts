@@ -49,7 +49,9 @@ export function followCluster(run: Run, fault: Fault, nextUs: number): Reaction 
   const aftermath = { ...fault, run, nearUs };
   const [elected, moved] = [election(aftermath), failover(aftermath)];
   const isAwaited = [elected, moved].some((step) => step?.[0].atUs === null);
-  const isStuck = isAwaited && readQuorumStatus(run.world)?.state === "lost";
+  // With all nodes down, none knows the voters.
+  const isAllDown = fault.after.at(-1)?.nodes.every((state) => state === "down");
+  const isStuck = isAwaited && (isAllDown || readQuorumStatus(run.world)?.state === "lost");
   const certain: readonly Step[] = [
     KILLS.test(action.kind) && lostNodes[0] !== undefined ? nodeStop(aftermath) : restart(aftermath),
     requestedStart(aftermath),

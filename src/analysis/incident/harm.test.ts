@@ -21,9 +21,15 @@ function clientsWith(...counts: readonly (number | "late" | "full")[]) {
   return { seconds, objectiveMs: 150 };
 }
 
-const action = (atS: number, more = {}) => ({ atUs: atS * 1e6, doneUs: atS * 1e6, affectsClients: true, ...more });
+const action = (atS: number, more = {}) => ({
+  atUs: atS * 1e6,
+  doneUs: atS * 1e6,
+  affectsClients: true,
+  ...more,
+});
 const settledS = (counts, one) => findSettledUs(clientsWith(...counts), one, counts.length * 1e6) / 1e6;
-const impactOf = (counts, span, proposals = []) => readImpact({ clients: clientsWith(...counts), proposals }, span);
+const impactOf = (counts, span, proposals = []) =>
+  readImpact({ clients: clientsWith(...counts), proposals }, span);
 
 test.each([
   ["late answers prolong it", [0, 50, "late", 0], "1-3"],
@@ -31,7 +37,9 @@ test.each([
   ["harm that is too small to tell continues", ["late", 0, 0, "late"], "0-4"],
   ["but not for ever", ["late", 0, 0, 0, "late"], "0-1,4-5"],
 ])("a period of harm: %s", (_name, counts, expected) => {
-  const spans = findPeriods(clientsWith(...counts)).map(({ fromUs, toUs }) => `${fromUs / 1e6}-${toUs / 1e6}`);
+  const spans = findPeriods(clientsWith(...counts)).map(
+    ({ fromUs, toUs }) => `${fromUs / 1e6}-${toUs / 1e6}`,
+  );
   expect(spans.join()).toBe(expected);
 });
 
@@ -62,7 +70,12 @@ test("harm is over only once an unharmed second has been measured", () => {
 
 test("a blip is no incident of its own", () => {
   const sinceUs = (counts) => findPeriods(clientsWith(...counts))[0].notableUs;
-  expect([[4], ["late", "late"], ["late", "late", "late"], [0, 40]].map(sinceUs)).toEqual([undefined, undefined, 3e6, 2e6]);
+  expect([[4], ["late", "late"], ["late", "late", "late"], [0, 40]].map(sinceUs)).toEqual([
+    undefined,
+    undefined,
+    3e6,
+    2e6,
+  ]);
 });
 
 test("harm that begins after the result belongs to the fault for as long as that stands", () => {
@@ -76,7 +89,10 @@ test("harm that begins after the result belongs to the fault for as long as that
 
 test("late answers just before an action are not its cost, and a killed agent has none", () => {
   expect(impactOf(["late", 50, 0], { atUs: 1.2e6, settledUs: 3e6 })).toMatchObject({ failed: 50, late: 0 });
-  expect(impactOf([0, 50, 0], { atUs: 1.1e6, settledUs: 3e6, isBystander: true })).toMatchObject({ failed: 0, failedMeanwhile: 50 });
+  expect(impactOf([0, 50, 0], { atUs: 1.1e6, settledUs: 3e6, isBystander: true })).toMatchObject({
+    failed: 0,
+    failedMeanwhile: 50,
+  });
 });
 
 test("one second whose answers are mostly late is an incident, although nothing failed", () => {
@@ -92,6 +108,8 @@ test("a rewind lands between the action and the cure", () => {
 
 test("the capacity after a change is not read from the time of a later value", () => {
   const capacityUntil = (rolledBackUs) =>
-    impactOf([0, 0, 0], { atUs: 0, settledUs: 1e6, changedUs: 1e6 }, [{ source: "live", activeUs: 1e6, rolledBackUs }]).capacityAfter;
+    impactOf([0, 0, 0], { atUs: 0, settledUs: 1e6, changedUs: 1e6 }, [
+      { source: "live", activeUs: 1e6, rolledBackUs },
+    ]).capacityAfter;
   expect([2.5e6, 1.9e6].map(capacityUntil)).toEqual([2_000, null]);
 });

@@ -62,7 +62,9 @@ function timelineResult(incident: Incident, timeline: Timeline): Result {
   const cost = totals.length > 0 && `${span}, ${totals.join(" and ")}.`;
   if (endUs !== null) {
     const title =
-      breaches.length > 0 ? "A constraint is broken." : `Back to normal at ${formatSeconds(endUs / SECOND_US)}.`;
+      breaches.length > 0
+        ? "A constraint is broken."
+        : `Back to normal at ${formatSeconds(endUs / SECOND_US)}.`;
     return ["good", [title, cost || (impact && "No request failed."), impact?.isSilent && SILENCE]];
   }
   const isDown = dip?.fell != null && dip.recovered === null;

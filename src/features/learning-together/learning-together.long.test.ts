@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { incidentText } from "../../analysis/incident/cards.ts";
-import { readIncident } from "../../analysis/incident/read-incident.ts";
+import { describeIncident } from "../../dev/testkit/incident-words.ts";
 import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { readAgentStates, readAgents, readPredictions } from "../../platform/cluster/index.ts";
@@ -57,10 +56,10 @@ test("only sharing teaches an agent other digits, and a killed agent keeps them"
   const stopped = at(run, 15);
   expect(stopped.sharing).toBe("stopped");
   expect(stopped.accuracy).toBeLessThan(together.accuracy - 0.15);
-  expect(incidentText(readIncident(run))).toMatch(
+  expect(describeIncident(run)).toMatch(
     /stopped the sharing.* fell from 8\d% to [3-6]\d%.* forgot .* Not fixed yet/,
   );
   giveInput(run.world, { kind: "start_sharing", target: "network" });
   at(run, 18);
-  expect(incidentText(readIncident(run))).toMatch(/share their models.* accuracy recovered in/);
+  expect(describeIncident(run)).toMatch(/stopped the sharing.* the score recovered at .* share their models/);
 });

@@ -2,9 +2,8 @@
 
 import { expect, test } from "vitest";
 import { readClusterPicture } from "../../analysis/cluster/read-picture.ts";
-import { incidentText } from "../../analysis/incident/cards.ts";
-import { readIncident } from "../../analysis/incident/read-incident.ts";
 import { outcomeOf } from "../../analysis/narration/outcome.ts";
+import { describeIncident } from "../../dev/testkit/incident-words.ts";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/play-features.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { readAlertHistory, readServerState, readStatus } from "../../platform/cluster/index.ts";
@@ -41,7 +40,7 @@ const firing = (alerts) => alerts.filter(({ resolvedAtUs }) => resolvedAtUs === 
 test("a partition spares the clients' links unless it names their node", () => {
   const plan = "at 4 s: cut off n1 for 2 s\nat 7 s: cut n2-n4 for 2 s\nat 10 s: cut off n4";
   const { run, servingAt, received, alerts } = play(plan);
-  const story = () => incidentText(readIncident(run));
+  const story = () => describeIncident(run);
   servingAt(3.9);
   expect(alerts()).toEqual([]);
   expect(servingAt(5.9)).toMatchObject({ failed: 0, late: 0 });
@@ -52,10 +51,10 @@ test("a partition spares the clients' links unless it names their node", () => {
   const [, before] = received();
   expect(servingAt(8.9).failed).toBeGreaterThan(0);
   expect(received()[1]).toBe(before);
-  expect(story()).toContain("The clients cannot reach n2.");
+  expect(story()).toContain("The clients cannot reach n2");
   expect(servingAt(13.5).lastSecond.succeeded).toBe(0);
   expect(story()).toMatch(
-    /^The clients cannot reach the cluster\..* Not fixed yet\. \d+ requests have failed/,
+    /The clients cannot reach the cluster.* Requests are failing\. Since \d s, \d+ requests failed/,
   );
   expect(firing(alerts())).toContain("service_unhealthy n4");
 });

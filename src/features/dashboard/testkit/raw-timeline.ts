@@ -39,12 +39,16 @@ export function checkTimeline({ timeline, atUs, endUs }: Incident, whole: Raw, n
   expect(failures(seconds)).toEqual(failures(counted));
 
   // The timeline ends within its last second, so both sides leave that out.
-  const isInside = (us: number): boolean => us >= atUs && us <= (endUs === null ? nowUs : (toS - 1) * SECOND_US);
+  const isInside = (us: number): boolean =>
+    us >= atUs && us <= (endUs === null ? nowUs : (toS - 1) * SECOND_US);
   const timesOf = (...kinds: readonly string[]): readonly number[] =>
     marks.flatMap(({ kind, fromUs }) => (kinds.includes(kind) && isInside(fromUs) ? fromUs : []));
   const unique = (some: readonly { readonly atUs: number }[]): readonly number[] =>
     [...new Set(some.map((one) => one.atUs))].filter(isInside);
-  const changes = [...eventsNamed(events, "variables.activated"), ...eventsNamed(events, "variables.rolled_back")];
+  const changes = [
+    ...eventsNamed(events, "variables.activated"),
+    ...eventsNamed(events, "variables.rolled_back"),
+  ];
   expect(timesOf("change", "rollback"), "changes").toEqual(unique(changes).toSorted((a, b) => a - b));
   const trials = eventsNamed(events, "tuning.trial_started").filter(
     ({ data }) => data.source === "live" && data.purpose !== "probation",
@@ -61,7 +65,9 @@ function checkBar(bar: TimelineBar, presses: readonly InputRecord[], events: rea
   for (const { atUs, text } of steps) {
     const then = events.filter((one) => one.atUs === atUs);
     if (text.endsWith(" elected"))
-      expect(eventsNamed(then, "raft.leader_elected").map(({ node }) => `${nodeName(node)} elected`)).toContain(text);
+      expect(
+        eventsNamed(then, "raft.leader_elected").map(({ node }) => `${nodeName(node)} elected`),
+      ).toContain(text);
     if (atUs !== null && / (restarted|returned)/.test(text) && !presses.some((one) => one.atUs === atUs))
       expect(then.map(({ name }) => name).join(), text).toMatch(/copy_started|child_restarted/);
   }

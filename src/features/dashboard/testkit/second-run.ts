@@ -20,8 +20,8 @@ import { findProcess } from "../../../engine/world/find-process.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action, InputRecord } from "../../../engine/world/input.ts";
 import { readOffers } from "../../../pages/shared/view/offers.ts";
-import { checkTimeline } from "./raw-timeline.ts";
 import { readClientFigures } from "../../../platform/cluster/index.ts";
+import { checkTimeline } from "./raw-timeline.ts";
 
 /** The titles of the buttons that are pressed in pairs. */
 export const BUTTONS = {
@@ -52,7 +52,14 @@ const landings = new Map<string, Landing>();
 function landingOf(seed: number, scenario = "platform"): Landing {
   const known = landings.get(`${scenario} ${seed}`);
   if (known !== undefined) return known;
-  const run = new Run({ ...optionsFor(scenario, seed, scenario === "platform" ? DEFAULT_SCENARIO.preset : { edition: NEWEST_EDITION }), checks: false });
+  const run = new Run({
+    ...optionsFor(
+      scenario,
+      seed,
+      scenario === "platform" ? DEFAULT_SCENARIO.preset : { edition: NEWEST_EDITION },
+    ),
+    checks: false,
+  });
   const events: DomainEvent[] = [];
   run.onDomainEvent = (event) => events.push(event);
   run.advance(START_US, Infinity);
@@ -64,9 +71,13 @@ function landingOf(seed: number, scenario = "platform"): Landing {
 function offersOf(run: Run): readonly ReturnType<typeof readOffers>["kill"][] {
   const { traffic, handwriting, kill, crash, faults, cures } = readOffers(run);
   // Learning together has one more button, which starts and stops the sharing of models.
-  const isSharing = run.notes.findLast(({ record }) => record.action.kind.endsWith("_sharing"))?.record.action.kind === "start_sharing";
+  const isSharing =
+    run.notes.findLast(({ record }) => record.action.kind.endsWith("_sharing"))?.record.action.kind ===
+    "start_sharing";
   const kind = isSharing ? "stop_sharing" : "start_sharing";
-  const sharing = run.world.actions.find(kind) ? { title: kind, description: "", action: { kind, target: "network" } as Action } : null;
+  const sharing = run.world.actions.find(kind)
+    ? { title: kind, description: "", action: { kind, target: "network" } as Action }
+    : null;
   return [traffic, handwriting, kill, crash, ...faults, ...cures, sharing].filter((one) => one !== null);
 }
 
@@ -189,10 +200,15 @@ function checkFrames(story: Story): void {
       expect(text, "a standing fault is named").toMatch(new RegExp(`${name}|\\d nodes`));
     if (broken.length > 0 || (lastSecond?.failed ?? 0) > 0.01 * (lastSecond?.sent ?? 0))
       expect(isGreen, text).toBe(false);
-    const cureUs = told.cure?.atUs ?? (told.cause.kind === "action" && told.cause.role === "fault" ? told.cause.endedUs : 0);
+    const cureUs =
+      told.cure?.atUs ??
+      (told.cause.kind === "action" && told.cause.role === "fault" ? told.cause.endedUs : 0);
     const untilUs = Math.min(nowUs, Math.max(told.endUs ?? nowUs, cureUs ?? nowUs));
-    const failing = story.seconds.filter(({ atS, failed }) => failed > 0 && atS * SECOND_US > told.atUs && atS * SECOND_US <= untilUs);
-    if (failing.length > 0) expect(text, "no failure is denied").not.toMatch(/No request (failed|has failed so far)/);
+    const failing = story.seconds.filter(
+      ({ atS, failed }) => failed > 0 && atS * SECOND_US > told.atUs && atS * SECOND_US <= untilUs,
+    );
+    if (failing.length > 0)
+      expect(text, "no failure is denied").not.toMatch(/No request (failed|has failed so far)/);
     for (const { id, status, endUs, repairedUs, impact, timeline } of all) {
       if (timeline || impact?.harmNow) continue;
       const result = { status, endUs, repairedUs, failed: impact?.failed, late: impact?.late };
@@ -232,7 +248,9 @@ function checkBlame(seed: number, { frames, inputs, objectiveMs }: Story): void 
 /** Returns the last cards. */
 export function checkStory(presses: readonly Press[], forS: number, seed = 42): readonly string[] {
   const story = play(landingOf(seed), forS, (nowS, offers) =>
-    presses.flatMap(([title, afterS]) => (afterS === nowS ? [offers.find((one) => title.test(one.title))?.action] : [])),
+    presses.flatMap(([title, afterS]) =>
+      afterS === nowS ? [offers.find((one) => title.test(one.title))?.action] : [],
+    ),
   );
   checkFrames(story);
   for (const record of story.records) {
@@ -264,7 +282,10 @@ export function checkRandomPresses(scenario: string, seed: number, count: number
 
 function checkCost(story: Story): void {
   const { all = [] } = story.frames.at(-1) ?? {};
-  const counted = all.reduce((sum, { impact }) => sum + (impact?.failed ?? 0) + (impact?.later?.failed ?? 0), 0);
+  const counted = all.reduce(
+    (sum, { impact }) => sum + (impact?.failed ?? 0) + (impact?.later?.failed ?? 0),
+    0,
+  );
   const failures = story.seconds.map(({ failed }) => failed);
   const total = failures.reduce((sum, failed) => sum + failed, 0);
   // A few failures long after an action are too few for an incident.

@@ -39,6 +39,9 @@ test("without a canary the same model reaches every user, and that is no good ou
     tone: "bad",
     text: "45% of the requests fail: 450 of 1000 in the last second.",
   });
+  expect(releaseOutcome({ ...calm, stable: null }, 1000, null, ["down", "down"]).text).toMatch(
+    /^No node is running/,
+  );
   expect(releaseOutcome(calm, 1000, { succeeded: 1000, failed: 0 }).tone).toBe("neutral");
   const withCanary = after(3, BAD).release.peakError;
   const { release, tone, text, step } = after(3, BAD, { kind: "promote_model" });

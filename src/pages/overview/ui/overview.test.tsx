@@ -89,14 +89,10 @@ describe("a surge from 4 s to 9 s", () => {
       expect(wordWith(change)).toBe("Healthy");
   });
 
-  test("the end of the cured surge recalls its change and its failures", () => {
+  test("the end of the cured surge keeps its change and its failures", () => {
     const [{ impact }] = readIncidents(runs[0]);
-    expect(afterSurge).toContain(
-      `Earlier, the agents raised the batch size to ${moments[17].variable.value}.`,
-    );
-    expect(afterSurge).toContain(
-      `No more requests failed. ${formatCount(impact.failed)} requests had failed before.`,
-    );
+    expect(afterSurge).toContain(`a batch size of ${moments[17].variable.value}.`);
+    expect(afterSurge).toContain(`${formatCount(impact.failed)} requests failed.`);
   });
 
   test("the health line names a lost node once the clients are served", () => {

@@ -8,6 +8,7 @@ import { readIncident, readIncidents } from "../../../analysis/incident/read-inc
 import { Run } from "../../../analysis/run/run.ts";
 import type { RunCapture } from "../../../analysis/run/run-capture.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
+import { describeIncident } from "../../../dev/testkit/incident-words.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
@@ -26,7 +27,7 @@ const SURGE = { kind: "set_inference_load", target: "network", requests: 600 } a
 let run: Run;
 let start: RunCapture;
 
-const text = () => incidentText(readIncident(run));
+const text = () => describeIncident(run);
 
 function inject(action: Action, ms: number): void {
   expect(giveInput(run.world, action).ok).toBe(true);
@@ -41,13 +42,13 @@ beforeAll(() => {
 
 beforeEach(() => run.restore(start));
 
-test("a surge in the same second as a kill is charged with the harm, and the kill is over", () => {
+test("a kill that is over before a surge in the same second has no cost, and denies none", () => {
   inject(KILL, 300);
   inject(SURGE, 1_600);
   const [kill, surge] = readIncidents(run);
-  expect(surge.impact).toMatchObject({ harmedSeconds: 2, suspects: [{ noun: "the surge" }] });
+  expect(surge.impact).toMatchObject({ harmedSeconds: 2 });
   expect(kill).toMatchObject({ status: "fixed", impact: { failed: 0 } });
-  expect(incidentText(kill)).toMatch(/agent_01 was back in \d+ ms\.$/);
+  expect(incidentText(kill)).toMatch(/Back at work in \d+ ms\. Meanwhile, \d+ requests failed\.$/);
 });
 
 test("a kill is not charged with a failure, and does not say that none happened", () => {
@@ -61,18 +62,15 @@ test("a kill is not charged with a failure, and does not say that none happened"
   failOneIn(7);
   expect(text()).toBe(told);
   failOneIn(5);
-  expect(text()).not.toMatch(/failed/);
+  expect(text()).toMatch(/Meanwhile, 1 request failed\.$/);
 });
 
 test("a command during a surge leaves the surge its response and its cost", () => {
   inject(SURGE, 500);
   inject({ kind: "freeze", target: "momentum" }, 4_000);
-  const [surge, freeze] = readIncidents(run);
-  expect(incidentText(surge)).toMatch(
-    /voted for a batch size of \d+\. Fixed in \d s\. \d+ requests failed\.$/,
+  expect(text()).toMatch(
+    /Traffic rose .* You froze .* changed to a batch size of \d+\..* \d+ requests failed and /,
   );
-  expect(freeze.impact.failed).toBe(0);
-  expect(text()).toMatch(/^You froze .* raised the batch size .* requests failed during the surge\.$/);
 });
 
 test("the capacity before a surge leaves out the nodes that run a trial", () => {
@@ -103,14 +101,14 @@ test("the restart of a whole cluster is told with its election", () => {
   for (const kind of ["crash_node", "restart_node"] as const)
     for (const target of ["n1", "n2", "n3"]) inject({ kind, target }, 1);
   run.advance(6_000_000, Number.POSITIVE_INFINITY);
-  expect(text()).toContain("was elected leader");
+  expect(text()).toMatch(/n\d elected at/);
 });
 
 test("a lost majority is still told when the samples of that time have been dropped", () => {
   inject({ kind: "crash_node", target: "n1" }, 1);
   inject({ kind: "crash_node", target: "n2" }, 3_000);
   run.restore({ ...run.capture(), samples: [run.samples[0], run.samples.at(-1)] });
-  expect(readIncident(run)).toMatchObject({ status: "unresolved", impact: null });
+  expect(readIncident(run)).toMatchObject({ status: "unresolved" });
   expect(text()).toContain("No majority is left");
 });
 
@@ -121,12 +119,12 @@ test("a leader that is resumed before the failover counts its harm, and its elec
   const [pause, ...others] = readIncidents(run);
   expect(pause.impact.harmedSeconds).toBeGreaterThan(0);
   expect(incidentText(pause)).toContain("The cluster had a leader again after");
-  expect(others.map(({ cause }) => cause.kind)).toEqual(["action"]);
+  expect(others).toEqual([]);
 });
 
-test("an agent that was asked to move or start is told as started, and is no suspect", () => {
+test("an agent that was asked to move or start is told as started, and overlaps no later surge", () => {
   inject({ kind: "migrate_agent", target: "agent_01", to: ["n2"] }, 600);
   expect(text()).toContain("agent_01 started on n2.");
   inject(SURGE, 1_400);
-  expect(readIncident(run).impact.suspects).toMatchObject([{ noun: "the surge" }]);
+  expect(readIncident(run).timeline).toBeUndefined();
 });

@@ -2,11 +2,12 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { incidentText, incidentTone } from "../../../analysis/incident/cards.ts";
-import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
+import { incidentTone } from "../../../analysis/incident/cards.ts";
+import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { settingsOf } from "../../../api/options.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
+import { describeIncident } from "../../../dev/testkit/incident-words.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { type DomainEvent, eventsNamed } from "../../../engine/world/domain-log.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
@@ -28,7 +29,7 @@ function play(run: Run) {
     },
     textAt(atS: number): string {
       goTo(atS);
-      return incidentText(readIncident(run));
+      return describeIncident(run);
     },
   };
 }
@@ -40,20 +41,19 @@ test("a candidate that got no node is not counted as tried", () => {
   const { events, press, textAt } = landing(140);
   press(9, { kind: "partition", target: "n3", group: ["n3", "n5"] });
   press(12.5, SURGE);
-  expect(textAt(14.5)).toContain("The agents are trying 2 batch sizes at once.");
+  expect(textAt(14.5)).toMatch(/The agents are trying batch sizes of \d+ and \d+ on n\d and n\d\./);
   const started = eventsNamed(events, "tuning.trial_started");
   expect(started.filter(({ atUs, data }) => atUs > 12.5e6 && data.source === "live")).toHaveLength(2);
-  expect(textAt(15.5)).toContain("The agents tried 2 batch sizes.");
+  expect(textAt(15.5)).toMatch(/The agents tried batch sizes of \d+ and \d+ on /);
 }, 120_000);
 
 test("trials that have ended are not told as running", () => {
-  const { run, press, textAt } = landing(99);
+  const { press, textAt } = landing(99);
   press(10, SURGE);
   press(11.5, { kind: "partition", target: "n4", group: ["n4"] });
-  expect(textAt(12.5)).toContain("The agents are trying 4 batch sizes at once.");
-  expect(textAt(14.5)).toContain("The agents are trying another batch size.");
-  expect(textAt(16)).toContain("The agents raised the batch size to 8.");
-  expect(incidentText(readIncidents(run)[0])).toContain("The agents tried 4 batch sizes.");
+  expect(textAt(12.5)).toMatch(/The agents are trying batch sizes of \d+, \d+, \d+ and \d+ on /);
+  expect(textAt(14.5)).toMatch(/The agents tried batch sizes of .* The agents are trying a batch size of /);
+  expect(textAt(16)).toContain("The cluster changed to a batch size of 8.");
 }, 120_000);
 
 test("a harmful value is not fixed before its rollback", () => {
@@ -63,13 +63,13 @@ test("a harmful value is not fixed before its rollback", () => {
   expect(eventsNamed(events, "variables.rolled_back")[0].atUs / 1e6 - 10.5).toBeCloseTo(5, 0);
 }, 120_000);
 
-test("a trial that makes many answers late after a surge has been cured is an incident", () => {
+test("a trial that makes many answers late after a surge has been cured ends the green card", () => {
   const { run, press, textAt } = landing(64);
   press(6, SURGE);
   press(18, { kind: "force", target: "inference_batch_size", value: 1 });
-  expect(textAt(28)).toMatch(/^Answers were slow during the surge and a trial of a batch size of 25\./);
+  expect(textAt(28)).toMatch(/Answers are late\./);
   expect(incidentTone(readIncident(run))).toBe("warning");
-  expect(textAt(29)).toContain("128 answers came late.");
+  expect(textAt(29)).toMatch(/tried a batch size of 25 on/);
 }, 120_000);
 
 test("a service's surge begins when the config server has accepted it", () => {
@@ -80,13 +80,11 @@ test("a service's surge begins when the config server has accepted it", () => {
   );
   press(4, { kind: "hang_process", target: "n1:config_server" });
   press(5, { kind: "set_config", target: "network", path: "app.traffic", value: 5 });
-  expect(textAt(6)).toMatch(/^You asked to set “Traffic factor” to 5\./);
+  expect(textAt(6)).toMatch(/You asked to set “Traffic factor” to 5\./);
   press(6.5, { kind: "kill_process", target: "n1:agent_01", reason: "kill" });
-  expect(textAt(9)).toMatch(/^agent_01 was killed\. The distributed .* The surge has not begun\.$/);
+  expect(textAt(9)).toMatch(/agent_01 was killed; .* The surge has not begun\.$/);
   press(9.5, { kind: "kill_process", target: "n1:config_server", reason: "kill" });
-  expect(textAt(11)).toContain("Meanwhile the surge was delayed.");
-  expect(incidentTone(readIncident(run))).toBe("warning");
-  const [, surge] = readIncidents(run);
-  expect(incidentText(surge)).toMatch(/^Traffic went to 5 times the normal rate\./);
-  expect(surge.impact.harmedSeconds).toBeGreaterThan(0);
+  expect(textAt(11)).toMatch(/Traffic went to 5 times the normal rate.* The surge goes on\.$/);
+  expect(incidentTone(readIncident(run))).not.toBe("good");
+  expect(readIncident(run).impact.harmedSeconds).toBeGreaterThan(0);
 }, 120_000);

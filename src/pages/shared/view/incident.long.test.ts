@@ -3,9 +3,10 @@
 import { expect, test } from "vitest";
 import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
 import { cardText } from "../../../analysis/incident/card.ts";
-import { incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
+import { incidentCards } from "../../../analysis/incident/cards.ts";
 import { findResponse } from "../../../analysis/incident/incident.ts";
 import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
+import { listTimeline } from "../../../analysis/incident/timeline-text.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
@@ -30,12 +31,12 @@ function watch(plan: string, untilS: number, parameters = {}, seed = 42) {
     const incident = readIncident(run);
     const cards = incident ? incidentCards(incident).map(cardText) : [];
     const text = cards.join(" | ");
-    if (text === (states.at(-1)?.text ?? "")) continue;
-    states.push({ atS, incident, cards, text });
-    // A card may take more words to name every fault that overlaps.
-    const overlaps =
-      incident?.alongside.length || incident?.remaining.length || incident?.impact?.suspects[1];
-    const wordsMax = overlaps ? 36 : 24;
+    const rows = incident?.timeline ? listTimeline(incident.timeline).join(" ") : "";
+    if (rows === (states.at(-1)?.rows ?? "") && text === (states.at(-1)?.text ?? "")) continue;
+    states.push({ atS, incident, cards, text, rows });
+    // A result takes more words for a cure, for later harm and for the faults that stand.
+    const wordsMax =
+      incident?.cure || incident?.timeline || incident?.impact?.later || incident?.remaining.length ? 36 : 24;
     for (const card of cards) expect(card.split(" ").length, card).toBeLessThanOrEqual(wordsMax);
     expect(text).not.toMatch(/undefined|null|NaN|…|_size|_rate|_units|_ms/);
   }
@@ -44,7 +45,8 @@ function watch(plan: string, untilS: number, parameters = {}, seed = 42) {
 }
 
 test("untouched for five minutes, the cards tell only changes, each for long enough to be read", () => {
-  const { states } = watch("", 300);
+  // The note that a value has been replaced is added to cards that are being read.
+  const states = watch("", 300).states.filter(({ incident }) => !incident.replaced);
   expect(states.length).toBeGreaterThan(8);
   expect(states[0].atS).toBeGreaterThanOrEqual(10);
   for (const [at, { atS, cards, text, incident }] of states.entries()) {
@@ -59,33 +61,28 @@ test("untouched for five minutes, the cards tell only changes, each for long eno
   );
 }, 600_000);
 
-test("a surge's cards appear in turn, count what the clients lost, and stay", () => {
-  const { run, states, last, failed } = watch(`${SURGE}\nat 9 s: infer 0`, 24, SMALL, 5);
+test("a surge's cards appear in turn, and count what the clients lost", () => {
+  const { run, states, last, failed } = watch(`${SURGE}\nat 9 s: infer 0`, 17, SMALL, 5);
   expect([...new Set(states.map(({ cards }) => cards.length))]).toEqual([1, 2, 3]);
-  expect(last.atS).toBeLessThan(12);
   expect(last.text).toMatch(
     /^Traffic rose to 600 .* could answer only \d+ requests a second\. \| The agents tried \d batch sizes\. They voted for a batch size of \d+\. \| Fixed in \d s/,
   );
-  // One more request fails after the result, which is final by then.
-  expect(last.incident.impact.failed).toBe(failed - 1);
+  // A request that fails after the result is counted apart, because the result is final by then.
+  expect(last.incident.impact.failed + (last.incident.impact.later?.failed ?? 0)).toBe(failed);
   expect(last.incident.impact.worstUs).toBeLessThan(findResponse(last.incident, "decision").atUs);
   expect(incidentLines(run)).toEqual(["incident at 4.0 s:", ...last.cards.map((text) => `  ${text}`), ""]);
 });
 
-test("a crash during a surge has its own response, and the surge counts the harm of both", () => {
+test("a crash during a surge has its own response, and their harm is counted once", () => {
   const { run, last, failed } = watch(
     "at 4 s: generate 700 inference requests per second\nat 5.1 s: crash n2",
     14,
   );
   expect(readIncidents(run).map(({ status, impact }) => [status, impact.failed])).toEqual([
     ["fixed", failed],
-    ["fixed", 0],
   ]);
-  expect(last.cards[0]).toContain("Meanwhile the traffic surge went on.");
-  expect(last.cards[2]).toMatch(
-    /^The agents ran again after 3\.\d s\. .* during the surge and the outage of n2\./,
-  );
-  for (const part of ["batch size", "2 agents restarted", "elected"]) expect(last.cards[1]).toContain(part);
+  for (const part of ["changed to a batch size", "2 agents restarted", "elected"])
+    expect(last.rows).toContain(part);
 });
 
 test("with tuning off nothing helps, and the end of the surge is not called a fix", () => {
@@ -93,17 +90,20 @@ test("with tuning off nothing helps, and the end of the surge is not called a fi
   const { states, last, failed } = watch(plan, 25, { ...SMALL, tuning: "off" });
   expect(states.findLast(({ atS }) => atS < 21).text).toMatch(/Tuning is off.*Nothing has fixed it/);
   expect(last.cards[2]).toMatch(/^The trouble ended after 1[78] s/);
-  expect(last.incident.earlier[0].impact.failed).toBe(failed);
+  expect(last.incident.impact.failed).toBe(failed);
 });
 
 test("harm that no action began has an unknown cause, and a later action is not blamed", () => {
-  const { run, last } = watch("at 7 s: kill n1:agent_01", 9, {
+  const { states, last } = watch("at 7 s: kill n1:agent_01", 9, {
     ...SMALL,
     tuning: "off",
     requestsPerSecond: 400,
   });
-  expect(incidentText(readIncidents(run)[0])).toMatch(/^Requests began to fail\. The cause is unknown\./);
-  expect(last.cards[2]).toMatch(/^agent_01 was back in \d+ ms\. .* in the trouble that began at [1-6] s\.$/);
+  expect(states.findLast(({ atS }) => atS < 7).text).toMatch(
+    /^Requests began to fail\. The cause is unknown\./,
+  );
+  expect(last.text).toMatch(/^Requests are failing\. Since [1-6] s, /);
+  expect(last.rows).toContain("agent_01 restarted at 7.");
 });
 
 test("an overload by the clients' own pattern is put down to the traffic, and not to an earlier action", () => {
@@ -112,7 +112,7 @@ test("an overload by the clients' own pattern is put down to the traffic, and no
     tuning: "off",
     requestsPerSecond: 170,
   });
-  expect(states.findLast(({ atS }) => atS < 26).cards[2]).toMatch(
+  expect(states.findLast(({ atS }) => atS < 20).cards[2]).toMatch(
     /^Back at work in [\d.]+ ms\. No request failed\.$/,
   );
   expect(last.cards[0]).toMatch(/^Traffic rose to about 3\d0 /);
@@ -126,8 +126,10 @@ test.each([2, 4])("a harmful forced value is told to its rollback: edition %i", 
 test("a second forced value is told while it waits for the first one's probation", () => {
   const plan = "at 3 s: force inference_batch_size = 32\nat 3.4 s: force inference_batch_size = 3";
   const { states, last } = watch(plan, 24, SMALL);
-  expect(states.find(({ atS }) => atS > 3.4).text).toMatch(/^You forced a batch size of 3\..*It waits until/);
-  expect(last.cards[1]).toContain("kept it");
+  expect(states.find(({ atS }) => atS > 3.4).rows).toContain(
+    "You forced a batch size of 3; waits for an earlier check",
+  );
+  expect(last.rows).toContain("You forced a batch size of 3; kept after its check");
 });
 
 test("a change of the data is told by the agents' accuracy", () => {
@@ -156,26 +158,13 @@ test("after a crash in a cured surge, later slow seconds do not move the time of
     "at 12.000001 s: generate 1000 inference requests per second\nat 30.000001 s: crash n2",
     42,
   );
-  const results = states.filter(({ atS, incident }) => atS > 36 && incident.id === "input 2");
-  expect(
-    new Set([...results, states.findLast(({ atS }) => atS <= 36)].map(({ cards }) => cards[2])).size,
-  ).toBe(1);
-  expect(states.findLast(({ atS }) => atS <= 36).cards[2]).toMatch(
-    /^The agents ran again after 3\.1 s\. 23 more requests failed .* also late during a trial of a batch size of 10\./,
-  );
+  const repairs = states.flatMap(({ rows }) => rows.match(/2 agents restarted on .*? at [\d.]+ s/) ?? []);
+  expect([...new Set(repairs)]).toEqual([expect.stringMatching(/at 33\.1 s$/)]);
 });
 
 test("a liar's ballot is read from the vote that the cards tell", () => {
   const { last } = watch("at 12.000001 s: make agent_01 forging", 22);
-  expect(last.cards[1]).toMatch(/^Its false ballot was outvoted\./);
-});
-
-test("after a surge, all three cards are about one value", () => {
-  const plan =
-    "at 12.000001 s: generate 1000 inference requests per second\nat 20.000001 s: generate 100 inference requests per second";
-  const { last } = watch(plan, 62);
-  expect(last.text).toMatch(/lowered the batch size to 10\..* capacity fell to 1\s171 requests a second/);
-  expect(last.text).not.toContain("It is now");
+  expect(last.cards[1]).toMatch(/^Its false ballot was replaced by /);
 });
 
 test.each([
@@ -205,39 +194,14 @@ test("a proposal from the console is told with its vote, and no other entry clai
   expect(enter('raise "no"', 10)[2].tone).toBe("neutral");
 });
 
-test("the end of a slowdown is not blamed for the last late answers", () => {
+test("a slowdown keeps its late answers when it ends", () => {
   const { last } = watch("at 4.4 s: slow n3 by 20 for 6 s", 13, {}, 7);
-  expect(last.cards[2]).toMatch(/answers came late during the fault “Slow node”\.$/);
-});
-
-test("a harmful value that is forced during a surge is a suspect, and its rollback has fixed nothing", () => {
-  const plan =
-    "at 4.2 s: generate 800 inference requests per second\nat 5.5 s: force inference_batch_size = 1";
-  expect(watch(plan, 9, {}, 8).last.cards[2]).toMatch(
-    /^The value was rolled back after .* so far during the surge and the forced value\.$/,
-  );
-});
-
-test("a proposal on training neither hides the response to a surge nor gets its capacity", () => {
-  const plan = "at 4.2 s: generate 700 inference requests per second\nat 5.2 s: propose batch_size = 64";
-  const { last } = watch(plan, 11, {}, 18);
-  expect(last.cards[1]).toMatch(/accepted it\..* raised the batch size to \d+\./);
-  expect(last.cards[2]).not.toContain("Capacity");
-});
-
-test("the end of an earlier harm is not told as the recovery from a partition", () => {
-  const { states } = watch("at 6.2 s: deploy a slow model\nat 7.2 s: cut off n5", 11.5, {}, 20);
-  expect(states.findLast(({ atS }) => atS < 11).cards[2]).toMatch(
-    /^Not fixed yet\. \d+ answers came late dur/,
-  );
-  expect(states.at(-1).cards[2]).toMatch(/^The agents ran again after 3\.9 s/);
+  expect(last.cards[2]).toMatch(/answers came late\..* at 10\.4 s\./);
 });
 
 test("a restart beside earlier failures does not say that none failed", () => {
   const plan = "at 4.2 s: crash n1\nat 5.2 s: crash n3\nat 6.2 s: crash n5\nat 10.2 s: restart n3";
-  expect(watch(plan, 13, {}, 9).last.cards[2]).toMatch(
-    /^2 agents ran on n3 again after 1\.2 s\. \d+ requests/,
-  );
+  expect(watch(plan, 13, {}, 9).last.text).toMatch(/Since 4 s, \d+ requests failed/);
 });
 
 /** The cards at the end of a plan on the landing preset. */
@@ -254,45 +218,16 @@ test("a cure does not announce a recovery while the agents of a crashed node are
     "at 15.700001 s: crash n2",
     "at 27.300001 s: heal every link",
   ];
-  const [, response, result] = cardsAfter(plan, 29.5, 58);
-  expect(response).toContain("5 agents can restart elsewhere");
-  expect(result).toMatch(/^1 agent ran on n4 again after 843 ms\./);
+  expect(cardsAfter(plan, 29.5, 58)).toEqual([
+    expect.stringMatching(/Repairs are under way\..* n2 is still down/),
+  ]);
 });
 
-test("retraining that takes the capacity of three nodes is named, and its settings answer no rise in traffic", () => {
-  const plan = [
-    "at 8.300001 s: crash n4",
-    "at 14.400001 s: crash n2",
-    "at 21.700001 s: change the handwriting",
-  ];
-  const [, response, result] = cardsAfter(plan, 30, 271);
-  expect(response).toBe("The models are being retrained on the new data.");
-  expect(result).toContain("the outage of n2, the retraining and the rise in traffic.");
-});
-
-test("a trial that began after the last failure is named only for the late answers", () => {
-  const plan = [
-    "at 7.400001 s: generate 1000 inference requests per second",
-    "at 18.800001 s: force inference_batch_size = 1",
-    "at 24.300001 s: kill n1:agent_01",
-  ];
-  const [problem, , result] = cardsAfter(plan, 40, 1234);
-  expect(problem).toBe("Requests failed during the surge.");
-  expect(result).toMatch(
-    /1 more request failed\. Answers were also late during a trial of a batch size of 23\.$/,
-  );
-});
-
-test("a training setting that is proposed after the accuracy has recovered is no response", () => {
-  const plan = [
-    "at 6.600001 s: change the handwriting",
-    "at 9.400001 s: make agent_01 forging",
-    "at 17.900001 s: restore the handwriting",
-  ];
-  expect(cardsAfter(plan, 27, 8)[1]).toBe("The models were retrained on the new data.");
-});
-
-test("the kill of a hung service does not say that the hang went on", () => {
+test("the kill of a hung service ends the record of the hang", () => {
   const plan = ["at 4 s: hang n1:config_server", "at 5 s: kill n1:config_server"];
-  expect(cardsAfter(plan, 7, 4)[0]).toBe("config_server was killed.");
+  expect(cardsAfter(plan, 7, 4)).toEqual([
+    "config_server stopped answering.",
+    "A supervisor restarted config_server.",
+    expect.stringMatching(/ config_server was killed at 5\.0 s\.$/),
+  ]);
 });

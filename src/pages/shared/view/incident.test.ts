@@ -8,6 +8,7 @@ import { findResponse } from "../../../analysis/incident/incident.ts";
 import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import type { RunCapture } from "../../../analysis/run/run-capture.ts";
+import { describeIncident } from "../../../dev/testkit/incident-words.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
@@ -24,7 +25,7 @@ let name: string;
 const picture = () => readClusterPicture(run);
 const incident = () => readIncident(run);
 const cards = () => incidentCards(incident()).map(cardText);
-const tone = () => incidentCards(incident())[2]?.tone;
+const tone = () => incidentCards(incident()).at(-1).tone;
 
 function pass(ms: number): void {
   run.advance(run.world.nowUs + 1_000 * ms, Number.POSITIVE_INFINITY);
@@ -79,12 +80,17 @@ test("the leader's crash is told in turn, timed from the crash, and alike after 
 
   const told = incident();
   inject({ kind: "restart_node", target: name }, 1_500);
-  expect([cards()[1], tone()]).toEqual([`1 agent returned to ${name}.`, "good"]);
-  expect(readIncidents(run)).toEqual([
-    { ...told, remaining: [], cause: { ...told.cause, endedUs: incident().atUs } },
-    incident(),
+  expect([cards()[2], tone()]).toEqual([
+    expect.stringMatching(
+      new RegExp(`^Recovered in .* You restarted ${name} at [\\d.]+ s\\. 1 agent returned to ${name}\\.$`),
+    ),
+    "good",
   ]);
-  expect(faultSpansOf(run)).toEqual([{ label: `${name} down`, fromUs: told.atUs, toUs: incident().atUs }]);
+  const { cure, inputs } = incident();
+  expect(readIncidents(run)).toEqual([
+    { ...told, remaining: [], cure, inputs, cause: { ...told.cause, endedUs: cure.atUs } },
+  ]);
+  expect(faultSpansOf(run)).toEqual([{ label: `${name} down`, fromUs: told.atUs, toUs: cure.atUs }]);
 
   run.restore(early);
   expect(incident()).toEqual(first);
@@ -96,37 +102,37 @@ test("a partition leaves a fenced copy, which is stopped after the heal", () => 
   expect(picture().agents[leader]).toMatchObject({ movedFrom: leader, staleCopies: [leader] });
   expect(cards().join()).toMatch(/cut off the leader.*elected leader.*1 agent restarted.*still cut off/);
   inject({ kind: "heal_all", target: "network" }, 1_500);
-  expect([cards()[1], picture().agents[leader].staleCopies]).toEqual([`1 agent returned to ${name}.`, []]);
-  expect(faultSpansOf(run)).toMatchObject([{ label: "partition", toUs: incident().atUs }]);
+  expect(cards()[2]).toContain(`1 agent returned to ${name}.`);
+  expect(picture().agents[leader].staleCopies).toEqual([]);
+  expect(faultSpansOf(run)).toMatchObject([{ label: "partition", toUs: incident().cure.atUs }]);
 });
 
-test("a second fault names the first while it lasts, and without a majority nothing is promised", () => {
+test("a second fault begins a timeline, and without a majority nothing is promised", () => {
   inject({ kind: "pause_node", target: "n1" }, 10);
-  expect(incident().alongside).toEqual([]);
+  expect(incident().timeline).toBeUndefined();
   inject({ kind: "crash_node", target: "n2" }, 1_000);
-  expect(incident()).toMatchObject({
-    status: "unresolved",
-    phase: null,
-    responses: [{ kind: "no_majority" }],
-  });
-  expect(cards()[2]).toBe("Not fixed. n2 is still down. n1 is still paused.");
+  expect(incident()).toMatchObject({ status: "unresolved", phase: null });
+  expect(cards()).toEqual(["No majority is left to elect a leader. n2 is still down. n1 is still paused."]);
   inject({ kind: "resume_node", target: "n1" }, 10);
   inject({ kind: "crash_node", target: "n3" }, 10);
-  expect(incident().alongside).toEqual([{ was: "n2 was down", is: "n2 is still down" }]);
+  expect(incident().timeline.bars.map(({ title, toUs }) => [title, toUs === null])).toEqual([
+    ["n1 paused", false],
+    ["n2 down", true],
+    ["n3 down", true],
+  ]);
 });
 
-test("a partition that has healed since is named once among the circumstances", () => {
+test("a timeline lasts until the first action after all its faults are over", () => {
   inject({ kind: "partition", target: name, group: [name] }, 50);
   inject({ kind: "hang_process", target: `${name}:config_server` }, 50);
   inject({ kind: "heal_all", target: "network" }, 500);
-  expect(readIncidents(run)[1].alongside.map(({ was }) => was)).toEqual([`${name} was cut off`]);
-});
-
-test("a cut that is completed is not told as its own circumstance", () => {
-  const other = `n${((leader + 1) % 3) + 1}`;
-  inject({ kind: "cut_link", target: [name, other].sort().join("-") }, 50);
-  inject({ kind: "partition", target: other, group: [other] }, 50);
-  expect(cards()[0]).toBe(`A network partition cut off ${other}. 1 agent ran there.`);
+  inject({ kind: "kill_process", target: `${name}:config_server`, reason: "kill" }, 3_000);
+  expect([incident().timeline.bars.length, cards()]).toEqual([
+    2,
+    [expect.stringMatching(/^Back to normal at 2\.\d s\.$/)],
+  ]);
+  inject({ kind: "kill_process", target: "n1:agent_01", reason: "kill" }, 500);
+  expect(cards()[0]).toBe("agent_01 was killed.");
 });
 
 test("without distributed supervision no failover is promised", () => {
@@ -144,7 +150,8 @@ test("a hung service goes unnoticed by its supervisor until it is killed", () =>
   expect(cards()).toEqual(["config_server stopped answering.", expect.stringContaining("notices nothing")]);
   const hung = run.capture();
   inject({ kind: "kill_process", target: "n1:config_server", reason: "kill" }, 100);
-  expect([cards()[1], tone()]).toEqual([expect.stringMatching(/^Its supervisor restarted it/), "good"]);
+  expect([cards()[1], tone()]).toEqual(["A supervisor restarted config_server.", "good"]);
+  expect(cards()[2]).toContain("config_server was killed at 3.5 s.");
   run.restore(hung);
   while (incident().status === "pending") pass(1_000);
   expect(cards()[1]).toBe("It was killed for not answering. Its supervisor restarted it.");
@@ -171,12 +178,12 @@ test("each of two crashes has its own time of recovery", () => {
     giveInput(five.world, { kind: "crash_node", target: `n${node + 1}` });
     five.advance(five.world.nowUs + 800_000, Number.POSITIVE_INFINITY);
   }
-  expect(readIncidents(five).map(({ repairedUs }) => repairedUs)).toEqual([null, null]);
+  expect(describeIncident(five).match(/1 agent not restarted yet/g)).toHaveLength(2);
   while (readIncident(five).status === "pending" && five.world.nowUs < 9_000_000)
     five.advance(five.world.nowUs + 20_000, Number.POSITIVE_INFINITY);
-  expect(incidentText(readIncident(five))).toMatch(
-    /1 agent restarted\. Recovered in \d\.\d s\. n\d and n\d are still down/,
-  );
+  const [first, second] = readIncident(five).timeline.bars.map(({ steps }) => steps.at(-1));
+  expect(first.atUs).toBeLessThan(second.atUs);
+  expect(describeIncident(five)).toMatch(/(1 agent restarted on n\d at .*){2}n\d and n\d are still down/);
 });
 
 test("an agent's inspector mentions its process only while that is suspended", () => {
@@ -187,13 +194,13 @@ test("an agent's inspector mentions its process only while that is suspended", (
   expect(subtitle()).toBe("agent, running; its process handles no messages");
 });
 
-test("a proposal is told with its tally, and with a Byzantine agent that is still there", () => {
+test("a proposal is told with its outcome, and with a Byzantine agent that is still there", () => {
   inject({ kind: "set_agent_behaviour", target: "agent_01", behaviour: "forging" }, 10);
   expect(picture().agents[0]?.byzantine).toBe("forging");
   expect(cards()[1]).toContain("next vote");
   inject({ kind: "propose", target: "learning_rate", value: 0.05 }, 2_000);
-  expect(cards().join(" ")).toMatch(
-    /a learning rate of 0.05\. .*(accepted|rejected) it\. The vote was \d for, \d against.* agent_01 is still Byzantine/,
+  expect(describeIncident(run)).toMatch(
+    /a learning rate of 0.05; (accepted|rejected) at .* agent_01 is still Byzantine/,
   );
 });
 
@@ -209,7 +216,7 @@ test("a failover that takes long is awaited until the agents of all lost nodes r
 test("a proposal's result is told although its leader crashes during the vote", () => {
   inject({ kind: "propose", target: "learning_rate", value: 0.05 }, 100);
   inject({ kind: "crash_node", target: name }, 9_000);
-  expect(findResponse(readIncidents(run)[0], "decision").outcome).not.toBe("open");
+  expect(findResponse(incident(), "decision").outcome).not.toBe("open");
 });
 
 test("every action has cards of at most 20 words that begin with it", () => {
@@ -248,7 +255,7 @@ test("packet loss is told as far as the cluster has noticed it, and a loss of 0%
   pass(16_000);
   expect([cards()[1], tone()]).toEqual([expect.stringMatching(/^A health check found/), "warning"]);
   inject({ kind: "loss", target, percent: 0 }, 2_000);
-  expect([cards()[1], tone()]).toEqual([expect.stringMatching(/ healthy\.$/), "good"]);
+  expect([cards()[2], tone()]).toEqual([expect.stringMatching(/ at 17\.\d s\./), "good"]);
 });
 
 test("a feature's fault has the steps that it declares", () => {
@@ -262,5 +269,5 @@ test("a new leader is no good outcome while the fault that ousted the old one la
   for (const { index, name: other } of run.world.nodes)
     if (index !== leader) inject({ kind: "clog_link", target: `${name}-${other}` }, 10);
   pass(16_000);
-  expect([cards()[1], tone()]).toEqual([expect.stringContaining("elected leader"), "warning"]);
+  expect([describeIncident(run), tone()]).toEqual([expect.stringContaining(" elected at "), "warning"]);
 });

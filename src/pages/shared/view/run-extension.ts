@@ -54,7 +54,8 @@ function readClusterFacts(run: Run): ClusterFacts {
   return {
     ...(broken.length > 0 && { broken }),
     nodes: world.nowUs === 0 ? [] : nodeStatesOf(world, quorum),
-    hasQuorum: quorum?.state !== "lost",
+    hasQuorum:
+      quorum?.state !== "lost" && (world.nowUs === 0 || memberNodes(world.nodes).some(({ up }) => up)),
     alerts: [...new Set(firing.map(({ title }) => title))],
   };
 }

@@ -9,12 +9,14 @@ import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { incidentLines } from "../../../cli/summary-brief.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
+import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { checkRandomPresses } from "../../../features/dashboard/testkit/second-run.ts";
 import { readVariableValues } from "../../../platform/cluster/index.ts";
 import { arrangeRows } from "../../../web/parts/timeline-layout.ts";
+import { createAlertsView } from "../../telemetry/view/alerts-view.ts";
+import { nodeLanes } from "../../telemetry/view/lanes.ts";
 
 const SURGE = "generate 1000 inference requests per second";
 
@@ -31,7 +33,9 @@ test.each(testSeeds([5, 6]))("twenty random presses in Learning together fit fou
 
 /** Plays the landing page with presses, which are given with their times in seconds. */
 function play(presses: Readonly<Record<number, string>>) {
-  const plan = Object.entries(presses).toSorted(([a], [b]) => a - b).map(([atS, words]) => `at ${(Number(atS) + 1e-6).toFixed(6)} s: ${words}`);
+  const plan = Object.entries(presses)
+    .toSorted(([a], [b]) => a - b)
+    .map(([atS, words]) => `at ${(Number(atS) + 1e-6).toFixed(6)} s: ${words}`);
   const inputs = scriptOf(plan.join("\n"), ALL_ACTIONS.specs);
   const run = new Run({ ...optionsFor("platform", 42, DEFAULT_SCENARIO.preset), checks: false, inputs });
   return (atS: number) => {
@@ -48,9 +52,17 @@ function play(presses: Readonly<Record<number, string>>) {
 
 test("a restart during a surge keeps the cost of both faults, also in the summary", () => {
   const { run, text, rows } = play({ 7.7: "crash n2", 12.5: SURGE, 20: "restart n2" })(23);
-  expect(text).toMatch(/^No request has failed since 18 s\. Since 7 s, 3 236 requests failed and .* The surge goes on\.$/);
-  expect(rows[0]).toMatch(/^From 7\.7 to 20\.0 s: The leader's machine, n2, crashed; .* you restarted n2 at 20\.0 s/);
-  expect(incidentLines(run)).toEqual(["incident at 7.7 s:", ...[...rows, text].map((line) => `  ${line}`), ""]);
+  expect(text).toMatch(
+    /^No request has failed since 18 s\. Since 7 s, 3 236 requests failed and .* The surge goes on\.$/,
+  );
+  expect(rows[0]).toMatch(
+    /^From 7\.7 to 20\.0 s: The leader's machine, n2, crashed; .* you restarted n2 at 20\.0 s/,
+  );
+  expect(incidentLines(run)).toEqual([
+    "incident at 7.7 s:",
+    ...[...rows, text].map((line) => `  ${line}`),
+    "",
+  ]);
 });
 
 test("a resume ends the record of its pause, which keeps its failures", () => {
@@ -60,8 +72,15 @@ test("a resume ends the record of its pause, which keeps its failures", () => {
   expect(text).not.toContain("No request");
 });
 
-test("agents that start again on their own node are counted once", () => {
-  expect(play({ 6.2: "crash n2", 6.8: "restart n2" })(10).text.match(/2 agents (restarted|returned)/g)).toHaveLength(1);
+test("an outage of 0.6 s is drawn in Telemetry, and its agents are counted once", () => {
+  const { run, text } = play({ 6.2: "crash n2", 6.8: "restart n2" })(10);
+  expect(text.match(/2 agents (restarted|returned)/g)).toHaveLength(1);
+  const { periods } = nodeLanes(run, run.samples.slice(2))[1];
+  expect(periods.map(({ role, span }) => `${role} ${span[0].toFixed(1)}`)).toEqual([
+    "leader 2.0",
+    "down 6.2",
+    "up 6.8",
+  ]);
 });
 
 test("the check of a forced value is a mark, and each election belongs to its fault", () => {
@@ -73,19 +92,29 @@ test("the check of a forced value is a mark, and each election belongs to its fa
   expect(crash).toContain("n4 elected at 15.4 s");
 });
 
-test("with all nodes down, no election is promised", () => {
-  const { text, tone } = play(Object.fromEntries([1, 2, 3, 4, 5].map((node) => [6 + node / 100, `crash n${node}`])))(9);
-  expect([text, tone]).toEqual([expect.stringMatching(/^Requests are failing\..* No majority .* 5 nodes are still down\.$/), "problem"]);
+test("with all nodes down, no election is promised, and the alert rules have no data", () => {
+  const { run, text, tone } = play(
+    Object.fromEntries([1, 2, 3, 4, 5].map((node) => [6 + node / 100, `crash n${node}`])),
+  )(9);
+  expect([text, tone]).toEqual([
+    expect.stringMatching(/^Requests are failing\..* No majority .* 5 nodes are still down\.$/),
+    "problem",
+  ]);
+  expect(createAlertsView().render(run, undefined, {}).data.isEvaluated).toBe(false);
 });
 
 test("a finished surge gives way to the agents' next change, and no card states a former value alone", () => {
   const at = play({ 6: SURGE, 12: "generate 100 inference requests per second" });
-  expect(at(13).text).toMatch(/voted for a batch size of (\d+)\..* Fixed in \d s\. \d+ requests failed\..* Traffic returned to 100 requests a second at 12\.0 s\.$/);
+  expect(at(13).text).toMatch(
+    /voted for a batch size of (\d+)\..* Fixed in \d s\. \d+ requests failed\..* Traffic returned to 100 requests a second at 12\.0 s\.$/,
+  );
   const stories = new Set<string>();
   for (let atS = 14; atS <= 50; atS++) {
     const { run, incident, text } = at(atS);
     const stated = [...text.matchAll(/(?<!training )batch size (?:of|to|is now) (\d+)/g)].at(-1)?.[1];
-    const inForce = readVariableValues(run.world.nodes).find(({ name }) => name === "inference_batch_size").value;
+    const inForce = readVariableValues(run.world.nodes).find(
+      ({ name }) => name === "inference_batch_size",
+    ).value;
     if (stated !== undefined) expect(stated, text).toBe(String(inForce));
     stories.add(incident.status);
   }

@@ -57,19 +57,20 @@ const COLUMNS: readonly Column<AlertRecord>[] = [
 export function PageComponent(props: PageProps<"alerts">): ReactNode {
   const { assigns, select } = props;
   if (assigns.data === null) return <NoPlatform />;
-  const { objectives, rules, history } = assigns.data;
+  const { objectives, rules, history, isEvaluated } = assigns.data;
   const stats = rules.map(({ id, title }) => {
     const firing = history.filter((alert) => alert.rule === id && isFiring(alert)).length;
-    const value = firing === 0 ? "OK" : `${firing} firing`;
-    return {
-      label: title,
-      value,
-      detail: `fires if ${CONDITIONS[id] ?? "a service reports it"}`,
-      tone: firing === 0 ? undefined : ("bad" as const),
-    };
+    const stat = { label: title, detail: `fires if ${CONDITIONS[id] ?? "a service reports it"}` };
+    if (!isEvaluated) return { ...stat, value: "No data", tone: "warning" as const };
+    return firing === 0
+      ? { ...stat, value: "OK" }
+      : { ...stat, value: `${firing} firing`, tone: "bad" as const };
   });
   return (
-    <Page label="Alerts" lead="Each node evaluates these rules. An alert fires once and resolves by itself.">
+    <Page
+      label="Alerts"
+      lead={`Each node evaluates these rules. ${isEvaluated ? "An alert fires once and resolves by itself." : "No node is running, so there is no data."}`}
+    >
       <ObjectivesTable objectives={objectives} />
       <StatCards label="Rules" stats={stats} />
       <Card title="History" hint={counted(history.length, "alert")}>
@@ -80,7 +81,9 @@ export function PageComponent(props: PageProps<"alerts">): ReactNode {
           rowId={({ rule, subject, firedAtUs }) => `${rule} ${subject} ${firedAtUs}`}
           onSelect={({ subject, nodes }) => select(/^(n|agent_)\d+/.exec(subject)?.[0] ?? nodes[0] ?? null)}
           visibleRowsMax={8}
-          empty="No alert has fired. To see one, hang a service on the Services tab."
+          empty={
+            isEvaluated ? "No alert has fired. To see one, hang a service on the Services tab." : "No data."
+          }
         />
       </Card>
       <Details title="Your own Prometheus rules">

@@ -75,10 +75,13 @@ function alertsToShow(alerts: ServicesData["alerts"]): ServicesData["alerts"] {
 
 function Alerts({ alerts, nodes }: Pick<ServicesData, "alerts" | "nodes">): ReactNode {
   const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null).length;
+  const quiet = nodes.some((state) => state === "up" || state === "cut_off")
+    ? "No alert is firing"
+    : "No data: no node evaluates the alert rules";
   return (
     <section className="health-alerts" aria-label="Firing alerts" data-firing={firing > 0}>
       <h3>
-        {firing === 0 ? "No alert is firing" : `Firing alerts: ${firing}`}
+        {firing === 0 ? quiet : `Firing alerts: ${firing}`}
         {firing > ALERTS_SHOWN ? <small> The Alerts tab has them all.</small> : null}
       </h3>
       <ul>

@@ -13,7 +13,12 @@ import type { Sample } from "../../../analysis/run/samples.ts";
 import { listedObjectives } from "../../../analysis/tuning/in-play.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
-import { alertRulesIn, readAlertHistory, readObjectiveRows } from "../../../platform/cluster/index.ts";
+import {
+  alertRulesIn,
+  memberNodes,
+  readAlertHistory,
+  readObjectiveRows,
+} from "../../../platform/cluster/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import type { MetricRow, PrometheusData, RuleRow } from "./prometheus-assigns.ts";
 
@@ -34,6 +39,7 @@ export function createAlertsView(): LiveView<"alerts"> {
       imported = { text, version, read: createRulesReader(text, version) };
     const objectives = readObjectiveRows(world.nodes);
     return {
+      isEvaluated: memberNodes(world.nodes).some(({ up, paused }) => up && !paused),
       objectives: listedObjectives(world.nodes, objectives),
       rules: world.nodes
         .slice(0, 1)

@@ -34,6 +34,8 @@ export interface ServicesData {
 export type Fallback = Readonly<Record<"live" | "behind" | "cache" | "expired" | "waiting", number>>;
 
 export interface AlertsData {
+  /** False while no node runs, and so none evaluates the rules. */
+  readonly isEvaluated: boolean;
   readonly objectives: readonly ObjectiveRow[];
   /** Without those of the objectives. */
   readonly rules: readonly { readonly id: string; readonly title: string }[];

@@ -1,6 +1,7 @@
 /** The nodes' roles and the alerts as periods of time, and the actions that explain them. */
 
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
+import { hasMajority } from "../../../analysis/incident/node-history.ts";
 import { describeInput } from "../../../analysis/narration/action-descriptions.ts";
 import { isScripted } from "../../../analysis/narration/outcome.ts";
 import { eventsOfNames } from "../../../analysis/run/event-index.ts";
@@ -25,8 +26,22 @@ const LABELS: Readonly<Record<string, (target: string) => string>> = {
   resume_node: (node) => `${node} resumed`,
 };
 
-/** Roles are sampled once a second. A change is dated by the election or the action of that second, if there was one. */
-export function nodeLanes({ notes, domain }: Run, moments: readonly Moment[]): readonly NodeLane[] {
+/**
+ * Roles are sampled once a second, and noted before each action, so that a shorter outage shows too. A change is dated by the
+ * election or the action since the observation before it, if there was one.
+ */
+export function nodeLanes(
+  { notes, domain, actionEffects }: Run,
+  moments: readonly Moment[],
+): readonly NodeLane[] {
+  const [fromUs = 0, toUs = 0] = [moments[0]?.atUs, moments.at(-1)?.atUs];
+  const observations = [
+    ...moments.map(({ atUs, telemetry }) => ({ ...(telemetry as TelemetrySample), atUs })),
+    ...actionEffects.flatMap(({ note: { record, leaderNode }, nodesBefore: nodes }) => {
+      const leader = nodes[leaderNode ?? -1] === "up" && hasMajority(nodes) ? leaderNode : null;
+      return record.atUs > fromUs + 1 && record.atUs <= toUs ? { atUs: record.atUs - 1, nodes, leader } : [];
+    }),
+  ].sort((a, b) => a.atUs - b.atUs);
   const elections = eventsOfNames(domain, "raft.leader_elected");
   const first = moments[0]?.telemetry as TelemetrySample | undefined;
   return (first?.nodes ?? []).map((_, index) => {
@@ -35,15 +50,16 @@ export function nodeLanes({ notes, domain }: Run, moments: readonly Moment[]): r
       .map(({ record }) => record)
       .filter(({ action }) => action.target === "network" || action.target.split("-").includes(name));
     const starts: { readonly atS: number; readonly role: NodeRole }[] = [];
-    for (const [at, { atUs, telemetry }] of moments.entries()) {
-      const { nodes, leader } = telemetry as TelemetrySample;
+    for (const [at, { atUs, nodes, leader }] of observations.entries()) {
       const role = leader === index ? "leader" : (nodes[index] ?? "up");
       if (role === starts.at(-1)?.role) continue;
       const causes: readonly { readonly atUs: number }[] = role === "leader" ? elections : actions;
-      const cause = causes.findLast((one) => one.atUs > (moments[at - 1]?.atUs ?? atUs) && one.atUs <= atUs);
+      const cause = causes.findLast(
+        (one) => one.atUs > (observations[at - 1]?.atUs ?? atUs) && one.atUs <= atUs,
+      );
       starts.push({ atS: (cause?.atUs ?? atUs) / SECOND_US, role });
     }
-    const endS = (moments.at(-1)?.atUs ?? 0) / SECOND_US;
+    const endS = toUs / SECOND_US;
     return {
       name,
       periods: starts.map(({ atS, role }, at) => ({ role, span: [atS, starts[at + 1]?.atS ?? endS] })),

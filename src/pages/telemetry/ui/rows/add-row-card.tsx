@@ -1,11 +1,16 @@
 /** The card that finds a row and adds it to the page. */
 
-import { type ReactNode, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { Board } from "../../../../host/assigns/board.ts";
 import { Card } from "../../../../web/parts/page.tsx";
 import type { ListRow } from "./rows.tsx";
 
 const SUGGESTIONS_SHOWN = 3;
+
+/** On a touch screen, the focus in the field would open the keyboard over the suggestions. */
+function isTouched(): boolean {
+  return matchMedia("(pointer: coarse)").matches;
+}
 
 export function AddRowCard({
   offers,
@@ -15,6 +20,10 @@ export function AddRowCard({
   const [showsAll, setShowsAll] = useState(false);
   const [added, setAdded] = useState<Board["offers"][number]>();
   const field = useRef<HTMLInputElement>(null);
+  // Elsewhere, the letters of a name would be shortcuts.
+  useEffect(() => {
+    if (!isTouched()) field.current?.focus();
+  }, []);
   const words = query.toLowerCase().split(/\s+/);
   const found = offers.filter(({ id, title }) =>
     words.every((word) => `${id} ${title}`.toLowerCase().includes(word)),
@@ -22,8 +31,8 @@ export function AddRowCard({
   const add = (id: string, isByKey: boolean): void => {
     listRow(id, { add: true, hide: false });
     setAdded(offers.find((one) => one.id === id));
-    // The button goes away. After a tap, the focus would open the phone's keyboard.
-    if (isByKey) field.current?.focus();
+    // The button goes away.
+    if (isByKey || !isTouched()) field.current?.focus();
   };
   const toggle = (
     <button

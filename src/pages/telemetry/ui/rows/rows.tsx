@@ -43,6 +43,8 @@ function ClusterRows({ board, index }: MomentProps): ReactNode {
   const up = board.nodes.filter((lane) => isWorking(roleAt(lane, board.timeS[index]))).length;
   const cutOff = board.nodes.filter((lane) => roleAt(lane, board.timeS[index]) === "cut_off").length;
   const firing = firingAt(board, index).length;
+  // The nodes evaluate the rules, so without one the absence of alerts means nothing.
+  const hasData = up + cutOff > 0;
   return (
     <>
       <figure className="board-row" aria-label="Nodes">
@@ -55,7 +57,9 @@ function ClusterRows({ board, index }: MomentProps): ReactNode {
       </figure>
       <figure className="board-row board-alerts" aria-label="Alerts">
         <Caption title="Alerts" hint="">
-          <b data-trouble={firing > 0}>{index < 0 ? "–" : `${firing} firing`}</b>
+          <b data-trouble={firing > 0 || !hasData}>
+            {index < 0 ? "–" : hasData ? `${firing} firing` : "No data"}
+          </b>
         </Caption>
         <AlertsPlot {...{ board, index }} />
       </figure>

@@ -100,7 +100,7 @@ function Bars(props: FindingsProps & { readonly canvas: Canvas }): ReactNode {
         {fitted(headingOf(props), canvas.width, 15)}
       </Label>
       <Label at={{ x: 0, y: 33 }} anchor="start" tone="neutral">
-        {`${fitted(quantity.name, canvas.width - 125)} (${quantity.isMaximized ? "higher" : "lower"} is better)`}
+        {`${fitted(`${quantity.name}, on the nodes`, canvas.width - 125)} (${quantity.isMaximized ? "higher" : "lower"} is better)`}
       </Label>
       {target !== null && (
         <>
