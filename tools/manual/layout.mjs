@@ -28,6 +28,7 @@ contents.scrollTop = (contents.querySelector("[aria-current]")?.offsetTop ?? 0) 
 /** Keeps this page for use offline. Unless the app's service worker is there, it registers one for the manual alone (tools/build/service-worker.js). */
 const OFFLINE_SCRIPT = `addEventListener("load", async () => {
   const app = document.getElementById("manual:app").href;
+  await document.fonts.ready;
   const workers = navigator.serviceWorker;
   const own = workers?.controller ? undefined : await workers?.register(app + "sw.js", { scope: app + "manual/" }).catch(() => {});
   const read = [location.href, ...performance.getEntriesByType("resource").map(({ name }) => name)];
@@ -84,7 +85,7 @@ ${metadataOf(page, title)}
 <script defer src="${linkTo("search.js")}"></script>
 </head>
 <body>
-<header>
+<header class="dark-frame">
 <a class="brand" href="${linkTo("index.html")}">MABEAM Live manual</a>
 <button type="button" id="manual:open-search" aria-haspopup="dialog" aria-keyshortcuts="Control+K" title="Ctrl K">Search</button>
 <a href="#manual:contents">Contents</a>
@@ -92,7 +93,7 @@ ${metadataOf(page, title)}
 </header>
 <main>
 ${article.html}</main>
-<nav id="manual:contents" aria-label="Contents" tabindex="-1">
+<nav id="manual:contents" class="dark-frame" aria-label="Contents" tabindex="-1">
 ${navigation(page)}
 </nav>
 <dialog id="manual:search" aria-label="Search">

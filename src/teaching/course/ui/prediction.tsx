@@ -177,7 +177,7 @@ function Asking(props: AskingProps): ReactNode {
       <form
         ref={form}
         tabIndex={-1}
-        className="chapter-card chapter-predict"
+        className="card chapter-card chapter-predict"
         aria-label={`Predict: ${gate.question.en}`}
         data-figure={block.figure?.id}
         onSubmit={(event) => event.preventDefault()}
@@ -187,7 +187,7 @@ function Asking(props: AskingProps): ReactNode {
           <GateField gate={gate} />
         </fieldset>
         <Setting text={lesson.setting.en} isOpen={block.figure === undefined} />
-        <div className="course-actions">
+        <div className="control-row course-actions">
           {isOpen && (
             <Button variant="primary" disabled={!hasGuess} onPress={begin}>
               {isMeasured(block) ? "Run it and see" : "Check my answer"}
@@ -211,7 +211,7 @@ function Asking(props: AskingProps): ReactNode {
           <ChapterFigure block={block.figure} onEnd={() => phase === "playing" && setPhase("answered")} />
         )}
         {phase === "playing" && (
-          <div className="course-actions">
+          <div className="control-row course-actions">
             <Button onPress={finish}>Show the result now</Button>
           </div>
         )}
@@ -274,7 +274,7 @@ function Result({
   const { theory: _formula, ...plain } = figure;
   const runs = stated.interval?.count ?? 1;
   return (
-    <div className="chapter-result">
+    <div className="card chapter-result">
       {runs > 1 && (
         <p className="lesson-hint">{`The answer is the ${figure.median ? "middle one" : "average"} of ${runs} runs, so one run can differ from it.`}</p>
       )}
