@@ -6,6 +6,8 @@
 
 import { SECOND_US } from "../../engine/base/index.ts";
 import { quantilesOf } from "../../platform/foundation/telemetry/index.ts";
+import { readTrafficSeconds } from "../cluster/traffic.ts";
+import { countCost } from "../incident/impact.ts";
 import type { Run } from "../run/run.ts";
 import { takeSample } from "../run/samples.ts";
 
@@ -72,6 +74,7 @@ function figuresOf(run: Run): readonly Figure[] {
   const baselines = world.scenario.baselines?.(world.nodes);
   const score = `Validation ${baselines?.metric === "r2" ? "R²" : "accuracy"}`;
   return [
+    ...clientFigures(run),
     figure("agents.accuracy", `${score}, mean of the agents`, percent(accuracy?.mean), "%"),
     figure("agents.accuracy.low", `${score}, lowest agent`, percent(accuracy?.low), "%"),
     figure("agents.accuracy.high", `${score}, highest agent`, percent(accuracy?.high), "%"),
@@ -91,6 +94,18 @@ function figuresOf(run: Run): readonly Figure[] {
       "s",
     ),
     ...metricFigures(run),
+  ];
+}
+
+/** What the clients lost in the whole seconds that the run has kept. It comes first, because it shows what a fault has cost. */
+function clientFigures(run: Run): readonly Figure[] {
+  const seconds = readTrafficSeconds(run);
+  if (seconds[0] === undefined) return [];
+  const { failed, late } = countCost(seconds);
+  const since = `since ${Math.max(0, seconds[0].atS - 1)} s`;
+  return [
+    { id: "clients.failed", title: `Failed requests ${since}`, unit: "", value: failed },
+    { id: "clients.late", title: `Late answers ${since}`, unit: "", value: late },
   ];
 }
 

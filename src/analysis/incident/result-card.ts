@@ -73,12 +73,11 @@ function timelineResult(incident: Incident, timeline: Timeline): Result {
     impact?.isSilent && SILENCE,
     impact?.isOverloaded && !impact.harmNow && OVERLOAD,
     responses.some(({ kind }) => kind === "no_majority") && "No majority is left to elect a leader.",
-    isDown && `${scoreName(dip)} is down at ${scoreText(dip, dip.now)}.`,
+    isDown && `${scoreName(dip)} is still down, at ${scoreText(dip, dip.now)}.`,
     breaches.length > 0 && "A constraint is broken.",
-    awaitsRepair(incident) && "Repairs are under way.",
   ].filter(Boolean);
   const surge = timeline.isSurging && "The surge goes on.";
-  const [first, ...others] = problems;
+  const [first = awaitsRepair(incident) && "Not everything is repaired yet.", ...others] = problems;
   if (first)
     return [
       impact?.harmNow === "failures" || status === "unresolved" ? "problem" : "warning",

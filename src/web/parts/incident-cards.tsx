@@ -1,6 +1,7 @@
 /** The open run's incident as three cards: problem, response and result. Where faults overlap, a timeline takes their place. */
 import { memo, type ReactNode } from "react";
 import { formatSeconds } from "../../analysis/figures/numbers.ts";
+import type { IncidentCard } from "../../analysis/incident/card.ts";
 import { incidentCards } from "../../analysis/incident/cards.ts";
 import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
@@ -41,7 +42,7 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
       <StoryCards cards={[promptCard(isInLesson || locks.includes("faults") ? undefined : suggestion)]} />
     );
   if (incident.timeline) return <IncidentTimeline incident={incident} />;
-  const { why, cause, atUs, endUs } = incident;
+  const { why, cause, atUs } = incident;
   const restart = findResponse(incident, "restart");
   const canReplay = onReplay && cause.kind === "action" && !isInLesson && !locks.includes("time");
   const actions = [
@@ -55,18 +56,25 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
       {resultActions?.(incident)}
     </>,
   ];
-  // A finished incident can stay for long, so its first card says when it began.
-  const times = endUs === null ? [] : [`At ${formatSeconds(atUs / SECOND_US)}.`];
-  const cards = incidentCards(incident).map(
+  const cards = withTime(incidentCards(incident), incident).map(
     ({ tone, title, detail }, place): StoryCard => ({
       tone,
       title: unbroken(title),
-      detail: unbroken([detail, times[place]].filter(Boolean).join(" ")) || undefined,
+      detail: detail && unbroken(detail),
       actions: actions[place],
     }),
   );
   return <StoryCards cards={isPaused && !isInLesson && cards.length < 3 ? [...cards, PAUSED] : cards} />;
 });
+
+/** A finished incident can stay for long, so the first or the last card, whichever has more room, says when it began. */
+function withTime(cards: readonly IncidentCard[], { atUs, endUs, status }: Incident): readonly IncidentCard[] {
+  if (endUs === null) return cards;
+  const time = `${status === "routine" ? "At" : "It began at"} ${formatSeconds(atUs / SECOND_US)}.`;
+  const [first, last] = [cards[0], cards.at(-1)];
+  const dated = (first?.detail?.length ?? 0) > (last?.detail?.length ?? 0) ? last : first;
+  return cards.map((one) => (one === dated ? { ...one, detail: `${one.detail ?? ""} ${time}`.trim() } : one));
+}
 
 function promptCard(suggestion: string | undefined): StoryCard {
   return suggestion === undefined

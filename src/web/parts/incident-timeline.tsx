@@ -84,7 +84,7 @@ function Picture({ timeline }: { readonly timeline: Timeline }): ReactNode {
   return (
     <div className="timeline-picture" aria-hidden="true">
       {arrangeRows(bars).map((row) => (
-        <Row key={row.title} title={row.title}>
+        <Row key={row.lanes[0]?.[0]?.input} title={row.title}>
           <Bars {...{ row, scale }} />
         </Row>
       ))}

@@ -10,21 +10,30 @@ export interface TimelineRow {
 
 /** With more titles than this, each family of faults gets one row. There are no more families than that. */
 const ROWS_MAX = 4;
+/** A shorter fault, such as a kill, is drawn on top of a longer one. */
+const BRIEF_US = 300_000;
 const TICKS_MAX = 8;
 
 export function arrangeRows(bars: readonly TimelineBar[]): readonly TimelineRow[] {
   const key = new Set(bars.map(({ title }) => title)).size > ROWS_MAX ? "family" : "title";
-  return [...new Set(bars.map((bar) => bar[key]))].map((name) => {
-    const own = bars.filter((bar) => bar[key] === name);
-    const lanes: TimelineBar[][] = [];
-    for (const bar of own) {
-      const free = lanes.find((lane) => (lane.at(-1)?.toUs ?? Infinity) <= bar.fromUs);
-      if (free) free.push(bar);
-      else lanes.push([bar]);
-    }
-    const [title = name, other] = new Set(own.map((bar) => bar.title));
-    return { title: other === undefined ? title : name, lanes };
+  const groups = [...new Set(bars.map((bar) => bar[key]))].map((name) => divideLanes(bars.filter((bar) => bar[key] === name)));
+  // While there is room, each lane gets a row of its own, which is high enough for labels.
+  const rows = groups.flat().length > ROWS_MAX ? groups : groups.flat().map((lane) => [lane]);
+  return rows.map((lanes) => {
+    const [first, ...others] = lanes.flat() as [TimelineBar, ...TimelineBar[]];
+    return { title: others.every(({ title }) => title === first.title) ? first.title : first.family, lanes };
   });
+}
+
+function divideLanes(bars: readonly TimelineBar[]): readonly (readonly TimelineBar[])[] {
+  const lanes: TimelineBar[][] = [];
+  for (const bar of bars) {
+    const isBrief = (bar.toUs ?? Infinity) - bar.fromUs < BRIEF_US;
+    const free = lanes.find((lane) => isBrief || lane.every(({ toUs }) => (toUs ?? Infinity) <= bar.fromUs));
+    if (free) free.push(bar);
+    else lanes.push([bar]);
+  }
+  return lanes;
 }
 
 /** Round times on the axis, in seconds. */

@@ -219,7 +219,7 @@ test("a cure does not announce a recovery while the agents of a crashed node are
     "at 27.300001 s: heal every link",
   ];
   expect(cardsAfter(plan, 29.5, 58)).toEqual([
-    expect.stringMatching(/Repairs are under way\..* n2 is still down/),
+    expect.stringMatching(/Not everything is repaired yet\..* n2 is still down/),
   ]);
 });
 

@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
+import { differenceOf } from "../../../analysis/compare/difference.ts";
 import { incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { listTimeline } from "../../../analysis/incident/timeline-text.ts";
@@ -63,6 +64,12 @@ test("a restart during a surge keeps the cost of both faults, also in the summar
     ...[...rows, text].map((line) => `  ${line}`),
     "",
   ]);
+});
+
+test("a comparison without the surge begins with what the clients lost in each run", () => {
+  const [a, b] = [play({ 3: SURGE, 3.5: "kill n1:agent_01" })(6), play({ 3.5: "kill n1:agent_01" })(6)];
+  expect(differenceOf(a.run, b.run)[0]).toMatchObject({ id: "clients.failed", a: a.incident.timeline.failed, b: 0 });
+  expect(a.failed).toBeGreaterThan(100);
 });
 
 test("a resume ends the record of its pause, which keeps its failures", () => {
