@@ -82,7 +82,7 @@ test("harm that begins after the result belongs to the fault for as long as that
   const counts = [50, 0, 0, 7, "late", 0, 9];
   expect(impactOf(counts, { atUs: 0, settledUs: 2e6, overUs: 6e6 })).toMatchObject({
     ...{ failed: 50, harmEndUs: 1e6, harmNow: null },
-    later: { failed: 7, late: 90, lastUs: 4e6 },
+    later: { failed: 7, late: 90, failedUs: 4e6, lastUs: 5e6 },
   });
   expect(impactOf(counts, { atUs: 0, settledUs: 2e6, overUs: Infinity }).harmNow).toBe("failures");
 });

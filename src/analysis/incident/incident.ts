@@ -45,7 +45,9 @@ export interface Incident {
     readonly reason?: string;
   };
   /** The action that ended its fault, in a sentence without a full stop, and what the cluster did after that. */
-  readonly cure?: { readonly atUs: number; readonly text: string; readonly responses: readonly Response[] };
+  readonly cure?: { readonly atUs: number; readonly text: string; readonly responses: readonly Response[];
+ /** Whether its repairs are done, and the clients' figures have shown its effect. */
+ readonly isSettled: boolean };
   /** The values that its cards name and that are no longer in force. `to` is the present value. */
   readonly replaced?: readonly Change[];
   /** Present if faults overlap. The other fields then cover all of them, and the timeline takes the cards' place. */
@@ -165,8 +167,14 @@ export interface Impact {
   readonly late: number | null;
   /** The seconds in which a request failed or the latency objective was missed. */
   readonly harmedSeconds: number;
-  /** Present if clients were harmed after its result, while its fault still stood. `lastUs` is that of the last failure, if any. */
-  readonly later?: { readonly failed: number; readonly late: number | null; readonly lastUs: number };
+  /** Present if clients were harmed after its result, while its fault still stood. */
+  readonly later?: {
+    readonly failed: number;
+    readonly late: number | null;
+    /** The ends of the last second with a failure, and of the last harmed one. */
+    readonly failedUs: number | null;
+    readonly lastUs: number;
+  };
   /** Present if clients were harmed although its action cannot affect them: the requests that failed meanwhile. */
   readonly failedMeanwhile?: number;
   /** The end of the harm that `failed` counts. Null while that goes on, and if there is none. */

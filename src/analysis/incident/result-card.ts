@@ -38,9 +38,9 @@ export function resultCard(incident: Incident): IncidentCard {
   const [tone, sentences] = timeline ? timelineResult(incident, timeline) : ownResult(incident);
   // While its response is pending, the other two cards already show the only fault.
   const standing = [...(status === "pending" && !timeline ? [] : remaining), ...breaches];
-  const isRejoining = cure?.responses.some(({ atUs }) => atUs === null);
+  const isEarly = cure !== undefined && (incident.impact ? !cure.isSettled : cure.responses.some(({ atUs }) => atUs === null));
   return card(
-    standing.length > 0 && tone !== "problem" ? "warning" : isRejoining && tone === "good" ? "neutral" : tone,
+    standing.length > 0 && tone !== "problem" ? "warning" : isEarly && tone === "good" ? "neutral" : tone,
     [
       ...sentences,
       cure && `${cure.text} at ${formatSeconds(cure.atUs / SECOND_US)}.`,
@@ -226,7 +226,8 @@ function isFixedByAgents(incident: Incident): boolean {
 function endSentences(incident: Incident): Sentences {
   const { atUs, endUs, repairedUs, impact, dip, responses, cause } = incident;
   if (dip?.recovered && dip.recovered.atUs === endUs) return [recoverySentence(incident)];
-  const harmEnd = `${isFixedByAgents(incident) ? "Fixed in" : "The trouble ended after"} ${harmTimeText(incident)}.`;
+  const ended = `The ${impact?.later ? "first " : ""}trouble ended after`;
+  const harmEnd = `${isFixedByAgents(incident) ? "Fixed in" : ended} ${harmTimeText(incident)}.`;
   if (repairedUs === null) {
     if (impact?.harmEndUs == null) return [`Fixed in ${formatRoundedDuration((endUs ?? atUs) - atUs)}.`];
     return [
@@ -252,7 +253,7 @@ function costSentences({ impact }: Incident, isOpen: boolean): readonly string[]
   if (impact === null || !impact.isMeasured) return [];
   const { harmedSeconds, later, failedMeanwhile, isSilent, usesErrorBudget } = impact;
   const own = harmedSeconds > 0 ? [`${harmText(impact, isOpen)}.`] : [];
-  if (later) return [...own, laterSentence(impact, later)];
+  if (later) return [...own, ...laterSentences(impact, later)];
   if (own.length > 0) return own;
   if (failedMeanwhile) return [`Meanwhile, ${pluralize(failedMeanwhile, "request")} failed.`];
   if (isSilent) return [SILENCE];
@@ -260,12 +261,15 @@ function costSentences({ impact }: Incident, isOpen: boolean): readonly string[]
   return [isOpen ? "No request has failed so far." : "No request failed."];
 }
 
-function laterSentence(impact: Impact, { failed, late, lastUs }: NonNullable<Impact["later"]>): string {
-  const time = `${lastUs / SECOND_US} s`;
-  if (failed === 0)
-    return `Later, ${late ? `${pluralize(late, "answer")} came` : "answers were"} late, the last at ${time}.`;
+function laterSentences(impact: Impact, { failed, late, failedUs, lastUs }: NonNullable<Impact["later"]>): readonly string[] {
+  const last = `${lastUs / SECOND_US} s`;
+  if (failedUs === null)
+    return [`Later, ${late ? `${pluralize(late, "answer")} came` : "answers were"} late, the last at ${last}.`];
   const count = `${formatCount(failed)}${impact.failed > 0 ? " more" : ""}`;
-  return `Later, ${count} ${failed === 1 ? `request failed, at` : "requests failed, the last at"} ${time}.`;
+  return [
+    `Later, ${count} ${failed === 1 ? "request failed, at" : "requests failed, the last at"} ${failedUs / SECOND_US} s.`,
+    ...(lastUs > failedUs ? [`Answers were last late at ${last}.`] : []),
+  ];
 }
 
 /** The whole cost, while harm has returned. */

@@ -18,7 +18,7 @@ import type { Change, Incident, Response, TimelineBar, TimelineMark } from "./in
 import { dipSentence } from "./result-card.ts";
 import { inLowerCase, nodesText, settingsText, shortValue } from "./words.ts";
 
-/** Trials that start within this time of each other run at once. */
+/** Trials that start within this time of each other run at once. They share a mark, but those that still run have their own. */
 const AT_ONCE_US = 60_000;
 
 export function readOverlap(history: History, { members, fromUs, overUs }: Episode): Incident {
@@ -146,7 +146,7 @@ function readMarks({ run, proposals }: History, fromUs: number, toUs: number): r
   );
   const firsts = trials.map((trial) =>
     trial.isWide
-      ? trials.find((one) => one.isWide && Math.abs(one.startedUs - trial.startedUs) < AT_ONCE_US)
+      ? trials.find((one) => one.isWide && (one.endedUs === null) === (trial.endedUs === null) && Math.abs(one.startedUs - trial.startedUs) < AT_ONCE_US)
       : trial,
   );
   const ofTrials = trials.flatMap((first): TimelineMark | [] => {

@@ -54,7 +54,7 @@ test("a partition spares the clients' links unless it names their node", () => {
   expect(story()).toContain("The clients cannot reach n2");
   expect(servingAt(13.5).lastSecond.succeeded).toBe(0);
   expect(story()).toMatch(
-    /The clients cannot reach the cluster.* Requests are failing\. Since \d s, \d+ requests failed/,
+    /^The clients cannot reach the cluster\..* Not fixed yet\. \d+ requests have failed/,
   );
   expect(firing(alerts())).toContain("service_unhealthy n4");
 });

@@ -73,7 +73,7 @@ test("a surge: more arrive than the batches can serve, and a later action in its
 
   after({ kind: "crash_node", target: "n2" }, 2);
   expect(why("action.1")).toMatch(
-    /^You set the load [^.]*\. Then you crashed n2\..* failed so far during the surge and the outage of n2\.$/,
+    /^You set the load [^.]*\. Then you crashed n2\..* Requests are failing\..* n2 is still down\.$/,
   );
   const { nodes, happenings } = board();
   expect(nodes[1].periods.at(-1)).toEqual({ role: "down", span: [expect.closeTo(6.5), expect.closeTo(8.5)] });

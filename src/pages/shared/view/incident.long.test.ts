@@ -36,7 +36,7 @@ function watch(plan: string, untilS: number, parameters = {}, seed = 42) {
     states.push({ atS, incident, cards, text, rows });
     // A result takes more words for a cure, for later harm and for the faults that stand.
     const wordsMax =
-      incident?.cure || incident?.timeline || incident?.impact?.later || incident?.remaining.length ? 36 : 24;
+      incident?.cure || incident?.timeline || incident?.impact?.later || incident?.remaining.length ? 40 : 24;
     for (const card of cards) expect(card.split(" ").length, card).toBeLessThanOrEqual(wordsMax);
     expect(text).not.toMatch(/undefined|null|NaN|…|_size|_rate|_units|_ms/);
   }
@@ -196,7 +196,7 @@ test("a proposal from the console is told with its vote, and no other entry clai
 
 test("a slowdown keeps its late answers when it ends", () => {
   const { last } = watch("at 4.4 s: slow n3 by 20 for 6 s", 13, {}, 7);
-  expect(last.cards[2]).toMatch(/answers came late\..* at 10\.4 s\./);
+  expect(last.cards[2]).toMatch(/Answers were last late at 11 s\..* full speed at 10\.4 s\./);
 });
 
 test("a restart beside earlier failures does not say that none failed", () => {
