@@ -168,8 +168,12 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
 
     it("prints a built-in chapter, and checks a teacher's", async () => {
       const course = join(root, "src/teaching/course");
+      const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
       expect(await mabeam("chapter", "show", "raft")).toBe(
-        readFileSync(join(course, "chapters/06-raft.md"), "utf8"),
+        readFileSync(join(course, "chapters/06-raft.md"), "utf8").replace(
+          "\n---\n",
+          `\nmabeam_release: ${version}\n---\n`,
+        ),
       );
       expect(await mabeam("chapter", "check", join(course, "testkit/11-limits.md"))).toMatch(
         /1 figure, 1 claim\nno mistakes/,
@@ -235,10 +239,13 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
     },
   );
 
-  it("runs a program that was written against release 504deaa5", async () => {
-    const released = "fixtures/released/504deaa5";
-    writeFileSync(join(app, "counter.mjs"), readFileSync(`${released}/examples/counter.mjs`));
-    expect(await sh(app, "node", "counter.mjs")).toBe(readFileSync(`${released}/counter.out.txt`, "utf8"));
+  it.each([
+    ["504deaa5", "counter.mjs", "counter.out.txt"],
+    ["b7c025df", "sweep.mjs", "files/sweep.out.txt"],
+  ])("runs a program that was written against release %s", async (release, program, output) => {
+    const released = `fixtures/released/${release}`;
+    writeFileSync(join(app, program), readFileSync(`${released}/examples/${program}`));
+    expect(await sh(app, "node", program)).toBe(readFileSync(`${released}/${output}`, "utf8"));
   });
 
   it("names the binary in its help, and runs the shipped example", async () => {

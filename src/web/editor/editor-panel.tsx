@@ -23,7 +23,7 @@ import { HIGHLIGHTING } from "./use-language.ts";
 import "./editor.css";
 
 function close(): void {
-  uiStore.getState().codeOffer?.decide(false);
+  uiStore.getState().codeOffer?.postpone();
   uiStore.setState({ editorOpen: false });
 }
 
@@ -47,7 +47,7 @@ export function EditorPanel(): ReactNode {
   };
   return (
     <aside
-      className="editor"
+      className="side-panel editor"
       ref={panel}
       tabIndex={-1}
       aria-label="Code editor"

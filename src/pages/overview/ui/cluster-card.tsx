@@ -1,6 +1,6 @@
 /** The cluster's health and its picture, in which a user selects nodes and agents and cuts links. */
 
-import { type ReactNode, useCallback, useMemo } from "react";
+import { type CSSProperties, type ReactNode, useCallback, useMemo } from "react";
 import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { nodesText } from "../../../analysis/incident/words.ts";
@@ -8,7 +8,7 @@ import type { PageProps } from "../../../web/page.ts";
 import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
 import { CutLayer } from "../../../web/picture/cluster/cut-layer.tsx";
 import { incompleteCut } from "../../../web/picture/cluster/cuts.ts";
-import type { ClusterLayout } from "../../../web/picture/cluster/layout.ts";
+import type { RowLayout } from "../../../web/picture/cluster/row-layout.ts";
 import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
@@ -42,15 +42,11 @@ export function ClusterCard(props: ClusterCardProps): ReactNode {
     [push, select],
   );
   const { cuts } = picture;
-  const ground = useCallback((layout: ClusterLayout) => <CutLayer {...{ layout, cuts, act }} />, [cuts, act]);
+  const ground = useCallback((layout: RowLayout) => <CutLayer {...{ layout, cuts, act }} />, [cuts, act]);
   return (
-    <section
-      className="part-card cluster-card"
-      aria-label="Cluster"
-      data-lanes={requests?.clients !== undefined}
-    >
+    <section className="part-card cluster-card" aria-label="Cluster">
       <Health {...{ data, assigns }} />
-      <div className="cluster-container">
+      <div className="cluster-container" style={{ "--rows": picture.nodes.length } as CSSProperties}>
         <ClusterPicture
           data={picture}
           onNode={select}
@@ -61,12 +57,12 @@ export function ClusterCard(props: ClusterCardProps): ReactNode {
       {slowMotion && <SlowMotionBar skip={slowMotion.skip} />}
       <CutHint {...{ picture, act }} />
       {data.service?.warnings.map((text) => (
-        <p key={text} className="platform-quiet" role="alert">
+        <p key={text} className="hint" role="alert">
           {text}
         </p>
       ))}
       {data.debt && (
-        <p className="platform-quiet">{`Roadmap stage ${data.debt.stage}, with ${data.debt.flagsOff} of its fixes off.`}</p>
+        <p className="hint">{`Roadmap stage ${data.debt.stage}, with ${data.debt.flagsOff} of its fixes off.`}</p>
       )}
     </section>
   );
@@ -82,7 +78,7 @@ function Health({ data, assigns }: Pick<ClusterCardProps, "data" | "assigns">): 
       <li data-tone={tone} title={`${figures.running} of ${figures.agents} agents running`}>
         <strong>{word}</strong> <span>{detail}</span>
       </li>
-      {p95Ms === null ? null : <li className="cluster-latency" title={hint}>{`${name} ${format(p95Ms)}`}</li>}
+      {p95Ms === null ? null : <li className="cluster-latency" title={hint}>{`${name} ${format(p95Ms)} at the clients`}</li>}
     </ul>
   );
 }

@@ -10,7 +10,7 @@ import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Warning } from "../model/chapter.ts";
 import { CHAPTER_BYTES_MAX, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
-import { withEditionRecorded } from "../model/header.ts";
+import { recordVersions } from "../model/header.ts";
 import { chapterIdOf, readOwnChapter, withUnusedId } from "../model/own-course.ts";
 import { publicText, whyUnreadable } from "../model/read-chapter.ts";
 import { assembleCourse, placeInCourse, setAddedChapter } from "./chapter-library.ts";
@@ -80,7 +80,9 @@ export function OpenChapterButton(): ReactNode {
 }
 
 export async function downloadChapter({ file, text, source }: CourseChapter): Promise<void> {
-  const content = source === undefined ? await text() : withEditionRecorded(publicText(source.text));
+  const content = recordVersions(source ? publicText(source.text) : await text(), {
+    isBuiltIn: source === undefined,
+  });
   saveFile(file.replace(/.*\//, ""), new Blob([content], { type: "text/markdown" }));
 }
 
@@ -101,7 +103,7 @@ export function AddedNote({ id, source }: { readonly id: string; readonly source
   const place = hidden ? `, in place of the built-in chapter “${hidden.title}”` : "";
   return (
     <div className="control-row course-actions">
-      <span className="lesson-hint">{`Added to this browser from ${source.file}${place}.`}</span>
+      <span className="hint">{`Added to this browser from ${source.file}${place}.`}</span>
       <div className="control-row course-actions">
         {hidden && <Button onPress={keepBoth}>Keep both</Button>}
         <Button onPress={remove}>Remove</Button>
@@ -116,7 +118,7 @@ export function Warnings({ warnings }: { readonly warnings: readonly Warning[] }
   );
   if (rows.size === 0) return null;
   return (
-    <details className="chapter-warnings lesson-hint">
+    <details className="chapter-warnings hint">
       <summary>{`${pluralize(rows.size, "warning")} about this file`}</summary>
       {[...rows].map((row) => (
         <p key={row}>{row}</p>

@@ -103,7 +103,7 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
   const attempt = useAttempt(player, {
     conditions: goal.conditions,
     edition: block.edition,
-    isBuiltIn: ownText === undefined,
+    hasFormerWording: block.hasFormerWording && ownText !== undefined,
   });
   const isAltered = useStore(player.store, (state) => state.isAltered);
   const problem = useStore(player.store, (state) => refusal ?? state.problem ?? attempt.problem);
@@ -165,7 +165,7 @@ export function PrintedGoal({ goal }: Pick<GoalProps, "goal">): ReactNode {
   const { hidesAnswers } = useChapter();
   const { controls, conditions, start, solution, because } = goal;
   return (
-    <div className="chapter-card goal-printed">
+    <div className="card chapter-card goal-printed">
       <p className="chapter-card-kind">Goal</p>
       <ul>
         {conditions.map(({ line, words }) => (

@@ -88,10 +88,10 @@ function Overflow({
           from={{ x: tail.x, y: tail.y + 7 }}
           to={{ x: senderX, y: tail.y + 11 }}
           bend={7}
-          tone="vote"
+          tone="neutral"
           hasArrow
         />
-        {hasRoom && <Note at={{ x: (tail.x + senderX) / 2, y }} tone="vote" text="wait for room" />}
+        {hasRoom && <Note at={{ x: (tail.x + senderX) / 2, y }} tone="neutral" text="wait for room" />}
       </>
     );
   if (!isDropping(lane)) return null;
