@@ -74,7 +74,12 @@ function readCure(
         (kind === "rejoin" && one.kind === "failover" && (one.atUs ?? Infinity) >= cure.atUs),
     );
   const responses = cure.cluster.responses.filter((one) => !isTold(one));
-  return { atUs: cure.atUs, text: describeAction(history, cure).text, responses, isSettled: cure.settledUs !== Infinity };
+  return {
+    atUs: cure.atUs,
+    text: describeAction(history, cure).text,
+    responses,
+    isSettled: cure.settledUs !== Infinity,
+  };
 }
 
 /** What the agents did about the action's harm or, without any, about the conditions that it has changed. */

@@ -132,7 +132,8 @@ function responseCard(incident: Incident): IncidentCard {
 
 function idleSentence({ cause, status, impact }: Incident): string {
   if (cause.kind === "trial") return "The agents stopped that trial.";
-  if ((status === "ongoing" && !impact?.later) || status === "pending") return "The cluster has not responded yet.";
+  if ((status === "ongoing" && !impact?.later) || status === "pending")
+    return "The cluster has not responded yet.";
   if (cause.kind !== "action" || cause.retunes !== null) return "The agents changed no setting in response.";
   return cause.role === "order" && impact?.harmedSeconds
     ? "The agents changed no setting in response."

@@ -53,7 +53,13 @@ export function readImpact(history: Pick<History, "clients" | "proposals">, span
     isMeasured: last !== undefined,
     ...countCost(harmed),
     harmedSeconds: harmed.length,
-    ...(lastLater && { later: { ...countCost(later), failedUs: lastFailing ? endUsOf(lastFailing) : null, lastUs: endUsOf(lastLater) } }),
+    ...(lastLater && {
+      later: {
+        ...countCost(later),
+        failedUs: lastFailing ? endUsOf(lastFailing) : null,
+        lastUs: endUsOf(lastLater),
+      },
+    }),
     ...(isBystander && harmedIn(all).length > 0 && { failedMeanwhile: countCost(all).failed }),
     harmEndUs: lastHarmed && isOver(clients, { toUs: endUsOf(lastHarmed) }) ? endUsOf(lastHarmed) : null,
     harmNow: newest && newest === clients.seconds.at(-1) ? (isFailing ? "failures" : "lateness") : null,

@@ -45,9 +45,13 @@ export interface Incident {
     readonly reason?: string;
   };
   /** The action that ended its fault, in a sentence without a full stop, and what the cluster did after that. */
-  readonly cure?: { readonly atUs: number; readonly text: string; readonly responses: readonly Response[];
- /** Whether its repairs are done, and the clients' figures have shown its effect. */
- readonly isSettled: boolean };
+  readonly cure?: {
+    readonly atUs: number;
+    readonly text: string;
+    readonly responses: readonly Response[];
+    /** Whether its repairs are done, and the clients' figures have shown its effect. */
+    readonly isSettled: boolean;
+  };
   /** The values that its cards name and that are no longer in force. `to` is the present value. */
   readonly replaced?: readonly Change[];
   /** Present if faults overlap. The other fields then cover all of them, and the timeline takes the cards' place. */

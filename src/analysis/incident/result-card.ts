@@ -38,7 +38,9 @@ export function resultCard(incident: Incident): IncidentCard {
   const [tone, sentences] = timeline ? timelineResult(incident, timeline) : ownResult(incident);
   // While its response is pending, the other two cards already show the only fault.
   const standing = [...(status === "pending" && !timeline ? [] : remaining), ...breaches];
-  const isEarly = cure !== undefined && (incident.impact ? !cure.isSettled : cure.responses.some(({ atUs }) => atUs === null));
+  const isEarly =
+    cure !== undefined &&
+    (incident.impact ? !cure.isSettled : cure.responses.some(({ atUs }) => atUs === null));
   return card(
     standing.length > 0 && tone !== "problem" ? "warning" : isEarly && tone === "good" ? "neutral" : tone,
     [
@@ -261,10 +263,15 @@ function costSentences({ impact }: Incident, isOpen: boolean): readonly string[]
   return [isOpen ? "No request has failed so far." : "No request failed."];
 }
 
-function laterSentences(impact: Impact, { failed, late, failedUs, lastUs }: NonNullable<Impact["later"]>): readonly string[] {
+function laterSentences(
+  impact: Impact,
+  { failed, late, failedUs, lastUs }: NonNullable<Impact["later"]>,
+): readonly string[] {
   const last = `${lastUs / SECOND_US} s`;
   if (failedUs === null)
-    return [`Later, ${late ? `${pluralize(late, "answer")} came` : "answers were"} late, the last at ${last}.`];
+    return [
+      `Later, ${late ? `${pluralize(late, "answer")} came` : "answers were"} late, the last at ${last}.`,
+    ];
   const count = `${formatCount(failed)}${impact.failed > 0 ? " more" : ""}`;
   return [
     `Later, ${count} ${failed === 1 ? "request failed, at" : "requests failed, the last at"} ${failedUs / SECOND_US} s.`,

@@ -146,7 +146,12 @@ function readMarks({ run, proposals }: History, fromUs: number, toUs: number): r
   );
   const firsts = trials.map((trial) =>
     trial.isWide
-      ? trials.find((one) => one.isWide && (one.endedUs === null) === (trial.endedUs === null) && Math.abs(one.startedUs - trial.startedUs) < AT_ONCE_US)
+      ? trials.find(
+          (one) =>
+            one.isWide &&
+            (one.endedUs === null) === (trial.endedUs === null) &&
+            Math.abs(one.startedUs - trial.startedUs) < AT_ONCE_US,
+        )
       : trial,
   );
   const ofTrials = trials.flatMap((first): TimelineMark | [] => {

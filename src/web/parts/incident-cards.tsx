@@ -68,7 +68,10 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
 });
 
 /** A finished incident can stay for long, so the first or the last card, whichever has more room, says when it began. */
-function withTime(cards: readonly IncidentCard[], { atUs, endUs, status }: Incident): readonly IncidentCard[] {
+function withTime(
+  cards: readonly IncidentCard[],
+  { atUs, endUs, status }: Incident,
+): readonly IncidentCard[] {
   if (endUs === null) return cards;
   const time = `${status === "routine" ? "At" : "It began at"} ${formatSeconds(atUs / SECOND_US)}.`;
   const [first, last] = [cards[0], cards.at(-1)];

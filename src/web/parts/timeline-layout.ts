@@ -16,7 +16,9 @@ const TICKS_MAX = 8;
 
 export function arrangeRows(bars: readonly TimelineBar[]): readonly TimelineRow[] {
   const key = new Set(bars.map(({ title }) => title)).size > ROWS_MAX ? "family" : "title";
-  const groups = [...new Set(bars.map((bar) => bar[key]))].map((name) => divideLanes(bars.filter((bar) => bar[key] === name)));
+  const groups = [...new Set(bars.map((bar) => bar[key]))].map((name) =>
+    divideLanes(bars.filter((bar) => bar[key] === name)),
+  );
   // While there is room, each lane gets a row of its own, which is high enough for labels.
   const rows = groups.flat().length > ROWS_MAX ? groups : groups.flat().map((lane) => [lane]);
   return rows.map((lanes) => {

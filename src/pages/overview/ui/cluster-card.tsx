@@ -78,7 +78,9 @@ function Health({ data, assigns }: Pick<ClusterCardProps, "data" | "assigns">): 
       <li data-tone={tone} title={`${figures.running} of ${figures.agents} agents running`}>
         <strong>{word}</strong> <span>{detail}</span>
       </li>
-      {p95Ms === null ? null : <li className="cluster-latency" title={hint}>{`${name} ${format(p95Ms)} at the clients`}</li>}
+      {p95Ms === null ? null : (
+        <li className="cluster-latency" title={hint}>{`${name} ${format(p95Ms)} at the clients`}</li>
+      )}
     </ul>
   );
 }

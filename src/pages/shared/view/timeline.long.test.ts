@@ -68,7 +68,11 @@ test("a restart during a surge keeps the cost of both faults, also in the summar
 
 test("a comparison without the surge begins with what the clients lost in each run", () => {
   const [a, b] = [play({ 3: SURGE, 3.5: "kill n1:agent_01" })(6), play({ 3.5: "kill n1:agent_01" })(6)];
-  expect(differenceOf(a.run, b.run)[0]).toMatchObject({ id: "clients.failed", a: a.incident.timeline.failed, b: 0 });
+  expect(differenceOf(a.run, b.run)[0]).toMatchObject({
+    id: "clients.failed",
+    a: a.incident.timeline.failed,
+    b: 0,
+  });
   expect(a.failed).toBeGreaterThan(100);
 });
 
