@@ -1,6 +1,6 @@
 /** The form that chooses how run B differs and starts the comparison. */
 import { type FormEvent, useEffect, useId, useState } from "react";
-import { useCompare } from "../state/compare-store.ts";
+import { useCompare, type Variation } from "../state/compare-store.ts";
 import { runStore, useAssigns, useRun } from "../state/hooks.ts";
 import type { ComparisonActions } from "./use-comparison.ts";
 import {
@@ -25,12 +25,7 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   const branches = useOtherBranches();
   const features = useRun((run) => run.features) ?? null;
   const groups = choiceGroups(a, choices, branches, features);
-  const [chosen, setChosen] = useState(parameter === undefined ? null : `parameter ${parameter.name}`);
-  // A timeline starts its comparison without this form.
-  const omitted = compared?.kind === "without_input" ? compared.index : undefined;
-  useEffect(() => {
-    if (omitted !== undefined) setChosen(`input ${omitted}`);
-  }, [omitted]);
+  const [chosen, setChosen] = useChoice(compared);
   const [typed, setTyped] = useState(parameter === undefined ? null : String(parameter.value));
   const [problem, setProblem] = useState<string | null>(null);
   const ids = groups.flatMap(({ entries }) => entries.map((entry) => entry.id));
@@ -127,4 +122,14 @@ function ValueField({ value, words, problemId, onType }: ValueFieldProps) {
       </datalist>
     </label>
   );
+}
+
+/** The chosen entry. It follows a comparison that a timeline has started without this form. */
+function useChoice(compared: Variation | null): readonly [string | null, (id: string) => void] {
+  const [chosen, setChosen] = useState(compared?.kind === "parameter" ? `parameter ${compared.name}` : null);
+  const omitted = compared?.kind === "without_input" ? compared.index : undefined;
+  useEffect(() => {
+    if (omitted !== undefined) setChosen(`input ${omitted}`);
+  }, [omitted]);
+  return [chosen, setChosen];
 }
