@@ -74,12 +74,8 @@ function readCure(
         (kind === "rejoin" && one.kind === "failover" && (one.atUs ?? Infinity) >= cure.atUs),
     );
   const responses = cure.cluster.responses.filter((one) => !isTold(one));
-  return {
-    atUs: cure.atUs,
-    text: describeAction(history, cure).text,
-    responses,
-    isSettled: cure.settledUs !== Infinity,
-  };
+  const isSettled = history.clients ? cure.settledUs !== Infinity : cure.doneUs !== Infinity;
+  return { atUs: cure.atUs, text: describeAction(history, cure).text, responses, isSettled };
 }
 
 /** What the agents did about the action's harm or, without any, about the conditions that it has changed. */
@@ -107,7 +103,12 @@ function completeResponses(
   if (answer.status === "refused" && findResponse({ responses: found }, "decision") === undefined)
     return [{ kind: "refusal", atUs: action.atUs, reason: answer.reason }];
   if (found.length === 0 && retunes === null) return ownOutcome(run, action);
-  return found.toSorted((a, b) => (a.atUs ?? Number.MAX_VALUE) - (b.atUs ?? Number.MAX_VALUE));
+  return found.toSorted(compareTimes);
+}
+
+/** What is still awaited comes last. */
+export function compareTimes(a: Pick<Response, "atUs">, b: Pick<Response, "atUs">): number {
+  return (a.atUs ?? Number.MAX_VALUE) - (b.atUs ?? Number.MAX_VALUE);
 }
 
 function findDip({ world }: Run, { dip, note, request }: FollowedAction): Pick<Incident, "dip"> {

@@ -28,16 +28,12 @@ export interface ImpactSpan {
   readonly changedUs?: number | undefined;
 }
 
-/** After this many harmed seconds without a failure, the answers are only late. */
-const ONLY_LATE_SECONDS = 3;
-
 export function readImpact(history: Pick<History, "clients" | "proposals">, span: ImpactSpan): Impact | null {
   const { clients } = history;
   if (clients === undefined) return null;
   const { atUs, settledUs, overUs = settledUs, isBystander, changedUs = Infinity } = span;
-  const [during, all] = [settledUs, Math.max(settledUs, overUs)].map((us) =>
-    listSeconds(clients, atUs, us),
-  ) as [Seconds, Seconds];
+  const during = listSeconds(clients, atUs, settledUs);
+  const all = listSeconds(clients, atUs, Math.max(settledUs, overUs));
   const harmedIn = (seconds: Seconds): Seconds => seconds.filter((one) => isHarmed(clients, one));
   const [harmed, later] = isBystander ? [[], []] : [harmedIn(during), harmedIn(all.slice(during.length))];
   const [last, lastHarmed, newest] = [during.at(-1), harmed.at(-1), later.at(-1) ?? harmed.at(-1)];
@@ -47,7 +43,7 @@ export function readImpact(history: Pick<History, "clients" | "proposals">, span
     [harmed.filter((one) => endUsOf(one) <= changedUs), harmed].find(({ length }) => length > 0) ?? later;
   const [worst] = shown.toSorted((a, b) => b.failed - a.failed || (b.p95Ms ?? 0) - (a.p95Ms ?? 0));
   const latenciesMs = harmed.flatMap(({ p95Ms }) => p95Ms ?? []);
-  const { errorBudget = 0, objectiveMs } = clients;
+  const { errorBudget = 0 } = clients;
   const isFailing = newest !== undefined && failedShareOf(newest) > errorBudget;
   return {
     isMeasured: last !== undefined,
@@ -63,10 +59,8 @@ export function readImpact(history: Pick<History, "clients" | "proposals">, span
     ...(isBystander && harmedIn(all).length > 0 && { failedMeanwhile: countCost(all).failed }),
     harmEndUs: lastHarmed && isOver(clients, { toUs: endUsOf(lastHarmed) }) ? endUsOf(lastHarmed) : null,
     harmNow: newest && newest === clients.seconds.at(-1) ? (isFailing ? "failures" : "lateness") : null,
-    isOnlyLate: harmed.slice(-ONLY_LATE_SECONDS).every(({ failed }) => failed === 0),
     isOverloaded: !isBystander && settledUs === Infinity && last !== undefined && isOverloaded(last),
     worstP95Ms: latenciesMs.length === 0 ? null : Math.max(...latenciesMs),
-    objectiveMs,
     ...readCapacities(clients, history, span),
     ...(errorBudget > 0 && all.some(({ failed }) => failed > 0) && { usesErrorBudget: true }),
     isSilent: last?.sent === 0,

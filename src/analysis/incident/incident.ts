@@ -21,7 +21,7 @@ export interface Incident {
   readonly atUs: number;
   /** With a timeline, that of the newest fault. */
   readonly cause: Cause;
-  /** The numbers of its actions, with their cures, in order of time. */
+  /** The numbers of its actions, with their cures. */
   readonly inputs: readonly number[];
   /** The faults still in effect, as clauses: "n1 is still down". Only the newest record has them, and the next field. */
   readonly remaining: readonly string[];
@@ -185,12 +185,9 @@ export interface Impact {
   readonly harmEndUs: number | null;
   /** What clients suffered in the newest whole second, if that belongs to this incident. */
   readonly harmNow: "failures" | "lateness" | null;
-  /** Whether requests have stopped failing for some seconds, in which answers were still late. */
-  readonly isOnlyLate: boolean;
   /** Whether its result is open, and requests arrive faster than the cluster can answer them. */
   readonly isOverloaded: boolean;
   readonly worstP95Ms: number | null;
-  readonly objectiveMs: number;
   /** Requests a second that the agreed values could answer before the incident, and after the change of a value that followed. */
   readonly capacityBefore: number | null;
   readonly capacityAfter: number | null;

@@ -45,11 +45,9 @@ interface Candidate {
   readonly finalUs: number;
   /** Failing requests do not wait until the cards before them have been read. */
   readonly isUrgent?: boolean;
+  /** When its harm began. */
+  readonly fromUs?: number;
   readonly read: () => Incident;
-}
-
-interface HarmCandidate extends Candidate {
-  readonly fromUs: number;
 }
 
 /** Each action with its cure, each timeline, and all notable harm outside these; oldest first. */
@@ -134,11 +132,8 @@ function chooseIncident(history: History): Incident | null {
     ...harms.flatMap((one) => (one.dueUs > pressedUs ? { ...one, isUrgent: true } : [])),
     ...changes(history, harms, finalUs, own),
   ];
-  const chosen = chooseInTurn(
-    [{ dueUs: pressedUs, finalUs, isUrgent: true, read: () => told }, ...later],
-    nowUs,
-  );
-  const incident = chosen?.read() ?? told;
+  const first = { dueUs: pressedUs, finalUs, isUrgent: true, read: () => told };
+  const incident = chooseInTurn([first, ...later], nowUs)?.read() ?? told;
   return incident.status === "routine" ? { ...incident, previous: told } : incident;
 }
 
@@ -185,7 +180,7 @@ function chooseInTurn(candidates: readonly Candidate[], nowUs: number): Candidat
 }
 
 /** The notable harm between the episodes. An action that cannot affect clients leaves its seconds to these records too. */
-function unpromptedHarms(history: History, episodes: readonly Episode[]): readonly HarmCandidate[] {
+function unpromptedHarms(history: History, episodes: readonly Episode[]): readonly Candidate[] {
   const { clients } = history;
   const spans = episodes.filter(({ isOverlap, members }) => isOverlap || members[0].action.affectsClients);
   const startsUs = [0, ...spans.map(({ overUs }) => overUs)];
@@ -205,12 +200,8 @@ function readHarm(history: History, harm: Period): Incident {
   const settledUs = harmEndUs + SECOND_US;
   const measured = explainHarm(run, harm, clients?.seconds ?? [], proposals);
   const retunes = measured.kind === "load" ? "live" : null;
-  const { responses, phase, changedUs } = followAgents(run, proposals, {
-    sinceUs: atUs,
-    untilUs: settledUs,
-    harmEndUs,
-    retunes,
-  });
+  const span = { sinceUs: atUs, untilUs: settledUs, harmEndUs, retunes };
+  const { responses, phase, changedUs } = followAgents(run, proposals, span);
   const decision = findResponse({ responses }, "decision");
   const cause: Cause =
     measured.kind === "unknown" && decision?.isReturn
@@ -231,13 +222,13 @@ function readHarm(history: History, harm: Period): Incident {
 /** The agents' changes and rollbacks after `sinceUs`, except those that an incident tells as its response. */
 function changes(
   history: History,
-  harms: readonly HarmCandidate[],
+  harms: readonly Candidate[],
   sinceUs = 0,
   toldProposal?: number,
 ): readonly Candidate[] {
   const candidate = (atUs: number | undefined, read: (atUs: number) => Incident): Candidate | [] => {
     if (atUs === undefined || atUs <= sinceUs) return [];
-    if (harms.some(({ fromUs, finalUs }) => atUs >= fromUs && atUs <= finalUs - SECOND_US)) return [];
+    if (harms.some(({ fromUs = 0, finalUs }) => atUs >= fromUs && atUs <= finalUs - SECOND_US)) return [];
     const dueUs = Math.ceil((atUs + MEASURED_AFTER_US) / SECOND_US) * SECOND_US + 1;
     return { dueUs, finalUs: dueUs, read: () => read(atUs) };
   };

@@ -38,9 +38,7 @@ export function resultCard(incident: Incident): IncidentCard {
   const [tone, sentences] = timeline ? timelineResult(incident, timeline) : ownResult(incident);
   // While its response is pending, the other two cards already show the only fault.
   const standing = [...(status === "pending" && !timeline ? [] : remaining), ...breaches];
-  const isEarly =
-    cure !== undefined &&
-    (incident.impact ? !cure.isSettled : cure.responses.some(({ atUs }) => atUs === null));
+  const isEarly = cure?.isSettled === false;
   return card(
     standing.length > 0 && tone !== "problem" ? "warning" : isEarly && tone === "good" ? "neutral" : tone,
     [
@@ -100,8 +98,14 @@ function calmSentence({ impact, status }: Incident, { seconds, failed }: Timelin
 /** The verdict on a single fault, command or period of harm. */
 function ownResult(incident: Incident): Result {
   const { status, impact, cause, breaches } = incident;
-  if (impact?.later && impact.harmNow)
-    return ["warning", [HARM_SENTENCES[impact.harmNow], totalSentence(impact, impact.later)]];
+  if (impact?.later && impact.harmNow) {
+    const [failed, late] = [
+      impact.failed + impact.later.failed,
+      (impact.late ?? 0) + (impact.later.late ?? 0),
+    ];
+    const cost = failed + late > 0 && `${harmText({ ...impact, failed, late }, true)}.`;
+    return ["warning", [HARM_SENTENCES[impact.harmNow], cost]];
+  }
   switch (status) {
     case "routine":
       if (cause.kind === "missed") return ["neutral", ["The earlier setting is in force again."]];
@@ -122,17 +126,12 @@ function ownResult(incident: Incident): Result {
         [...openSentences(incident), repairSentence(incident)],
       ];
   }
+  const cost = costSentences(incident, false);
   const isKept = findResponse(incident, "probation")?.atUs != null && !incident.replaced;
   if (isKept && breaches.length > 0)
-    return [
-      "warning",
-      ["The value was kept, but a constraint is broken.", ...costSentences(incident, false)],
-    ];
+    return ["warning", ["The value was kept, but a constraint is broken.", ...cost]];
   if (status === "harmless") return harmlessResult(incident);
-  return [
-    impact?.isSilent ? "warning" : "good",
-    [...endSentences(incident), ...costSentences(incident, false)],
-  ];
+  return [impact?.isSilent ? "warning" : "good", [...endSentences(incident), ...cost]];
 }
 
 function harmlessResult(incident: Incident): Result {
@@ -148,12 +147,9 @@ function harmlessResult(incident: Incident): Result {
   const tone = impact?.isSilent ? "warning" : "good";
   if (decision?.outcome === "accepted") return [tone, [...gainAndCost(incident), ...cost]];
   if (decision && isOrder) return ["neutral", ["Nothing changed.", ...cost]];
-  const isCostFirst = cost.length > 0 && !impact?.later && !impact?.failedMeanwhile;
+  const verdict = !cost[0] || impact?.later || impact?.failedMeanwhile ? ["Nothing had to be repaired."] : [];
   // A command's result is neutral, not green: that nothing broke does not show that it did what it should.
-  return [
-    isOrder && tone === "good" ? "neutral" : tone,
-    [!isCostFirst && "Nothing had to be repaired.", ...cost],
-  ];
+  return [isOrder && tone === "good" ? "neutral" : tone, [...verdict, ...cost]];
 }
 
 function scoreName({ metric }: NonNullable<Incident["dip"]>): string {
@@ -178,7 +174,7 @@ function recoverySentence({ dip, atUs }: Incident): string | undefined {
 function openSentences(incident: Incident): Sentences {
   const { status, impact, dip } = incident;
   const isHarmed = impact !== null && impact.harmedSeconds > 0;
-  if (isHarmed && impact.failed > 0 && impact.isOnlyLate && impact.harmEndUs === null)
+  if (impact?.failed && impact.harmNow === "lateness" && !impact.usesErrorBudget)
     return ["Requests no longer fail, but answers are late.", ...costSentences(incident, false)];
   const title =
     status === "unresolved" ? (isHarmed ? "Nothing has fixed it." : "Not fixed.") : "Not fixed yet.";
@@ -277,12 +273,6 @@ function laterSentences(
     `Later, ${count} ${failed === 1 ? "request failed, at" : "requests failed, the last at"} ${failedUs / SECOND_US} s.`,
     ...(lastUs > failedUs ? [`Answers were last late at ${last}.`] : []),
   ];
-}
-
-/** The whole cost, while harm has returned. */
-function totalSentence(impact: Impact, later: NonNullable<Impact["later"]>): string | false {
-  const [failed, late] = [impact.failed + later.failed, (impact.late ?? 0) + (later.late ?? 0)];
-  return failed + late > 0 && `${harmText({ ...impact, failed, late }, true)}.`;
 }
 
 function harmText({ failed, late, worstP95Ms, usesErrorBudget }: Impact, isOpen: boolean): string {

@@ -7,7 +7,7 @@
 import { nodeName, pluralize, SECOND_US } from "../../engine/base/index.ts";
 import { isBackground } from "../tuning/in-play.ts";
 import { settingText } from "../tuning/variable-wording.ts";
-import { readActionIncident } from "./action-incident.ts";
+import { compareTimes, readActionIncident } from "./action-incident.ts";
 import { nameRows } from "./action-words.ts";
 import { changesOf, readLiveTrials } from "./decisions.ts";
 import type { Episode, Member } from "./episodes.ts";
@@ -17,9 +17,6 @@ import { countCost, readImpact } from "./impact.ts";
 import type { Change, Incident, Response, TimelineBar, TimelineMark } from "./incident.ts";
 import { dipSentence } from "./result-card.ts";
 import { inLowerCase, nodesText, settingsText, shortValue } from "./words.ts";
-
-/** Trials that start within this time of each other run at once. They share a mark, but those that still run have their own. */
-const AT_ONCE_US = 60_000;
 
 export function readOverlap(history: History, { members, fromUs, overUs }: Episode): Incident {
   const { run, clients } = history;
@@ -32,30 +29,22 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
   const harmed = seconds.filter((one) => clients && isHarmed(clients, one));
   const { failed, late } = countCost(seconds);
   const bars = members.map((one, at) => readBar(history, one, records[at] ?? newest));
-  const responses = records
-    .flatMap((one) => [...one.responses, ...(one.cure?.responses ?? [])])
-    .toSorted((a, b) => (a.atUs ?? Number.MAX_VALUE) - (b.atUs ?? Number.MAX_VALUE));
-  const endsUs = [
-    ...bars.map((one) => one.toUs),
-    ...responses.map(({ atUs }) => atUs),
-    (harmed.at(-1)?.atS ?? 0) * SECOND_US,
-    ...records.map(({ dip }) => dip?.recovered?.atUs),
-  ];
+  const responses = records.flatMap((one) => [...one.responses, ...(one.cure?.responses ?? [])]);
+  responses.sort(compareTimes);
+  const endsUs = bars.flatMap((bar) => [bar.toUs ?? 0, ...bar.steps.map(({ atUs }) => atUs ?? 0)]);
   const impact = readImpact(history, { atUs: fromUs, settledUs: overUs });
-  const dip = (
-    records.findLast((one) => one.dip?.fell && !one.dip.recovered) ?? records.findLast((one) => one.dip)
-  )?.dip;
-  const statuses = records.map(({ status }) => status);
-  const isPending = history.actions.at(-1)?.settledUs === Infinity && history.actions.at(-1)?.role === "cure";
-  const open = (["unresolved", "ongoing", "pending"] as const).find((one) => statuses.includes(one));
+  const dips = records.flatMap(({ dip }) => dip ?? []);
+  const dip = dips.findLast(({ fell, recovered }) => fell && !recovered) ?? dips.at(-1);
+  const isPending = records.some(({ cure }) => cure?.isSettled === false);
+  const open = (["unresolved", "ongoing", "pending"] as const).find((one) =>
+    records.some(({ status }) => status === one),
+  );
   return {
     ...{ id: records[0]?.id ?? newest.id, atUs: fromUs, cause: newest.cause, nodes: newest.nodes, why: null },
     ...{ responses, impact, remaining: [], breaches: [], repairedUs: null, ...(dip && { dip }) },
-    inputs: history.actions.flatMap(({ note }) =>
-      records.some(({ inputs }) => inputs.includes(note.number)) ? note.number : [],
-    ),
+    inputs: [...new Set(records.flatMap(({ inputs }) => inputs))],
     status: open ?? (impact?.harmNow ? "ongoing" : isPending ? "pending" : "fixed"),
-    endUs: overUs > run.world.nowUs ? null : Math.max(...endsUs.map((us) => us ?? 0)),
+    endUs: overUs > run.world.nowUs ? null : Math.max(...endsUs, impact?.harmEndUs ?? 0),
     phase: records.findLast(({ phase }) => phase)?.phase ?? null,
     timeline: {
       ...{ fromS, bars, failed, late: late ?? 0 },
@@ -72,7 +61,7 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
 
 function readBar({ run }: History, { action }: Member, record: Incident): TimelineBar {
   const { note, atUs, role, endedUs, doneUs, request } = action;
-  const { cause, cure, dip } = record;
+  const [{ cause, cure, dip }, fall] = [record, dipSentence(record)];
   // The agents' answer to harm has its own row, because nothing shows which fault prompted it.
   const own = record.responses.filter(
     ({ kind }) => request || !/^(trials|decision|rollback|tuning_off)$/.test(kind),
@@ -83,11 +72,9 @@ function readBar({ run }: History, { action }: Member, record: Incident): Timeli
       return text === undefined ? [] : { atUs: one.atUs, text };
     }),
     ...(cure ? [{ atUs: cure.atUs, text: inLowerCase(cure.text) }] : []),
-    ...(dip?.fell
-      ? [{ atUs: dip.lowestUs, text: inLowerCase(dipSentence(record)?.slice(0, -1) ?? "") }]
-      : []),
+    ...(dip && fall ? [{ atUs: dip.lowestUs, text: inLowerCase(fall.slice(0, -1)) }] : []),
     ...(dip?.recovered ? [{ atUs: dip.recovered.atUs, text: "the score recovered" }] : []),
-  ].sort((a, b) => (a.atUs ?? Number.MAX_VALUE) - (b.atUs ?? Number.MAX_VALUE));
+  ].sort(compareTimes);
   const toUs = role === "fault" ? endedUs : doneUs;
   return {
     ...{ input: note.number, action: note.record.action, fromUs: atUs, steps, ...nameRows(run, action) },
@@ -122,11 +109,8 @@ function describeStep(response: Response): string | undefined {
     case "decision":
       return response.outcome === "open" ? "not decided yet" : response.outcome;
     case "probation":
-      return isDone
-        ? "kept after its check"
-        : response.isQueued
-          ? "waits for an earlier check"
-          : "being checked";
+      if (isDone) return "kept after its check";
+      return response.isQueued ? "waits for an earlier check" : "being checked";
     case "rollback":
       return `rolled back to ${settingsText(response.changes, "from")}`;
     case "refusal":
@@ -144,19 +128,11 @@ function readMarks({ run, proposals }: History, fromUs: number, toUs: number): r
     ({ startedUs, endedUs, leased }) =>
       startedUs <= toUs && (endedUs ?? Infinity) > fromUs && leased.length > 0,
   );
-  const firsts = trials.map((trial) =>
-    trial.isWide
-      ? trials.find(
-          (one) =>
-            one.isWide &&
-            (one.endedUs === null) === (trial.endedUs === null) &&
-            Math.abs(one.startedUs - trial.startedUs) < AT_ONCE_US,
-        )
-      : trial,
-  );
-  const ofTrials = trials.flatMap((first): TimelineMark | [] => {
-    const all = trials.filter((_, at) => firsts[at] === first);
-    if (all.length === 0) return [];
+  // Trials that began at once share a mark, but those that still run have their own.
+  const keys = trials.map((one) => (one.isWide ? `${one.startedUs} ${one.endedUs === null}` : one.number));
+  const ofTrials = trials.flatMap((first, place): TimelineMark | [] => {
+    if (keys.indexOf(keys[place] ?? "") !== place) return [];
+    const all = trials.filter((_, at) => keys[at] === keys[place]);
     const isCheck = first.purpose === "holdback";
     const endsUs = all.map(({ endedUs }) => endedUs ?? Infinity);
     return {
@@ -170,19 +146,14 @@ function readMarks({ run, proposals }: History, fromUs: number, toUs: number): r
       nodes: [...new Set(all.flatMap(({ leased }) => leased))].sort((a, b) => a - b),
     };
   });
-  const ofChanges = proposals.flatMap(({ proposal, activeUs, rolledBackUs }) =>
-    (
-      [
-        ["change", activeUs, "to"],
-        ["rollback", rolledBackUs, "from"],
-      ] as const
-    ).flatMap(([kind, atUs, field]): TimelineMark | [] => {
-      if (atUs === undefined || atUs < fromUs || atUs > toUs || isBackground(run.world.nodes, proposal))
-        return [];
-      const values = settingsText(changesOf(run, proposal), field);
+  const ofChanges = proposals.flatMap(({ proposal, activeUs, rolledBackUs }) => {
+    const mark = (kind: "change" | "rollback", atUs = Infinity): TimelineMark | [] => {
+      if (atUs < fromUs || atUs > toUs || isBackground(run.world.nodes, proposal)) return [];
+      const values = settingsText(changesOf(run, proposal), kind === "change" ? "to" : "from");
       return { kind, fromUs: atUs, toUs: atUs, values, isHarmful: false, nodes: [] };
-    }),
-  );
+    };
+    return [mark("change", activeUs), mark("rollback", rolledBackUs)].flat();
+  });
   return [...ofTrials, ...ofChanges].sort((a, b) => a.fromUs - b.fromUs);
 }
 
