@@ -63,7 +63,7 @@ export interface Incident {
   readonly endUs: number | null;
   /** Null when the cluster has nothing more to do about it. */
   readonly phase: Phase | null;
-  /** What Why? selects in the inspector. */
+  /** What Why? selects in the inspector. With a timeline, it is the first action that harm followed. */
   readonly why: string | null;
 }
 

@@ -40,7 +40,8 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
     records.some(({ status }) => status === one),
   );
   return {
-    ...{ id: records[0]?.id ?? newest.id, atUs: fromUs, cause: newest.cause, nodes: newest.nodes, why: null },
+    ...{ id: records[0]?.id ?? newest.id, atUs: fromUs, cause: newest.cause, nodes: newest.nodes },
+    why: (records.find((one) => one.impact?.harmedSeconds) ?? newest).why,
     ...{ responses, impact, remaining: [], breaches: [], repairedUs: null, ...(dip && { dip }) },
     inputs: [...new Set(records.flatMap(({ inputs }) => inputs))],
     status: open ?? (impact?.harmNow ? "ongoing" : isPending ? "pending" : "fixed"),

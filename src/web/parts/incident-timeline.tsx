@@ -41,7 +41,7 @@ const LABELLED_SHARE = 0.15;
 
 export function IncidentTimeline({ incident }: { readonly incident: Incident }): ReactNode {
   const locks = useUi((state) => state.display.lock);
-  const { timeline } = incident;
+  const { timeline, why } = incident;
   if (timeline === undefined) return null;
   const { tone, title, detail } = resultCard(incident);
   const actions = (
@@ -52,6 +52,9 @@ export function IncidentTimeline({ incident }: { readonly incident: Incident }):
           Events
         </button>
       )}
+      <button type="button" onClick={() => select(uiStore, why)}>
+        Why?
+      </button>
     </>
   );
   return (
