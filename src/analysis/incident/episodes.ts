@@ -72,7 +72,7 @@ function joins(
   const { atUs } = member.action;
   if (atUs >= overUs) return false;
   const isFault = ({ action }: Member): boolean =>
-    action.role === "fault" || action.note.record.action.kind === "force";
+    action.role === "fault" || action.note.record.action.kind === "force" || action.dip?.fell != null;
   const hasHarm = clients !== undefined && findPeriods(clients, fromUs, atUs).length > 0;
   return isOverlap || hasHarm || isFault(members[0]) || isFault(member);
 }
