@@ -1,7 +1,11 @@
-/** The open run's incident as three cards: problem, response and result. */
+/** The open run's incident as three cards: problem, response and result. Where faults overlap, a timeline takes their place. */
 import { memo, type ReactNode } from "react";
+import { formatSeconds } from "../../analysis/figures/numbers.ts";
+import type { IncidentCard } from "../../analysis/incident/card.ts";
 import { incidentCards } from "../../analysis/incident/cards.ts";
 import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { select, setPage, setParams } from "../state/ui-store.ts";
 import { unbroken } from "../widgets/format.ts";
@@ -18,6 +22,11 @@ interface IncidentCardsProps {
 
 const PAUSED: StoryCard = { tone: "prompt", title: "The run is paused.", detail: "Press Play to go on." };
 
+const IncidentTimeline = lazyComponent<{ readonly incident: Incident }>(
+  async () => (await import("./incident-timeline.tsx")).IncidentTimeline,
+  { subject: "The timeline", placeholder: ({ incident }) => <StoryCards cards={incidentCards(incident)} /> },
+);
+
 export const IncidentCards = memo(function IncidentCards(props: IncidentCardsProps): ReactNode {
   const { suggestion, resultActions, onReplay } = props;
   const incident = useRun((run) => run.incident);
@@ -32,6 +41,7 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
     return (
       <StoryCards cards={[promptCard(isInLesson || locks.includes("faults") ? undefined : suggestion)]} />
     );
+  if (incident.timeline) return <IncidentTimeline incident={incident} />;
   const { why, cause, atUs } = incident;
   const restart = findResponse(incident, "restart");
   const canReplay = onReplay && cause.kind === "action" && !isInLesson && !locks.includes("time");
@@ -46,7 +56,7 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
       {resultActions?.(incident)}
     </>,
   ];
-  const cards = incidentCards(incident).map(
+  const cards = withTime(incidentCards(incident), incident).map(
     ({ tone, title, detail }, place): StoryCard => ({
       tone,
       title: unbroken(title),
@@ -56,6 +66,18 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
   );
   return <StoryCards cards={isPaused && !isInLesson && cards.length < 3 ? [...cards, PAUSED] : cards} />;
 });
+
+/** A finished incident can stay for long, so the first or the last card, whichever has more room, says when it began. */
+function withTime(
+  cards: readonly IncidentCard[],
+  { atUs, endUs, status }: Incident,
+): readonly IncidentCard[] {
+  if (endUs === null) return cards;
+  const time = `${status === "routine" ? "At" : "It began at"} ${formatSeconds(atUs / SECOND_US)}.`;
+  const [first, last] = [cards[0], cards.at(-1)];
+  const dated = (first?.detail?.length ?? 0) > (last?.detail?.length ?? 0) ? last : first;
+  return cards.map((one) => (one === dated ? { ...one, detail: `${one.detail ?? ""} ${time}`.trim() } : one));
+}
 
 function promptCard(suggestion: string | undefined): StoryCard {
   return suggestion === undefined

@@ -7,7 +7,6 @@ import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/c
 import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { Picture } from "../../../web/picture/picture.tsx";
 import { useEarlyPress } from "../../../web/picture/use-early-press.ts";
-import { IncidentLine } from "../../../web/shell/incident-line.tsx";
 import type { ServingProps } from "./props.ts";
 import { nextStep, type ReleaseStep, releaseOutcome } from "./release-outcome.ts";
 import { ReleaseScene } from "./release-picture.tsx";
@@ -46,7 +45,7 @@ export function topicOf(input: TopicInput<"serving">, deferred?: TopicAction): T
       withdraw();
     },
   };
-  const outcome = releaseOutcome(release, settings.requestsPerSecond, lastSecond);
+  const outcome = releaseOutcome(release, settings.requestsPerSecond, lastSecond, input.run.cluster?.nodes);
   const peak =
     release.peakError === null
       ? ""
@@ -79,11 +78,5 @@ export function ReleaseTopic(props: ServingProps): ReactNode {
   const isEarly = props.assigns.release.stable === null;
   const deferred = useEarlyPress(deployAction(props), isEarly, "Waiting for the first model…");
   const page: PageProps<"serving"> = { ...props, assigns: { data: props.assigns } };
-  return (
-    <PageTopic
-      of={(input) => topicOf(input, deferred)}
-      page={page}
-      incident={<IncidentLine omit={["failures"]} />}
-    />
-  );
+  return <PageTopic of={(input) => topicOf(input, deferred)} page={page} />;
 }

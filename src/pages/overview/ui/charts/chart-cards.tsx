@@ -69,6 +69,7 @@ function LatencyCard({
   return (
     <Card
       title={name}
+      hint="at the clients"
       action={
         p95Ms !== null && (
           <b className="line-plot-figure" data-trouble={p95Ms > objectiveMs}>
