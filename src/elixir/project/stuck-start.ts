@@ -47,7 +47,7 @@ function waitChain(node: Node): Process[] {
 /** Whether the process that starts the application is still at work. After a failed start, it has exited. */
 export function isStartUnderWay(node: Node): boolean {
   const init = initOn(node);
-  return init === undefined || (node.find(init)?.monitored().length ?? 0) > 0;
+  return !(init instanceof Pid) || (node.find(init)?.monitored().length ?? 0) > 0;
 }
 
 /** The last place along the chain, such as `it waits at lib/cache.ex:12, in Cache`. */

@@ -21,6 +21,9 @@ export interface RowProps extends AgentsProps {
   readonly onNode?: ((name: string) => void) | undefined;
 }
 
+/** A finger needs a larger target than the circle of a narrow row. */
+const TARGET_PX = 45;
+
 export function noteTrials(marks: TuningMarks | undefined, index: number): readonly Note[] {
   return marks?.trials.flatMap(({ nodes, note }) => (nodes.includes(index) ? note : [])) ?? [];
 }
@@ -58,6 +61,7 @@ export function RowControls(props: RowProps): ReactNode {
   const nameSize = isNameInside
     ? Math.max(13, Math.min(16, 0.7 * radius))
     : Math.min(13, layout.rowHeight + 1);
+  const targetHeight = Math.min(TARGET_PX, layout.rowHeight);
   const disc = (
     <>
       <NodeDisc {...{ data, index, radius }} at={{ x, y: 0 }} timerRadius={radius + 2} leaderFill="solid">
@@ -93,6 +97,14 @@ export function RowControls(props: RowProps): ReactNode {
         disc
       ) : (
         <Control label={`${name} ${state}`.trim()} onPress={() => onNode(name)}>
+          <rect
+            x={x - TARGET_PX / 2}
+            y={-targetHeight / 2}
+            width={TARGET_PX}
+            height={targetHeight}
+            fill="transparent"
+            stroke="none"
+          />
           {disc}
         </Control>
       )}
