@@ -67,9 +67,10 @@ test("Events and the summary count a paused node's ballots as Decisions does", (
   expect(accept + reject).toBeGreaterThan(proposal.for + proposal.against);
   const tally = new RegExp(`${accept} for(,| and) ${reject} against`);
   expect(tallyText(proposal)).toMatch(tally);
-  // The pause came during the vote, and the proposal's row still follows it to its end.
-  const row = readDigest(run, { rows: 100 }).rows.find(({ text }) => text.startsWith("You proposed"));
-  expect(row.text).toMatch(/The agents (accepted|rejected) it/);
+  // The pause came during the vote, so both share a timeline, and the decision has a row of its own.
+  const { rows } = readDigest(run, { rows: 100 });
+  const overlap = rows.find(({ text }) => / paused\./.test(text));
+  expect(rows.find(({ kind, proposal }) => kind === "Decision" && proposal === overlap.proposal).text).toMatch(/accepted|rejected|agreed/);
   expect(
     createDomainRows()(run, "operator", false)
       .map(({ text }) => text)

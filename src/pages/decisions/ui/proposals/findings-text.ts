@@ -55,7 +55,7 @@ export function findingsOutcome({ shown, findings, occasion }: CoordinationData)
     (hasFailed || (result === null && !findings.isCure)) && trialText(shown, findings),
     result && resultCard(result).title,
     earlierCure && `${shown.state === "open" ? "Now" : "Later"} they ${deed}.`,
-    causeText(later),
+    causeText(later) ?? (cause?.cure && `${cause.cure.text}.`),
   ];
   return { tone: toneOf(shown, findings, result), text: sentences.filter(Boolean).join(" ") };
 }

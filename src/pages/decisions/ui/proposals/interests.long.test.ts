@@ -198,7 +198,7 @@ test("an action during the overload does not take the surge's place", () => {
   run.advance(13_000_000, Number.POSITIVE_INFINITY);
   const cure = readTeam(run.world.nodes).proposals.find(({ stakes }) => stakes?.priority === "slo");
   expect(outcomeOf(render(run, { proposal: cure.id })).text).toMatch(
-    /^Traffic rose .* raised the batch size to \d+\. Fixed in \d s\. Traffic returned to 100 requests a second\.$/,
+    /^Traffic rose .* raised the batch size to \d+\. Back to normal at 12\.0 s\. Traffic returned to 100 requests a second\.$/,
   );
 });
 
