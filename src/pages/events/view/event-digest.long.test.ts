@@ -70,7 +70,9 @@ test("Events and the summary count a paused node's ballots as Decisions does", (
   // The pause came during the vote, so both share a timeline, and the decision has a row of its own.
   const { rows } = readDigest(run, { rows: 100 });
   const overlap = rows.find(({ text }) => / paused\./.test(text));
-  expect(rows.find(({ kind, proposal }) => kind === "Decision" && proposal === overlap.proposal).text).toMatch(/accepted|rejected|agreed/);
+  expect(
+    rows.find(({ kind, proposal }) => kind === "Decision" && proposal === overlap.proposal).text,
+  ).toMatch(/accepted|rejected|agreed/);
   expect(
     createDomainRows()(run, "operator", false)
       .map(({ text }) => text)
