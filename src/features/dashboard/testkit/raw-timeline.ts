@@ -45,8 +45,13 @@ export function checkTimeline({ timeline, atUs, endUs }: Incident, whole: Raw, n
     marks.flatMap(({ kind, fromUs }) => (kinds.includes(kind) && isInside(fromUs) ? fromUs : []));
   const unique = (some: readonly { readonly atUs: number }[]): readonly number[] =>
     [...new Set(some.map((one) => one.atUs))].filter(isInside);
+  // A limit that an agent writes without a vote is no change of a tuned value.
+  const decided = eventsNamed(events, "variables.proposal_decided").map(({ data }) => data.proposal);
+  const forced = whole.inputs.flatMap(({ action }) => (action.kind === "force" ? action.target : []));
   const changes = [
-    ...eventsNamed(events, "variables.activated"),
+    ...eventsNamed(events, "variables.activated").filter(
+      ({ data }) => decided.includes(data.proposal) || forced.includes(String(data.variable)),
+    ),
     ...eventsNamed(events, "variables.rolled_back"),
   ];
   expect(timesOf("change", "rollback"), "changes").toEqual(unique(changes).toSorted((a, b) => a - b));
