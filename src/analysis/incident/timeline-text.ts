@@ -7,6 +7,8 @@ import type { Timeline, TimelineBar, TimelineMark } from "./incident.ts";
 /** The list has only the newest trials and changes, and the newest periods of harm. */
 const MARKS_LISTED = 8;
 
+type Line = readonly [atUs: number, text: string];
+
 function timeText(us: number): string {
   return (us / SECOND_US).toFixed(1);
 }
@@ -35,7 +37,7 @@ export function describeMark(mark: TimelineMark): string {
 }
 
 /** One sentence for each stretch of seconds in which requests failed, or in which answers were only late. */
-function describeHarm({ seconds }: Timeline): readonly string[] {
+function describeHarm({ seconds }: Timeline): readonly Line[] {
   const stretches: { fromS: number; toS: number; failed: number }[] = [];
   for (const { atS, failed } of seconds) {
     const last = stretches.at(-1);
@@ -43,21 +45,29 @@ function describeHarm({ seconds }: Timeline): readonly string[] {
       stretches.push({ fromS: atS - 1, toS: atS, failed });
     else Object.assign(last, { toS: atS, failed: last.failed + failed });
   }
-  return stretches.map(
-    ({ fromS, toS, failed }) =>
-      `From ${fromS} to ${toS} s: ${failed === 0 ? "Answers were late" : `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} failed`}.`,
-  );
+  return stretches.map(({ fromS, toS, failed }) => [
+    toS * SECOND_US,
+    `From ${fromS} to ${toS} s: ${failed === 0 ? "Answers were late" : `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} failed`}.`,
+  ]);
 }
 
-/** The faults, then the trials and changes, then the harm; each oldest first. */
+/** Oldest first, beginning with the first fault. A period of harm is placed by its end. */
 export function listTimeline(timeline: Timeline): readonly string[] {
-  const newest = (lines: readonly string[], noun: string): readonly string[] => [
-    ...(lines.length > MARKS_LISTED ? [`Earlier ${noun} not listed: ${lines.length - MARKS_LISTED}.`] : []),
-    ...lines.slice(-MARKS_LISTED),
+  const { bars, marks } = timeline;
+  const groups = [
+    marks.map((mark): Line => [Math.max(mark.fromUs, bars[0]?.fromUs ?? 0), describeMark(mark)]),
+    describeHarm(timeline),
   ];
-  return [
-    ...timeline.bars.map(describeBar),
-    ...newest(timeline.marks.map(describeMark), "trials and changes"),
-    ...newest(describeHarm(timeline), "periods of harm"),
+  const left = groups.reduce((sum, { length }) => sum + Math.max(0, length - MARKS_LISTED), 0);
+  const lines = [
+    bars.map((bar): Line => [bar.fromUs, describeBar(bar)]),
+    ...groups.map((all) => all.slice(-MARKS_LISTED)),
   ];
+  const sorted = lines
+    .flat()
+    .sort(([a], [b]) => a - b)
+    .map(([, text]) => text);
+  return left === 0
+    ? sorted
+    : [...sorted, `Earlier trials, changes and periods of harm not listed: ${left}.`];
 }

@@ -7,7 +7,8 @@
  * - Escape or choosing a page closes it and restores the focus. In side-by-side mode, choosing a page switches both sides.
  */
 import { useEffect, useMemo } from "react";
-import type { DivergenceFacts } from "../../host/compare-protocol.ts";
+import { formatCount } from "../../analysis/figures/numbers.ts";
+import type { CompareFacts, DivergenceFacts } from "../../host/compare-protocol.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { specDifferences } from "../state/compare-messages.ts";
@@ -111,6 +112,15 @@ function stageText(stage: CompareStage): string {
   }
 }
 
+/** What the clients got is the result of a comparison, so it comes first. */
+function FailedRequests({ rows }: Pick<CompareFacts, "rows">) {
+  const row = rows.find(({ id }) => id === "clients.failed");
+  if (row === undefined) return null;
+  return (
+    <p className="compare-result">{`${row.title}: ${formatCount(row.a)} in this run (A), and ${formatCount(row.b)} with the change (B).`}</p>
+  );
+}
+
 function CompareBody({ comparison }: { readonly comparison: ComparisonActions }) {
   const session = useSession();
   const a = useCompare((state) => state.a);
@@ -142,6 +152,7 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="compare-body" tabIndex={0} aria-label="Comparison">
       <div className="compare-facts">
+        {facts && <FailedRequests rows={facts.rows} />}
         <SpecTable differences={differences} />
         {facts === null ? (
           <p className="hint compare-hint">Waiting for the first results.</p>

@@ -23,6 +23,7 @@ import {
   findNotePlace,
   listTicks,
   type NotePlace,
+  placeMarkNotes,
   type TimelineRow,
 } from "./timeline-layout.ts";
 import "./incident-timeline.css";
@@ -129,14 +130,17 @@ function Row({ title, children }: { readonly title: ReactNode; readonly children
 
 function Note({
   place: [side, left, right],
-  text,
+  parts,
 }: {
   readonly place: NotePlace;
-  readonly text: string;
+  /** Those that do not fit are left out whole. */
+  readonly parts: readonly string[];
 }): ReactNode {
   return (
     <span className="timeline-note" data-side={side} style={place(left, right)}>
-      {text}
+      {[...new Set(parts)].map((part) => (
+        <span key={part}>{part}</span>
+      ))}
     </span>
   );
 }
@@ -152,8 +156,8 @@ function Bars({
   return lanes.flatMap((lane, depth) =>
     lane.map((bar) => {
       const [from, to] = [scale(bar.fromUs), scale(bar.toUs)];
-      const steps = bar.steps.map(({ text }) => text).join(", ");
-      const text = bar.title === title ? steps || bar.text : [bar.title, steps].filter(Boolean).join(": ");
+      const steps = [...(bar.title === title ? [] : [bar.title]), ...bar.steps.map(({ text }) => text)];
+      const parts = steps.length > 0 ? steps : [bar.text];
       const hasRoom = isAlone || (lanes.length === 1 && to - from >= LABELLED_SHARE);
       return (
         <div
@@ -173,9 +177,9 @@ function Bars({
               <span key={atUs + text} className="timeline-step" style={{ left: place(scale(atUs)).left }} />
             ),
           )}
-          {isAlone && <Note place={findNotePlace(from, to)} text={text} />}
+          {isAlone && <Note place={findNotePlace(from, to)} parts={parts} />}
           {hasRoom && !isAlone && (
-            <Note place={["within", from, to]} text={bar.title === title ? text : bar.title} />
+            <Note place={["within", from, to]} parts={bar.title === title ? parts : [bar.title]} />
           )}
         </div>
       );
@@ -184,11 +188,10 @@ function Bars({
 }
 
 function Marks({ marks, scale }: Pick<Timeline, "marks"> & { readonly scale: Scale }): ReactNode {
-  const named = marks.findLast(({ kind }) => kind === "change" || kind === "rollback") ?? marks.at(-1);
-  const [from, to] = [scale(named?.fromUs ?? 0), scale(named?.toUs ?? null)];
-  // The label ends at the change before it.
-  const previous = marks.findLast((one) => one.toUs === one.fromUs && one.fromUs < (named?.fromUs ?? 0));
-  const verb = { trial: "trial of", check: "check with", change: "changed to", rollback: "rolled back to" };
+  const changes = marks.filter(({ kind }) => kind === "change" || kind === "rollback");
+  const named = changes.length > 0 ? changes : marks.slice(-1);
+  const places = placeMarkNotes(named.map(({ fromUs, toUs }) => [scale(fromUs), scale(toUs)]));
+  const verb = { trial: "trial of", check: "check with", change: "", rollback: "back to" };
   return (
     <>
       {marks.map((mark) => (
@@ -201,19 +204,20 @@ function Marks({ marks, scale }: Pick<Timeline, "marks"> & { readonly scale: Sca
           title={describeMark(mark)}
         />
       ))}
-      {named && (
-        <Note
-          place={findNotePlace(from, to, scale(previous?.fromUs ?? 0))}
-          text={`${verb[named.kind]} ${named.values}`}
-        />
-      )}
+      {named.map(({ kind, values, fromUs }, at) => {
+        const notePlace = places[at];
+        const text = `${verb[kind]} ${kind === "change" ? values.replace(/^(an?|the) /, "") : values}`.trim();
+        return notePlace && <Note key={`${kind} ${fromUs} ${values}`} place={notePlace} parts={[text]} />;
+      })}
     </>
   );
 }
 
 function Harm({ seconds, scale }: Pick<Timeline, "seconds"> & { readonly scale: Scale }): ReactNode {
   const highest = Math.max(1, ...seconds.map(({ failed, late }) => failed + late));
-  return seconds.map(({ atS, failed, late }) => (
+  const [first = 0, last = 0] = [seconds[0], seconds.at(-1)].map((one) => (one?.atS ?? 0) * SECOND_US);
+  const [peakPlace] = placeMarkNotes([[scale(first - SECOND_US), scale(last)]]);
+  const columns = seconds.map(({ atS, failed, late }) => (
     <span
       key={atS}
       className="timeline-second"
@@ -226,6 +230,14 @@ function Harm({ seconds, scale }: Pick<Timeline, "seconds"> & { readonly scale: 
       {failed > 0 && <span data-harm="failed" style={{ height: `${(100 * failed) / highest}%` }} />}
     </span>
   ));
+  return (
+    <>
+      {columns}
+      {peakPlace && highest > 1 && (
+        <Note place={peakPlace} parts={[`up to ${formatCount(highest)} a second`]} />
+      )}
+    </>
+  );
 }
 
 /** The timeline names no cause. A second run without one of its faults shows what that has cost. */

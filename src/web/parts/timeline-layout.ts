@@ -48,9 +48,25 @@ export function listTicks(fromS: number, toS: number): readonly number[] {
 /** Both ends are shares of the axis. */
 export type NotePlace = readonly [side: "before" | "within" | "after", left: number, right: number];
 
-/** The widest space for a text: before, within or after a stretch. With `start`, it is beside the stretch, and begins no earlier. */
-export function findNotePlace(from: number, to: number, start?: number): NotePlace {
-  const before = from - (start ?? 0);
-  if (start === undefined && to - from >= Math.max(before, 1 - to)) return ["within", from, to];
-  return before > 1 - to ? ["before", start ?? 0, from] : ["after", to, 1];
+/** The widest space for a text: before, within or after a stretch. */
+export function findNotePlace(from: number, to: number): NotePlace {
+  if (to - from >= Math.max(from, 1 - to)) return ["within", from, to];
+  return from > 1 - to ? ["before", 0, from] : ["after", to, 1];
+}
+
+/** A narrower space holds no readable label. */
+const NOTE_SHARE_MIN = 0.17;
+
+/** A place beside each stretch, where one is free. The oldest chooses first, and no two places overlap. */
+export function placeMarkNotes(
+  stretches: readonly (readonly [from: number, to: number])[],
+): readonly (NotePlace | undefined)[] {
+  let free = 0;
+  return stretches.map(([from, to], at): NotePlace | undefined => {
+    const [start, end] = [free, stretches[at + 1]?.[0] ?? 1];
+    const place: NotePlace = from - start > end - to ? ["before", start, from] : ["after", to, end];
+    const fits = place[2] - place[1] >= NOTE_SHARE_MIN;
+    free = fits ? Math.max(to, place[2]) : to;
+    return fits ? place : undefined;
+  });
 }

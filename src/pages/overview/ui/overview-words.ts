@@ -63,7 +63,8 @@ export function healthLineOf(
     chart: { traffic },
     picture,
     harmfulTrial,
-  }: Pick<OverviewData, "figures" | "chart" | "picture" | "harmfulTrial">,
+    loop,
+  }: Pick<OverviewData, "figures" | "chart" | "picture" | "harmfulTrial" | "loop">,
   queues: PictureClients["queues"] = [],
 ): HealthLine {
   const { word, cause, causeKind } = health;
@@ -88,6 +89,9 @@ export function healthLineOf(
       : { word: "At risk", tone: "warning", detail: harm };
   if (causeKind === "objective" && harm === null && seconds.slice(-RECOVERY_S).some(harmIn))
     return { word: "Recovered", tone: "neutral", detail: trial ? `from ${trial}` : null };
+  // The alert on the score fires for some seconds longer than the score is low.
+  if (causeKind === "model" && harm === null && loop?.dip?.recovered)
+    return { word: "Recovered", tone: "neutral", detail: null };
   const lost = picture.hasQuorum ? lostNodesText(picture) : null;
   // The clients are served, so the line names the one thing that is still wrong.
   if (word === "Degraded" && harm === null && lost !== null)

@@ -102,6 +102,13 @@ describe("a surge from 4 s to 9 s", () => {
     expect(healthLineOf({ figures, chart, picture: { ...picture, nodes } }).word).toBe("n1 unreachable");
   });
 
+  test("the health line agrees with the cards once the score has recovered", () => {
+    const figures = { health: { word: "Degraded", causeKind: "model" } };
+    const lineWith = (recovered) => healthLineOf({ ...moments[6], figures, loop: { dip: { recovered } } });
+    expect(lineWith(null)).toMatchObject({ word: "Degraded", detail: "accuracy lost" });
+    expect(lineWith({ atUs: 1 })).toMatchObject({ word: "Recovered", detail: null });
+  });
+
   test("late answers are drawn where they are scored", () => {
     const seconds = readTrafficSeconds(runs[1]);
     expect(chartOf(seconds, true)).toMatch(/>late<.*line-plot-late" d="M/);
