@@ -67,12 +67,14 @@ function readCure(
   cure: FollowedAction,
   told: readonly Response[],
 ): NonNullable<Incident["cure"]> {
-  const isTold = ({ kind, atUs }: Response): boolean =>
-    told.some(
-      (one) =>
-        (one.kind === kind && one.atUs === atUs) ||
-        (kind === "rejoin" && one.kind === "failover" && (one.atUs ?? Infinity) >= cure.atUs),
-    );
+  // A failover that ends on the returned node is the same start as the agents' return.
+  const isSameStart = (one: Response, other: Response): boolean =>
+    one.kind === "failover" &&
+    other.kind === "rejoin" &&
+    (one.atUs ?? Infinity) >= cure.atUs &&
+    one.nodes.every((node) => other.nodes.includes(node));
+  const isTold = (other: Response): boolean =>
+    told.some((one) => (one.kind === other.kind && one.atUs === other.atUs) || isSameStart(one, other));
   const responses = cure.cluster.responses.filter((one) => !isTold(one));
   const isSettled = history.clients ? cure.settledUs !== Infinity : cure.doneUs !== Infinity;
   return { atUs: cure.atUs, text: describeAction(history, cure).text, responses, isSettled };

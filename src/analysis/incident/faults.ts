@@ -168,8 +168,13 @@ function findEnd(run: Run, fault: Omit<Fault, "endedUs" | "affectsClients">): nu
 function findReturn({ note, after, later, lostNodes }: Omit<Fault, "endedUs" | "affectsClients">): number {
   const { kind } = note.record.action;
   const absence = kind === "pause_node" ? "paused" : "down";
-  const isBack = ({ nodes }: NodeObservation): boolean =>
-    lostNodes.every((node) => (CUTS.test(kind) ? nodes[node] === "up" : nodes[node] !== absence));
+  // A crash on the other side can make the cut-off nodes the larger group, which heals nothing.
+  const healedUs =
+    later.find(({ record }) => record.action.kind.startsWith("heal_"))?.record.atUs ?? Infinity;
+  const isBack = ({ nodes, atUs }: NodeObservation): boolean =>
+    lostNodes.every((node) =>
+      CUTS.test(kind) ? nodes[node] === "up" && atUs >= healedUs : nodes[node] !== absence,
+    );
   const lostAt = after.findIndex((one) => !isBack(one));
   const backAt = after.findIndex((one, at) => at > lostAt && isBack(one));
   if (backAt < 0) return Infinity;

@@ -86,9 +86,16 @@ function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: 
   const supervisor = isAgent ? "The distributed supervisor" : "Its supervisor";
   if (atUs === null)
     return wasHung
-      ? ["It is alive, so its supervisor notices nothing.", "Only a health check can notice it."]
+      ? [
+          "The hung process is alive, so its supervisor notices nothing.",
+          "Only a health check can notice it.",
+        ]
       : [isAgent ? `${supervisor} is restarting it.` : "It has not been restarted yet."];
-  if (wasHung) return ["It was killed for not answering.", `${supervisor} restarted it.`];
+  if (wasHung)
+    return [
+      `${responses.length > 1 ? "The hung process" : "It"} was killed for not answering.`,
+      `${supervisor} restarted it.`,
+    ];
   const isTarget = cause.kind === "action" && /^(kill|exit)_process$/.test(cause.action.kind);
   if (!isTarget) return [`A supervisor restarted ${process}.`];
   // After another response, "it" would mean that one's subject.

@@ -66,6 +66,16 @@ test("a restart during a surge keeps the cost of both faults, also in the summar
   ]);
 });
 
+test("a partition lasts until its heal, although a crash makes its nodes the larger side", () => {
+  const { rows } = play({ 3: "partition n1, n2", 4: "crash n3", 6: "heal all" })(7);
+  expect(rows[0]).toMatch(/^From 3\.0 to 6\.0 s: A network partition .* you healed/);
+});
+
+test("agents that move just after their node's restart are told to return", () => {
+  const { text } = play({ 3: "crash n1", 6: "restart n1" })(9);
+  expect(text).toMatch(/2 agents returned to n1/);
+});
+
 test("a comparison without the surge begins with what the clients lost in each run", () => {
   const [a, b] = [play({ 3: SURGE, 3.5: "kill n1:agent_01" })(6), play({ 3.5: "kill n1:agent_01" })(6)];
   expect(differenceOf(a.run, b.run)[0]).toMatchObject({
@@ -98,7 +108,9 @@ test("the check of a forced value is a mark, and each election belongs to its fa
   expect(play({ 7.3: "force inference_batch_size = 32", 8.8: SURGE })(11).rows).toContain(
     "From 8.1 to 10.6 s: A check for harm put n1 and n2 back to a batch size of 2.",
   );
-  const [pause, crash] = play({ 10.6: "pause n2", 14.9: "crash n1" })(16).rows;
+  const [pause, crash] = play({ 10.6: "pause n2", 14.9: "crash n1" })(16).rows.filter((row) =>
+    row.includes("elected"),
+  );
   expect(pause).toContain("n1 elected at 11.1 s");
   expect(crash).toContain("n4 elected at 15.4 s");
 });
