@@ -7,7 +7,8 @@
  * - Escape or choosing a page closes it and restores the focus. In side-by-side mode, choosing a page switches both sides.
  */
 import { useEffect, useMemo } from "react";
-import { formatCount } from "../../analysis/figures/numbers.ts";
+import { formatCount, formatSeconds } from "../../analysis/figures/numbers.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { CompareFacts, DivergenceFacts } from "../../host/compare-protocol.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { useSession } from "../shell/session-context.tsx";
@@ -112,12 +113,13 @@ function stageText(stage: CompareStage): string {
   }
 }
 
-/** What the clients got is the result of a comparison, so it comes first. */
-function FailedRequests({ rows }: Pick<CompareFacts, "rows">) {
-  const row = rows.find(({ id }) => id === "clients.failed");
+/** What the clients got is the result of a comparison, so it comes first. It names its time, because both runs may still be catching up. */
+function FailedRequests({ facts, isOmitted }: { readonly facts: CompareFacts; readonly isOmitted: boolean }) {
+  const row = facts.rows.find(({ id }) => id === "clients.failed");
   if (row === undefined) return null;
+  const counts = `${formatCount(row.a)} in this run (A), and ${formatCount(row.b)} ${isOmitted ? "without that action" : "with the change"} (B)`;
   return (
-    <p className="compare-result">{`${row.title}: ${formatCount(row.a)} in this run (A), and ${formatCount(row.b)} with the change (B).`}</p>
+    <p className="compare-result">{`${row.title}, up to ${formatSeconds(facts.atUs / SECOND_US)}: ${counts}.`}</p>
   );
 }
 
@@ -152,7 +154,7 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="compare-body" tabIndex={0} aria-label="Comparison">
       <div className="compare-facts">
-        {facts && <FailedRequests rows={facts.rows} />}
+        {facts && <FailedRequests facts={facts} isOmitted={b.inputs.length < a.inputs.length} />}
         <SpecTable differences={differences} />
         {facts === null ? (
           <p className="hint compare-hint">Waiting for the first results.</p>

@@ -84,7 +84,11 @@ function firstDraft(fault: FaultFacts): Draft {
   return draftOf(fault, uiStore.getState().selection, runStore.getState().assigns.run?.variables);
 }
 
-const CLASS_OF = { said: "slab break-sentence", missing: "hint", wrong: "slab error-text break-problem" } as const;
+const CLASS_OF = {
+  said: "slab break-sentence",
+  missing: "hint",
+  wrong: "slab error-text break-problem",
+} as const;
 
 interface FaultFormProps {
   readonly facade: FaultFacade;

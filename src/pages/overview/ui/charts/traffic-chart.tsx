@@ -252,7 +252,7 @@ function overloadLabelAt({
   const [left, right] = [xOf(0), xOf(steps.at(-1)?.atS ?? 0)];
   const from = xOf(calm.findLast(({ atS }) => atS < worst.atS)?.atS ?? 0);
   const to = xOf((calm.find(({ atS }) => atS > worst.atS)?.atS ?? Infinity) - 1);
-  const places = [from + 6, from - width - 2, to + 6].flatMap((x) =>
+  const places = [from - width - 2, from + 6, to + 6].flatMap((x) =>
     [0.5, 0.25, 0.75].map((share) => ({ x, y: yOf(worst.sent - share * worst.excess) })),
   );
   return places.find(({ x, y }) => {
