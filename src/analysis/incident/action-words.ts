@@ -1,5 +1,6 @@
 /** Describes an action in words: the sentence on its incident's first card, its title on a timeline, and that it is still in effect. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { describeInput } from "../narration/action-descriptions.ts";
 import { isScripted } from "../narration/outcome.ts";
 import { observedSpec } from "../run/action-role.ts";
@@ -45,8 +46,11 @@ export function describeCause(run: Run, fault: Fault, sent: number): ActionCause
   };
 }
 
-function processOf({ isLeaderProcess, processLabel, record }: InputNote): string {
-  return isLeaderProcess ? "the leader's Raft process" : (processLabel ?? record.action.target);
+/** A Raft process is named by its node, because another node may lead by now. */
+function processOf({ isLeaderProcess, leaderNode, processLabel, record }: InputNote): string {
+  return isLeaderProcess
+    ? `the Raft process on ${nodeName(leaderNode ?? 0)}`
+    : (processLabel ?? record.action.target);
 }
 
 function faultText(run: Run, fault: Fault): string | undefined {

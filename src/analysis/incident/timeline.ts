@@ -65,7 +65,8 @@ function readBar({ run }: History, { action }: Member, record: Incident): Timeli
   const [{ cause, cure, dip }, fall] = [record, dipSentence(record)];
   // The agents' answer to harm has its own row, because nothing shows which fault prompted it.
   const own = record.responses.filter(
-    ({ kind }) => request || !/^(trials|decision|rollback|tuning_off)$/.test(kind),
+    // A health check that follows a request has noticed one of the faults beside it.
+    ({ kind }) => (request ? kind !== "health_check" : !/^(trials|decision|rollback|tuning_off)$/.test(kind)),
   );
   const steps = [
     ...[...own, ...(cure?.responses ?? [])].flatMap((one) => {

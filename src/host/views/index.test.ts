@@ -23,7 +23,7 @@ let copies = 0;
 const freshViews = () => import(/* @vite-ignore */ `${import.meta.dirname}/index.ts?copy=${++copies}`);
 
 beforeEach(() => {
-  vi.spyOn(FEATURE_VIEWS, "dashboard", "get").mockReturnValue(PLATFORM);
+  vi.spyOn(FEATURE_VIEWS, "pages/overview", "get").mockReturnValue(PLATFORM);
   fetched.length = 0;
   network.isUp = true;
 });

@@ -76,6 +76,12 @@ test("agents that move just after their node's restart are told to return", () =
   expect(text).toMatch(/2 agents returned to n1/);
 });
 
+test("a hung Raft process is named by its node, and its detection stays out of a forced value's row", () => {
+  const { text, rows } = play({ 3.5: "hang n2:consensus", 4.5: "force inference_batch_size = 12" })(7);
+  expect(text).toContain("The Raft process on n2 is still not answering.");
+  expect(rows.find((row) => row.includes("You forced"))).not.toContain("unhealthy");
+});
+
 test("a comparison without the surge begins with what the clients lost in each run", () => {
   const [a, b] = [play({ 3: SURGE, 3.5: "kill n1:agent_01" })(6), play({ 3.5: "kill n1:agent_01" })(6)];
   expect(differenceOf(a.run, b.run)[0]).toMatchObject({

@@ -4,7 +4,7 @@ import { TaskText } from "./task-text.tsx";
 
 function html(text, language = "elixir") {
   const markup = renderToStaticMarkup(<TaskText text={text} language={language} />);
-  return markup.slice('<div class="lab-text">'.length, -"</div>".length).replaceAll(' scope="col"', "");
+  return markup.slice(markup.indexOf(">") + 1, -"</div>".length).replaceAll(' scope="col"', "");
 }
 
 describe("a task's markup", () => {
