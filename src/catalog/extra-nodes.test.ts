@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { playFeatures, SMALL_SERVICE } from "../dev/testkit/sim/play-features.ts";
 import { NEWEST_EDITION } from "../engine/world/edition.ts";
-import { foldersOf } from "./folders.ts";
+import { listExtenders } from "./folders.ts";
 import { FEATURE_VIEWS } from "./generated/views.ts";
 import { FEATURE_SUMMARIES } from "./summaries.ts";
 
@@ -16,8 +16,13 @@ test("no page takes an extra node for a member that is in trouble", async () => 
   const { run, summaryAt } = playFeatures(parameters, "");
   summaryAt(4);
   expect(run.world.nodes).toHaveLength(5);
-  const loaders = foldersOf({ scenario: "platform", features: run.world.scenario.features }).flatMap(
-    (folder) => Object.entries(FEATURE_VIEWS[folder]?.views ?? {}),
+  // The pages that any scenario has list all nodes.
+  const ofPlatform = ["overview", "agents", "team", "search", "data", "services", "alerts"];
+  const loaders = listExtenders({ scenario: "platform", features: run.world.scenario.features }).flatMap(
+    (folder) =>
+      Object.entries(FEATURE_VIEWS[folder]?.views ?? {}).filter(
+        ([name]) => !folder.startsWith("pages/") || ofPlatform.includes(name),
+      ),
   );
   const pages = {};
   for (const [name, load] of loaders) pages[name] = (await load())().render(run, { playing: false }, {});
