@@ -123,9 +123,10 @@ test("the Playground's service template gets the dashboard, the comparison and a
   await seek(page, 6);
   await page.getByRole("button", { name: "5× traffic" }).click();
   await expect(page).toHaveURL(/[?&]do=/);
-  await advanceUntil(page.getByRole("list", { name: "What happened" }), {
-    text: /Traffic went to 5 times.*workers.*Fixed in/,
-  });
+  await seek(page, 15);
+  await expect(page.getByRole("list", { name: "What happened" })).toContainText(
+    /Traffic went to 5 times.*workers.*Fixed in/,
+  );
   await expect(page.getByRole("main")).not.toContainText(/digit|handwriting|batches/i);
   await page.getByRole("button", { name: "Compare without tuning" }).click();
   await expect(page.getByRole("list", { name: "Gain and cost of tuning" })).toContainText(
