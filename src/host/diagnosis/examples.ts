@@ -14,11 +14,14 @@ import {
 } from "../user-code.ts";
 import { APPLICATION_PARAMETERS } from "./projects.ts";
 
-const SOURCES = import.meta.glob<string>(["../../../examples/*/**/*.{ex,exs}", "!**/examples/playground/*"], {
-  query: "?raw",
-  import: "default",
-  eager: true,
-});
+const SOURCES = import.meta.glob<string>(
+  ["../../../examples/*/**/*.{ex,exs}", "!**/examples/{playground,roadmap}/*"],
+  {
+    query: "?raw",
+    import: "default",
+    eager: true,
+  },
+);
 
 export function exampleProject(name: string): UserCode {
   const folder = `../../../examples/${name.slice("example-".length)}/`;
