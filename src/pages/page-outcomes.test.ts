@@ -37,7 +37,7 @@ test("the inspector says what a node is, and which one has the clients", () => {
   served.advance(300_000, Number.POSITIVE_INFINITY);
   const inspect = (node: number) => inspectNode({ run: served, driving: DRIVING, params: {} }, node);
   expect(inspect(0).about).toMatch(/^A simulated machine\./);
-  expect(inspect(0).facts.find(({ name }) => name === "Connected to").value).toBe("n2, n3, n4 (clients)");
+  expect(inspect(0).facts.find(({ name }) => name === "Connected to").value).toBe("n2, n3, clients");
   expect(inspect(3).about).toContain("outside the cluster");
 });
 

@@ -5,7 +5,11 @@ import type { TranscriptLine } from "../../analysis/console/transcript.ts";
 
 export interface ConsoleAssigns {
   readonly node: string;
-  readonly nodes: readonly { readonly name: string; readonly status: "up" | "paused" | "down" }[];
+  readonly nodes: readonly {
+    readonly name: string;
+    readonly label?: string;
+    readonly status: "up" | "paused" | "down";
+  }[];
   /** The newest, oldest first. Output that follows other output of its node is joined to it. */
   readonly lines: readonly ConsoleLine[];
   /** After a rewind, the lines that follow the moment shown. */

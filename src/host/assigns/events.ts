@@ -19,8 +19,8 @@ export interface EventsAssigns {
   readonly kinds: Readonly<Record<string, number>>;
   /** All nodes of the world, to filter by. */
   readonly nodes: readonly string[];
-  /** The one among them that is no member of the cluster. */
-  readonly outsideNode?: string | null;
+  /** By name, what the picker calls each node. */
+  readonly nodeLabels?: Readonly<Record<string, string>>;
   /** The number of recent events that are retained for filtering. */
   readonly kept: number;
   /** Why the selected event happened; null when none is selected. */

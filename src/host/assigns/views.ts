@@ -238,6 +238,8 @@ export const FLIGHT_CLASS = { heartbeat: 0, append: 1, vote: 2, reply: 3, work: 
 
 export interface StageNode {
   readonly id: string;
+  /** What pictures and pickers call it; absent: its id. */
+  readonly label?: string;
   readonly index: number;
   readonly status: NodeStatus;
   /** The role and term in the scenario's main election: Raft's, or that of a separate election service. */

@@ -62,7 +62,9 @@ export function measurementBoard(
     timeS: moments.map(({ atUs }) => atUs / SECOND_US),
     rows: specs
       .filter(isShown)
-      .map((spec) => renderRow(spec, moments, idsIn(params, "split").includes(spec.id))),
+      .map((spec) =>
+        renderRow(spec, moments, idsIn(params, "split").includes(spec.id), world.scenario.outsideNode),
+      ),
     offers: specs.filter((spec) => !isShown(spec)).map(({ id, title, hint }) => ({ id, title, hint })),
     happenings: faultActionsOf(run, MARKS_MAX)
       .map(({ fromUs, label }) => ({ atS: fromUs / SECOND_US, kind: "action" as const, label, text: label }))

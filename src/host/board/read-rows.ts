@@ -1,7 +1,7 @@
 /** Reads the rows of the Telemetry page from a run's samples. */
 
 import type { Run } from "../../analysis/run/run.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { labelNode, nodeName, SECOND_US } from "../../engine/base/index.ts";
 import type { Line, Row, Span } from "../assigns/board.ts";
 import type { Moment, RowSpec } from "../telemetry-rows.ts";
 
@@ -27,12 +27,17 @@ export function renderRow(
   { read, readByNode, readFullness, ...heading }: RowSpec,
   moments: readonly Moment[],
   isByNode: boolean,
+  outsideNode?: number,
 ): Row {
+  const labelled = (line: Line): Line =>
+    line.name === nodeName(outsideNode ?? -1)
+      ? { ...line, name: labelNode(outsideNode ?? -1, outsideNode) }
+      : line;
   const lines =
     isByNode && readByNode
-      ? linesOf(moments, readByNode).toSorted(
-          (a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1),
-        )
+      ? linesOf(moments, readByNode)
+          .toSorted((a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1))
+          .map(labelled)
       : linesOf(moments, read);
   return {
     ...heading,

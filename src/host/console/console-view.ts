@@ -2,6 +2,7 @@
 
 import { newestOfEachKind, nextEntryNumber, readTranscript } from "../../analysis/console/transcript.ts";
 import type { Run } from "../../analysis/run/run.ts";
+import { labelNode } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { consoleSessionOf } from "../../engine/world/console.ts";
 import type { ConsoleExample, ConsoleLine } from "../assigns/console.ts";
@@ -51,8 +52,9 @@ export function createConsoleView(): LiveView<"console"> {
       const later = present(newest(timeline?.exchanges?.laterLines(node, transcript.lines) ?? []), true);
       return {
         node: node.name,
-        nodes: nodes.map(({ name, up, paused }) => ({
+        nodes: nodes.map(({ name, index, up, paused }) => ({
           name,
+          label: labelNode(index, run.world.scenario.outsideNode),
           status: up ? (paused ? "paused" : "up") : "down",
         })),
         lines: present(lines, false),

@@ -2,7 +2,7 @@
 
 import { formatDuration } from "../../analysis/figures/numbers.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { nodeName, pluralize } from "../../engine/base/index.ts";
+import { labelNode, nodeName, pluralize } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
@@ -22,7 +22,7 @@ export function inspectNode(context: WhyContext, index: number): InspectorAssign
   return {
     target: node.name,
     kind: "node",
-    title: `Node ${node.name}`,
+    title: index === run.world.scenario.outsideNode ? `Clients (node ${node.name})` : `Node ${node.name}`,
     subtitle:
       server === undefined ? state : `${state}, ${server.role} in term ${server.term}${inLog && " in Raft"}`,
     about:
@@ -53,14 +53,11 @@ export function inspectNode(context: WhyContext, index: number): InspectorAssign
   };
 }
 
-/** Pictures label the node outside the cluster "Clients", without its name. */
-function labelOf({ world }: Run, index: number): string {
-  return index === world.scenario.outsideNode ? `${nodeName(index)} (clients)` : nodeName(index);
-}
-
 function connectedTo(run: Run, node: Node): string {
   const names = Array.from(node.connected).sort((a, b) => a - b);
-  return names.length === 0 ? "none" : names.map((index) => labelOf(run, index)).join(", ");
+  return names.length === 0
+    ? "none"
+    : names.map((index) => labelNode(index, run.world.scenario.outsideNode)).join(", ");
 }
 
 function leaderFact(name: string, leader: number | null | undefined): InspectorAssigns["facts"][number] {
@@ -102,7 +99,7 @@ function linksOf(run: Run, node: Node): InspectorSection {
       const [a, b] = node.index < other.index ? [node, other] : [other, node];
       const cut = network.isCut(a.index, b.index);
       return {
-        text: `to ${labelOf(run, other.index)}`,
+        text: `to ${labelNode(other.index, run.world.scenario.outsideNode)}`,
         detail: cut ? "cut" : formatDuration(network.meanLatencyUs(node.index, other.index)),
         target: `${a.name}-${b.name}`,
       };

@@ -10,9 +10,9 @@ export function NodePicker({ assigns: { node, nodes } }: { readonly assigns: Con
       value={node}
       onChange={({ currentTarget }) => consoleStore.setState({ node: currentTarget.value })}
     >
-      {nodes.map(({ name, status }) => (
+      {nodes.map(({ name, label = name, status }) => (
         <option key={name} value={name}>
-          {status === "up" ? name : `${name} (${status})`}
+          {status === "up" ? label : `${label} (${status})`}
         </option>
       ))}
     </select>

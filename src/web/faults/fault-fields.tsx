@@ -116,16 +116,25 @@ function TargetInput({
   draft,
   onType,
 }: Pick<TextInputProps, "id" | "onType"> & { readonly draft: Draft }) {
-  const nodes = useAssigns("stage", (stage) => stage.order);
+  const stageNodes = useAssigns("stage", (stage) => stage.nodes);
   const list = useId();
   const variables = useRun((run) => run.variables) ?? [];
   const kind = draft.fault.target;
-  const names = kind === "variable" ? variables.map(({ name }) => name) : kind === "node" ? nodes : null;
+  // The field shows a node's label, and the draft keeps its name.
+  const nodes = kind === "node" ? Object.values(stageNodes ?? {}) : [];
+  const names =
+    kind === "variable" ? variables.map(({ name }) => name) : nodes.map((node) => node.label ?? node.id);
   return (
     <>
-      <TextInput id={id} text={draft.target} placeholder={EXAMPLE[kind]} list={list} onType={onType} />
+      <TextInput
+        id={id}
+        text={nodes.find((node) => node.id === draft.target)?.label ?? draft.target}
+        placeholder={EXAMPLE[kind]}
+        list={list}
+        onType={(text) => onType(nodes.find(({ label }) => label === text)?.id ?? text)}
+      />
       <datalist id={list}>
-        {names?.map((name) => (
+        {names.map((name) => (
           <option key={name} value={name} />
         ))}
       </datalist>

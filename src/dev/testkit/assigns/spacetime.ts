@@ -61,7 +61,7 @@ export function spacetimeFixture(
 ): SpacetimeAssigns {
   const nodes = NAMES.map((name, index) => ({ name, index, slots: [], serial: 0, trace: traceOf(index) }));
   const lost = { lost: true, signal: { causeNode: 2, causeSeq: 7 } };
-  const world = { nodes, nowUs, inputs: [], flights: { since: () => [lost] } };
+  const world = { nodes, nowUs, scenario: {}, inputs: [], flights: { since: () => [lost] } };
   const driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
   const domain = { count: 0, since: () => [] };
   return createSpacetimeView().render(

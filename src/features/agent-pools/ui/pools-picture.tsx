@@ -1,7 +1,7 @@
 /** Jobs flow through the load balancer into the queues of the agents in three pools. A click crashes or starts an agent. */
 
 import type { ReactNode } from "react";
-import { nodeName, pluralize } from "../../../engine/base/index.ts";
+import { labelAgent, nodeName, pluralize } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
@@ -244,7 +244,7 @@ function AgentRow(
       })}
       <AgentShape at={{ x: queueWidth + 28, y }} radius={13} tone={isServing ? "accent" : tone} fill={fill}>
         <Label at={ORIGIN} size={12} isBold>
-          {agent.replace("agent_", "")}
+          {labelAgent(agent)}
         </Label>
       </AgentShape>
       <Label

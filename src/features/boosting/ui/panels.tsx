@@ -1,6 +1,7 @@
 /** The smaller parts of the picture: the summed histogram, the test score, the trials and the comparison with one machine. */
 
 import type { ReactNode } from "react";
+import { labelAgent } from "../../../engine/base/index.ts";
 import {
   LINEAR_BASELINE,
   METRIC_TITLES,
@@ -16,7 +17,7 @@ import { counted } from "../../../web/widgets/words.ts";
 import type { BoostingData } from "../view/boosting-view.ts";
 import { type Area, Histogram } from "./histogram.tsx";
 import type { Comparison } from "./outcome.ts";
-import { agentNumber, conditionOf, fitted, hyperparametersText, lossName } from "./wording.ts";
+import { conditionOf, fitted, hyperparametersText, lossName } from "./wording.ts";
 
 type PanelProps = Area & { readonly data: BoostingData };
 
@@ -105,7 +106,7 @@ export function TrialsPanel({ data, at, width, height }: PanelProps): ReactNode 
               {hyperparametersText(values)}
             </Label>
             <Label at={{ x: 10, y: 31 }} anchor="start" size={12} tone="neutral">
-              {`${lossName(data)} ${formatNumber(validationLoss)}, measured by agent ${agentNumber(agent)}`}
+              {`${lossName(data)} ${formatNumber(validationLoss)}, measured by agent ${labelAgent(agent)}`}
             </Label>
             <Label at={{ x: width - 10, y: 14 }} anchor="end" isBold tone={tone}>
               {verdict}

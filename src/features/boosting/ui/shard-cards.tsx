@@ -1,6 +1,7 @@
 /** The shards, each with the agent that holds it and the histogram that the agent sent. Pressing one kills its holder. */
 
 import type { ReactNode } from "react";
+import { labelAgent } from "../../../engine/base/index.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { translate } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
@@ -8,7 +9,6 @@ import { AgentShape, Box, Label } from "../../../web/picture/shapes.tsx";
 import { counted } from "../../../web/widgets/words.ts";
 import type { BoostingData, ShardRow } from "../view/boosting-view.ts";
 import { type Area, Histogram } from "./histogram.tsx";
-import { agentNumber } from "./wording.ts";
 
 const CARD = { widthMin: 70, heightMin: 54, heightMax: 150, gap: 6, header: 28 };
 
@@ -170,7 +170,7 @@ function Agent({
       fill={isGone ? "down" : "tint"}
     >
       <Label at={{ x: 0, y: 0 }} size={12} isBold>
-        {agentNumber(agent)}
+        {labelAgent(agent)}
       </Label>
     </AgentShape>
   );

@@ -13,10 +13,6 @@ export function fitted(text: string, width: number, size: number): string {
   return shortened(text, Math.floor(width / (CHARACTER_WIDTH * size)));
 }
 
-export function agentNumber(agent: string): string {
-  return agent.replace("agent_", "");
-}
-
 /** What sends a row to the left. Six digits tell a threshold from its neighbours, such as a year's. */
 export function conditionOf({ threshold, categories }: SplitRule): string {
   if (categories !== null) {

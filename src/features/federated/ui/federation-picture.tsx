@@ -1,7 +1,7 @@
 /** The clients with their class histograms, the server with their updates, and the model's accuracy. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../engine/base/index.ts";
+import { labelAgent, pluralize } from "../../../engine/base/index.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import type { Path, Point } from "../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";
@@ -142,7 +142,7 @@ function ClientCard({ client, at, width, height }: CardProps): ReactNode {
     (count, i) =>
       `M${6 + i * barWidth} ${height - 5}v${-Math.max(0.5, count * scale)}h${0.78 * barWidth}V${height - 5}z`,
   );
-  const number = agent.replace("agent_", "");
+  const number = labelAgent(agent);
   const state = isBad ? "poisoned" : behaviour === null ? "down" : behaviour === "straggler" ? "slow" : "";
   return (
     <Box

@@ -1,6 +1,7 @@
 /** A tournament as a bracket. Each box is an agent in one round, with the loss that decided its match. */
 
 import type { ReactNode } from "react";
+import { labelAgent } from "../../../engine/base/index.ts";
 import type { Point } from "../../../web/picture/geometry.ts";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import type { Tournament } from "../view/contest.ts";
@@ -79,7 +80,7 @@ export function Bracket({ tournament, top, width, height }: Props): ReactNode {
     const hasLost = next !== undefined && next.name !== name;
     const tone = isWinner ? "second" : hasLost ? "quiet" : "neutral";
     const end = next && leftOf(next);
-    const number = name.replace("agent_", "");
+    const number = labelAgent(name);
     return (
       <g key={`${entry.round} ${name}`}>
         {end && (

@@ -1,7 +1,7 @@
 /** One row of the data, each agent's guess and the ensemble's answer, above the other rows that can be chosen. */
 
 import { type ReactNode, useState } from "react";
-import { percentText } from "../../../engine/base/index.ts";
+import { labelAgent, percentText } from "../../../engine/base/index.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { type Point, translate } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
@@ -123,7 +123,7 @@ function Votes({ data, shown: { guesses, answer }, left, width, height }: VotesP
                 />
               )}
               <Label at={{ x: 24, y: middle }} anchor="start" size={size}>
-                {data.isDigits && isWide ? name : name.replace("agent_", "")} says{" "}
+                {labelAgent(name, data.isDigits && isWide ? "words" : "number")} says{" "}
                 <tspan fontWeight={700}>{shortened(guess.text, isWide ? 12 : 9)}</tspan>
               </Label>
               {guess.confidence === null ? null : (

@@ -1,5 +1,6 @@
 /** The room that a part of the picture draws in. Its top left corner is (0, 0). */
 
+import { labelAgent } from "../../../engine/base/index.ts";
 export interface Area {
   readonly width: number;
   readonly height: number;
@@ -12,5 +13,5 @@ export function textSizeIn({ isNarrow }: Area): number {
 
 /** A phone has room only for the number. */
 export function agentLabel(agent: string, { isNarrow }: Area): string {
-  return isNarrow ? agent.replace("agent_", "") : agent;
+  return labelAgent(agent, isNarrow ? "number" : "words");
 }

@@ -1,6 +1,7 @@
 /** Stage: nodes with their processes, links, islands, and the messages between them. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import { labelNode } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { eventsNamed } from "../../../engine/world/domain-log.ts";
 import type { Flight } from "../../../engine/world/flights.ts";
@@ -111,6 +112,7 @@ function nodeOf(run: Run, node: Node, island: number): StageNode {
   const facts = node.up ? drawnProcesses(run, node) : [];
   return {
     id: node.name,
+    label: labelNode(node.index, run.world.scenario.outsideNode),
     index: node.index,
     status: !node.up ? "down" : node.paused ? "paused" : "up",
     role: (election === undefined ? server?.role : elected && roleIn(elected)) ?? "unknown",

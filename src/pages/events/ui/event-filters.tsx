@@ -37,7 +37,7 @@ export function EventFilters({ assigns, params, onChange }: EventFiltersProps) {
             <option value="">all nodes</option>
             {withChosen(assigns.nodes, params.node).map((node) => (
               <option key={node} value={node}>
-                {node === assigns.outsideNode ? `${node} (clients)` : node}
+                {assigns.nodeLabels?.[node] ?? node}
               </option>
             ))}
           </select>

@@ -8,6 +8,7 @@
 
 import { KIND_NAMES } from "../../../analysis/narration/describe-record.ts";
 import { parseEventId } from "../../../analysis/narration/why.ts";
+import { labelNode } from "../../../engine/base/index.ts";
 import { INPUT_NODE, type Node, type TraceRecord } from "../../../engine/kernel/index.ts";
 import type { EventRow, EventsAssigns } from "../../../host/assigns/views.ts";
 import { type LiveView, numberParam, textParam } from "../../../host/live-view.ts";
@@ -93,7 +94,9 @@ function listed<Item>(
     rows: matching.slice(0, limit).map(rowOf),
     kinds: countKinds(items.map(kindOf)),
     nodes: run.world.nodes.map(({ name }) => name),
-    outsideNode: run.world.nodes[run.world.scenario.outsideNode ?? -1]?.name ?? null,
+    nodeLabels: Object.fromEntries(
+      run.world.nodes.map(({ name, index }) => [name, labelNode(index, run.world.scenario.outsideNode)]),
+    ),
     kept: items.length,
     why: selected === undefined || selected.node === INPUT_NODE ? null : whyOf(context, selected),
   });

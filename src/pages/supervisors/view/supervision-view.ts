@@ -5,7 +5,7 @@
 
 import { processName } from "../../../analysis/narration/process-name.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { labelNode, SECOND_US } from "../../../engine/base/index.ts";
 import type { Node, Process } from "../../../engine/kernel/index.ts";
 import { findProcess } from "../../../engine/world/find-process.ts";
 import { valueText } from "../../../engine/world/messages.ts";
@@ -154,7 +154,7 @@ function readForest(run: Run, known: Known, selected: Process | undefined): Fore
     orphans.push(...pids);
     Object.assign(orphanNames, names);
     const branch = { node, family, rows: tree.rows, ids: idsOf(tree.rows, family, lives, isListed) };
-    const top = nodeRow(branch);
+    const top = nodeRow(branch, labelNode(node.index, run.world.scenario.outsideNode));
     const factsOf = programFacts(run, node);
     order.push(node.name);
     rows[node.name] = top;
@@ -226,13 +226,13 @@ function nameOfMany({ process, label }: TreeRow, place: number, lives: Lives): s
   return lives.byPid(process.pid)?.name ?? `${label} ${process.pid.toString()}`;
 }
 
-function nodeRow({ node, rows }: Branch): SupervisionRow {
+function nodeRow({ node, rows }: Branch, label: string): SupervisionRow {
   return {
     id: node.name,
     parent: null,
     depth: 0,
     kind: "node",
-    label: node.name,
+    label,
     pid: null,
     state: !node.up ? "down" : node.paused ? "paused" : "running",
     strategy: null,

@@ -86,7 +86,12 @@ function readBoard(
       .map((spec) =>
         "variable" in spec
           ? renderVariable(run, spec, moments)
-          : renderRow(spec, moments, idsIn(params, "split").includes(spec.id)),
+          : renderRow(
+              spec,
+              moments,
+              idsIn(params, "split").includes(spec.id),
+              run.world.scenario.outsideNode,
+            ),
       ),
     offers: specs.filter(({ id }) => !ids.includes(id)).map(({ id, title, hint }) => ({ id, title, hint })),
     columns: (columns.length > 0 ? columns : RUNTIME_COLUMNS).map(({ read, ...column }) => ({

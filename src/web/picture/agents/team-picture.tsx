@@ -1,7 +1,7 @@
 /** A team that learns: each row shows how well its agent knows each class, and the arrows show who sent a model to whom. */
 import { memo, type ReactNode } from "react";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import { listedUpTo } from "../../../engine/base/index.ts";
+import { labelAgent, listedUpTo } from "../../../engine/base/index.ts";
 import type { AgentsAdditions, RowNote, TeamData, TeamRow } from "../../../host/assigns/agents.ts";
 import type { AgentsSlots } from "../../slots/agents-slots.ts";
 import type { LegendEntry } from "../picture.tsx";
@@ -78,7 +78,7 @@ function rowOf(member: TeamRow, { team, served, answers }: TeamPictureProps): Ro
   ];
   return {
     id: agent,
-    badge: agent.replace(/^agent_0?/, ""),
+    badge: labelAgent(agent),
     label: facts.filter(Boolean).join(", "),
     tone: isWorking ? "accent" : note?.tone,
     fill: isWorking ? (isServed ? "solid" : "plain") : "dashed",

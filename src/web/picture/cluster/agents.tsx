@@ -6,13 +6,14 @@ import type {
   PictureAgent,
   PictureNode,
 } from "../../../analysis/cluster/picture-data.ts";
+import { labelAgent } from "../../../engine/base/index.ts";
 import { Control } from "../control.tsx";
 import type { Point } from "../geometry.ts";
 import { BALLOT_MARKS, InterestColour, InterestTag } from "../interest.tsx";
 import { AgentShape, Badge, type Fill, Label, type Sign } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
 import type { TuningMarks } from "./marks.ts";
-import { numberOf, scoreText } from "./wording.ts";
+import { scoreText } from "./wording.ts";
 
 export interface AgentsProps {
   readonly data: ClusterPictureData;
@@ -73,7 +74,7 @@ function figuresOn(
 ): readonly Figure[] {
   const { status } = data.nodes[index] as PictureNode;
   return data.agents.flatMap((agent): Figure | [] => {
-    const numbered = { name: agent.name, text: numberOf(agent) };
+    const numbered = { name: agent.name, text: labelAgent(agent.name) };
     if (status === "down" && [agent.node, agent.home, agent.movedFrom].includes(index))
       return { ...numbered, state: "lost with its node", look: ["quiet", "down"] };
     if (agent.staleCopies.includes(index))

@@ -8,7 +8,7 @@ import {
   type PictureQueue,
   type PictureRequests,
 } from "../../../analysis/cluster/picture-data.ts";
-import { percentText, pluralize } from "../../../engine/base/index.ts";
+import { labelAgent, percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Tone } from "../tone.ts";
 
 export interface Note {
@@ -19,11 +19,6 @@ export interface Note {
 }
 
 const STATE_TONES: Readonly<Record<string, Tone>> = { leader: "accent", crashed: "bad", paused: "warning" };
-
-/** "3" for agent_03. */
-export function numberOf({ name }: PictureAgent): string {
-  return name.replace(/^agent_0*(?=\d)/, "");
-}
 
 export function scoreText(score: number, metric: ClusterPictureData["metric"]): string {
   return metric === "accuracy" ? percentText(score) : score.toFixed(2);
@@ -43,7 +38,7 @@ function note(tone: Tone, text: string, short: string = text): Note {
 
 function agentsText(agents: readonly PictureAgent[]): string {
   if (agents.length > 2) return `${agents.length} agents`;
-  return `${agents.length === 1 ? "agent" : "agents"} ${agents.map(numberOf).join(", ")}`;
+  return `${agents.length === 1 ? "agent" : "agents"} ${agents.map(({ name }) => labelAgent(name)).join(", ")}`;
 }
 
 function namesText([first, ...others]: readonly string[]): string {

@@ -46,7 +46,8 @@ export function KillButton(props: ControlProps & { readonly isBrief?: boolean })
 }
 
 export function nodeLabel({ rows }: Pick<ControlProps["assigns"], "rows">, node: string): string {
-  return rows[node]?.state === "running" ? node : `${node} (${rows[node]?.state})`;
+  const { label = node, state } = rows[node] ?? {};
+  return state === "running" ? label : `${label} (${state})`;
 }
 
 export function NodeChoice({

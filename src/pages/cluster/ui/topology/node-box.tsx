@@ -60,14 +60,14 @@ export const NodeBox = memo(function NodeBox(props: NodeBoxProps): ReactNode {
 const TIMER_WIDTH = 24;
 
 function Header({ node, box, hasConsensus }: NodeBoxProps): ReactNode {
-  const { id, electionShare } = node;
+  const { id, label = id, electionShare } = node;
   const [role, progress, y] = [
     roleWord(node, hasConsensus),
     progressWords(node, hasConsensus),
     HEADER_HEIGHT / 2 + 1,
   ];
   const right = box.width - 8 - (electionShare === null ? 0 : TIMER_WIDTH);
-  const room = (right - 8) / CHARACTER_WIDTH - id.length - 1;
+  const room = (right - 8) / CHARACTER_WIDTH - label.length - 1;
   const detail = [progress, progress.split(" · ")[0] ?? ""].find(
     (text) => role.length + text.length + 2 <= room,
   );
@@ -75,7 +75,7 @@ function Header({ node, box, hasConsensus }: NodeBoxProps): ReactNode {
   return (
     <>
       <Label at={{ x: 8, y }} anchor="start">
-        <tspan fontWeight={700}>{id}</tspan>{" "}
+        <tspan fontWeight={700}>{label}</tspan>{" "}
         <tspan fontWeight={isProminent ? 700 : undefined}>{role.length <= room ? role : ""}</tspan>
       </Label>{" "}
       {detail === undefined ? null : (
@@ -97,14 +97,15 @@ function Header({ node, box, hasConsensus }: NodeBoxProps): ReactNode {
 
 /** In a large cluster a box holds only the name, and at last not even that. */
 function Name({ node, box, hasConsensus }: NodeBoxProps): ReactNode {
-  const size = Math.min(13, box.height - 3, (box.width - 4) / (0.62 * node.id.length));
+  const { id, label = id } = node;
+  const size = Math.min(13, box.height - 3, (box.width - 4) / (0.62 * label.length));
   const role = roleWord(node, hasConsensus);
   const hasRole = role !== "" && box.height >= 32 && 5.6 * role.length <= box.width;
   const [x, y] = [box.width / 2, box.height / 2];
   return size < 8 ? null : (
     <>
       <Label at={{ x, y: hasRole ? y - 7 : y }} size={size} isBold>
-        {node.id}
+        {label}
       </Label>{" "}
       {hasRole ? (
         <Label at={{ x, y: y + 7 }} size={10}>

@@ -13,7 +13,7 @@ type NodeRow = StageNode & {
 };
 
 const NODE_COLUMNS: readonly Column<NodeRow>[] = [
-  { title: "Node", value: (node) => node.id, widthPx: 80 },
+  { title: "Node", value: (node) => node.label ?? node.id, widthPx: 80 },
   { title: "Status", value: (node) => node.status, widthPx: 80 },
   { title: "Role", value: (node) => node.roleText || null },
   { title: "Partition", value: (node) => node.side, widthPx: 100 },

@@ -86,7 +86,7 @@ export function roleWord(node: RoleFacts, hasConsensus: boolean): string {
   if (!hasConsensus) return node.status === "paused" ? "paused" : "";
   if (node.status === "paused") return node.role === "leader" ? "leader, paused" : "paused";
   if (leadsLogOnly(node)) return "Raft leader";
-  if (node.isOutside) return "clients";
+  if (node.isOutside) return "";
   return node.role === "unknown" ? "no role yet" : node.role;
 }
 
@@ -112,7 +112,7 @@ export function progressWords(
  */
 export function nodeWords(node: StageNode, island: string | null, hasConsensus: boolean): string {
   const parts = [
-    `${node.id} ${roleWord(node, hasConsensus)}`.trimEnd(),
+    `${node.label ?? node.id} ${roleWord(node, hasConsensus)}`.trimEnd(),
     progressWords(node, hasConsensus),
     STATUS_WORDS[node.status],
   ];

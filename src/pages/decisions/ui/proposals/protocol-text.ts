@@ -60,11 +60,6 @@ export function proposerText(by: string): string {
   return by === "user" ? "you" : by === "script" ? "the scenario" : by;
 }
 
-/** "agent_04" is drawn as "04". */
-export function shortName(agent: string): string {
-  return agent.replace("agent_", "");
-}
-
 /** Up to three names, and a count beyond that. */
 export function namesText(agents: readonly string[]): string {
   if (agents.length > 3) return `${agents.length} agents`;

@@ -1,7 +1,7 @@
 /** How a vote came to its verdict, in the terms of its protocol. */
 
 import { groundsText, sentenceOf } from "../../../../analysis/tuning/vote-wording.ts";
-import { percentText } from "../../../../engine/base/index.ts";
+import { labelAgent, percentText } from "../../../../engine/base/index.ts";
 import type { InterestVote, SessionReading } from "../../../../platform/cluster/index.ts";
 import {
   agentsIn,
@@ -129,7 +129,9 @@ function explainClusters({ votes }: SessionReading, { clusters }: Result<"hierar
     columns: ["Cluster", "Agents", "Verdict"],
     rows: clusters.map((cluster, at) => [
       `${at + 1}`,
-      agentsIn(cluster).join(", ").replaceAll("agent_", ""),
+      agentsIn(cluster)
+        .map((agent) => labelAgent(agent))
+        .join(", "),
       verdictIn(cluster, counted) ?? "not needed",
     ]),
   };

@@ -5,6 +5,7 @@
  */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { labelNode } from "../../../../engine/base/index.ts";
 import { EVENT_KIND, type Node } from "../../../../engine/kernel/index.ts";
 import type { SpacetimeLine, SpacetimeMode } from "../../../../host/assigns/spacetime.ts";
 import { findBySerial } from "../../../../host/views/find-by-serial.ts";
@@ -37,7 +38,13 @@ export function planLines(
   wish: LineWish,
   before: LinePlan | undefined,
 ): LinePlan {
-  const { nodes } = run.world;
+  const { nodes, scenario } = run.world;
+  const nodeLine = ({ name, index }: Node): SpacetimeLine => ({
+    id: name,
+    node: name,
+    label: labelNode(index, scenario.outsideNode),
+    isNode: true,
+  });
   if (wish.mode === "nodes") {
     if (before?.mode === "nodes" && before.lines.length === nodes.length) return before;
     return { mode: "nodes", lines: nodes.map(nodeLine), lineOf: (node) => node };
@@ -91,10 +98,6 @@ function mostActive(
   }
   for (const serials of chosen.values()) serials.sort((a, b) => a - b);
   return chosen;
-}
-
-function nodeLine(node: Node): SpacetimeLine {
-  return { id: node.name, node: node.name, label: node.name, isNode: true };
 }
 
 function processLine(

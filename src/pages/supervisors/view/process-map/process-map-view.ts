@@ -4,6 +4,7 @@
  */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { labelNode } from "../../../../engine/base/index.ts";
 import { parsePid } from "../../../../engine/world/input.ts";
 import {
   DENSITY_MEASURES,
@@ -104,7 +105,7 @@ function layoutFor({ world }: Run, known: Layout | undefined): Layout {
   const announced = Number(processes);
   const slots = known === undefined ? used : Math.ceil(used * 1.5);
   return layOut(
-    world.nodes.map((node) => node.name),
+    world.nodes.map(({ index }) => labelNode(index, world.scenario.outsideNode)),
     announced > slots ? announced : slots,
   );
 }

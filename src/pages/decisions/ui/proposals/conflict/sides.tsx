@@ -1,8 +1,10 @@
 /** Each interest's agents, with their ballots and their reason. */
+
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../../../analysis/figures/numbers.ts";
 import { ballotOf, ballotsText, sentenceOf } from "../../../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../../../analysis/tuning/wording.ts";
+import { labelAgent } from "../../../../../engine/base/index.ts";
 import type { InterestSide } from "../../../../../platform/cluster/index.ts";
 import { Control } from "../../../../../web/picture/control.tsx";
 import { translate } from "../../../../../web/picture/geometry.ts";
@@ -17,7 +19,6 @@ import type {
   ShownProposal,
 } from "../../../view/proposals/assigns.ts";
 import { valuesText } from "../activity-text.ts";
-import { shortName } from "../protocol-text.ts";
 import { isLiar } from "../tally.ts";
 import { type Area, VOTE_ROWS, wrapText } from "./layout.ts";
 
@@ -179,7 +180,7 @@ function Agents(props: SidesProps): ReactNode {
           <AgentShape {...{ at, radius }} tone={voter && isLiar(voter) ? "bad" : "accent"}>
             {radius >= 12 && (
               <Label at={{ x: 0, y: 0 }} isBold>
-                {shortName(agent)}
+                {labelAgent(agent)}
               </Label>
             )}
             {ballot && (

@@ -1,6 +1,7 @@
 /** What the pictures of a vote share: the heading, an agent with its ballot, and a bar of shares with its threshold. */
 
 import type { ReactNode } from "react";
+import { labelAgent } from "../../../../../engine/base/index.ts";
 import { Control } from "../../../../../web/picture/control.tsx";
 import type { Point } from "../../../../../web/picture/geometry.ts";
 import type { Canvas } from "../../../../../web/picture/picture.tsx";
@@ -8,7 +9,7 @@ import { AgentShape, Badge, Box, type Fill, Label } from "../../../../../web/pic
 import type { Tone } from "../../../../../web/picture/tone.ts";
 import { useMedia } from "../../../../../web/widgets/use-media.ts";
 import type { CoordinationData, ShownProposal, Voter } from "../../../view/proposals/assigns.ts";
-import { proposerText, shortName } from "../protocol-text.ts";
+import { proposerText } from "../protocol-text.ts";
 import { isLiar, type Share } from "../tally.ts";
 
 export interface SceneProps {
@@ -78,7 +79,7 @@ export function VoterShape({ voter, at, radius, isRepresentative, controlOf }: V
       <AgentShape
         {...{ at, radius, tone }}
         fill={fault === "stopped" ? "down" : "tint"}
-        {...(radius >= 12 && { text: shortName(agent) })}
+        {...(radius >= 12 && { text: labelAgent(agent) })}
       >
         {decision === "accept" ? <Badge {...badge} sign="tick" /> : null}
         {decision === "reject" ? <Badge {...badge} sign="cross" tone="neutral" /> : null}

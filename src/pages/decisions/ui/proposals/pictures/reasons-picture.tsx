@@ -1,14 +1,14 @@
 /** A vote of a user's own agents, which measure nothing: who voted how, with the reason that its code gave. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../../../engine/base/index.ts";
+import { labelAgent, pluralize } from "../../../../../engine/base/index.ts";
 import { type Canvas, Picture } from "../../../../../web/picture/picture.tsx";
 import { fitted } from "../../../../../web/picture/search/scales.ts";
 import { NO_MOTION } from "../../../../../web/picture/search/search-layout.ts";
 import { AgentShape, Box, Label } from "../../../../../web/picture/shapes.tsx";
 import type { ShownProposal, Voter } from "../../../view/proposals/assigns.ts";
 import type { Area } from "../conflict/layout.ts";
-import { namesText, proposerText, shortName } from "../protocol-text.ts";
+import { namesText, proposerText } from "../protocol-text.ts";
 import { isLiar } from "../tally.ts";
 
 /** The agents of one side that gave the same reason. */
@@ -139,7 +139,7 @@ function SideBox({ side, area }: { readonly side: Side; readonly area: Area }): 
               tone={isLiar(voter) ? "bad" : side.tone}
             >
               <Label at={{ x: 0, y: 0 }} size={Math.min(13, radius)} isBold>
-                {shortName(voter.agent)}
+                {labelAgent(voter.agent)}
               </Label>
             </AgentShape>
           ))}

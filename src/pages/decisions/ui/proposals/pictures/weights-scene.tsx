@@ -1,10 +1,9 @@
 /** Weighted voting: the same ballots as two stacked bars, without and with the cap, against the 50% line. */
 import type { ReactNode } from "react";
-import { pluralize } from "../../../../../engine/base/index.ts";
+import { labelAgent, pluralize } from "../../../../../engine/base/index.ts";
 import { Control } from "../../../../../web/picture/control.tsx";
 import { Label } from "../../../../../web/picture/shapes.tsx";
 import type { ShownProposal, Voter } from "../../../view/proposals/assigns.ts";
-import { shortName } from "../protocol-text.ts";
 import {
   isLiar,
   isSwayed,
@@ -41,7 +40,7 @@ interface WeightsProps extends SceneProps {
 function linesOf({ voter, width }: Segment, weight: string, note: string | undefined): readonly string[] {
   const vote = { accept: "for", reject: "against", abstain: "abstains" }[voter.decision ?? "abstain"];
   const [name, side] = [
-    width > 130 ? voter.agent : shortName(voter.agent),
+    labelAgent(voter.agent, width > 130 ? "words" : "number"),
     voter.decision === null ? "no vote" : vote,
   ];
   return [name, weight, note !== undefined && width > 150 ? `${side}, ${note}` : side];
