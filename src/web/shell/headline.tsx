@@ -1,10 +1,10 @@
 /**
  * The fixed-height headline above the page. It first describes the scenario and what to try; after an intervention it
  * gives the outcome and the measured time in one sentence. Text that does not fit expands over the page.
+ * A fault on the platform has cards on the Overview, so the headline then says only what is wrong now.
  */
 
 import { type RefObject, useLayoutEffect, useRef, useState } from "react";
-import { incidentText, incidentTone } from "../../analysis/incident/cards.ts";
 import { languageOf } from "../../analysis/narration/language.ts";
 import type { Outcome } from "../../host/assigns/views.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
@@ -40,20 +40,11 @@ function HeadlineBar() {
   const general = useRun((run) => run.outcome);
   const incident = useRun((run) => (language === "en" ? run.incident : null));
   // A command's own sentence says more than its incident.
-  const isTold =
+  const hasCards =
     incident?.cause.kind === "action" &&
     incident.inputs.some((number) => general?.id === `input ${number}`) &&
     (incident.cause.role !== "order" || incident.timeline !== undefined);
-  const outcome =
-    general && isTold
-      ? {
-          ...general,
-          eventAtUs: incident.atUs,
-          text: incidentText(incident),
-          tone: incidentTone(incident),
-          pending: /^(pending|ongoing)$/.test(incident.status),
-        }
-      : general;
+  const outcome = hasCards ? null : general;
   const isPaused = useRun((run) => !run.playing && run.seekPercent === null);
   const isInLesson = useUi((state) => state.lesson !== null);
   const isVoting = useAssigns("classroom", ({ holds, held }) => holds && held !== null);
@@ -72,7 +63,7 @@ function HeadlineBar() {
       aria-label="Scenario summary and result of your last intervention"
       lang={language}
     >
-      {isTold ? null : <IncidentLine />}
+      <IncidentLine />
       {outcome === null ? (
         <p className="headline-sentence" data-long={headline.length > LINE_CHARS}>
           {headline}

@@ -1,18 +1,10 @@
-/** The headline of a vote that the measurements have decided: what happened, what the agents did about it, and the result. */
+/** The headline of a vote that the measurements have decided: what the agents did, and why. The Overview tells the incident. */
 
-import { incidentTone, problemCard } from "../../../../analysis/incident/cards.ts";
-import type { Incident } from "../../../../analysis/incident/incident.ts";
 import { changeText } from "../../../../analysis/incident/response-text.ts";
-import { resultCard } from "../../../../analysis/incident/result-card.ts";
 import { settingsText } from "../../../../analysis/incident/words.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
 import type { CoordinationData, Findings, ShownProposal } from "../../view/proposals/assigns.ts";
-
-/** "Traffic rose to 1 000 requests a second.", as on the Overview's first card. */
-export function causeText(incident: Incident | null | undefined): string | undefined {
-  return incident ? problemCard(incident).title : undefined;
-}
 
 /** What the agents did with the proposal, as the rest of a sentence that begins with "The agents". */
 function deedText({ state, by }: ShownProposal, findings: Findings): string {
@@ -35,27 +27,21 @@ function trialText({ state, probation }: ShownProposal, { finding, quantity, poo
   return `In its trial, the ${quantity.name} ${pooled.after > pooled.before ? "rose" : "fell"} from ${before} to ${after}${doubt}.`;
 }
 
-function toneOf({ state }: ShownProposal, { rows }: Findings, result: Incident | null): TopicOutcome["tone"] {
+function toneOf({ state }: ShownProposal, { rows, isCure }: Findings): TopicOutcome["tone"] {
   if (state === "rolled_back") return "warning";
-  if (result !== null && result.status !== "fixed") return incidentTone(result);
   if (state === "open") return "pending";
   const isFlawed = rows.some(({ role, isFailing }) => role === "candidate" && isFailing);
-  return state === "rejected" || (isFlawed && result === null) ? "neutral" : "good";
+  return state === "rejected" || (isFlawed && !isCure) ? "neutral" : "good";
 }
 
-export function findingsOutcome({ shown, findings, occasion }: CoordinationData): TopicOutcome | undefined {
+export function findingsOutcome({ shown, findings }: CoordinationData): TopicOutcome | undefined {
   if (shown === null || findings === null) return undefined;
-  const { cause = null, result = null, earlierCure = null, later = null } = occasion ?? {};
-  const deed = deedText(shown, findings);
   const hasFailed = shown.state === "rejected" || shown.state === "rolled_back";
   const sentences = [
-    causeText(cause) ?? (findings.isCure && "The service missed an objective."),
-    `The agents ${earlierCure ? changeText(earlierCure) : deed}.`,
+    findings.isCure && "The service missed an objective.",
+    `The agents ${deedText(shown, findings)}.`,
     // If the change restored an objective, the picture already shows the trial's figures.
-    (hasFailed || (result === null && !findings.isCure)) && trialText(shown, findings),
-    result && resultCard(result).title,
-    earlierCure && `${shown.state === "open" ? "Now" : "Later"} they ${deed}.`,
-    causeText(later) ?? (cause?.cure && `${cause.cure.text}.`),
+    (hasFailed || !findings.isCure) && trialText(shown, findings),
   ];
-  return { tone: toneOf(shown, findings, result), text: sentences.filter(Boolean).join(" ") };
+  return { tone: toneOf(shown, findings), text: sentences.filter(Boolean).join(" ") };
 }

@@ -162,7 +162,7 @@ test.each([
   for (const [, shown] of votes) expect(shown.recount.verdicts).toEqual(decided);
 });
 
-test("a cure leads the page, with its surge and the tried values, although a limit is passed, until the user acts again", () => {
+test("a cure leads the page, with the tried values, although a limit is passed, until the user acts again", () => {
   const { run } = playFeatures(
     { ...SERVICE, tuning: "on", trialEveryTasks: 4, maxBatchSize: 2 },
     "at 4 s: generate 1000 inference requests per second",
@@ -173,7 +173,7 @@ test("a cure leads the page, with its surge and the tried values, although a lim
   expect(outcomeOf(data)).toEqual({
     tone: "good",
     text: expect.stringMatching(
-      /^Traffic rose to 1\s000 requests a second\. The agents raised the batch size to \d+\. Fixed in \d s\.$/,
+      /^The service missed an objective\. The agents raised the batch size to \d+\.$/,
     ),
   });
   const { rows } = data.findings;
@@ -190,18 +190,6 @@ test("a cure leads the page, with its surge and the tried values, although a lim
   expect(render(run)).toMatchObject({ findings: null, conflict: { isCure: false, hasVote: false } });
 });
 
-test("an action during the overload does not take the surge's place", () => {
-  const { run } = playFeatures(
-    { ...SERVICE, tuning: "on", trialEveryTasks: 4, maxBatchSize: 2 },
-    "at 4 s: generate 1000 inference requests per second\nat 5 s: stop agent_03\nat 12 s: generate 100 inference requests per second",
-  );
-  run.advance(13_000_000, Number.POSITIVE_INFINITY);
-  const cure = readTeam(run.world.nodes).proposals.find(({ stakes }) => stakes?.priority === "slo");
-  expect(outcomeOf(render(run, { proposal: cure.id })).text).toMatch(
-    /^Traffic rose .* raised the batch size to \d+\. Back to normal at 12\.0 s\. Traffic returned to 100 requests a second\.$/,
-  );
-});
-
 test("without interests, a vote on training takes the page from the answer to a surge", () => {
   const { run } = playFeatures(
     { ...SERVICE, edition: 2, nodes: 3, agentsPerNode: 1, maxBatchSize: 2 },
@@ -213,7 +201,7 @@ test("without interests, a vote on training takes the page from the answer to a 
     run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
     return render(run, { proposal: "newest" });
   };
-  expect(outcomeOf(newestAt(9.9)).text).toMatch(/^Traffic rose to 400 .* a batch size of 8\./);
+  expect(outcomeOf(newestAt(9.9)).text).toMatch(/The agents accepted your proposal of a batch size of 8\./);
   expect(newestAt(10.5).shown.variable).toBe("learning_rate");
 });
 

@@ -13,7 +13,7 @@ import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import type { CoordinationData, ShownProposal } from "../../view/proposals/assigns.ts";
 import { activityOutcome, changingText, forcedText } from "./activity-text.ts";
-import { causeText, findingsOutcome } from "./findings-text.ts";
+import { findingsOutcome } from "./findings-text.ts";
 import { lieOutcome } from "./lie-text.ts";
 import { namesText, PROTOCOL_TEXT, proposerText } from "./protocol-text.ts";
 import { recountOutcome } from "./recount-text.ts";
@@ -128,7 +128,6 @@ function ofInterests(shown: ShownProposal, data: CoordinationData): TopicOutcome
   const [verdict, corrected] = [verdictOf(shown), voters.filter(({ isCorrected }) => isCorrected).length];
   const isCountedByHeads = data.protocol === "majority" || decidingRule(byInterest, state) !== undefined;
   const sentences = [
-    causeText(data.occasion?.cause),
     `${change} was ${verdict}: ${groundsText(shown)}${isCountedByHeads ? "" : `, and ${ruleText(shown, data)}`}.`,
     // The picture of a conflict has each side's reason.
     data.conflict === null && reasonText(byInterest),

@@ -9,7 +9,7 @@ import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
 import { IncidentLine } from "../../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
-import { uiStore, useRun } from "../../../../web/state/hooks.ts";
+import { uiStore } from "../../../../web/state/hooks.ts";
 import { setPage, setParams as setPageParams } from "../../../../web/state/ui-store.ts";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import type { Conflict, CoordinationData } from "../../view/proposals/assigns.ts";
@@ -169,11 +169,9 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
   const { assigns, act, params, setParams, playing, drawTimeUs } = props;
   const session = useSession();
   const searchRef = useRef<HTMLDivElement>(null);
-  const incidentId = useRun((run) => run.incident?.id);
   const { data } = assigns;
   if (data === null) return NO_PLATFORM;
-  const { shown, conflict, findings, occasion } = data;
-  const tellsIncident = findings !== null && occasion?.result != null && occasion.result.id === incidentId;
+  const { shown, conflict, findings } = data;
   const voted = shown !== null && shown.voters.length > 0 ? shown : null;
   const onShow = (proposal: string): void => setParams({ proposal });
   const onEvidence = (): void => {
@@ -197,7 +195,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
         <PageTopic
           of={(input) => whileReplaying(duringIncident(topicOf(input, carryOut), input), input)}
           page={props}
-          incident={tellsIncident ? null : <IncidentLine omit={["nodes"]} />}
+          incident={<IncidentLine omit={["nodes"]} />}
         />
         {conflict && <RecountRow {...{ data, onShow }} />}
       </div>
@@ -206,7 +204,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
         {(conflict || findings || shown?.reasons) && voted && (
           <div className="card decisions-count">
             <VotePicture
-              data={{ ...data, activity: null, conflict: null, findings: null, occasion: null }}
+              data={{ ...data, activity: null, conflict: null, findings: null }}
               onExperiment={(experiment) => {
                 setParams({});
                 carryOut(experiment);

@@ -1,6 +1,6 @@
 /** What the proposals tab of the Decisions page draws. */
 
-import type { Change, Decision, Incident } from "../../../../analysis/incident/incident.ts";
+import type { Change } from "../../../../analysis/incident/incident.ts";
 import type { Place, SearchData } from "../../../../analysis/tuning/search-data.ts";
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type {
@@ -221,17 +221,6 @@ export interface Conflict extends Pick<TradeOff, "outdatedBy"> {
   readonly isOrderPending: boolean;
 }
 
-/** The change of the traffic that a vote answers. */
-export interface Occasion {
-  readonly cause: Incident;
-  /** The record that tells how its harm has ended, or that it goes on. Null without harm, and if another vote has ended it. */
-  readonly result: Incident | null;
-  /** The decision that had ended the harm, where the vote only refines it. */
-  readonly earlierCure: Decision | null;
-  /** The newest change of the traffic since the vote. */
-  readonly later: Incident | null;
-}
-
 export interface TriedRow {
   readonly place: Place;
   /** Infinite if failed requests left no figure. */
@@ -292,8 +281,6 @@ export interface CoordinationData {
   readonly activity: Activity | null;
   readonly interests: readonly InterestRow[];
   readonly conflict: Conflict | null;
-  /** Of `shown`. */
-  readonly occasion: Occasion | null;
   /** Present while the page opens on the tried values, in the place of the ballots. */
   readonly findings: Findings | null;
   /** With it, `activity`, `conflict` and `findings` are null. */

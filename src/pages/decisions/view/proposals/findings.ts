@@ -14,10 +14,7 @@ import type { CoordinationData, Findings, ShownProposal, TriedRow } from "./assi
 
 const ROWS_MAX = 8;
 
-type Page = Pick<
-  CoordinationData,
-  "focus" | "shown" | "activity" | "conflict" | "occasion" | "interests" | "unopened"
->;
+type Page = Pick<CoordinationData, "focus" | "shown" | "activity" | "conflict" | "interests" | "unopened">;
 
 function isUncontested({ byInterest, voters, lie, state }: ShownProposal): boolean {
   const hasLiar = lie !== null || voters.some(({ fault }) => fault === "forging" || fault === "colluding");
@@ -30,11 +27,11 @@ function isUncontested({ byInterest, voters, lie, state }: ShownProposal): boole
  * Whether the page should still show these findings rather than newer activity. A cure (a change that restored an objective) stays
  * even if it leaves an interest past its limit.
  */
-function isCurrent({ activity, conflict, occasion, interests, unopened }: Page, isCure: boolean): boolean {
+function isCurrent({ activity, conflict, interests, unopened }: Page, isCure: boolean): boolean {
   if (unopened !== null || conflict?.isOrderPending || conflict?.hasVote === false) return false;
   if (activity === null) return true;
   if (activity.isUrgent) return false;
-  if (conflict === null) return activity.trials.length === 0 || occasion?.result != null;
+  if (conflict === null) return activity.trials.length === 0 || isCure;
   return isCure || !interests.some(({ isPastLimit }) => isPastLimit);
 }
 

@@ -47,7 +47,6 @@ import { readFindings } from "./findings.ts";
 import { readFocus } from "./focus.ts";
 import { highlightsOf } from "./highlights.ts";
 import { lanesOf } from "./lanes.ts";
-import { readOccasion } from "./occasion.ts";
 import { phasesOf } from "./phases.ts";
 import { recount } from "./recount.ts";
 import { trialRowsOf } from "./trial-rows.ts";
@@ -155,7 +154,6 @@ function readCoordination(run: Run, wanted: unknown): Omit<CoordinationData, "fi
           isChosen: chosen !== undefined,
           isCure: cure !== undefined && shown?.id === cure.id,
         }),
-    occasion: readOccasion(run, shown),
     unopened: wanted === undefined && isRecent ? unopened : null,
     inputs: portableInputs(run),
   };
