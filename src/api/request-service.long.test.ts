@@ -79,7 +79,7 @@ test("in Elixir, the agents cure a surge in the code, and Why? explains it", asy
     /^Traffic rose .* could answer only \d+ requests a second\. .* for workers\..* Fixed in/,
   );
   const { data } = show("coordination");
-  expect(outcomeOf(data).text).toMatch(/^Traffic rose to about .* raised the workers to \d+\. Fixed in/);
+  expect(outcomeOf(data).text).toMatch(/^The service missed an objective\. .* raised the workers to \d+\.$/);
   expect(data.findings.rows.length).toBeGreaterThan(3);
   expect(show("inspector", { target: incident.why }).mechanism.join(" ")).toMatch(
     /requests arrived.*waited in the queues.*with the old value\. They voted/,

@@ -72,6 +72,11 @@ const RELEASES: readonly Release[] = [
       overview: () => loadCode(() => import("./overview-0-5.ts")),
     },
   },
+  {
+    release: "0.6.0",
+    edition: 5,
+    pages: { coordination: () => loadCode(() => import("./decisions-0-6.ts")) },
+  },
 ];
 
 /** It rejects if a page's wording cannot be fetched, because a verdict without it could be wrong. */
