@@ -56,7 +56,7 @@ test("a vote is recounted at once, and its limits and agents are controls", { ta
   await expect(form).toContainText("(no limit)");
   await expect(limit).toBeHidden();
   await goTo(page, "Decisions", "Variables");
-  await expect(page.getByRole("row", { name: /^batch size/ })).toContainText(
+  await expect(page.getByRole("row", { name: /^serving batch size/ })).toContainText(
     /Lower p95 inference response timeHigher headroom.*\d+ → \d+ at/,
   );
   await goTo(page, "Agents");

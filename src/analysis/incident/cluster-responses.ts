@@ -141,8 +141,7 @@ function failover({ run: { world }, note, events, lostNodes, endedUs }: Aftermat
   const isStranded = (id: string): boolean =>
     isOutOfReach(placed.get(id) ?? -1) || waiting.some(({ agent }) => agent === id);
   if (!missing.some(isStranded)) return moved("failover", starts);
-  if (readStage(world.nodes)?.flags["distributed_supervision"] === false)
-    return [{ kind: "no_failover", atUs: null }];
+  if (lacksFailover(world.nodes)) return [{ kind: "no_failover", atUs: null }];
   return [
     { kind: "failover", atUs: null, agents: stranded.length, nodes: [] },
     isGivenUp ? "recovery" : "detection",
@@ -194,6 +193,11 @@ function nodeStop({
   return [{ kind: "node_stop", atUs, node, failure: run.crashes.failedRestartAt(atUs) ?? null }];
 }
 
+/** Before phase 4 of the roadmap, each node restarts only its own agents. */
+export function lacksFailover(nodes: Parameters<typeof readStage>[0]): boolean {
+  return readStage(nodes)?.flags["distributed_supervision"] === false;
+}
+
 function restart(aftermath: Aftermath): Step {
   const { run, note, events, later, endedUs } = aftermath;
   const { action, atUs } = note.record;
@@ -213,6 +217,7 @@ function restart(aftermath: Aftermath): Step {
     kind: "restart",
     process,
     isAgent,
+    ...(isAgent && lacksFailover(run.world.nodes) && { isNodeLocal: true }),
     wasHung: isHang && !isKilledByUser,
     pid,
     isRegistered,

@@ -241,6 +241,8 @@ export type Response = { readonly atUs: number | null } & (
       readonly process: string;
       /** Whether the distributed supervisor starts it, and not a local one. */
       readonly isAgent: boolean;
+      /** Of an agent in a run without distributed supervision. */
+      readonly isNodeLocal?: true;
       readonly wasHung: boolean;
       readonly pid: string | null;
       /** Whether the registry has the new process under the old name. */

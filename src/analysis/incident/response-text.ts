@@ -83,7 +83,8 @@ export function shortenResponse(response: Response, incident: Incident): string 
 
 function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: Incident): readonly string[] {
   const { atUs, isAgent, wasHung, isRegistered, process } = restart;
-  const supervisor = isAgent ? "The distributed supervisor" : "Its supervisor";
+  const agentsSupervisor = restart.isNodeLocal ? "Its own node" : "The distributed supervisor";
+  const supervisor = isAgent ? agentsSupervisor : "Its supervisor";
   if (atUs === null)
     return wasHung
       ? [

@@ -6,6 +6,7 @@ import type { Scenario } from "../../engine/world/scenario.ts";
 export interface VariableWords {
   readonly name: string;
   readonly title?: string | undefined;
+  readonly fullTitle?: string | undefined;
   readonly unit?: string | undefined;
   readonly isLabel?: boolean | undefined;
 }
@@ -16,12 +17,23 @@ export function variableWords({ variables = [], features = [] }: Declared, name:
   const own = variables.find((one) => one.name === name);
   const [label] = own ? [] : features.flatMap(({ variableLabels }) => variableLabels?.get(name) ?? []);
   if (label !== undefined) return { name, title: label, isLabel: true };
-  const { title, unit, isLabel } = own ?? {};
-  return { name, ...(title && { title }), ...(unit && { unit }), ...(isLabel && { isLabel }) };
+  const { title, fullTitle, unit, isLabel } = own ?? {};
+  return {
+    name,
+    ...(title && { title }),
+    ...(fullTitle && { fullTitle }),
+    ...(unit && { unit }),
+    ...(isLabel && { isLabel }),
+  };
 }
 
 export function variableTitle({ name, title = name }: VariableWords): string {
   return title;
+}
+
+/** For a label or a list, in which other variables can appear too. */
+export function labelVariable(words: VariableWords): string {
+  return words.fullTitle ?? variableTitle(words);
 }
 
 /** "a timeout of 250 ms", "timeouts of 100 and 250 ms", "the adam optimiser", or without a title "size = 8". */

@@ -117,6 +117,8 @@ export interface ScenarioVariable {
   /** What sentences call it, such as "batch size", and the unit of its values. By default they use its name. */
   readonly title?: string;
   readonly unit?: string;
+  /** What labels and lists call it, where another variable has a similar title: "serving batch size". */
+  readonly fullTitle?: string;
   /** The title is a user's text and may be no singular noun, so sentences give it neither "a" nor a plural. */
   readonly isLabel?: boolean;
   /** A valid value for forms to suggest. */

@@ -10,7 +10,13 @@ import { INITIAL_LIMITS, SETTINGS } from "./model/settings.ts";
 
 /** In the order in which agents try them. */
 const TUNED = [
-  { name: "inference_batch_size", setting: "batchSize", example: 8, title: "batch size" },
+  {
+    name: "inference_batch_size",
+    setting: "batchSize",
+    example: 8,
+    title: "batch size",
+    fullTitle: "serving batch size",
+  },
   { name: "inference_timeout_ms", setting: "timeoutMs", example: 250, title: "timeout", unit: "ms" },
   { name: "inference_pool_size", setting: "poolSize", example: 96, title: "pool size" },
 ] as const;

@@ -78,8 +78,10 @@ function rowOf(run: Run, variable: Variable, state: VariablesState): VariableRow
       (index < variable.token && switched.includes(agent)),
   );
   const hasRange = spec.type === "float" || spec.type === "integer";
+  const { fullTitle, ...words } = variableWords(run.world.scenario, spec.name);
   return {
-    ...variableWords(run.world.scenario, spec.name),
+    ...words,
+    ...(fullTitle && { title: fullTitle }),
     type: spec.type,
     value,
     initialValue: spec.initial,
@@ -137,7 +139,8 @@ function proposalRow(run: Run, proposal: Proposal, state: VariablesState): Propo
   return {
     id: proposal.id,
     changes: proposal.changes.map(({ variable, baseVersion, baseValue, value }) => {
-      const { title } = variableWords(run.world.scenario, variable);
+      const words = variableWords(run.world.scenario, variable);
+      const title = words.fullTitle ?? words.title;
       return { variable, ...(title && { title }), baseVersion, from: baseValue, to: value };
     }),
     proposer:

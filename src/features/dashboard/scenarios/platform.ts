@@ -111,6 +111,9 @@ const WITHOUT_FEATURES: Scenario = {
     ...Array.from({ length: MEMBERS_MAX }, (_, index) => agentName(index)),
     "lookup_storm",
     "namespace_cleanup",
+    // Before phase 1 of the roadmap, these start after the boot.
+    "health_monitor",
+    "service_registry",
   ],
   whyExpected: (...given) => whyExpected(...given) ?? whyLieExpected(...given),
   checkers: [

@@ -89,7 +89,7 @@ export const REGISTRY_CRITERIA: readonly Criterion[] = [
     target: ZERO,
     flags: [DELEGATION, CACHE],
     standIn:
-      "The roadmap asks for zero compiler warnings, and there is no Elixir compiler here. The warnings were about backends that nothing called, so backends that answer nothing stand in for them.",
+      "The roadmap asks for zero compiler warnings about backends that nothing calls. The simulated platform is written in TypeScript, so backends that answer nothing stand in for them.",
     experiment: registrySwitch,
     sample: ({ unused }) => unused,
     combine: "max",

@@ -37,7 +37,7 @@ const figuresAt = ({ telemetry }: Moment): RequestFigures => featureSample(telem
 function batchColumn(clients: ClientFigures): ColumnSpec {
   return {
     title: "batch",
-    hint: "The batch size that the node runs",
+    hint: "The serving batch size that the node runs",
     unit: "count",
     read: byNode(clients, ({ concurrency }) => concurrency),
   };
@@ -108,7 +108,7 @@ export const declareTelemetry: DeclareTelemetry = (run) => {
         id === "headroom" ? headroomRow(limit) : [],
       ),
       variables: {
-        inference_batch_size: "Batch size",
+        inference_batch_size: "Serving batch size",
         inference_timeout_ms: "Timeout (ms)",
         inference_pool_size: "Pool size",
       },

@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { isBackground } from "../../../analysis/tuning/in-play.ts";
-import { variableTitle, variableWords, withTitles } from "../../../analysis/tuning/variable-wording.ts";
+import { labelVariable, variableWords, withTitles } from "../../../analysis/tuning/variable-wording.ts";
 import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { TeamData } from "../../../host/assigns/agents.ts";
@@ -181,7 +181,7 @@ function detailOf(chosen: AgentReading, sources: Sources): AgentDetail {
   const { nodes, scenario, nowUs } = run.world;
   const { agent } = chosen;
   const steps = sources.steps.get(agent) ?? [];
-  const titleOf = (variable: string): string => variableTitle(variableWords(scenario, variable));
+  const titleOf = (variable: string): string => labelVariable(variableWords(scenario, variable));
   const sampleCount = readMetric(nodes) === "r2" ? POINTS_PLOTTED : PREDICTIONS_SHOWN;
   return {
     agent: chosen,

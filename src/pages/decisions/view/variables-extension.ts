@@ -5,7 +5,7 @@ import { comparedQuantity, readSoloTrials } from "../../../analysis/tuning/compa
 import { isTrainingBesideService } from "../../../analysis/tuning/in-play.ts";
 import { trialResultText } from "../../../analysis/tuning/trial-result.ts";
 import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
-import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { labelVariable, variableWords } from "../../../analysis/tuning/variable-wording.ts";
 import { effectText, metricDescription, trialVerdictLabel } from "../../../analysis/tuning/wording.ts";
 import type { VariableTuning } from "../../../host/assigns/platform.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
@@ -85,7 +85,7 @@ function lastTrialOf(run: Run, variable: Variable): VariableTuning["trial"] {
     return {
       ...{ from: change.baseValue, to: change.value, atUs: times?.endedUs ?? times?.startedUs ?? 0 },
       together: trial.changes.flatMap((one) =>
-        one === change ? [] : variableTitle(variableWords(run.world.scenario, one.variable)),
+        one === change ? [] : labelVariable(variableWords(run.world.scenario, one.variable)),
       ),
       ...resultOf(run, trial),
     };

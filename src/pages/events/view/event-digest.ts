@@ -1,6 +1,7 @@
 /** The first tab of Events: one row for each incident or decision, and one for each stretch of other news on one topic. */
 
 import { incidentCards } from "../../../analysis/incident/cards.ts";
+import { lacksFailover } from "../../../analysis/incident/cluster-responses.ts";
 import { countsHarm, findResponse, type Incident } from "../../../analysis/incident/incident.ts";
 import { readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { field } from "../../../analysis/narration/facts.ts";
@@ -176,7 +177,7 @@ function textOf(run: Run, group: Group, level: Level): string {
   // The last of many starts, as when the cluster boots, would read as if only that process had started.
   const areStarts = events.length > 1 && events.every(({ name }) => name === "placement.copy_started");
   return areStarts
-    ? `The distributed supervisor started ${events.length} processes.`
+    ? `${lacksFailover(run.world.nodes) ? "The nodes" : "The distributed supervisor"} started ${events.length} processes.`
     : domainRow(run, headOf(group), level).text;
 }
 

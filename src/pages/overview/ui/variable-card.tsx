@@ -27,8 +27,8 @@ interface Mark {
 const TRACK_MIN_PX = 290;
 const LABELS_MAX = 3;
 
-function titleOf({ name, title, unit }: VariableWords): string {
-  return `${title === undefined ? name : capitalised(title)}${unit === undefined ? "" : ` (${unit})`}`;
+function titleOf({ name, title, fullTitle = title, unit }: VariableWords): string {
+  return `${fullTitle === undefined ? name : capitalised(fullTitle)}${unit === undefined ? "" : ` (${unit})`}`;
 }
 
 export const VariableCard = memo(function VariableCard({ track, rules, push }: VariableCardProps): ReactNode {

@@ -170,6 +170,14 @@ test.each([
   },
 );
 
+test("without distributed supervision, an agent's own node gets the credit for its restart", () => {
+  const early = new Run({ ...optionsFor("platform", 7, { ...LIGHT, stage: 0 }), checks: false });
+  early.advance(1_500_000, Number.POSITIVE_INFINITY);
+  giveInput(early.world, { kind: "kill_process", target: "n1:agent_01", reason: "kill" });
+  early.advance(2_300_000, Number.POSITIVE_INFINITY);
+  expect(incidentCards(readIncident(early)).map(cardText)[1]).toMatch(/^Its own node restarted it\./);
+});
+
 test("each of two crashes has its own time of recovery", () => {
   const five = new Run({ ...optionsFor("platform", 7, { ...LIGHT, nodes: 5 }), checks: false });
   five.advance(1_500_000, Number.POSITIVE_INFINITY);

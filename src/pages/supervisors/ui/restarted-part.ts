@@ -115,5 +115,8 @@ function failoverText({ atUs, moves }: Failover): string {
     (a, b) => a.length - b.length || a.localeCompare(b),
   );
   const who = children.length > 2 ? `${children.length} processes` : listed(children);
-  return `The distributed supervisor restarted ${who} on ${listed(nodes)} at ${(atUs / 1e6).toFixed(2)}\u00a0s.`;
+  const time = `${(atUs / 1e6).toFixed(2)}\u00a0s`;
+  // A node restarts its own agents also without distributed supervision.
+  if (moves.every(({ from, to }) => from === to)) return `${listed(nodes)} restarted ${who} at ${time}.`;
+  return `The distributed supervisor restarted ${who} on ${listed(nodes)} at ${time}.`;
 }

@@ -2,7 +2,7 @@
 
 import type { FormEvent, ReactNode } from "react";
 import type { Factor } from "../../../analysis/experiments/sweep.ts";
-import { variableTitle } from "../../../analysis/tuning/variable-wording.ts";
+import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
 import { pluralize } from "../../../engine/base/index.ts";
 import { SEED_COUNTS, type SweepForm } from "./form.ts";
 
@@ -50,7 +50,7 @@ export function SweepBar({ form, factors, isRunning, onChange, onSubmit }: Sweep
               <optgroup key={label} label={label}>
                 {members.map((one) => (
                   <option key={one.name} value={one.name}>
-                    {variableTitle(one)}
+                    {labelVariable(one)}
                   </option>
                 ))}
               </optgroup>

@@ -1,7 +1,7 @@
 /** The search on the variable in play, and the handle with which the user proposes or forces a value of it. */
 
 import { memo, type ReactNode, useRef, useState } from "react";
-import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
+import { labelVariable, variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
 import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../../web/page.ts";
 import { Card } from "../../../../web/parts/page.tsx";
@@ -99,12 +99,12 @@ function VariableChoice({
       onChange={({ target }) => choose(target.value)}
     >
       <optgroup label="Follow what is in play">
-        <option value="">{inPlay && variableTitle(inPlay)}</option>
+        <option value="">{inPlay && labelVariable(inPlay)}</option>
       </optgroup>
       <optgroup label="Stay on">
         {tuning.variables.map((one) => (
           <option key={one.name} value={one.name}>
-            {variableTitle(one)}
+            {labelVariable(one)}
           </option>
         ))}
       </optgroup>

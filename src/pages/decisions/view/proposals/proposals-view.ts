@@ -5,7 +5,7 @@ import { isYourProposal } from "../../../../analysis/run/proposers.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { isBackground, readInPlay } from "../../../../analysis/tuning/in-play.ts";
 import { readSearch } from "../../../../analysis/tuning/read-search.ts";
-import { variableTitle, variableWords } from "../../../../analysis/tuning/variable-wording.ts";
+import { labelVariable, variableWords } from "../../../../analysis/tuning/variable-wording.ts";
 import { decidingRule } from "../../../../analysis/tuning/vote-wording.ts";
 import { nodeName } from "../../../../engine/base/index.ts";
 import { parsePid } from "../../../../engine/world/faults/targets.ts";
@@ -266,7 +266,7 @@ function outcomeText({ state, votes, isOnProbation }: Listed): string {
 }
 
 function titleOf({ world }: Run, name: string): string {
-  return variableTitle(variableWords(world.scenario, name));
+  return labelVariable(variableWords(world.scenario, name));
 }
 
 function rowOf(run: Run, proposal: Listed): ProposalRow {
