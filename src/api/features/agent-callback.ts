@@ -24,11 +24,13 @@ import {
   type Mistake,
   messageSlot,
   type Outbox,
+  ownTeamOf,
+  recordCallback,
   recordMistake,
   recordSent,
   sendEnvelope,
 } from "../../platform/cluster/index.ts";
-import { whyTooLarge } from "./term-size.ts";
+import { isCheapToKeep, whyTooLarge } from "./term-size.ts";
 
 /**
  * Messages and timers that one of your agents may send or set in a virtual second. More are taken for an endless exchange, which
@@ -143,6 +145,7 @@ export function runCallback<T>(ctx: Context, agent: AgentState, callback: Callba
     running = undefined;
   }
   const next = callback.commit(result);
+  if (agent.spec.kind !== undefined) recordEffect(ctx, own, callback.name, next);
   if (own.outbox === undefined) return next;
   const { sequence, held } = own.outbox;
   const envelopes = own.messages.map(({ to, body }, at): Envelope => {
@@ -154,6 +157,15 @@ export function runCallback<T>(ctx: Context, agent: AgentState, callback: Callba
   const waiting = held.length > 0 ? [...held, ...envelopes] : sendOrHold(ctx, own.feature, envelopes);
   const outbox = { ...own.outbox, sequence: sequence + envelopes.length, held: waiting };
   return messageSlot(own.feature).withLive(next, outbox);
+}
+
+/** Records the effect of a callback of a user's own agent for the pictures. They do without the history of a very large state. */
+function recordEffect(ctx: Context, { agent, messages }: Running, name: string, next: AgentState): void {
+  const field = ownTeamOf(ctx)?.stateField ?? "";
+  const [before, after] = [agent, next].map(({ learnt }) => (learnt as Record<string, Term>)[field]);
+  const traffic = { hasReceived: name === "onMessage", hasSent: messages.length > 0 };
+  if (before === undefined || isCheapToKeep(after))
+    recordCallback(ctx, { agent: agent.spec.id, before, after, ...traffic });
 }
 
 /** Sends the messages, and returns those that must wait because this node does not know yet where their recipient runs. */

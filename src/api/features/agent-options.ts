@@ -86,13 +86,13 @@ export function teamOf(
   const teamIn: OwnTeamIn = (given) => {
     const values = restoreOwnParameters(given);
     const counted = kinds.map(
-      ([name, { count = kinds.length === 1 ? DEFAULT_COUNT : 1, fields, formatMessage }]) => {
+      ([name, { count = kinds.length === 1 ? DEFAULT_COUNT : 1, fields, formatMessage, step }]) => {
         const value =
           typeof count === "number"
             ? count
             : (values[count] ?? parameters.find((one) => one.name === count)?.initial);
         if (typeof value === "number" && Number.isInteger(value) && value >= 0)
-          return { name, count: value, fields, formatMessage };
+          return { name, count: value, hasStep: step !== undefined, fields, formatMessage };
         throw new Error(
           `${count} is the number of agents of the kind ${name}, so it must be a whole number; got ${value}`,
         );

@@ -46,6 +46,11 @@ function sizeOf(term: Term): number {
   }
 }
 
+/** Whether some hundreds of terms of this size may be kept as history. */
+export function isCheapToKeep(term: Term): boolean {
+  return sizeOf(term) <= VALUES_MAX / 100;
+}
+
 /** The reason of the mistake, if the term is over the limit. */
 export function whyTooLarge(what: "state" | "message", term: Term): string | undefined {
   if (sizeOf(term) <= VALUES_MAX) return undefined;

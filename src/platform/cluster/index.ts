@@ -97,9 +97,13 @@ export { castDeferredVotes } from "./model/votes.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export {
   type AgentMessage,
+  countMessageEvents,
   type MessageCounts,
+  type PastMessage,
   readExchanges,
+  readFirstMessages,
   readMessageCounts,
+  readMessageHistory,
   readRecentMessages,
   recordDelivered,
   recordSent,
@@ -118,7 +122,7 @@ export {
 export { crashWith, type Mistake, readMistake, recordMistake } from "./own-agents/mistakes.ts";
 export { shownMetrics } from "./own-agents/no-training.ts";
 export { readPrinted, recordPrinted } from "./own-agents/printed.ts";
-export { messageText, type OwnAgentReading, readOwnAgents } from "./own-agents/readings.ts";
+export { formatState, messageText, type OwnAgentReading, readOwnAgents } from "./own-agents/readings.ts";
 export {
   CATEGORIES_MAX,
   CATEGORY_LENGTH_MAX,
@@ -127,6 +131,7 @@ export {
   type TeamSummary,
 } from "./own-agents/results.ts";
 export { whyNotWithOwnTeam } from "./own-agents/scenario.ts";
+export { hasReplied, readFirstState, readStateChanges, recordCallback } from "./own-agents/state-log.ts";
 export { type Fields, kindAt, type OwnTeamIn, ownTeamOf, sizeOf } from "./own-agents/team.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { readAgentSteps, readClasses } from "./readings/agent-steps.ts";

@@ -25,6 +25,8 @@ import { ownTeamOf } from "./team.ts";
 const PERIOD_US = 500_000;
 const PERIODS_KEPT = 5;
 const KEPT_FOR_AN_AGENT = 8;
+/** How many of its first messages, and how many of its newest, each node keeps for the history. */
+const HISTORY_KEPT = 60;
 
 // A log files facts under numeric keys, and keeps its newest `keysKept` keys. With `reduce`, a key holds one summary instead of a list.
 const TOTALS: ObservationLog = {
@@ -40,6 +42,39 @@ const BY_AGENT: ObservationLog = {
   keysKept: MEMBERS_MAX,
   reduce: (newest, fact, atUs) => [...((newest ?? []) as Term[]).slice(1 - KEPT_FOR_AN_AGENT), [atUs, fact]],
 };
+
+/** An envelope, and the time at which this node sent or delivered it. */
+type Timed = readonly [atUs: number, envelope: Envelope];
+
+/**
+ * The newest messages, however old they are, so that a protocol of 50 ms can be read a minute later. Deliveries are kept in the
+ * order of sending too. If a message is among the newest of the whole team, its delivery is therefore still here.
+ */
+const HISTORY: ObservationLog = {
+  name: "agent_message_history",
+  keysKept: 2,
+  reduce(summary, fact, atUs) {
+    const [kept, envelope] = [(summary ?? []) as readonly Timed[], fact as Envelope];
+    const place = kept.findLastIndex(([, other]) => compareSending(other, envelope) <= 0) + 1;
+    const all = kept.toSpliced(place, 0, [atUs, envelope]);
+    if (all.length > HISTORY_KEPT) all.shift();
+    return all;
+  },
+};
+const FIRST_SENT: ObservationLog = {
+  name: "agent_first_messages",
+  keysKept: 1,
+  reduce(summary, envelope) {
+    const kept = (summary ?? []) as readonly Term[];
+    return kept.length < HISTORY_KEPT ? [...kept, envelope] : kept;
+  },
+};
+
+function compareSending(a: Envelope, b: Envelope): number {
+  if (a.sentUs !== b.sentUs) return a.sentUs - b.sentUs;
+  if (a.from !== b.from) return (a.from ?? "") < (b.from ?? "") ? -1 : 1;
+  return (a.stamp?.[1] ?? 0) - (b.stamp?.[1] ?? 0);
+}
 
 export interface MessageCounts {
   readonly sent: number;
@@ -64,6 +99,11 @@ export interface AgentMessage {
   readonly state: "under_way" | "delivered" | "lost";
 }
 
+export interface PastMessage extends AgentMessage {
+  /** Null unless the message was delivered. */
+  readonly receivedUs: number | null;
+}
+
 /** A message that an agent has sent or received. */
 export interface AgentExchange extends Pick<Envelope, "from" | "to" | "body"> {
   readonly atUs: number;
@@ -74,12 +114,15 @@ type Cluster = Pick<WorldView, "nodes" | "network">;
 
 export function recordSent(ctx: Context, envelope: Envelope): void {
   ctx.observe(TOTALS, SENT_KEY, null);
+  ctx.observe(HISTORY, SENT_KEY, envelope);
+  ctx.observe(FIRST_SENT, 0, envelope);
   ctx.observe(SENT, Math.floor(envelope.sentUs / PERIOD_US), envelope);
   if (envelope.from !== null) ctx.observe(BY_AGENT, indexOfAgent(envelope.from), [true, envelope]);
 }
 
 export function recordDelivered(ctx: Context, envelope: Envelope): void {
   ctx.observe(TOTALS, DELIVERED_KEY, null);
+  ctx.observe(HISTORY, DELIVERED_KEY, envelope);
   ctx.observe(DELIVERED, Math.floor(envelope.sentUs / PERIOD_US), envelope);
   ctx.observe(BY_AGENT, indexOfAgent(envelope.to), [false, envelope]);
 }
@@ -108,10 +151,17 @@ function heldOn(node: Node): readonly Envelope[] {
   });
 }
 
+function totalOf(nodes: readonly Node[], key: number): number {
+  return readObservations<number>(nodes, TOTALS, key).reduce((sum, count) => sum + count, 0);
+}
+
+/** A number that grows whenever a message is sent or delivered. It is cheap enough to read after every event. */
+export function countMessageEvents(nodes: readonly Node[]): number {
+  return totalOf(nodes, SENT_KEY) + totalOf(nodes, DELIVERED_KEY);
+}
+
 export function readMessageCounts(cluster: Cluster): MessageCounts {
-  const total = (key: number): number =>
-    readObservations<number>(cluster.nodes, TOTALS, key).reduce((sum, count) => sum + count, 0);
-  const [sent, delivered] = [total(SENT_KEY), total(DELIVERED_KEY)];
+  const [sent, delivered] = [totalOf(cluster.nodes, SENT_KEY), totalOf(cluster.nodes, DELIVERED_KEY)];
   // The duplicate of a delivered message may still be in the network.
   const underWay = Math.max(0, Math.min(idsUnderWay(cluster).size, sent - delivered));
   return { sent, delivered, underWay, lost: Math.max(0, sent - delivered - underWay) };
@@ -149,4 +199,37 @@ export function readExchanges(nodes: readonly Node[], agent: string): readonly A
     .map(([atUs, [isSent, { from, to, body }]]) => ({ atUs, isSent, from, to, body }))
     .sort((a, b) => a.atUs - b.atUs)
     .slice(-KEPT_FOR_AN_AGENT);
+}
+
+/** The team's newest messages without a gap, oldest first: all of them, or at least {@link HISTORY_KEPT}. */
+export function readMessageHistory(cluster: Cluster): readonly PastMessage[] {
+  const keptOn = (node: Node, key: number): readonly Timed[] =>
+    readObservations<readonly Timed[]>([node], HISTORY, key).flat();
+  const read = (key: number) =>
+    cluster.nodes.flatMap((node) =>
+      keptOn(node, key).map(([atUs, envelope]) => ({ atUs, envelope, node: node.index })),
+    );
+  // A node with a full list has dropped what came before that list's first entry.
+  const horizon = cluster.nodes
+    .flatMap((node) => [keptOn(node, SENT_KEY), keptOn(node, DELIVERED_KEY)])
+    .flatMap((kept) => (kept.length === HISTORY_KEPT && kept[0] ? [kept[0][1]] : []))
+    .sort(compareSending)
+    .at(-1);
+  const deliveries = new Map(read(DELIVERED_KEY).map((one) => [idOf(one.envelope), one]));
+  const underWay = idsUnderWay(cluster);
+  return read(SENT_KEY)
+    .filter(({ envelope }) => horizon === undefined || compareSending(envelope, horizon) >= 0)
+    .sort((a, b) => compareSending(a.envelope, b.envelope))
+    .map(({ envelope, node: fromNode }): PastMessage => {
+      const { from, to, body, sentUs } = envelope;
+      const id = idOf(envelope);
+      const { node: toNode = null, atUs: receivedUs = null } = deliveries.get(id) ?? {};
+      const state = toNode !== null ? "delivered" : underWay.has(id) ? "under_way" : "lost";
+      return { id, from, to, body, sentUs, fromNode, toNode, receivedUs, state };
+    });
+}
+
+/** The first messages that each node has sent, oldest first. */
+export function readFirstMessages(nodes: readonly Node[]): readonly Envelope[] {
+  return readObservations<readonly Envelope[]>(nodes, FIRST_SENT, 0).flat().sort(compareSending);
 }

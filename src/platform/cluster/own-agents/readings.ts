@@ -111,3 +111,8 @@ export function messageText(
     return String(shown(body));
   }
 }
+
+/** The fields of any state that an agent has had. */
+export function formatState(team: OwnTeam, agent: string, state: Term): Fields {
+  return fieldsOf(kindAt(team, indexOfAgent(agent)), state);
+}

@@ -10,6 +10,8 @@ export type Fields = Readonly<Record<string, number | string | boolean>>;
 export interface AgentKind {
   readonly name: string;
   readonly count: number;
+  /** Whether it has a `step`. Without one, it acts only on messages and timers. */
+  readonly hasStep?: boolean;
   /** The user's functions that format a state and a message for display. They run outside the simulation, so they cannot change a run. */
   readonly fields?: ((state: Term) => Readonly<Record<string, Term>>) | undefined;
   readonly formatMessage?: ((message: Term) => string) | undefined;
