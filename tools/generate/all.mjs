@@ -5,6 +5,7 @@ import { run } from "../project.mjs";
 const HEADLESS = [
   "npm run catalog",
   "npm run golden",
+  "npm run roadmap",
   "npm run chapter -- --all",
   "npm run reference",
   "npx vitest run src/architecture.test.ts --update",

@@ -1,11 +1,10 @@
 /** The roadmap's work for pool workers. */
 
 import type { JobRunner } from "../../analysis/experiments/feature-job.ts";
-import type { Readings } from "./criteria/criterion.ts";
 import { type Job, runJob } from "./measure/job.ts";
-import { record } from "./replay/record.ts";
-import type { Recording, RecordingJob } from "./replay/recording.ts";
+import { recordPart } from "./story/record.ts";
+import type { StoryJob } from "./story/story.ts";
 
-export const JOB_RUNNER: JobRunner<Job | RecordingJob, Readings | Recording> = {
-  run: (job, host) => ("kind" in job ? record(job, host) : runJob(job, host)),
+export const JOB_RUNNER: JobRunner<Job | StoryJob> = {
+  run: (job, host) => ("experiment" in job ? runJob(job, host) : recordPart(job, host)),
 };

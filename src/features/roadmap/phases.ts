@@ -7,12 +7,3 @@ export const STAGE_TITLES: readonly string[] = [
   "Task supervision and reliable tests",
   "Advanced coordination",
 ];
-
-/** What each stage has paid of the three debts. */
-export const STAGE_DEBTS: readonly string[] = [
-  "with the three debts",
-  "registry debt paid",
-  "two debts paid",
-  "three debts paid",
-  "debts paid, with failover",
-];

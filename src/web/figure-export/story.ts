@@ -42,13 +42,13 @@ export interface StoryRequest extends Pick<FigureMoment, "spec" | "isUntouched" 
 /** Interventions that follow each other more closely are told as one. */
 const CHAPTER_MIN_US = 500_000;
 const MESSAGES_MAX = 60;
+const STILL_US = 5_000_000;
 
 export async function readStory(renderer: FrameRenderer, request: StoryRequest): Promise<Story> {
   let { spec, presses } = request;
-  if (request.isUntouched) {
-    const { nowUs } = await renderer.frameAt(spec.startUs);
-    if (await renderer.press()) ({ spec, presses } = await renderer.frameAt(nowUs));
-  }
+  const start = await renderer.frameAt(spec.startUs);
+  if (renderer.listStills().length > 0) return readStills(renderer, request.title);
+  if (request.isUntouched && (await renderer.press())) ({ spec, presses } = await renderer.frameAt(start.nowUs));
   const messages = await messageSteps(renderer, spec);
   const steps = messages ?? (await ownSteps(renderer, spec)) ?? (await sampledSteps(renderer, spec, presses));
   const source = `${request.title} · seed ${spec.seed} · MABEAM Live`;
@@ -62,6 +62,21 @@ export async function readStory(renderer: FrameRenderer, request: StoryRequest):
       const told = step ?? messages?.findLast(({ atUs }) => atUs <= us);
       const texts = { caption: told?.caption ?? outcome.text, source, position: count + formatTime(nowUs) };
       return embedTypeface(slideFile(readDrawing(picture), texts, measureText));
+    },
+  };
+}
+
+/** Stills have no time of their own, so each gets `STILL_US` of the story. */
+function readStills(renderer: FrameRenderer, title: string): Story {
+  const steps = renderer.listStills().map((caption, index) => ({ atUs: index * STILL_US, caption }));
+  return {
+    steps,
+    speed: 1,
+    slideAt(us) {
+      const index = steps.findLastIndex(({ atUs }) => atUs <= us);
+      const [caption, position] = [steps[index]?.caption ?? "", `Step ${index + 1} of ${steps.length}`];
+      const texts = { caption, position, source: `${title} · MABEAM Live` };
+      return embedTypeface(slideFile(readDrawing(renderer.drawStill(index)), texts, measureText));
     },
   };
 }

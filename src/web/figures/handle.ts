@@ -47,6 +47,10 @@ export interface FigureHandle extends FigureSource {
 export interface FrameRenderer {
   /** `picture` is the same element each time, and shows this moment until the next call. It stops at an invariant violation. It rejects with a sentence for the user. */
   frameAt(us: number): Promise<FigureMoment & { readonly picture: HTMLElement }>;
+  /** The captions of the page's `stills`, if it has any. A frame must have been drawn. */
+  listStills(): readonly string[];
+  /** Draws one of them in place of the frame. */
+  drawStill(index: number): HTMLElement;
   /** Presses the primary button at the moment of the last frame. False if it cannot be pressed. */
   press(): Promise<boolean>;
   /** What the run knows at the moment of the last frame, beyond its picture. */

@@ -1,4 +1,5 @@
 /** Draws a picture off screen, at any time of a private run, for exports and goals. */
+import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { ensure } from "../../engine/base/index.ts";
@@ -11,6 +12,8 @@ import type { FrameRenderer } from "./handle.ts";
 import { Player } from "./player.ts";
 import { createPool } from "./pool.ts";
 import type { FigureSpec } from "./spec.ts";
+
+const NO_PICTURE = "This page has no picture of this run.";
 
 /** It has a worker of its own, which does not wait for paints, so that it also works in a hidden tab. */
 export function openRenderer(spec: FigureSpec, widthPx: number): FrameRenderer {
@@ -33,22 +36,29 @@ export function openRenderer(spec: FigureSpec, widthPx: number): FrameRenderer {
     const problem = failure ?? player.store.getState().problem;
     if (problem !== undefined) throw new Error(problem);
   };
+  const draw = (content: ReactNode): HTMLElement => {
+    flushSync(() =>
+      root.render(
+        <IsOffScreen value>
+          <PictureWidth value={widthPx}>{content}</PictureWidth>
+        </IsOffScreen>,
+      ),
+    );
+    check();
+    const picture = element.querySelector<HTMLElement>("figure.picture");
+    if (picture === null) throw new Error(NO_PICTURE);
+    return picture;
+  };
   return {
     async frameAt(us) {
       await player.seek(us);
       check();
-      flushSync(() =>
-        root.render(
-          <IsOffScreen value>
-            <PictureWidth value={widthPx}>{player.topic()?.picture}</PictureWidth>
-          </IsOffScreen>,
-        ),
-      );
-      check();
-      const [moment, picture] = [player.moment(), element.querySelector<HTMLElement>("figure.picture")];
-      if (moment === null || picture === null) throw new Error("This page has no picture of this run.");
+      const [picture, moment] = [draw(player.topic()?.picture), player.moment()];
+      if (moment === null) throw new Error(NO_PICTURE);
       return { ...moment, picture };
     },
+    listStills: () => player.topic()?.stills?.map(({ caption }) => caption) ?? [],
+    drawStill: (index) => draw(player.topic()?.stills?.[index]?.picture),
     async press() {
       const isPressed = await player.press(false);
       check();

@@ -6,7 +6,7 @@ import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
 import type { PageId } from "./index.ts";
 import { navigationOf } from "./navigation-pages.ts";
 
-const STANDARD = "Overview,Telemetry,Decisions,Agents,Supervisors,Registry,Consensus,Events,Roadmap".split(
+const STANDARD = "Overview,Telemetry,Decisions,Roadmap,Agents,Supervisors,Registry,Consensus,Events".split(
   ",",
 );
 

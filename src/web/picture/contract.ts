@@ -74,6 +74,8 @@ export interface TopicParts {
   readonly steps?: readonly StoryStep[];
   /** With it, a figure has the button "Next message", and its slides are the moments at which that button stops. */
   readonly stepping?: Stepping | undefined;
+  /** The pictures of a page that does not follow the run's time. Slides and videos show these, one after the other. */
+  readonly stills?: readonly { readonly caption: string; readonly picture: ReactNode }[];
 }
 
 /** Null if the run has nothing for this page. */

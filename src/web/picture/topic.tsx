@@ -129,12 +129,14 @@ function Announcement({ text }: { readonly text: string }): ReactNode {
 /** Tables, forms and raw terms. They are rendered only while it is open. */
 export function Details({
   title,
+  startsOpen = false,
   children,
 }: {
   readonly title: string;
+  readonly startsOpen?: boolean;
   readonly children: ReactNode;
 }): ReactNode {
-  const [isOpen, setIsOpen] = useState(() => opened.has(title));
+  const [isOpen, setIsOpen] = useState(() => startsOpen || opened.has(title));
   const onToggle = (next: boolean): void => {
     setIsOpen(next);
     if (next) opened.add(title);

@@ -71,7 +71,7 @@ function combine(how: Combination, values: readonly number[]): number | null {
   return how === "sum" ? sum : sum / values.length;
 }
 
-function meets(value: number, { comparison, value: limit }: Target): boolean {
+export function meets(value: number, { comparison, value: limit }: Target): boolean {
   if (value === limit) return comparison.includes("=");
   return comparison.startsWith(value < limit ? "<" : ">");
 }

@@ -31,7 +31,7 @@ export function runJob(job: Job, { resources }: JobHost): Readings {
   });
 }
 
-function openRun(job: Job, setup: RunSetup, options: OpenOptions, resources: Resources): ObservedRun {
+export function openRun(job: Job, setup: RunSetup, options: OpenOptions, resources: Resources): ObservedRun {
   const { seed = job.seed, configuration = job.configuration, plan = setup.plan } = options;
   const scenario = options.scenario ?? setup.scenario ?? platform;
   const own = { ...setup.parameters, ...options.parameters, ...parametersOf(configuration) };

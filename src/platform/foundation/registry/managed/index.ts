@@ -10,7 +10,7 @@ export {
 } from "./checkers.ts";
 export type { Order } from "./commands.ts";
 export { MANAGED_REGISTRY_EVENTS } from "./events.ts";
-export { backupOwner } from "./legacy-backend.ts";
+export { backupOwner, countLegacyNames } from "./legacy-backend.ts";
 export { cleanUpNamespace, namespaceCleanupModule } from "./namespace-cleanup.ts";
 export { optimisedBackend } from "./optimised-backend.ts";
 export { partitionedBackend } from "./partitioned-backend.ts";

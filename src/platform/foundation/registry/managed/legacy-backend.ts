@@ -11,7 +11,7 @@
  * A migration is spared the loss of metadata: what it writes here keeps it, and `restoreMetadata` brings back what was dropped.
  */
 
-import { type Blocking, type Context, type Pid, receiveWithin } from "../../../../engine/kernel/index.ts";
+import { type Blocking, type Context, type Node, type Pid, receiveWithin } from "../../../../engine/kernel/index.ts";
 import {
   hasMetadata,
   isHeld,
@@ -64,6 +64,11 @@ function getLiving(ctx: Context, table: string, place: Place): RegistryEntry | u
 
 function rows(ctx: Context, table: string): readonly RegistryEntry[] {
   return ctx.tableExists(table) ? ctx.tableEntries(table).map(([, entry]) => entry as RegistryEntry) : [];
+}
+
+/** How many names the native store and the backup table hold. */
+export function countLegacyNames(node: Node): readonly number[] {
+  return [NATIVE, BACKUP].map((table) => rows(observerOf(node), table).length);
 }
 
 function merged(ctx: Context): RegistryEntry[] {

@@ -1,0 +1,77 @@
+/** Runs one step of the Roadmap page before and after its phase, or measures one metric at every stage. */
+
+import type { JobHost } from "../../../analysis/experiments/feature-job.ts";
+import { ensure } from "../../../engine/base/index.ts";
+import { readStage, SUPERVISION_FLAGS } from "../../../platform/cluster/index.ts";
+import { CRITERIA } from "../criteria/all.ts";
+import type { Configuration, ObservedRun, Readings, RunSetup } from "../criteria/criterion.ts";
+import { meets } from "../measure/evaluate.ts";
+import { openRun, runJob } from "../measure/job.ts";
+import { describeRun } from "../measure/shown-run.ts";
+import { STAGE_TITLES } from "../phases.ts";
+import { STEPS } from "./steps.ts";
+import type { FactsByStep, FaultStep, Metric, MetricId, Side, StoryJob } from "./story.ts";
+
+const NONE = { comparison: "=", value: 0 } as const;
+
+export function recordPart(job: StoryJob, host: JobHost): readonly Side[] | Metric {
+  if ("metric" in job) return measureMetric(job.metric, job.seed, host);
+  const step = STEPS[job.step];
+  return [step.phase - 1, step.phase].map((stage) => ({
+    stage,
+    facts: readFacts(job.step, job.seed, { stage, flags: {} }, host),
+    run: describeRun(step, stage),
+  }));
+}
+
+export function readFacts<Id extends FaultStep>(
+  id: Id,
+  seed: number,
+  configuration: Configuration,
+  host: JobHost,
+): FactsByStep[Id] {
+  const step = STEPS[id];
+  return step.read(open(step.setup, seed, configuration, host), describeRun(step, configuration.stage).inputs);
+}
+
+function open(setup: RunSetup, seed: number, configuration: Configuration, host: JobHost): ObservedRun {
+  return openRun({ experiment: "story", seed, configuration }, setup, {}, host.resources);
+}
+
+function measureMetric(id: MetricId, seed: number, host: JobHost): Metric {
+  const stages = STAGE_TITLES.map((_, stage): Configuration => ({ stage, flags: {} }));
+  const judge = (target: Metric["target"], values: readonly (number | null)[]): Metric => ({
+    target,
+    cells: values.map((value) => ({ value, met: value !== null && meets(value, target) })),
+  });
+  if (id === "agents_lost") {
+    const teams = stages.map((stage) => readFacts("failover", seed, stage, host).agents);
+    return judge(
+      NONE,
+      teams.map((agents) => agents.filter(({ node }) => node === null).length),
+    );
+  }
+  if (id === "unsupervised_spawns")
+    return judge(
+      NONE,
+      stages.map((stage) => countUnsupervisedSpawns(open(STEPS.supervision.setup, seed, stage, host))),
+    );
+  const { experiment, baselineStage, sample, target } = ensure(
+    CRITERIA.find((criterion) => criterion.id === id),
+    `there is no criterion "${id}"`,
+  );
+  const readings = stages.map((configuration) =>
+    runJob({ experiment: experiment.id, seed, configuration }, host),
+  );
+  return judge(
+    target,
+    readings.map((own, stage) => sample(own, readings[baselineStage ?? stage] as Readings)),
+  );
+}
+
+/** Each place in the platform's code that can spawn without a supervisor has one flag, which is read from the booted node. */
+function countUnsupervisedSpawns({ run, runTo }: ObservedRun): number {
+  runTo(0.1);
+  const { flags } = ensure(readStage(run.world.nodes), "the platform has booted");
+  return SUPERVISION_FLAGS.filter(({ id }) => !flags[id]).length;
+}

@@ -1,0 +1,90 @@
+/** The Roadmap page: the running stage, a test bench, and the criteria evaluated on the readings that the page has collected. */
+
+import {
+  type Configuration,
+  CRITERIA,
+  type Criterion,
+  describeRun,
+  evaluate,
+  formatTarget,
+  formatValue,
+  jobKey,
+  planJobs,
+  type Results,
+} from "../../../features/roadmap/index.ts";
+import { type LiveView, numberParam, type ViewParams } from "../../../host/live-view.ts";
+import { FLAGS, LAST_STAGE, readStage } from "../../../platform/cluster/index.ts";
+import type { Cell, Measurement, Report } from "./assigns.ts";
+import { readBench } from "./benches.ts";
+import { findStep, type RoadmapPageId } from "./steps.ts";
+
+const SEEDS_MAX = 100;
+
+export function createRoadmapView<Id extends RoadmapPageId>(page: Id): LiveView<Id> {
+  let last: { readonly params: ViewParams; readonly report: Report } | undefined;
+  return {
+    name: page,
+    render({ world: { nodes } }, _driving, params) {
+      if (last?.params !== params) last = { params, report: reportOf(params) };
+      const running = readStage(nodes) ?? null;
+      const bench = running && readBench(findStep(page, params), nodes);
+      return { page, running, flags: FLAGS, report: last.report, bench };
+    },
+  };
+}
+
+function cellOf(
+  criterion: Criterion,
+  configuration: Configuration,
+  seeds: number,
+  results: Results,
+): Cell | null {
+  const verdict = evaluate(criterion, configuration, seeds, results);
+  if (verdict === undefined) return null;
+  const details = (criterion.details ?? []).map(({ unit }, at) =>
+    formatValue(verdict.details[at] ?? null, unit),
+  );
+  return {
+    value: formatValue(verdict.value, criterion.unit),
+    met: verdict.met,
+    details,
+  };
+}
+
+function reportOf(params: ViewParams): Report {
+  const whole = (name: string, min: number, max: number, fallback: number): number =>
+    Math.min(max, Math.max(min, Math.round(numberParam(params, name, fallback))));
+  const [before, after] = [whole("before", 0, LAST_STAGE, 0), whole("after", 0, LAST_STAGE, LAST_STAGE)];
+  const seeds = whole("seeds", 1, SEEDS_MAX, 1);
+  const results = new Map(Object.entries((params["results"] ?? {}) as Measurement["results"]));
+  const at = (stage: number, ...defects: string[]): Configuration => ({ stage, flags: {}, defects });
+  const chosen = (params["bugs"] ?? {}) as Measurement["bugs"];
+  const bugOf = ({ id, defects }: Criterion): string | undefined =>
+    defects?.find((name) => name === chosen[id]);
+  const rows = CRITERIA.map((criterion) => {
+    const bug = bugOf(criterion);
+    const withBug = bug === undefined ? null : cellOf(criterion, at(after, bug), seeds, results);
+    const { id, title, method, phase, kind, flags, details = [], experiment, shownAt } = criterion;
+    return {
+      ...{ id, title, method, phase, kind, flags },
+      target: formatTarget(criterion),
+      standIn: criterion.standIn ?? null,
+      bugs: criterion.defects ?? [],
+      withBug: withBug && { ...withBug, bug: bug as string },
+      detailTitles: details.map((detail) => detail.title),
+      before: cellOf(criterion, at(before), seeds, results),
+      after: cellOf(criterion, at(after), seeds, results),
+      shown: describeRun({ setup: experiment.setup, ...shownAt }, before),
+    };
+  });
+  const planned = CRITERIA.flatMap((criterion) =>
+    [before, after].flatMap((stage) => planJobs([criterion], at(stage), seeds)),
+  );
+  const withBugs = CRITERIA.flatMap((criterion) => {
+    const bug = bugOf(criterion);
+    return bug === undefined ? [] : planJobs([criterion], at(after, bug), seeds);
+  });
+  const jobs = new Map([...withBugs, ...planned].map((job) => [jobKey(job), job]));
+  const missing = [...jobs].filter(([key]) => !results.has(key)).map(([key, job]) => ({ key, job }));
+  return { rows, jobs: jobs.size, missing };
+}
