@@ -67,7 +67,7 @@ export interface PageEntry {
   readonly position?: number;
   /** The parameters of its view that the address bar and shared links keep. */
   readonly linkedParams?: readonly string[];
-  /** It is listed only while it is open. With a `page`, it opens over the first tab of that. */
+  /** It is listed only while it is open. With a `page`, it opens over the first tab of that, or in its place. */
   readonly isDialog?: boolean;
   /** It has no tab in a run that lists this other page. */
   readonly replacedBy?: string;

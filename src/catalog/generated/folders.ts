@@ -102,6 +102,7 @@ export const PAGE_FOLDERS: readonly string[] = [
   "pages/events",
   "pages/overview",
   "pages/registry",
+  "pages/roadmap",
   "pages/shared",
   "pages/supervisors",
   "pages/telemetry",

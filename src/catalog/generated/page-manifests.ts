@@ -8,6 +8,7 @@ import { TABS as of_pages_diagnosis } from "../../pages/diagnosis/manifest.ts";
 import { TABS as of_pages_events } from "../../pages/events/manifest.ts";
 import { TABS as of_pages_overview } from "../../pages/overview/manifest.ts";
 import { TABS as of_pages_registry } from "../../pages/registry/manifest.ts";
+import { TABS as of_pages_roadmap } from "../../pages/roadmap/manifest.ts";
 import { TABS as of_pages_supervisors } from "../../pages/supervisors/manifest.ts";
 import { TABS as of_pages_telemetry } from "../../pages/telemetry/manifest.ts";
 
@@ -20,6 +21,7 @@ export const PAGE_MANIFESTS: ReadonlyArray<readonly PageEntry[]> = [
   of_pages_events,
   of_pages_overview,
   of_pages_registry,
+  of_pages_roadmap,
   of_pages_supervisors,
   of_pages_telemetry,
 ];

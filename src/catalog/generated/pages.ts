@@ -9,6 +9,7 @@ import { PAGES as of_pages_diagnosis } from "../../pages/diagnosis/ui/index.ts";
 import { PAGES as of_pages_events } from "../../pages/events/ui/index.ts";
 import { PAGES as of_pages_overview } from "../../pages/overview/ui/index.ts";
 import { PAGES as of_pages_registry } from "../../pages/registry/ui/index.ts";
+import { PAGES as of_pages_roadmap } from "../../pages/roadmap/ui/index.ts";
 import { PAGES as of_pages_supervisors } from "../../pages/supervisors/ui/index.ts";
 import { PAGES as of_pages_telemetry } from "../../pages/telemetry/ui/index.ts";
 import { PAGES as of_agent_memory } from "../../features/agent-memory/ui/index.ts";
@@ -42,7 +43,6 @@ import { PAGES as of_raft } from "../../scenarios/distributed/raft/ui/index.ts";
 import { PAGES as of_rate_limiting } from "../../scenarios/resilience/rate-limiting/ui/index.ts";
 import { PAGES as of_registry } from "../../scenarios/otp/registry/ui/index.ts";
 import { PAGES as of_replication } from "../../scenarios/distributed/replication/ui/index.ts";
-import { PAGES as of_roadmap } from "../../features/roadmap/ui/index.ts";
 import { PAGES as of_scale } from "../../scenarios/otp/scale/ui/index.ts";
 import { PAGES as of_security } from "../../features/security/ui/index.ts";
 import { PAGES as of_serving } from "../../features/serving/ui/index.ts";
@@ -59,6 +59,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "pages/events": of_pages_events,
   "pages/overview": of_pages_overview,
   "pages/registry": of_pages_registry,
+  "pages/roadmap": of_pages_roadmap,
   "pages/supervisors": of_pages_supervisors,
   "pages/telemetry": of_pages_telemetry,
   "agent-memory": of_agent_memory,
@@ -92,7 +93,6 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "rate-limiting": of_rate_limiting,
   "registry": of_registry,
   "replication": of_replication,
-  "roadmap": of_roadmap,
   "scale": of_scale,
   "security": of_security,
   "serving": of_serving,

@@ -8,6 +8,7 @@ import { VIEWS as of_pages_diagnosis } from "../../pages/diagnosis/view/index.ts
 import { VIEWS as of_pages_events } from "../../pages/events/view/index.ts";
 import { VIEWS as of_pages_overview } from "../../pages/overview/view/index.ts";
 import { VIEWS as of_pages_registry } from "../../pages/registry/view/index.ts";
+import { VIEWS as of_pages_roadmap } from "../../pages/roadmap/view/index.ts";
 import { VIEWS as of_pages_shared } from "../../pages/shared/view/index.ts";
 import { VIEWS as of_pages_supervisors } from "../../pages/supervisors/view/index.ts";
 import { VIEWS as of_pages_telemetry } from "../../pages/telemetry/view/index.ts";
@@ -44,7 +45,6 @@ import { VIEWS as of_raft } from "../../scenarios/distributed/raft/view/index.ts
 import { VIEWS as of_rate_limiting } from "../../scenarios/resilience/rate-limiting/view/index.ts";
 import { VIEWS as of_registry } from "../../scenarios/otp/registry/view/index.ts";
 import { VIEWS as of_replication } from "../../scenarios/distributed/replication/view/index.ts";
-import { VIEWS as of_roadmap } from "../../features/roadmap/view/index.ts";
 import { VIEWS as of_scale } from "../../scenarios/otp/scale/view/index.ts";
 import { VIEWS as of_security } from "../../features/security/view/index.ts";
 import { VIEWS as of_serving } from "../../features/serving/view/index.ts";
@@ -60,6 +60,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "pages/events": of_pages_events,
   "pages/overview": of_pages_overview,
   "pages/registry": of_pages_registry,
+  "pages/roadmap": of_pages_roadmap,
   "pages/shared": of_pages_shared,
   "pages/supervisors": of_pages_supervisors,
   "pages/telemetry": of_pages_telemetry,
@@ -96,7 +97,6 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "rate-limiting": of_rate_limiting,
   "registry": of_registry,
   "replication": of_replication,
-  "roadmap": of_roadmap,
   "scale": of_scale,
   "security": of_security,
   "serving": of_serving,

@@ -5,9 +5,14 @@ import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { FLAGS, HOT_CALLS, LAST_STAGE } from "../../platform/cluster/index.ts";
 import { CRITERIA } from "./criteria/all.ts";
 import type { Configuration, Criterion, Readings } from "./criteria/criterion.ts";
-import { HEADLINES } from "./criteria/headlines.ts";
 import { evaluate, jobKey, planJobs } from "./measure/evaluate.ts";
 import { runJob } from "./measure/job.ts";
+
+/** Two criteria of each phase. */
+const PHASE_EXAMPLES = [
+  ...["backend_delegation", "monitors_restart", "cast_instead_of_call", "cqrs_reads"],
+  ...["primitives_supervised", "test_cleanup", "distributed_supervision", "automated_alerts"],
+];
 
 const host = { resources: optionsFor("platform", 1).resources };
 const results = new Map<string, Readings>();
@@ -45,8 +50,8 @@ describe("on seed 1", { timeout: 180_000 }, () => {
     expect(isMet(criterion, { stage: LAST_STAGE, flags })).toBe(false);
   });
 
-  test.each(CRITERIA.filter(({ id }) => id in HEADLINES))(
-    "the chart's $id is fixed by its phase",
+  test.each(CRITERIA.filter(({ id }) => PHASE_EXAMPLES.includes(id)))(
+    "$id is fixed by its phase",
     (criterion) => {
       const stages = [0, Number(criterion.phase) - 1, Number(criterion.phase)];
       expect(stages.map((stage) => isMet(criterion, { stage, flags: {} }))).toEqual([false, false, true]);

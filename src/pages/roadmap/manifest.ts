@@ -36,7 +36,15 @@ export const TABS: readonly PageEntry[] = [
     id: "tests",
     title: "Unsupervised processes",
     hint: "The supervision debt, with test suites on the running system",
-    keywords: ["supervision gaps", "supervision coverage", "tests", "benchmark", "flaky", "leak", "regression"],
+    keywords: [
+      "supervision gaps",
+      "supervision coverage",
+      "tests",
+      "benchmark",
+      "flaky",
+      "leak",
+      "regression",
+    ],
   },
   {
     ...BENCH,

@@ -3,10 +3,21 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { RECORDED } from "./ui/recorded.ts";
 import { createRoadmapView } from "./view/roadmap-view.ts";
 
-const { report } = createRoadmapView().render(new Run(optionsFor("platform", 1)), undefined as never, {});
-const shown = report.rows.map(({ id, shown: run }) => ({ ...run, id }));
+const { report } = createRoadmapView("roadmap").render(
+  new Run(optionsFor("platform", 1)),
+  undefined as never,
+  {},
+);
+const shown = [
+  ...report.rows.map(({ id, shown: run }) => ({ ...run, id })),
+  // "Open this run" plays on through the fault.
+  ...Object.entries(RECORDED.steps).flatMap(([step, sides]) =>
+    sides.map(({ run, stage }) => ({ ...run, id: `the step ${step} at stage ${stage}`, atUs: 15_000_000 })),
+  ),
+];
 
 /** Of the moments of one run, only the latest. */
 const runs = new Map(

@@ -48,7 +48,8 @@ export async function readStory(renderer: FrameRenderer, request: StoryRequest):
   let { spec, presses } = request;
   const start = await renderer.frameAt(spec.startUs);
   if (renderer.listStills().length > 0) return readStills(renderer, request.title);
-  if (request.isUntouched && (await renderer.press())) ({ spec, presses } = await renderer.frameAt(start.nowUs));
+  if (request.isUntouched && (await renderer.press()))
+    ({ spec, presses } = await renderer.frameAt(start.nowUs));
   const messages = await messageSteps(renderer, spec);
   const steps = messages ?? (await ownSteps(renderer, spec)) ?? (await sampledSteps(renderer, spec, presses));
   const source = `${request.title} · seed ${spec.seed} · MABEAM Live`;

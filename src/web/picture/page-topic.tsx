@@ -99,7 +99,7 @@ function TopicOfRun<V extends ViewName>(props: PageTopicProps<V> & { readonly ru
 }
 
 /** The topic fills the first screen. This scrolls to what follows it, and takes the keyboard's focus along. */
-function showDetails({ currentTarget }: MouseEvent): void {
+export function showDetails({ currentTarget }: MouseEvent): void {
   const next =
     currentTarget.closest(".topic")?.nextElementSibling ??
     currentTarget.closest(".part-page > *")?.nextElementSibling;

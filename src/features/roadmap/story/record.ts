@@ -31,7 +31,10 @@ export function readFacts<Id extends FaultStep>(
   host: JobHost,
 ): FactsByStep[Id] {
   const step = STEPS[id];
-  return step.read(open(step.setup, seed, configuration, host), describeRun(step, configuration.stage).inputs);
+  return step.read(
+    open(step.setup, seed, configuration, host),
+    describeRun(step, configuration.stage).inputs,
+  );
 }
 
 function open(setup: RunSetup, seed: number, configuration: Configuration, host: JobHost): ObservedRun {

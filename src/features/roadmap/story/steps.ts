@@ -149,7 +149,9 @@ function readCalls(observed: ObservedRun, inputs: readonly InputRecord[]): Calls
 
 /** The calls and casts of one sender that wait in the store's mailbox. */
 function listQueuedMessages(node: Node, sender: string): CallsFacts["agents"][number]["messages"] {
-  const { mailbox } = ensure(node.find(ensure(node.names.get(STORE), "the store has its name")), "it runs");
+  const store = node.names.get(STORE);
+  const mailbox = store && node.find(store)?.mailbox;
+  if (mailbox === undefined) return [];
   return Array.from({ length: mailbox.length }, (_, at) => at).flatMap((at) => {
     const [tag] = mailbox.body(at) as readonly unknown[];
     const kind = tag === "$gen_call" ? "call" : tag === "$gen_cast" ? "cast" : undefined;

@@ -90,7 +90,9 @@ export interface Metric {
 export interface Story {
   readonly seed: number;
   /** Just before and just after the phase that fixes the fault. */
-  readonly steps: { readonly [Step in FaultStep]: readonly [Side<FactsByStep[Step]>, Side<FactsByStep[Step]>] };
+  readonly steps: {
+    readonly [Step in FaultStep]: readonly [Side<FactsByStep[Step]>, Side<FactsByStep[Step]>];
+  };
   readonly metrics: Readonly<Record<MetricId, Metric>>;
 }
 

@@ -10,7 +10,11 @@ import { RECORDED } from "./recorded.ts";
 import { assembleStory, listStoryJobs } from "./story-jobs.ts";
 
 function listWantedJobs(seed: number): readonly WantedJob[] {
-  return listStoryJobs(seed).map((job) => ({ key: JSON.stringify(job), kind: "recordings", order: orderOf(job) }));
+  return listStoryJobs(seed).map((job) => ({
+    key: JSON.stringify(job),
+    kind: "recordings",
+    order: orderOf(job),
+  }));
 }
 
 /** The figures change together once all have arrived, so the page never mixes two seeds. */
@@ -34,9 +38,13 @@ export function MeasureAgain(): ReactNode {
     setSeed(isMeasuring ? null : story.seed + 1);
   };
   return (
-    <div className="control-row roadmap-source">
+    <div className="control-row">
       <span className={problem === undefined ? "hint" : "error-text"} role="status">
-        {isMeasuring ? `Measuring on seed ${seed}` : problem === undefined ? source : `The measurement failed: ${problem}`}
+        {isMeasuring
+          ? `Measuring on seed ${seed}`
+          : problem === undefined
+            ? source
+            : `The measurement failed: ${problem}`}
       </span>
       {isMeasuring && <progress aria-label="Measurements done" value={done} max={jobs.length} />}
       <button type="button" className="link-button" onClick={press}>

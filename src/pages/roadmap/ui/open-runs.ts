@@ -1,5 +1,6 @@
 /** Opens one side of a step as the live run, or a criterion's paired runs in Compare. */
 
+import type { ShownRun, Side } from "../../../features/roadmap/index.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
 import type { PageId } from "../../../web/navigation/index.ts";
@@ -8,7 +9,6 @@ import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import type { Address } from "../../../web/state/url-state.ts";
-import type { ShownRun, Side } from "../../../features/roadmap/index.ts";
 import type { CriterionRow } from "../view/assigns.ts";
 
 function addressOf({ scenario, parameters, inputs, atUs, page }: ShownRun, seed: number): Address {

@@ -8,6 +8,7 @@ import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";
 import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { showDetails } from "../../../web/picture/page-topic.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useCompare } from "../../../web/state/compare-store.ts";
@@ -50,21 +51,30 @@ export function PageComponent(page: PageProps<RoadmapPageId>): ReactNode {
   const { assigns, params, act } = page;
   const { running, flags, report, bench } = assigns;
   const step = findStep(assigns.page, params);
+  const allCriteria = `All ${report.rows.length} criteria`;
+  const isAtBench = params["isAtBench"] === true && bench !== null;
+  useEffect(() => {
+    if (!isAtBench) return;
+    document.querySelector(".roadmap + details")?.scrollIntoView();
+    changeParams({ isAtBench: false });
+  }, [isAtBench]);
   // The steps are the same for both runs of a comparison, which differ only on the bench.
   const isCompared = useCompare(({ isOpen, isSideBySide }) => isOpen && isSideBySide);
   if (isCompared && assigns.page !== "roadmap" && bench !== null)
-    return <Page label="Test bench"><TestBench {...page} /></Page>;
+    return (
+      <Page label="Test bench">
+        <TestBench {...page} />
+      </Page>
+    );
   return (
     <Page label="Roadmap">
-      <Steps step={step} />
+      <Steps step={step} more={step === "scorecard" ? allCriteria : "Details below"} />
       {bench?.step !== step ? null : (
-        <div ref={params["isAtBench"] === true ? revealOnce : undefined}>
-          <Details title="Test bench of the open run" startsOpen={assigns.page !== "roadmap"}>
-            <TestBench {...page} />
-          </Details>
-        </div>
+        <Details title="Test bench of the open run" startsOpen={assigns.page !== "roadmap"}>
+          <TestBench {...page} />
+        </Details>
       )}
-      <Details title={`All ${report.rows.length} criteria`}>
+      <Details title={allCriteria}>
         <AllCriteria {...report} />
       </Details>
       {running === null ? null : (
@@ -79,20 +89,21 @@ export function PageComponent(page: PageProps<RoadmapPageId>): ReactNode {
   );
 }
 
-function revealOnce(element: HTMLElement | null): void {
-  if (element === null) return;
-  element.scrollIntoView();
-  changeParams({ isAtBench: false });
-}
-
 function TestBench({ assigns: { bench }, act, params, setParams }: PageProps<RoadmapPageId>): ReactNode {
-  if (bench?.step === "registry") return <RegistryBackends data={bench.data} {...{ act, params, setParams }} />;
+  if (bench?.step === "registry")
+    return <RegistryBackends data={bench.data} {...{ act, params, setParams }} />;
   if (bench?.step === "supervision") return <TestSuites data={bench.data} act={act} />;
   return bench && <DataService reading={bench.data} act={act} />;
 }
 
+interface StepsProps {
+  readonly step: StepId;
+  /** The label of the link to the first folded section. */
+  readonly more: string;
+}
+
 /** It does not depend on the open run, so it is not rendered again while that plays. */
-const Steps = memo(function Steps({ step }: { readonly step: StepId }): ReactNode {
+const Steps = memo(function Steps({ step, more }: StepsProps): ReactNode {
   const [session, story] = [useSession(), useStore(choices, (state) => state.story)];
   useStepKeys(step);
   useSlideAsStep();
@@ -102,7 +113,12 @@ const Steps = memo(function Steps({ step }: { readonly step: StepId }): ReactNod
   const onOpen = (side: SideIndex): void => {
     if (step === "scorecard") return;
     const sides = story.steps[step];
-    void openSide(session, sides[side], story.seed, `${describeSide(sides, side)}. ${describeStep(story, step)}`);
+    void openSide(
+      session,
+      sides[side],
+      story.seed,
+      `${describeSide(sides, side)}. ${describeStep(story, step)}`,
+    );
   };
   return (
     <div className="roadmap" data-step={step}>
@@ -115,6 +131,9 @@ const Steps = memo(function Steps({ step }: { readonly step: StepId }): ReactNod
       <div className="roadmap-heading">
         <h3 aria-live="polite">{describeStep(story, step)}</h3>
         <MeasureAgain />
+        <button type="button" className="link-button" onClick={showDetails}>
+          {more}
+        </button>
       </div>
       <StepPicture {...{ story, step, onOpen }} />
       <div className="roadmap-cards">
@@ -133,11 +152,10 @@ const Steps = memo(function Steps({ step }: { readonly step: StepId }): ReactNod
 
 function StepButtons({ step }: { readonly step: StepId }): ReactNode {
   const list = useRef<HTMLElement>(null);
-  // The focus follows the arrow keys, and on a phone the row scrolls to the open step.
+  // The focus follows the arrow keys.
   useEffect(() => {
     const button = list.current?.children[STEP_IDS.indexOf(step)] as HTMLElement | undefined;
     if (list.current?.contains(document.activeElement)) button?.focus();
-    button?.scrollIntoView({ block: "nearest", inline: "center" });
   }, [step]);
   return (
     <nav ref={list} className="roadmap-steps" aria-label="Steps of the roadmap">
@@ -149,7 +167,7 @@ function StepButtons({ step }: { readonly step: StepId }): ReactNode {
           aria-current={id === step ? "step" : undefined}
           onClick={() => changeParams({ step: id })}
         >
-          <strong>{STEP_TITLES[id][0]}</strong> <span>{STEP_TITLES[id][1]}</span>
+          {STEP_TITLES[id][0]} <span>{STEP_TITLES[id][1]}</span>
         </button>
       ))}
     </nav>

@@ -3,7 +3,12 @@
 import type { ReactNode } from "react";
 import type { FaultStep, MetricId, Story } from "../../../features/roadmap/index.ts";
 import { Card } from "../../../web/parts/page.tsx";
-import { DEBT_PROGRAMS, openDebtProgram, ROADMAP_SNIPPETS, runSnippet } from "../../../web/playground/roadmap-code.ts";
+import {
+  DEBT_PROGRAMS,
+  openDebtProgram,
+  ROADMAP_SNIPPETS,
+  runSnippet,
+} from "../../../web/playground/roadmap-code.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
@@ -24,7 +29,9 @@ export function FixCard({ debt }: { readonly debt: keyof typeof FIXES }): ReactN
   const buttons = (
     <div className="control-row">
       <Button onPress={() => void openDebtProgram(before)}>Run before</Button>
-      <Button variant="primary" onPress={() => void openDebtProgram(after)}>Run after</Button>
+      <Button variant="primary" onPress={() => void openDebtProgram(after)}>
+        Run after
+      </Button>
     </div>
   );
   return (
@@ -40,7 +47,14 @@ export function FixCard({ debt }: { readonly debt: keyof typeof FIXES }): ReactN
 
 export function FailoverCard({ onWatch }: { readonly onWatch: () => void }): ReactNode {
   return (
-    <Card title="The fix: supervise across nodes" action={<Button variant="primary" onPress={onWatch}>Watch it recover</Button>}>
+    <Card
+      title="The fix: supervise across nodes"
+      action={
+        <Button variant="primary" onPress={onWatch}>
+          Watch it recover
+        </Button>
+      }
+    >
       <p className="roadmap-prose">
         A supervisor restarts only the processes of its own node, and dies with that node. The distributed
         supervisor records in the cluster's Raft log where each agent runs. When a node stops answering, it
@@ -81,15 +95,27 @@ export function MetricCard({ story, step }: { readonly story: Story; readonly st
   );
 }
 
-/** Each shows the first line of its snippet. */
+/** Its first call, with the arguments on a line of their own. */
+function abbreviateSnippet(text: string): string {
+  const [call = ""] = text.replace(/^\{.*?\} = /, "").split("\n");
+  return call
+    .replace(/%\{.*\}/, "%{…}")
+    .replace("(", "(\n  ")
+    .replaceAll(".", "\u200b.");
+}
+
 export function SnippetCards(): ReactNode {
   const session = useSession();
   return Object.values(ROADMAP_SNIPPETS).map(({ title, text }, index, all) => {
     const variant = index === all.length - 1 ? "primary" : "plain";
-    const run = <Button variant={variant} onPress={() => void runSnippet(session, text)}>Run</Button>;
+    const run = (
+      <Button variant={variant} onPress={() => void runSnippet(session, text)}>
+        Run
+      </Button>
+    );
     return (
       <Card key={title} title={title} action={run}>
-        <code className="roadmap-snippet">{text.split("\n")[0]?.replace(/^\{.*?\} = /, "").replace("(", "(\n  ")}</code>
+        <code className="roadmap-snippet">{abbreviateSnippet(text)}</code>
       </Card>
     );
   });

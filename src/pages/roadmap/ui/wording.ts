@@ -101,7 +101,7 @@ function judgeRegistry({ namesInBackend, namesInOwnStores, claims }: RegistryFac
   const names = namesInOwnStores.reduce((sum, count) => sum + count, namesInBackend);
   return {
     isGood: namesInBackend === names && owners === 1,
-    text: `Backend ${namesInBackend === 0 ? "ignored" : "used"}: one name, ${counted(owners, "owner")}`,
+    text: `Backend ${namesInBackend === 0 ? "ignored" : "used"}: a name has ${counted(owners, "owner")}`,
     detail: `The backend holds ${namesInBackend} of ${names} names.`,
   };
 }
@@ -110,7 +110,9 @@ function judgeSupervision({ restartedUs, hangUs, noticedUs }: SupervisionFacts):
   return {
     isGood: noticedUs !== null,
     text:
-      noticedUs === null ? "Nobody notices the hang" : `The hang is noticed in ${secondsText(noticedUs - hangUs)}`,
+      noticedUs === null
+        ? "Nobody notices the hang"
+        : `The hang is noticed in ${secondsText(noticedUs - hangUs)}`,
     detail: restartedUs === null ? "The monitor stays dead." : "Its supervisor restarts the monitor.",
   };
 }
@@ -127,7 +129,8 @@ function judgeCalls(facts: CallsFacts): Verdict {
   return {
     isGood: blocked === 0,
     text: `${blocked === 0 ? "They work on" : who}: ${counted(tasks.length, "task")} in ${secondsText(hang.toUs - hang.fromUs)}`,
-    detail: blocked === 0 ? "No agent waits for the server." : "They call the server and wait for its answer.",
+    detail:
+      blocked === 0 ? "No agent waits for the server." : "They call the server and wait for its answer.",
   };
 }
 
@@ -140,7 +143,8 @@ function judgeFailover({ agents }: FailoverFacts): Verdict {
       dead === 0
         ? `All ${agents.length} agents run again in ${secondsText(slowestUs)}`
         : `${dead} of ${agents.length} agents stay dead`,
-    detail: dead === 0 ? "They are restarted on the nodes that are left." : "Their supervisor died with them.",
+    detail:
+      dead === 0 ? "They are restarted on the nodes that are left." : "Their supervisor died with them.",
   };
 }
 

@@ -31,7 +31,10 @@ function readRegistry(nodes: readonly Node[]): RegistryData {
     })),
   );
   return {
-    backends: memberNodes(nodes).map((node) => ({ node: node.name, status: readRegistryStatus(node) ?? null })),
+    backends: memberNodes(nodes).map((node) => ({
+      node: node.name,
+      status: readRegistryStatus(node) ?? null,
+    })),
     reports: reports.sort((a, b) => b.atUs - a.atUs),
   };
 }

@@ -1,21 +1,19 @@
 /** Every criterion as a table, with the progress of the measurement. */
 import { type ReactNode, useEffect, useMemo } from "react";
 import { useStore } from "zustand";
-import { orderOf } from "../../../../features/roadmap/index.ts";
-import { Button } from "../../../../web/widgets/button.tsx";
-import { jobStore, retryJobs, useJobs } from "../background-jobs.ts";
-import { changeParams } from "../use-step.ts";
 import { pluralize } from "../../../../engine/base/index.ts";
+import { orderOf, STAGE_TITLES, type Tally, tally } from "../../../../features/roadmap/index.ts";
 import { useComparison } from "../../../../web/compare/use-comparison.ts";
 import { Card } from "../../../../web/parts/page.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
-import { type Tally, tally } from "../../../../features/roadmap/index.ts";
-import { STAGE_TITLES } from "../../../../features/roadmap/index.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
 import type { Report } from "../../view/assigns.ts";
-import { Choice } from "./choice.tsx";
+import { jobStore, retryJobs, useJobs } from "../background-jobs.ts";
 import { choices } from "../choices.ts";
-import { CriteriaTable } from "./criteria-table.tsx";
 import { openPairedRuns } from "../open-runs.ts";
+import { changeParams } from "../use-step.ts";
+import { Choice } from "./choice.tsx";
+import { CriteriaTable } from "./criteria-table.tsx";
 
 const GROUPS = [1, 2, 3, 4, "global"] as const;
 const STAGES = [...STAGE_TITLES.keys()];
@@ -27,7 +25,10 @@ const STAGE_PAIRS = STAGES.flatMap((before) =>
 function useExperiments(missing: Report["missing"]): string | undefined {
   const { before, after, seeds, bugs } = useStore(choices);
   const results = useStore(jobStore, (state) => state.readings);
-  useEffect(() => changeParams({ before, after, seeds, bugs, results }), [before, after, seeds, bugs, results]);
+  useEffect(
+    () => changeParams({ before, after, seeds, bugs, results }),
+    [before, after, seeds, bugs, results],
+  );
   useJobs(
     useMemo(() => missing.map(({ key, job }) => ({ key, kind: "readings", order: orderOf(job) })), [missing]),
   );

@@ -1,8 +1,8 @@
 /** The controls of the running system: a stepper of stages, and a switch for each flag. */
 import type { ReactNode } from "react";
+import { STAGE_TITLES } from "../../../../features/roadmap/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { Flag, StageReading } from "../../../../platform/cluster/index.ts";
-import { STAGE_TITLES } from "../../../../features/roadmap/index.ts";
 
 interface ControlProps {
   readonly running: StageReading;

@@ -1,11 +1,11 @@
 /** Runs the platform's test suites on a node, and lists their results. */
 import { type ReactNode, useState } from "react";
+import { formatValue } from "../../../../features/roadmap/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { Suite } from "../../../../platform/cluster/index.ts";
 import { Card } from "../../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../../web/parts/table.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";
-import { formatValue } from "../../../../features/roadmap/index.ts";
 import type { TestsData } from "../../view/assigns.ts";
 import { Choice } from "./choice.tsx";
 

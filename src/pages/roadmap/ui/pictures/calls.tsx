@@ -28,23 +28,45 @@ export function CallsDrawing({ facts, width, height }: DrawingProps<CallsFacts>)
   const [hangLeft, hangRight] = [xOf(hang.fromUs), xOf(hang.toUs)];
   return (
     <>
-      <rect className="roadmap-hang" x={hangLeft} y={server} width={hangRight - hangLeft} height={axis - server} />
-      <Tag at={{ x: edge, y: server }} width={tagWidth} tone="accent">event store</Tag>
+      <rect
+        className="roadmap-hang"
+        x={hangLeft}
+        y={server}
+        width={hangRight - hangLeft}
+        height={axis - server}
+      />
+      <Tag at={{ x: edge, y: server }} width={tagWidth} tone="accent">
+        event store
+      </Tag>
       <Life {...{ left, right }} y={server} />
       <Hang left={hangLeft} right={hangRight} y={server} text="hangs" />
       {messages.map(({ atUs, kind, y }) => (
-        <Link key={`${y} ${atUs}`} from={{ x: xOf(atUs), y }} to={{ x: xOf(atUs), y: server + 16 }} tone={KINDS[kind].tone} hasArrow />
+        <Link
+          key={`${y} ${atUs}`}
+          from={{ x: xOf(atUs), y }}
+          to={{ x: xOf(atUs), y: server + 16 }}
+          tone={KINDS[kind].tone}
+          hasArrow
+        />
       ))}
       {last && (
         <Note at={{ x: xOf(last.atUs) + 9, y: server + 28 }} anchor="start" tone={KINDS[last.kind].tone}>
           {KINDS[last.kind].text}
         </Note>
       )}
-      <Label at={{ x: left - 48, y: yOf(0) }} anchor="end" tone="quiet">agents</Label>
+      <Label at={{ x: left - 48, y: yOf(0) }} anchor="end" tone="quiet">
+        agents
+      </Label>
       {agents.map((agent, index) => (
         <g key={agent.name} transform={`translate(0 ${yOf(index)})`}>
-          <AgentShape at={{ x: left - 26, y: 0 }} radius={Math.min(19, pitch / 2 - 1)} tone={isBlockedByHang(facts, agent) ? "bad" : "accent"}>
-            <Label at={{ x: 0, y: 0 }} isBold>{numberAgent(agent.name)}</Label>
+          <AgentShape
+            at={{ x: left - 26, y: 0 }}
+            radius={Math.min(19, pitch / 2 - 1)}
+            tone={isBlockedByHang(facts, agent) ? "bad" : "accent"}
+          >
+            <Label at={{ x: 0, y: 0 }} isBold>
+              {numberAgent(agent.name)}
+            </Label>
           </AgentShape>
           <Lifeline from={{ x: left, y: 0 }} to={{ x: right, y: 0 }} life="first" width={2} />
           {agent.waits.map(({ fromUs, toUs }) => (
@@ -56,7 +78,9 @@ export function CallsDrawing({ facts, width, height }: DrawingProps<CallsFacts>)
         </g>
       ))}
       <circle className="picture-dot" data-tone="accent" cx={edge + 6} cy={axis + 11} r={6} />
-      <Label at={{ x: edge + 17, y: axis + 11 }} anchor="start" tone="quiet">task done</Label>
+      <Label at={{ x: edge + 17, y: axis + 11 }} anchor="start" tone="quiet">
+        task done
+      </Label>
       <Axis {...facts} {...{ left, right }} y={axis} />
     </>
   );
@@ -66,7 +90,9 @@ function Blocked({ left, width }: { readonly left: number; readonly width: numbe
   return (
     <Box at={{ x: left, y: -11 }} width={width} height={22} radius={5} tone="bad" fill="solid">
       {width < 70 ? null : (
-        <Label at={{ x: width - 13, y: 11 }} anchor="end" isBold>blocked</Label>
+        <Label at={{ x: width - 13, y: 11 }} anchor="end" isBold>
+          blocked
+        </Label>
       )}
     </Box>
   );

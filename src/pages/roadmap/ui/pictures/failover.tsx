@@ -21,10 +21,17 @@ export function FailoverDrawing({ facts, width, height }: DrawingProps<FailoverF
   ];
   // On a phone a node that takes in agents needs more room than the others.
   const weights = nodes.map((node) => (isNarrow ? shownOn(node).length + 1.5 : 1));
-  const unit = (width - 2 * edge - GAP * (nodes.length - 1)) / weights.reduce((sum, weight) => sum + weight, 0);
+  const unit =
+    (width - 2 * edge - GAP * (nodes.length - 1)) / weights.reduce((sum, weight) => sum + weight, 0);
   return (
     <>
-      <Tag at={{ x: edge, y: bar }} width={width - 2 * edge} height={32} tone={isDistributed ? "good" : "bad"} fill={isDistributed ? "tint" : "dashed"}>
+      <Tag
+        at={{ x: edge, y: bar }}
+        width={width - 2 * edge}
+        height={32}
+        tone={isDistributed ? "good" : "bad"}
+        fill={isDistributed ? "tint" : "dashed"}
+      >
         {isDistributed ? "Distributed supervisor" : "No supervisor above the nodes"}
       </Tag>
       {nodes.map((node, index) => {
@@ -32,24 +39,37 @@ export function FailoverDrawing({ facts, width, height }: DrawingProps<FailoverF
         const nodeWidth = (weights[index] ?? 1) * unit;
         const arrivals = agents.filter((agent) => agent.node === node && agent.home !== node).length;
         const x = left + (isNarrow ? 14 : 24);
-        const [upper, lower] = [{ x, y: bar + 18 }, { x, y: top - 2 }];
+        const [upper, lower] = [
+          { x, y: bar + 18 },
+          { x, y: top - 2 },
+        ];
         const note = { x: x + 9, y: (upper.y + lower.y) / 2 };
         return (
           <g key={node}>
             {node === crashed && isDistributed && (
               <>
                 <Link from={lower} to={upper} tone="bad" width={2} isDashed hasArrow />
-                <Note at={note} anchor="start" tone="bad">{isNarrow ? "lost" : "node lost"}</Note>
+                <Note at={note} anchor="start" tone="bad">
+                  {isNarrow ? "lost" : "node lost"}
+                </Note>
               </>
             )}
             {arrivals > 0 && (
               <>
                 <Link from={upper} to={lower} tone="good" width={2.5} hasArrow />
-                <Note at={note} anchor="start" tone="good">{isNarrow ? "restarts" : "restarts them here"}</Note>
+                <Note at={note} anchor="start" tone="good">
+                  {isNarrow ? "restarts" : "restarts them here"}
+                </Note>
               </>
             )}
             <g transform={`translate(${left} ${top})`}>
-              <NodeBox name={node} isDown={node === crashed} agents={shownOn(node)} width={nodeWidth} height={height - pad - top} />
+              <NodeBox
+                name={node}
+                isDown={node === crashed}
+                agents={shownOn(node)}
+                width={nodeWidth}
+                height={height - pad - top}
+              />
             </g>
           </g>
         );
@@ -69,16 +89,33 @@ function NodeBox({ name, isDown, agents, width, height }: NodeProps): ReactNode 
   const pitch = Math.min(60, (width - 8) / agents.length);
   const radius = Math.min(22, pitch * 0.52, height / 7.5);
   const [supervisor, row, tagWidth] = [height * 0.35, height * 0.67, Math.min(100, width - 8)];
-  const places = agents.map((_, index) => ({ x: width / 2 + pitch * (index - (agents.length - 1) / 2), y: row }));
+  const places = agents.map((_, index) => ({
+    x: width / 2 + pitch * (index - (agents.length - 1) / 2),
+    y: row,
+  }));
   const hosts = [...new Set(agents.flatMap(({ node }) => node ?? []))];
   const isLost = agents.some(({ node }) => node === null);
   return (
     <Box at={{ x: 0, y: 0 }} {...{ width, height }} tone={isDown ? "bad" : "quiet"} fill="pale">
-      <Label at={{ x: width / 2, y: height * 0.06 + 8 }} size={width < 110 ? 13 : 14} tone={isDown ? "bad" : undefined} isBold>
+      <Label
+        at={{ x: width / 2, y: height * 0.06 + 8 }}
+        size={width < 110 ? 13 : 14}
+        tone={isDown ? "bad" : undefined}
+        isBold
+      >
         {isDown ? `${name} crashed` : name}
       </Label>
-      <Branches from={{ x: width / 2, y: supervisor + 12 }} to={places.map(({ x, y }) => ({ x, y: y - radius }))} />
-      <Tag at={{ x: (width - tagWidth) / 2, y: supervisor }} width={tagWidth} height={24} tone={isDown ? "bad" : "neutral"} fill={isDown ? "dashed" : "plain"}>
+      <Branches
+        from={{ x: width / 2, y: supervisor + 12 }}
+        to={places.map(({ x, y }) => ({ x, y: y - radius }))}
+      />
+      <Tag
+        at={{ x: (width - tagWidth) / 2, y: supervisor }}
+        width={tagWidth}
+        height={24}
+        tone={isDown ? "bad" : "neutral"}
+        fill={isDown ? "dashed" : "plain"}
+      >
         supervisor
       </Tag>
       {agents.map(({ name: agent, home, node }, index) => (
@@ -89,7 +126,9 @@ function NodeBox({ name, isDown, agents, width, height }: NodeProps): ReactNode 
           tone={node === null ? "bad" : isDown ? "quiet" : home === name ? "accent" : "good"}
           fill={isDown ? "dashed" : home === name ? "tint" : "solid"}
         >
-          <Label at={{ x: 0, y: 0 }} size={14} isBold>{numberAgent(agent)}</Label>
+          <Label at={{ x: 0, y: 0 }} size={14} isBold>
+            {numberAgent(agent)}
+          </Label>
           {node === null && <Badge at={{ x: radius * 0.7, y: -radius * 0.7 }} sign="cross" radius={8} />}
         </AgentShape>
       ))}

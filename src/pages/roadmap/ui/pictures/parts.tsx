@@ -65,8 +65,23 @@ interface StretchProps {
 }
 
 /** The time in which a process runs. */
-export function Life({ left, right, y, tone = "accent" }: StretchProps & { readonly tone?: Tone }): ReactNode {
-  return <rect className="picture-fill" data-tone={tone} x={left} y={y - 3.5} width={right - left} height={7} rx={3.5} />;
+export function Life({
+  left,
+  right,
+  y,
+  tone = "accent",
+}: StretchProps & { readonly tone?: Tone }): ReactNode {
+  return (
+    <rect
+      className="picture-fill"
+      data-tone={tone}
+      x={left}
+      y={y - 3.5}
+      width={right - left}
+      height={7}
+      rx={3.5}
+    />
+  );
 }
 
 export function Hang({ left, right, y, text }: StretchProps & { readonly text: string }): ReactNode {
@@ -85,7 +100,13 @@ export function Axis(props: StretchProps & { readonly fromUs: number; readonly t
   return (
     <>
       <Link from={{ x: left, y }} to={{ x: right, y }} width={0.5} />
-      <TimeAxis {...{ left, right }} y={y + 1} fromS={fromUs / SECOND_US} toS={toUs / SECOND_US} textSize={13} />
+      <TimeAxis
+        {...{ left, right }}
+        y={y + 1}
+        fromS={fromUs / SECOND_US}
+        toS={toUs / SECOND_US}
+        textSize={13}
+      />
     </>
   );
 }

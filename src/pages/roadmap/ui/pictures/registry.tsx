@@ -18,7 +18,8 @@ export function RegistryDrawing({ facts, width, height }: DrawingProps<RegistryF
   const isNarrow = width < NARROW_WIDTH;
   const pad = Math.max(8, (height - 200) / 7);
   const [x, left] = isNarrow ? [83, 176] : [width * 0.19, width * 0.46];
-  const registry = { x, y: height / 2 - 12 };
+  const hasCaption = height > 250;
+  const registry = { x, y: height / 2 - (hasCaption ? 2 : 12) };
   const names = namesInOwnStores.reduce((sum, count) => sum + count, namesInBackend);
   const [inner, storeWidth] = [height - 2 * pad - 2 * GAP, width - left - (isNarrow ? 8 : 16)];
   const topOf = (index: number): number =>
@@ -30,7 +31,10 @@ export function RegistryDrawing({ facts, width, height }: DrawingProps<RegistryF
     height: (SHARES[index] ?? 0) * inner,
     count,
   }));
-  const cell = Math.min((storeWidth - 18) / CELLS_PER_ROW, (SHARES[0] * inner - 32) / Math.ceil(names / CELLS_PER_ROW));
+  const cell = Math.min(
+    (storeWidth - 18) / CELLS_PER_ROW,
+    (SHARES[0] * inner - 32) / Math.ceil(names / CELLS_PER_ROW),
+  );
   const reach = (left - x - 52) / 2;
   return (
     <>
@@ -57,7 +61,12 @@ export function RegistryDrawing({ facts, width, height }: DrawingProps<RegistryF
           </Label>
         </Box>
       )}
-      <Setting {...facts} at={{ x, y: pad + 14 }} toY={registry.y - 21} />
+      {hasCaption && (
+        <Label at={{ x, y: pad + 2 }} tone="quiet">
+          the setting
+        </Label>
+      )}
+      <Setting {...facts} at={{ x, y: pad + (hasCaption ? 27 : 14) }} toY={registry.y - 21} />
       <Claims {...facts} at={{ x, y: height - pad - 52 }} toY={registry.y + 21} />
       <Tag at={{ x: x - 54, y: registry.y }} width={108} height={42} tone="accent">
         Registry
@@ -83,7 +92,13 @@ function Store({ at, width, height, title, tone, count, places, cell }: StorePro
       <Label at={{ x: 10, y: top + 14 }} anchor="start" size={width < 200 ? 13 : 14} isBold>
         {title}
       </Label>
-      <Label at={{ x: width - 10, y: top + 14 }} anchor="end" size={width < 200 ? 13 : 14} tone={count === 0 ? "bad" : tone} isBold>
+      <Label
+        at={{ x: width - 10, y: top + 14 }}
+        anchor="end"
+        size={width < 200 ? 13 : 14}
+        tone={count === 0 ? "bad" : tone}
+        isBold
+      >
         {count === 0 ? "empty" : counted(count, "name")}
       </Label>
       {Array.from({ length: places }, (_, place) => place).map((place) => (
@@ -105,7 +120,10 @@ type ColumnProps = RegistryFacts & { readonly at: Point; readonly toY: number };
 
 function Setting({ backend, namesInBackend, at, toY }: ColumnProps): ReactNode {
   const isFollowed = namesInBackend > 0;
-  const [from, middle] = [{ x: at.x, y: at.y + 14 }, { x: at.x, y: (at.y + 14 + toY) / 2 }];
+  const [from, middle] = [
+    { x: at.x, y: at.y + 14 },
+    { x: at.x, y: (at.y + 14 + toY) / 2 },
+  ];
   return (
     <>
       {isFollowed ? (
@@ -116,7 +134,11 @@ function Setting({ backend, namesInBackend, at, toY }: ColumnProps): ReactNode {
           <Badge at={middle} sign="cross" radius={11} />
         </>
       )}
-      <Note at={{ x: at.x + (isFollowed ? 10 : 17), y: middle.y }} anchor="start" tone={isFollowed ? "good" : "bad"}>
+      <Note
+        at={{ x: at.x + (isFollowed ? 10 : 17), y: middle.y }}
+        anchor="start"
+        tone={isFollowed ? "good" : "bad"}
+      >
         {isFollowed ? "followed" : "ignored"}
       </Note>
       <Box at={{ x: at.x - 75, y: at.y - 14 }} width={150} height={28} tone="quiet">

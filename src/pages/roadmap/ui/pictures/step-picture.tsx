@@ -39,7 +39,15 @@ export function StepPicture({ story, step, onOpen }: StepPictureProps): ReactNod
           .map(({ text, detail }, side) => `${describeSide(story.steps[step], side)}: ${text}. ${detail}`)
           .join(" ");
   return (
-    <Picture label={STEP_TITLES[step][0]} {...{ description }} wide={WIDE} narrow={NARROW} playing={false} drawTimeUs={() => 0} isFluid>
+    <Picture
+      label={STEP_TITLES[step][0]}
+      {...{ description }}
+      wide={WIDE}
+      narrow={NARROW}
+      playing={false}
+      drawTimeUs={() => 0}
+      isFluid
+    >
       {({ width, height }) => {
         // A large window or a presentation gets larger text, and not only longer lines.
         const zoom = Math.max(1, Math.min(ZOOM_MAX, width / 1_100, height / 340));
@@ -108,13 +116,19 @@ function Header({ verdict: { isGood, text }, when, width, onOpen }: HeaderProps)
     <>
       <path className="roadmap-band" data-good={isGood} d={outline} />
       <Badge at={{ x: isNarrow ? 21 : 28, y: HEADER / 2 }} sign={isGood ? "tick" : "cross"} radius={13} />
-      <Label at={{ x: isNarrow ? 42 : 52, y: 15 }} anchor="start" tone="neutral">{when}</Label>
-      <Label at={{ x: isNarrow ? 42 : 52, y: 34 }} anchor="start" size={isNarrow ? 15 : 17} isBold>{text}</Label>
+      <Label at={{ x: isNarrow ? 42 : 52, y: 15 }} anchor="start" tone="neutral">
+        {when}
+      </Label>
+      <Label at={{ x: isNarrow ? 42 : 52, y: 34 }} anchor="start" size={isNarrow ? 15 : 17} isBold>
+        {text}
+      </Label>
       {onOpen && (
         <g data-hint>
           <Control label={`Open this run: ${when.toLowerCase()}`} onPress={onOpen}>
             <rect x={width - 116} y={4} width={110} height={HEADER - 8} fill="transparent" />
-            <Label at={{ x: width - 16, y: isNarrow ? 15 : HEADER / 2 }} anchor="end" size={14} tone="accent">Open this run</Label>
+            <Label at={{ x: width - 16, y: isNarrow ? 15 : HEADER / 2 }} anchor="end" size={14} tone="accent">
+              Open this run
+            </Label>
           </Control>
         </g>
       )}

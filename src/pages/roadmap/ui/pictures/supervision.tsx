@@ -15,27 +15,53 @@ export function SupervisionDrawing({ facts, width, height }: DrawingProps<Superv
   const [edge, tagX, tagWidth] = isNarrow ? [8, 28, 108] : [16, 52, 130];
   const [left, right] = [tagX + tagWidth + 10, width - edge - 4];
   const xOf = timeScale(facts, left, right);
-  const [top, monitor, server] = [0.13, 0.41, 0.72].map((share) => share * height) as [number, number, number];
+  const [top, monitor, server] = [0.13, 0.41, 0.72].map((share) => share * height) as [
+    number,
+    number,
+    number,
+  ];
   const [trunk, killed] = [(edge + tagX) / 2, xOf(killedUs)];
-  const branchTo = (y: number) => [{ x: trunk, y: top }, { x: trunk, y }, { x: tagX, y }];
+  const branchTo = (y: number) => [
+    { x: trunk, y: top },
+    { x: trunk, y },
+    { x: tagX, y },
+  ];
   return (
     <>
       <Polyline points={branchTo(server)} />
       {isSupervised ? (
         <Polyline points={branchTo(monitor)} tone="good" width={3} />
       ) : (
-        <Note at={{ x: tagX + tagWidth / 2, y: monitor + 28 }} tone="bad">no supervisor</Note>
+        <Note at={{ x: tagX + tagWidth / 2, y: monitor + 28 }} tone="bad">
+          no supervisor
+        </Note>
       )}
       <Life {...{ left }} right={killed} y={monitor} />
       {restartedUs === null ? (
         <>
           <Lifeline from={{ x: killed, y: monitor }} to={{ x: right, y: monitor }} life="down" />
-          <Note at={{ x: (killed + right) / 2, y: monitor - 15 }} tone="bad">stays dead</Note>
+          <Note at={{ x: (killed + right) / 2, y: monitor - 15 }} tone="bad">
+            stays dead
+          </Note>
         </>
       ) : (
         <>
-          <Polyline points={[{ x: edge + 20, y: top }, { x: killed, y: top }, { x: killed, y: monitor - 20 }]} tone="good" width={2.5} />
-          <Link from={{ x: killed, y: top }} to={{ x: killed, y: monitor - 15 }} tone="good" width={2.5} hasArrow />
+          <Polyline
+            points={[
+              { x: edge + 20, y: top },
+              { x: killed, y: top },
+              { x: killed, y: monitor - 20 },
+            ]}
+            tone="good"
+            width={2.5}
+          />
+          <Link
+            from={{ x: killed, y: top }}
+            to={{ x: killed, y: monitor - 15 }}
+            tone="good"
+            width={2.5}
+            hasArrow
+          />
           <Note at={{ x: killed + 10, y: (top + monitor) / 2 - 6 }} anchor="start" tone="good">
             {`restarts it in ${formatDuration(restartedUs - killedUs)}`}
           </Note>
@@ -43,22 +69,38 @@ export function SupervisionDrawing({ facts, width, height }: DrawingProps<Superv
         </>
       )}
       <Badge at={{ x: killed, y: monitor }} sign="cross" radius={13} />
-      <Note at={{ x: killed, y: monitor + 28 }} tone="bad">killed</Note>
+      <Note at={{ x: killed, y: monitor + 28 }} tone="bad">
+        killed
+      </Note>
       <Life {...{ left }} right={xOf(hangUs) + 4} y={server} />
       <Hang left={xOf(hangUs)} {...{ right }} y={server} text="hangs" />
       {noticedUs === null ? (
-        <Note at={{ x: (xOf(hangUs) + right) / 2, y: server - 28 }} tone="bad">nobody checks</Note>
+        <Note at={{ x: (xOf(hangUs) + right) / 2, y: server - 28 }} tone="bad">
+          nobody checks
+        </Note>
       ) : (
         <>
-          <Link from={{ x: xOf(noticedUs), y: monitor }} to={{ x: xOf(noticedUs), y: server - 17 }} tone="good" width={2.5} hasArrow />
+          <Link
+            from={{ x: xOf(noticedUs), y: monitor }}
+            to={{ x: xOf(noticedUs), y: server - 17 }}
+            tone="good"
+            width={2.5}
+            hasArrow
+          />
           <Note at={{ x: xOf(noticedUs) + 8, y: (monitor + server) / 2 - 6 }} anchor="start" tone="good">
             {isNarrow ? "finds it" : "finds the hang"}
           </Note>
         </>
       )}
-      <Tag at={{ x: edge, y: top }} width={116} height={34} tone="neutral" fill="plain">Supervisor</Tag>
-      <Tag at={{ x: tagX, y: monitor }} width={tagWidth} tone={restartedUs === null ? "bad" : "good"}>health monitor</Tag>
-      <Tag at={{ x: tagX, y: server }} width={tagWidth} tone="accent">config server</Tag>
+      <Tag at={{ x: edge, y: top }} width={116} height={34} tone="neutral" fill="plain">
+        Supervisor
+      </Tag>
+      <Tag at={{ x: tagX, y: monitor }} width={tagWidth} tone={restartedUs === null ? "bad" : "good"}>
+        health monitor
+      </Tag>
+      <Tag at={{ x: tagX, y: server }} width={tagWidth} tone="accent">
+        config server
+      </Tag>
       <Axis {...facts} {...{ left, right }} y={height * 0.96 - 20} />
     </>
   );
