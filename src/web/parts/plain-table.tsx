@@ -9,6 +9,8 @@ export interface PlainColumn<R> {
   readonly cell: (row: R, index: number) => ReactNode;
   /** Of its heading and its cells. */
   readonly className?: string;
+  /** Of its heading only. */
+  readonly headingClassName?: string;
   /** Of its cells only. */
   readonly cellClassName?: string;
   /** Data attributes of its heading and its cells, for style sheets. */
@@ -32,6 +34,9 @@ interface PlainTableProps<R> {
   /** Data attributes of a row, for style sheets. */
   readonly rowData?: (row: R) => DataAttributes;
 }
+
+const classesOf = (...names: readonly (string | undefined)[]): string | undefined =>
+  names.join(" ").trim() || undefined;
 
 export function PlainTable<R>(props: PlainTableProps<R>): ReactNode {
   const {
@@ -58,7 +63,7 @@ export function PlainTable<R>(props: PlainTableProps<R>): ReactNode {
               title === undefined ? (
                 <td key={key} />
               ) : (
-                <th key={key} scope="col" className={column.className} title={column.hint} {...column.data}>
+                <th key={key} scope="col" className={classesOf(column.className, column.headingClassName)} title={column.hint} {...column.data}>
                   {title}
                 </th>
               ),
@@ -70,7 +75,7 @@ export function PlainTable<R>(props: PlainTableProps<R>): ReactNode {
         {rows.map((row, index) => (
           <tr key={rowId(row, index)} {...rowData?.(row)}>
             {columns.map(({ key, cell, ...column }) => {
-              const classes = [column.className, column.cellClassName].join(" ").trim() || undefined;
+              const classes = classesOf(column.className, column.cellClassName);
               return key === 0 && hasRowHeaders ? (
                 <th key={key} scope="row" className={classes} {...column.data}>
                   {cell(row, index)}

@@ -8,7 +8,7 @@ import type { Tone } from "./tone.ts";
 export type EntryLook = "committed" | "recent" | "change" | "uncommitted" | "unsafe" | "dropped";
 
 const LOOKS: Readonly<Record<EntryLook, { readonly tone: Tone; readonly fill: Fill }>> = {
-  committed: { tone: "neutral", fill: "solid" },
+  committed: { tone: "accent", fill: "solid" },
   recent: { tone: "good", fill: "solid" },
   change: { tone: "vote", fill: "solid" },
   uncommitted: { tone: "neutral", fill: "plain" },

@@ -5,11 +5,25 @@ import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx
 import { counted } from "../../../web/widgets/words.ts";
 import type { DecisionLog, LogColumn, LogServer } from "../view/consensus-assigns.ts";
 import { entriesText } from "./consensus-cards.ts";
+import "../../shared/ui/node-row.css";
 
 /** The share of the column's entries that the server has. */
 export function storedShare({ from, to }: LogColumn, { matchIndex }: LogServer): number {
   return Math.max(0, Math.min(1, (matchIndex - from + 1) / (to - from + 1)));
 }
+
+/** Each copy says what it holds, so that equal rows read as equal logs. A step of a proposal has its verb on a line of its own. */
+function EntryWords({ label, proposal }: LogColumn): ReactNode {
+  const [, verb, subject = label] = (proposal !== null && /^(\S+(?: out| back)?) (.+)$/.exec(label)) || [];
+  return (
+    <>
+      {verb && <span>{verb}</span>} <b>{subject}</b>
+    </>
+  );
+}
+
+/** A fold of several entries is hatched, and its heading says how many they are. */
+const isHatched = ({ isFolded, from, to }: Pick<LogColumn, "isFolded" | "from" | "to">): boolean => isFolded && from < to;
 
 function Cell({ column, server }: { readonly column: LogColumn; readonly server: LogServer }): ReactNode {
   const { stale } = server;
@@ -22,7 +36,11 @@ function Cell({ column, server }: { readonly column: LogColumn; readonly server:
     );
   return (
     <>
-      {share > 0 && <span className="log-copy" style={{ width: `${Math.round(100 * share)}%` }} />}
+      {share > 0 && (
+        <span className="log-copy" style={{ width: `${Math.round(100 * share)}%` }} aria-hidden="true">
+          {!isHatched(column) && <EntryWords {...column} />}
+        </span>
+      )}
       <span className="visually-hidden">
         {share === 1 ? "stored" : share === 0 ? "missing" : "partly stored"}
       </span>
@@ -55,7 +73,10 @@ export function ConsensusTable({
           title={from === to ? `Entry ${from}` : `Entries ${from} to ${to}`}
           onClick={() => onColumn(column)}
         >
-          {label}
+          <span className="log-label">{label}</span>{" "}
+          {!isHatched(column) && (
+            <span className="log-index">{from === to ? `entry ${from}` : `${from}–${to}`}</span>
+          )}
         </button>
       </>
     );
@@ -64,12 +85,13 @@ export function ConsensusTable({
     (server): PlainColumn<LogColumn> => ({
       title: (
         <>
-          <button type="button" className="bare-button log-node" onClick={() => onServer(server.name)}>
+          <button type="button" className="bare-button node-disc" onClick={() => onServer(server.name)}>
             {server.name}
           </button>{" "}
-          <span>{server.status === "follower" ? "" : server.status}</span>
+          <span className="node-status">{server.status === "follower" ? "" : server.status}</span>
         </>
       ),
+      headingClassName: "node-row",
       data: { "data-status": server.status },
       cell: (column) => <Cell {...{ column, server }} />,
     }),
@@ -81,10 +103,10 @@ export function ConsensusTable({
       columns={[{ cell: heading }, ...copies]}
       rows={columns}
       rowId={({ from }) => from}
-      rowData={({ term, proposal, isFolded, isCommitted }) => ({
+      rowData={({ term, proposal, isCommitted, ...range }) => ({
         // Neighbours alternate, also where a term without a leader lies between them.
         "data-colour": term === null ? "none" : String(((terms[0] ?? 0) + terms.indexOf(term)) % 2),
-        "data-kind": proposal !== null ? "decision" : isFolded ? "folded" : "entry",
+        "data-kind": proposal !== null ? "decision" : isHatched(range) ? "folded" : "entry",
         "data-followed": proposal !== null && proposal === followed,
         "data-committed": isCommitted,
       })}
