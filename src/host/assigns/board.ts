@@ -1,4 +1,4 @@
-/** The assigns of the Telemetry page's rows. Times are virtual seconds. */
+/** The assigns of the rows of Telemetry and Variables. Times are virtual seconds. */
 
 import type { ServiceRow, TelemetrySample } from "../../platform/cluster/index.ts";
 import type { ColumnSpec, RowHeading } from "../telemetry-rows.ts";
@@ -18,13 +18,20 @@ export interface Row extends RowHeading {
   /** Of a heat map. */
   readonly fullness?: readonly Line[];
   readonly variable?: VariableDetails;
+  /** Single measurements of trials, beside the lines. */
+  readonly dots?: readonly TimedValue[];
+}
+
+export interface TimedValue {
+  readonly atS: number;
+  readonly value: number;
 }
 
 export interface VariableDetails {
   readonly isLogarithmic: boolean;
   /** Of a variable that is no number. Its values are then indices of this list. */
   readonly categories: readonly string[] | null;
-  readonly changes: readonly { readonly atS: number; readonly value: number }[];
+  readonly changes: readonly TimedValue[];
   readonly trials: readonly TrialBar[];
 }
 

@@ -44,6 +44,8 @@ const extensions = new Map<string, Map<string, () => ViewExtension<ViewName>>>()
 /** Each feature's declaration of its telemetry, which is fetched with the extensions of the views that use it. */
 const declarations = new Map<string, DeclareTelemetry>();
 
+const TELEMETRY_VIEWS: readonly ViewName[] = ["telemetry", "variables", "inspector"];
+
 /** A new view; undefined while its code has not been fetched. */
 export function createView(name: ViewName): LiveView<ViewName> | undefined {
   const view = loaded.get(name)?.();
@@ -92,7 +94,7 @@ export async function loadViewExtensions(run: RunOutline): Promise<void> {
 async function loadExtensions(folders: readonly string[], views: readonly ViewName[]): Promise<void> {
   const loading = folders.flatMap((folder) =>
     views.map(async (name) => {
-      const declare = (name === "telemetry" || name === "inspector") && FEATURE_VIEWS[folder]?.telemetry;
+      const declare = TELEMETRY_VIEWS.includes(name) && FEATURE_VIEWS[folder]?.telemetry;
       if (declare) declarations.set(folder, await loadCode(declare));
       const load = FEATURE_VIEWS[folder]?.extensions?.[name];
       if (load !== undefined)

@@ -63,7 +63,13 @@ export function PlainTable<R>(props: PlainTableProps<R>): ReactNode {
               title === undefined ? (
                 <td key={key} />
               ) : (
-                <th key={key} scope="col" className={classesOf(column.className, column.headingClassName)} title={column.hint} {...column.data}>
+                <th
+                  key={key}
+                  scope="col"
+                  className={classesOf(column.className, column.headingClassName)}
+                  title={column.hint}
+                  {...column.data}
+                >
                   {title}
                 </th>
               ),

@@ -15,7 +15,7 @@ const OWN_TABLES = new RegExp(
     // A matrix in which each cell has a style of its own.
     "confusion-matrix",
     // Groups of rows, with cells that span columns.
-    "criteria-table|node-views|stored-history|variable-table",
+    "criteria-table|node-views|stored-history",
   ].join("|")})\\.tsx?$`,
 );
 

@@ -10,7 +10,7 @@ import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { compareViews, randomFault } from "../../../dev/testkit/sim/page-agreement.ts";
 import { createPrng } from "../../../engine/base/index.ts";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
-import { rowCsv } from "../../../pages/telemetry/ui/rows/readings.ts";
+import { rowCsv } from "../../../pages/shared/ui/rows/readings.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import { summarizeServing } from "../readings.ts";
 

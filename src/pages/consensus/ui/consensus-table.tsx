@@ -23,7 +23,8 @@ function EntryWords({ label, proposal }: LogColumn): ReactNode {
 }
 
 /** A fold of several entries is hatched, and its heading says how many they are. */
-const isHatched = ({ isFolded, from, to }: Pick<LogColumn, "isFolded" | "from" | "to">): boolean => isFolded && from < to;
+const isHatched = ({ isFolded, from, to }: Pick<LogColumn, "isFolded" | "from" | "to">): boolean =>
+  isFolded && from < to;
 
 function Cell({ column, server }: { readonly column: LogColumn; readonly server: LogServer }): ReactNode {
   const { stale } = server;

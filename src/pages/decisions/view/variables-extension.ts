@@ -1,36 +1,96 @@
-/** What the Variables page gets on the platform: each variable's objective, and its last trial with the effect. */
+/** What the Variables page gets on the platform: each variable's trials, and the metric that judges it over time. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { comparedQuantity, readSoloTrials } from "../../../analysis/tuning/comparisons.ts";
+import { comparedQuantity, readSoloTrials, type SoloTrial } from "../../../analysis/tuning/comparisons.ts";
 import { isTrainingBesideService } from "../../../analysis/tuning/in-play.ts";
 import { trialResultText } from "../../../analysis/tuning/trial-result.ts";
 import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
 import { labelVariable, variableWords } from "../../../analysis/tuning/variable-wording.ts";
-import { effectText, metricDescription, trialVerdictLabel } from "../../../analysis/tuning/wording.ts";
-import type { VariableTuning } from "../../../host/assigns/platform.ts";
+import {
+  effectText,
+  figureText,
+  metricDescription,
+  trialVerdictLabel,
+} from "../../../analysis/tuning/wording.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
+import type { MetricCurve, VariableTuning } from "../../../host/assigns/platform.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import {
   hasLoop,
+  type ObjectiveSeries,
+  ownTeamOf,
   quantityOf,
   readInterestQuantities,
   readInterests,
   readLiveStudy,
+  readObjectiveSeries,
   readSource,
   readTeam,
   readTuning,
 } from "../../../platform/cluster/index.ts";
 import { needsVote, type Variable, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { isProbation, type Trial } from "../../../platform/tuning/model/index.ts";
+import { readActionMarks } from "../../shared/view/action-marks.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
+import { type Offer, readOffers } from "../../shared/view/offers.ts";
+import { readTrialSpans } from "../../shared/view/trial-spans.ts";
+
+declare module "../../../host/assigns/platform.ts" {
+  interface VariablesAssigns {
+    /** The change of conditions that makes the agents search again. */
+    readonly stimulus?: Offer | null;
+  }
+}
 
 export function createVariablesExtension(): ViewExtension<"variables"> {
-  return (run) => {
+  return (run, _params, { telemetry, assigns }) => {
     if (!hasPlatform(run)) return {};
-    const rows = variablesOf(readTeam(run.world.nodes)).map((variable): [string, VariableTuning] => [
-      variable.spec.name,
-      { objectives: objectivesOf(run, variable), trial: lastTrialOf(run, variable) },
-    ]);
-    return { tuning: Object.fromEntries(rows), background: backgroundOf(run) };
+    const { nodes } = run.world;
+    const metrics = new Map<string, ObjectiveSeries>();
+    const rows = variablesOf(readTeam(nodes)).map((variable): [string, VariableTuning] => {
+      const { name } = variable.spec;
+      const [objectives, solos] = [objectivesOf(run, variable), readSoloTrials(run, variable)];
+      const series = objectives.length > 0 ? readObjectiveSeries(nodes, name) : undefined;
+      if (series !== undefined) metrics.set(series.id, series);
+      const trials = [
+        ...readTrialSpans(run, name, assigns.endUs).map(({ span, value }) => ({ span, value })),
+        ...solos.map(({ atUs, value }) => ({ span: [atUs / SECOND_US, atUs / SECOND_US] as const, value })),
+      ];
+      const trial = lastTrialOf(run, variable, solos.at(-1));
+      return [name, { metricId: series ? `metric-${series.id}` : null, objectives, trials, trial }];
+    });
+    const offers = ownTeamOf(nodes[0]) ? undefined : readOffers(run);
+    return {
+      tuning: Object.fromEntries(rows),
+      background: backgroundOf(run),
+      metrics: Array.from(metrics.values(), curveOf),
+      actions: readActionMarks(
+        run,
+        telemetry.map((declare) => declare(run)),
+      ),
+      stimulus: offers?.traffic ?? offers?.handwriting ?? null,
+    };
+  };
+}
+
+function curveOf({ id, source, quantity, target, current, trials }: ObjectiveSeries): MetricCurve {
+  const { name, unit, isMaximized } = quantity;
+  const finite = (value: number): number | null => (Number.isFinite(value) ? value : null);
+  return {
+    ...{ id: `metric-${id}`, title: name, unit },
+    hint: `${source === "live" ? "on the nodes, " : ""}${isMaximized ? "higher" : "lower"} is better`,
+    ...(target !== null && {
+      limit: {
+        value: target,
+        label: `objective ${figureText(target, unit)}`,
+        ...(isMaximized && { isMinimum: true }),
+      },
+    }),
+    timeS: current.map(([atS]) => atS),
+    lines: [{ name, values: current.map(([, value]) => finite(value)) }],
+    dots: trials
+      .flatMap(({ points }) => points)
+      .flatMap(([atS, value]) => (finite(value) === null ? [] : { atS, value })),
   };
 }
 
@@ -65,7 +125,7 @@ function objectivesOf(
 }
 
 /** The team's newest trial, or a newer one that an agent has run alone. */
-function lastTrialOf(run: Run, variable: Variable): VariableTuning["trial"] {
+function lastTrialOf(run: Run, variable: Variable, solo: SoloTrial | undefined): VariableTuning["trial"] {
   const isOwn = (change: Trial["changes"][number]): boolean => change.variable === variable.spec.name;
   const trials = readTuning(run.world.nodes).trials.filter(
     (one) => !isProbation(one) && one.startedUs !== null && one.changes.some(isOwn),
@@ -79,7 +139,7 @@ function lastTrialOf(run: Run, variable: Variable): VariableTuning["trial"] {
         one.endedUs > (newest?.startedUs ?? 0) &&
         one.changes.find(isOwn)?.value === variable.history.at(-1)?.value,
     ) ?? newest;
-  const [change, solo] = [trial?.changes.find(isOwn), readSoloTrials(run, variable).at(-1)];
+  const change = trial?.changes.find(isOwn);
   const times = trial && trialTimesIn(run)(trial);
   if (trial && change && (trial.endedUs ?? Infinity) >= (solo?.atUs ?? 0))
     return {

@@ -5,8 +5,8 @@ import type { Board, NodeLane } from "../../../host/assigns/board.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx";
 import { openPage } from "../../shared/ui/page-elements.tsx";
+import { figureText, isWorking, ROLE_WORDS, roleAt, timeText } from "../../shared/ui/rows/readings.ts";
 import { plainWords, serviceName } from "./health-outcome.ts";
-import { figureText, isWorking, ROLE_WORDS, roleAt, timeText } from "./rows/readings.ts";
 import type { MomentProps } from "./rows/rows.tsx";
 
 const SHOWN = { happenings: 6, laterHappenings: 2, servicesOfNode: 3 } as const;

@@ -6,8 +6,8 @@ import { TimeAxis } from "../../../web/picture/axes.tsx";
 import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 import { Picture } from "../../../web/picture/picture.tsx";
 import { Label } from "../../../web/picture/shapes.tsx";
-import { scaleOf, shareOf } from "./rows/geometry.ts";
-import { figureText, isOverLimit, momentText } from "./rows/readings.ts";
+import { scaleOf, shareOf } from "../../shared/ui/rows/geometry.ts";
+import { figureText, isOverLimit, momentText } from "../../shared/ui/rows/readings.ts";
 
 const ROW_HEIGHT = 92;
 const AXIS_HEIGHT = 20;

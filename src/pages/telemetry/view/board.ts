@@ -20,10 +20,11 @@ import {
   readTeam,
 } from "../../../platform/cluster/index.ts";
 import { variableOf } from "../../../platform/mabeam/variables/index.ts";
+import { readActionMarks } from "../../shared/view/action-marks.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { type Offers, readOffers } from "../../shared/view/offers.ts";
 import { teamOffers } from "../../shared/view/team-offers.ts";
-import { actionsOf, alertLanes, eventsOf, laneHappenings, nodeLanes } from "./lanes.ts";
+import { alertLanes, eventsOf, laneHappenings, nodeLanes } from "./lanes.ts";
 import { metricRows, platformRows, RUNTIME_COLUMNS, teamRow } from "./metric-rows.ts";
 import { decisionsOf, renderVariable, variableRowId, variableRows } from "./variable-rows.ts";
 
@@ -105,7 +106,7 @@ function readBoard(
       }))
       .filter(({ spans }) => spans.length > 0),
     happenings: [
-      ...actionsOf(run, declared),
+      ...readActionMarks(run, declared),
       ...eventsOf(run, declared),
       ...declared.flatMap(({ context = [] }) => context).map((one) => ({ ...one, kind: "context" as const })),
       ...decisionsOf(run, variables, ids),

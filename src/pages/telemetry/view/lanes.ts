@@ -1,30 +1,16 @@
-/** The nodes' roles and the alerts as periods of time, and the actions that explain them. */
+/** The nodes' roles and the alerts as periods of time, and the events that features list. */
 
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import { hasMajority } from "../../../analysis/incident/node-history.ts";
-import { describeInput } from "../../../analysis/narration/action-descriptions.ts";
-import { isScripted } from "../../../analysis/narration/outcome.ts";
 import { eventsOfNames } from "../../../analysis/run/event-index.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { variableNames } from "../../../analysis/tuning/variable-wording.ts";
 import { listedUpTo, nodeName, SECOND_US } from "../../../engine/base/index.ts";
-import { fieldOf } from "../../../engine/world/faults/action.ts";
 import type { AlertLane, Happening, NodeLane, NodeRole, Span } from "../../../host/assigns/board.ts";
 import type { Moment, TelemetryDeclaration } from "../../../host/telemetry-rows.ts";
 import { domainRow } from "../../../host/views/domain-rows.ts";
-import { faultActionsOf } from "../../../host/views/fault-spans.ts";
 import { readAlertHistory, type TelemetrySample } from "../../../platform/cluster/index.ts";
 
-const ACTIONS_MAX = 100;
-const VERBS: Readonly<Record<string, string>> = { propose: "proposed", force: "forced" };
-const LABELS: Readonly<Record<string, (target: string) => string>> = {
-  move_to_interest: (agent) => `${agent} changed sides`,
-  set_limit: () => "new limit",
-  remove_limit: () => "limit removed",
-  heal_all: () => "healed",
-  restart_node: (node) => `${node} restarted`,
-  resume_node: (node) => `${node} resumed`,
-};
+const EVENTS_MAX = 100;
 
 /**
  * Roles are sampled once a second, and noted before each action, so that a shorter outage shows too. A change is dated by the
@@ -122,36 +108,10 @@ export function laneHappenings(
   return happenings;
 }
 
-export function actionsOf(run: Run, declared: readonly TelemetryDeclaration[]): readonly Happening[] {
-  const { world, notes, reports } = run;
-  const faults = faultActionsOf(run, ACTIONS_MAX);
-  return notes
-    .slice(-ACTIONS_MAX)
-    .filter(({ number }) => reports.about(number)?.refusal === undefined)
-    .map((note) => {
-      const { action, atUs } = note.record;
-      const verb = VERBS[action.kind];
-      const label =
-        declared.flatMap(({ labelOf }) => labelOf?.(action) ?? [])[0] ??
-        (verb && `${verb} ${String(fieldOf(action, "value")).slice(0, 12)}`) ??
-        faults.find((one) => one.action === action)?.label ??
-        LABELS[action.kind]?.(action.target) ??
-        world.actions.find(action.kind)?.title ??
-        action.kind;
-      const who = isScripted(world, note) ? "script" : "you";
-      const text = describeInput(action, world.actions, {
-        who,
-        names: variableNames(world.scenario),
-        processName: (pid) => note.processLabel ?? pid,
-      });
-      return { atS: atUs / SECOND_US, kind: "action", input: note.number, label, text: `${text}.` };
-    });
-}
-
 export function eventsOf(run: Run, declared: readonly TelemetryDeclaration[]): readonly Happening[] {
   const names = declared.flatMap(({ events = [] }) => events);
   return eventsOfNames(run.domain, ...names)
-    .slice(-ACTIONS_MAX)
+    .slice(-EVENTS_MAX)
     .map((event) => ({
       atS: event.atUs / SECOND_US,
       kind: "decision",

@@ -1,34 +1,27 @@
 /**
- * Universal variables: what the agents have agreed on, how they came to agree, and what it did to their accuracy.
+ * Universal variables: each value over time with its trials and its metric, and below them the proposals and versions.
  * Proposing a value here is a vote among processes, not a setting: it can be refused.
  */
 
-import { useCallback, useMemo } from "react";
-import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
 import { hasOwnTeam } from "../../../../catalog/folders.ts";
 import type { VariableRow, VariablesAssigns } from "../../../../host/assigns/views.ts";
-import type { RunCurves } from "../../../../host/compare-protocol.ts";
-import { Chart } from "../../../../web/charts/chart.tsx";
-import { ChartGroup } from "../../../../web/charts/chart-group.tsx";
-import { useGhost } from "../../../../web/charts/ghost.ts";
 import type { PageProps } from "../../../../web/page.ts";
+import { PlayButton } from "../../../../web/parts/story-actions.tsx";
 import { PageIntro } from "../../../../web/parts/story-cards.tsx";
-import { baselinesText } from "../../../../web/picture/score.ts";
 import { Details } from "../../../../web/picture/topic.tsx";
-import { useBaselines } from "../../../../web/report/use-baselines.ts";
 import { IncidentLine } from "../../../../web/shell/incident-line.tsx";
 import { useRun } from "../../../../web/state/hooks.ts";
-import { choicesOf, valueText } from "../../../../web/variables/variable-values.ts";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
-import { formatNumber } from "../../../../web/widgets/format.ts";
 import { ProposalList } from "./proposal-list.tsx";
-import { accuracyData, accuracyGhost, historyData, historyGhost } from "./variable-charts-data.ts";
-import { VariableTable } from "./variable-table.tsx";
+import { VariableBoard } from "./variable-board.tsx";
 import { VersionList } from "./version-list.tsx";
+import "../../../shared/ui/rows/rows.css";
 import "./variables.css";
 import "./proposals.css";
 
-/** A longer table fills the first screen by itself. */
+const INTRO = "The agents try other values of each setting, and vote for those that improve its metric.";
+const OWN_INTRO = "The settings that your agents share, and change by a vote.";
+/** More rows fill the first screen by themselves. */
 const UNFOLDED_MAX = 8;
 
 export function PageComponent(props: PageProps<"variables">) {
@@ -57,6 +50,9 @@ function withoutBackground(assigns: VariablesAssigns): VariablesAssigns {
 function Agreement({ assigns, selection, select, act, params, setParams }: PageProps<"variables">) {
   const shown = shownVariable(assigns, selection, params["variable"]);
   const filter = typeof params["filter"] === "string" ? params["filter"] : "";
+  const isOwnTeam = useRun(hasOwnTeam);
+  const { stimulus } = assigns;
+  const action = stimulus?.action;
   const show = (variable: string) => {
     select(variable);
     setParams({ ...params, variable });
@@ -70,30 +66,27 @@ function Agreement({ assigns, selection, select, act, params, setParams }: PageP
         filter={assigns.order.includes(filter) ? filter : ""}
         onFilter={(variable) => setParams({ ...params, filter: variable })}
       />
-      <div className="variables-side">
-        {shown?.hasOwnMetric ? (
-          <HistoryChart assigns={assigns} variable={shown} />
-        ) : (
-          <VariableCharts assigns={assigns} variable={shown} />
-        )}
-        {shown === undefined ? null : (
-          <VersionList assigns={assigns} variable={shown} select={select} act={act} />
-        )}
-      </div>
+      {shown && <VersionList assigns={assigns} variable={shown} select={select} act={act} />}
     </div>
   );
   return (
     <>
-      {assigns.tuning && <PageIntro text="The settings that all agents share." />}
-      {assigns.tuning && <IncidentLine />}
-      <VariableTable
-        assigns={assigns}
-        shown={shown?.name ?? null}
-        onShow={show}
-        onPropose={(target, value, also) =>
-          act({ kind: "propose", target, value, ...(also.length > 0 && { also }) })
-        }
-      />
+      <div className="variables-first">
+        <PageIntro text={isOwnTeam ? OWN_INTRO : INTRO}>
+          {stimulus && (
+            <PlayButton isPrimary label={stimulus.title} onPress={action ? () => act(action) : null} />
+          )}
+        </PageIntro>
+        {assigns.tuning && <IncidentLine />}
+        <VariableBoard
+          {...{ assigns, params, setParams }}
+          shown={shown?.name}
+          onShow={show}
+          onPropose={(target, value, also) =>
+            act({ kind: "propose", target, value, ...(also.length > 0 && { also }) })
+          }
+        />
+      </div>
       {/* Choosing a variable brings its history back. */}
       {assigns.order.length > UNFOLDED_MAX && selection === null ? (
         <Details title="Proposals and history">{history}</Details>
@@ -133,74 +126,6 @@ function NoVariables({ mayCome }: { readonly mayCome: boolean }) {
         />
       )}
     </section>
-  );
-}
-
-interface ChartsProps {
-  readonly assigns: VariablesAssigns;
-  readonly variable: VariableRow | undefined;
-}
-
-function VariableCharts({ assigns, variable }: ChartsProps) {
-  const { accuracy, history, endUs } = assigns;
-  const name = variable?.name ?? null;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the charts read only these parts of the assigns.
-  const accuracyChart = useMemo(() => accuracyData(assigns, variable), [accuracy, history, endUs, name]);
-  const ghost = useGhost(accuracyGhost);
-  const baselines = useBaselines();
-  const isOwnTeam = useRun(hasOwnTeam);
-  const beside = baselines === undefined ? "" : ` · ${baselinesText(baselines)}`;
-  return (
-    <ChartGroup>
-      <div className="variables-charts">
-        {isOwnTeam ? null : (
-          <Chart
-            ghost={ghost}
-            title={baselines?.metric === "r2" ? "Validation R²" : "Validation accuracy"}
-            unit="%"
-            hint={`mean, lowest to highest agent${beside}${name === null ? "" : ` · marks: versions of ${variable?.title ?? name}`}`}
-            data={accuracyChart}
-            height={180}
-            empty={{
-              title: "No accuracy measured yet",
-              reason:
-                "Each agent evaluates its model on validation data; the chart starts with the first evaluation.",
-            }}
-            format={(value) => (value === null ? formatNumber(null) : value.toFixed(1))}
-          />
-        )}
-        {variable === undefined ? null : <HistoryChart assigns={assigns} variable={variable} />}
-      </div>
-    </ChartGroup>
-  );
-}
-
-function HistoryChart({
-  assigns,
-  variable,
-}: {
-  readonly assigns: VariablesAssigns;
-  readonly variable: VariableRow;
-}) {
-  const { accuracy, history, endUs } = assigns;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the chart reads only these parts of the assigns.
-  const data = useMemo(() => historyData(assigns, variable), [accuracy, history, endUs, variable]);
-  const choices = choicesOf(variable);
-  const ghost = useGhost(useCallback((b: RunCurves) => historyGhost(b, variable), [variable]));
-  return (
-    <Chart
-      ghost={ghost}
-      title={`Value of ${variableTitle(variable)}`}
-      unit=""
-      hint="each step is a version"
-      data={data}
-      height={150}
-      empty={{
-        title: `No history of ${variableTitle(variable)} yet`,
-        reason: "Each accepted change adds a step to this chart.",
-      }}
-      format={(value) => (value === null ? formatNumber(null) : (choices?.[value] ?? valueText(value)))}
-    />
   );
 }
 

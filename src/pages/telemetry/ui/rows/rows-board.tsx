@@ -8,11 +8,11 @@ import type { PageProps } from "../../../../web/page.ts";
 import { PageIntro } from "../../../../web/parts/story-cards.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, useRun } from "../../../../web/state/hooks.ts";
-import { covers, momentText, timeText } from "./readings.ts";
+import { covers, momentText, timeText } from "../../../shared/ui/rows/readings.ts";
+import { TimeLayer } from "../../../shared/ui/rows/time-layer.tsx";
 import { type ListRow, type MomentProps, Rows } from "./rows.tsx";
-import { TimeLayer } from "./time-layer.tsx";
 import { Panel, type PanelName, Toolbar } from "./toolbar.tsx";
-import "./telemetry.css";
+import "../../../shared/ui/rows/rows.css";
 
 interface RowsBoardProps extends Pick<PageProps<"telemetry">, "params" | "setParams"> {
   readonly board: Board;

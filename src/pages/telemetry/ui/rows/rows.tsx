@@ -5,8 +5,16 @@ import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
 import { sumBy } from "../../../../engine/numeric/index.ts";
 import type { Board, Row } from "../../../../host/assigns/board.ts";
 import { saveFile } from "../../../../web/shell/save-file.ts";
-import { AlertsPlot, HeatPlot, LinePlot, lineStyle, NodesPlot } from "./plots.tsx";
-import { covers, figureText, firingAt, isOverLimit, isWorking, roleAt, rowCsv } from "./readings.ts";
+import { AlertsPlot, HeatPlot, LinePlot, lineStyle, NodesPlot } from "../../../shared/ui/rows/plots.tsx";
+import {
+  covers,
+  figureText,
+  firingAt,
+  isOverLimit,
+  isWorking,
+  roleAt,
+  rowCsv,
+} from "../../../shared/ui/rows/readings.ts";
 
 export interface MomentProps {
   readonly board: Board;
@@ -30,7 +38,11 @@ export function Rows({ board, index, listRow }: MomentProps & { readonly listRow
           >
             <Figures {...{ board, index, row }} />
           </Caption>
-          {row.fullness ? <HeatPlot {...{ board, row }} /> : <LinePlot {...{ board, row }} />}
+          {row.fullness ? (
+            <HeatPlot {...{ board, row }} />
+          ) : (
+            <LinePlot row={row} span={board.span} timeS={board.timeS} />
+          )}
           <Options {...{ row, listRow }} timeS={board.timeS} />
         </figure>
       ))}

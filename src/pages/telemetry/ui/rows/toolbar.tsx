@@ -2,16 +2,9 @@
 import type { ComponentType, ReactNode } from "react";
 import { RANGE_S } from "../../../../host/board/params.ts";
 import { Card } from "../../../../web/parts/page.tsx";
+import { RangeSelect } from "../../../shared/ui/rows/time-layer.tsx";
 import { AddRowCard } from "./add-row-card.tsx";
 import type { ListRow, MomentProps } from "./rows.tsx";
-
-const RANGES: ReadonlyMap<string, string> = new Map([
-  ["10", "Last 10 s"],
-  ["30", "Last 30 s"],
-  ["60", "Last minute"],
-  ["300", "Last 5 minutes"],
-  ["all", "Whole run"],
-]);
 
 const PANELS = ["Add a row", "Details", "Help"] as const;
 
@@ -28,14 +21,7 @@ interface ToolbarProps extends Pick<MomentProps, "board"> {
 export function Toolbar({ board, hasDetails, range, panel, setRange, setPanel }: ToolbarProps): ReactNode {
   return (
     <div className="board-range">
-      <select aria-label="Time range" value={range} onChange={(event) => setRange(event.target.value)}>
-        {!RANGES.has(range) && <option value={range}>{`${board.span.join(" to ")} s`}</option>}
-        {[...RANGES].map(([value, label]) => (
-          <option key={value} value={value}>
-            {label}
-          </option>
-        ))}
-      </select>
+      <RangeSelect {...{ range, setRange }} span={board.span} />
       {PANELS.filter((name) => hasDetails || name !== "Details").map((name) => (
         <button
           key={name}

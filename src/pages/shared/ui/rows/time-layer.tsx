@@ -8,8 +8,10 @@ import { useWidth } from "../../../../web/charts/use-width.ts";
 import { boxOf, percent, placeLabels, shareOf } from "./geometry.ts";
 import { OWN_EFFECT_S, timeText } from "./readings.ts";
 
+type Axis = Pick<Board, "span" | "nowS" | "latestS" | "timeS" | "happenings">;
+
 interface TimeLayerProps {
-  readonly board: Board;
+  readonly board: Axis;
   /** Null while the newest moment is read. */
   readonly cursorS: number | null;
   readonly valueText: string;
@@ -30,7 +32,7 @@ const STEPS_S: Readonly<Record<string, number>> = {
 const ZOOMS: Readonly<Record<string, number>> = { "+": 0.5, "=": 0.5, "-": 2 };
 
 /** The nearest whole second of the range that the run has reached, or its latest moment. */
-function snapped({ span, latestS }: Board, atS: number): number {
+function snapped({ span, latestS }: Axis, atS: number): number {
   return Math.max(span[0], Math.min(span[1], latestS, atS >= latestS ? atS : Math.round(atS)));
 }
 
@@ -148,5 +150,31 @@ export function TimeLayer(props: TimeLayerProps): ReactNode {
         {cursorS !== null && <b style={at(cursorS)}>{timeText(cursorS)}</b>}
       </div>
     </div>
+  );
+}
+
+const RANGES: ReadonlyMap<string, string> = new Map([
+  ["10", "Last 10 s"],
+  ["30", "Last 30 s"],
+  ["60", "Last minute"],
+  ["300", "Last 5 minutes"],
+  ["all", "Whole run"],
+]);
+
+interface RangeProps extends Pick<Board, "span"> {
+  readonly range: string;
+  readonly setRange: (range: string) => void;
+}
+
+export function RangeSelect({ span, range, setRange }: RangeProps): ReactNode {
+  return (
+    <select aria-label="Time range" value={range} onChange={(event) => setRange(event.target.value)}>
+      {!RANGES.has(range) && <option value={range}>{`${span.join(" to ")} s`}</option>}
+      {[...RANGES].map(([value, label]) => (
+        <option key={value} value={value}>
+          {label}
+        </option>
+      ))}
+    </select>
   );
 }

@@ -1,6 +1,7 @@
 /** The pictures of the rows. None depends on the cursor, so pointing draws none of them again. */
 
 import { type CSSProperties, memo, type ReactNode, useCallback, useMemo, useRef } from "react";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Board, Line, Row, Span } from "../../../../host/assigns/board.ts";
 import type { RunCurves } from "../../../../host/compare-protocol.ts";
 import { useGhost } from "../../../../web/charts/ghost.ts";
@@ -26,13 +27,26 @@ export function lineStyle({ lines, limit, isByNode }: Row, index: number): Serie
 }
 
 /** The main line of the run that is compared with this one, for the rows that a comparison records. */
-function ghostOf({ telemetry: { timeS, series } }: RunCurves, { id, unit, isByNode }: Row) {
+function ghostOf({ telemetry: { timeS, series }, variables }: RunCurves, row: Row) {
+  const { id, unit, isByNode, variable, lines } = row;
+  if (variable) {
+    const steps = variables.history.filter((step) => step.variable === lines[0]?.name);
+    const places = steps.map(({ value }) => variable.categories?.indexOf(String(value)) ?? Number(value));
+    if (steps.length === 0 || (variable.categories && places.includes(-1))) return null;
+    // The last value holds to the end of the compared run.
+    const times = [...steps.map(({ atUs }) => atUs / SECOND_US), timeS.at(-1) ?? 0];
+    return { timeS: times, lines: [{ id, label: "run B", values: [...places, places.at(-1) ?? null] }] };
+  }
   const [values] = Object.values(series[id]?.lines ?? {});
   const isSameFigure = !isByNode && (unit === "count" || (id === "accuracy" && unit === "%"));
   return values && isSameFigure ? { timeS, lines: [{ id, label: "run B", values }] } : null;
 }
 
-export const LinePlot = memo(function LinePlot({ board: { span, timeS }, row }: PlotProps): ReactNode {
+interface LinePlotProps extends Pick<Board, "span" | "timeS"> {
+  readonly row: Row;
+}
+
+export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const size = useContainerSize(box, true);
   const ghost = useGhost(useCallback((curves: RunCurves) => ghostOf(curves, row), [row]));
@@ -83,6 +97,7 @@ export const LinePlot = memo(function LinePlot({ board: { span, timeS }, row }: 
       )}
       {row.limit?.label && <div className="board-limit" style={at(row.limit.value)} />}
       {ghost && <span className="board-note">dashed: run B</span>}
+      {size && <Dots {...{ row, span, heightOf }} {...size} />}
       {size && <Trials {...{ row, span, heightOf }} {...size} />}
     </div>
   );
@@ -94,6 +109,20 @@ interface TrialsProps {
   readonly heightOf: (value: number) => number;
   readonly width: number;
   readonly height: number;
+}
+
+function Dots({ row: { dots = [] }, span, heightOf, width, height }: TrialsProps): ReactNode {
+  const marks = dots
+    .filter(({ atS }) => covers(span, atS))
+    .map(
+      ({ atS, value }) =>
+        `M${(width * shareOf(span, atS)).toFixed(1)} ${(height * (1 - heightOf(value))).toFixed(1)}h0`,
+    );
+  return marks.length === 0 ? null : (
+    <svg className="board-dots" {...{ width, height }} aria-hidden="true">
+      <path d={marks.join("")} />
+    </svg>
+  );
 }
 
 const LABEL_HEIGHT_PX = 15;

@@ -1,4 +1,4 @@
-/** What the Telemetry page says of one moment: its figures, and a sentence. */
+/** What the rows say of one moment: its figures, and a sentence. */
 
 import { csvTable } from "../../../../analysis/exports/csv.ts";
 import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
