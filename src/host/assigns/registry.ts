@@ -51,9 +51,23 @@ export interface ChosenName extends NameLane {
   readonly metadata: string;
 }
 
-/** Parameters: `name` (the chosen one), `filter` and `count` (of lanes). */
+/** The names that processes on a node hold, or have held last. A name with holders on several nodes is on each. */
+export interface NodeNames {
+  readonly label: string;
+  readonly status: "up" | "crashed" | "cut off";
+  /** `id` is that of a lane. */
+  readonly names: readonly { readonly id: string; readonly pid: string | null }[];
+  readonly moreCount: number;
+}
+
+/** Parameters: `name` (the chosen one), `filter` and `count` (of names, which the nodes share equally). */
 export interface OwnershipAssigns {
+  readonly nodes: readonly NodeNames[];
   readonly lanes: readonly NameLane[];
+  /** For the length of a gap that still lasts. */
+  readonly nowUs: number;
+  /** The parameter `count` in force. */
+  readonly count: number;
   readonly matchCount: number;
   readonly canShowMore: boolean;
   /** How many names are recorded, once that limit has been reached. */

@@ -1,12 +1,27 @@
 /** The three cards of the Registry page: how a name lost its holder, who took it, and what a lookup finds since. */
 
-import type { ChosenName, NameStory } from "../../../host/assigns/registry.ts";
+import type { ChosenName, NamePeriod, NameStory } from "../../../host/assigns/registry.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
+import { formatDuration } from "../../../web/widgets/format.ts";
 import { counted, shortenLabel } from "../../../web/widgets/words.ts";
 
 const NAME_LENGTH_MAX = 32;
 
 export const shortName = ({ label }: ChosenName): string => shortenLabel(label, NAME_LENGTH_MAX);
+
+export function findLatestGap(periods: readonly NamePeriod[]): NamePeriod | undefined {
+  return periods.findLast(({ holderCount }) => holderCount === 0);
+}
+
+/** "120 µs". Several events can happen at one virtual instant. */
+export function describeLength({ fromUs, toUs }: NamePeriod, nowUs: number): string {
+  const lengthUs = (toUs ?? nowUs) - fromUs;
+  return lengthUs === 0 ? "an instant" : formatDuration(lengthUs);
+}
+
+export function describeGap(gap: NamePeriod, nowUs: number): string {
+  return `${gap.toUs === null ? "" : "had "}no holder for ${describeLength(gap, nowUs)}`;
+}
 
 function lossCard(name: string, { during: { left, holderCount }, killedBy }: NameStory): StoryCard {
   const card = (

@@ -1,4 +1,4 @@
-/** The Registry page: which process has held each name, and what a lookup returns. */
+/** The Registry page: which process on which node holds each name, and what a lookup returns. */
 
 import type { ReactNode } from "react";
 import type { OwnershipAssigns } from "../../../host/assigns/registry.ts";
@@ -12,13 +12,13 @@ import { FilterBox } from "../../../web/widgets/filter-box.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { counted } from "../../../web/widgets/words.ts";
-import { NameLanes } from "../../shared/ui/name-lanes.tsx";
 import { LookupCard } from "./lookup-card.tsx";
 import { cardsOf, shortName } from "./name-cards.ts";
+import { NodeNames } from "./node-names.tsx";
 import "./registry.css";
 
 const INTRO = "Processes find each other by name. A registry says which process holds each name.";
-const MORE_LANES = 50;
+const MORE_LANES = 60;
 
 function Buttons({ assigns: { chosen, hasCut }, act }: PageProps<"ownership">): ReactNode {
   if (chosen === null) return null;
@@ -65,7 +65,7 @@ function Backend({
 
 export function PageComponent(page: PageProps<"ownership">): ReactNode {
   const { assigns, params, select, act } = page;
-  const { lanes, chosen, matchCount, canShowMore, reachedLimit, backend } = assigns;
+  const { nodes, lanes, nowUs, count, chosen, matchCount, canShowMore, reachedLimit, backend } = assigns;
   const push = usePush(page);
   const commands = useRunCommands();
   const filter = String(params["filter"] ?? "");
@@ -87,17 +87,13 @@ export function PageComponent(page: PageProps<"ownership">): ReactNode {
               onChange={(value) => push({ filter: value })}
             />
             {canShowMore && (
-              <button
-                type="button"
-                className="button"
-                onClick={() => push({ count: lanes.length + MORE_LANES })}
-              >
+              <button type="button" className="button" onClick={() => push({ count: count + MORE_LANES })}>
                 More names
               </button>
             )}
             <Backend {...{ backend, act }} />
           </div>
-          <NameLanes lanes={lanes} chosen={chosen?.id} onChoose={(name) => push({ name })} />
+          <NodeNames {...{ nodes, lanes, nowUs }} chosen={chosen?.id} onChoose={(name) => push({ name })} />
           {lanes.length === 0 && (
             <p>{filter === "" ? "No process has registered a name." : "No name matches."}</p>
           )}
@@ -106,7 +102,7 @@ export function PageComponent(page: PageProps<"ownership">): ReactNode {
         </section>
         {chosen !== null && (
           <LookupCard
-            chosen={chosen}
+            {...{ chosen, nowUs }}
             onInspect={select}
             onSeek={commands && ((event) => commands().transport({ kind: "seek_event", event }))}
           />

@@ -1,15 +1,21 @@
-/** The view of the Registry page: the lanes of the names that match a search, and the story of one name. */
+/** The view of the Registry page: the names that match a search, by node, and the story of one name. */
 
 import { isRuntimeProcess } from "../../../analysis/narration/process-name.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
 import { type Holding, isVoluntary, NAMES_MAX } from "../../../analysis/run/ownership-log.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { groupBy, nodeName } from "../../../engine/base/index.ts";
+import { groupBy, labelNode, nodeName } from "../../../engine/base/index.ts";
 import { formatTerm, type Node, type Pid, type Term } from "../../../engine/kernel/index.ts";
 import { isSupervisor } from "../../../engine/otp/index.ts";
 import { clusterNodes } from "../../../engine/world/scenario.ts";
 import type { World } from "../../../engine/world/world.ts";
-import type { ChosenName, NamePeriod, NameStory, OwnershipAssigns } from "../../../host/assigns/registry.ts";
+import type {
+  ChosenName,
+  NamePeriod,
+  NameStory,
+  NodeNames,
+  OwnershipAssigns,
+} from "../../../host/assigns/registry.ts";
 import { type LiveView, numberParam, textParam } from "../../../host/live-view.ts";
 import { createNodeReading } from "../../../host/views/moment.ts";
 import {
@@ -28,7 +34,7 @@ import {
   readRegistry,
 } from "../../../platform/foundation/registry/process/index.ts";
 
-const LANES = { initial: 10, max: 500 } as const;
+const LANES = { initial: 20, max: 500, inLine: 4 } as const;
 const NOTES_MAX = 20;
 
 const entriesOn = createNodeReading((node) => groupBy(readRegistry(node)?.entries ?? [], ({ key }) => key));
@@ -127,6 +133,11 @@ function isHitBy({ record: { atUs, action }, killed, pid }: InputNote, holding: 
   return action.kind === "partition" ? action.group.includes(node) : action.target === node;
 }
 
+/** No holder has ever given it up. */
+function isSteady({ holdings }: RecordedName): boolean {
+  return !holdings.some(({ end }) => isVoluntary(end?.cause));
+}
+
 /** The first name that the latest fault has hit, or else the first of a worker that has never given it up. */
 function defaultName(names: readonly RecordedName[], { notes, world }: Run): RecordedName | undefined {
   const faults = notes.filter(({ record }) =>
@@ -140,8 +151,6 @@ function defaultName(names: readonly RecordedName[], { notes, world }: Run): Rec
     const process = world.nodes[pid.node]?.find(pid);
     return process !== undefined && !isSupervisor(process);
   };
-  const isSteady = ({ holdings }: RecordedName): boolean =>
-    !holdings.some(({ end }) => isVoluntary(end?.cause));
   return names.find((name) => isSteady(name) && holdersOf(name).some(isWorker)) ?? names[0];
 }
 
@@ -149,6 +158,63 @@ function unreachableFrom(index: number, world: World): number {
   return clusterNodes(world).filter(
     (other) => other.index !== index && world.network.isBlocked(index, other.index),
   ).length;
+}
+
+function isCutOff(index: number, world: World): boolean {
+  return 2 * unreachableFrom(index, world) >= clusterNodes(world).length;
+}
+
+/** The first holder on each node. A name without one stays on the node of its last. */
+function placesOf(name: RecordedName): readonly { readonly node: number; readonly pid: Pid | null }[] {
+  const holders = holdersOf(name);
+  if (holders.length > 0)
+    return Array.from(
+      groupBy(holders, ({ node }) => node),
+      ([node, [pid = null]]) => ({ node, pid }),
+    );
+  const last = name.holdings.reduce((a, b) => ((b.end?.step ?? 0) >= (a.end?.step ?? 0) ? b : a));
+  return [{ node: last.pid.node, pid: null }];
+}
+
+interface Selection {
+  /** It is shown in any case. */
+  readonly chosen: RecordedName | undefined;
+  readonly count: number;
+  /** Whether the clients' machine gets a row. */
+  readonly hasClients: boolean;
+}
+
+function groupByNode(
+  names: readonly RecordedName[],
+  world: World,
+  { chosen, count, hasClients }: Selection,
+): readonly NodeNames[] {
+  const { outsideNode } = world.scenario;
+  // A name that processes take in turn, like a lock, is without a holder most of the time, so it comes last.
+  const isTakenInTurn = (name: RecordedName): boolean => !name.isClusterWide && !isSteady(name);
+  const sorted = names.toSorted((a, b) => Number(isTakenInTurn(a)) - Number(isTakenInTurn(b)));
+  const places = sorted.flatMap((name) => placesOf(name).map((place) => ({ name, ...place })));
+  const rows = Array.from(groupBy(places, ({ node }) => node))
+    .sort(([a], [b]) => a - b)
+    .filter(
+      ([node, all], at) =>
+        all.some(({ name }) => name === chosen) || (at < count && (hasClients || node !== outsideNode)),
+    );
+  const each = LANES.inLine * Math.ceil(count / rows.length / LANES.inLine);
+  return rows.map(([node, all]) => {
+    const late = all.slice(each).filter(({ name }) => name === chosen);
+    const shown = [...all.slice(0, each - late.length), ...late];
+    return {
+      label: labelNode(node, outsideNode),
+      status: !world.nodes[node]?.up
+        ? "crashed"
+        : node !== outsideNode && isCutOff(node, world)
+          ? "cut off"
+          : "up",
+      names: shown.map(({ name, pid }) => ({ id: name.id, pid: pid?.toString() ?? null })),
+      moreCount: all.length - shown.length,
+    };
+  });
 }
 
 function chosenOf(name: RecordedName, all: readonly RecordedName[], run: Run): ChosenName {
@@ -162,7 +228,7 @@ function chosenOf(name: RecordedName, all: readonly RecordedName[], run: Run): C
       ? {
           pid: pid.toString(),
           node: nodeName(pid.node),
-          isCutOff: 2 * unreachableFrom(pid.node, world) >= nodeCount,
+          isCutOff: isCutOff(pid.node, world),
         }
       : null,
     isClusterWide: name.isClusterWide && nodeCount > 1,
@@ -206,18 +272,20 @@ export function createRegistryView(): LiveView<"ownership"> {
       );
       const asked = matching.filter(({ id, label }) => id === wanted || label === wanted);
       const chosen = defaultName(asked.length > 0 ? asked : matching, run);
-      const shown = matching.slice(
-        0,
-        Math.min(LANES.max, Math.max(1, numberParam(params, "count", LANES.initial))),
-      );
+      const count = Math.min(LANES.max, Math.max(1, numberParam(params, "count", LANES.initial)));
+      const rows = groupByNode(matching, world, {
+        chosen,
+        count,
+        hasClients: filter !== "" || count > LANES.initial,
+      });
+      const ids = new Set(rows.flatMap((row) => row.names.map(({ id }) => id)));
+      const shown = matching.filter(({ id }) => ids.has(id));
       const nodes = clusterNodes(world);
       const home = nodes[(chosen && holdersOf(chosen)[0]?.node) ?? -1] ?? nodes.find(({ up }) => up);
       return withSessionPids(run, {
-        lanes: (chosen === undefined || shown.includes(chosen) ? shown : [chosen, ...shown.slice(0, -1)]).map(
-          laneOf,
-        ),
+        ...{ nodes: rows, lanes: shown.map(laneOf), nowUs: world.nowUs, count },
         matchCount: matching.length,
-        canShowMore: shown.length < Math.min(LANES.max, matching.length),
+        canShowMore: shown.length < matching.length && count < LANES.max,
         reachedLimit: run.owners.capture().length >= NAMES_MAX ? NAMES_MAX : null,
         chosen: chosen === undefined ? null : chosenOf(chosen, names, run),
         backend: home === undefined ? null : backendOn(home, world),

@@ -1,7 +1,7 @@
 /** The variables and their metrics as rows on one time axis, which a cursor reads and a click rewinds. */
 
 import { type ReactNode, useMemo, useState } from "react";
-import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
+import { labelVariable } from "../../../../analysis/tuning/variable-wording.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { VariablesAssigns } from "../../../../host/assigns/views.ts";
 import { spanOf } from "../../../../host/board/params.ts";
@@ -75,7 +75,14 @@ export function VariableBoard({ assigns, shown, params, setParams, ...actions }:
         </p>
         <TimeLayer board={axis} {...{ cursorS, valueText }} onRead={setReadS} onGo={go} onRange={setRange} />
         {groups.flatMap(({ metric, curves }) => [
-          metric && <MetricLine key={`metric ${metric.id}`} curve={metric} {...{ span, cursorS }} />,
+          metric && (
+            <MetricLine
+              key={`metric ${metric.id}`}
+              curve={metric}
+              judgesShown={curves.some(({ id }) => id === shown)}
+              {...{ span, cursorS }}
+            />
+          ),
           ...curves.map((curve) => (
             <VariableLine
               key={`variable ${curve.id}`}
@@ -114,7 +121,7 @@ function IdleVariables({ assigns, idle, onShow }: IdleProps): ReactNode {
             className="button"
             onClick={({ currentTarget }) => choose(variable.name, currentTarget)}
           >
-            {variableTitle(variable)} <b>{formatSetting(variable.value, variable)}</b>
+            {labelVariable(variable)} <b>{formatSetting(variable.value, variable)}</b>
           </button>
         ))}
     </footer>

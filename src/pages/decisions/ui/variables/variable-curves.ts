@@ -1,8 +1,8 @@
 /** The Variables tab as rows on one time axis: each metric, followed by the variables that it judges. */
 
-import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
+import { labelVariable } from "../../../../analysis/tuning/variable-wording.ts";
 import { sentenceOf } from "../../../../analysis/tuning/vote-wording.ts";
-import { listed, SECOND_US } from "../../../../engine/base/index.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Happening, Span } from "../../../../host/assigns/board.ts";
 import type { MetricCurve } from "../../../../host/assigns/platform.ts";
 import type { VariableRow, VariablesAssigns } from "../../../../host/assigns/views.ts";
@@ -52,7 +52,7 @@ function curveOf(assigns: VariablesAssigns, variable: VariableRow, [fromS, toS]:
   const points = [...steps, ...steps.slice(-1).map(({ value }) => ({ atS: endS, value }))];
   const trials = tried.map(({ span, value }, number) => ({ number, span, value: placeOf(value), nodes: [] }));
   return {
-    ...{ id: name, title: variableTitle(variable), hint: "", unit: "" },
+    ...{ id: name, title: labelVariable(variable), hint: "", unit: "" },
     timeS: points.map(({ atS }) => Math.max(fromS, atS)),
     lines: [{ name, values: points.map(({ value }) => value) }],
     variable: {
@@ -133,7 +133,7 @@ export function listMarks(assigns: VariablesAssigns, shown: string | undefined):
   const changes = versionsOf(assigns, variable.name)
     .filter(({ version }) => version > 1)
     .map(({ atUs, value, rollback }): Happening => {
-      const label = `${rollback ? "rolled back to" : variableTitle(variable)} ${formatSetting(value, variable)}`;
+      const label = `${rollback ? "rolled back to" : labelVariable(variable)} ${formatSetting(value, variable)}`;
       return { atS: atUs / SECOND_US, kind: "decision", label, text: label };
     });
   return [...(assigns.actions ?? []), ...changes];
@@ -152,8 +152,8 @@ export function describeChanges(assigns: VariablesAssigns): string {
       : "No value has changed yet.";
   const clauses = changed.slice(0, CHANGES_TOLD).map((one, at) => {
     const [from, to] = [one.initialValue, one.value].map((value) => formatSetting(value, one));
-    return `${variableTitle(one)} ${at === 0 ? "went " : ""}from ${from} to ${to}`;
+    return `${labelVariable(one)} ${at === 0 ? "went " : ""}from ${from} to ${to}`;
   });
   const more = changed.length - clauses.length;
-  return sentenceOf(listed(clauses)) + (more > 0 ? ` ${more} more changed.` : "");
+  return sentenceOf(clauses.join(", and ")) + (more > 0 ? ` ${more} more changed.` : "");
 }

@@ -37,14 +37,19 @@ export function readCurve(curve: MetricCurve, atS: number | null): number | null
   return curve.lines[0]?.values[indexAt(curve, atS)] ?? null;
 }
 
-export function MetricLine({ curve, span, cursorS }: LineProps): ReactNode {
+export function MetricLine({
+  curve,
+  span,
+  cursorS,
+  judgesShown,
+}: LineProps & { readonly judgesShown: boolean }): ReactNode {
   const baselines = useBaselines();
   const isScore = curve.id === SCORE_ID;
   const title =
     isScore && baselines?.metric === "r2" ? "Validation R²" : sentenceOf(curve.title).slice(0, -1);
   const value = readCurve(curve, cursorS);
   return (
-    <figure className="board-row variable-metric" aria-label={title}>
+    <figure className="board-row variable-metric" aria-label={title} data-judges={judgesShown}>
       <figcaption>
         <p>
           <strong>{title}</strong>

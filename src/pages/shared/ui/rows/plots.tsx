@@ -6,6 +6,7 @@ import type { Board, Line, Row, Span } from "../../../../host/assigns/board.ts";
 import type { RunCurves } from "../../../../host/compare-protocol.ts";
 import { useGhost } from "../../../../web/charts/ghost.ts";
 import { LazyPlot } from "../../../../web/charts/lazy-plot.tsx";
+import { pathOf, runsOf } from "../../../../web/charts/plots/paths.ts";
 import type { RowPlotLine } from "../../../../web/charts/plots/row-plot.tsx";
 import { CHAR_WIDTH_PX } from "../../../../web/charts/plots/ticks.ts";
 import { GHOST_STYLE, type SeriesStyle, seriesStyle } from "../../../../web/charts/series-style.ts";
@@ -95,6 +96,9 @@ export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotPro
           )}
         </LazyPlot>
       )}
+      {row.limit?.label && !row.limit.isMinimum && (
+        <Excess points={lines[0]?.points ?? []} limit={heightOf(row.limit.value)} />
+      )}
       {row.limit?.label && <div className="board-limit" style={at(row.limit.value)} />}
       {ghost && <span className="board-note">dashed: run B</span>}
       {size && <Dots {...{ row, span, heightOf }} {...size} />}
@@ -102,6 +106,27 @@ export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotPro
     </div>
   );
 });
+
+/** Colours the area between a line and its upper limit. */
+function Excess({ points, limit }: Pick<RowPlotLine, "points"> & { readonly limit: number }): ReactNode {
+  if (!points.some(({ y }) => y !== null && y > limit)) return null;
+  const runs = runsOf(
+    points.map(({ x, y }) => (y === null ? null : [1_000 * x, 1_000 * (1 - y)])),
+    false,
+  );
+  const visible = 1 - limit;
+  return (
+    <svg
+      className="board-excess"
+      viewBox={`0 0 1000 ${1_000 * visible}`}
+      preserveAspectRatio="none"
+      style={{ height: percent(visible) }}
+      aria-hidden="true"
+    >
+      <path d={runs.map((run) => `${pathOf([run])}V1000H${run[0]?.[0]}`).join("")} />
+    </svg>
+  );
+}
 
 interface TrialsProps {
   readonly row: Row;

@@ -6,6 +6,7 @@ import { ballotOf, ballotsText, sentenceOf } from "../../../../../analysis/tunin
 import { figureText } from "../../../../../analysis/tuning/wording.ts";
 import { labelAgent } from "../../../../../engine/base/index.ts";
 import type { InterestSide } from "../../../../../platform/cluster/index.ts";
+import { interestFill } from "../../../../../web/picture/cluster/agents.tsx";
 import { Control } from "../../../../../web/picture/control.tsx";
 import { translate } from "../../../../../web/picture/geometry.ts";
 import { BALLOT_MARKS, InterestColour } from "../../../../../web/picture/interest.tsx";
@@ -99,8 +100,11 @@ function rowOf(
   index: number,
 ): Readonly<Record<"top" | "height" | "agentsY", number>> {
   const pitch = Math.min(VOTE_ROWS.sideMax, (area.height - VOTE_ROWS.heading) / conflict.interests.length);
-  return { top: VOTE_ROWS.heading + index * pitch, height: pitch - 6, agentsY: Math.max(52, pitch / 2 - 20) };
+  return { top: VOTE_ROWS.heading + index * pitch, height: pitch - 6, agentsY: Math.max(52, pitch / 2 - 14) };
 }
+
+/** The largest radius of an agent in a side of this height. */
+const radiusIn = (height: number): number => Math.max(20, Math.min(34, 0.15 * height));
 
 function Side(
   props: SidesProps & { readonly interest: ConflictInterest; readonly index: number },
@@ -117,7 +121,7 @@ function Side(
   const size = height > 170 ? 16 : 13;
   return (
     <InterestColour index={index}>
-      <Box at={{ x: 0, y: top }} {...{ width, height }} tone="quiet" fill="pale">
+      <Box at={{ x: 0, y: top }} {...{ width, height }} radius={12} tone="quiet" fill="pale">
         <Label at={{ x: PADDING, y: size + 3 }} anchor="start" size={size + 1} tone="accent" isBold>
           {fitted(interest.title, width - 120, size + 2)}
         </Label>
@@ -137,7 +141,7 @@ function Side(
           .map((line, row) => (
             <Label
               key={line}
-              at={{ x: PADDING, y: agentsY + size * (2.7 + 1.3 * row) }}
+              at={{ x: PADDING, y: agentsY + radiusIn(height) + size * (1.2 + 1.3 * row) }}
               anchor="start"
               size={size}
             >
@@ -159,8 +163,8 @@ function Agents(props: SidesProps): ReactNode {
   } = props;
   const pitchMin = PITCH_MIN[useMedia("(pointer: coarse)") ? "touch" : "mouse"];
   const seats = interests.flatMap(({ agents }, index) => {
-    const { top, agentsY } = rowOf(props, index);
-    const pitch = Math.min(54, (area.width - 2 * PADDING) / agents.length);
+    const { top, height, agentsY } = rowOf(props, index);
+    const pitch = Math.min(2.25 * radiusIn(height), (area.width - 2 * PADDING) / agents.length);
     return agents.map((agent, seat) => ({
       agent,
       index,
@@ -173,19 +177,23 @@ function Agents(props: SidesProps): ReactNode {
     .map(({ agent, index, pitch, at }) => {
       const voter = vote?.voters.find((one) => one.agent === agent);
       const ballot = voter && ballotOf(voter, vote?.byInterest);
-      const [radius, next] = [Math.min(20, 0.45 * pitch), interests[(index + 1) % interests.length]];
+      const [radius, next] = [0.44 * pitch, interests[(index + 1) % interests.length]];
       const shape = (
         <InterestColour key={agent} index={index}>
           <circle cx={at.x} cy={at.y} r={pitch / 2} fill="transparent" />
-          <AgentShape {...{ at, radius }} tone={voter && isLiar(voter) ? "bad" : "accent"}>
+          <AgentShape
+            {...{ at, radius }}
+            tone={voter && isLiar(voter) ? "bad" : "accent"}
+            fill={interestFill(index)}
+          >
             {radius >= 12 && (
-              <Label at={{ x: 0, y: 0 }} isBold>
+              <Label at={{ x: 0, y: 0 }} size={Math.max(13, 0.6 * radius)} isBold>
                 {labelAgent(agent)}
               </Label>
             )}
             {ballot && (
               <Badge
-                at={{ x: 0.8 * radius, y: -0.65 * radius }}
+                at={{ x: 0.68 * radius, y: -0.68 * radius }}
                 radius={0.42 * radius}
                 sign={BALLOT_MARKS[ballot].sign}
                 tone={BALLOT_TONES[ballot]}

@@ -1,16 +1,17 @@
-/** The values that were tried before an uncontested vote, each with a bar for what it gave. */
+/** The values that were tried before an uncontested vote, each with a bar for what it gave, beside the ballots. */
 
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../../../analysis/figures/numbers.ts";
 import type { SearchData } from "../../../../../analysis/tuning/search-data.ts";
 import { figureText } from "../../../../../analysis/tuning/wording.ts";
 import { listed } from "../../../../../engine/base/index.ts";
-import { Link } from "../../../../../web/picture/links.tsx";
+import { translate } from "../../../../../web/picture/geometry.ts";
 import { type Canvas, Picture } from "../../../../../web/picture/picture.tsx";
 import { fitted, placeText, textWidth } from "../../../../../web/picture/search/scales.ts";
 import { NO_MOTION } from "../../../../../web/picture/search/search-layout.ts";
-import { Badge, Box, Label } from "../../../../../web/picture/shapes.tsx";
+import { Badge, Label } from "../../../../../web/picture/shapes.tsx";
 import type { CoordinationData, Findings, ShownProposal, TriedRow } from "../../../view/proposals/assigns.ts";
+import { BallotPanel, describeBallots } from "./ballot-panel.tsx";
 
 interface FindingsProps {
   readonly data: CoordinationData;
@@ -19,11 +20,12 @@ interface FindingsProps {
   readonly findings: Findings;
 }
 
-const SIZES = { wide: { width: 720, height: 300 }, narrow: { width: 360, height: 340 } };
+const SIZES = { wide: { width: 720, height: 300 }, narrow: { width: 360, height: 400 } };
 const FAILING = "misses an objective or a constraint";
-const ROWS = { top: 52, pitchMax: 96 } as const;
+const ROWS = { top: 50, pitchMax: 104 } as const;
+const PANEL = { besideFrom: 660, widthMin: 264, widthMax: 380, heightBelow: 84 } as const;
 /** The room beside the longest bar for its failure badge and its number. */
-const FIGURE_WIDTH = 100;
+const FIGURE_WIDTH = 104;
 
 function headingOf({ data, search: { specs, titles } }: FindingsProps): string {
   const isLabel = data.variables.some(({ spec, isLabel }) => isLabel && spec.name === specs[0].name);
@@ -41,13 +43,21 @@ function roleText({ role }: TriedRow, { state }: ShownProposal): string {
   return state === "rejected" ? "rejected" : state === "rolled_back" ? "rolled back" : "chosen";
 }
 
-/** The legend's sentence, which says why nobody contested the vote. */
-function ruleText({ byInterest, decidedUs }: ShownProposal): string {
+/** Why nobody contested the vote. */
+const RULES = {
+  slo: "While the service misses an objective, every agent votes for a value that helps.",
+  harm: "No agent votes for a value that does harm.",
+  other: "All agents judge the same measurements.",
+} as const;
+
+function ruleOf({ byInterest }: ShownProposal): keyof typeof RULES {
+  return byInterest?.decidedBy === "slo" || byInterest?.decidedBy === "harm" ? byInterest.decidedBy : "other";
+}
+
+function ruleText(shown: ShownProposal): string {
+  const { decidedUs } = shown;
   const vote = decidedUs === null ? "" : `The vote at ${formatSeconds(decidedUs / 1e6)} was not contested. `;
-  if (byInterest?.decidedBy === "slo")
-    return `${vote}While the service misses an objective, every agent votes for a value that helps.`;
-  if (byInterest?.decidedBy === "harm") return `${vote}No agent votes for a value that does harm.`;
-  return `${vote}All agents judge the same measurements.`;
+  return vote + RULES[ruleOf(shown)];
 }
 
 function describe(props: FindingsProps): string {
@@ -56,14 +66,21 @@ function describe(props: FindingsProps): string {
     const role = roleText(row, shown);
     return `${placeText(row.place)}${role && ` (${role})`}: ${figureOf(row, search)}${row.isFailing ? `, which ${FAILING}` : ""}.`;
   });
-  return [`${headingOf(props)}, as its ${search.quantity.name}.`, ...rows, ruleText(shown)].join(" ");
+  return [
+    `${headingOf(props)}, as its ${search.quantity.name}.`,
+    ...rows,
+    ruleText(shown),
+    `Ballots: ${describeBallots(shown).join(". ")}`,
+  ]
+    .join(" ")
+    .trim();
 }
 
 export function FindingsPicture(props: FindingsProps): ReactNode {
   const failing = { text: FAILING, mark: <Badge at={{ x: 0, y: 0 }} sign="cross" /> };
   const legend = [
     ...(props.findings.rows.some(({ isFailing }) => isFailing) ? [failing] : []),
-    { text: ruleText(props.shown), mark: null },
+    { text: RULES[ruleOf(props.shown)], mark: null },
   ];
   return (
     <Picture
@@ -74,69 +91,131 @@ export function FindingsPicture(props: FindingsProps): ReactNode {
       {...SIZES}
       {...NO_MOTION}
     >
-      {(canvas) => <Bars {...props} canvas={canvas} />}
+      {(canvas) => <BarsAndBallots {...props} canvas={canvas} />}
     </Picture>
   );
 }
 
-function Bars(props: FindingsProps & { readonly canvas: Canvas }): ReactNode {
-  const { shown, search, findings, canvas } = props;
+/** The ballots stand beside the bars, or below them where the picture is narrow. */
+function BarsAndBallots(props: FindingsProps & { readonly canvas: Canvas }): ReactNode {
+  const { width, height } = props.canvas;
+  const side = Math.min(PANEL.widthMax, Math.max(PANEL.widthMin, 0.3 * width));
+  const isBeside = width >= PANEL.besideFrom;
+  const area = isBeside
+    ? { x: width - side - 1, y: 4, width: side, height: height - 6 }
+    : { x: 1, y: height - PANEL.heightBelow - 1, width: width - 2, height: PANEL.heightBelow };
+  return (
+    <>
+      <Bars {...props} width={isBeside ? area.x - 20 : width} height={isBeside ? height : area.y - 4} />
+      <BallotPanel shown={props.shown} area={area} />
+    </>
+  );
+}
+
+function Bars(props: FindingsProps & Pick<Canvas, "width" | "height">): ReactNode {
+  const { shown, search, findings, width } = props;
   const { quantity, target } = search;
   const { rows } = findings;
-  const names = rows.map((row) => [placeText(row.place), roleText(row, shown)].filter(Boolean).join(", "));
-  const left = Math.min(0.4 * canvas.width, 14 + Math.max(...names.map((name) => textWidth(name, 14))));
-  const right = canvas.width - FIGURE_WIDTH;
+  const top = target === null ? ROWS.top : ROWS.top + 20;
+  const pitch = Math.min(ROWS.pitchMax, (props.height - top - 2) / rows.length);
+  const size = Math.max(13, Math.min(width < 420 ? 14 : 18, 0.4 * pitch));
+  const roleWidth = 16 + Math.max(...rows.map((row) => textWidth(roleText(row, shown), 14)));
+  const placeWidth = Math.max(...rows.map(({ place }) => textWidth(placeText(place), size + 1)));
+  const left = Math.min(0.5 * width, roleWidth + placeWidth + 16);
+  const right = width - FIGURE_WIDTH;
   const figures = [0, target ?? 0, ...rows.map(({ mean }) => mean).filter(Number.isFinite)];
   const [least, most] = [Math.min(...figures), Math.max(...figures)];
   // A value whose measurement is infinite is worse than all others, so it gets the longest bar.
   const end = rows.every(({ mean }) => Number.isFinite(mean)) ? most : 1.5 * most;
   const xOf = (figure: number): number =>
     left + ((right - left) * (Math.min(figure, end) - least)) / (end - least || 1);
-  const pitch = Math.min(ROWS.pitchMax, (canvas.height - ROWS.top - 22) / rows.length);
-  const [bottom, height] = [ROWS.top + rows.length * pitch, 0.62 * pitch];
   return (
     <>
-      <Label at={{ x: 0, y: 11 }} anchor="start" size={15} isBold>
-        {fitted(headingOf(props), canvas.width, 15)}
+      <Label at={{ x: 2, y: 15 }} anchor="start" size={15} isBold>
+        {fitted(headingOf(props), width, 15)}
       </Label>
-      <Label at={{ x: 0, y: 33 }} anchor="start" tone="neutral">
-        {`${fitted(`${quantity.name}, on the nodes`, canvas.width - 125)} (${quantity.isMaximized ? "higher" : "lower"} is better)`}
+      <Label at={{ x: 2, y: 35 }} anchor="start" tone="neutral">
+        {`${fitted(`${quantity.name}, on the nodes`, width - 125)} (${quantity.isMaximized ? "higher" : "lower"} is better)`}
       </Label>
-      {target !== null && (
-        <>
-          <Link from={{ x: xOf(target), y: ROWS.top }} to={{ x: xOf(target), y: bottom + 2 }} isDashed />
-          <Label
-            at={{ x: xOf(target), y: bottom + 12 }}
-          >{`objective ${figureText(target, quantity.unit)}`}</Label>
-        </>
-      )}
       {rows.map((row, at) => {
-        const y = ROWS.top + (at + 0.5) * pitch;
-        const [from, to] = [Math.min(xOf(0), xOf(row.mean)), Math.max(xOf(0), xOf(row.mean))];
-        const isChosen = roleText(row, shown) === "chosen";
-        const [tone, isBold] = [
-          isChosen ? "good" : row.isFailing ? "bad" : "neutral",
-          row.role !== "other",
-        ] as const;
+        const role = roleText(row, shown);
+        const tone = role === "chosen" ? "good" : role === "proposed" ? "vote" : "neutral";
         return (
-          <g key={String(row.place)} className="decisions-points">
-            <Label at={{ x: left - 8, y }} anchor="end" size={14} isBold={isBold}>
-              {fitted(names[at] ?? "", left - 8, 14)}
+          <g
+            key={String(row.place)}
+            transform={translate({ x: 0, y: top + (at + 0.5) * pitch })}
+            data-tone={tone}
+          >
+            {row.role === "candidate" && (
+              <rect className="findings-band" y={-0.46 * pitch} width={width} height={0.92 * pitch} rx={10} />
+            )}
+            <Label
+              at={{ x: 10, y: 0 }}
+              anchor="start"
+              size={14}
+              tone={tone}
+              isBold={row.role === "candidate"}
+            >
+              {role}
             </Label>
-            <Box
-              at={{ x: from, y: y - height / 2 }}
-              width={Math.max(2, to - from)}
-              radius={3}
-              fill={isChosen ? "solid" : "tint"}
-              {...{ height, tone }}
-            />
-            {row.isFailing && <Badge at={{ x: to + 14, y }} sign="cross" radius={8} />}
-            <Label at={{ x: to + (row.isFailing ? 28 : 8), y }} anchor="start" size={14} isBold={isBold}>
-              {figureOf(row, search)}
+            <Label at={{ x: left - 10, y: 0 }} anchor="end" size={size} isBold>
+              {fitted(placeText(row.place), left - roleWidth, size)}
             </Label>
+            <Bar {...{ row, search, xOf, size }} height={Math.min(34, 0.6 * pitch)} />
           </g>
         );
       })}
+      {target !== null && (
+        <>
+          <path className="findings-objective" d={`M${xOf(target)} ${top - 2}v${rows.length * pitch + 2}`} />
+          <Label
+            at={{ x: xOf(target), y: top - 12 }}
+            isBold
+          >{`objective ${figureText(target, quantity.unit)}`}</Label>
+        </>
+      )}
+    </>
+  );
+}
+
+interface BarProps extends Pick<FindingsProps, "search"> {
+  readonly row: TriedRow;
+  readonly xOf: (figure: number) => number;
+  readonly height: number;
+  /** Of its figure. */
+  readonly size: number;
+}
+
+/** Only the part beyond the objective is red. A figure that the objective's line would cross goes into its bar, or else beyond the line. */
+function Bar({ row, search, xOf, height, size }: BarProps): ReactNode {
+  const { target, quantity } = search;
+  const [from, to] = [Math.min(xOf(0), xOf(row.mean)), Math.max(xOf(0), xOf(row.mean))];
+  const lineX = target === null ? Number.NaN : xOf(target);
+  const text = figureOf(row, search);
+  const inset = row.isFailing ? 30 : 10;
+  const x = lineX > to && lineX < to + inset + textWidth(text, size) ? lineX : to;
+  const isInside = x !== to && !row.isFailing && to - from > textWidth(text, size) + 16;
+  const bar = { y: -height / 2, height, rx: Math.min(6, height / 4) };
+  return (
+    <>
+      <rect className="findings-bar" x={from} width={Math.max(2, to - from)} {...bar} />
+      {!quantity.isMaximized && lineX < to && (
+        <path
+          className="findings-miss"
+          d={`M${lineX} ${bar.y}H${Math.max(lineX, to - bar.rx)}Q${to} ${bar.y} ${to} ${bar.y + bar.rx}V${-bar.y - bar.rx}Q${to} ${-bar.y} ${Math.max(lineX, to - bar.rx)} ${-bar.y}H${lineX}z`}
+        />
+      )}
+      {row.isFailing && <Badge at={{ x: x + 16, y: 0 }} sign="cross" radius={8} />}
+      <g className={isInside ? "findings-inside" : undefined}>
+        <Label
+          at={{ x: isInside ? to - 8 : x + inset, y: 0 }}
+          anchor={isInside ? "end" : "start"}
+          size={size}
+          isBold={row.role === "candidate"}
+        >
+          {text}
+        </Label>
+      </g>
     </>
   );
 }
