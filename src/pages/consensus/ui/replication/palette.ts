@@ -14,7 +14,7 @@ export interface Palette {
   readonly timer: string;
   readonly timerLate: string;
   readonly heartbeat: string;
-  /** The colours that successive terms cycle through. */
+  /** The colours that successive terms cycle through. None is grey, which would look like a crashed server. */
   readonly terms: readonly string[];
   readonly fontData: string;
 }
@@ -36,7 +36,7 @@ export function readPalette(element: Element): Palette {
     timer: token("--text-hint"),
     timerLate: token("--state-candidate"),
     heartbeat: token("--accent"),
-    terms: [1, 3, 4, 2, 5].map((series) => token(`--series-${series}`)),
+    terms: [4, 1, 3, 2].map((series) => token(`--series-${series}`)),
     fontData: token("--font-data") || "monospace",
   };
 }
