@@ -23,7 +23,7 @@ const RULES: Readonly<Record<FindingKind, Rule>> = {
   },
   "unused-backend": {
     short: "An implementation of a behaviour is not used",
-    full: "The module implements one of the project's behaviours, but no code or configuration outside the tests uses it.",
+    full: "The module implements one of the project's behaviours, but no code outside the tests uses it: nothing names it, or it is configured and never called.",
     help: "Choose it through the configuration, or delete it. If a library offers it to its users, name it in the README or a guide.",
   },
   leak: {

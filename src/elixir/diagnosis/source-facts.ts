@@ -14,6 +14,7 @@ import {
   childrenOf,
   functionIn,
   isPoll,
+  listRemoteCalls,
   moduleIn,
   type Names,
   nameInSpec,
@@ -48,6 +49,10 @@ export interface ModuleFacts extends Place {
   /** The modules that its documentation names. */
   readonly mentions: Set<string>;
   readonly functions: Set<string>;
+  /** All remote calls, in and outside its blocks: `Module.name`, or `.name` if the module is a value. `.*` is a name that is built. */
+  readonly remoteCalls: Set<string>;
+  /** The atoms that it uses as values, any of which may name a function. */
+  readonly valueAtoms: Set<string>;
 }
 
 /** A function's clause, a test or a setup block. */
@@ -207,6 +212,8 @@ export class SourceFacts {
       references: new Set(),
       mentions: new Set(),
       functions: new Set(),
+      remoteCalls: new Set(),
+      valueAtoms: new Set(),
     };
     this.modules.push(facts);
     if (name !== "") this.byName.set(name, facts);
@@ -218,9 +225,11 @@ export class SourceFacts {
     const atom = atomIn(ast);
     if (atom?.startsWith("Elixir.")) references.add(moduleIn(ast, context) ?? "");
     else if (atom !== undefined) context.facts.atoms.add(atom);
+    if (atom !== undefined && context.around.at(-1) !== ".") context.facts.valueAtoms.add(atom);
     if (ast.kind === "list") for (const item of ast.items) this.visit(item, context);
     if (ast.kind !== "call") return;
     const callee = calleeOf(ast, context);
+    for (const call of listRemoteCalls(ast, context)) context.facts.remoteCalls.add(call);
     if (callee === "__aliases__") references.add(moduleIn(ast, context) ?? "");
     else if (callee === "alias") addAlias(ast, context);
     else if (callee === "defmodule") this.visitModule(ast, context);

@@ -57,6 +57,30 @@ export function functionIn({ target }: Call): string {
   return (isCall(target, ".", 2) && atomIn(target.args[1])) || "";
 }
 
+/** The calls that this one may make on another module: as written, by delegation, or through `module, :name, arguments`. */
+export function listRemoteCalls(ast: Call, names: Names): readonly string[] {
+  const [callee, name] = [calleeOf(ast, names), functionIn(ast)];
+  if (callee === "defdelegate") {
+    const as = atomIn(keywordsIn(ast.args[1])?.get("as"));
+    const own = as ?? nameInSpec(ast.args[0]);
+    return [/^\w+[?!]?$/.test(own) && own !== "unquote" ? `.${own}` : ".*"];
+  }
+  if (name === "unquote") return [".*"];
+  const { args } = ast;
+  const isApply = /^((:erlang\.)?apply|Function\.capture)$/.test(callee);
+  if (isApply && atomIn(args.at(-2)) === undefined) return [".*"];
+  // A call `{:put, key, value}` is a message, so the name must follow what can be a module.
+  const named = args.flatMap((arg, at) => {
+    const [before, atom] = [args[at - 1], atomIn(arg)];
+    const isModule =
+      before !== undefined &&
+      before.kind !== "list" &&
+      (before.kind !== "literal" || moduleIn(before, names)?.match(/^[A-Z]/));
+    return atom !== undefined && (isApply || (isModule && at < args.length - 1)) ? `.${atom}` : [];
+  });
+  return name === "" ? named : [callee || `.${name}`, ...named];
+}
+
 export function nameInSpec(spec: Ast | undefined): string {
   if (isCall(spec, "when") || isCall(spec, "::")) return nameInSpec(spec.args[0]);
   return spec?.kind === "variable" ? spec.name : spec?.kind === "call" ? String(spec.target) : "";
