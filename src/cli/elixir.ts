@@ -5,12 +5,15 @@ import { decodeBytes, err, INPUT_LIMITS, ok, type Result } from "../engine/base/
 import { warningText } from "../engine/world/console.ts";
 import { readBytes } from "../host/node/files.ts";
 import { type CommandBody, fail, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
+import { readLandingScript } from "./iex/landing-script.ts";
 
 const USAGE = `usage: mabeam elixir FILE.exs [--seed N]
        mabeam elixir -e EXPRESSION
 
 Runs an Elixir script on one simulated node. Sleeps and timeouts take no real time.
 What the simulator's Elixir does not support is a warning, and raises when it is reached.
+A script that calls the platform's modules without defining them runs on the page's landing run (seed 42), and its
+last value goes to standard error.
 
   -e, --eval EXPRESSION   the script itself
   --seed N                for random numbers (default 1)
@@ -52,6 +55,14 @@ export async function runElixir(args: readonly string[], write: typeof writeNow)
   if (!numbers.ok) return fail(`elixir: ${numbers.error}`);
   const source = sourceOf(positional[0], values.get("eval"));
   if (!source.ok) return fail(`elixir: ${source.error}`);
+  const script = readLandingScript(source.value.text);
+  if (script?.ok === false) return fail(`elixir: ${script.error}`);
+  if (script !== undefined) {
+    const { runLandingScript } = await import("./iex/iex.ts");
+    return runLandingScript(script.value, values.get("seed"), (device, text) =>
+      write(device, Buffer.from(text).toString("latin1")),
+    );
+  }
   const { CompileError, loadElixir, runScript } = await import("../elixir/index.ts");
   try {
     const compiled = (await loadElixir()).compile(source.value);

@@ -21,6 +21,7 @@ import {
   type SourceWarning,
   warningText,
 } from "../../engine/world/console.ts";
+import { listRejectionNotes } from "./rejection-notes.ts";
 
 export interface TranscriptLine {
   /** Unique in a transcript, and the same on each reading. */
@@ -69,10 +70,11 @@ function factsOf(node: Node, log: ObservationLog, count: number): Placed[] {
 }
 
 /** The node's remarks from that time on, as notices. Each instant has at most one, after its other facts. */
-export function remarksSince(node: Node, sinceUs: number): Placed[] {
+export function remarksSince(nodes: readonly Node[], node: Node, sinceUs: number): Placed[] {
   const notice = { kind: "notice", number: 0, writer: 0, order: REMARK_ORDER } as const;
   const remarks = new Map(node.observations.read()[REMARK_LOG.name]);
-  for (const [atUs, text] of readObservations<[number, string]>([node], FIRST_REMARK_LOG, 0))
+  const first = readObservations<[number, string]>([node], FIRST_REMARK_LOG, 0);
+  for (const [atUs, text] of [...first, ...listRejectionNotes(nodes, node)])
     remarks.set(atUs, [...(remarks.get(atUs) ?? []), text]);
   return [...remarks].flatMap(([atUs, texts]) =>
     atUs < sinceUs ? [] : { atUs, node, fact: { ...notice, text: [...new Set(texts)].join("\n") } },
@@ -113,10 +115,10 @@ function withLints(lines: readonly TranscriptLine[], node: Node): TranscriptLine
 }
 
 /** A remark from before the first entry is about a script. */
-function allFactsOf(node: Node): Placed[] {
+function allFactsOf(nodes: readonly Node[], node: Node): Placed[] {
   const entries = factsOf(node, ENTRY_LOG, LINES_MAX);
   const firstUs = entries.at(-1)?.atUs ?? Number.POSITIVE_INFINITY;
-  return [...entries, ...factsOf(node, OUTPUT_LOG, LINES_MAX), ...remarksSince(node, firstUs)];
+  return [...entries, ...factsOf(node, OUTPUT_LOG, LINES_MAX), ...remarksSince(nodes, node, firstUs)];
 }
 
 const inOrder = (a: Placed, b: Placed): number =>
@@ -128,7 +130,7 @@ function factsFor(nodes: readonly Node[], own: Node): Placed[] {
   let isOpen = consoleSessionOf(own) !== undefined;
   const remarks = new Set<string>();
   return nodes
-    .flatMap(allFactsOf)
+    .flatMap((node) => allFactsOf(nodes, node))
     .sort(inOrder)
     .filter(({ node, fact: { kind, order, text } }) => {
       if (kind === "entry") usedLast = node;

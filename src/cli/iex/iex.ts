@@ -4,12 +4,13 @@ import { writeFileSync } from "node:fs";
 import type { Readable, Writable } from "node:stream";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { err, type Result } from "../../engine/base/index.ts";
+import { decodeBytes, err, INPUT_LIMITS, type Result } from "../../engine/base/index.ts";
+import type { Node } from "../../engine/kernel/index.ts";
 import { ENTRY_LENGTH_MAX } from "../../engine/world/console.ts";
 import { nodeIndexOf } from "../../engine/world/input.ts";
 import { journalOf } from "../../engine/world/journal.ts";
 import { loadConsole } from "../../host/load-console.ts";
-import { outputPath } from "../../host/node/files.ts";
+import { outputPath, readBytes } from "../../host/node/files.ts";
 import { PLAN_USAGE, type RunPlan } from "../../host/node/run-options.ts";
 import {
   type CommandBody,
@@ -25,6 +26,7 @@ import { isProjectPath } from "../code-file.ts";
 import { type FailedGuess, failedGuessOf } from "../failed-guess.ts";
 import { finishStart, notesOf, openPlan, planOf, planOptions, runPlan } from "../run-plan.ts";
 import { impliedScenario, runName } from "../settings.ts";
+import { LANDING_NOTE, LANDING_OPTIONS, readLandingScript } from "./landing-script.ts";
 import { readPiped, readTerminal } from "./read-entries.ts";
 import type { Write } from "./session.ts";
 
@@ -33,7 +35,8 @@ const START_US = 2_000_000;
 /** Longer than the start of an Elixir application may take. */
 const STARTED_WITHIN_US = 120_000_000;
 const READY_WITHIN_US = 30_000_000;
-const WAIT = "65s";
+const SCRIPT_WAIT_US = 65_000_000;
+const WAIT = `${SCRIPT_WAIT_US / 1e6}s`;
 
 const USAGE = `usage: mabeam iex [SCENARIO] [options]
        echo 'Process.registered()' | mabeam iex --set edition=latest
@@ -42,6 +45,7 @@ An Elixir console on one node of a running scenario (docs/console.md). SCENARIO 
 Virtual time passes only while an entry waits, and for 100 ms after each, so the same lines always give the same run.
 An entry may have several lines and ${ENTRY_LENGTH_MAX} characters.
 Elixir source starts as under run. If that finds nothing to start, or its guess of start_link fails, --playground applies.
+A script that calls the platform's modules without defining them is the first entry on the page's landing run, at ${LANDING_OPTIONS.until}.
 
   --playground      load Elixir source as iex -S mix does: on one node, with a script's variables in the console, and
                     starting only a declared application or simulation
@@ -101,15 +105,57 @@ async function planOfConsole(options: ParsedOptions): Promise<Result<RunPlan>> {
   return planOf(options, undefined, "session");
 }
 
+const NO_OPTIONS: ParsedOptions = { positional: [], values: new Map(), flags: new Set() };
+
+/** The user's options win over those of the landing run. */
+function onLandingRun({ values, flags }: ParsedOptions): ParsedOptions {
+  note(LANDING_NOTE);
+  return {
+    positional: [],
+    values: new Map([...Object.entries(LANDING_OPTIONS), ...values]),
+    flags: new Set([...flags, "preset"].filter((flag) => flag !== "playground")),
+  };
+}
+
+/** For `mabeam elixir`. Returns the exit code. */
+export async function runLandingScript(
+  script: string,
+  seed: string | undefined,
+  write: Write,
+): Promise<number> {
+  const values = new Map(seed === undefined ? [] : [["seed", seed]]);
+  const plan = await planOfConsole(withDefaults(onLandingRun({ ...NO_OPTIONS, values })));
+  if (!plan.ok) return fail(plan.error);
+  const loaded = await loadConsole();
+  if (!loaded.ok) return fail(loaded.error);
+  const run = openPlan(plan.value, { checks: false, isLean: true });
+  runPlan(run, plan.value);
+  const { Session } = await import("./session.ts");
+  const session = new Session(run, run.world.nodes[0] as Node, SCRIPT_WAIT_US, write);
+  session.answerDevice = "stderr";
+  await session.evaluate(script);
+  return session.exitCode ?? (session.hasSucceeded ? 0 : 1);
+}
+
+function readScriptArgument({
+  positional: [path = "", ...others],
+}: ParsedOptions): Result<string> | undefined {
+  const bytes = others.length === 0 && /\.exs?$/.test(path) ? readBytes(path, INPUT_LIMITS.bytes) : undefined;
+  return bytes?.ok ? readLandingScript(decodeBytes(bytes.value)) : undefined;
+}
+
 export async function runIex(args: readonly string[], { stdin, stdout, stderr }: Streams): Promise<number> {
-  const options = parseOptions(args, OPTIONS);
-  if (!options.ok) return fail(`iex: ${options.error}`);
-  const { values, flags } = options.value;
+  const given = parseOptions(args, OPTIONS);
+  if (!given.ok) return fail(`iex: ${given.error}`);
+  const script = given.value.values.has("input") ? undefined : readScriptArgument(given.value);
+  if (script?.ok === false) return fail(`iex: ${script.error}`);
+  const options = script === undefined ? given.value : onLandingRun(given.value);
+  const { values, flags } = options;
   const waitUs = durationOption(values, "wait", WAIT, 1_000);
   if (!waitUs.ok) return fail(waitUs.error);
   const path = outputPath("save", values.get("save"));
   if (!path.ok) return fail(path.error);
-  const plan = await planOfConsole(withDefaults(options.value));
+  const plan = await planOfConsole(withDefaults(options));
   if (!plan.ok) return fail(plan.error);
   const loaded = await loadConsole();
   if (!loaded.ok) return fail(loaded.error);
@@ -126,6 +172,7 @@ export async function runIex(args: readonly string[], { stdin, stdout, stderr }:
   if (!values.has("input")) session.printStart();
   if (run.stopped) session.reportViolation();
   await session.awaitScripts();
+  if (script !== undefined) await session.evaluate(script.value);
   let refusal: string | undefined;
   if (stdin.isTTY === true && stdout.isTTY === true) {
     const title = `${runName(world.scenario.id, world.parameters)}, seed ${world.seed}, at ${world.nowUs / 1e6} s`;

@@ -1,6 +1,7 @@
 /** Gives entries to the console of a run, and lets virtual time pass until each has ended. */
 
 import { setImmediate as yieldToHost } from "node:timers/promises";
+import { bindNames, listFreeNames } from "../../analysis/console/platform-code.ts";
 import {
   lintsOfEntry,
   nextEntryNumber,
@@ -13,6 +14,7 @@ import type { Node } from "../../engine/kernel/index.ts";
 import {
   CONSOLE_EVENT,
   CONSOLE_SERVER,
+  consoleRuntime,
   consoleSessionOf,
   EVALUATOR_LABEL,
   warningText,
@@ -34,6 +36,10 @@ export class Session {
   readonly node: Node;
   /** Set once the session cannot go on. */
   exitCode: number | undefined = undefined;
+  /** Whether the last entry ended with a result. */
+  hasSucceeded = false;
+  /** For a script, whose standard output has only what it prints. */
+  answerDevice: "stdio" | "stderr" = "stdio";
   readonly #run: Run;
   readonly #waitUs: number;
   readonly #write: Write;
@@ -79,9 +85,15 @@ export class Session {
       await this.#awaitAnswer(number);
   }
 
-  async evaluate(text: string): Promise<void> {
+  async evaluate(typed: string): Promise<void> {
     const { node } = this;
     const { world } = this.#run;
+    const free = listFreeNames(typed).filter(
+      (name) => !consoleRuntime().complete(node, name).choices.includes(name),
+    );
+    const text = bindNames(typed, free);
+    for (const name of free)
+      this.#write("stderr", `note: ${name} is not bound, so the entry begins with ${bindNames("", [name])}`);
     this.#isInterrupted = false;
     await this.#pass(this.#waitUs, () => this.#isInterrupted || (node.up && !node.paused));
     const given = giveInput(world, { kind: "console", target: node.name, text });
@@ -91,13 +103,15 @@ export class Session {
     const number = nextEntryNumber(node);
     await this.#awaitAnswer(number);
     for (const lint of lintsOfEntry(node, number, givenUs)) this.#write("stderr", warningText(lint));
-    for (const { fact } of remarksSince(node, givenUs)) this.#write("stderr", `note: ${fact.text}\n`);
+    for (const { fact } of remarksSince(world.nodes, node, givenUs))
+      this.#write("stderr", `note: ${fact.text}\n`);
   }
 
   async #awaitAnswer(number: number): Promise<void> {
     const { node } = this;
     const { world } = this.#run;
     this.#awaited = number;
+    this.hasSucceeded = false;
     await this.#pass(1, () => false);
     const server = node.names.get(CONSOLE_SERVER);
     const isOver = (): boolean => this.#awaited === undefined || node.names.get(CONSOLE_SERVER) !== server;
@@ -171,7 +185,8 @@ export class Session {
     if (name !== CONSOLE_EVENT || node !== this.node.index) return;
     const { kind, number, text } = data;
     if (kind === "entry") return;
-    if (text !== "") this.#write("stdio", `${text}\n`);
+    if (text !== "") this.#write(this.answerDevice, `${text}\n`);
+    if (number === this.#awaited) this.hasSucceeded = kind === "result";
     if (number === this.#awaited) this.#awaited = undefined;
   }
 }

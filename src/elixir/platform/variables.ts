@@ -3,7 +3,7 @@
 /**
  * `consensus` has `outcome` (`:accepted` or `:rejected`), `variable`, `previous`, `value` (which a protocol may have
  * amended), `version`, `proposal`, `protocol`, `electorate`, `votes`, `votes_for` and `votes_against`. A proposal first
- * waits for an agent's open proposal on the same variable.
+ * waits for an agent's open proposal on the same variable. After a rejection, the console prints a note with what the agents measured.
  *
  * | error of a proposal | cause |
  * |---|---|
@@ -17,6 +17,7 @@
 
 import { nodeName } from "../../engine/base/index.ts";
 import { type Blocking, type Context, receiveWithin, type Term } from "../../engine/kernel/index.ts";
+import { REJECTION_LOG } from "../../engine/world/console.ts";
 import {
   DECISION_TIMEOUT_MAX_US,
   DECISION_TIMEOUT_US,
@@ -133,6 +134,7 @@ function* decide(ctx: Context, name: string, value: Term, deadlineUs: number): B
     (change.version === 0 && proposal.state !== "rejected")
   )
     return refusal(proposal.state, endingOf(proposal, name));
+  if (change.version === 0) ctx.observe(REJECTION_LOG, "now", proposal.id);
   return ["ok", consensusOf(proposal, variable, change)];
 }
 

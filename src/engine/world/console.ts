@@ -79,6 +79,8 @@ export const ENTRY_LOG: ObservationLog = { name: "console entries", keysKept: 60
 export const OUTPUT_LOG: ObservationLog = { name: "console output", keysKept: 300 };
 /** The texts of notices that are no part of the run, so that a stored run can get them and keep its hash. Filed by time. */
 export const REMARK_LOG: ObservationLog = { name: "console remarks", keysKept: 100 };
+/** The ids of the console's proposals that the agents have rejected. Filed by time. */
+export const REJECTION_LOG: ObservationLog = { name: "console rejections", keysKept: 20 };
 
 /** A remark that a node makes only once, under the key 0. Its fact is `[atUs, text]`. */
 export const FIRST_REMARK_LOG: ObservationLog = {

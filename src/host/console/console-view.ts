@@ -5,6 +5,7 @@ import type { Run } from "../../analysis/run/run.ts";
 import { labelNode } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { consoleSessionOf } from "../../engine/world/console.ts";
+import { PLATFORM_ROOT } from "../../platform/cluster/index.ts";
 import type { ConsoleExample, ConsoleLine } from "../assigns/console.ts";
 import { type LiveView, textParam } from "../live-view.ts";
 import { examplesFor } from "./examples.ts";
@@ -66,6 +67,7 @@ export function createConsoleView(): LiveView<"console"> {
         nextNumber: nextEntryNumber(node),
         isWaiting: isWaiting(run, node, transcript),
         ...(!Number.isFinite(run.world.nextTimeUs()) && { isIdle: true as const }),
+        ...(node.code.has(PLATFORM_ROOT) && { hasPlatform: true as const }),
         examples: hasExamples ? found.examples : [],
         suggestions: suggest(node, transcript.lines),
       };

@@ -6,29 +6,9 @@ import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
 import { PLATFORM_ROOT } from "../../platform/cluster/index.ts";
 import { AGENT_STATES } from "../../platform/mabeam/agents/index.ts";
 import type { ConsoleExample } from "../assigns/console.ts";
+import { ROADMAP_SNIPPETS } from "./roadmap-snippets.ts";
 
-const PLATFORM: readonly ConsoleExample[] = [
-  {
-    title: "Propose a change, and let the agents vote",
-    text: "{:ok, consensus} = MABEAM.Coordination.propose_variable_change(:batch_size, 128)",
-  },
-  {
-    title: "Look up a service, with a fallback",
-    text: `{:ok, config_pid} = Foundation.ProcessRegistry.lookup(:production, :config_server)
-request = :get_config
-
-MABEAM.Foundation.Interface.with_service_fallback(
-  :config_server,
-  fn pid -> GenServer.call(pid, request) end,
-  fn -> get_cached_config() end
-)`,
-  },
-  {
-    title: "Emit an agent's event",
-    text: `agent_id = :agent_01
-MABEAM.Events.emit_agent_event(agent_id, :parameter_updated, %{variable: :learning_rate, value: 0.01})`,
-  },
-];
+const PLATFORM = [ROADMAP_SNIPPETS.consensus, ROADMAP_SNIPPETS.discovery, ROADMAP_SNIPPETS.events];
 
 const OWN_SERVER: ConsoleExample = {
   title: "Define a server and call it",

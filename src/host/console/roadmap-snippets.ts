@@ -1,4 +1,4 @@
-/** The three snippets of the roadmap, as it prints them. The console supplies `request`, `agent_id` and `get_cached_config/0`. */
+/** The three snippets of the roadmap, as it prints them. `request` and `agent_id` are bound when one is entered. */
 
 import type { ConsoleExample } from "../assigns/console.ts";
 

@@ -150,7 +150,7 @@ export {
 } from "./readings/client-figures.ts";
 export { scoredMetric } from "./readings/edition-2-latency.ts";
 export { isDescribedAgentEvent } from "./readings/event-types.ts";
-export { describeAgentEvent } from "./readings/events.ts";
+export { describeAgentEvent, describeMeasurement } from "./readings/events.ts";
 export { type Effect, type Evidence, type EvidenceRow, readEvidence } from "./readings/evidence.ts";
 export {
   type GoalLevel,

@@ -1,6 +1,12 @@
 /** Gives a console its input. A paused run moves on until the answer is there, and is then paused again. */
 
 import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
+import {
+  bindNames,
+  callsPlatform,
+  listFreeNames,
+  removeFences,
+} from "../../analysis/console/platform-code.ts";
 import type { Action, Transport } from "../../host/protocol.ts";
 import { approveLines } from "../state/approved-lines.ts";
 import { arriveAt } from "../state/arrival.ts";
@@ -8,10 +14,23 @@ import { runStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { consoleStore } from "./console-store.ts";
 import { addToHistory } from "./history.ts";
+import { runOnLandingRun } from "./landing-console.ts";
 
 /** Takes an entry or a pasted transcript. False when an entry was refused, and a notice has said why. */
 export function evaluate(session: Session, node: string, typed: string): Promise<boolean> {
-  return giveEntries(session, node, entriesOfPaste(typed));
+  const texts = entriesOfPaste(typed);
+  const { assigns, code } = runStore.getState();
+  // A user's own scenario may define modules of the platform's names.
+  const lacksPlatform = code === undefined && assigns.console?.hasPlatform !== true;
+  return lacksPlatform && callsPlatform(texts.join("\n"), readEarlierEntries())
+    ? runOnLandingRun(session, texts)
+    : giveEntries(session, node, texts);
+}
+
+/** The entries that the open console has been given. */
+export function readEarlierEntries(): string {
+  const lines = runStore.getState().assigns.console?.lines ?? [];
+  return lines.flatMap(({ kind, text }) => (kind === "entry" ? text : [])).join("\n");
 }
 
 /** Gives entries in order. A rewound run returns to its end first, because a branch would leave the later entries behind. */
@@ -35,7 +54,25 @@ export async function returnToEnd(session: Session): Promise<void> {
   }
 }
 
-async function giveEntries(session: Session, node: string, texts: readonly string[]): Promise<boolean> {
+/** Binds those of the roadmap's variables that the console does not have yet. */
+async function bindFreeNames(session: Session, node: string, text: string, earlier: string): Promise<string> {
+  const free: string[] = [];
+  for (const name of listFreeNames(text, earlier)) {
+    const known = await session.console.completeEntry(node, name);
+    if (known.ok && !known.value.choices.includes(name)) free.push(name);
+  }
+  return bindNames(text, free);
+}
+
+async function giveEntries(session: Session, node: string, typed: readonly string[]): Promise<boolean> {
+  const waiting = (runStore.getState().assigns.console?.lines ?? []).flatMap(({ status, text }) =>
+    status === "queued" || status === "running" ? text : [],
+  );
+  const texts: string[] = [];
+  for (const text of typed) {
+    const own = callsPlatform(text) ? removeFences(text) : text;
+    texts.push(await bindFreeNames(session, node, own, [...waiting, ...texts].join("\n")));
+  }
   for (const text of texts.slice(0, -1)) if (!(await session.act(entryOf(node, text)))) return false;
   const last = texts.at(-1);
   return last === undefined || give(session, entryOf(node, last));

@@ -1,24 +1,57 @@
-/** Runs entries that use the platform's modules in the console of the landing run. */
+/** Runs code that calls the platform's modules in the console of the landing run. */
 
+import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
+import {
+  bindNames,
+  callsPlatform,
+  listFreeNames,
+  PLATFORM_CODE_AT_US,
+  removeFences,
+} from "../../analysis/console/platform-code.ts";
 import { approveLines } from "../state/approved-lines.ts";
 import { uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { defaultAddress, LANDING_RUN } from "../state/session-address.ts";
+import { isLocked } from "../state/ui-store.ts";
 import { consoleStore } from "./console-store.ts";
 
 const NODE = "n1";
-const ENTRIES_AT_US = 6_000_000;
+const PROPOSED_VARIABLE = /propose_variable_change[( ]\s*[:"](\w+)/;
 
 /** False if the run was refused, and a notice has said why. */
-export async function runOnLandingRun(session: Session, entries: readonly string[]): Promise<boolean> {
+export async function runOnLandingRun(session: Session, typed: readonly string[]): Promise<boolean> {
+  if (isLocked(uiStore, "scenario") || isLocked(uiStore, "tools")) return false;
+  // UTF-8, and so a link, cannot hold half a surrogate pair.
+  const texts = typed.map((text) =>
+    removeFences(text)
+      .trim()
+      .replace(/\p{Surrogate}/gu, "\uFFFD"),
+  );
+  const entries = texts.map((text, at) =>
+    bindNames(text, listFreeNames(text, texts.slice(0, at).join("\n"))),
+  );
   approveLines(entries);
-  const inputs = entries.map((text, index) => ({
-    atUs: ENTRIES_AT_US + index,
+  const inputs = entries.map((text, at) => ({
+    atUs: PLATFORM_CODE_AT_US + 1 + at,
     action: { kind: "console", target: NODE, text },
   }));
-  const address = { ...defaultAddress([]), ...LANDING_RUN, inputs, atUs: ENTRIES_AT_US };
+  // The Overview's card and chart then show what the proposal changes.
+  const variable = PROPOSED_VARIABLE.exec(texts.join("\n"))?.[1] ?? "";
+  const address = {
+    ...defaultAddress([]),
+    ...LANDING_RUN,
+    inputs,
+    atUs: PLATFORM_CODE_AT_US,
+    viewParams: { variable },
+  };
   if (!(await session.openLink(address, true))) return false;
   consoleStore.setState({ node: NODE });
-  uiStore.setState({ consoleOpen: true, editorOpen: false });
+  uiStore.setState({ consoleOpen: true, editorOpen: false, labs: null });
   return true;
+}
+
+/** Does nothing with any other text. */
+export async function runPastedCode(session: Session, pasted: string): Promise<void> {
+  const entries = entriesOfPaste(pasted);
+  if (callsPlatform(entries.join("\n"))) await runOnLandingRun(session, entries);
 }

@@ -1,6 +1,7 @@
 /** Runs an Elixir draft as `iex -S mix` would. The shell shows such a run in the Playground. */
 
-import { readPastedTranscript } from "../../analysis/console/pasted-transcript.ts";
+import { entriesOfPaste, readPastedTranscript } from "../../analysis/console/pasted-transcript.ts";
+import { callsPlatform } from "../../analysis/console/platform-code.ts";
 import { definesAgents } from "../../elixir/project/files.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
@@ -13,6 +14,7 @@ import {
   type UserCode,
 } from "../../host/user-code.ts";
 import { labIdIn } from "../../teaching/labs/host/lab-files.ts";
+import { runOnLandingRun } from "../console/landing-console.ts";
 import { entriesOfNotebook } from "../notebook/cell-entries.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { approveLines } from "../state/approved-lines.ts";
@@ -49,6 +51,11 @@ function entriesIn({ fileName, text }: UserCode): readonly string[] {
   return readPastedTranscript(text)?.entries.map((entry) => entry.text) ?? [];
 }
 
+/** Whether the draft is a script or a transcript that calls the platform's modules without defining them. */
+export function needsLandingRun({ fileName, text }: UserCode): boolean {
+  return !NOTEBOOK_ENDING.test(fileName) && callsPlatform(entriesOfPaste(text).join("\n"));
+}
+
 /** For tests, a cluster and other runs that the Playground does not show. The editor has their output and warnings. */
 export async function runBesideEditor(session: Session, draft: UserCode): Promise<RunResult> {
   const wasBeside = uiStore.getState().editorOpen;
@@ -71,6 +78,8 @@ export async function runElixir(
   const { fileName, text } = sessionCodeOf(draft);
   if (text === draft.text && (labIdIn(text) !== undefined || isVotingPolicy(text) || definesAgents([draft])))
     return runBesideEditor(session, draft);
+  if (needsLandingRun(draft))
+    return (await runOnLandingRun(session, entriesOfPaste(draft.text))) ? { reference } : refusal(reference);
   const code = attach(fileName, text);
   approveCode(code);
   const loaded = await prepareSandbox({ [CODE_PARAMETER]: code });

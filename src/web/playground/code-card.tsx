@@ -19,6 +19,7 @@ import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { useRun } from "../state/hooks.ts";
 import type { EntryGroup } from "./entry-groups.ts";
+import { openInItsEditor } from "./other-language.ts";
 import { hashOfText, playgroundStore } from "./playground-store.ts";
 import { Toolbar } from "./toolbar.tsx";
 import { type Runs, runOpenFile } from "./use-runs.ts";
@@ -106,6 +107,7 @@ function Source({ draft, error, groups, missingPackages, selected, isRunning }: 
         marks={marks}
         place={place}
         onChange={(changed) => saveDraft(draft.fileName, changed)}
+        onPaste={openInItsEditor}
         onRun={() => void runOpenFile(session)}
       />
       {errorLines.length > 0 && <ErrorText lines={errorLines} goTo={goTo} />}

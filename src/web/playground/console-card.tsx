@@ -7,6 +7,7 @@ import type { ConsoleAssigns } from "../../host/assigns/console.ts";
 import { handleConsoleKey } from "../console/console-keys.ts";
 import { consoleStore } from "../console/console-store.ts";
 import { evaluateAtEnd, returnToEnd } from "../console/give-input.ts";
+import { runOnLandingRun } from "../console/landing-console.ts";
 import { LineReview, visible } from "../console/line-review.tsx";
 import { NodePicker } from "../console/node-picker.tsx";
 import { Prompt } from "../console/prompt.tsx";
@@ -22,7 +23,7 @@ import { type EntryGroup, showsNewestEntry, sinceClear } from "./entry-groups.ts
 import { playgroundStore, withdrawEarlier } from "./playground-store.ts";
 import { previewOf, type RecordedInput, repeatLabel } from "./recorded-inputs.ts";
 import { repeatStore } from "./repeat-inputs.ts";
-import { asksToRecompile, recompile, runAgain, untilConsoleIsReady } from "./use-runs.ts";
+import { asksToRecompile, entriesForPlatform, recompile, runAgain, untilConsoleIsReady } from "./use-runs.ts";
 
 const PROMPT = "iex>";
 
@@ -55,6 +56,8 @@ export function ConsoleCard(props: ConsoleCardProps): ReactNode {
   }, [isAskedFor]);
   const run = async (texts: readonly string[]): Promise<boolean> => {
     if (!(await untilConsoleIsReady(session))) return false;
+    const onPlatform = entriesForPlatform(texts);
+    if (onPlatform !== undefined) return runOnLandingRun(session, onPlatform);
     listen();
     const { earlier } = playgroundStore.getState().lastRun;
     const isGiven = await evaluateAtEnd(session, assigns.node, texts);

@@ -9,7 +9,7 @@ import { hashOfText, type LastRun } from "./playground-store.ts";
 /** A heredoc, a string, a character or a comment, none of which defines a module; or a definition. */
 const DEFINITION = /"""[\s\S]*?"""|"(?:[^"\\\n]|\\.)*"|(?<!\w)\?\S|#.*|\bdefmodule[ (]+([A-Z][\w.]*)/g;
 
-const modulesIn = (text: string): readonly string[] =>
+export const modulesIn = (text: string): readonly string[] =>
   [...text.matchAll(DEFINITION)].flatMap(([, name]) => name ?? []);
 
 /** Whether none of the earlier modules is left. */

@@ -3,19 +3,23 @@
 import { useEffect, useEffectEvent } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
+import { callsPlatform } from "../../analysis/console/platform-code.ts";
+import { succeededEntries } from "../../analysis/console/succeeded-entries.ts";
 import { withEntries } from "../../host/diagnosis/entries.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, type UserCode } from "../../host/user-code.ts";
 import { consoleStore } from "../console/console-store.ts";
+import { readEarlierEntries } from "../console/give-input.ts";
 import type { Runner } from "../editor/elixir-steps.ts";
 import type { RunResult } from "../editor/run-draft.ts";
-import { queuedAtStart, runElixir } from "../editor/run-elixir.ts";
+import { needsLandingRun, queuedAtStart, runElixir } from "../editor/run-elixir.ts";
 import { draftOfSession, isPlainSource } from "../editor/session-code.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useRunState, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice } from "../state/ui-store.ts";
-import { isOtherProgram, newNameOf } from "./pasted-program.ts";
+import { openInItsEditor } from "./other-language.ts";
+import { isOtherProgram, modulesIn, newNameOf } from "./pasted-program.ts";
 import {
   entriesLeftOut,
   followRun,
@@ -90,8 +94,11 @@ export async function runOpenFile(session: Session, options: RunOptions = {}): P
     uiStore.getState().playground === playground &&
     runStore.getState().code === shownCode;
   const open = openDraftOf();
+  if (open && openInItsEditor(open.text)) return;
   const newName = open && newNameOf(open, lastRun);
   if (open && newName) renameOpenFile(open, newName);
+  // Such a file must not start by itself, or the Playground would always lead to the dashboard.
+  if (open && needsLandingRun(open)) remember({ textHash: "", entries: [] });
   const inputs = options.inputs ?? (hasWaitingEntries ? lastRun.entries : undefined);
   const repeated = inputs === undefined || areQueuedAtStart(inputs) ? undefined : inputs;
   const nodes = options.nodes ?? (playground === null ? nodeCountOf(session) : inputs && lastRun.nodes);
@@ -147,6 +154,17 @@ export async function recompile(session: Session): Promise<true> {
   if (repeats) addNotice(uiStore, "info", "Recompiled. Your entries ran again on a new node.");
   focusPrompt(session);
   return true;
+}
+
+/** The entries with which the landing run can do what `texts` ask. Undefined if they do not call the platform's modules. */
+export function entriesForPlatform(texts: readonly string[]): readonly string[] | undefined {
+  const source = draftOfSession(runStore.getState().code ?? "").text;
+  const earlier = readEarlierEntries();
+  const typed = texts.join("\n");
+  if (!callsPlatform(typed, `${source}\n${earlier}`)) return undefined;
+  const isNeeded = (code: string): boolean => modulesIn(code).some((name) => typed.includes(name));
+  const entered = succeededEntries(runStore.getState().assigns.console?.lines ?? []);
+  return [...[source, ...entered].filter(isNeeded), ...texts];
 }
 
 /** What Diagnose examines: the file, with the entries of its open run. */

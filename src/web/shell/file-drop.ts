@@ -1,5 +1,5 @@
 /**
- * Takes files that are dropped anywhere on the page.
+ * Takes files that are dropped anywhere on the page, and code for the platform that is pasted outside a text field.
  *
  * Invariant: a file that is dropped during the start waits for the first run, whose opening would close what the file has opened.
  */
@@ -48,6 +48,18 @@ async function take(session: Session, { files, dropped }: Drop): Promise<void> {
   );
 }
 
+function onPaste(session: Session, { target, clipboardData }: ClipboardEvent): void {
+  const text = clipboardData?.getData("text/plain") ?? "";
+  const isInField =
+    target instanceof Element && target.closest("input, textarea, dialog, .cm-editor") !== null;
+  if (isInField || !/\b(MABEAM|Foundation)\./.test(text)) return;
+  void withCode(
+    "The console",
+    () => import("../console/landing-console.ts"),
+    ({ runPastedCode }) => runPastedCode(session, text),
+  );
+}
+
 /** Takes over from the script in index.html. `opening` settles when the page's link has been opened or refused. */
 export async function listenForDrops(session: Session, opening: Promise<void>): Promise<void> {
   window.ondragenter = window.ondragover = window.ondrop = null;
@@ -61,6 +73,7 @@ export async function listenForDrops(session: Session, opening: Promise<void>): 
       onFileDrag(session, event);
     });
   await untilStarted(opening);
+  window.addEventListener("paste", (event) => onPaste(session, event));
   const drops = globalThis.earlyDrops ?? [];
   globalThis.earlyDrops = undefined;
   for (const drop of drops) await take(session, drop);

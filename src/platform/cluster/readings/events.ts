@@ -20,10 +20,11 @@ type Settings = (changes: readonly Pick<Version, "variable" | "value">[]) => str
 const AS_IN_PLANS: Settings = (changes) =>
   changes.map(({ variable, value }) => `${variable} = ${value}`).join(" and ");
 
-/** "hit rate 0.812 → 0.874": what an agent measured of a feature's variable, with the sign that the feature gave it. */
-function measuredText({ metric, currentLoss, proposedLoss }: Evaluation): string {
-  const text = (loss: number): number => Number((metric?.isMaximized ? -loss : loss).toPrecision(4));
-  return `${metric?.name} ${text(currentLoss)} → ${text(proposedLoss)}`;
+/** "hit rate 0.812 → 0.874": what an agent measured for its vote. A feature's metric has the sign that the feature gave it. */
+export function describeMeasurement({ metric, currentLoss, proposedLoss }: Evaluation): string {
+  if (metric === undefined) return `validation loss ${fixed(currentLoss, 2)} → ${fixed(proposedLoss, 2)}`;
+  const text = (loss: number): number => Number((metric.isMaximized ? -loss : loss).toPrecision(4));
+  return `${metric.name} ${text(currentLoss)} → ${text(proposedLoss)}`;
 }
 
 const SENTENCES: Readonly<
@@ -43,13 +44,12 @@ const SENTENCES: Readonly<
   "agent.trial_finished": (agent, { verdict }, change) =>
     `${agent} tried ${change()}: ${String(verdict).replace("_", " ")}`,
   "agent.voted": (agent, data, change) => {
-    const { decision, reason, currentLoss, proposedLoss, metric } = data;
+    const { decision, reason, currentLoss, proposedLoss } = data;
     const isWithinNoise = decision === "reject" && Number(proposedLoss) < Number(currentLoss);
-    const losses = `validation loss ${fixed(currentLoss, 2)} → ${fixed(proposedLoss, 2)}`;
     const why =
       currentLoss === undefined
         ? reason
-        : `${metric === undefined ? losses : measuredText(data as Evaluation)}${isWithinNoise ? ", no measurable gain" : ""}`;
+        : `${describeMeasurement(data as Evaluation)}${isWithinNoise ? ", no measurable gain" : ""}`;
     return `${agent} ${DECISIONS[String(decision)]} ${change()} (${why})`;
   },
   "agent.applied": (agent, { version }, change) => `${agent} applied ${change()} (version ${version})`,

@@ -1,0 +1,37 @@
+/** The roadmap's snippets in the console of the landing run. */
+
+import { expect, test } from "vitest";
+import { bindNames, listFreeNames, PLATFORM_CODE_AT_US } from "../../analysis/console/platform-code.ts";
+import { readTranscript } from "../../analysis/console/transcript.ts";
+import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
+import { journalOf } from "../../engine/world/journal.ts";
+import { ROADMAP_SNIPPETS } from "../../host/console/roadmap-snippets.ts";
+import { Session } from "./testkit/session.ts";
+
+const openLandingRun = (ms: number): Session =>
+  new Session(DEFAULT_SCENARIO.id, DEFAULT_SCENARIO.preset, { seed: 42, checks: false }).wait(ms);
+
+const notesOf = ({ run: { world } }: Session): readonly string[] =>
+  readTranscript(world.nodes, world.nodes[0]).lines.flatMap(({ kind, text }) =>
+    kind === "notice" ? text : [],
+  );
+
+test("a rejection gets a note with the measurement, which is not part of the run", () => {
+  const session = openLandingRun(3_000);
+  expect(session.type(ROADMAP_SNIPPETS.consensus.text)).toContain("outcome: :rejected");
+  // Recorded before the note existed.
+  expect(journalOf(session.run.world).hash).toBe("eb2535e5dbfdea10");
+  expect(notesOf(session)).toEqual([
+    "The agents rejected it, 0 for and 5 against. Reason: measured worse (mean validation loss 0.27 → 0.35).",
+  ]);
+}, 60_000);
+
+test("at 6 s the three snippets run as the roadmap prints them, and the batch size becomes 128", () => {
+  const session = openLandingRun(PLATFORM_CODE_AT_US / 1_000);
+  const type = ({ text }: { text: string }): string => session.type(bindNames(text, listFreeNames(text)));
+  expect(type(ROADMAP_SNIPPETS.consensus)).toMatch(/outcome: :accepted.*votes_against: 0, votes_for: 6/);
+  expect(type(ROADMAP_SNIPPETS.discovery)).toMatch(/^\{:ok, %\{.*task_interval_ms/);
+  expect(type(ROADMAP_SNIPPETS.events)).toBe(":ok");
+  expect(session.type("MABEAM.Coordination.get_variable(:batch_size)")).toBe("{:ok, 128}");
+  expect(notesOf(session)).toEqual([]);
+}, 60_000);
