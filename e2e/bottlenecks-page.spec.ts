@@ -14,9 +14,12 @@ test("a hot call blocks once it is switched, and a failing data service opens th
     "#/run/platform?seed=42&t=1&lens=bottlenecks&set=nodes:3;taskEveryMs:250;trialEveryTasks:0",
   );
 
-  await page.getByRole("checkbox", { name: "Store an event" }).press("Space");
-  await advanceUntil(page.locator(".topic-outcome"), { text: "1 of 12 hot calls blocks" });
-  await openDetails(page, "Data service");
+  await openDetails(page, "Stage and feature flags");
+  await page.getByText(/^Feature flags/).click();
+  await page.getByRole("checkbox", { name: /^Events are cast/ }).press("Space");
+  await advanceUntil(page.getByRole("row", { name: /^Store an event/ }), {
+    text: "blocking call to event store",
+  });
   await page.getByLabel("Error rate (%)").fill("100");
   await page.getByLabel("Error rate (%)").press("Enter");
   await advanceUntil(page.getByText("circuit open"));

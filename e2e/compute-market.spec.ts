@@ -34,6 +34,8 @@ test("an overbidder loses, the cheat is penalised, and cheating loses against al
   });
   expect(await axeFindings(page, "main")).toEqual([]);
 
-  await goTo(page, "Roadmap", "Blocking-call debt");
+  await goTo(page, "Roadmap");
+  await page.getByRole("button", { name: /^Blocking calls/ }).click();
+  await openDetails(page, "Test bench");
   await advanceUntil(page.getByText("Calculate prices"));
 });

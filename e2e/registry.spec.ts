@@ -1,7 +1,6 @@
 // The registry debt: a switch under load by keyboard, a failover, and a fault of the legacy registry.
 
 import { expect, type Page } from "playwright/test";
-import { openDetails } from "./page.ts";
 import { test } from "./test.ts";
 import { advanceUntil, openPaused } from "./virtual-time.ts";
 
@@ -9,8 +8,6 @@ test.use({ viewport: { width: 1440, height: 900 } });
 
 async function openRegistry(page: Page, stage: number): Promise<void> {
   await openPaused(page, `#/run/platform?seed=42&t=1&lens=registry&set=nodes:3;stage:${stage}`);
-
-  await openDetails(page, "Backends and test bench");
 }
 
 const card = (page: Page, name: string) => page.getByRole("region", { name, exact: true });
@@ -29,7 +26,6 @@ test("the backend is switched under a lookup storm, and a sick one is replaced",
 
 test("a drill reproduces a fault at stage 0", async ({ page }) => {
   await openRegistry(page, 0);
-  await page.getByRole("button", { name: "Try to take a service's name" }).click();
-  await advanceUntil(page.locator(".topic-outcome"), { text: "failed 1 of 1 drill" });
-  await expect(card(page, "Test results")).toContainText("name different holders");
+  await page.getByRole("button", { name: /^Take a service's name/ }).click();
+  await advanceUntil(card(page, "Test results"), { text: "name different holders" });
 });

@@ -1,59 +1,166 @@
-// The Roadmap page as a user meets it: the crash before and after, the criteria, stages of the open run, and the tour.
+// The Roadmap page as a user meets it: its five steps, their runs and code, measuring again, exports, and what is folded below.
 
+import { readFileSync } from "node:fs";
+import { strFromU8, unzipSync } from "fflate";
 import { expect, type Page } from "playwright/test";
-import { goTo, openDetails } from "./page.ts";
+import { axeFindings } from "./axe.ts";
+import { chooseFromMenu } from "./frame.ts";
+import { openDetails, readRun, withoutTypeChecker } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused } from "./virtual-time.ts";
 
-test.use({ viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
-async function openRoadmap(page: Page): Promise<void> {
-  await openPaused(page, "#/run/platform?seed=42&t=1&lens=roadmap");
-}
+const LINK = "#/run/platform?seed=42&t=1&lens=roadmap";
 
+/** The title of each step, and what its picture and cards say. */
+const STEPS = [
+  ["Ignored backend", /2 owners.*1 owner.*configured backend.*0%.*100%.*Target met/s],
+  ["Unsupervised processes", /Nobody notices.*noticed in 1.1.s.*under a supervisor.*19.*13.*Target met/s],
+  ["Blocking calls", /stop: 4 tasks.*16 tasks.*GenServer.cast.*78%.*Target met/s],
+  ["Failover", /2 of 6 agents stay dead.*All 6 agents run again.*across nodes.*Target met/s],
+  ["Scorecard", /all 6 targets are met.*1 of 6.*6 of 6.*propose_variable_change/s],
+] as const;
+
+const steps = (page: Page) => page.getByRole("navigation", { name: "Steps of the roadmap" });
+const openStep = (page: Page) => steps(page).locator("[aria-current=step]");
 const row = (page: Page, title: string) => page.getByRole("row").filter({ hasText: title });
+
+test("the arrow keys tell the five steps on the first screen, and a link keeps the step", async ({
+  page,
+}) => {
+  await openPaused(page, LINK);
+  for (const [title, text] of STEPS) {
+    await expect(openStep(page)).toContainText(title);
+    await expect(page.locator(".roadmap")).toContainText(text);
+    await expect(page.locator(".roadmap-cards")).toBeInViewport({ ratio: 1 });
+    expect(await axeFindings(page, "main")).toEqual([]);
+    await page.keyboard.press("ArrowRight");
+  }
+  await page.keyboard.press("ArrowLeft");
+  await expect(page).toHaveURL(/show=step:failover/);
+  expect((await readRun(page))?.nowUs).toBe(1_000_000);
+  await page.reload();
+  await expect(openStep(page)).toContainText("Failover");
+});
+
+test("a presenter's remote turns the steps, and a released slide opens its step", async ({ page }) => {
+  await openPaused(page, `${LINK}&frame=present&slide=4`);
+  await expect(openStep(page)).toContainText("Blocking calls");
+  await page.keyboard.press("PageDown");
+  await expect(openStep(page)).toContainText("Failover");
+  await expect(page).not.toHaveURL(/slide=/);
+});
+
+test("on a phone, each step's text lies inside the screen", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPaused(page, LINK);
+  for (const [title] of STEPS) {
+    await steps(page).getByRole("button", { name: title }).click();
+    await expect(page.getByRole("figure", { name: title }).locator("text").first()).toBeVisible();
+    const outside = await page.locator(".roadmap :is(text, button, code)").evaluateAll((all) =>
+      all.flatMap((one) => {
+        const { left, right } = one.getBoundingClientRect();
+        return left < 0 || right > innerWidth ? one.textContent : [];
+      }),
+    );
+    expect(outside).toEqual([]);
+  }
+});
+
+test("either side opens live with its fault, and the way back leads to the step", async ({ page }) => {
+  await openPaused(page, `${LINK}&show=step:failover`);
+  await page.getByRole("button", { name: "Open this run: before phase 4" }).press("Enter");
+  await expect(page).toHaveURL(/seed=1\b.*stage:3/);
+  await advanceUntil(
+    page
+      .getByRole("main")
+      .getByText(/n2 crashed/)
+      .first(),
+  );
+  await page.getByRole("button", { name: "Back to the roadmap" }).click();
+  await expect(openStep(page)).toContainText("Failover");
+  await steps(page).getByRole("button", { name: "Ignored backend" }).click();
+  await page.getByRole("button", { name: "Open this run: before phase 1" }).click();
+  await advanceUntil(page.getByText(/name different holders/));
+  await expect(page.getByRole("region", { name: "Backends" })).toBeInViewport();
+});
+
+test("Run after runs the fixed program in the Playground", async ({ page }) => {
+  await withoutTypeChecker(page);
+  await openPaused(page, `${LINK}&show=step:calls`);
+  await page.getByRole("button", { name: "Run after" }).click();
+  await expect(page.getByText("agents that still wait: 0 of 4").first()).toBeVisible({ timeout: 60_000 });
+});
+
+test("a snippet runs on the landing run, and the flaws lead to the diagnosis", async ({ page }) => {
+  await openPaused(page, `${LINK}&show=step:scorecard`);
+  await expect(page.getByRole("link", { name: "Find these flaws in your own code" })).toHaveAttribute(
+    "href",
+    "#/run/example-shop",
+  );
+  await page
+    .getByRole("region", { name: /^Propose a change/ })
+    .getByRole("button", { name: "Run" })
+    .click();
+  await expect(page.locator(".console")).toContainText("propose_variable_change(:batch_size, 128)", {
+    timeout: 60_000,
+  });
+});
+
+test("Measure again shows its progress, and then the figures of the next seed", async ({ page }) => {
+  test.slow();
+  await openPaused(page, `${LINK}&show=step:supervision`);
+  await expect(page.locator(".roadmap")).toContainText(/Recorded on seed 1.*restarts it in 15.µs/s);
+  await page.getByRole("button", { name: "Measure again" }).click();
+  await expect(page.getByRole("progressbar", { name: "Measurements done" })).toBeVisible();
+  await expect(page.getByText("Measured here on seed 2")).toBeVisible({ timeout: 120_000 });
+  await expect(page.locator(".roadmap")).toContainText(/restarts it in 75.µs/);
+});
+
+test("Share saves a step as an image, and all five as slides", async ({ page }) => {
+  await openPaused(page, `${LINK}&show=step:calls`);
+  await expect(page.getByRole("figure", { name: "Blocking calls" })).toContainText("call, and wait");
+  const save = async (entry: RegExp): Promise<Buffer> => {
+    const download = page.waitForEvent("download");
+    await chooseFromMenu(page, "Share", entry);
+    return readFileSync(await (await download).path());
+  };
+  const svg = String(await save(/^SVG/));
+  expect(svg).toMatch(/call, and wait.*cast, and go on/s);
+  expect(svg).not.toContain("Open this run");
+  const files = unzipSync(await save(/^Steps for slides/));
+  const slides = Object.entries(files).flatMap(([name, data]) =>
+    name.endsWith(".svg") ? strFromU8(data) : [],
+  );
+  const words = ["Own store 1", "nobody checks", "blocked", "Distributed supervisor", "Targets met"];
+  expect(slides.map((slide, index) => slide.includes(`>${words[index]}<`))).toEqual(words.map(() => true));
+});
 
 test("a stage is rolled back and a flag switched while the system runs, and its tests follow", async ({
   page,
 }) => {
-  await openRoadmap(page);
+  await openPaused(page, "#/run/platform?seed=42&t=1&lens=tests");
+  await expect(openStep(page)).toContainText("Unsupervised processes");
   await openDetails(page, "Stage and feature flags");
   await page.getByRole("button", { name: /^Stage 1/ }).click();
-  await advanceUntil(page.locator("[aria-current=step]"), { text: "Stage 1" });
+  const stage = page.getByRole("list", { name: "Stages" }).locator("[aria-current=step]");
+  await advanceUntil(stage, { text: "Stage 1" });
   await page.getByText(/^Feature flags/).click();
   const flag = page.getByRole("checkbox", { name: /^Event-driven tests/ });
   await expect(flag).not.toBeChecked();
   await flag.click();
   await advance(page, 1);
   await expect(flag).toBeChecked();
-  await expect(page.locator("[aria-current=step]")).toContainText("with flags switched");
-  await goTo(page, "Roadmap", "Supervision debt");
+  await expect(stage).toContainText("with flags switched");
   await page.getByRole("button", { name: "Run the suite" }).click();
   await advanceUntil(row(page, "Raft read, by event"), { stepSeconds: 2 });
 });
 
-test("it opens on the crash at both stages, the chart fills by itself, and a criterion opens its paired runs", async ({
-  page,
-}) => {
-  await openRoadmap(page);
-  const stage = (number: number) => page.getByRole("group", { name: `Stage ${number}` });
-  await expect(stage(0)).toContainText("Does not recover");
-  await expect(stage(4)).toContainText("Recovered in");
-  await page.getByRole("slider", { name: "Time in both runs" }).press("Home");
-  for (const number of [0, 4]) await expect(stage(number)).toContainText("Before the crash");
-  // The replay passes through its states in real time, so a poll could miss one.
-  const shown = await stage(4).evaluateHandle((group) => {
-    const texts: string[] = [];
-    const options = { subtree: true, childList: true, characterData: true };
-    new MutationObserver(() => texts.push(group.textContent)).observe(group, options);
-    return texts;
-  });
-  await page.getByRole("button", { name: "Replay the crash" }).click();
-  await expect.poll(() => shown.evaluate((texts) => texts.join())).toContain("Recovering");
-  await openDetails(page, "Stages and their criteria");
-  const chart = page.getByRole("region", { name: "What each phase fixed" });
-  await expect(chart).toContainText("Stage 0: 0% of operations, not met. Stage 4: 100% of operations, met.");
-  await openDetails(page, "All 39 criteria");
+test("all criteria fill by themselves, catch a seeded bug, and open their paired runs", async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openPaused(page, `${LINK}&show=step:scorecard`);
+  await page.getByRole("button", { name: "All 39 criteria" }).click();
   await expect(row(page, "Backend delegation")).toContainText(/Not met: .*Met: 100%/);
   await page.getByRole("button", { name: "Comms supervised", exact: true }).click();
   await page.getByRole("checkbox", { name: /^comms_requests_not_sent/ }).check();
@@ -66,55 +173,13 @@ test("it opens on the crash at both stages, the chart fills by itself, and a cri
   await expect(page.getByLabel("Change in B")).toHaveValue("parameter stage");
 });
 
-/** The words of each caption, and what the spotlight must show for them at stages 0 and 4. */
-const SLIDES = [
-  [/are orphans/, /without a supervisor.*all are supervised/],
-  [/both got the name/, /Owners of the name2.*Owners of the name1/],
-  [/nobody restarts it/, /Health monitors4 \/ 5.*Health monitors5 \/ 5/],
-  [/cannot train/, /2 blocked.*10 \/ 10/],
-  [/they stay dead/, /2 dead.*10 \/ 10/],
-  [/these 8 criteria, stage 0 meets 0 and stage 4 meets 8/, /(not met.*, met.*){8}/],
-] as const;
-
-/** The text of the figures and rows that lie wholly in a hole of the spotlight, and on the screen. */
-function litText(page: Page): Promise<string> {
-  return page.evaluate(() => {
-    const holes = [...document.querySelectorAll(".spotlight-rims rect")].map((one) =>
-      one.getBoundingClientRect(),
-    );
-    const isLit = (element: Element): boolean => {
-      const { left, top, right, bottom, width } = element.getBoundingClientRect();
-      const isOnScreen = width > 0 && top >= 0 && bottom <= innerHeight && right <= innerWidth;
-      return (
-        isOnScreen &&
-        holes.some(
-          (hole) => hole.left <= left && hole.top <= top && hole.right >= right && hole.bottom >= bottom,
-        )
-      );
-    };
-    return [...document.querySelectorAll(".tour [data-figure], .tour .criteria-row")]
-      .filter(isLit)
-      .map((one) => one.textContent)
-      .join(" ");
-  });
-}
-
-test("each slide of the tour lights what its caption says, its link reopens it, and Escape ends it", async ({
-  page,
-}) => {
-  await openRoadmap(page);
-  await page.getByRole("button", { name: "Tour", exact: true }).click();
-  const tour = page.getByRole("dialog", { name: "Tour" });
-  for (const [at, [caption, lit]] of SLIDES.entries()) {
-    await expect(tour.getByRole("paragraph")).toHaveText(caption);
-    await expect.poll(() => litText(page)).toMatch(lit);
-    await page.keyboard.press(at % 2 === 0 ? "ArrowRight" : "PageDown");
+test("Search finds the page by the roadmap's own terms", async ({ page }) => {
+  await openPaused(page, "#/run/platform?seed=42&t=1");
+  await page.getByRole("button", { name: /^Search/ }).click();
+  for (const term of ["technical debt", "architectural debt", "success metrics"]) {
+    await page.getByRole("dialog").getByRole("combobox").fill(term);
+    await expect(page.getByRole("dialog").getByRole("option").first()).toContainText("Roadmap");
   }
-  for (const key of ["PageUp", "ArrowLeft"]) await page.keyboard.press(key);
-  await expect(page).toHaveURL(/slide=4/);
-  await page.reload();
-  await expect(tour).toContainText("4 / 6");
-  await page.keyboard.press("Escape");
-  await expect(tour).toHaveCount(0);
-  await expect(page).not.toHaveURL(/slide=/);
+  await page.keyboard.press("Enter");
+  await expect(openStep(page)).toBeVisible();
 });

@@ -40,7 +40,8 @@ async function openRoadmap(page) {
   await choose(page, "platform");
   await skipAhead(page, 1);
   await page.getByRole("navigation").getByRole("button", { name: "Roadmap", exact: true }).click();
-  await page.getByText("Does not recover").first().waitFor({ timeout: 120_000 });
+  await page.getByRole("button", { name: /^Blocking calls/ }).click({ timeout: 120_000 });
+  await page.getByText("call, and wait").waitFor();
   await page.mouse.move(0, 0);
 }
 
@@ -50,7 +51,7 @@ async function openRoadmap(page) {
  * @param {import("playwright").Page} page
  */
 async function thumbnailOf(page) {
-  const box = await page.locator("main .picture-container, main .replay").first().boundingBox();
+  const box = await page.locator("main .picture-container").first().boundingBox();
   if (box === null) throw new Error("The picture is not drawn.");
   const clip = { ...box, scale: WIDTH_PX / box.width };
   const devTools = await page.context().newCDPSession(page);

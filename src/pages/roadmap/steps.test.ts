@@ -36,7 +36,9 @@ describe.each(FAULT_STEPS)("the step %s", { timeout: 120_000 }, (step) => {
 });
 
 test("the recorded runs give these verdicts and this scorecard", () => {
-  expect(FAULT_STEPS.map((step) => judgeStep(RECORDED, step).map(({ text }) => text))).toEqual([
+  expect(
+    FAULT_STEPS.map((step) => judgeStep(RECORDED, step).map(({ text }) => text.replaceAll("\u00a0", " "))),
+  ).toEqual([
     ["Backend ignored: a name has 2 owners", "Backend used: a name has 1 owner"],
     ["Nobody notices the hang", "The hang is noticed in 1.1 s"],
     ["All agents stop: 4 tasks in 3 s", "They work on: 16 tasks in 3 s"],

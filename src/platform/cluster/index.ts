@@ -239,7 +239,6 @@ export type { BenchState } from "./registry/bench.ts";
 export {
   DRILL_RESULTS,
   DRILL_TITLES,
-  type DrillResult,
   LEGACY_FAULTS,
   type LegacyFault,
   SWITCHABLE_BACKENDS,

@@ -23,20 +23,21 @@ import "./scenario-gallery.css";
 const ROADMAP = {
   id: "roadmap",
   group: "Page",
-  text: "Roadmap: before and after",
-  description: "The same crash on the platform, with and without its three design flaws.",
+  text: "Roadmap: three design flaws",
+  description: "An ignored backend, unsupervised processes and blocking calls, before and after their fixes.",
   keywords: [
     "roadmap",
     "technical debt",
     "architectural debt",
     "phases",
     "success criteria",
+    "success metrics",
     "feature flags",
   ],
 };
 
-/** The first row of its chapter keeps the platform, its team and its votes. */
-const ROADMAP_PLACE = 3;
+/** It follows the platform, whose story it tells. */
+const ROADMAP_PLACE = 1;
 
 /** The tab on which the open run can be seen. */
 function firstTab(current: string): string {

@@ -82,14 +82,8 @@ export const RECIPES = {
   "topics-ml.png": { scenario: "serving" },
   "topics-operations.png": { scenario: "kubernetes" },
   "roadmap.png": {
-    link: "#/run/platform?set=edition:latest&t=1&lens=roadmap",
-    show: ".roadmap-frame",
-    width: 960,
-    async act(page) {
-      await page.getByRole("button", { name: "Replay the crash" }).click({ timeout: 120_000 });
-      // The replay plays in real time, and the stages differ only after the crash.
-      await page.waitForTimeout(15_000);
-    },
+    link: "#/run/platform?set=edition:latest&t=1&lens=roadmap&show=step:calls",
+    show: ".roadmap",
   },
   "editions.svg": { command: "mabeam run serving --until 2s" },
   "campaign.svg": { command: "mabeam campaign --plant raft_small_quorum" },

@@ -1,33 +1,10 @@
-// The geometry of the ring, the sides of a partition, and what a stroke across straight links cuts.
+// The sides of a partition, and what a stroke across straight links cuts.
 import { expect, test } from "vitest";
 import type { PictureNode } from "../../../analysis/cluster/picture-data.ts";
+import { onEllipse } from "../geometry.ts";
 import { actionOf, incompleteCut, sidesOf } from "./cuts.ts";
-import { layoutAgents, layoutRing } from "./ring-layout.ts";
 
-test.each([
-  [660, 300],
-  [760, 480],
-  [350, 330],
-])("in %i × %i, up to 21 nodes lie inside and apart", (width, height) => {
-  for (let count = 1; count <= 21; count++) {
-    const { points, radius } = layoutRing({ width, height }, sidesOf(count, []));
-    expect(points).toHaveLength(count);
-    for (const [index, { x, y }] of points.entries()) {
-      expect(Math.min(x, y, width - x, height - y)).toBeGreaterThan(radius);
-      for (const other of points.slice(0, index))
-        expect(Math.hypot(x - other.x, y - other.y)).toBeGreaterThan(2 * radius);
-    }
-  }
-});
-
-test("any number of agents stays inside its node", () => {
-  for (let count = 1; count <= 60; count++) {
-    const { points, radius } = layoutAgents(50, count);
-    for (const { x, y } of points) expect(Math.hypot(x, y) + 0.866 * radius).toBeLessThan(50);
-  }
-});
-
-const { points } = layoutRing({ width: 600, height: 400 }, sidesOf(5, []));
+const points = [0, 1, 2, 3, 4].map((index) => onEllipse({ x: 300, y: 210 }, { x: 200, y: 150 }, index, 5));
 const belowFirst = (toX: number) => ({ a: { x: 0, y: 110 }, b: { x: toX, y: 110 } });
 
 test("a stroke across all links of a node is one partition", () => {
@@ -50,14 +27,11 @@ const cutOff = (group: readonly number[], count: number) =>
     group.flatMap((b) => (group.includes(a) ? [] : [[Math.min(a, b), Math.max(a, b)] as const])),
   );
 
-test("the sides of a partition move apart, and an incomplete cut moves nothing", () => {
+test("a partition has two sides, and an incomplete cut has one", () => {
   expect(sidesOf(5, cutOff([0, 3], 5).slice(1))).toHaveLength(1);
   const sides = sidesOf(5, cutOff([0, 3], 5));
   expect(sides).toEqual([
     [0, 3],
     [1, 2, 4],
   ]);
-  const ring = layoutRing({ width: 460, height: 460 }, sides).points;
-  const apart = (a: number, b: number) => Math.hypot(ring[a].x - ring[b].x, ring[a].y - ring[b].y);
-  expect(Math.min(apart(0, 1), apart(0, 4), apart(3, 1), apart(3, 4))).toBeGreaterThan(1.5 * apart(0, 3));
 });

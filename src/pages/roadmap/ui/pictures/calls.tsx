@@ -59,22 +59,7 @@ export function CallsDrawing({ facts, width, height }: DrawingProps<CallsFacts>)
       </Label>
       {agents.map((agent, index) => (
         <g key={agent.name} transform={`translate(0 ${yOf(index)})`}>
-          <AgentShape
-            at={{ x: left - 26, y: 0 }}
-            radius={Math.min(19, pitch / 2 - 1)}
-            tone={isBlockedByHang(facts, agent) ? "bad" : "accent"}
-          >
-            <Label at={{ x: 0, y: 0 }} isBold>
-              {numberAgent(agent.name)}
-            </Label>
-          </AgentShape>
-          <Lifeline from={{ x: left, y: 0 }} to={{ x: right, y: 0 }} life="first" width={2} />
-          {agent.waits.map(({ fromUs, toUs }) => (
-            <Blocked key={fromUs} left={xOf(fromUs)} width={xOf(toUs) - xOf(fromUs)} />
-          ))}
-          {agent.tasksUs.map((atUs) => (
-            <circle key={atUs} className="picture-dot" data-tone="accent" cx={xOf(atUs)} r={7} />
-          ))}
+          <AgentLane {...{ facts, agent, left, right, pitch }} />
         </g>
       ))}
       <circle className="picture-dot" data-tone="accent" cx={edge + 6} cy={axis + 11} r={6} />
@@ -82,6 +67,39 @@ export function CallsDrawing({ facts, width, height }: DrawingProps<CallsFacts>)
         task done
       </Label>
       <Axis {...facts} {...{ left, right }} y={axis} />
+    </>
+  );
+}
+
+interface AgentLaneProps {
+  readonly facts: CallsFacts;
+  readonly agent: CallsFacts["agents"][number];
+  readonly left: number;
+  readonly right: number;
+  /** The distance between two lanes. */
+  readonly pitch: number;
+}
+
+function AgentLane({ facts, agent, left, right, pitch }: AgentLaneProps): ReactNode {
+  const xOf = timeScale(facts, left, right);
+  return (
+    <>
+      <AgentShape
+        at={{ x: left - 26, y: 0 }}
+        radius={Math.min(19, pitch / 2 - 1)}
+        tone={isBlockedByHang(facts, agent) ? "bad" : "accent"}
+      >
+        <Label at={{ x: 0, y: 0 }} isBold>
+          {numberAgent(agent.name)}
+        </Label>
+      </AgentShape>
+      <Lifeline from={{ x: left, y: 0 }} to={{ x: right, y: 0 }} life="first" width={2} />
+      {agent.waits.map(({ fromUs, toUs }) => (
+        <Blocked key={fromUs} left={xOf(fromUs)} width={xOf(toUs) - xOf(fromUs)} />
+      ))}
+      {agent.tasksUs.map((atUs) => (
+        <circle key={atUs} className="picture-dot" data-tone="accent" cx={xOf(atUs)} r={7} />
+      ))}
     </>
   );
 }

@@ -10,17 +10,13 @@ import { formatDuration } from "../../../../web/widgets/format.ts";
 import { Axis, type DrawingProps, Hang, Life, NARROW_WIDTH, Note, Tag } from "./parts.tsx";
 
 export function SupervisionDrawing({ facts, width, height }: DrawingProps<SupervisionFacts>): ReactNode {
-  const { isSupervised, killedUs, restartedUs, hangUs, noticedUs } = facts;
+  const { isSupervised, restartedUs, hangUs, noticedUs } = facts;
   const isNarrow = width < NARROW_WIDTH;
   const [edge, tagX, tagWidth] = isNarrow ? [8, 28, 108] : [16, 52, 130];
   const [left, right] = [tagX + tagWidth + 10, width - edge - 4];
   const xOf = timeScale(facts, left, right);
-  const [top, monitor, server] = [0.13, 0.41, 0.72].map((share) => share * height) as [
-    number,
-    number,
-    number,
-  ];
-  const [trunk, killed] = [(edge + tagX) / 2, xOf(killedUs)];
+  const [top, monitor, server] = [0.13 * height, 0.41 * height, 0.72 * height];
+  const trunk = (edge + tagX) / 2;
   const branchTo = (y: number) => [
     { x: trunk, y: top },
     { x: trunk, y },
@@ -36,42 +32,7 @@ export function SupervisionDrawing({ facts, width, height }: DrawingProps<Superv
           no supervisor
         </Note>
       )}
-      <Life {...{ left }} right={killed} y={monitor} />
-      {restartedUs === null ? (
-        <>
-          <Lifeline from={{ x: killed, y: monitor }} to={{ x: right, y: monitor }} life="down" />
-          <Note at={{ x: (killed + right) / 2, y: monitor - 15 }} tone="bad">
-            stays dead
-          </Note>
-        </>
-      ) : (
-        <>
-          <Polyline
-            points={[
-              { x: edge + 20, y: top },
-              { x: killed, y: top },
-              { x: killed, y: monitor - 20 },
-            ]}
-            tone="good"
-            width={2.5}
-          />
-          <Link
-            from={{ x: killed, y: top }}
-            to={{ x: killed, y: monitor - 15 }}
-            tone="good"
-            width={2.5}
-            hasArrow
-          />
-          <Note at={{ x: killed + 10, y: (top + monitor) / 2 - 6 }} anchor="start" tone="good">
-            {`restarts it in ${formatDuration(restartedUs - killedUs)}`}
-          </Note>
-          <Life left={xOf(restartedUs)} {...{ right }} y={monitor} tone="good" />
-        </>
-      )}
-      <Badge at={{ x: killed, y: monitor }} sign="cross" radius={13} />
-      <Note at={{ x: killed, y: monitor + 28 }} tone="bad">
-        killed
-      </Note>
+      <MonitorLife {...{ facts, left, right, top, monitor }} />
       <Life {...{ left }} right={xOf(hangUs) + 4} y={server} />
       <Hang left={xOf(hangUs)} {...{ right }} y={server} text="hangs" />
       {noticedUs === null ? (
@@ -102,6 +63,61 @@ export function SupervisionDrawing({ facts, width, height }: DrawingProps<Superv
         config server
       </Tag>
       <Axis {...facts} {...{ left, right }} y={height * 0.96 - 20} />
+    </>
+  );
+}
+
+interface MonitorLifeProps {
+  readonly facts: SupervisionFacts;
+  readonly left: number;
+  readonly right: number;
+  /** The heights of the supervisor, which stands to the left of `left`, and of the monitor's lane. */
+  readonly top: number;
+  readonly monitor: number;
+}
+
+function MonitorLife({ facts, left, right, top, monitor }: MonitorLifeProps): ReactNode {
+  const { killedUs, restartedUs } = facts;
+  const xOf = timeScale(facts, left, right);
+  const killed = xOf(killedUs);
+  return (
+    <>
+      <Life {...{ left }} right={killed} y={monitor} />
+      {restartedUs === null ? (
+        <>
+          <Lifeline from={{ x: killed, y: monitor }} to={{ x: right, y: monitor }} life="down" />
+          <Note at={{ x: (killed + right) / 2, y: monitor - 15 }} tone="bad">
+            stays dead
+          </Note>
+        </>
+      ) : (
+        <>
+          <Polyline
+            points={[
+              { x: left / 2, y: top },
+              { x: killed, y: top },
+              { x: killed, y: monitor - 20 },
+            ]}
+            tone="good"
+            width={2.5}
+          />
+          <Link
+            from={{ x: killed, y: top }}
+            to={{ x: killed, y: monitor - 15 }}
+            tone="good"
+            width={2.5}
+            hasArrow
+          />
+          <Note at={{ x: killed + 10, y: (top + monitor) / 2 - 6 }} anchor="start" tone="good">
+            {`restarts it in ${formatDuration(restartedUs - killedUs)}`}
+          </Note>
+          <Life left={xOf(restartedUs)} {...{ right }} y={monitor} tone="good" />
+        </>
+      )}
+      <Badge at={{ x: killed, y: monitor }} sign="cross" radius={13} />
+      <Note at={{ x: killed, y: monitor + 28 }} tone="bad">
+        killed
+      </Note>
     </>
   );
 }
