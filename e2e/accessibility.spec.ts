@@ -3,7 +3,7 @@
 
 import { expect } from "playwright/test";
 import { axeFindings, axeFindingsInBothThemes } from "./axe.ts";
-import { closePopover, openPopover } from "./frame.ts";
+import { chooseFromSearch } from "./frame.ts";
 import { expectIdle } from "./idle.ts";
 import { openPage, waitForRun } from "./page.ts";
 import {
@@ -87,11 +87,7 @@ test("axe finds nothing on the single node of supervision-basics, with the light
 
 test("the words of a run that is told in German are German to a screen reader", async ({ page }) => {
   await openAtRest(page);
-  const details = await openPopover(page, "Run details");
-  await details
-    .getByRole("combobox", { name: "Narration style" })
-    .selectOption({ label: "Deutsch, einfach" });
-  await closePopover(details);
+  await chooseFromSearch(page, "German, plain language");
   const sentence = page.getByText(/trainieren einen Ziffernklassifikator/).filter({ visible: true });
   expect(await sentence.evaluate((element) => element.closest("[lang]")?.getAttribute("lang"))).toBe("de");
   expect(await axeFindings(page)).toEqual([]);

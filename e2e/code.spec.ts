@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { chooseFromMenu, openTool } from "./frame.ts";
+import { chooseFromMenu, openCodeEditor } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { inPage, openPage, waitForRun, withoutTypeChecker } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
@@ -22,7 +22,7 @@ const waitFor = (page: Page, scenario: string) =>
 async function openEditor(page: Page, { plays = false, checksTypes = false } = {}): Promise<void> {
   if (!checksTypes) await withoutTypeChecker(page);
   await (plays ? openPage(page, START) : openPaused(page, START));
-  await openTool(page, "Edit code");
+  await openCodeEditor(page);
   await expect(editor(page).getByRole("textbox")).toBeVisible();
 }
 
@@ -56,7 +56,7 @@ test("the editor completes and checks types, shows errors at their line, and kee
   await expect(editor(page).getByRole("alert")).toContainText(/gen-server.ts:\d+: endless loop/);
   await expect(page.locator(".editor-error-line")).toContainText("while (count > 5)");
   await page.reload();
-  await openTool(page, "Edit code");
+  await openCodeEditor(page);
   await expect(editor(page).getByRole("textbox")).toContainText("while (count > 5)");
 });
 
@@ -194,7 +194,7 @@ test("the sandbox reaches neither a server nor storage, and its messages are val
     await withoutTypeChecker(page);
     // Refusals are errors on the console, so `openPage` is not used. `Function` gets past the replaced globals.
     await page.goto(`./${START}`);
-    await openTool(page, "Edit code");
+    await openCodeEditor(page);
     const outcome = page.waitForEvent("console", (message) => message.text().startsWith("sandbox"));
     await run(page, `Function(${JSON.stringify(attempts)})();\n${example("gen-server.ts")}`);
     expect((await outcome).text()).toBe(`sandbox null ${Array(9).fill("rejected").join()}`);
@@ -252,7 +252,7 @@ test.describe("offline", () => {
         navigator.serviceWorker.register("./sw.js").then(() => navigator.serviceWorker.ready),
       );
       expect(await cachedParts()).toEqual([]);
-      await openTool(page, "Edit code");
+      await openCodeEditor(page);
       const built =
         readFileSync("dist/sw.js", "utf8").match(/optional\.(editor|types|sandbox)\.[^"/]+\.js/g) ?? [];
       await expect.poll(async () => (await cachedParts()).sort()).toEqual([...built].sort());
@@ -261,7 +261,7 @@ test.describe("offline", () => {
     }
     await context.setOffline(true);
     await page.reload();
-    await openTool(page, "Edit code");
+    await openCodeEditor(page);
     await run(page);
     await waitFor(page, "counter");
     await expect(editor(page).getByRole("status")).toContainText("No type errors");
@@ -280,7 +280,7 @@ test("a scenario, a feature and an action keep names that built-in ones have tak
   await waitForRun(page, (run) => run.scenarioTitle === "Counter");
   expect(readLens() ?? "stage").toBe("stage");
 
-  await openTool(page, "Edit code");
+  await openCodeEditor(page);
   await run(
     page,
     `import { defineFeature } from "mabeam-live";

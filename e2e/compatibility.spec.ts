@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, type Page } from "playwright/test";
-import { chooseFromMenu, openTool } from "./frame.ts";
+import { chooseFromMenu, openCodeEditor, openQuiz, openTool } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 import { DIST, StaticHost } from "./static-host.ts";
 import { test } from "./test.ts";
@@ -215,7 +215,7 @@ const PAUSED_RUN = "#/run/partition-3-2?t=0.1";
 test("released result codes give the same answers", { tag: "@gate" }, async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await openPage(page, PAUSED_RUN);
-  await page.keyboard.press("e");
+  await openQuiz(page);
   const panel = page.getByRole("complementary", { name: worded("Teach") });
   await panel.getByLabel(worded("Or from a link you gave to a class")).fill(codes.classLink);
   await panel.getByRole("button", { name: worded("Take over") }).click();
@@ -251,7 +251,7 @@ test("local storage of 0e92253 is read", { tag: "@gate" }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
   await openWithStorage(page, "0e92253");
   await expect(page.locator("html")).toHaveAttribute("data-theme", "light");
-  await page.keyboard.press("e");
+  await openQuiz(page);
   await page.getByRole("tab", { name: worded("Answers") }).click();
   await expect(page.getByText(worded(codes.teacherSees))).toBeVisible();
   await page.keyboard.press("Escape");
@@ -267,7 +267,7 @@ test("local storage of 504deaa5 is read", { tag: "@gate" }, async ({ page }) => 
     page.getByRole("button", { name: worded("Continue: Restart strategies and restart intensity") }),
   ).toBeVisible();
   await page.keyboard.press("Escape");
-  await openTool(page, worded("Edit code"));
+  await openCodeEditor(page);
   await expect(page.locator(".cm-content")).toContainText('return "accept", state');
   const files = page.getByRole("combobox", { name: worded("Template or draft") });
   await expect(files).toHaveValue("my_policy.py");
@@ -278,7 +278,7 @@ test("local storage of 504deaa5 is read", { tag: "@gate" }, async ({ page }) => 
 
 test("local storage of c27d7183 is read", { tag: "@gate" }, async ({ page }) => {
   await openWithStorage(page, "c27d7183");
-  await page.keyboard.press("e");
+  await openQuiz(page);
   await page.getByRole("tab", { name: worded("Questions") }).click();
   await expect(page.getByRole("textbox", { name: worded("Explanation") })).toHaveValue(/Größe zählt\.$/);
   await page.keyboard.press("Escape");

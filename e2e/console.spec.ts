@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openTool } from "./frame.ts";
+import { openCodeEditor, openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { inPage, openPage, waitForRun, withoutTypeChecker } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
@@ -89,7 +89,7 @@ test(
 test("a sandboxed run has a console, whose waiting entry can be interrupted", async ({ page }) => {
   await withoutTypeChecker(page);
   await openPage(page, "#/run/supervision-basics?t=0.1");
-  await openTool(page, "Edit code");
+  await openCodeEditor(page);
   const editor = page.getByRole("complementary", { name: "Code editor" });
   await editor.getByRole("button", { name: "Run", exact: true }).click();
   await expect(editor.getByRole("status")).toContainText("This is the code of the open run");

@@ -79,9 +79,7 @@ test("a chapter from end to end, and its progress on another computer", { tag: "
   await other.getByLabel("Progress file").setInputFiles(await download.path());
   await expect(other.getByText("The progress in the file was added")).toBeVisible();
   expect(await axeFindings(other)).toEqual([]);
-  await outline(other)
-    .getByRole("link", { name: /Finding bugs/ })
-    .click();
+  await other.getByRole("link", { name: "Finding bugs", exact: true }).click();
   await expect(other.getByRole("region", { name: /^Exercise:/ }).getByRole("textbox")).toHaveValue(repaired);
   await expect(other.getByRole("radio", { name: "It is just as good" })).toBeChecked();
   await other.close();
@@ -179,6 +177,7 @@ test("a figure's title names its files, and Teach opens its run unless a quiz ne
   await figure.evaluate((element) => element.scrollIntoView({ block: "center" }));
   await button(outline(page), "Teach").click();
   await expect(page.getByText(/^Opened the run of figure/)).toContainText("6.2");
+  await page.getByRole("tab", { name: "Quiz" }).click();
   await button(page, "Add a question at t 0.710 s").click();
   expect(await readRun(page)).toMatchObject({ scenario: "raft-basics", seed: 16, playing: false });
   expect(await page.evaluate(() => window.mabeam?.client.inputs())).toMatchObject([

@@ -63,6 +63,6 @@ test("a vote is recounted at once, and its limits and agents are controls", { ta
   await expect(page.getByRole("region", { name: "agent_01" })).toContainText("Headroom for a surge");
 
   await goTo(page, "Events");
-  await page.getByRole("button", { name: "Why?" }).last().press("Enter");
+  await page.getByRole("button", { name: "Why?", exact: true }).last().press("Enter");
   await expect(page.getByRole("complementary", { name: "Why it happened" })).toContainText("is rejected");
 });

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
 import { NEWEST_EDITION } from "../src/engine/world/edition.ts";
 import { axeFindings } from "./axe.ts";
-import { openPopover, openTool } from "./frame.ts";
+import { openCodeEditor, openPopover } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { waitForRun, withoutTypeChecker } from "./page.ts";
 import { test } from "./test.ts";
@@ -15,8 +15,13 @@ const SMALL = "nodes:3;agentsPerNode:1";
 const pageButton = (page: Page, name: string) =>
   page.getByRole("navigation", { name: "Pages" }).getByRole("button", { name, exact: true });
 
+async function openFeatures(page: Page): Promise<void> {
+  const parameters = await openPopover(page, "Parameters");
+  await parameters.locator("summary", { hasText: /^Features/ }).press("Enter");
+}
+
 async function toggleFeatures(page: Page, ...titles: RegExp[]): Promise<void> {
-  await openPopover(page, "Features");
+  await openFeatures(page);
   for (const name of titles) await page.getByRole("switch", { name }).press("Space");
   await page.getByRole("button", { name: "Apply and restart" }).press("Enter");
 }
@@ -36,7 +41,7 @@ test("a switch brings a feature's code, page and parameters, and takes them away
 
   await openPopover(page, "Parameters");
   const form = page.getByRole("form", { name: "Scenario parameters" });
-  await expect(form.getByLabel("Features")).toHaveCount(0);
+  await expect(form.getByLabel("Features", { exact: true })).toHaveCount(0);
   await form.locator("summary", { hasText: /^Federated/ }).click();
   await form.getByLabel("Poisoned agents").fill("1");
   await page.keyboard.press("Enter");
@@ -48,7 +53,7 @@ test("a switch brings a feature's code, page and parameters, and takes them away
     .poll(() => /set=([^&]*)/.exec(page.url())?.[1]?.split(";").sort())
     .toEqual(["agentsPerNode:1", `edition:${NEWEST_EDITION}`, "nodes:3", "with:kubernetes"]);
   await expect(pageButton(page, "Federation")).toHaveCount(0);
-  await openPopover(page, "Features");
+  await openFeatures(page);
   const edge = page.getByRole("switch", { name: /^Edge/ });
   await expect(edge).toBeDisabled();
   await expect(edge).toHaveAccessibleDescription(/Switch Kubernetes off first/);
@@ -106,7 +111,7 @@ for (const [name, openRun] of [
     const { hash } = headless("run", file, "--with", "federated", "--until", "1s");
     await withoutTypeChecker(page);
     await openPaused(page, `#/run/${openRun}t=0.1`);
-    await openTool(page, "Edit code");
+    await openCodeEditor(page);
     const editor = page.getByRole("complementary", { name: "Code editor" });
     await editor
       .locator("input[type=file]")

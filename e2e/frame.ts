@@ -33,10 +33,7 @@ export function openTool(page: Page, title: string): Promise<void> {
   return chooseFromMenu(page, "Tools", new RegExp(`^${title}`));
 }
 
-export async function openPopover(
-  page: Page,
-  name: "Features" | "Parameters" | "Run details" | "Key events",
-): Promise<Locator> {
+export async function openPopover(page: Page, name: "Parameters" | "Run details"): Promise<Locator> {
   await openTool(page, name);
   const popover = page.getByRole("dialog", { name });
   await expect(popover).toBeVisible();
@@ -56,10 +53,29 @@ export async function runUntil(page: Page, seconds: string): Promise<void> {
   await closePopover(details);
 }
 
-/** Opens the narration's history, which a topic does not show by itself, finds a sentence in it, and closes it. */
+/** Runs the command that Search finds first for its name. */
+export async function chooseFromSearch(page: Page, name: string): Promise<void> {
+  await page.getByRole("banner").getByRole("button", { name: "Search" }).click();
+  await page.getByRole("combobox", { name: "Command" }).fill(name);
+  await page.getByRole("option").filter({ hasText: name }).first().click();
+}
+
+/** Opens the TypeScript and Python editor beside the open run. The way through the Playground would start its example. */
+export function openCodeEditor(page: Page): Promise<void> {
+  return chooseFromSearch(page, "Edit code");
+}
+
+/** Opens Teach on its quiz. */
+export async function openQuiz(page: Page): Promise<void> {
+  await page.keyboard.press("e");
+  await page.getByRole("tab", { name: "Quiz" }).click();
+}
+
+/** Finds a sentence in the narration on the Events page, and returns to the page that was open. */
 export async function expectNarrated(page: Page, text: string | RegExp): Promise<void> {
-  await openTool(page, "Narration");
-  const narration = page.getByRole("region", { name: "Narration" });
-  await expect(narration.getByRole("list")).toContainText(text);
-  await narration.getByRole("button", { name: "History" }).click();
+  const pages = page.getByRole("navigation", { name: "Pages" });
+  const name = await pages.locator("[aria-current=page]").innerText();
+  await chooseFromSearch(page, "Narration");
+  await expect(page.getByRole("list", { name: /^Narration so far/ })).toContainText(text);
+  await pages.getByRole("button", { name, exact: true }).click();
 }

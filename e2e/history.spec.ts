@@ -3,6 +3,7 @@
 import { expect, type Page } from "playwright/test";
 import { NEWEST_EDITION } from "../src/engine/world/edition.ts";
 import { axeFindings } from "./axe.ts";
+import { openQuiz } from "./frame.ts";
 import { inPage, openPage, readRun, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 import { openPaused } from "./virtual-time.ts";
@@ -92,7 +93,7 @@ test("Start from a lesson keeps the draft, also over a reload, and Restore bring
 }) => {
   await openPage(page, "#/run/partition-3-2?seed=7&t=2");
   await waitForRun(page, (run) => run.nowUs === 2_000_000);
-  await page.keyboard.press("e");
+  await openQuiz(page);
   const panel = page.getByRole("complementary", { name: "Teach" });
   await panel.getByLabel("Title").fill("Mine");
   await panel.getByRole("button", { name: /^Add a question at/ }).click();
@@ -105,7 +106,7 @@ test("Start from a lesson keeps the draft, also over a reload, and Restore bring
 
   await page.reload();
   await expect(page.locator("#still")).toHaveCount(0);
-  await page.keyboard.press("e");
+  await openQuiz(page);
   // The list of lessons arrives later, and moves the drafts below it.
   await expect(panel.getByLabel(/^Start from a lesson/)).toBeVisible();
   await panel

@@ -2,6 +2,7 @@
 
 import { expect, type Page } from "playwright/test";
 import { axeFindings, axeFindingsInBothThemes } from "./axe.ts";
+import { openQuiz } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
@@ -128,7 +129,7 @@ test("Teach starts from a lesson with its run, its measured answers and its expl
   page,
 }) => {
   await openPaused(page, "#/run/two-halves?t=1");
-  await page.keyboard.press("e");
+  await openQuiz(page);
   const teach = page.getByRole("complementary", { name: "Teach" });
   await teach.getByLabel(/^Start from a lesson/).selectOption("two-phase-commit");
   await teach.getByRole("button", { name: "Use lesson" }).click();

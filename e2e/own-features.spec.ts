@@ -1,7 +1,7 @@
 /** A user's services and agent behaviour show on the dashboard without any UI code. */
 
 import { expect, type Page } from "playwright/test";
-import { openTool } from "./frame.ts";
+import { openCodeEditor, openTool } from "./frame.ts";
 import { goTo, inPage, openDetails, waitForRun, withoutTypeChecker } from "./page.ts";
 import { test } from "./test.ts";
 import { advanceUntil, openPaused, seek } from "./virtual-time.ts";
@@ -9,7 +9,7 @@ import { advanceUntil, openPaused, seek } from "./virtual-time.ts";
 async function runTemplate(page: Page, fileName: string, { checksTypes = false } = {}): Promise<void> {
   if (!checksTypes) await withoutTypeChecker(page);
   await openPaused(page, "#/run/supervision-basics?t=0.1");
-  await openTool(page, "Edit code");
+  await openCodeEditor(page);
   const editor = page.getByRole("complementary", { name: "Code editor" });
   await editor.getByRole("combobox").selectOption(fileName);
   if (checksTypes) await expect(editor.getByRole("status")).toContainText("No type errors");

@@ -1,7 +1,7 @@
 /** Lists every page, panel, menu and dialog that can be opened on a run, and how to open it, for checks that apply to all. */
 
 import { expect, type Locator, type Page } from "playwright/test";
-import { openTool } from "./frame.ts";
+import { chooseFromSearch, openTool } from "./frame.ts";
 import { goTo, openPage, waitForRun } from "./page.ts";
 
 export interface Place {
@@ -143,7 +143,13 @@ export const OTHER_PLACES: readonly Place[] = [
   dialog("Command palette", "Control+k"),
   ...["Tools", "Share"].map(menu),
   ...[/^Scenario/, /^Invariants/].map(popover),
-  ...["Parameters", "Key events", "Run details"].map(tool),
+  ...["Parameters", "Run details"].map(tool),
+  ...["Key events", "Narration"].map((name) => ({
+    name,
+    open: (page: Page) => chooseFromSearch(page, name),
+    sign: (page: Page) => page.getByRole("main").getByRole("heading", { name }),
+    leaveKey: "Shift",
+  })),
   {
     name: "Menu of the stage",
     open: async (page) => {

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openTool } from "./frame.ts";
+import { openCodeEditor } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { inPage, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
@@ -26,7 +26,7 @@ test.describe("in another time zone and locale", () => {
   test("the hash is that of Node, also after a rewind and from a link", async ({ page, context }) => {
     const { hash } = headless("run", NONDETERMINISTIC, "--until", "3s");
     await openPaused(page, `${START}?lang=en`);
-    await openTool(page, "Edit code");
+    await openCodeEditor(page);
     await runFile(page, "mine.py", readFileSync(NONDETERMINISTIC, "utf8"));
     await expect(page).toHaveURL(/code:mine/);
     expect((await seek(page, 3)).hash).toBe(hash);
@@ -55,7 +55,7 @@ test("a file that does not load shows its line, and the clock stops one that tak
 }) => {
   await page.clock.install();
   await openPaused(page, START);
-  await openTool(page, "Edit code");
+  await openCodeEditor(page);
   await runFile(page, "arrays.py", "\nimport numpy");
   await expect(editor(page).getByRole("alert")).toContainText(
     /arrays.py:2: .*Only Python's standard library/,

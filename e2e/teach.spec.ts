@@ -16,7 +16,7 @@ const questions = (page: Page) => page.getByRole("complementary", { name: "Quest
 async function placeQuestions(page: Page): Promise<string> {
   await openPage(page, "#/run/partition-3-2?seed=42&speed=max&t=5");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 5_000_000);
-  await page.keyboard.press("e");
+  await openQuiz(page);
   const panel = bench(page);
   await panel.getByLabel("Title").fill("Two halves");
   await panel.getByRole("button", { name: "Add a question at t 5.000 s" }).click();
@@ -26,7 +26,7 @@ async function placeQuestions(page: Page): Promise<string> {
   await page.keyboard.press("Escape");
   await page.keyboard.press("Shift+ArrowRight");
   await waitForRun(page, (run) => run.nowUs === 5_100_000);
-  await page.keyboard.press("e");
+  await openQuiz(page);
   await panel.getByRole("button", { name: "Add a question at t 5.100 s" }).click();
   await panel.getByRole("combobox", { name: "Type of question 2" }).selectOption("number");
   await panel.getByRole("textbox", { name: "Question 2" }).fill("How many votes does it take?");
@@ -115,7 +115,7 @@ test("with an explanation, a student predicts, watches the run, and then reads w
 }) => {
   await openPage(page, "#/run/partition-3-2?seed=42&speed=max&t=1");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 1_000_000);
-  await page.keyboard.press("e");
+  await openQuiz(page);
   const panel = bench(page);
   await panel.getByRole("button", { name: "Add a question at t 1.000 s" }).click();
   await panel.getByRole("textbox", { name: "Question 1" }).fill("How many nodes make a quorum?");

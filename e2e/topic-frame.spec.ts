@@ -54,17 +54,6 @@ test("“Details below” opens the first folded section, and moves the focus th
   await expect(page.locator(".topic-details[open] > div")).toBeInViewport({ ratio: 0.3 });
 });
 
-test("closing the narration's history by key keeps the focus on its button", async ({ page }) => {
-  await openPaused(page, "#/run/overload?t=1");
-  const history = page.getByRole("button", { name: "History" });
-  await chooseFromMenu(page, "Tools", /^Narration/);
-  await history.press("Enter");
-  await expect(history).toHaveAttribute("aria-expanded", "false");
-  await expect(history).toBeFocused();
-  await page.keyboard.press("Tab");
-  await expect(history).toBeHidden();
-});
-
 test("a violation is told below a topic", async ({ page }) => {
   await openPaused(page, "#/run/pbft?set=faulty:3;behaviour:colluding");
   await advance(page, 20);

@@ -113,7 +113,7 @@ test("a new version comes when asked for and outlasts the HTTP cache; another ta
 
   await expectRunning(other, "old");
   await other.keyboard.press("e");
-  await expect(other.getByRole("tab", { name: "Answers" }), "a lazy chunk of the old build").toBeVisible();
+  await expect(other.getByRole("tab", { name: "Quiz" }), "a lazy chunk of the old build").toBeVisible();
   await useIt(other);
   await expectRunning(other, "new");
 });

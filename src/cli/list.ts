@@ -14,7 +14,7 @@ as the gallery's filter does.
 
   --features    print only the features that --with can add to the platform
   --with A,B    print the parameters of SCENARIO (default platform) with these features; --with "" for none
-  --json        print one JSON array: topic is a scenario's subject, chapter the id of its chapter, and variantOf
+  --json        print one JSON array: "topic" is a scenario's subject, chapter the id of its chapter, and variantOf
                 the entry of which it is a variant
   --markdown    print a Markdown page
 

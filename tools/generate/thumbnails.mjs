@@ -1,5 +1,6 @@
 // `npm run thumbnails [-- [--url URL] ID …]`: regenerates the gallery's pictures in public/thumbnails/ from real runs of
-// the built page, or of one that is served at URL. The id `roadmap` is the card of the Roadmap page.
+// the built page, or of one that is served at URL. The id `roadmap` is the card of the Roadmap page,
+// and a template's id is its file's name.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -12,6 +13,7 @@ import { choose, openGallery, pressPrimary, skipAhead } from "./topics.mjs";
 
 const folder = join(root, "public/thumbnails");
 const WIDTH_PX = 440;
+const PICTURE = "main .picture-container";
 
 const { values, positionals } = parseArgs({ options: { url: { type: "string" } }, allowPositionals: true });
 await ensureInstalled();
@@ -23,16 +25,64 @@ const browser = await chromium.launch({ executablePath: await findBrowser(), arg
 try {
   const page = await browser.newPage({ viewport: { width: 1200, height: 720 }, serviceWorkers: "block" });
   const known = [...(await openGallery(page, server?.url ?? values.url ?? "")), "roadmap"];
-  const wanted = positionals.length > 0 ? positionals : known;
+  const examples = await listExamples(page, known);
+  const wanted = positionals.length > 0 ? positionals : [...known, ...examples.keys()];
   for (const id of wanted) {
-    if (!known.includes(id)) throw new Error(`There is no scenario "${id}".`);
-    await (id === "roadmap" ? openRoadmap(page) : pressPrimary(page, id));
+    const example = examples.get(id);
+    if (!known.includes(id) && example === undefined) throw new Error(`There is no scenario "${id}".`);
+    if (example !== undefined) await openExample(page, example);
+    else await (id === "roadmap" ? openRoadmap(page) : pressPrimary(page, id));
     writeFileSync(join(folder, `${id}.webp`), await thumbnailOf(page));
     process.stdout.write(`${id}\n`);
   }
 } finally {
   await browser.close();
   await server?.close();
+}
+
+/**
+ * Opens the gallery, and returns the cards that match the filter.
+ *
+ * @param {import("playwright").Page} page
+ * @param {string} filter
+ */
+async function filterGallery(page, filter) {
+  await page.locator(".scenario-button").click();
+  await page.getByRole("searchbox", { name: "Filter scenarios" }).fill(filter);
+  return page.locator(".scenario-choice");
+}
+
+/**
+ * @param {import("playwright").Page} page
+ * @param {readonly string[]} scenarios
+ * @returns {Promise<ReadonlyMap<string, string>>} the titles of the cards that are no scenarios, by id
+ */
+async function listExamples(page, scenarios) {
+  const examples = new Map();
+  for (const filter of ["template", "example"]) {
+    for (const card of await (await filterGallery(page, filter)).all()) {
+      const id = /([^/]+)\.webp$/.exec((await card.locator("img").getAttribute("src")) ?? "")?.[1] ?? "";
+      if (!scenarios.includes(id)) examples.set(id, await card.locator(".scenario-name").innerText());
+    }
+    await page.reload();
+  }
+  return examples;
+}
+
+/**
+ * @param {import("playwright").Page} page
+ * @param {string} title
+ */
+async function openExample(page, title) {
+  await choose(page, "supervision-basics");
+  const cards = await filterGallery(page, title);
+  await cards.filter({ has: page.getByText(title, { exact: true }) }).click();
+  await page.waitForURL((url) => !url.hash.includes("supervision-basics"), { timeout: 120_000 });
+  await page.locator(PICTURE).first().waitFor({ timeout: 120_000 });
+  const close = page.getByRole("button", { name: "Close the editor" });
+  if (await close.isVisible()) await close.click();
+  await skipAhead(page, 6);
+  await page.mouse.move(0, 0);
 }
 
 /** @param {import("playwright").Page} page */
@@ -51,7 +101,7 @@ async function openRoadmap(page) {
  * @param {import("playwright").Page} page
  */
 async function thumbnailOf(page) {
-  const box = await page.locator("main .picture-container").first().boundingBox();
+  const box = await page.locator(PICTURE).first().boundingBox();
   if (box === null) throw new Error("The picture is not drawn.");
   const clip = { ...box, scale: WIDTH_PX / box.width };
   const devTools = await page.context().newCDPSession(page);

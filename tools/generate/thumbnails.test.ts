@@ -1,13 +1,20 @@
-// The gallery has one thumbnail for each scenario, and one for the Roadmap page. `npm run thumbnails -- ID` makes a missing one.
+// The gallery has one thumbnail for each scenario, template and example project, and one for the Roadmap page. `npm run thumbnails -- ID` makes a missing one.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SUMMARIES } from "../../src/catalog/summaries.ts";
+import { SEARCHABLE_EXAMPLES } from "../../src/web/menus/example-projects.ts";
+import { TEMPLATES } from "../../src/web/menus/templates.ts";
 
 const folder = new URL("../../public/thumbnails/", import.meta.url);
 
-test("every scenario has a small thumbnail that is not blank, and none is left over", () => {
+test("every card has a small thumbnail that is not blank, and none is left over", () => {
   const files = readdirSync(folder);
-  expect(files.toSorted()).toEqual([...SUMMARIES.map(({ id }) => `${id}.webp`), "roadmap.webp"].toSorted());
+  expect(files.toSorted()).toEqual(
+    [
+      ...[...SUMMARIES, ...TEMPLATES, ...SEARCHABLE_EXAMPLES].map(({ id }) => `${id}.webp`),
+      "roadmap.webp",
+    ].toSorted(),
+  );
   for (const file of files) {
     const { length } = readFileSync(new URL(file, folder));
     expect(length, file).toBeGreaterThan(1_000);

@@ -82,7 +82,7 @@ beforeAll(async () => {
   cpSync(typescript, join(folder, "counter.ts"));
   cpSync(elixir, join(folder, "counter.ex"));
   cpSync(typescript, join(folder, "hand-ins/counter.ts"));
-  cpSync("src/teaching/course/testkit/11-limits.md", join(folder, "my-topic.md"));
+  cpSync("src/teaching/course/testkit/11-limits.md", join(folder, "my-chapter.md"));
   await followProtocolTutorial();
 });
 afterAll(() => rmSync(folder, { recursive: true }));

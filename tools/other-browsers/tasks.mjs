@@ -179,8 +179,8 @@ async function pressInFigure(tab, title, button, outcome) {
 
 /** @type {(tab: Tab) => Promise<void>} */
 async function openEditor(tab) {
-  await tab.clickButton("Tools");
-  await tab.click(`//*[@role="menuitem"][contains(., "Edit code")]`);
+  await tab.clickButton("Search");
+  await tab.click(`//*[@role="option"][contains(., "Edit code")]`);
 }
 
 /** @type {(tab: Tab, us: number) => Promise<void>} */

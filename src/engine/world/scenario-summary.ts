@@ -3,7 +3,7 @@
 export interface ScenarioSummary {
   /** Also the name of its golden trace, route and browser test. */
   readonly id: string;
-  /** Names the topic in the field's terms. */
+  /** Names the subject in the field's terms. */
   readonly title: string;
   /** The story that illustrates the topic. */
   readonly subtitle?: string;

@@ -24,7 +24,7 @@ const VERSION = 1;
 /**
  * The size of a file with the agents' memory.
  *
- * @limit Topics
+ * @limit Features
  */
 const BYTES_MAX = 2_000_000;
 

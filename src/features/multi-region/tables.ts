@@ -40,7 +40,7 @@ const PRICE_MAX = 1_000_000;
 /**
  * Regions in the tables of `multi-region`.
  *
- * @limit Topics
+ * @limit Features
  */
 const REGIONS_MAX = 12;
 const TEXT_LENGTH_MAX = 5_000;

@@ -39,7 +39,7 @@ declare module "../../engine/world/faults/action.ts" {
 /**
  * Characters in an inference request.
  *
- * @limit Topics
+ * @limit Features
  */
 const REQUEST_LENGTH_MAX = 50_000;
 

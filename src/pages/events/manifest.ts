@@ -7,7 +7,7 @@ export const TABS: readonly PageEntry[] = [
     id: "events",
     title: "Events",
     hint: "What happened, in sentences, and why",
-    keywords: ["log", "trace", "EventStore", "correlation id"],
+    keywords: ["log", "trace", "EventStore", "correlation id", "history"],
     key: "6",
     page: "Events",
     position: 1,

@@ -1,11 +1,10 @@
 /** Every popover and menu of the frame, by name. They are fetched together, with React Aria. */
 import type { ReactNode } from "react";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
+import { KeyEventList, NarrationList } from "../parts/event-lists.tsx";
 import { BranchPanel } from "./branch-panel.tsx";
 import { DetailsPopover } from "./details-popover.tsx";
-import { FeaturesPopover } from "./features-popover.tsx";
 import { InvariantList } from "./invariant-list.tsx";
-import { MomentList } from "./moment-list.tsx";
 import { PagesMenu } from "./pages-menu.tsx";
 import { ParametersPopover } from "./parameters-popover.tsx";
 import { ScenarioGallery } from "./scenario-gallery.tsx";
@@ -20,14 +19,19 @@ const OVERLAYS = {
   ),
   pages: PagesMenu,
   variants: VariantsMenu,
-  features: FeaturesPopover,
+  features: (overlay) => <ParametersPopover {...overlay} showsFeatures />,
   parameters: ParametersPopover,
   tools: ToolsMenu,
   share: ShareMenu,
   allTools: AllToolsMenu,
-  moments: (overlay) => (
+  narration: (overlay) => (
     <Popover {...overlay} placement="top end">
-      <MomentList />
+      <NarrationList />
+    </Popover>
+  ),
+  keyEvents: (overlay) => (
+    <Popover {...overlay} placement="top end">
+      <KeyEventList />
     </Popover>
   ),
   branches: (overlay) => (

@@ -1,8 +1,8 @@
 /** Every invariant of the run: how often it was checked, or when and how it was violated. */
 import type { ReactNode } from "react";
 import type { InvariantLight } from "../../host/assigns/views.ts";
+import { EventLink } from "../shell/event-link.tsx";
 import { LIGHT_ICONS, type Light, lightOf, summaryOf } from "../shell/invariant-state.ts";
-import { EventLink } from "../shell/narration-line.tsx";
 import { useRun } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";

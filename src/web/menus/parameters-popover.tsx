@@ -1,4 +1,4 @@
-/** The parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
+/** The features, the parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
 
 import { type ReactNode, useState } from "react";
 import { SUMMARIES } from "../../catalog/summaries.ts";
@@ -18,27 +18,56 @@ import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { Form } from "../parts/form.tsx";
 import type { Field } from "../parts/form-fields.ts";
 import { useSession } from "../shell/session-context.tsx";
+import { addedFeatures, listOptionalFeatures } from "../state/feature-choices.ts";
 import { useRun } from "../state/hooks.ts";
 import { SEED_MAX } from "../state/url-state.ts";
 import { Button } from "../widgets/button.tsx";
+import { FeatureSwitches } from "./feature-switches.tsx";
 import { useIsSeedHidden } from "./seed-field.tsx";
 import "./panels.css";
 
 /** Its name has a space, so that it cannot be that of a parameter. */
 const SEED: Field = { name: "run seed", label: "Seed", type: "integer", min: 0, max: SEED_MAX };
 
-export function ParametersPopover(overlay: OverlayProps): ReactNode {
+interface ParametersProps {
+  /** The features are unfolded at first. */
+  readonly showsFeatures?: boolean;
+}
+
+export function ParametersPopover({
+  showsFeatures = false,
+  ...overlay
+}: OverlayProps & ParametersProps): ReactNode {
   return (
     <Popover {...overlay} placement="bottom end">
       <div className="menu-panel">
-        <ParametersForm close={() => overlay.onOpenChange(false)} />
+        <ParametersForm {...{ showsFeatures }} close={() => overlay.onOpenChange(false)} />
       </div>
     </Popover>
   );
 }
 
-function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
+/** The form's feature switches, and the restart that applies them together with its other changes. */
+function useFeatures(isOpen: boolean) {
   const session = useSession();
+  const active = useRun(listOptionalFeatures) ?? undefined;
+  const [draft, setDraft] = useState<readonly string[]>();
+  const running = addedFeatures(active ?? []);
+  const added = draft ?? running;
+  return {
+    switches: active && <FeatureSwitches {...{ active, added, isOpen }} onChange={setDraft} />,
+    restartWith: (change: { readonly parameters: Parameters; readonly seed?: number }): Promise<void> =>
+      String(added.toSorted()) === String(running.toSorted())
+        ? session.openRun(change)
+        : session.setFeatures(added, change),
+  };
+}
+
+function ParametersForm({
+  close,
+  showsFeatures = false,
+}: ParametersProps & { readonly close: () => void }): ReactNode {
+  const { switches, restartWith } = useFeatures(showsFeatures);
   const allSpecs = useRun((run) => run.parameterSpecs) ?? [];
   const scenario = useRun((run) => run.scenario);
   const values = useRun((run) => run.parameters) ?? {};
@@ -58,7 +87,7 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const shown = { ...defaultsOf(allSpecs, overrides), ...overrides };
   const restart = (changes: Parameters, newSeed?: unknown): void => {
     close();
-    void session.openRun({
+    void restartWith({
       parameters: overridesAfter(allSpecs, values, changes),
       ...(typeof newSeed === "number" && { seed: newSeed }),
     });
@@ -87,6 +116,7 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
           ...(isSeedHidden ? [] : [SEED]),
         ]}
         values={{ ...shown, [SEED.name]: seed }}
+        lead={switches}
         submitLabel="Apply and restart"
         onSubmit={(_, { [SEED.name]: newSeed, ...changes }) => restart({ ...chosen, ...changes }, newSeed)}
         onEdit={(name, value) => {
@@ -117,7 +147,7 @@ function arranged(
   ];
 }
 
-/** Files are chosen on the scenario's own page, and features in their own control. */
+/** Files are chosen on the scenario's own page, and features by their switches. */
 function isChosenElsewhere(spec: ParameterSpec): boolean {
   return belongsToFile(spec) || spec.name === WITH_PARAMETER;
 }

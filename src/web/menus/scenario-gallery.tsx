@@ -4,7 +4,8 @@ import type { ScenarioEntry } from "../../analysis/catalog.ts";
 import { matching } from "../../analysis/search/match.ts";
 import { findScenarios, GALLERY, type GallerySection, LISTED, placeOf } from "../../catalog/gallery.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { CLUSTER_EXAMPLE, EXAMPLE_PROJECTS, isExampleProject } from "../../host/user-code.ts";
+import { CLUSTER_EXAMPLE, EXAMPLE_PROJECTS } from "../../host/user-code.ts";
+import { MenuButton } from "../aria/menu-button.tsx";
 import { openPalette } from "../palette/open-palette.ts";
 import { openPlayground } from "../shell/open-playground.ts";
 import { useSession } from "../shell/session-context.tsx";
@@ -197,7 +198,7 @@ function OwnElixir({ close }: { readonly close: () => void }): ReactNode {
   };
   return (
     <p className="gallery-own">
-      <Button onPress={open}>Run my Elixir code</Button>
+      <Button onPress={open}>Open the Playground</Button>
       <Button onPress={() => openExample(EXAMPLE_PROJECTS[0])}>Diagnose an example</Button>
       <Button onPress={() => openExample(CLUSTER_EXAMPLE)}>Split an Elixir cluster</Button>
       <span>Paste your code, or drop .ex files or a Mix project on the page.</span>
@@ -222,32 +223,30 @@ function Entries({ entries, current, open }: EntriesProps): ReactNode {
         <li key={id}>
           <button
             type="button"
-            className="row-button scenario-choice"
+            className="tile-button scenario-choice"
             aria-current={id === current}
             onClick={() => open(id)}
           >
-            {isExampleProject(id) || isTemplate(id) ? null : (
-              <img className="scenario-thumbnail" src={`./thumbnails/${id}.webp`} alt="" loading="lazy" />
-            )}
+            <img className="scenario-thumbnail" src={`./thumbnails/${id}.webp`} alt="" loading="lazy" />
             <span className="scenario-name">{title}</span>
             <span className="hint">{summary}</span>
           </button>
           {variants.length === 0 ? null : (
-            <ul className="scenario-variants" aria-label={`Variants of ${title}`}>
-              {variants.map((variant) => (
-                <li key={variant.id}>
-                  <button
-                    type="button"
-                    className="row-button"
-                    title={variant.summary}
-                    aria-current={variant.id === current}
-                    onClick={() => open(variant.id)}
-                  >
-                    {variant.title}
-                  </button>
-                </li>
-              ))}
-            </ul>
+            <fieldset className="scenario-variants" aria-label={`Variants of ${title}`}>
+              <MenuButton
+                label={counted(variants.length, "variant")}
+                groups={() => [
+                  {
+                    title: "Variants",
+                    entries: variants.map((one) => ({
+                      title: one.title,
+                      description: one.summary,
+                      run: () => open(one.id),
+                    })),
+                  },
+                ]}
+              />
+            </fieldset>
           )}
         </li>
       ))}

@@ -106,14 +106,19 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
     },
     {
       title: "Use this figure",
-      entries: [
-        { ...EMBED_ENTRY, isDisabled, run: () => embed(session) },
-        ...FIGURE_FILES.map(({ kind, title, description, keywords }) => ({
-          ...saving(title, description, () => saveFigure(session, kind)),
-          keywords,
-        })),
-      ],
+      entries: listFigureEntries(session).map((entry) => ({ ...entry, isDisabled })),
     },
+  ];
+}
+
+/** The ways to use the open page's figure, which Share and Teach offer. */
+export function listFigureEntries(session: Session): readonly MenuEntry[] {
+  return [
+    { ...EMBED_ENTRY, run: () => embed(session) },
+    ...FIGURE_FILES.map(({ kind, ...entry }) => ({
+      ...entry,
+      run: () => saveAndReport(entry.title, () => saveFigure(session, kind)),
+    })),
   ];
 }
 

@@ -3,11 +3,12 @@
 import { hasOwnTeam } from "../../catalog/folders.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
-import { toggleEditor } from "../shell/editor-slot.tsx";
+import { openEvents } from "../shell/event-link.tsx";
 import { openDataDialog } from "../shell/open-data-dialog.ts";
 import { openPlayground } from "../shell/open-playground.ts";
 import { compareStore, toggleCompare } from "../state/compare-store.ts";
 import { partsOff } from "../state/display.ts";
+import { listOptionalFeatures } from "../state/feature-choices.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { openCourse } from "../state/open-course.ts";
 import { openLabs } from "../state/open-labs.ts";
@@ -35,25 +36,50 @@ function runEntries(): readonly MenuEntry[] {
   const off = partsOff(uiStore.getState().display);
   const unless = (parts: readonly string[], entry: MenuEntry): readonly MenuEntry[] =>
     parts.some((part) => off.includes(part)) ? [] : [entry];
-  const { run } = runStore.getState().assigns;
-  // The built-in features build on the learning agents.
-  const features = hasOwnTeam(run) ? undefined : run?.features?.map(({ title }) => title);
-  const active = features?.length
-    ? `On: ${features.join(", ")}`
-    : "Add serving, security, Kubernetes and more";
+  const features = listOptionalFeatures(runStore.getState().assigns.run);
+  const changed = features === undefined ? "Change them" : "Change them, add features";
   return [
-    ...(features === undefined ? [] : unless(["lock-scenario"], popover("features", "Features", active))),
-    ...unless(["lock-scenario"], popover("parameters", "Parameters", "Change them and restart the run")),
-    ...unless(["transport"], popover("details", "Run details", "Seed, stop time, hash, branches and theme")),
-    ...unless(
-      ["transport", "strip", "lock-time"],
-      popover("moments", "Key events", "The marks of the timeline, as a list"),
-    ),
-    ...unless(["narration"], {
+    ...unless(["lock-scenario"], popover("parameters", "Parameters", `${changed} and restart the run`)),
+    ...unless(["transport"], popover("details", "Run details", "Seed, stop time, hash and branches")),
+  ];
+}
+
+/** Parts of other places, which only Search lists by their own names. */
+export function searchOnlyEntries(): readonly MenuEntry[] {
+  const off = partsOff(uiStore.getState().display);
+  const hasFeatures = listOptionalFeatures(runStore.getState().assigns.run) && !off.includes("lock-scenario");
+  const features: MenuEntry = {
+    title: "Features",
+    description: "In Parameters: add serving, security, Kubernetes and more",
+    run: popover("features", "Parameters", "").run,
+  };
+  return [
+    ...(hasFeatures ? [features] : []),
+    {
+      title: "Key events",
+      description: "In Events: the marks of the timeline, as a list",
+      run: () => openEvents({ tab: "keyEvents" }),
+    },
+    {
       title: "Narration",
-      description: "What has happened so far, in sentences",
-      run: () => uiStore.setState({ narrationOpen: true }),
-    }),
+      description: "In Events: what has happened so far, in sentences",
+      run: () => openEvents({ tab: "narration" }),
+    },
+    {
+      title: "Edit code in TypeScript or Python",
+      description: "The editor that the Playground's Open menu leads to",
+      keywords: [
+        "editor",
+        "own code",
+        "template",
+        "example",
+        "own variable",
+        "cache TTL",
+        "own agent",
+        "own service",
+      ],
+      run: () => uiStore.setState({ editorOpen: true }),
+    },
   ];
 }
 
@@ -71,22 +97,6 @@ function changeEntries(session: Session): readonly MenuEntry[] {
       run: () => toggleBreak(uiStore),
     },
     ...(hasOwnTeam(runStore.getState().assigns.run) ? [] : [ownData]),
-    {
-      title: "Edit code",
-      description: "Write and run your own Elixir, TypeScript or Python",
-      keywords: [
-        "editor",
-        "TypeScript",
-        "own code",
-        "template",
-        "example",
-        "own variable",
-        "cache TTL",
-        "own agent",
-        "own service",
-      ],
-      run: toggleEditor,
-    },
     {
       title: "Console",
       description: "Run Elixir on a node of this cluster",
@@ -128,7 +138,7 @@ export const TEACH: MenuGroup = {
   entries: [
     {
       title: "Teach",
-      description: "Presentation mode, talks, quizzes and a live class with phones",
+      description: "Presentation mode, figures for slides, quizzes and a live class",
       shortcut: "E",
       run: () => toggleTeach(uiStore),
     },
@@ -139,7 +149,7 @@ export const TEACH: MenuGroup = {
     },
     {
       title: "Help and keyboard",
-      description: "Shortcuts, symbols and pages",
+      description: "Shortcuts, symbols, pages and the theme",
       shortcut: "?",
       run: () => uiStore.setState({ helpOpen: true }),
     },
@@ -164,8 +174,11 @@ export const COURSE: MenuGroup = {
     },
     {
       title: "Playground",
-      description: "Paste Elixir, and see its processes and messages",
-      keywords: ["Livebook", "notebook"],
+      description: "Write and run your own Elixir, TypeScript or Python",
+      keywords: [
+        ...["Livebook", "notebook", "run my Elixir code", "own application", "Mix project", "paste", "drop"],
+        ...["folder", "diagnose", "ExUnit", ".ex", ".exs"],
+      ],
       run: () => openPlayground(),
     },
     {

@@ -15,11 +15,11 @@ import type { Level } from "../../host/assigns/views.ts";
 import { SEARCHABLE_EXAMPLES } from "../menus/example-projects.ts";
 import { shareGroups } from "../menus/share-entries.ts";
 import { openTemplate, TEMPLATES } from "../menus/templates.ts";
-import { COURSE, galleryEntries, toolGroups } from "../menus/tool-entries.ts";
+import { COURSE, galleryEntries, searchOnlyEntries, toolGroups } from "../menus/tool-entries.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../navigation/index.ts";
+import { navigationOf } from "../navigation/navigation-pages.ts";
 import type { ExcerptPart } from "../search/text-index.ts";
 import { LICENCES } from "../shell/licences.ts";
-import { openPlayground } from "../shell/open-playground.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
 import { startDemo } from "../shell/start-demo.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
@@ -75,6 +75,31 @@ export function commandsOf(context: CommandContext): readonly Command[] {
     ...frameCommands(context),
     ...licenceCommands(),
   ];
+}
+
+/** The places outside the sidebar that Search opens on, by the ids of their commands. */
+const PLACES = [
+  "menu Scenario Scenario gallery",
+  ...["Course", "Playground", "Labs"].map((title) => `menu ${COURSE.title} ${title}`),
+  "demo",
+  `menu ${COURSE.title} Manual`,
+];
+
+/** What Search lists before anything is typed: the selection's actions, the sidebar's pages, the other places, and then the rest. */
+export function listPlacesFirst(
+  commands: readonly Command[],
+  { runStore }: CommandContext,
+): readonly Command[] {
+  const { run } = runStore.getState().assigns;
+  const withId = (wanted: string): readonly Command[] => commands.filter(({ id }) => id === wanted);
+  const first = [
+    ...commands.filter(({ id }) => id.startsWith("act ")),
+    ...(run === undefined ? [] : navigationOf(run)).flatMap(({ title, pageIds }) =>
+      withId(`page ${pageIds[0]}`).map((command) => ({ ...command, text: title })),
+    ),
+    ...PLACES.flatMap(withId),
+  ];
+  return [...first, ...commands.filter(({ id }) => first.every((one) => one.id !== id))];
 }
 
 /** Whether it acts on the run or its pages, which the course covers. */
@@ -248,7 +273,8 @@ function thingCommands({ runStore }: CommandContext): readonly Command[] {
 function menuCommands({ session }: CommandContext): readonly Command[] {
   const gallery = { title: "Scenario", entries: galleryEntries() };
   const share = shareGroups(session).flatMap((group) => [group, ...(group.submenu?.groups ?? [])]);
-  return [gallery, ...toolGroups(session), COURSE, ...share].flatMap(({ title: group, entries }) =>
+  const parts = { title: "Go to", entries: searchOnlyEntries() };
+  return [gallery, ...toolGroups(session), parts, COURSE, ...share].flatMap(({ title: group, entries }) =>
     entries
       .filter(({ shortcut, isDisabled }) => shortcut === undefined && isDisabled !== true)
       .map(({ title, ...entry }) => ({
@@ -290,23 +316,6 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       group: "This run",
       text: "Invariants of this run",
       run: () => uiStore.setState({ popover: { name: "invariants", label: "Invariants" } }),
-    },
-    {
-      id: "elixir",
-      group: "Page",
-      text: "Run my Elixir code",
-      keywords: [
-        "own application",
-        "Mix project",
-        "paste",
-        "drop",
-        "folder",
-        "diagnose",
-        "ExUnit",
-        ".ex",
-        ".exs",
-      ],
-      run: () => openPlayground(),
     },
     ...TEMPLATES.map((one): Command => ({ ...one, run: () => openTemplate(one.id) })),
     ...SEARCHABLE_EXAMPLES.map(

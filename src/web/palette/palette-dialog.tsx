@@ -10,7 +10,7 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { counted } from "../widgets/words.ts";
-import { type Command, commandsOf, needsDashboard, typedCommands } from "./command.ts";
+import { type Command, commandsOf, listPlacesFirst, needsDashboard, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
 import { closePalette, firstText } from "./open-palette.ts";
 import { usePaletteFrame } from "./palette-frame.ts";
@@ -28,7 +28,8 @@ export function PaletteDialog() {
   const fetched = useFetchedCommands();
   const all = useMemo(() => [...commandsOf(context), ...fetched], [context, fetched]);
   const results = useResults(all, text);
-  const found = [...typedCommands(text), ...results.found];
+  const found =
+    text.trim() === "" ? listPlacesFirst(results.found, context) : [...typedCommands(text), ...results.found];
   const run = (command: Command | undefined) => {
     if (command === undefined) return;
     frame.ref.current?.close();
@@ -53,7 +54,7 @@ export function PaletteDialog() {
         aria-expanded="true"
         aria-controls={listId}
         aria-activedescendant={found.length === 0 ? undefined : `${listId}-${chosen}`}
-        placeholder="Search scenarios, commands, the course and the manual"
+        placeholder="Search pages, scenarios, commands, the course and the manual"
         autoComplete="off"
         spellCheck={false}
         value={text}

@@ -19,12 +19,14 @@ export interface FormProps {
   readonly onSubmit: (values: Values, changed: Values) => unknown;
   /** Gets each valid edit before it is submitted, for a field on which others depend. */
   readonly onEdit?: (name: string, value: FieldValue) => void;
+  /** Controls above the fields, whose state the caller keeps. */
+  readonly lead?: ReactNode;
   /** More buttons, beside the submit button. */
   readonly children?: ReactNode;
 }
 
 export function Form(props: FormProps): ReactNode {
-  const { label, fields, values, submitLabel, onSubmit, onEdit, children } = props;
+  const { label, fields, values, submitLabel, onSubmit, onEdit, lead, children } = props;
   const [drafts, setDrafts] = useState<Readonly<Record<string, string>>>({});
   const [errors, setErrors] = useState<Readonly<Record<string, string>>>({});
   const [refusal, setRefusal] = useState<string | null>(null);
@@ -44,7 +46,9 @@ export function Form(props: FormProps): ReactNode {
     setErrors(invalid);
     const firstInvalid = groups.flatMap(fieldsIn).findIndex(({ name }) => name in invalid);
     if (firstInvalid >= 0) {
-      const control = event.currentTarget.querySelectorAll<HTMLElement>("input, select")[firstInvalid];
+      const control = event.currentTarget.querySelectorAll<HTMLElement>(".part-field > :is(input, select)")[
+        firstInvalid
+      ];
       control?.closest("details")?.setAttribute("open", "");
       control?.focus();
       return;
@@ -69,6 +73,7 @@ export function Form(props: FormProps): ReactNode {
   );
   return (
     <form className="part-form" aria-label={label} noValidate onSubmit={submit}>
+      {lead}
       {fieldsIn(undefined).map(row)}
       {groups.slice(1).map((group) => (
         <details key={group} className="part-form-group">

@@ -55,6 +55,11 @@ function openGroups(): readonly MenuGroup[] {
     },
     { title: "Files…", description: ".ex, .exs, a Livebook notebook or a zipped project", run: chooseFiles },
     { title: "Folder…", description: "A Mix project. You can also drop it on the page.", run: chooseFolder },
+    {
+      title: "TypeScript or Python…",
+      description: "The editor for scenarios, agents and voting policies",
+      run: () => uiStore.setState({ editorOpen: true, playground: null }),
+    },
   ];
   return [
     { title: "Open", entries },

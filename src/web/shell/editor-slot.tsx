@@ -7,13 +7,12 @@ import { uiStore, useUi } from "../state/hooks.ts";
 const EditorPanel = lazyComponent(async () => (await import("../editor/editor-panel.tsx")).EditorPanel, {
   subject: "The editor",
   place: "floating",
-  close: toggleEditor,
+  close: closeEditor,
 });
 
-export function toggleEditor(): void {
-  const { editorOpen, codeOffer } = uiStore.getState();
-  codeOffer?.postpone();
-  uiStore.setState({ editorOpen: !editorOpen });
+function closeEditor(): void {
+  uiStore.getState().codeOffer?.postpone();
+  uiStore.setState({ editorOpen: false });
 }
 
 export function EditorSlot(): ReactNode {

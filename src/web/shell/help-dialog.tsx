@@ -1,8 +1,9 @@
-/** The help sheet: what this is, every shortcut from the one table, and the switch that turns single keys off. */
+/** The help sheet: what this is, every shortcut from the one table, the switch that turns single keys off, and the theme. */
 import { useEffect, useId, useRef } from "react";
 import { hasOwnTeam } from "../../catalog/folders.ts";
 import { PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf, pathOf } from "../navigation/index.ts";
 import { runStore, uiStore, useUi } from "../state/hooks.ts";
+import type { ThemeChoice } from "../state/ui-store.ts";
 import { IconButton } from "../widgets/button.tsx";
 import type { GlyphKind, GlyphState } from "../widgets/glyph-shapes.ts";
 import { Icon } from "../widgets/icon.tsx";
@@ -40,7 +41,10 @@ export function HelpDialog() {
         <em>interventions</em>, ← rewinds <em>time</em>. Intervening in the past starts a new branch and keeps
         the old one.
       </p>
-      <KeyboardSwitch />
+      <div className="control-row help-settings">
+        <KeyboardSwitch />
+        <ThemeSwitch />
+      </div>
       <div className="help-columns">
         <ShortcutGroup group="Time" />
         <ShortcutGroup group="Selection" />
@@ -105,6 +109,24 @@ function KeyboardSwitch() {
         onChange={(event) => uiStore.setState({ keyboardEnabled: event.currentTarget.checked })}
       />
       Single-key shortcuts
+    </label>
+  );
+}
+
+function ThemeSwitch() {
+  const choice = useUi((state) => state.themeChoice);
+  return (
+    <label className="help-switch">
+      Theme
+      <select
+        value={choice}
+        aria-keyshortcuts="T"
+        onChange={(event) => uiStore.setState({ themeChoice: event.target.value as ThemeChoice })}
+      >
+        <option value="system">System</option>
+        <option value="light">Light</option>
+        <option value="dark">Dark</option>
+      </select>
     </label>
   );
 }

@@ -1,5 +1,5 @@
 /**
- * The narration: the latest important sentence, and the history of earlier ones.
+ * The narration: the latest important sentence, and a button that leads to the earlier ones.
  *
  * Invariant: the sentence is a polite live region only at speeds slow enough to listen to, and on a page whose cards do
  * not tell the story. Otherwise it is not announced, and the history can still be read.
@@ -8,18 +8,15 @@
 import { type Language, languageOf } from "../../analysis/narration/language.ts";
 import type { NarrationLine as Line } from "../../host/assigns/views.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
-import { uiStore, useRun, useUi } from "../state/hooks.ts";
-import { select, setPage } from "../state/ui-store.ts";
+import { useRun, useUi } from "../state/hooks.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
-import { LevelSwitch } from "../widgets/level-switch.tsx";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
 import { useHasSpokenCards } from "./announcer.tsx";
+import { NO_EVENTS } from "./event-link.tsx";
+import { EventsButton } from "./events-button.tsx";
 import { PastNote } from "./past-note.tsx";
 import "./narration-line.css";
-
-/** Shown while there is no narration, although the run's metrics may already be changing. */
-const NO_STORY = "No events yet. Starts, failures and decisions appear here.";
 
 const IMPORTANCE_MIN = 2;
 /** Virtual seconds per second up to which sentences come slowly enough to be spoken. */
@@ -29,7 +26,6 @@ export function NarrationLine() {
   const lines = useRun((run) => run.narration) ?? [];
   const isSpoken = useRun((run) => run.speed <= SPOKEN_SPEED_MAX || !run.playing) ?? true;
   const hasCards = useHasSpokenCards();
-  const isOpen = useUi((state) => state.narrationOpen);
   const isPhone = useMedia(PHONE);
   const level = useUi((state) => state.level);
   const latest = latestSentence(lines);
@@ -42,12 +38,11 @@ export function NarrationLine() {
   );
   return (
     <section className="narration dark-frame" aria-label="Narration">
-      {isOpen ? <NarrationHistory lines={lines} /> : null}
       <p className="narration-sentence" aria-live={isSpoken && (!hasCards || violation) ? "polite" : "off"}>
         {typeof violation === "string" ? (
           <strong className="narration-violation">{`Invariant violated: ${violation}`}</strong>
         ) : latest === undefined ? (
-          <span className="narration-none">{NO_STORY}</span>
+          <span className="narration-none">{NO_EVENTS}</span>
         ) : (
           <>
             <span className="narration-time number">{formatTime(latest.atUs)}</span>{" "}
@@ -58,15 +53,10 @@ export function NarrationLine() {
         )}
       </p>
       {isPhone ? null : <PastNote />}
-      <button
-        type="button"
-        className="bare-button narration-toggle"
-        aria-expanded={isOpen}
-        onClick={() => uiStore.setState({ narrationOpen: !isOpen })}
-      >
+      <EventsButton list="narration" label="History" className="bare-button narration-toggle">
         <span className="narration-toggle-text">History</span>
-        <Icon name={isOpen ? "chevronDown" : "chevronUp"} size={14} />
-      </button>
+        <Icon name="chevronRight" size={14} />
+      </EventsButton>
     </section>
   );
 }
@@ -83,48 +73,4 @@ function Told({ text, language }: { readonly text: string; readonly language: La
 /** The newest line of importance 2 or more; undefined when there is none. */
 function latestSentence(lines: readonly Line[]): Line | undefined {
   return lines.findLast((line) => line.importance >= IMPORTANCE_MIN);
-}
-
-function NarrationHistory({ lines }: { readonly lines: readonly Line[] }) {
-  const language = languageOf(useUi((state) => state.level));
-  return (
-    <ol className="narration-history" aria-label="Narration so far, newest first">
-      <li>
-        <LevelSwitch />
-      </li>
-      {lines.toReversed().map((line) => (
-        <li key={line.id} data-importance={line.importance}>
-          <span className="narration-time number">{formatTime(line.atUs)}</span>
-          <span lang={language}>
-            <Told text={line.text} language={language} />
-          </span>
-          {line.event === null ? null : <EventLink event={line.event} />}
-        </li>
-      ))}
-      {lines.length === 0 ? <li>{NO_STORY}</li> : null}
-    </ol>
-  );
-}
-
-/** Selects the event behind a sentence and shows it on the events page. */
-export function EventLink({
-  event,
-  text = "show event",
-  onShown,
-}: {
-  readonly event: string;
-  readonly text?: string;
-  readonly onShown?: () => void;
-}) {
-  const show = () => {
-    uiStore.setState({ narrationOpen: false });
-    select(uiStore, event);
-    setPage(uiStore, "events");
-    onShown?.();
-  };
-  return (
-    <button type="button" className="link-button event-link" aria-label={`${text} ${event}`} onClick={show}>
-      {text}
-    </button>
-  );
 }

@@ -270,8 +270,8 @@ test("a held key waits for its answer, so that letting go of it stops at once", 
 describe("the list of moments", () => {
   async function open() {
     vi.useRealTimers();
-    // Without the Tools menu, the list has a button in the bar.
-    uiStore.setState(({ display }) => ({ display: { ...display, hide: ["tools"] } }));
+    // Without the navigation, the list has a button in the bar.
+    uiStore.setState(({ display }) => ({ display: { ...display, hide: ["rail"] } }));
     const calls = await show();
     fireEvent.click(screen.getByRole("button", { name: "Key events: 2" }));
     return { calls, list: await screen.findByRole("list", { name: "Key events, oldest first" }, PATIENT) };

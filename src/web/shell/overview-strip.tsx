@@ -1,10 +1,10 @@
-/** The timeline and the button for its list of moments. The timeline is fetched after the first frame, into a reserved box. */
+/** The timeline and the button for its key events. The timeline is fetched after the first frame, into a reserved box. */
 
 import type { ReactNode } from "react";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { useAssigns } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
-import { PopoverButton } from "./popover-button.tsx";
+import { EventsButton } from "./events-button.tsx";
 import "./overview-strip.css";
 
 const StripSlider = lazyComponent(async () => (await import("./strip-slider.tsx")).StripSlider, {
@@ -19,13 +19,8 @@ export function OverviewStrip(): ReactNode {
 export function Moments(): ReactNode {
   const count = useAssigns("timeline", ({ marks }) => marks.length) ?? 0;
   return (
-    <PopoverButton
-      label={`Key events: ${count}`}
-      hint="List the timeline’s key events"
-      overlay="moments"
-      className="icon-button"
-    >
+    <EventsButton list="keyEvents" label={`Key events: ${count}`} className="icon-button">
       <Icon name="flag" />
-    </PopoverButton>
+    </EventsButton>
   );
 }

@@ -217,8 +217,9 @@ describe("run", () => {
     expect(screen.getByRole("link", { name: "Read the chapter" }).getAttribute("href")).toBe(
       "#/course/supervision",
     );
-    const variants = within(screen.getByRole("list", { name: /^Variants of Supervision/ }));
-    fireEvent.click(variants.getByRole("button", { name: "Supervised and unsupervised processes" }));
+    const variants = within(screen.getByRole("group", { name: /^Variants of Supervision/ }));
+    fireEvent.click(variants.getByRole("button", { name: /^\d variants?/ }));
+    fireEvent.click(await screen.findByRole("menuitem", { name: /^Supervised and unsupervised processes/ }));
     expect(calls).toEqual([["openRun", { scenario: "who-noticed" }]]);
   });
 
@@ -242,8 +243,12 @@ describe("run", () => {
     show();
     fireEvent.click(screen.getByRole("button", { name: "Scenario: Learning cluster" }));
     fireEvent.click(await screen.findByRole("button", { name: "6 Raft" }));
-    expect(screen.getByRole("button", { name: "Changing the batch size by consensus" })).toBeDefined();
-    expect(screen.queryByRole("button", { name: /^Flapping link/ })).toBeNull();
+    fireEvent.click(
+      within(screen.getByRole("group", { name: /^Variants of Raft under/ })).getByRole("button"),
+    );
+    const variant = await screen.findByRole("menuitem", { name: /^Changing the batch size by consensus/ });
+    expect(screen.queryByText(/^Flapping link/)).toBeNull();
+    pressKey("Escape", variant);
     fireEvent.change(screen.getByRole("searchbox"), { target: { value: "flapping" } });
     expect(screen.getByRole("button", { name: /^Flapping link/ })).toBeDefined();
   });
@@ -337,13 +342,24 @@ describe("narration", () => {
     expect(line.closest("[aria-live]")?.getAttribute("aria-live")).toBe("off");
   });
 
-  test("the history lists everything, newest first", () => {
+  test("History leads to the narration on the Events page", () => {
     show();
+    act(() => uiStore.setState({ lens: "stage" }));
     fireEvent.click(screen.getByRole("button", { name: "History" }));
-    const rows = within(screen.getByRole("list", { name: /newest first/ })).getAllByRole("listitem");
-    expect(within(rows[0] as HTMLElement).getByLabelText("Narration style")).toBeDefined();
-    expect(rows).toHaveLength(1 + runFixture().narration.length);
-    expect(rows[1]?.textContent).toContain("agent_05 moved");
+    expect(uiStore.getState()).toMatchObject({ lens: "events", params: { events: { tab: "narration" } } });
+  });
+
+  test("where a link locks the page, History lists everything over it, newest first", async () => {
+    show();
+    act(() =>
+      uiStore.setState(({ display }) => ({ lens: "stage", display: { ...display, lock: ["lens"] } })),
+    );
+    const history = within(await openPopover(/^History/));
+    expect(history.getByLabelText("Narration style")).toBeDefined();
+    const rows = history.getAllByRole("listitem");
+    expect(rows).toHaveLength(runFixture().narration.length);
+    expect(rows[0]?.textContent).toContain("agent_05 moved");
+    expect(uiStore.getState().lens).toBe("stage");
   });
 });
 

@@ -176,11 +176,11 @@ describe("page", () => {
   });
 
   test("escape goes up one level at a time", () => {
-    uiStore.setState({ helpOpen: true, narrationOpen: true, selection: "n1" });
+    uiStore.setState({ helpOpen: true, teachOpen: true, selection: "n1" });
     press("Escape");
-    expect(uiStore.getState()).toMatchObject({ helpOpen: false, narrationOpen: true });
+    expect(uiStore.getState()).toMatchObject({ helpOpen: false, teachOpen: true });
     press("Escape");
-    expect(uiStore.getState()).toMatchObject({ narrationOpen: false, selection: "n1" });
+    expect(uiStore.getState()).toMatchObject({ teachOpen: false, selection: "n1" });
     press("Escape");
     expect(uiStore.getState().selection).toBeNull();
   });

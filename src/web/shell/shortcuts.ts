@@ -153,7 +153,7 @@ const PAGE: readonly Shortcut[] = [
     key: "e",
     face: "E",
     group: "General",
-    text: "Teach: ask a class",
+    text: "Teach: present, or ask a class",
     isTool: true,
     actsInCourse: true,
     run: ({ uiStore }) => toggleTeach(uiStore),
@@ -296,11 +296,10 @@ function toggleHelp(uiStore: UiStore): void {
   uiStore.setState({ helpOpen: !uiStore.getState().helpOpen });
 }
 
-/** Escape closes the innermost open thing: help, narration history, the fault palette, then the selection. */
+/** Escape closes the innermost open thing: help, the fault palette, then the selection. */
 function goUp(uiStore: UiStore): void {
-  const { helpOpen, narrationOpen, breakOpen, lesson, teachOpen } = uiStore.getState();
+  const { helpOpen, breakOpen, lesson, teachOpen } = uiStore.getState();
   if (helpOpen) uiStore.setState({ helpOpen: false });
-  else if (narrationOpen) uiStore.setState({ narrationOpen: false });
   else if (breakOpen) toggleBreak(uiStore);
   else if (lesson !== null) toggleLessons(uiStore);
   else if (teachOpen) toggleTeach(uiStore);

@@ -58,14 +58,18 @@ export interface DrawnMark {
 const MERGE_PX = 9;
 
 /** Marks as they are drawn, from left to right in each row. `marks` are in order of time. */
-export function layMarks(marks: readonly TimelineMark[], axis: Axis): readonly DrawnMark[] {
+export function layMarks(
+  marks: readonly TimelineMark[],
+  axis: Axis,
+  mergePx: number = MERGE_PX,
+): readonly DrawnMark[] {
   const drawn: { x: number; mark: TimelineMark; count: number }[] = [];
   const latest: { above?: (typeof drawn)[number]; below?: (typeof drawn)[number] } = {};
   for (const mark of marks) {
     const { row } = MARK_STYLES[mark.kind];
     const before = latest[row];
     const x = xOf(axis, mark.atUs);
-    if (before !== undefined && x - before.x < MERGE_PX) {
+    if (before !== undefined && x - before.x < mergePx) {
       before.count++;
       if (isAbove(mark, before.mark)) before.mark = mark;
     } else {

@@ -108,7 +108,7 @@ function Menus(): ReactNode {
       <button
         type="button"
         className="button button-quiet"
-        title="Run your own Elixir, and see its processes and messages"
+        title="Write and run your own code"
         aria-current={isInPlayground ? "page" : undefined}
         onClick={() => void openPlayground()}
       >

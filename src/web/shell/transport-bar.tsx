@@ -9,6 +9,7 @@ import { formatSpeed, formatTime } from "../widgets/format.ts";
 import { Icon, type IconName } from "../widgets/icon.tsx";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
 import { BranchMenu } from "./branch-menu.tsx";
+import { useHasNavigation } from "./events-button.tsx";
 import { InvariantLights } from "./invariant-lights.tsx";
 import { Moments, OverviewStrip } from "./overview-strip.tsx";
 import { PastNote } from "./past-note.tsx";
@@ -23,7 +24,8 @@ const PREVIEW_DISTANCE_MAX_US = 5_000_000;
 export function TransportBar() {
   const isPhone = useMedia(PHONE);
   const [isExpanded, setIsExpanded] = useState(false);
-  // The Tools menu has the key events and the run's details, unless a link takes that menu away.
+  const hasNavigation = useHasNavigation();
+  // The Tools menu has the run's details, unless a link takes that menu away.
   const lacksTools = useUi(({ display }) => partsOff(display).some((part) => part.endsWith("tools")));
   return (
     <section className="transport dark-frame" aria-label="Transport" data-compact={isPhone && !isExpanded}>
@@ -39,7 +41,7 @@ export function TransportBar() {
       {isPhone ? <PastNote isNarrow={true} /> : null}
       <div className="transport-timeline">
         <OverviewStrip />
-        {lacksTools ? <Moments /> : null}
+        {lacksTools || !hasNavigation ? <Moments /> : null}
         <BranchMenu />
       </div>
       <div className="transport-status">

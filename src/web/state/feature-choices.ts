@@ -1,13 +1,19 @@
 /** The features that the page offers to switch on or off in a run. */
 
+import { hasOwnTeam } from "../../catalog/folders.ts";
 import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
-import type { ActiveFeature } from "../../host/assigns/views.ts";
+import type { ActiveFeature, RunAssigns } from "../../host/assigns/views.ts";
 import { type FeatureSummary, whyInConflict } from "../../platform/cluster/index.ts";
 
 export interface FeatureChoice extends ActiveFeature {
   readonly isOn: boolean;
   /** Why it cannot be switched on beside the others. */
   readonly conflict: string | undefined;
+}
+
+/** The run's features, or undefined if it takes none. The built-in ones build on the learning agents, which a user's own team replaces. */
+export function listOptionalFeatures(run: RunAssigns | undefined): readonly ActiveFeature[] | undefined {
+  return hasOwnTeam(run) ? undefined : run?.features;
 }
 
 /** The ids of the features that a run has besides its scenario's own. */

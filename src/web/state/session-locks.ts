@@ -39,8 +39,9 @@ export function withLocks(session: Session, uiStore: UiStore): Session {
     async returnTo(hash, runId) {
       if (isFree("scenario")) await session.returnTo(hash, runId);
     },
-    async setFeatures(features) {
-      if (isFree("scenario")) await session.setFeatures(features);
+    async setFeatures(features, change) {
+      const isMeant = isFree("scenario") && (change?.seed === undefined || isFree("seed"));
+      if (isMeant) await session.setFeatures(features, change);
     },
     async importJournal(text) {
       if (isFree("scenario")) await session.importJournal(text);

@@ -73,8 +73,8 @@ export interface Session {
   returnTo(hash: string, runId: string | undefined): Promise<void>;
   /** Opens another scenario, seed or set of parameters from its start. A scenario that is named opens on its first page. */
   openRun(run: RunChange): Promise<void>;
-  /** Starts the run again with these features besides the scenario's own. */
-  setFeatures(features: readonly string[]): Promise<void>;
+  /** Starts the run again with these features besides the scenario's own, and perhaps another seed or other parameters. */
+  setFeatures(features: readonly string[], change?: Omit<RunChange, "scenario">): Promise<void>;
   /** `forUs` ends a lasting fault after that duration. Resolves to false if refused (a notice says why). */
   act(action: Action, forUs?: number): Promise<boolean>;
   /** Replaces the scheduled future interventions. */
@@ -141,11 +141,15 @@ export function createSession(options: SessionOptions): Session {
       uiStore.setState({ isFresh: true });
       await opening;
     },
-    setFeatures: async (features) =>
-      (await loadCode(() => import("./set-features.ts"))).setFeatures(options, features, {
-        open: show,
-        report,
-      }),
+    setFeatures: async (features, change = {}) =>
+      (await loadCode(() => import("./set-features.ts"))).setFeatures(
+        options,
+        { features, ...change },
+        {
+          open: show,
+          report,
+        },
+      ),
     act: (action, forUs) => afterSeek(options, async () => report(await client.act(action, forUs))),
     plan: async (coming) => report(await client.plan(coming)),
     actFromInspector: (entry) => session.act(entry.action as unknown as Action),

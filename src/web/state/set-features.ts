@@ -8,6 +8,10 @@ import { currentAddress } from "./session-address.ts";
 import { addNotice } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
 
+interface FeatureChange extends Partial<Pick<Address, "seed" | "parameters">> {
+  readonly features: readonly string[];
+}
+
 interface Commands {
   readonly open: (address: Address) => Promise<boolean>;
   readonly report: (reply: Reply<unknown>) => boolean;
@@ -15,7 +19,7 @@ interface Commands {
 
 export async function setFeatures(
   options: SessionOptions,
-  features: readonly string[],
+  { features, ...change }: FeatureChange,
   { open, report }: Commands,
 ): Promise<void> {
   const { client, runStore, uiStore } = options;
@@ -23,7 +27,7 @@ export async function setFeatures(
   if (run === undefined) return;
   const { scenario } = run;
   const opened = runStore.getState().opened;
-  const reply = await client.changeFeatures({ ...client.settings(), scenario, features });
+  const reply = await client.changeFeatures({ ...client.settings(), ...change, scenario, features });
   // The user may have opened another run while the features' code was fetched.
   if (runStore.getState().opened !== opened || !report(reply) || !reply.ok) return;
   const { parameters, resets } = reply.value;
@@ -35,6 +39,7 @@ export async function setFeatures(
   const upgrade = isAdding ? editionUpgrade(run) : undefined;
   const isOpen = await open({
     ...now,
+    ...change,
     parameters: { ...parameters, ...upgrade },
     lens,
     selection: null,

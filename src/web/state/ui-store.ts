@@ -81,7 +81,6 @@ export interface UiState {
   /** False hides the inspector until the next selection. Without a selection it is closed either way. */
   readonly inspectorOpen: boolean;
   readonly inspectorWidth: number;
-  readonly narrationOpen: boolean;
   /** The run was opened at its start, from the gallery or a link, and none of its topic's controls has been used. */
   readonly isFresh: boolean;
   readonly helpOpen: boolean;
@@ -141,7 +140,6 @@ export const INITIAL_UI: UiState = {
   params: {},
   inspectorOpen: true,
   inspectorWidth: INSPECTOR_WIDTH.initial,
-  narrationOpen: false,
   isFresh: false,
   helpOpen: false,
   paletteOpen: false,

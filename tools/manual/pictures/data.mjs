@@ -69,8 +69,9 @@ export const RECIPES = {
   "code.png": {
     link: "#/run/supervision-basics?t=1",
     act: async (page) => {
-      await openMenu(page, "Tools");
-      await page.getByRole("menuitem", { name: "Edit code" }).click();
+      await page.keyboard.press("Control+k");
+      await page.getByRole("combobox", { name: "Command" }).fill("Edit code");
+      await page.getByRole("option", { name: /Edit code in TypeScript/ }).click();
       await page.getByRole("complementary", { name: "Code editor" }).getByText("No type errors").waitFor();
     },
     show: 'role=complementary[name="Code editor"]',

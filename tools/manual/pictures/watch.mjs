@@ -70,8 +70,7 @@ export const RECIPES = {
     show: 'role=region[name="Service-level objectives"s]',
     width: 478,
   },
-  "features.svg": { command: "mabeam list --features", lines: 21 },
-  "topics.png": { scenario: "federated" },
+  "features.png": { scenario: "federated" },
   "topics-coordination.png": { scenario: "voting-protocols" },
   "learning-together.png": {
     link: SMALL_RUN,

@@ -159,7 +159,7 @@ export function invariantsPage(): string {
   const head = ["number", "invariant", "checker", "source", "seeded bugs"];
   return blocks(
     "# Invariants",
-    "They are grouped by the topic in which their [seeded bugs](docs/reference/seeded-bugs.md) are found. The numbers are those used in the source.",
+    "They are grouped by the scenario or feature in which their [seeded bugs](docs/reference/seeded-bugs.md) are found. The numbers are those used in the source.",
     sections.map(([topic, some]) =>
       blocks(`## ${topic}`, table(head, some.map(({ cells }) => cells).sort(byNumber))),
     ),

@@ -25,7 +25,7 @@ export type Neighbour = { readonly entry: Entry; readonly distance: number };
 /**
  * Entries in one agent's memory; beyond it the oldest are dropped.
  *
- * @limit Topics
+ * @limit Features
  */
 export const CAPACITY = 500;
 export const NEIGHBOURS = 3;

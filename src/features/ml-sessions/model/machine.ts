@@ -13,7 +13,7 @@ import type { Outcome, Session, SessionsState, Step } from "./session.ts";
 /**
  * ML sessions that run at once.
  *
- * @limit Topics
+ * @limit Features
  */
 const ACTIVE_MAX = 8;
 const ENDED_KEPT = 24;

@@ -28,7 +28,7 @@ const PIXELS = "pixels";
 /**
  * Rows in an inference request.
  *
- * @limit Topics
+ * @limit Features
  */
 const ROWS_MAX = 16;
 const NAMES_LISTED = 20;

@@ -47,7 +47,7 @@ const PLAIN_TEXT = column("text", "What happened", "", sentence);
 export const PLAIN_COLUMNS = {
   wide: [
     PLAIN_TIME,
-    column("kind", "Topic", "7.5rem", (row) => <span className="event-time">{row.kind}</span>),
+    column("kind", "Subject", "7.5rem", (row) => <span className="event-time">{row.kind}</span>),
     PLAIN_TEXT,
   ],
   tight: [PLAIN_TIME, PLAIN_TEXT],

@@ -1,9 +1,10 @@
-/** The incidents and decisions of the run. A row expands into its events, and an event leads to its causes. */
-import type { ReactNode } from "react";
+/** The incidents and decisions of the run, beside its narration. A row expands into its events, and an event leads to its causes. */
+import type { ComponentProps, ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
+import { NarrationList } from "../../../web/parts/event-lists.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
+import { Icon } from "../../../web/widgets/icon.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { isEvent } from "../../../web/widgets/why-messages.ts";
 import { openPage } from "../../shared/ui/page-elements.tsx";
@@ -11,6 +12,10 @@ import type { Digest, DigestRow } from "../view/event-digest.ts";
 import "./event-digest.css";
 
 const MORE_ROWS = 20;
+const SIGNS: Readonly<Record<string, ComponentProps<typeof Icon>>> = {
+  Incident: { name: "alert" },
+  Decision: { path: "M10 2l7 4v8l-7 4-7-4V6z" },
+};
 
 export function EventDigest(props: PageProps<"events"> & { readonly digest: Digest }): ReactNode {
   const { rows, hasEarlier } = props.digest;
@@ -20,29 +25,41 @@ export function EventDigest(props: PageProps<"events"> & { readonly digest: Dige
     push({ tab: "events", select: id, unfold: [] });
   };
   return (
-    <Page label="Incidents and decisions">
-      <ol className="digest">
-        {rows.map((row) => (
-          <li key={row.id} className="card" data-kind={row.kind}>
-            <button
-              type="button"
-              className="bare-button"
-              aria-expanded={row.events !== null}
-              onClick={() => push({ open: row.events === null ? row.id : "" })}
-            >
-              <time>{formatSeconds(row.atUs / 1e6)}</time> <b>{row.kind}</b> <span>{row.text}</span>
-            </button>
-            <Steps {...{ row, explain }} />
-          </li>
-        ))}
-      </ol>
-      {rows.length === 0 && <p>Nothing has happened yet.</p>}
-      {hasEarlier && (
-        <p>
-          <Button onPress={() => push({ rows: rows.length + MORE_ROWS })}>Show earlier</Button>
-        </p>
-      )}
-    </Page>
+    <div className="events-summary">
+      <section className="card" aria-label="Incidents and decisions">
+        <div className="event-list">
+          <header>
+            <h3>Incidents and decisions</h3>
+            {hasEarlier && (
+              <Button onPress={() => push({ rows: rows.length + MORE_ROWS })}>Show earlier</Button>
+            )}
+          </header>
+          {rows.length === 0 && <p className="hint">Nothing has happened yet.</p>}
+          <ol className="digest">
+            {rows.map((row) => (
+              <li key={row.id} className="slab" data-kind={row.kind}>
+                <button
+                  type="button"
+                  className="row-button"
+                  aria-expanded={row.events !== null}
+                  onClick={() => push({ open: row.events === null ? row.id : "" })}
+                >
+                  <i>
+                    <Icon {...(SIGNS[row.kind] ?? { name: "info" })} size={16} />
+                  </i>
+                  <time>{formatSeconds(row.atUs / 1e6)}</time> <b>{row.kind}</b> <span>{row.text}</span>
+                  <Icon name={row.events === null ? "chevronDown" : "chevronUp"} size={16} />
+                </button>
+                <Steps {...{ row, explain }} />
+              </li>
+            ))}
+          </ol>
+        </div>
+      </section>
+      <div className="card">
+        <NarrationList isBrief />
+      </div>
+    </div>
   );
 }
 
@@ -59,7 +76,11 @@ function Steps({
       {events.map((event) => (
         <li key={event.id}>
           <time>{formatSeconds(event.atUs / 1e6)}</time> <span>{event.text}</span>{" "}
-          {isEvent(event) && <Button onPress={() => explain(event.id)}>Why?</Button>}
+          {isEvent(event) && (
+            <button type="button" className="link-button" onClick={() => explain(event.id)}>
+              Why?
+            </button>
+          )}
         </li>
       ))}
       {proposal !== null && (

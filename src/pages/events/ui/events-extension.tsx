@@ -10,6 +10,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { counted } from "../../../web/widgets/words.ts";
+import { FaultButtons } from "../../shared/ui/fault-buttons.tsx";
 import { timeColumn } from "../../shared/ui/page-elements.tsx";
 import type { StoreData, StoredEventRow } from "../view/assigns.ts";
 import { ErrorsTab } from "./errors-tab.tsx";
@@ -29,20 +30,22 @@ const COLUMNS: readonly Column<StoredEventRow>[] = [
 ];
 
 export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNode {
-  const { store, replay, digest } = props.assigns;
+  const { store, replay, digest, incidents, offers } = props.assigns;
   if (store === null || replay === null || digest === null) return <Base {...props} />;
   const sources: readonly EventSource[] = [
     {
       id: "digest",
       title: "Incidents and decisions",
       isDefault: true,
+      hasLanes: true,
       panel: digest && <EventDigest {...props} digest={digest} />,
     },
     { id: "store", title: "Event store", panel: store && <Store {...props} store={store} /> },
     { id: "replay", title: "Replay", panel: replay && <Replay {...props} replay={replay} /> },
     { id: "errors", title: "Errors", panel: <ErrorsTab {...props} /> },
   ];
-  return <Base {...props} {...{ sources }} />;
+  const buttons = offers && <FaultButtons offers={offers} act={props.act} />;
+  return <Base {...props} {...{ sources, incidents, buttons }} />;
 }
 
 function Store(props: PageProps<"events"> & { readonly store: StoreData }): ReactNode {

@@ -1,17 +1,20 @@
 /**
- * Domain events or the raw trace, newest first, beside the causes of the selected one. The log follows the run until the user scrolls or
- * moves in it, then pauses and counts newer events.
+ * The key events over time, above a list that the user chooses. The log has domain events or the raw trace, newest first, beside the causes
+ * of the selected one. It follows the run until the user scrolls or moves in it, then pauses and counts newer events.
  */
-import { type ReactNode, useEffect } from "react";
-import type { WhyAssigns } from "../../../host/assigns/views.ts";
+import { type ReactNode, useCallback, useEffect } from "react";
+import type { MarkKind, WhyAssigns } from "../../../host/assigns/views.ts";
 import { useWidth } from "../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../web/page.ts";
+import { KeyEventList, NarrationList } from "../../../web/parts/event-lists.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useUi } from "../../../web/state/hooks.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { isEvent, isFold } from "../../../web/widgets/why-messages.ts";
+import type { IncidentSpan } from "../view/event-digest.ts";
 import { EventFilters } from "./event-filters.tsx";
+import { EventLanes } from "./event-lanes.tsx";
 import { EventLog } from "./event-log.tsx";
 import { type EventParams, isEventId, LIMIT_STEP, nextLimit, readEventParams } from "./event-params.ts";
 import { useLog } from "./use-log.ts";
@@ -22,30 +25,43 @@ const NARROW_PX = 720;
 /** Below this width, the log drops columns to make room for the causes panel. */
 const TIGHT_PX = 1_080;
 
+const INTRO = "What has happened in this run, and why.";
+
 const TABS = [
   ["events", "All events"],
   ["trace", "Raw trace"],
 ] as const;
 
-/** A further source of events, which a feature adds to the menu. */
+/** A list besides the log, which the menu offers. */
 export interface EventSource {
   readonly id: string;
   readonly title: string;
   /** The page opens on it. */
   readonly isDefault?: boolean;
+  /** The lanes stand above it. */
+  readonly hasLanes?: boolean;
   readonly panel: ReactNode;
 }
 
-export function PageComponent({
-  sources = [],
-  ...props
-}: PageProps<"events"> & { readonly sources?: readonly EventSource[] }) {
+/** What the platform adds to the page. */
+interface Additions {
+  readonly sources?: readonly EventSource[];
+  readonly incidents?: readonly IncidentSpan[] | undefined;
+  readonly buttons?: ReactNode;
+}
+
+export function PageComponent(all: PageProps<"events"> & Additions): ReactNode {
+  const { sources: added = [], incidents, buttons, ...props } = all;
+  const { params } = props;
   const push = usePush(props);
+  const sources = [...listSources(params["kind"]), ...added];
   const first = sources.find(({ isDefault }) => isDefault);
-  const source = sources.find(({ id }) => id === (props.params["tab"] ?? first?.id));
-  const tab = source?.id ?? (props.params["tab"] === "trace" ? "trace" : "events");
-  useSelectedEvent(props, readEventParams(props.params).select, push, source !== undefined);
+  const source = sources.find(({ id }) => id === (params["tab"] ?? first?.id));
+  const tab = source?.id ?? (params["tab"] === "trace" ? "trace" : "events");
+  const { select } = readEventParams(params);
+  useSelectedEvent(props, select, push, source !== undefined);
   useLevel(props, push);
+  const onList = useCallback((kind: MarkKind) => push({ tab: "keyEvents", kind }), [push]);
   const choices = [...TABS, ...sources.map(({ id, title }) => [id, title] as const)].sort(
     ([a], [b]) => Number(b === first?.id) - Number(a === first?.id),
   );
@@ -53,7 +69,7 @@ export function PageComponent({
     <select
       aria-label="Source of events"
       value={tab}
-      onChange={({ target }) => push({ tab: target.value, kinds: [] })}
+      onChange={({ target }) => push({ tab: target.value, kinds: [], kind: null })}
     >
       {choices.map(([id, title]) => (
         <option key={id} value={id}>
@@ -62,13 +78,41 @@ export function PageComponent({
       ))}
     </select>
   );
+  // Where the page opens on the log, the lanes give their room to the causes of an event.
+  const hasLanes = source ? source.hasLanes : first === undefined && tab === "events" && select === null;
   return (
-    <div className="events-sources">
+    <div className="events-sources" data-source={tab}>
       {/* Without a feature's digest, the shell's headline tells the outcome of an action. */}
-      <header>{first ? <PageIntro text="What has happened in this run.">{menu}</PageIntro> : menu}</header>
+      <header>
+        {first ? (
+          <PageIntro text={INTRO}>
+            {buttons}
+            {menu}
+          </PageIntro>
+        ) : (
+          <div className="control-row events-lead">
+            <p>{INTRO}</p>
+            {menu}
+          </div>
+        )}
+      </header>
+      {hasLanes && <EventLanes {...{ incidents, onList }} />}
       <div key={tab}>{source ? source.panel : <EventList {...props} />}</div>
     </div>
   );
+}
+
+function listSources(kind: unknown): readonly EventSource[] {
+  const lists = [
+    ["keyEvents", "Key events", <KeyEventList key={String(kind)} firstKind={kind} />],
+    ["narration", "Narration", <NarrationList key="narration" />],
+  ] as const;
+  return lists.map(([id, title, list]) => ({
+    id,
+    title,
+    hasLanes: true,
+    panel: <div className="card page-card">{list}</div>,
+  }));
 }
 
 function EventList(props: PageProps<"events">) {
@@ -160,7 +204,7 @@ function useSelectedEvent(
 ): void {
   const steps = [...(assigns.why?.story.steps ?? []), ...(assigns.why?.steps ?? [])];
   const isStep = steps.some((step) => !isFold(step) && step.id === selection);
-  // A tab that a feature adds cannot explain an event.
+  // Only the log can explain an event.
   const tab = isAddedSource ? { tab: "events" } : {};
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new selection asks; closing the chain must not.
   useEffect(() => {

@@ -36,9 +36,21 @@ export interface Digest {
   readonly hasEarlier: boolean;
 }
 
+/** An incident from its cause to its end, or to the present while it lasts. */
+export interface IncidentSpan {
+  readonly id: string;
+  readonly atUs: number;
+  readonly endUs: number;
+  /** The titles of its first card and its newest. */
+  readonly problem: string;
+  readonly result: string;
+  readonly isGood: boolean;
+}
+
 declare module "../../../host/assigns/events.ts" {
   interface EventsAssigns {
     readonly digest?: Digest | null;
+    readonly incidents?: readonly IncidentSpan[];
   }
 }
 
@@ -91,11 +103,33 @@ export function readDigest(run: Run, params: ViewParams): Digest {
   };
 }
 
+function isTrouble(incident: Incident): boolean {
+  const { timeline, cause } = incident;
+  return (
+    countsHarm(incident) || timeline !== undefined || (cause.kind === "action" && cause.role === "fault")
+  );
+}
+
+export function readIncidentSpans(run: Run): readonly IncidentSpan[] {
+  const incidents = readIncidents(run)
+    .filter(isTrouble)
+    .sort((a, b) => a.atUs - b.atUs);
+  return incidents.map((incident, at) => {
+    const { id, atUs, endUs } = incident;
+    const cards = incidentCards(incident);
+    const card = cards.at(-1);
+    return {
+      ...{ id, atUs, endUs: endUs ?? incidents[at + 1]?.atUs ?? run.world.nowUs },
+      problem: cards.length > 1 ? (cards[0]?.title ?? "") : "",
+      ...{ result: card?.title ?? "", isGood: card?.tone === "good" },
+    };
+  });
+}
+
 function incidentGroups(run: Run): readonly Group[] {
   const { proposals } = readTeam(run.world.nodes);
   return readIncidents(run).map((incident) => {
-    const { id, atUs, cause } = incident;
-    const isFault = incident.timeline || (cause.kind === "action" && cause.role === "fault");
+    const { id, atUs } = incident;
     const proposal =
       proposals.find(({ number }) => number === findResponse(incident, "decision")?.proposal)?.id ?? null;
     return {
@@ -103,7 +137,7 @@ function incidentGroups(run: Run): readonly Group[] {
       atUs,
       incident,
       proposal,
-      kind: countsHarm(incident) || isFault ? "Incident" : "Action",
+      kind: isTrouble(incident) ? "Incident" : "Action",
       events: [],
     };
   });

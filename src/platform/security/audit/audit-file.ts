@@ -16,7 +16,7 @@ import { type AuditEntry, hashOfEntry, NO_HASH } from "./audit-log.ts";
 /**
  * The size of an audit log that `mabeam audit verify` reads.
  *
- * @limit Topics
+ * @limit Features
  */
 export const AUDIT_FILE_BYTES_MAX = 10_000_000;
 

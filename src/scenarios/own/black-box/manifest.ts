@@ -12,7 +12,7 @@ export const manifest = {
       title: "Black-box optimisation",
       chapter: "own",
       summary:
-        "Workers on three nodes evaluate an objective function at the points that a study suggests. Compare samplers, kill a worker, or write your own objective with Edit code.",
+        "Workers on three nodes evaluate an objective function at the points that a study suggests. Compare samplers, kill a worker, or write your own objective in the editor.",
       question: "Three workers search for a function's lowest value. What is lost if one is killed?",
       keywords: ["search space", "objective", "trials_dataframe", "sampler", "Optuna", "Branin"],
       position: 185,

@@ -108,8 +108,8 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
             <h2>
               <a href={writeCoursePlace({ chapter: chapter.id })}>{withMaths(chapter.title)}</a>
             </h2>
-            <span className="hint">{standingIn(chapter).isDone ? "Done" : lengthOf(chapter)}</span>
             <p>{withMaths(chapter.summary)}</p>
+            <span className="hint">{standingIn(chapter).isDone ? "Done" : lengthOf(chapter)}</span>
             <Practice chapter={chapter} />
             <Thumbnail chapter={chapter} />
           </li>

@@ -28,7 +28,7 @@ const HOME: CoursePlace = {};
 /** What the menus and the search can open in the dashboard. */
 const DASHBOARD_PARTS = [
   ...["lens", "selection", "display", "lesson", "labs"],
-  ...["breakOpen", "teachOpen", "editorOpen", "consoleOpen", "demoOpen", "narrationOpen"],
+  ...["breakOpen", "teachOpen", "editorOpen", "consoleOpen", "demoOpen"],
 ] as const;
 
 function closeWhenDashboardIsWanted(): () => void {
@@ -70,14 +70,15 @@ export function CourseScreen(): ReactNode {
   useEffect(() => releaseWorker, []);
   useEffect(() => () => void takeOverStaticPage(), []);
   useTabTitle(entry?.title ?? "Course");
+  const isHome = place.file === undefined && (isLoaded ? entry === undefined : !namesChapter);
   const page = (): ReactNode => {
     if (!isLoaded) return <p className="page-waiting">Loading the course…</p>;
     if (place.file !== undefined) return <ChapterOffer place={place} />;
     return entry ? <ChapterPage {...{ entry, place, onSection }} /> : <CourseHome place={place} />;
   };
   return (
-    <div className="course">
-      {isLoaded ? <Outline place={place} section={section} /> : <div className="course-outline dark-frame" />}
+    <div className="course" data-home={isHome}>
+      {isLoaded ? <Outline {...{ place, section, isHome }} /> : <div className="course-outline dark-frame" />}
       <main id="page" key={entry?.id} className="course-page" aria-label="Course" tabIndex={-1}>
         {page()}
       </main>

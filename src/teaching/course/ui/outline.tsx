@@ -36,29 +36,37 @@ function PlaceLink({ place, current, isDone, children }: LinkProps): ReactNode {
 interface OutlineProps {
   readonly place: CoursePlace;
   readonly section: string | undefined;
+  /** The first page lists the chapters itself, so there the outline is only a bar with the progress and the links. */
+  readonly isHome: boolean;
 }
 
-export function Outline({ place, section }: OutlineProps): ReactNode {
+export function Outline({ place, section, isHome }: OutlineProps): ReactNode {
   const standingIn = useStandings();
   // On a phone the list is folded, and folds again at each new place.
   const [unfoldedAt, setUnfoldedAt] = useState<CoursePlace>();
   const isUnfolded = unfoldedAt === place;
   const chapters = useChapters().map((chapter) => ({ ...chapter, ...standingIn(chapter) }));
   return (
-    <nav className="course-outline dark-frame" aria-label="Course outline" data-unfolded={isUnfolded}>
+    <nav
+      className="course-outline dark-frame"
+      aria-label="Course outline"
+      data-unfolded={isHome ? undefined : isUnfolded}
+    >
       <div className="control-row course-outline-head">
         <PlaceLink place={{}} current={place.chapter === undefined && "page"}>
           Course
         </PlaceLink>
         <span className="hint">{`${chapters.filter(({ isDone }) => isDone).length} of ${chapters.length} chapters done`}</span>
-        <button
-          type="button"
-          className="button"
-          aria-expanded={isUnfolded}
-          onClick={() => setUnfoldedAt(isUnfolded ? undefined : place)}
-        >
-          Contents <Icon name={isUnfolded ? "chevronUp" : "chevronDown"} size={14} />
-        </button>
+        {!isHome && (
+          <button
+            type="button"
+            className="button"
+            aria-expanded={isUnfolded}
+            onClick={() => setUnfoldedAt(isUnfolded ? undefined : place)}
+          >
+            Contents <Icon name={isUnfolded ? "chevronUp" : "chevronDown"} size={14} />
+          </button>
+        )}
         <div className="course-bar" aria-hidden="true">
           {chapters.map(({ id, isDone, doneSections, sections }) => (
             <span key={id} data-done={isDone}>
@@ -67,40 +75,42 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
           ))}
         </div>
       </div>
-      <ol className="course-chapters">
-        {chapters.map(({ id, number, title, isDone, doneSections, sectionsWithGoalsMet, sections }) => (
-          <li key={id}>
-            <PlaceLink place={{ chapter: id }} current={id === place.chapter && "page"} isDone={isDone}>
-              <span className="course-number" data-done={isDone}>
-                {number}
-              </span>
-              <bdi>{withMaths(title)}</bdi>
-            </PlaceLink>
-            {id === place.chapter && (
-              <ol className="course-sections">
-                {sections.map((one) => (
-                  <li key={one.id}>
-                    <PlaceLink
-                      place={{ chapter: id, section: one.id }}
-                      current={one.id === section && "location"}
-                      isDone={doneSections.includes(one.id)}
-                    >
-                      <span>
-                        <bdi>{withMaths(one.title)}</bdi>
-                        {one.goals && (
-                          <span className="course-goal hint">
-                            {sectionsWithGoalsMet.includes(one.id) ? "Goal met" : "Goal to meet"}
-                          </span>
-                        )}
-                      </span>
-                    </PlaceLink>
-                  </li>
-                ))}
-              </ol>
-            )}
-          </li>
-        ))}
-      </ol>
+      {!isHome && (
+        <ol className="course-chapters">
+          {chapters.map(({ id, number, title, isDone, doneSections, sectionsWithGoalsMet, sections }) => (
+            <li key={id}>
+              <PlaceLink place={{ chapter: id }} current={id === place.chapter && "page"} isDone={isDone}>
+                <span className="course-number" data-done={isDone}>
+                  {number}
+                </span>
+                <bdi>{withMaths(title)}</bdi>
+              </PlaceLink>
+              {id === place.chapter && (
+                <ol className="course-sections">
+                  {sections.map((one) => (
+                    <li key={one.id}>
+                      <PlaceLink
+                        place={{ chapter: id, section: one.id }}
+                        current={one.id === section && "location"}
+                        isDone={doneSections.includes(one.id)}
+                      >
+                        <span>
+                          <bdi>{withMaths(one.title)}</bdi>
+                          {one.goals && (
+                            <span className="course-goal hint">
+                              {sectionsWithGoalsMet.includes(one.id) ? "Goal met" : "Goal to meet"}
+                            </span>
+                          )}
+                        </span>
+                      </PlaceLink>
+                    </li>
+                  ))}
+                </ol>
+              )}
+            </li>
+          ))}
+        </ol>
+      )}
       <MoreLinks />
     </nav>
   );

@@ -160,7 +160,7 @@ export interface Lesson {
   readonly minutes: number;
   /** The lesson is offered first after one of these actions, and in every run of its scenario. */
   readonly after: readonly Action["kind"][];
-  /** Names the topic in the field's terms. */
+  /** Names the subject in the field's terms. */
   readonly title: Text;
   readonly subtitle?: Text;
   /** English search terms and synonyms, the most defining first. */

@@ -95,8 +95,8 @@ export function SpaceForm({ onStarted }: { readonly onStarted: () => void }): Re
           Add parameter
         </Button>
         <span>
-          The code is kept under Tools → Edit code, where the objective can be any function. Choose the
-          sampler under Tools → Parameters.
+          The code is kept under Playground → Open → TypeScript or Python, where the objective can be any
+          function. Choose the sampler under Tools → Parameters.
         </span>
       </div>
     </form>

@@ -1,12 +1,14 @@
 /**
- * The teacher's panel: questions placed on moments of the run, a link for the class, and the answers. It is not modal.
+ * The teacher's panel: presenting, a quiz on moments of the run, a live class and talks. It is not modal.
  *
  * Invariants: focus moves to the panel when it opens and returns when it closes; Escape closes it.
  */
-import { useEffect } from "react";
+import { type ReactNode, useEffect } from "react";
 import { useStore } from "zustand";
 import { TabList, TabPanel, Tabs } from "../../../../web/aria/tabs.tsx";
-import { uiStore } from "../../../../web/state/hooks.ts";
+import { listFigureEntries } from "../../../../web/menus/share-entries.ts";
+import { useSession } from "../../../../web/shell/session-context.tsx";
+import { uiStore, useRun } from "../../../../web/state/hooks.ts";
 import { startPresenting } from "../../../../web/state/start-presenting.ts";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
@@ -23,42 +25,44 @@ import { TalkTab } from "./talk-tab.tsx";
 import "../../../lessons/ui/lessons.css";
 import "./bench.css";
 
-const TABS: readonly (readonly [BenchTab, string])[] = [
+const TABS = [
+  ["present", "Present"],
+  ["quiz", "Quiz"],
+  ["live", "Live"],
+  ["talk", "Talk"],
+] as const;
+
+const QUIZ_TABS = [
   ["questions", "Questions"],
   ["link", "Link"],
   ["answers", "Answers"],
-  ["live", "Live"],
-  ["talk", "Talk"],
-];
+] as const;
 
 const chooseTab = (tab: BenchTab) => benchStore.setState({ tab });
 const close = () => uiStore.setState({ teachOpen: false });
 
 export function BenchPanel() {
   const tab = useStore(benchStore, (state) => state.tab);
+  const outer = tab === "present" || tab === "live" || tab === "talk" ? tab : "quiz";
   const panel = usePanelFocus(close, "#page");
   useEffect(() => keepFocus(panel.current as HTMLElement, "[role=tab][aria-selected=true]"), [panel]);
   useQuizInterventions();
   return (
     <aside className="side-panel lesson bench" ref={panel} tabIndex={-1} aria-label="Teach">
-      <Tabs tab={tab} onChoose={chooseTab}>
+      <Tabs tab={outer} onChoose={(chosen) => chooseTab(chosen === "quiz" ? "questions" : chosen)}>
         <header className="panel-header lesson-header">
           <TabList label="Teach" tabs={TABS} />
           <IconButton label="Close Teach" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
         </header>
-        <TabPanel key={tab} id={tab} className="lesson-body">
-          {tab === "questions" ? <QuestionsTab /> : null}
-          {tab === "link" ? <LinkTab /> : null}
-          {tab === "answers" ? <AnswersTab /> : null}
-          {tab === "live" ? <LiveTab /> : null}
-          {tab === "live" ? <PastClasses /> : null}
-          {tab === "talk" ? <TalkTab /> : null}
+        <TabPanel key={outer} id={outer} className={outer === "quiz" ? "bench-quiz" : "lesson-body"}>
+          {outer === "present" ? <PresentTab /> : null}
+          {outer === "quiz" ? <QuizTabs tab={tab} /> : null}
+          {outer === "live" ? <LiveTab /> : null}
+          {outer === "live" ? <PastClasses /> : null}
+          {outer === "talk" ? <TalkTab /> : null}
         </TabPanel>
       </Tabs>
       <footer className="control-row bench-footer">
-        <Button hint="Large text and no tools, for a projector" onPress={startPresenting}>
-          Presentation mode
-        </Button>
         <a href="./manual/writing-chapters.html" target="_blank" rel="noreferrer">
           Write a chapter
         </a>
@@ -67,5 +71,42 @@ export function BenchPanel() {
         </a>
       </footer>
     </aside>
+  );
+}
+
+function QuizTabs({ tab }: { readonly tab: BenchTab }): ReactNode {
+  return (
+    <Tabs tab={tab} onChoose={chooseTab}>
+      <TabList label="Quiz" tabs={QUIZ_TABS} />
+      <TabPanel key={tab} id={tab} className="lesson-body">
+        {tab === "questions" ? <QuestionsTab /> : null}
+        {tab === "link" ? <LinkTab /> : null}
+        {tab === "answers" ? <AnswersTab /> : null}
+      </TabPanel>
+    </Tabs>
+  );
+}
+
+function PresentTab(): ReactNode {
+  const session = useSession();
+  const hasRun = useRun(() => true) === true;
+  return (
+    <>
+      <h3>Show this page on a projector</h3>
+      <p>The picture and its sentence take the whole window, in large text. Esc leads back.</p>
+      <Button variant="primary" onPress={startPresenting}>
+        Presentation mode
+      </Button>
+      <h3>Use this figure</h3>
+      <ul className="bench-figure" aria-label="Use this figure">
+        {listFigureEntries(session).map(({ title, description, run }) => (
+          <li key={title}>
+            <button type="button" className="tile-button" disabled={!hasRun} onClick={run}>
+              <b>{title}</b> <span className="hint">{description}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }

@@ -15,7 +15,7 @@ import { addNotice } from "../../../../web/state/ui-store.ts";
 import { changedFields, createSharedStore, type Versions } from "../../../../web/storage/shared-store.ts";
 import { fieldsOf, isText, validItems } from "../../../../web/storage/stored-record.ts";
 
-const TABS = ["questions", "link", "answers", "live", "talk"] as const;
+const TABS = ["present", "questions", "link", "answers", "live", "talk"] as const;
 export type BenchTab = (typeof TABS)[number];
 
 /** The raw form fields of a question, which draft.ts parses. */
@@ -66,7 +66,7 @@ export interface Bench {
 }
 
 export const EMPTY_BENCH: Bench = {
-  tab: "questions",
+  tab: "present",
   title: "",
   intro: "",
   questions: [],
