@@ -97,8 +97,10 @@ test("on a phone, a plot below the screen is fetched and drawn only when it is s
   await page.setViewportSize({ width: 390, height: 844 });
   const fetched: string[] = [];
   page.on("request", (request) => fetched.push(request.url()));
-  await openPaused(page, "#/run/platform?lens=variables");
+  await openPaused(page, "#/run/bottleneck");
   await advance(page, 3);
+  // A real click would scroll to the charts.
+  await page.locator("summary", { hasText: "Servers and charts" }).dispatchEvent("click");
   await expect(page.locator(".chart-plot").first()).toBeAttached();
   expect(fetched.filter((url) => url.includes("vendor-charts"))).toEqual([]);
   await page.locator(".chart-plot").first().scrollIntoViewIfNeeded();

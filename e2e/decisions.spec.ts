@@ -56,8 +56,8 @@ test("a vote is recounted at once, and its limits and agents are controls", { ta
   await expect(form).toContainText("(no limit)");
   await expect(limit).toBeHidden();
   await goTo(page, "Decisions", "Variables");
-  await expect(page.getByRole("row", { name: /^serving batch size/ })).toContainText(
-    /Lower p95 inference response timeHigher headroom.*\d+ → \d+ at/,
+  await expect(page.getByRole("figure", { name: "serving batch size" })).toContainText(
+    /\d+ → \d+ at.*Judged by lower p95 inference response time and higher headroom/,
   );
   await goTo(page, "Agents");
   await expect(page.getByRole("region", { name: "agent_01" })).toContainText("Headroom for a surge");

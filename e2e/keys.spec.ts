@@ -114,10 +114,16 @@ test("pictures: space-time, consensus and density are walked in, and have tables
   }
 });
 
-test("variables and telemetry: each chart is read by samples, and as a table", async ({ page }) => {
+test("variables are read at a moment, and telemetry's charts by samples and as a table", async ({ page }) => {
   await openAtRest(page, "learning-cluster", 6);
   await enter(page, "4");
-  await readChart(page);
+  const moment = page.getByRole("slider", { name: "Moment to read" });
+  await tabTo(page, moment);
+  await press(page, "ArrowLeft");
+  await expect(moment).toHaveAttribute(
+    "aria-valuetext",
+    /^At 5\.0\ss: validation accuracy \d.*learning_rate \d/,
+  );
   await enter(page, "5");
   await readChart(page);
 });

@@ -20,6 +20,9 @@ test("a killed agent is found again, and a vote survives its leader", { tag: "@g
   await pressToPlay(button(page, "Kill agent_02"));
   await advance(page, 0.5);
   await expect(lookups(page)).toHaveText([/^<n1\./, "not found", /^<n1\./]);
+  await expect(page.getByRole("listitem", { name: "n1" })).toContainText(
+    /agent_02.*had no holder for \d+\sµs/,
+  );
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
   await button(page, "Rewind to the gap").press("Enter");
   await expect(lookups(page)).toHaveText([/^<n1\./, "not found"]);
@@ -28,6 +31,7 @@ test("a killed agent is found again, and a vote survives its leader", { tag: "@g
   await advance(page, 1);
   await pressToPlay(button(page, "Crash the leader"));
   await advanceUntil(cards(page), { text: "The vote survived." });
+  await expect(page.locator(".log-table [data-followed=true] .log-copy").first()).toHaveText(/^Propose \w/);
   await pressToPlay(button(page, "Cut off the leader"));
   await advanceUntil(cards(page), { text: "could not commit" });
   await pressToPlay(button(page, "Heal the network"));
@@ -35,7 +39,7 @@ test("a killed agent is found again, and a vote survives its leader", { tag: "@g
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
 
   const followed = page.locator(".log-table [data-followed=true] button").first();
-  const label = await followed.innerText();
+  const label = (await followed.textContent()) ?? "";
   await followed.press("Enter");
   await button(page, "Raft entry").press("Enter");
   await expect(followed).toHaveText(label);

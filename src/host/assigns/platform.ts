@@ -27,8 +27,8 @@ export interface VariablesAssigns {
   readonly tuning?: Readonly<Record<string, VariableTuning>>;
   /** The variables that the page leaves out, because the run is about a user's service. */
   readonly background?: readonly string[];
-  /** The live and measured objectives, with the value in force as the line and trials as dots. */
-  readonly metrics?: readonly MetricCurve[];
+  /** The live and measured objectives, with the value in force as the line and trials as dots. `judged` names their variables. */
+  readonly metrics?: readonly (MetricCurve & { readonly judged: readonly string[] })[];
   readonly actions?: readonly Happening[];
 }
 
@@ -38,8 +38,6 @@ export interface MetricCurve extends Row {
 }
 
 export interface VariableTuning {
-  /** The id of its curve among `metrics`. Null if the models' score judges it, or nothing does. */
-  readonly metricId: string | null;
   /** The team's trials. One that an agent has run alone has no length. */
   readonly trials: readonly { readonly span: Span; readonly value: VariableRow["value"] }[];
   /** What a change is judged by: the variable's objective, or each interest's metric. Empty if nothing measures it. */

@@ -16,10 +16,12 @@ import { SECOND_US } from "../../../engine/base/index.ts";
 import type { MetricCurve, VariableTuning } from "../../../host/assigns/platform.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import {
+  type Evidence,
   hasLoop,
   type ObjectiveSeries,
   ownTeamOf,
   quantityOf,
+  readEvidence,
   readInterestQuantities,
   readInterests,
   readLiveStudy,
@@ -46,34 +48,62 @@ export function createVariablesExtension(): ViewExtension<"variables"> {
   return (run, _params, { telemetry, assigns }) => {
     if (!hasPlatform(run)) return {};
     const { nodes } = run.world;
-    const metrics = new Map<string, ObjectiveSeries>();
+    const metrics = new Map<string, { series: ObjectiveSeries; judged: readonly string[] }>();
     const rows = variablesOf(readTeam(nodes)).map((variable): [string, VariableTuning] => {
       const { name } = variable.spec;
       const [objectives, solos] = [objectivesOf(run, variable), readSoloTrials(run, variable)];
       const series = objectives.length > 0 ? readObjectiveSeries(nodes, name) : undefined;
-      if (series !== undefined) metrics.set(series.id, series);
+      if (series !== undefined)
+        metrics.set(series.id, { series, judged: [...(metrics.get(series.id)?.judged ?? []), name] });
       const trials = [
         ...readTrialSpans(run, name, assigns.endUs).map(({ span, value }) => ({ span, value })),
         ...solos.map(({ atUs, value }) => ({ span: [atUs / SECOND_US, atUs / SECOND_US] as const, value })),
       ];
       const trial = lastTrialOf(run, variable, solos.at(-1));
-      return [name, { metricId: series ? `metric-${series.id}` : null, objectives, trials, trial }];
+      return [name, { objectives, trials, trial }];
     });
     const offers = ownTeamOf(nodes[0]) ? undefined : readOffers(run);
     return {
       tuning: Object.fromEntries(rows),
       background: backgroundOf(run),
-      metrics: Array.from(metrics.values(), curveOf),
+      metrics: Array.from(metrics.values(), ({ series, judged }) => ({ ...curveOf(run, series), judged })),
       actions: readActionMarks(
         run,
         telemetry.map((declare) => declare(run)),
       ),
-      stimulus: offers?.traffic ?? offers?.handwriting ?? null,
+      stimulus: offers?.traffic ?? (metrics.size === 0 ? offers?.handwriting : null) ?? null,
     };
   };
 }
 
-function curveOf({ id, source, quantity, target, current, trials }: ObjectiveSeries): MetricCurve {
+/** A trial that has ended never changes. */
+const evidences = new WeakMap<Trial, Evidence>();
+
+/** The nodes keep only their newest windows. Before those, the figures are the pooled ones of the trials in the Raft log. */
+function readEarlierPoints(run: Run, { source, quantity, current }: ObjectiveSeries) {
+  const { nodes } = run.world;
+  const timesOf = trialTimesIn(run);
+  const ended = readTuning(nodes).trials.flatMap((trial) => {
+    const atS = (timesOf(trial).endedUs ?? Infinity) / SECOND_US;
+    if (source !== "live" || trial.source !== "live" || atS >= (current[0]?.[0] ?? 0)) return [];
+    const evidence = evidences.get(trial) ?? readEvidence(nodes, trial);
+    evidences.set(trial, evidence);
+    return evidence.pooled && evidence.quantity.name === quantity.name
+      ? { atS, isInForce: isProbation(trial), ...evidence.pooled }
+      : [];
+  });
+  return {
+    inForce: ended
+      .map(({ atS, isInForce, before, after }) => [atS, isInForce ? after : before] as const)
+      .sort(([a], [b]) => a - b),
+    tried: ended.flatMap(({ atS, isInForce, after }) => (isInForce ? [] : [[atS, after] as const])),
+  };
+}
+
+function curveOf(run: Run, series: ObjectiveSeries): MetricCurve {
+  const { id, source, quantity, target } = series;
+  const earlier = readEarlierPoints(run, series);
+  const current = [...earlier.inForce, ...series.current];
   const { name, unit, isMaximized } = quantity;
   const finite = (value: number): number | null => (Number.isFinite(value) ? value : null);
   return {
@@ -88,9 +118,9 @@ function curveOf({ id, source, quantity, target, current, trials }: ObjectiveSer
     }),
     timeS: current.map(([atS]) => atS),
     lines: [{ name, values: current.map(([, value]) => finite(value)) }],
-    dots: trials
-      .flatMap(({ points }) => points)
-      .flatMap(([atS, value]) => (finite(value) === null ? [] : { atS, value })),
+    dots: [...earlier.tried, ...series.trials.flatMap(({ points }) => points)].flatMap(([atS, value]) =>
+      finite(value) === null ? [] : { atS, value },
+    ),
   };
 }
 

@@ -51,7 +51,7 @@ function Tile({ lane, pid, nowUs, isChosen, onChoose }: TileProps): ReactNode {
   return (
     <button
       type="button"
-      className="name-tile"
+      className="tile-button name-tile"
       title={`${label} in ${group}`}
       data-state={now?.state}
       aria-pressed={isChosen}

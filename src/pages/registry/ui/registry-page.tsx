@@ -91,6 +91,7 @@ export function PageComponent(page: PageProps<"ownership">): ReactNode {
                 More names
               </button>
             )}
+            <span className="hint">Each name, with the id of the process that holds it</span>
             <Backend {...{ backend, act }} />
           </div>
           <NodeNames {...{ nodes, lanes, nowUs }} chosen={chosen?.id} onChoose={(name) => push({ name })} />

@@ -7,7 +7,7 @@ import type { Action } from "../../../host/protocol.ts";
 import { lanesFor } from "../../../host/views/name-lanes.ts";
 import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
 import { createRegistryView } from "../view/registry-view.ts";
-import { cardsOf } from "./name-cards.ts";
+import { cardsOf, describeGap, findLatestGap } from "./name-cards.ts";
 
 const SLOW = { timeout: 120_000 };
 
@@ -93,6 +93,24 @@ test.each([
   }
 });
 
+test("a name is on its holder's node, and a restart's gap reads differently from a crash's", SLOW, () => {
+  const run = platform();
+  const tileOf = (label: string) => {
+    const { nodes, lanes, nowUs } = read(run);
+    const { id, periods } = lanes.find((lane) => lane.id === `agents/${label}`);
+    const rows = nodes.filter(({ names }) => names.some((name) => name.id === id));
+    return `${rows.map((row) => `${row.label} ${row.status}`)}: ${describeGap(findLatestGap(periods), nowUs)}`;
+  };
+  give(run, kill("n2:agent_02"), 1);
+  expect(tileOf("agent_02")).toMatch(/^n2 up: had no holder for \d+\sµs$/);
+  give(run, { kind: "crash_node", target: "n3" }, 0.5);
+  expect(tileOf("agent_03")).toMatch(/^n3 crashed: no holder for 500\sms$/);
+  run.advance(run.world.nowUs + 6_000_000, Number.POSITIVE_INFINITY);
+  expect(tileOf("agent_03")).toMatch(/^n[12] up: had no holder for [\d.]+\ss$/);
+  const { nodes, matchCount } = read(run);
+  expect(nodes.reduce((sum, { names, moreCount }) => sum + names.length + moreCount, 0)).toBe(matchCount);
+});
+
 test("a partition gives a name a holder on each side, until it heals", SLOW, () => {
   const run = platform({ agentsPerNode: 2 });
   give(run, { kind: "switch_registry", target: "network", backend: "replicated" }, 3);
@@ -108,6 +126,8 @@ test("a partition gives a name a holder on each side, until it heals", SLOW, () 
     { nodes: ["n3"], pid: old },
   ]);
   expect(told(run)).toMatch(/partitioned.* 2 holders/);
+  const tiles = read(run).nodes.flatMap(({ names }) => names.filter(({ id }) => id === read(run).chosen.id));
+  expect(tiles.map(({ pid }) => pid)).toEqual([next, old]);
   const { lanes, chosen } = read(run, { count: 200 });
   const others = lanes.filter((lane) => lane.periods.at(-1).state === "conflict").length - 1;
   expect([chosen.otherConflicts, others > 0]).toEqual([others, true]);

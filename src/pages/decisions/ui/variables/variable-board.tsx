@@ -75,13 +75,19 @@ export function VariableBoard({ assigns, shown, params, setParams, ...actions }:
         </p>
         <TimeLayer board={axis} {...{ cursorS, valueText }} onRead={setReadS} onGo={go} onRange={setRange} />
         {groups.flatMap(({ metric, curves }) => [
-          metric && (
+          metric ? (
             <MetricLine
               key={`metric ${metric.id}`}
               curve={metric}
               judgesShown={curves.some(({ id }) => id === shown)}
               {...{ span, cursorS }}
             />
+          ) : (
+            groups.length > 1 && (
+              <p key="unmeasured" className="variable-unmeasured">
+                Without a metric
+              </p>
+            )
           ),
           ...curves.map((curve) => (
             <VariableLine
@@ -111,7 +117,7 @@ function IdleVariables({ assigns, idle, onShow }: IdleProps): ReactNode {
   };
   return (
     <footer className="control-row">
-      Not tried:
+      No recent trials:
       {idle
         .flatMap((name) => assigns.variables[name] ?? [])
         .map((variable) => (

@@ -75,13 +75,10 @@ function scoreCurveOf({ accuracy }: VariablesAssigns): MetricCurve {
   };
 }
 
-function metricIdOf(
-  { tuning, accuracy }: VariablesAssigns,
-  { name, hasOwnMetric }: VariableRow,
-): string | null {
-  const { metricId = null, objectives } = tuning?.[name] ?? {};
-  const isScored = !hasOwnMetric && objectives?.length !== 0 && accuracy.length > 0;
-  return metricId ?? (isScored ? SCORE_ID : null);
+function metricIdOf(assigns: VariablesAssigns, { name, hasOwnMetric }: VariableRow): string | null {
+  const { tuning, metrics, accuracy } = assigns;
+  const isScored = !hasOwnMetric && tuning?.[name]?.objectives.length !== 0 && accuracy.length > 0;
+  return metrics?.find(({ judged }) => judged.includes(name))?.id ?? (isScored ? SCORE_ID : null);
 }
 
 /** The variables that get no row, because they were neither tried nor changed. */
@@ -139,13 +136,13 @@ export function listMarks(assigns: VariablesAssigns, shown: string | undefined):
   return [...(assigns.actions ?? []), ...changes];
 }
 
-/** Where the tuning has led so far, beginning with the newest change. */
+/** Where the tuning has led so far, beginning with a feature's own variables and the newest change. */
 export function describeChanges(assigns: VariablesAssigns): string {
   const changedUs = ({ name }: VariableRow): number => versionsOf(assigns, name).at(-1)?.atUs ?? 0;
   const variables = assigns.order.flatMap((name) => assigns.variables[name] ?? []);
   const changed = variables
     .filter(({ value, initialValue }) => value !== initialValue)
-    .sort((a, b) => changedUs(b) - changedUs(a));
+    .sort((a, b) => Number(!a.hasOwnMetric) - Number(!b.hasOwnMetric) || changedUs(b) - changedUs(a));
   if (changed.length === 0)
     return variables.some(({ version }) => version > 1)
       ? "Every value is back where it began."
@@ -155,5 +152,5 @@ export function describeChanges(assigns: VariablesAssigns): string {
     return `${labelVariable(one)} ${at === 0 ? "went " : ""}from ${from} to ${to}`;
   });
   const more = changed.length - clauses.length;
-  return sentenceOf(clauses.join(", and ")) + (more > 0 ? ` ${more} more changed.` : "");
+  return sentenceOf(clauses.join(", and ")) + (more > 0 ? ` Another ${more} changed too.` : "");
 }

@@ -27,10 +27,10 @@ const proposeButton = (name: string) =>
   screen.getByRole("button", { name: new RegExp(`Propose a value.*${name}`) });
 const form = (name: string) => screen.getByRole("form", { name: `Propose a value for ${name}` });
 
-describe("the table of variables", () => {
-  test("has a line for each variable with value, start and bounds, and an unfinished rollout", () => {
+describe("the rows of variables", () => {
+  test("have a row for each variable with value, start and bounds, and an unfinished rollout", () => {
     renderPage();
-    const row = screen.getByRole("rowheader", { name: /learning_rate/ }).closest("tr");
+    const row = screen.getByRole("figure", { name: "learning_rate" });
     expect(row?.textContent).toContain("0.025");
     expect(row?.textContent).toContain("0.1");
     expect(row?.textContent).toContain("0.0001 … 1");
@@ -149,7 +149,7 @@ describe("the pipeline of proposals", () => {
   test("can be limited to one variable", () => {
     const { setParams } = renderPage({ params: { filter: "optimiser" } });
     expect(items()).toHaveLength(1);
-    fireEvent.change(screen.getByRole("combobox"), { target: { value: "batch_size" } });
+    fireEvent.change(screen.getAllByRole("combobox")[1], { target: { value: "batch_size" } });
     expect(setParams).toHaveBeenCalledWith({ filter: "batch_size" });
   });
 
@@ -181,8 +181,8 @@ describe("the pipeline of proposals", () => {
 describe("before anything has happened", () => {
   test("says what will come and why it is not there yet", () => {
     renderPage({ assigns: { ...variablesFixture(), proposals: [], accuracy: [], history: [] } });
-    for (const title of ["No proposals yet", "No accuracy measured yet", "No history of learning_rate yet"])
-      expect(screen.getByText(title)).toBeDefined();
+    expect(screen.getByText("No proposals yet")).toBeDefined();
+    expect(screen.getByRole("button", { name: "learning_rate" })).toBeDefined();
   });
   const nothing = {
     order: [],
@@ -198,7 +198,7 @@ describe("before anything has happened", () => {
   test("without variables there is one sentence", () => {
     renderPage({ assigns: { ...nothing, hasConsensus: true } });
     expect(screen.getByText("No universal variables yet")).toBeDefined();
-    expect(screen.queryByRole("table")).toBeNull();
+    expect(screen.queryByRole("figure")).toBeNull();
   });
   test("a scenario that never has any says so and leads to one that does", () => {
     renderPage({ assigns: { ...nothing, hasConsensus: false } });
@@ -209,14 +209,13 @@ describe("before anything has happened", () => {
   });
 });
 
-test("a feature's variable is charted by itself, not against the model's accuracy", () => {
+test("a feature's variable is not drawn below the model's accuracy", () => {
   const assigns = variablesFixture();
-  const [name] = assigns.order;
-  const variables = { ...assigns.variables, [name]: { ...assigns.variables[name], hasOwnMetric: true } };
-  renderPage({ assigns: { ...assigns, variables } });
-  expect(screen.getByRole("heading", { name: `Value of ${name}` })).toBeDefined();
-  expect(screen.queryByRole("heading", { name: "Validation accuracy" })).toBeNull();
+  const variables = { batch_size: { ...assigns.variables["batch_size"], hasOwnMetric: true } };
+  renderPage({ assigns: { ...assigns, order: ["batch_size"], variables } });
+  expect(screen.getByRole("figure", { name: "batch_size" })).toBeDefined();
+  expect(screen.queryByRole("figure", { name: "Validation accuracy" })).toBeNull();
   cleanup();
   renderPage();
-  expect(screen.getByRole("heading", { name: "Validation accuracy" })).toBeDefined();
+  expect(screen.getByRole("figure", { name: "Validation accuracy" })).toBeDefined();
 });

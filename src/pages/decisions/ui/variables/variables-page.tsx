@@ -19,8 +19,9 @@ import "../../../shared/ui/rows/rows.css";
 import "./variables.css";
 import "./proposals.css";
 
-const INTRO = "The agents try other values of each setting, and vote for those that improve its metric.";
-const OWN_INTRO = "The settings that your agents share, and change by a vote.";
+const TUNING_INTRO =
+  "The agents try other values of each setting, and vote for those that improve its metric.";
+const INTRO = "The settings that all agents share, and change by a vote.";
 /** More rows fill the first screen by themselves. */
 const UNFOLDED_MAX = 8;
 
@@ -71,8 +72,8 @@ function Agreement({ assigns, selection, select, act, params, setParams }: PageP
   );
   return (
     <>
-      <div className="variables-first">
-        <PageIntro text={isOwnTeam ? OWN_INTRO : INTRO}>
+      <div className="variables-first" data-tuned={assigns.tuning !== undefined}>
+        <PageIntro text={assigns.tuning && !isOwnTeam ? TUNING_INTRO : INTRO}>
           {stimulus && (
             <PlayButton isPrimary label={stimulus.title} onPress={action ? () => act(action) : null} />
           )}

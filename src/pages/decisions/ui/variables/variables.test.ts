@@ -16,7 +16,7 @@ import {
   statusSentence,
   votesSentence,
 } from "./proposal-messages.ts";
-import { accuracyData, historyData } from "./variable-charts-data.ts";
+import { describeChanges, groupCurves, listIdleVariables, listMarks } from "./variable-curves.ts";
 
 const assigns = variablesFixture();
 
@@ -110,28 +110,75 @@ describe("a proposal in words", () => {
   ])("the score %s reads “%s”", (score, text) => expect(scoreText(score)).toBe(text));
 });
 
-describe("the charts of the variables", () => {
-  test("show accuracy in percent with the spread of the agents and the versions as marks", () => {
-    const data = accuracyData(assigns, variable("learning_rate"));
-    expect(data.lines[0]?.values[0]).toBeCloseTo(32, 6);
-    expect(data.bands[0]?.low).toHaveLength(25);
-    expect(data.marks.map((mark) => mark.label)).toEqual(["v2", "v3"]);
-    expect(accuracyData(assigns, variable("batch_size")).marks).toEqual([]);
+describe("the rows of the variables", () => {
+  const curveOf = (from, name: string, span = [0, 20]) =>
+    groupCurves(from, name, span)
+      .flatMap(({ curves }) => curves)
+      .find(({ id }) => id === name);
+  const tuningOf = (trials = []) => ({ objectives: [{}], trial: null, trials });
+
+  test("follow the metric that judges them, and the chosen one's changes are marked", () => {
+    const [{ metric, curves }] = groupCurves(assigns, "learning_rate", [0, 20]);
+    expect(metric.lines[0].values[0]).toBeCloseTo(32, 6);
+    expect(curves.map(({ id }) => id)).toEqual(assigns.order);
+    const labels = (name: string) => listMarks(assigns, name).map(({ label }) => label);
+    expect(labels("learning_rate")).toEqual(["learning_rate 0.05", "learning_rate 0.025"]);
+    expect(labels("batch_size")).toEqual([]);
   });
-  test("hold the last value until now", () => {
+  test("hold a value until now, and from the start of a range that begins after its change", () => {
     const later = { ...assigns, endUs: 20_000_000 };
-    const data = historyData(later, variable("learning_rate"));
-    expect(data.timeS).toEqual([0, 4.21, 12.04, 20]);
-    expect(data.lines[0]?.values).toEqual([0.1, 0.05, 0.025, 0.025]);
-    expect(data.spanS).toEqual([0, 20]);
-    expect(data.scale.kind).toBe("log");
+    expect(curveOf(later, "learning_rate")).toMatchObject({
+      timeS: [0, 4.21, 12.04, 20],
+      lines: [{ values: [0.1, 0.05, 0.025, 0.025] }],
+      variable: { isLogarithmic: true },
+    });
+    expect(curveOf(later, "learning_rate", [8, 18])).toMatchObject({
+      timeS: [8, 12.04, 18],
+      lines: [{ values: [0.05, 0.025, 0.025] }],
+    });
   });
-  test("place names on an axis of names", () => {
-    const start = { proposal: null, rollback: null, skewUs: null };
-    const history = [{ atUs: 0, variable: "optimiser", version: 1, value: "adam", ...start }];
-    const data = historyData({ ...assigns, history, accuracy: [] }, variable("optimiser"));
-    expect(data.scale.categories).toEqual(["sgd", "momentum", "adam"]);
-    expect(data.lines[0]?.values).toEqual([2, 2]);
+  test("place a choice and its trials on an axis of names, with a single agent's trial as a dot", () => {
+    const history = [{ atUs: 0, variable: "optimiser", version: 1, value: "adam" }];
+    const trials = [
+      { span: [1, 2], value: "momentum" },
+      { span: [3, 3], value: "sgd" },
+    ];
+    expect(
+      curveOf({ ...assigns, history, tuning: { optimiser: tuningOf(trials) } }, "optimiser"),
+    ).toMatchObject({
+      lines: [{ values: [2, 2] }],
+      variable: { categories: ["sgd", "momentum", "adam"], trials: [{ span: [1, 2], value: 1 }] },
+      dots: [{ atS: 3, value: 0 }],
+    });
+  });
+  test("of many variables, only those that were tried, changed or chosen get a row", () => {
+    const extra = Array.from({ length: 40 }, (_, at) => `x${at}`);
+    const many = {
+      ...assigns,
+      order: ["learning_rate", ...extra],
+      variables: {
+        ...assigns.variables,
+        ...Object.fromEntries(extra.map((name) => [name, { ...variable("batch_size"), name }])),
+      },
+      tuning: { x3: tuningOf([{ span: [1, 2], value: 8 }]) },
+    };
+    expect(groupCurves(many, "x7", [0, 20])[0].curves.map(({ id }) => id)).toEqual([
+      "learning_rate",
+      "x3",
+      "x7",
+    ]);
+    expect(listIdleVariables(many, "x7")).toHaveLength(38);
+  });
+  test("have one sentence on where the tuning has led", () => {
+    const only = (over: Partial<VariableRow>) =>
+      describeChanges({
+        ...assigns,
+        order: ["learning_rate"],
+        variables: { learning_rate: { ...variable("learning_rate"), ...over } },
+      });
+    expect(only({})).toBe("learning_rate went from 0.1 to 0.025.");
+    expect(only({ value: 0.1 })).toBe("Every value is back where it began.");
+    expect(only({ value: 0.1, version: 1 })).toBe("No value has changed yet.");
   });
 });
 

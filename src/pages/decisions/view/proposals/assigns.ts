@@ -211,6 +211,8 @@ export interface Conflict extends Pick<TradeOff, "outdatedBy"> {
     /** The value that was in force before the vote. */
     readonly isBase: boolean;
   }[];
+  /** No trial has a result. The only point is then the value in force, as the nodes measure it now. */
+  readonly isUntried: boolean;
   /** Whether the proposal in view belongs to these agents, limits and points. */
   readonly hasVote: boolean;
   /** That proposal has cured a missed objective, and is still in force. */

@@ -7,6 +7,7 @@
 import type { Run } from "../../../../analysis/run/run.ts";
 import {
   type InterestRow,
+  type Levels,
   readInterestQuantities,
   readInterests,
   readLiveStudy,
@@ -21,6 +22,7 @@ import {
   agreedValues,
   includesValues,
   type Trial,
+  type Values,
   valuesOf,
 } from "../../../../platform/tuning/model/index.ts";
 import type { Activity, Conflict, ConflictInterest } from "./assigns.ts";
@@ -73,6 +75,12 @@ function knownAtVote(
   ];
 }
 
+/** The values in force with what the nodes measure now, so that the plot is not empty before the first result. */
+function presentPoint({ world }: Run, values: Values): readonly { values: Values; levels: Levels }[] {
+  const levels = readRecentLevels(world.nodes, world.nowUs);
+  return Object.keys(levels).length < 2 ? [] : [{ values, levels }];
+}
+
 /** `isChosen`: the user has selected this vote. Null with fewer than two interests, and for a variable that is none of theirs. */
 export function readConflict(
   run: Run,
@@ -110,6 +118,8 @@ export function readConflict(
   // A short trial may have missed a metric that the nodes have measured since, and that the headline quotes.
   const since = isChosen || (tradeOff.outdatedBy !== null && !isCure) ? {} : recent;
   const quantities = readInterestQuantities(nodes);
+  const isUntried = tradeOff.points.length === 0 && !hasVote && !isChosen;
+  const points = isUntried ? presentPoint(run, agreed) : tradeOff.points;
   return {
     variables: names,
     interests: (hasVote && (isChosen || vote.byInterest) ? atVote : present).flatMap(
@@ -118,7 +128,8 @@ export function readConflict(
         return quantity ? { ...one, quantity, limit: one.limit && one.limit * quantity.scale } : [];
       },
     ),
-    points: tradeOff.points.map(({ values, levels }) => ({
+    isUntried,
+    points: points.map(({ values, levels }) => ({
       place: names.map((name) => values[name] ?? ""),
       levels: includesValues(values, agreed) ? { ...since, ...levels } : levels,
       isInForce: includesValues(values, agreed),

@@ -110,7 +110,11 @@ export function TradeOffPlot(props: PlotProps): ReactNode {
         </InterestColour>
       ))}
       <Points marks={marks} />
-      <PointLabels {...{ marks, frame, limits }} handles={lines.map(handleOf)} />
+      <PointLabels
+        {...{ marks, frame, limits }}
+        handles={lines.map(handleOf)}
+        isUntried={conflict.isUntried}
+      />
     </>
   );
 }
@@ -171,6 +175,7 @@ interface PointsProps {
   readonly frame: Area;
   readonly limits: readonly Area[];
   readonly handles: readonly Area[];
+  readonly isUntried: boolean;
 }
 
 const TICK = 9;
@@ -193,8 +198,8 @@ function Points({ marks }: Pick<PointsProps, "marks">): ReactNode {
             key={key}
             at={at}
             tone={toneOf(mark)}
-            radius={mark.isInForce || mark.isProposed ? 6.5 : 3.5}
-            fill={toneOf(mark) ? "tint" : "solid"}
+            radius={mark.isInForce || mark.isProposed ? 8 : 4.5}
+            fill="solid"
           />
         ) : (
           <Link
@@ -211,7 +216,7 @@ function Points({ marks }: Pick<PointsProps, "marks">): ReactNode {
 }
 
 /** The labels of the plot's points. They are drawn last, so that no limit crosses them out. */
-function PointLabels({ marks, frame, limits, handles }: PointsProps): ReactNode {
+function PointLabels({ marks, frame, limits, handles, isUntried }: PointsProps): ReactNode {
   const labelled = marks
     .map((mark) => {
       const role = mark.isInForce
@@ -232,10 +237,10 @@ function PointLabels({ marks, frame, limits, handles }: PointsProps): ReactNode 
   const places = placeLabels(labelled, frame, limits, handles);
   // The note keeps to the half of the plot that the horizontal limit and its handle leave free.
   const isLimitLow = limits.some(({ y }) => y > frame.y + frame.height / 2);
-  const noteY = frame.y + (isLimitLow ? 0.3 : 0.7) * frame.height;
+  const noteY = frame.y + (isLimitLow ? 0.3 : 0.55) * frame.height;
   return (
     <g className="decisions-points">
-      {marks.length === 0 ? (
+      {isUntried || marks.length === 0 ? (
         <Label at={{ x: frame.x + frame.width / 2, y: noteY }} tone="neutral">
           No trial has a result yet
         </Label>
