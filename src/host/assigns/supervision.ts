@@ -187,6 +187,8 @@ export interface ExitPreview {
   /** Everything that would stop and why, and what would come back. */
   readonly lines: readonly string[];
   readonly marks: Readonly<Record<string, PreviewMark>>;
+  /** The row of the process that would have it started again. */
+  readonly restarter?: string | null;
 }
 
 export interface SupervisionFocus {

@@ -1,4 +1,4 @@
-/** The cards beside the picture: the subject's name in the registry, and what it does and what its crash would do. */
+/** The cards below the picture: the subject's name in the registry, and what it does and what its crash would do. */
 import type { ReactNode } from "react";
 import { groupBy, listedUpTo } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
@@ -15,6 +15,9 @@ interface SubjectCardsProps extends Pick<PageProps<"supervision">, "assigns" | "
   readonly subject: Subject;
 }
 
+/** "Last restart" has the whole account. */
+const ACCOUNT_LINES_MAX = 3;
+
 export function SubjectCards({
   assigns,
   select,
@@ -22,7 +25,7 @@ export function SubjectCards({
 }: SubjectCardsProps): ReactNode {
   // The worker answers a selection one frame later.
   const focus = assigns.focus?.row === id ? assigns.focus : null;
-  const { names = [] } = assigns;
+  const { names = [], crash } = assigns;
   const inspect = (section: string): void => {
     select(row?.pid ?? null);
     setParams(uiStore, "inspector", { section });
@@ -31,19 +34,32 @@ export function SubjectCards({
     setParams(uiStore, "ownership", { name: names[0]?.id });
     setPage(uiStore, "ownership");
   };
+  // After a kill there is no forecast, and the card tells what happened instead.
+  const account =
+    !focus?.exit && crash?.exited[0]?.id === id
+      ? crash?.lines.slice(0, ACCOUNT_LINES_MAX).join(" ")
+      : undefined;
   const relations = groupBy(isSelected ? (focus?.relations ?? []) : [], ({ kind }) => kind);
   return (
     <div className="supervisors-side">
-      {names.length > 0 && (
-        <Card title="Registry" action={<Button onPress={openRegistry}>All names</Button>}>
-          <NameLanes lanes={names} />
-        </Card>
-      )}
       {label !== undefined && (
-        <Card title={label}>
+        <Card
+          title={label}
+          hint={focus?.purpose ?? ""}
+          action={
+            <div className="supervisors-inspect">
+              <Button disabled={!row?.pid} onPress={() => inspect("state")}>
+                State
+              </Button>
+              <Button disabled={!row?.pid} onPress={() => inspect("messages")}>
+                Messages
+              </Button>
+            </div>
+          }
+        >
           {!row?.pid && <p>It is not running.</p>}
-          {focus?.purpose && <p>{focus.purpose}</p>}
           {focus?.exit && <p className="supervisors-forecast">{focus.exit.summary}</p>}
+          {account && <p className="supervisors-forecast">{account}</p>}
           {focus?.exit?.basis && <p className="supervisors-basis">{focus.exit.basis}</p>}
           {[...relations].map(([kind, others]) => (
             // The picture has the relations within its node.
@@ -59,14 +75,11 @@ export function SubjectCards({
               )}.`}
             </p>
           ))}
-          <div className="supervisors-inspect">
-            <Button disabled={!row?.pid} onPress={() => inspect("state")}>
-              State
-            </Button>
-            <Button disabled={!row?.pid} onPress={() => inspect("messages")}>
-              Messages
-            </Button>
-          </div>
+        </Card>
+      )}
+      {names.length > 0 && (
+        <Card title="Registry" action={<Button onPress={openRegistry}>All names</Button>}>
+          <NameLanes lanes={names} />
         </Card>
       )}
     </div>

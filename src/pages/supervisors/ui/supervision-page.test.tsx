@@ -96,9 +96,9 @@ describe("the live tree", () => {
     const rows = { ...fixture.rows, ...Object.fromEntries(many.map((row) => [row.id, row])) };
     render(<PageComponent {...props({ assigns: { ...fixture, rows, order: Object.keys(rows) } })} />);
     const { length } = screen.getAllByRole("treeitem");
-    // The test's window has 18 lines, and two supervisors share theirs with a child.
-    expect(length).toBe(20);
-    fireEvent.click(screen.getByText(/^28\d more$/));
+    // The path to the agent, and a few siblings of each step.
+    expect(length).toBe(14);
+    fireEvent.click(screen.getByText(/^29\d more$/));
     expect(screen.getAllByRole("treeitem")).toHaveLength(length + 25);
     fireEvent.click(screen.getByText("Fold"));
     expect(screen.getAllByRole("treeitem")).toHaveLength(length);

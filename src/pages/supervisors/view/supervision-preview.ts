@@ -34,7 +34,7 @@ interface Question {
   readonly reason: string;
 }
 
-type Answer = Pick<ExitPreview, "summary" | "headline" | "basis" | "lines" | "marks"> & {
+type Answer = Pick<ExitPreview, "summary" | "headline" | "basis" | "lines" | "marks" | "restarter"> & {
   readonly events: number;
 };
 
@@ -163,6 +163,7 @@ function* answerOf(origin: Origin, { rows, process, reason }: Question): Generat
     basis: `Tried on a copy at ${formatSeconds(nowUs / SECOND_US)}, for ${formatNumber(copy.nowUs - nowUs, "µs")}.`,
     lines: crashLines(telling).map(({ text }) => text),
     marks: Object.fromEntries(marks),
+    restarter: living.get(String(exits[0]?.successor?.by)) ?? null,
     events: copy.events - events + living.size,
   };
 }

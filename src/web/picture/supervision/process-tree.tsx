@@ -1,5 +1,5 @@
 /**
- * The live picture of one node's processes. It fills its container: from left to right, with as many top levels indented as the width demands.
+ * The live picture of one node's processes. It fills its container from left to right, and on a page it draws a crash as arrows.
  *
  * Keys: Up and Down move through the items, Left to the parent, Right to the first child. Enter or Space selects or unfolds.
  * Invariant: the focus stays on the tree and `aria-activedescendant` names the item, so items may vanish under it.
@@ -9,6 +9,8 @@ import type { Relation } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { useContainerSize } from "../../widgets/use-container-size.ts";
+import { ARROW_WORDS, type CrashArrow, CrashArrows, describeArrows, routeCrash } from "./crash-arrows.tsx";
+import { chooseCrashRoute } from "./tree-entries.ts";
 import { layOutToFit } from "./tree-fit.ts";
 import type { FoldOptions } from "./tree-fold.ts";
 import {
@@ -16,10 +18,12 @@ import {
   backlogPx,
   countText,
   type PlacedItem,
+  type RelationLine,
   routeRelations,
   type TreeLayout,
 } from "./tree-layout.ts";
 import "./process-tree.css";
+import "./tree-columns.css";
 
 interface ProcessTreeProps extends Pick<FoldOptions, "node" | "subject" | "isSelected" | "isCompact"> {
   readonly assigns: SupervisionAssigns;
@@ -42,8 +46,22 @@ const FATES = [
   ["forecast", "would restart"],
 ] as const;
 
+const SHAPES = [
+  ["supervisor", "supervisor"],
+  ["worker", "worker"],
+  ["more", "a folded process"],
+] as const;
+
+/** The room of a folded process's dot, as in the style sheet. */
+const DOT_PX = 9;
 /** Rows that one press unfolds. */
 const UNFOLDED = 25;
+
+/** The text tokens grow on a projector and in a presentation, and the boxes must grow with them. */
+function readTextScale(element: Element | null): number {
+  const token = element && getComputedStyle(element).getPropertyValue("--text-m");
+  return (Number.parseFloat(token ?? "") || 14) / 13;
+}
 
 export function ProcessTree(props: ProcessTreeProps): ReactNode {
   const { assigns, node, subject, isSelected, isCompact, onSelect, onUnlisted } = props;
@@ -51,12 +69,21 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
   const size = useContainerSize(ref, true);
   const [opened, setOpened] = useState<readonly string[]>([]);
   const layout = useMemo(
-    () => size && layOutToFit(assigns, { node, subject, isSelected, isCompact, opened }, size),
+    () =>
+      size &&
+      layOutToFit(
+        assigns,
+        { node, subject, isSelected, isCompact, opened },
+        size,
+        readTextScale(ref.current),
+      ),
     [assigns, node, subject, isSelected, isCompact, opened, size],
   );
   const relations = isSelected && assigns.focus?.row === subject ? (assigns.focus?.relations ?? []) : [];
   const lines = layout === null ? [] : routeRelations(layout, subject, relations);
-  const hasLinks = Boolean(layout?.links);
+  const route = chooseCrashRoute(assigns, props);
+  const arrows = layout === null ? [] : routeCrash(layout, route);
+  const isForecast = route?.isForecast === true;
   const onPress = ({ id, shape, folded }: PlacedItem): void => {
     if (folded.length > 0) setOpened([...opened, ...folded.slice(0, UNFOLDED)]);
     if (shape !== "more") onSelect(id);
@@ -67,38 +94,82 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
     ref.current?.querySelector<HTMLElement>("[role=tree]")?.focus();
   };
   return (
-    <div className="card process-tree" ref={ref}>
+    <div className="card process-tree" ref={ref} data-columns={layout?.boxPx !== undefined}>
       {layout?.items.length === 0 && !isCompact && (
         <p className="process-tree-empty">{`${node} ${assigns.rows[node]?.state === "down" ? "is down" : "has no process yet"}.`}</p>
       )}
       {layout !== null && layout.items.length > 0 && (
-        <Items {...props} {...{ layout, onPress }} width={lines.at(-1)?.right ?? layout.width}>
+        <Items
+          {...props}
+          {...{ layout, onPress }}
+          width={Math.max(layout.width, ...[...lines, ...arrows].map(({ right }) => right))}
+        >
           <path d={layout.edges} />
+          {layout.path && <path d={layout.path} className="process-path" />}
           {layout.links !== "" && <path d={layout.links} data-relation="link" />}
           {lines.map(({ kind, path }) => (
             <path key={kind} d={path} data-relation={kind} />
           ))}
+          <CrashArrows {...{ arrows, isForecast }} />
         </Items>
       )}
       <div className="control-row process-tree-legend">
-        {FATES.filter(([tone]) => layout?.items.some((item) => item.fate && item.tone === tone)).map(
-          ([tone, text]) => (
-            <span key={tone} data-tone={tone}>
-              {text}
-            </span>
-          ),
+        {layout && (
+          <Legend {...{ layout, lines, arrows, isForecast }} subject={assigns.rows[subject ?? ""]?.label} />
         )}
-        {hasLinks && <span data-relation="link">link</span>}
-        {lines
-          .filter(({ kind }) => kind !== "link" || !hasLinks)
-          .map(({ kind }) => (
-            <span key={kind} data-relation={kind}>
-              {`${LEGEND[kind]} ${assigns.rows[subject ?? ""]?.label}`}
-            </span>
-          ))}
         {opened.length > 0 && <Button onPress={fold}>Fold</Button>}
       </div>
+      {arrows.length > 0 && <p className="visually-hidden">{describeArrows(arrows, isForecast)}</p>}
     </div>
+  );
+}
+
+interface LegendProps {
+  readonly layout: TreeLayout;
+  readonly lines: readonly RelationLine[];
+  readonly arrows: readonly CrashArrow[];
+  readonly isForecast: boolean;
+  readonly subject: string | undefined;
+}
+
+function Legend({
+  layout: { items, links, boxPx },
+  lines,
+  arrows,
+  isForecast,
+  subject,
+}: LegendProps): ReactNode {
+  const shapes =
+    boxPx === undefined ? [] : SHAPES.filter(([shape]) => items.some((item) => item.shape === shape));
+  return (
+    <>
+      {shapes.map(([shape, text]) => (
+        <span key={shape} data-key={shape}>
+          {text}
+        </span>
+      ))}
+      {isForecast && arrows.length > 0 && <span data-key="forecast">{`if ${subject} crashes`}</span>}
+      {arrows
+        .filter(({ labelAt }) => labelAt === undefined)
+        .map(({ kind }) => (
+          <span key={kind} data-arrow={kind}>
+            {ARROW_WORDS[kind]}
+          </span>
+        ))}
+      {FATES.filter(([tone]) => items.some((item) => item.fate && item.tone === tone)).map(([tone, text]) => (
+        <span key={tone} data-tone={tone}>
+          {text}
+        </span>
+      ))}
+      {links !== "" && <span data-relation="link">link</span>}
+      {lines
+        .filter(({ kind }) => kind !== "link" || links === "")
+        .map(({ kind }) => (
+          <span key={kind} data-relation={kind}>
+            {`${LEGEND[kind]} ${subject}`}
+          </span>
+        ))}
+    </>
   );
 }
 
@@ -111,7 +182,7 @@ interface ItemsProps extends Pick<ProcessTreeProps, "subject" | "onKey"> {
 }
 
 function Items({
-  layout: { items, height },
+  layout: { items, height, boxPx },
   width,
   subject,
   onPress,
@@ -162,7 +233,10 @@ function Items({
             item={item}
             id={elementId(item)}
             isActive={item === active}
+            boxPx={boxPx}
+            isOnPath={subject?.startsWith(`${item.id}/`) === true}
             repeatsNote={
+              boxPx === undefined &&
               item.tone !== undefined &&
               item.fate === undefined &&
               item.backlog === 0 &&
@@ -183,10 +257,13 @@ interface ItemProps {
   /** A branch that shares one fate says so once, at its top. */
   readonly repeatsNote: boolean;
   readonly isSubject: boolean;
+  readonly isOnPath: boolean;
+  /** The height of a box in a layout in columns. */
+  readonly boxPx: number | undefined;
 }
 
-function Item({ item, id, isActive, isSubject, repeatsNote }: ItemProps): ReactNode {
-  const { x, y, width, label, note, notePx, fate, backlog, children, folded } = item;
+function Item({ item, id, isActive, isSubject, isOnPath, boxPx, repeatsNote }: ItemProps): ReactNode {
+  const { x, y, width, label, note, notePx, fate, backlog, children, folded, foldedCount } = item;
   return (
     // biome-ignore lint/a11y/useFocusableInteractive: the tree keeps the focus and names its active descendant.
     <div
@@ -201,7 +278,8 @@ function Item({ item, id, isActive, isSubject, repeatsNote }: ItemProps): ReactN
       data-fate={fate}
       data-note-below={item.isNoteBelow}
       data-active={isActive}
-      style={{ left: x, top: y - BOX_PX / 2 }}
+      data-path={isOnPath}
+      style={{ left: x, top: y - (boxPx ?? BOX_PX) / 2, height: boxPx }}
     >
       <span className="process-box" style={{ width }} title={label} translate="no">
         <span>
@@ -223,6 +301,12 @@ function Item({ item, id, isActive, isSubject, repeatsNote }: ItemProps): ReactN
         >
           {note}
         </span>
+      )}
+      {boxPx !== undefined && note === "" && foldedCount > 0 && (
+        <span
+          className="process-dots"
+          style={{ width: DOT_PX * Math.min(foldedCount, Math.floor(width / DOT_PX) - 3) }}
+        />
       )}
       {fate !== undefined && <span className="visually-hidden">{` ${fate}`}</span>}
     </div>

@@ -17,6 +17,29 @@ export interface Scope {
   readonly isCompact?: boolean | undefined;
 }
 
+/** The crash that the picture draws as arrows. */
+export interface CrashRoute {
+  readonly row: string;
+  /** The row of the process that starts it again, if one does. */
+  readonly restarter: string | null;
+  readonly isForecast: boolean;
+}
+
+/** The node's latest crash, unless the user has selected a process since, or there is none: then what the subject's crash would do. */
+export function chooseCrashRoute(
+  { crash, preview }: SupervisionAssigns,
+  { node, subject, isCompact, isSelected }: Scope & { readonly isSelected: boolean },
+): CrashRoute | undefined {
+  if (isCompact) return undefined;
+  const row = crash?.exited[0]?.id;
+  const forecast =
+    preview !== null && preview.row === subject && preview.marks[subject] !== undefined
+      ? { row: subject, restarter: preview.restarter ?? null, isForecast: true }
+      : undefined;
+  if (!row?.startsWith(`${node}/`) || (isSelected && (forecast || row !== subject))) return forecast;
+  return { row, restarter: crash?.restarter ?? null, isForecast: false };
+}
+
 export const NATURAL: Intl.Collator = new Intl.Collator("en", { numeric: true });
 
 export function entriesOf(

@@ -1,6 +1,8 @@
 /** A tree of three pools, in boxes of several sizes. */
 import { expect, it } from "vitest";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
+import { routeCrash } from "./crash-arrows.tsx";
+import { chooseCrashRoute } from "./tree-entries.ts";
 import { layOutToFit, needOfTree } from "./tree-fit.ts";
 
 type Branch = readonly [label: string, ...children: Branch[]];
@@ -66,5 +68,34 @@ it("fills a high window with a large tree", () => {
     { ...OPTIONS, isCompact: false },
     { width: 1200, height: 824 },
   );
-  expect(height).toBe(780);
+  // 18 lines of 43 px are all that fit into the 780 px inside the padding.
+  expect(height).toBe(18 * 43);
+});
+
+const PAGE = { ...OPTIONS, isCompact: false, subject: "n1/0/0/2/1/3" };
+const CRASH = { exited: [{ id: PAGE.subject, isBack: true }], restarter: "n1/0/1" };
+
+it("folds the branches that are off the path to the subject, and draws that path on one line", () => {
+  const { items } = layOutToFit(assignsOf(ROWS), PAGE, { width: 1600, height: 800 });
+  const open = items.filter(({ children }) => children.length > 0);
+  expect(open.map(({ id }) => id)).toEqual(["n1/0", "n1/0/0", "n1/0/0/2", "n1/0/0/2/1"]);
+  expect(new Set([...open, items.find(({ id }) => id === PAGE.subject)].map(({ y }) => y)).size).toBe(1);
+});
+
+it.each([360, 700, 1600])("draws both arrows and their ends in any height, in a width of %i px", (width) => {
+  for (const [isForecast, story] of [
+    [false, { crash: CRASH }],
+    [true, { preview: { row: PAGE.subject, marks: { [PAGE.subject]: "restarts" }, restarter: "n1/0/1" } }],
+  ]) {
+    const assigns = { ...assignsOf(ROWS), ...story };
+    const route = chooseCrashRoute(assigns, PAGE);
+    expect(route.isForecast).toBe(isForecast);
+    for (const height of [120, 300, 800]) {
+      const arrows = routeCrash(layOutToFit(assigns, PAGE, { width, height }), route);
+      expect(arrows.map(({ kind, from, to }) => [kind, from.id, to.id])).toEqual([
+        ["exit", PAGE.subject, "n1/0/0/2/1"],
+        ["restart", "n1/0/1", PAGE.subject],
+      ]);
+    }
+  }
 });

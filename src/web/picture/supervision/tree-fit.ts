@@ -1,13 +1,15 @@
 /**
- * Fits a node's supervision tree into a box. It draws as few top levels as an indented list as the width demands, and collapses
- * what is too tall.
+ * Fits a node's supervision tree into a box. A page has it in columns if they fit. Otherwise, as few top levels as the width demands
+ * are an indented list. What is too tall is collapsed.
  */
 
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
+import { COLUMN_LINE_PX, type ColumnRoom, countColumnLines, layOutColumns } from "./tree-columns.ts";
+import { chooseCrashRoute } from "./tree-entries.ts";
 import { type FoldOptions, foldTree, linesOf } from "./tree-fold.ts";
 import { layOutTree, type TreeLayout } from "./tree-layout.ts";
 
-export type FitOptions = Omit<FoldOptions, "linesMax" | "indentedLevels">;
+export type FitOptions = Omit<FoldOptions, "linesMax" | "indentedLevels" | "countLines">;
 
 /** The heights of a line. `tight` is used only where it saves the tree from being collapsed. */
 const LINE_PX = { tight: 26, min: 30, max: 46 } as const;
@@ -40,12 +42,33 @@ function layOutInWidth(
   }
 }
 
+function fitColumns(
+  assigns: SupervisionAssigns,
+  options: FitOptions,
+  room: ColumnRoom,
+): TreeLayout | undefined {
+  const { subject } = options;
+  const aim = chooseCrashRoute(assigns, options)?.row ?? subject;
+  const roots = foldTree(assigns, {
+    ...options,
+    indentedLevels: 0,
+    linesMax: Math.floor(room.heightPx / room.textScale / COLUMN_LINE_PX.min),
+    countLines: (some) => countColumnLines(some, aim),
+  });
+  return layOutColumns(roots, { aim, subject }, room);
+}
+
+/** `textScale` is the size of a page's text, as a multiple of 13 px. */
 export function layOutToFit(
   assigns: SupervisionAssigns,
   options: FitOptions,
   { width: widthPx, height }: { readonly width: number; readonly height: number },
+  textScale = 1,
 ): TreeLayout {
   const heightPx = height - marginPxOf(options);
+  const room = { widthPx: widthPx - MARGIN_PX.x - 16, heightPx, textScale };
+  const columns = options.isCompact ? undefined : fitColumns(assigns, options, room);
+  if (columns !== undefined) return columns;
   const layout = layOutInWidth(assigns, options, { widthPx, heightPx, linePx: LINE_PX.min });
   if (!options.isCompact || !isFolded(layout)) return layout;
   const tight = layOutInWidth(assigns, options, { widthPx, heightPx, linePx: LINE_PX.tight });

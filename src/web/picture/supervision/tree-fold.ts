@@ -5,7 +5,7 @@ import { EVALUATOR_LABEL } from "../../../engine/world/console.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { MARK_WORDS } from "./row-messages.ts";
-import { type Entry, entriesOf, NATURAL, type Scope } from "./tree-entries.ts";
+import { chooseCrashRoute, type Entry, entriesOf, NATURAL, type Scope } from "./tree-entries.ts";
 
 export interface TreeItem extends Pick<Entry, "pid" | "links" | "isLinked"> {
   readonly id: string;
@@ -21,7 +21,7 @@ export interface TreeItem extends Pick<Entry, "pid" | "links" | "isLinked"> {
   readonly backlog: number;
   /** The listed rows that are folded into it, one level deep. */
   readonly folded: readonly string[];
-  /** Of a supervisor that is folded: all processes below it, at any depth. Otherwise 0. */
+  /** The processes that are folded into it, at any depth. */
   readonly foldedCount: number;
   readonly children: readonly TreeItem[];
 }
@@ -35,12 +35,16 @@ export interface FoldOptions extends Scope {
   readonly linesMax: number;
   /** On this many top levels, children go below their supervisor. On deeper ones they go beside it. */
   readonly indentedLevels: number;
+  /** The lines that a tree takes, in a layout other than that of `linesOf`. */
+  readonly countLines?: (roots: readonly TreeItem[]) => number;
 }
 
-/** A tree with no more processes is drawn whole, even if it has to be scrolled. A compact one never scrolls. */
+/** On a page, a tree with no more processes is drawn whole: in columns if it fits, and as a list even if it has to be scrolled. */
 const WHOLE_MAX = 20;
 /** Rows that are tried for each reason to draw one. */
 const WANTED_MAX = 12;
+/** On a page, the most rows that are drawn beside each step of the path, only to give it a context. */
+const CONTEXT_MAX = 4;
 /** A line holds a supervisor's first child too, so it can have several rows. */
 const ROWS_PER_LINE = 3;
 
@@ -67,10 +71,12 @@ function topDown(entries: readonly Entry[]): Entry[] {
 function wantedRows(
   { crash, focus, rows }: SupervisionAssigns,
   entries: readonly Entry[],
-  { subject, isSelected }: FoldOptions,
+  { subject, isSelected, isCompact }: FoldOptions,
 ): string[] {
   const where = (holds: (entry: Entry) => unknown): string[] => entries.filter(holds).map(({ id }) => id);
   const own = isSelected && focus?.row === subject ? focus : null;
+  // On a page, a crash elsewhere is folded once the user has turned to another process.
+  const told = isCompact || !isSelected || crash?.exited.some(({ id }) => id === subject) ? crash : undefined;
   const poolsWithDead = new Set(
     entries.flatMap(({ parent, state }) =>
       state === undefined && rows[parent ?? ""]?.isDynamic ? parent : [],
@@ -81,15 +87,15 @@ function wantedRows(
     topDown(entries.filter(({ isNew, isIncidental }) => isNew && !isIncidental && !crash?.isLatest)).map(
       ({ id }) => id,
     ),
-    where(({ kind }) => kind === "agent").slice(0, 4),
+    where(({ kind }) => kind === "agent" && (isCompact || !isSelected)).slice(0, 4),
     where(({ backlog, state }) => backlog || state === "suspended" || state === "restarting"),
     where(({ parent }) => isSelected && parent === subject),
     Object.keys(own?.exit?.marks ?? {}),
     // The living workers of a pool come before the dead ones that they may have replaced.
     where(({ parent, state }) => state !== undefined && poolsWithDead.has(parent)),
-    crash?.exited.map(({ id }) => id) ?? [],
-    crash?.restarter ? [crash.restarter] : [],
-    own?.relations?.flatMap(({ row }) => row ?? []) ?? [],
+    told?.exited.map(({ id }) => id) ?? [],
+    told?.restarter ? [told.restarter] : [],
+    isCompact ? (own?.relations?.flatMap(({ row }) => row ?? []) ?? []) : [],
     where(({ parent }) => parent === rows[subject ?? ""]?.parent).slice(0, 3),
     where(({ depth, isIncidental }) => depth === 1 && !isIncidental).slice(0, 4),
   ].flatMap((ids) => ids.slice(0, WANTED_MAX));
@@ -97,9 +103,10 @@ function wantedRows(
 
 function noteOf(
   entry: Entry,
-  { crash, preview, failover }: SupervisionAssigns,
+  assigns: SupervisionAssigns,
   options: FoldOptions,
 ): Pick<TreeItem, "note" | "tone" | "fate"> {
+  const { crash, preview, failover } = assigns;
   const { id, state = "stopped", backlog, kind, depth, isIncidental } = entry;
   const waiting = backlog ? `${formatCount(backlog)} in mailbox` : "";
   if (state !== "running")
@@ -118,6 +125,14 @@ function noteOf(
   if (move !== undefined) return { note: `from ${move.from}`, tone: "good" };
   const back = exit?.isRefilled ? "new" : "restarted";
   if (exit?.isBack) return { note: summary ? `${back}, ${summary}` : back, tone: "good" };
+  const route = chooseCrashRoute(assigns, options);
+  const crashed = assigns.rows[route?.row ?? ""];
+  // Where a supervisor leaves the restart to another process, both say so.
+  if (crashed?.restart === "temporary" && route?.restarter && route.restarter !== crashed.parent) {
+    if (id === crashed.parent) return { note: "does not restart it" };
+    if (id === route.restarter) return { note: "restarts it" };
+    if (id === crashed.id) return { note: "temporary child" };
+  }
   if (summary !== undefined || entry.label === EVALUATOR_LABEL) return { note: summary ?? "" };
   return { note: depth === 1 && kind !== "supervisor" && !isIncidental ? "no supervisor" : "" };
 }
@@ -129,7 +144,7 @@ function moreItem(parent: string, count: number, listed: readonly Entry[]): Tree
     shape: "more",
     note: "",
     backlog: 0,
-    foldedCount: 0,
+    foldedCount: count,
     children: [],
     isLinked: listed[0]?.isLinked === true,
     folded: listed.map(({ id }) => id),
@@ -190,7 +205,8 @@ function folderOf(assigns: SupervisionAssigns, entries: readonly Entry[], option
         : (below.get(id) ?? []).flatMap((child) => (child.isIncidental ? [] : child.id));
     const { note, tone, fate } = noteOf(entry, assigns, options);
     const showsStrategy =
-      children.length > 0 && (isWhole || id === subject || id === byId.get(subject)?.parent);
+      children.length > 0 &&
+      (isWhole || options.countLines || id === subject || id === byId.get(subject)?.parent);
     return {
       ...{ id, label, tone, fate, backlog, folded, children, pid, links, isLinked },
       shortLabel: isCompact && kind === "supervisor" ? idInLabel(label) : undefined,
@@ -202,15 +218,27 @@ function folderOf(assigns: SupervisionAssigns, entries: readonly Entry[], option
   return { byId, treeOf: (drawn: ReadonlySet<Entry>, isWhole = false) => itemsBelow(node, drawn, isWhole) };
 }
 
+/** A few siblings of what is drawn, the supervisors with children first. They stay folded. */
+function listContext(entries: readonly Entry[], drawn: ReadonlySet<Entry>): Entry[] {
+  const open = new Set([...drawn].map(({ parent }) => parent));
+  const others = entries
+    .filter((entry) => open.has(entry.parent) && !drawn.has(entry))
+    .sort((a, b) => Number(!a.childCount) - Number(!b.childCount));
+  return [...groupBy(others, ({ parent }) => parent).values()].flatMap((some) => some.slice(0, CONTEXT_MAX));
+}
+
 export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): readonly TreeItem[] {
   const { subject, opened, linesMax, indentedLevels, isCompact } = options;
   const entries = entriesOf(assigns, options);
   const { byId, treeOf } = folderOf(assigns, entries, options);
-  const fits = (some: ReadonlySet<Entry>): boolean => linesOf(treeOf(some), indentedLevels) <= linesMax;
+  const { countLines = (roots) => linesOf(roots, indentedLevels) } = options;
+  const fits = (some: ReadonlySet<Entry>): boolean => countLines(treeOf(some)) <= linesMax;
   const ofProgram = entries.filter(({ isIncidental }) => !isIncidental);
   const whole = new Set(ofProgram.length > 0 ? ofProgram : entries);
   const rowsMax = ROWS_PER_LINE * linesMax;
-  const isWhole = (!isCompact && ofProgram.length <= WHOLE_MAX) || (whole.size <= rowsMax && fits(whole));
+  const isSmall = isCompact ? whole.size <= rowsMax : ofProgram.length <= WHOLE_MAX;
+  const mayScroll = !isCompact && options.countLines === undefined;
+  const isWhole = isSmall && (mayScroll || fits(whole));
   let drawn: ReadonlySet<Entry> = isWhole ? whole : new Set();
   const draw = (id: string | undefined, isForced: boolean): void => {
     if (drawn.has(byId.get(id) as Entry)) return;
@@ -218,9 +246,12 @@ export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): rea
     for (let entry = byId.get(id); entry !== undefined; entry = byId.get(entry.parent)) next.add(entry);
     if (next.size > drawn.size && (isForced || fits(next))) drawn = next;
   };
-  draw(subject, true);
+  const route = chooseCrashRoute(assigns, options);
+  for (const id of [subject, route?.row, route?.restarter ?? undefined]) draw(id, true);
   for (const id of wantedRows(assigns, entries, options)) draw(id, false);
-  for (const { id } of topDown(ofProgram).slice(0, rowsMax)) draw(id, false);
+  const isFilled = isCompact || isSmall || subject === undefined;
+  for (const { id } of isFilled ? topDown(ofProgram).slice(0, rowsMax) : listContext(ofProgram, drawn))
+    draw(id, false);
   for (const id of opened) draw(id, true);
   return treeOf(drawn, isWhole);
 }

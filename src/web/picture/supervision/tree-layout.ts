@@ -11,7 +11,7 @@ export interface PlacedItem extends TreeItem {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  /** Its children are beside it, so its note is below. */
+  /** Other items are beside it, so its note is below. */
   readonly isInner: boolean;
   readonly isNoteBelow: boolean;
   /** A longer note is cut off. */
@@ -29,6 +29,9 @@ export interface TreeLayout {
   readonly width: number;
   readonly height: number;
   readonly linePx: number;
+  /** Only in a layout in columns: the height of a box, which holds its note too, and the edges that lead to the subject. */
+  readonly boxPx?: number;
+  readonly path?: string;
 }
 
 export const BOX_PX = 24;
@@ -46,7 +49,7 @@ const TWO_LINES_PX = 44;
 const BEND_PX = 14;
 
 /** An upper estimate at 13 px. */
-function textPx(text: string): number {
+export function textPx(text: string): number {
   return Math.ceil(
     7.3 * text.length +
       2.5 * (text.match(/[A-Zmw]/g)?.length ?? 0) -
@@ -60,8 +63,8 @@ export function backlogPx(backlog: number): number {
 }
 
 /** What follows the name of a folded supervisor. */
-export const countText = ({ foldedCount }: TreeItem): string =>
-  foldedCount > 0 ? ` +${formatCount(foldedCount)}` : "";
+export const countText = ({ foldedCount, shape }: TreeItem): string =>
+  foldedCount > 0 && shape !== "more" ? ` +${formatCount(foldedCount)}` : "";
 
 const boxPx = (item: TreeItem): number =>
   Math.min(BOX_WIDTH_MAX, textPx((item.shortLabel ?? item.label) + countText(item)) + 22);
@@ -179,7 +182,7 @@ function areLinked(a: PlacedItem, b: PlacedItem): boolean {
 }
 
 /** A straight line joins neighbours that have room between them, and an arc at the left joins the others. */
-function topLinks(items: readonly PlacedItem[], isOutline: boolean): string {
+export function topLinks(items: readonly PlacedItem[], isOutline: boolean): string {
   const top = items.filter(({ level }) => level === 1);
   const pathOf = (upper: PlacedItem, lower: PlacedItem, between: number): string => {
     const fromY = upper.y + BOX_PX / 2 + (upper.isNoteBelow && upper.note !== "" ? TWO_LINES_PX - BOX_PX : 0);

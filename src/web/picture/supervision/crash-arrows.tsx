@@ -1,0 +1,88 @@
+/** The two arrows of a crash in the live tree: the exit signal to the process's parent, and the restart from whoever starts it again. */
+import type { ReactNode } from "react";
+import type { Point } from "../geometry.ts";
+import type { CrashRoute } from "./tree-entries.ts";
+import type { PlacedItem, TreeLayout } from "./tree-layout.ts";
+
+export interface CrashArrow {
+  readonly kind: "exit" | "restart";
+  readonly from: PlacedItem;
+  readonly to: PlacedItem;
+  readonly path: string;
+  readonly head: string;
+  /** The middle of its label. Without room for one, the legend names the arrow. */
+  readonly labelAt: Point | undefined;
+  readonly right: number;
+}
+
+export const ARROW_WORDS = { exit: "1. exit signal", restart: "2. restart" } as const;
+
+/** The length of an arrow's head, and how far the label is from its line. */
+const [HEAD_PX, LABEL_PX] = [9, 14];
+
+/** The head's tip is at `x`, and `direction` is 1 if it points to the right. */
+const headPath = ({ x, y }: Point, direction: number): string =>
+  `M${x - direction * HEAD_PX} ${y - 6}L${x} ${y}L${x - direction * HEAD_PX} ${y + 6}`;
+
+function routeArrow(
+  kind: CrashArrow["kind"],
+  from: PlacedItem,
+  to: PlacedItem,
+  layout: TreeLayout,
+): CrashArrow {
+  // The exit signal runs above the tree's edge, and the restart below it.
+  const side = kind === "exit" ? -1 : 1;
+  const isColumns = layout.boxPx !== undefined;
+  const offset = side * Math.round((layout.boxPx ?? 18) / 4);
+  const [fromY, toY] = [from.y + offset, to.y + offset];
+  if (isColumns && from.level !== to.level) {
+    const direction = Math.sign(to.level - from.level);
+    const [fromX, toX] = direction > 0 ? [from.right + 3, to.x - 4] : [from.x - 3, to.right + 4];
+    const x = (fromX + toX) / 2 - HEAD_PX;
+    const path = `M${fromX} ${fromY}C${x} ${fromY} ${x} ${toY} ${toX - direction * 2 * HEAD_PX} ${toY}H${toX}`;
+    const labelAt = { x, y: (fromY + toY) / 2 + (fromY === toY ? side * LABEL_PX : 0) };
+    return { kind, from, to, labelAt, right: 0, path, head: headPath({ x: toX, y: toY }, direction) };
+  }
+  const between = layout.items.filter(
+    ({ y, level }) => (y - from.y) * (y - to.y) <= 0 && (!isColumns || level === to.level),
+  );
+  const right = Math.max(...between.map((item) => item.right)) + (kind === "exit" ? 18 : 28);
+  const path = `M${from.right + 3} ${fromY}H${right}V${toY}H${to.right + 4}`;
+  return { kind, from, to, right, labelAt: undefined, path, head: headPath({ x: to.right + 4, y: toY }, -1) };
+}
+
+export function routeCrash(layout: TreeLayout, route: CrashRoute | undefined): readonly CrashArrow[] {
+  const find = (id: string | null | undefined) => layout.items.find((item) => item.id === id);
+  const crashed = find(route?.row);
+  if (crashed === undefined) return [];
+  const [parent, restarter] = [find(crashed.parent), find(route?.restarter)];
+  return [
+    ...(parent ? [routeArrow("exit", crashed, parent, layout)] : []),
+    ...(restarter && restarter !== crashed ? [routeArrow("restart", restarter, crashed, layout)] : []),
+  ];
+}
+
+export function CrashArrows(props: {
+  readonly arrows: readonly CrashArrow[];
+  readonly isForecast: boolean;
+}): ReactNode {
+  return props.arrows.map(({ kind, path, head, labelAt }) => (
+    <g key={kind} data-arrow={kind} data-forecast={props.isForecast}>
+      <path d={path} />
+      <path d={head} />
+      {labelAt && <text {...labelAt}>{ARROW_WORDS[kind]}</text>}
+    </g>
+  ));
+}
+
+/** The arrows in sentences, for those who cannot see them. */
+export function describeArrows(arrows: readonly CrashArrow[], isForecast: boolean): string {
+  const [goes, restarts] = isForecast ? ["would go", "would start"] : ["went", "started"];
+  return arrows
+    .map(({ kind, from, to }) =>
+      kind === "exit"
+        ? `An exit signal ${goes} from ${from.label} to ${to.label}.`
+        : `${from.label} ${restarts} ${to.label} again.`,
+    )
+    .join(" ");
+}
