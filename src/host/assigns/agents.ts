@@ -15,6 +15,8 @@ export interface TeamRow {
   readonly score: number | null;
   /** For each class, the whole percentage of its validation rows that the agent gets right; null for a class without rows. */
   readonly recall: readonly (number | null)[];
+  /** The same for wrong answers, from the newest validation alone, so that it agrees with `score`. */
+  readonly errors?: readonly (number | null)[];
   /** The title of the interest that the agent represents in votes, if it has one. */
   readonly interest: string | null;
   readonly note: RowNote | null;
@@ -32,6 +34,8 @@ export interface TeamData {
   /** The name of the column that the agents predict in the user's table; null for the digits. */
   readonly target: string | null;
   readonly classes: readonly string[];
+  /** An image of each digit in the present handwriting, with a hexadecimal digit of ink for each of its 8 × 8 pixels. */
+  readonly examples?: readonly string[];
   readonly rows: readonly TeamRow[];
   /** What the agents exchange messages with, other than each other, such as "the federation server". */
   readonly servers: readonly string[];

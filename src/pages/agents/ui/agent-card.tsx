@@ -2,6 +2,7 @@
 
 import { type ReactNode, useRef, useState } from "react";
 import { nodeName } from "../../../engine/base/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
 import type { MenuEntry } from "../../../web/aria/menu.tsx";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
@@ -11,6 +12,8 @@ import { setParams } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { secondsText } from "../../../web/widgets/words.ts";
+import { Digit } from "../../shared/ui/digit.tsx";
+import type { Predictions } from "../../shared/view/assigns.ts";
 import { capitalised } from "../../shared/view/messages.ts";
 import type { AgentDetail, AgentsData } from "../view/assigns.ts";
 import type { Verb } from "../view/lifecycle.ts";
@@ -42,6 +45,7 @@ export function AgentCard(props: AgentCardProps): ReactNode {
   };
   return (
     <Card title={agent} hint={`on ${nodeName(node)}${interest ? `, interest: ${interest}` : ""}`}>
+      {detail.mistakes && <Mistakes {...detail.mistakes} />}
       <ul className="agent-steps" aria-label="Last steps">
         {detail.steps.length === 0 && <li>No recent steps.</li>}
         {[...detail.steps.entries()].map(([place, { kind, text, atUs }]) => (
@@ -60,6 +64,27 @@ export function AgentCard(props: AgentCardProps): ReactNode {
         <LifecycleMenu {...props} />
       </div>
     </Card>
+  );
+}
+
+function Mistakes({ samples, confusion }: Predictions): ReactNode {
+  const total = sumBy(confusion.flat(), Number);
+  const wrong = total - sumBy([...confusion.entries()], ([label, row]) => row[label] ?? 0);
+  return (
+    <figure className="agent-mistakes">
+      <figcaption>
+        <b>{`Misreads ${wrong} of ${total} digits`}</b>
+        {wrong > samples.length && ", such as these"}
+      </figcaption>
+      <ol>
+        {[...samples.entries()].map(([place, { pixels, label, predicted }]) => (
+          <li key={place}>
+            <Digit {...{ pixels, label }} />
+            {label} as <b>{predicted}</b>
+          </li>
+        ))}
+      </ol>
+    </figure>
   );
 }
 

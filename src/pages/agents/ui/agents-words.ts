@@ -1,9 +1,14 @@
 /** What the Agents page says above its picture: who learns, who decides, and who answers the clients. */
 
+import { percentText, SECOND_US } from "../../../engine/base/index.ts";
 import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
+import { secondsText } from "../../../web/widgets/words.ts";
 import { STATE_WORDS } from "../../shared/view/messages.ts";
 import type { AgentsData } from "../view/assigns.ts";
+
+/** An accuracy that is this close to the former one counts as recovered. */
+const RECOVERED_WITHIN = 0.02;
 
 export function agentsIntroduction({ showsModel, isTuning, team: { rows, target } }: AgentsData): string {
   if (!showsModel)
@@ -41,6 +46,24 @@ function learningCard({ sharing, team }: AgentsData): StoryCard {
   return { tone: "neutral", title: "Each agent trains a model locally.", detail };
 }
 
+/** The newest change of the handwriting that the curve still shows, with the mean error around it. */
+function changeCard({ curve }: AgentsData): StoryCard | undefined {
+  const changeS = curve?.changesS.at(-1);
+  if (curve === null || changeS === undefined) return undefined;
+  const title = `The handwriting changed at ${secondsText(changeS * SECOND_US)}.`;
+  const before = curve.points.findLast(([atS]) => atS <= changeS)?.[1];
+  const since = curve.points.flatMap(([atS, mean]) => (atS > changeS ? mean : []));
+  const now = since.at(-1);
+  if (before === undefined || now === undefined)
+    return { tone: "problem", title, detail: "The agents have not been validated on it yet." };
+  const [was, worst, is] = [before, Math.min(...since), now].map((score) => percentText(1 - score, 1));
+  return {
+    tone: now < before - RECOVERED_WITHIN ? "problem" : "neutral",
+    title,
+    detail: `Errors: ${was} before, ${worst === is ? "" : `${worst} at worst, `}${is} now.`,
+  };
+}
+
 function decisionCard({ proposal, isTuning }: AgentsData): StoryCard {
   const title = isTuning
     ? "Agents propose settings, and all vote."
@@ -74,5 +97,9 @@ function clientsCard({ showsModel, team }: AgentsData, served: AgentsAdditions["
 }
 
 export function agentsCards(data: AgentsData, served: AgentsAdditions["served"]): readonly StoryCard[] {
-  return [data.showsModel ? learningCard(data) : [], decisionCard(data), clientsCard(data, served)].flat();
+  return [
+    data.showsModel ? (changeCard(data) ?? learningCard(data)) : [],
+    decisionCard(data),
+    clientsCard(data, served),
+  ].flat();
 }

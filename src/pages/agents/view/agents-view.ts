@@ -23,7 +23,7 @@ import {
 } from "../../../platform/cluster/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { readOffers } from "../../shared/view/offers.ts";
-import { predictionsOf } from "../../shared/view/rows.ts";
+import { encodePixels, predictionsOf } from "../../shared/view/rows.ts";
 import { scorePointsOf } from "../../shared/view/score-points.ts";
 import {
   type Exchange,
@@ -45,11 +45,12 @@ import type { AgentDetail, AgentsData, AgentVote, LearningCurve } from "./assign
 import { verbsFor } from "./lifecycle.ts";
 
 const PREDICTIONS_SHOWN = 15;
+const MISTAKES_SHOWN = 7;
 const POINTS_PLOTTED = 150;
 const VOTES_SHOWN = 8;
 /** A market trades a model only now and then, and the card must not change in between. */
 const SHARING_US = 10_000_000;
-const SPAN_S = { min: 20, max: 90 } as const;
+const SPAN_S = { min: 8, max: 90 } as const;
 
 /** Parameter `agent`: the selected one; by default the first. */
 export function createAgentsView(): LiveView<"agents"> {
@@ -113,7 +114,7 @@ function killing({ agent, node, status }: AgentReading, usual: AgentsData["offer
 function teamOf(sources: Sources): TeamData {
   const { run, showsModel, agents, chosen, steps, exchanges, recent } = sources;
   const { nodes } = run.world;
-  const { target, classes, recallOf } = readClasses(nodes[0] as Node);
+  const { target, classes, examples, recallOf } = readClasses(nodes[0] as Node);
   const interests = new Map(
     readInterests(nodes).flatMap(({ title, agents }) => agents.map((one) => [one, title])),
   );
@@ -131,16 +132,19 @@ function teamOf(sources: Sources): TeamData {
   return {
     shows: !showsModel ? "interests" : classes.length === 0 ? "r2" : "classes",
     ...{ target, classes, servers, selected },
+    examples: examples.map(encodePixels),
     rows: agents.map((reading) => {
       const { agent, node, status } = reading;
       const own = steps.get(agent) ?? [];
       const score = showsModel ? reading.accuracy : null;
+      const newest = score === null ? [] : own.filter(({ kind }) => kind === "validated").slice(-1);
       return {
         agent,
         node: nodeName(node),
         isWorking: status === "running",
         score,
         recall: score === null ? [] : recallOf(own).map((share) => share && Math.round(100 * share)),
+        errors: recallOf(newest).map((share) => (share === null ? null : Math.round(100 * (1 - share)))),
         interest: interests.get(agent) ?? null,
         note: noteOf(reading, own, sources),
       };
@@ -194,7 +198,11 @@ function detailOf(chosen: AgentReading, sources: Sources): AgentDetail {
       ...one,
       vote: { ...vote, reason: vote.reason && withTitles(scenario, vote.reason) },
     })),
-    predictions: showsModel ? predictionsOf(nodes, agents, agent, sampleCount) : null,
+    predictions: showsModel ? predictionsOf(nodes, agents, agent, { count: sampleCount }) : null,
+    mistakes:
+      showsModel && chosen.accuracy !== null && readClasses(nodes[0] as Node).target === null
+        ? predictionsOf(nodes, agents, agent, { count: MISTAKES_SHOWN, only: "mistakes" })
+        : null,
   };
 }
 

@@ -55,6 +55,8 @@ export interface AgentDetail {
   readonly verbs: readonly Verb[];
   readonly votes: readonly AgentVote[];
   readonly predictions: Predictions | null;
+  /** The first digits that it misread at its last validation; null for a table. */
+  readonly mistakes: Predictions | null;
 }
 
 export interface AgentVote extends Pick<ProposalReading, "id" | "state"> {

@@ -75,7 +75,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     picture,
     offers: readOffers(run, health, picture),
     loop: readTuningData(run),
-    predictions: predictionsOf(nodes, agents, textParam(params, "agent"), PREDICTIONS_SHOWN),
+    predictions: predictionsOf(nodes, agents, textParam(params, "agent"), { count: PREDICTIONS_SHOWN }),
   };
 }
 

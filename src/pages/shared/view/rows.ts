@@ -20,14 +20,19 @@ export function predictionsOf(
   nodes: readonly Node[],
   agents: readonly AgentReading[],
   wanted: string,
-  sampleCount: number,
+  samplesWanted: { readonly count: number; readonly only?: "mistakes" },
 ): Predictions | null {
   const chosen =
     agents.find(({ agent }) => agent === wanted) ?? agents.find(({ accuracy }) => accuracy !== null);
-  const reading = chosen && readPredictions(nodes, chosen.agent, sampleCount);
+  const reading = chosen && readPredictions(nodes, chosen.agent, samplesWanted.count, samplesWanted.only);
   if (reading === undefined) return null;
   const samples = reading.samples.map(({ pixels, ...sample }) => {
-    return { ...sample, pixels: pixels.map((ink) => Math.round(ink * 15).toString(16)).join("") };
+    return { ...sample, pixels: encodePixels(pixels) };
   });
   return { ...reading, samples };
+}
+
+/** One hexadecimal digit of ink for each pixel. */
+export function encodePixels(pixels: readonly number[]): string {
+  return pixels.map((ink) => Math.round(ink * 15).toString(16)).join("");
 }

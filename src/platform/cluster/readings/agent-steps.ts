@@ -7,7 +7,7 @@ import { agentName } from "../model/roster.ts";
 import { AGENT_STEPS, type StepRecord, type TimedStep } from "../model/step-record.ts";
 import { VALIDATION_SET } from "../setup/cluster.ts";
 import type { AgentReading } from "./agents.ts";
-import { classesOf } from "./predictions.ts";
+import { classesOf, readPixels } from "./predictions.ts";
 
 /**
  * The steps of each agent by its name, oldest first. What an old process on a partitioned node did after the agent restarted
@@ -47,6 +47,8 @@ export interface ClassReading {
   readonly target: string | null;
   /** The classes' names, indexed by label; empty for regression. */
   readonly classes: readonly string[];
+  /** The first validation image of each digit, in the present handwriting; none for a table. */
+  readonly examples: readonly (readonly number[])[];
   /** For each class, the share of its validation rows that the agent gets right; null for a class without rows. Empty before a validation. */
   recallOf(steps: readonly TimedStep[]): readonly (number | null)[];
 }
@@ -72,6 +74,9 @@ export function readClasses(node: Node): ClassReading {
   return {
     target: dataset.target?.name ?? null,
     classes,
+    examples: dataset.target
+      ? []
+      : classes.map((_, label) => readPixels(dataset, dataset.labels.indexOf(label))),
     recallOf(steps) {
       const all = steps.filter((step) => step.kind === "validated");
       const newest = all.at(-1);

@@ -19,7 +19,7 @@ export interface PredictionsReading {
   readonly target: string | null;
   /** Their names by label; none for regression. */
   readonly classes: readonly string[];
-  /** The first rows of the validation set. */
+  /** The first rows of the validation set, or the first that the agent gets wrong. */
   readonly samples: readonly Prediction[];
   /** `confusion[label][predicted]`, over the whole validation set. */
   readonly confusion: readonly (readonly number[])[];
@@ -30,12 +30,13 @@ export function readPredictions(
   nodes: readonly Node[],
   agent: string,
   sampleCount = 10,
+  only: "all" | "mistakes" = "all",
 ): PredictionsReading | undefined {
   const state = readAgentStates(nodes).get(agent);
   const [node] = nodes;
   if (state?.predictions == null || node === undefined) return undefined;
   const dataset = getDataset(node, state.spec.config.heldOut);
-  const { features, featureCount, labels, targets, target } = dataset;
+  const { labels, targets, target } = dataset;
   const inUnits = (value: number): number =>
     target?.kind === "regression" ? target.mean + value * target.deviation : value;
   const rows = Array.from(state.predictions, (predicted, row) => ({
@@ -48,11 +49,18 @@ export function readPredictions(
     const counts = confusion[label];
     if (counts !== undefined) counts[predicted] = (counts[predicted] ?? 0) + 1;
   }
-  const samples = rows.slice(0, sampleCount).map((row, i) => {
-    const pixels = target === undefined ? features.subarray(i * featureCount, (i + 1) * featureCount) : [];
-    return { ...row, pixels: Array.from(pixels) };
-  });
+  const samples = [...rows.entries()]
+    .filter(([, { label, predicted }]) => only === "all" || label !== predicted)
+    .slice(0, sampleCount)
+    .map(([index, row]) => ({ ...row, pixels: readPixels(dataset, index) }));
   return { agent, target: target?.name ?? null, classes, samples, confusion };
+}
+
+/** The image in a row of the digits; none for a table. */
+export function readPixels({ features, featureCount, target }: Dataset, row: number): readonly number[] {
+  return target === undefined
+    ? Array.from(features.subarray(row * featureCount, (row + 1) * featureCount))
+    : [];
 }
 
 export function classesOf({ target, classCount }: Dataset): readonly string[] {

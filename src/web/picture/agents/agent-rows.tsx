@@ -44,6 +44,7 @@ export interface AgentRowsProps<Row extends AgentRow> {
   readonly body: (row: Row, size: BodySize) => ReactNode;
   /** Above the bodies. */
   readonly heading?: (size: BodySize) => ReactNode;
+  readonly headingHeight?: number;
   /** Above the arrows and badges, in two or three words. */
   readonly title?: string;
   readonly legend?: readonly LegendEntry[];
@@ -97,12 +98,23 @@ function columnsOf({ width, height }: Canvas, noteWidth = 190, arrowWidth = 89):
 }
 
 function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly canvas: Canvas }): ReactNode {
-  const { canvas, rows, arrows, selected, onSelect, label, title, heading, body } = props;
+  const {
+    canvas,
+    rows,
+    arrows,
+    selected,
+    onSelect,
+    label,
+    title,
+    heading,
+    body,
+    headingHeight = HEADING_HEIGHT,
+  } = props;
   const id = useId();
   const columns = columnsOf(canvas, props.noteWidth, props.arrowWidth);
   const chosen = rows.findIndex((row) => row.id === selected);
   const isFull = rows.map(({ kind }, index) => index === chosen || kind === "server");
-  const places = placeRows(isFull, HEADING_HEIGHT, canvas.height - HEADING_HEIGHT - BOTTOM, ROW_MAX);
+  const places = placeRows(isFull, headingHeight, canvas.height - headingHeight - BOTTOM, ROW_MAX);
   const indexes = [...rows.keys()];
   const urgencyOf = (index: number): number => {
     const urgency = NOTE_ORDER.indexOf(rows[index]?.note?.tone ?? "quiet");
@@ -137,7 +149,7 @@ function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly can
         </Label>
       )}
       <g transform={`translate(${columns.bodyX} 0)`}>
-        {heading?.({ width: columns.bodyWidth, height: HEADING_HEIGHT - 4 })}
+        {heading?.({ width: columns.bodyWidth, height: headingHeight - 4 })}
       </g>
       <g
         role="listbox"

@@ -1,4 +1,4 @@
-/** A team that learns: each row shows how well its agent knows each class, and the arrows show who sent a model to whom. */
+/** A team that learns: each row shows what its agent gets wrong, or what it knows where agents train on different classes. */
 import { memo, type ReactNode } from "react";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { labelAgent, listedUpTo } from "../../../engine/base/index.ts";
@@ -8,6 +8,8 @@ import type { LegendEntry } from "../picture.tsx";
 import { fitted } from "../search/scales.ts";
 import { AgentShape, Label } from "../shapes.tsx";
 import { type AgentRow, AgentRows, type BodySize } from "./agent-rows.tsx";
+import { DIGIT_SIDE, DigitInk } from "./digit-ink.tsx";
+import { ERROR_PERCENT_HIGH, ErrorCells } from "./error-cells.tsx";
 import { ARROW_MARK } from "./row-arrows.tsx";
 
 export interface TeamPictureProps extends Pick<AgentsSlots, "answers"> {
@@ -28,11 +30,17 @@ const SCORE_WIDTH = 54;
 const TEXT_HEIGHT_MIN = 12;
 const SERVED: RowNote = { text: "clients get its snapshot", tone: "accent" };
 
+const EXAMPLE_SIDE_MAX = 34;
+
+/** Where every agent trains on every class, nearly all answers are right, and only the errors differ. */
+const showsErrors = ({ team, trainsOn }: TeamPictureProps): boolean =>
+  team.shows === "classes" && trainsOn === undefined;
+
 export const TeamPicture = memo(function TeamPicture(props: TeamPictureProps): ReactNode {
   const { team, onSelect } = props;
   const servers = team.servers.map((id): Row => ({ id, badge: "S", label: id, kind: "server" }));
   const title = {
-    classes: team.target === null ? "Digits it reads" : "By class",
+    classes: showsErrors(props) ? "Errors in %" : team.target === null ? "Digits it reads" : "By class",
     r2: "R²",
     interests: "Its interest",
   };
@@ -46,6 +54,7 @@ export const TeamPicture = memo(function TeamPicture(props: TeamPictureProps): R
       selected={team.selected}
       legend={legendOf(props)}
       noteWidth={team.shows === "interests" ? 320 : 200}
+      {...(showsErrors(props) && team.examples?.length && { headingHeight: EXAMPLE_SIDE_MAX + 8 })}
       heading={(size) => <Heading {...props} {...size} />}
       body={({ id, member }, size) =>
         member ? (
@@ -95,6 +104,11 @@ function describe({ rows, arrows, sendsModels }: TeamData): string {
   return `${working} of ${rows.length} agents are working.${exchange}`;
 }
 
+const ERROR_LEGEND: readonly LegendEntry[] = [
+  { mark: <circle className="agent-errors-low" r={7} />, text: "share that it gets wrong" },
+  { mark: <circle className="agent-errors-high" r={10} />, text: `${ERROR_PERCENT_HIGH}% or more` },
+];
+
 function legendOf({ team, served, trainsOn, hasNeverShared }: TeamPictureProps): readonly LegendEntry[] {
   if (team.shows === "interests") return [];
   const cell = (kind: string, text: string): LegendEntry => ({
@@ -106,27 +120,44 @@ function legendOf({ team, served, trainsOn, hasNeverShared }: TeamPictureProps):
         cell("trained", "trains on it"),
         hasNeverShared ? cell("empty", "has never seen it") : cell("learnt", "learnt from others"),
       ]
-    : [cell("known", team.shows === "r2" ? "1 is a perfect fit" : "share that it gets right")];
+    : team.shows === "r2"
+      ? [cell("known", "1 is a perfect fit")]
+      : ERROR_LEGEND;
   return [
     { mark: ARROW_MARK, text: `${team.sendsModels ? "model" : "message"} sent (a sample)` },
     ...cells,
     ...(team.rows.some(({ agent }) => agent === served?.source)
       ? [{ mark: <AgentShape at={{ x: 0, y: 0 }} radius={9} fill="solid" />, text: "its snapshot is served" }]
       : []),
-    ...(team.shows === "classes" ? [{ mark: null, text: "mean of up to three validations" }] : []),
+    ...(team.shows === "classes" && trainsOn
+      ? [{ mark: null, text: "mean of up to three validations" }]
+      : []),
   ];
 }
 
-function Heading({ team, answers, width, height }: TeamPictureProps & BodySize): ReactNode {
+function Heading(props: TeamPictureProps & BodySize): ReactNode {
+  const { team, answers, width, height } = props;
   if (team.shows !== "classes") return null;
   const step = (width - SCORE_WIDTH) / team.classes.length;
   const isDigits = team.target === null;
   const [y, longest] = [height / 2, Math.max(...team.classes.map(({ length }) => length))];
   // A name that is cut to a letter or two is useless, so narrow cells get a heading with the number of classes instead.
   const hasNames = step >= 8 * Math.min(4, longest) + 2;
+  const side = Math.min(EXAMPLE_SIDE_MAX, step - 2);
+  const examples = showsErrors(props) && side >= 2 * DIGIT_SIDE ? (team.examples ?? []) : [];
   return (
     <>
-      {hasNames ? (
+      {examples.length > 0 ? (
+        [...examples.entries()].map(([label, pixels]) => (
+          <g
+            key={label}
+            className="agent-example"
+            transform={`translate(${step * (label + 0.5) - 1 - side / 2} ${y - side / 2}) scale(${side / DIGIT_SIDE})`}
+          >
+            <DigitInk pixels={pixels} />
+          </g>
+        ))
+      ) : hasNames ? (
         [...team.classes.entries()].map(([label, name]) => (
           <Label
             key={label}
@@ -162,6 +193,25 @@ function Body(props: TeamPictureProps & BodySize & { readonly member: TeamRow })
   const { agent, score, isWorking } = member;
   if (team.shows === "interests")
     return <BodyText {...{ width, height }} text={member.interest ?? "Better settings"} />;
+  const figure = height >= TEXT_HEIGHT_MIN && (
+    <Label
+      at={{ x: width - 2, y: height / 2 }}
+      anchor="end"
+      size={answers ? 16 : 13}
+      isBold={answers !== undefined || showsErrors(props)}
+    >
+      {answers
+        ? answers.byAgent[agent]
+        : score !== null && scoreText(team, showsErrors(props) ? 1 - score : score)}
+    </Label>
+  );
+  if (showsErrors(props))
+    return (
+      <>
+        <ErrorCells {...{ isWorking, height }} errors={member.errors ?? []} width={width - SCORE_WIDTH} />
+        {figure}
+      </>
+    );
   const isBar = team.shows === "r2";
   const shares = isBar ? [100 * (score ?? 0)] : team.classes.map((_, label) => member.recall[label]);
   const step = (width - SCORE_WIDTH) / shares.length;
@@ -191,16 +241,7 @@ function Body(props: TeamPictureProps & BodySize & { readonly member: TeamRow })
       {[...paths].map(([kind, path]) => (
         <path key={kind} className={`agent-cells-${kind}`} d={path} />
       ))}
-      {height >= TEXT_HEIGHT_MIN && (
-        <Label
-          at={{ x: width - 2, y: height / 2 }}
-          anchor="end"
-          size={answers ? 16 : 13}
-          isBold={answers !== undefined}
-        >
-          {answers ? answers.byAgent[agent] : score !== null && scoreText(team, score)}
-        </Label>
-      )}
+      {figure}
     </>
   );
 }
