@@ -130,6 +130,8 @@ export interface AgentFacts {
   readonly kind: string | null;
   /** The names of all other agents in order, also of those that are down. */
   readonly peers: readonly string[];
+  /** Only with the feature's option `network`: the names of its neighbours in order. In a ring they are the previous agent and the next one. */
+  readonly neighbours?: readonly string[];
   /** In `onMessage`, the agent that sent the message with `sendToAgent`. Null otherwise. */
   readonly from: string | null;
   /** Training tasks so far. */
@@ -191,6 +193,16 @@ export interface AgentOptions<State> {
   readonly actions?: Readonly<Record<string, ActionOption<State>>>;
 }
 
+/** What a function in `results` can read besides the states of the whole team. */
+export interface ResultFacts {
+  /** The states of one kind of agent, by name. */
+  states<State = Term>(kind: string): Readonly<Record<string, State>>;
+  /** This run's value of one of the feature's `parameters`. */
+  parameter<Value = number>(name: string): Value;
+  /** The virtual time at which a state last changed. */
+  readonly nowUs: number;
+}
+
 export interface PartOptions<AgentState> {
   /** Fixed for a run, which may set them. `readParameter` reads one. */
   readonly parameters?: Readonly<Record<string, ValueOption>>;
@@ -201,6 +213,23 @@ export interface PartOptions<AgentState> {
   /** A team of your own in place of the learning agents, by kind. Its agents are numbered in this order, and never train. */
   // biome-ignore lint/suspicious/noExplicitAny: each kind has a state of its own type
   readonly agents?: Readonly<Record<string, AgentOptions<any>>>;
+  /**
+   * Only with `agents`: gives each its `neighbours`. The degree of a random network is a number or a parameter's name, and a pair has
+   * two agents' names or indexes. [The guide](docs/agents.md#networks) has the details.
+   */
+  readonly network?:
+    | "ring"
+    | "grid"
+    | { readonly random: number | string }
+    | readonly (readonly (number | string)[])[];
+  /**
+   * Only with `agents`: [the model's results](docs/agents.md#results), as functions of the last state of each agent, by name. One that returns
+   * true or false gives the time at which it first held.
+   */
+  readonly results?: Readonly<
+    // biome-ignore lint/suspicious/noExplicitAny: each kind has a state of its own type
+    Record<string, (states: Readonly<Record<string, any>>, team: ResultFacts) => number | boolean | null>
+  >;
   /** A result of `defineServer` stands for a service without options. The root supervisor allows 12 restarts in 30 s. */
   // biome-ignore lint/suspicious/noExplicitAny: each service has a state of its own type
   readonly services?: readonly (Module | Service<any>)[];

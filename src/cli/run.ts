@@ -193,6 +193,8 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
     lateCount: listLateInputs(plan).length,
   };
   const notes = [...notesOf(plan, outcomes, run)];
+  // A summary has these notes itself.
+  if (!hasSummary) notes.push(...(tryReading(world, () => world.scenario.notes?.(world)) ?? []));
   if (read === undefined)
     notes.push("there is no summary: a console entry has left a state that it cannot read");
   print(

@@ -1,6 +1,6 @@
-/** Writes the lines of the command line's run summary about a user's own agents: their fields and their messages. */
+/** Writes the lines of the command line's run summary about a user's own agents: their results, fields and messages. */
 
-import type { TeamSummary } from "../platform/cluster/index.ts";
+import type { ModelResult, TeamSummary } from "../platform/cluster/index.ts";
 import { wrappedLines } from "./summary-text.ts";
 
 /** The largest team for which each agent's value is listed. A larger one gets only statistics; `--details` has every agent. */
@@ -11,7 +11,21 @@ function numberText(value: number): string {
   return Number.isInteger(value) ? String(value) : String(Number(value.toPrecision(6)));
 }
 
-export function teamLines({ kinds, messages, fields, agents }: TeamSummary): string[] {
+function resultLine(result: ModelResult): string {
+  if (result.type === "number")
+    return `  ${result.name}: ${result.value === null ? "no value" : numberText(result.value)}`;
+  const { name, heldAtUs } = result;
+  return `  ${name}: ${heldAtUs === null ? "has not held" : `first held at ${(heldAtUs / 1e6).toFixed(3)} s`}`;
+}
+
+export function teamLines({
+  kinds,
+  messages,
+  fields,
+  agents,
+  results = [],
+  notes = [],
+}: TeamSummary): string[] {
   const { sent, delivered, underWay, lost } = messages;
   const states = Object.values(agents);
   const fieldLines = Object.entries(fields).flatMap(([name, figures]) => {
@@ -26,6 +40,8 @@ export function teamLines({ kinds, messages, fields, agents }: TeamSummary): str
     ];
   });
   return [
+    ...notes.map((text) => `note: ${text}`),
+    ...(results.length === 0 ? [] : ["results:", ...results.map(resultLine)]),
     ...wrappedLines(
       "agents",
       Object.entries(kinds).map(([kind, count]) => `${count} × ${kind}`),

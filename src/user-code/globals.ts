@@ -12,6 +12,7 @@
  * @reference api Determinism
  */
 
+import { isInCallback } from "../api/features/agent-callback.ts";
 import type { Context } from "../engine/kernel/index.ts";
 import { ownTeamOf, recordPrinted } from "../platform/cluster/index.ts";
 import type { Guard } from "./guard.ts";
@@ -57,8 +58,14 @@ export function globalsFor(guard: Guard): Readonly<Record<string, unknown>> {
     console.warn(...values);
   };
   const hostMath = Object.getOwnPropertyNames(Math).map((name) => [name, Math[name as keyof Math]]);
+  const adviceFor = (hint: string) => (): string =>
+    hint === USE_TIMERS && isInCallback() && ownTeamOf(guard.context)
+      ? "use sendToSelf(ctx, afterMs, message)"
+      : hint;
   return {
-    ...Object.fromEntries(Object.entries(UNAVAILABLE).map(([name, hint]) => [name, unavailable(name, hint)])),
+    ...Object.fromEntries(
+      Object.entries(UNAVAILABLE).map(([name, hint]) => [name, unavailable(name, adviceFor(hint))]),
+    ),
     Math: Object.freeze({
       ...Object.fromEntries(hostMath),
       ...PORTABLE_MATH,
@@ -88,11 +95,13 @@ function printed(value: unknown): string {
 
 export function unavailable(
   name: string,
-  hint: string,
+  hint: string | (() => string),
   members: Readonly<Record<PropertyKey, unknown>> = {},
 ): unknown {
   const refuse = (): never => {
-    throw new Error(`${name} is not available in simulated code: ${hint}`);
+    throw new Error(
+      `${name} is not available in simulated code: ${typeof hint === "string" ? hint : hint()}`,
+    );
   };
   return new Proxy(class {}, {
     get: (_target, key) => (Object.hasOwn(members, key) ? members[key] : refuse()),

@@ -7,6 +7,7 @@ import type { Guard } from "./guard.ts";
 interface Processes {
   readonly agent?: unknown;
   readonly agents?: unknown;
+  readonly results?: unknown;
   readonly services?: unknown;
   readonly modules?: unknown;
 }
@@ -32,10 +33,11 @@ export function guardProcesses(
     typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype
       ? Object.fromEntries(Object.entries(value).map(([name, part]) => [name, wrapAll(part)]))
       : guard.wrap(checkingSize(guard, value));
-  const { agent, agents, services, modules } = options ?? {};
+  const { agent, agents, results, services, modules } = options ?? {};
   return {
     ...(agent !== undefined && { agent: wrapAll(agent) }),
     ...(agents !== undefined && { agents: wrapAll(agents) }),
+    ...(results !== undefined && { results: wrapAll(results) }),
     ...(Array.isArray(services) && { services: services.map(wrapAll) }),
     ...(Array.isArray(modules) && { modules: modules.map(guardModule) }),
   };

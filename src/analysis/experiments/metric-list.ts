@@ -1,6 +1,6 @@
 /** The names and units of a run's metrics, so that a page can list them without loading the simulation. `metrics.ts` reads them. */
 
-import type { ResultSpec } from "../../engine/world/run-result.ts";
+import { type ResultSpec, TEAM_MESSAGES_RESULT } from "../../engine/world/run-result.ts";
 
 interface MetricEntry extends ResultSpec {
   /** What exactly is counted, and when there is no value. */
@@ -66,6 +66,12 @@ export const METRICS = [
   { id: "processes", kind: "final", title: "Processes", unit: "", hint: "Alive at the end, on all nodes." },
   { id: "events", kind: "total", title: "Events handled", unit: "", hint: "Total over all nodes." },
 ] as const satisfies readonly MetricEntry[];
+
+/** Among the results of a run with a user's own team, those that describe the platform under it. Other runs have none to set aside. */
+export function listPlatformFigures(results: readonly ResultSpec[]): readonly ResultSpec[] {
+  const hasOwnTeam = results.some(({ id }) => id === TEAM_MESSAGES_RESULT);
+  return hasOwnTeam ? results.filter(({ id }) => METRICS.some((metric) => metric.id === id)) : [];
+}
 
 type MetricId = (typeof METRICS)[number]["id"];
 

@@ -113,6 +113,8 @@ export interface TrialOutcome {
   readonly isRegression?: true;
   /** The scenario's own, at `reachedUs`. */
   readonly results: readonly RunResult[];
+  /** Present if the scenario has found probable mistakes in a user's code. */
+  readonly notes?: readonly string[];
   readonly violation: FoundViolation | null;
   /** The first few. */
   readonly missedInputs: readonly MissedInput[];

@@ -10,6 +10,7 @@
 
 import {
   findResult,
+  isModelResult,
   mergeResultSpecs,
   type ResultSpec,
   type RunResult,
@@ -46,7 +47,7 @@ export interface SweepAnswer {
   readonly factors: readonly Factor[];
   readonly seeds: readonly number[];
   readonly isComplete: boolean;
-  /** The results for which some run has a value, the scenario's own first. */
+  /** The results that a user's model declares, and those for which some run has a value. The scenario's own come first. */
   readonly results: readonly ResultSpec[];
   /** The result by which points are compared; null while no run has a result. */
   readonly result: ResultSpec | null;
@@ -61,11 +62,14 @@ export interface SweepAnswer {
   readonly inputsLeftOut: number;
   /** The agents' text fields that have too many values to be among the results. */
   readonly fieldsLeftOut: readonly string[];
+  /** The notes on probable mistakes in a user's code, from the first run that has any. */
+  readonly notes: readonly string[];
 }
 
 interface Measured {
   readonly seed: number;
   readonly results: readonly RunResult[];
+  readonly notes: readonly string[] | undefined;
   readonly marks: readonly RunMark[];
 }
 
@@ -82,7 +86,11 @@ export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId
   const specs = mergeResultSpecs(lists);
   const wanted = resultId === undefined ? undefined : findResult(specs, resultId);
   const results = dropCrowdedFields(specs, wanted)
-    .filter((spec) => lists.some((list) => list.some(({ id, value }) => id === spec.id && value !== null)))
+    .filter(
+      (spec) =>
+        isModelResult(spec) ||
+        lists.some((list) => list.some(({ id, value }) => id === spec.id && value !== null)),
+    )
     .toSorted((a, b) => Number(ownIds.has(b.id)) - Number(ownIds.has(a.id)));
   const limits = results.filter(({ limit }) => limit !== undefined);
   const judged = byPoint.map((point) => judge(point, limits, seeds.length));
@@ -90,10 +98,14 @@ export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId
   const meeting = fixed.filter(({ verdict }) => verdict === "every_seed");
   const known = fixed.filter(({ verdict }) => verdict !== "unknown");
   const rivals = meeting.length > 0 ? meeting : known;
-  const own = results.filter(({ id }) => ownIds.has(id));
+  const usual = results.filter(({ isSupplementary }) => !isSupplementary);
+  const own = usual.filter(({ id }) => ownIds.has(id));
   const result =
     results.find((spec) => spec === wanted) ??
-    tellingResult(own.length > 0 ? own : results, rivals.length > 1 ? rivals : known);
+    tellingResult(
+      [own.length > 0 ? own : usual, results.filter((spec) => spec.isSupplementary)],
+      rivals.length > 1 ? rivals : known,
+    );
   const isComplete = runs.length === plan.jobs.length;
   const winners = isComplete && result !== null && known.length > 1 ? winnersBySeed(rivals, result) : [];
   const answered = (point: Judged): AnsweredPoint => ({
@@ -111,6 +123,7 @@ export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId
     bestBySeed: winners.map((best) => best.map((point) => fixed.indexOf(point))),
     inputsLeftOut: plan.leftOut.length,
     fieldsLeftOut: listCrowdedFields(specs),
+    notes: byPoint.flatMap((point) => point.runs).find(({ notes }) => notes !== undefined)?.notes ?? [],
   };
 }
 
@@ -133,6 +146,7 @@ function groupByPoint(
     point.runs.push({
       seed: run.seed,
       results: run.outcome ? resultsOf(run.outcome) : [],
+      notes: run.outcome?.notes,
       marks: marksOf(run),
     });
   }
@@ -163,18 +177,26 @@ function missOf(results: readonly RunResult[], { id }: ResultSpec): AnsweredRun[
   return own.wasBreached ? [{ id, value, isTemporary: true }] : [];
 }
 
-/** Picks the first result in which the points differ, preferring one that says whether higher or lower is better. */
-function tellingResult(results: readonly ResultSpec[], points: readonly Judged[]): ResultSpec | null {
-  const differing = results.filter(
-    (spec) =>
-      new Set(points.map(({ runs }) => runs.map((run) => resultValue(run.results, spec)).join())).size > 1,
-  );
-  return differing.find(({ better }) => better !== undefined) ?? differing[0] ?? results[0] ?? null;
+/**
+ * Picks the first result in which the points differ. It prefers one that a user's model declares, and then one that says whether
+ * higher or lower is better.
+ */
+function tellingResult(
+  [usual, supplementary]: readonly [readonly ResultSpec[], readonly ResultSpec[]],
+  points: readonly Judged[],
+): ResultSpec | null {
+  const differs = (spec: ResultSpec): boolean =>
+    new Set(points.map(({ runs }) => runs.map((run) => resultValue(run.results, spec)).join())).size > 1;
+  const differing = usual.filter(differs);
+  const preferred = differing.find(isModelResult) ?? differing.find(({ better }) => better !== undefined);
+  return preferred ?? differing[0] ?? supplementary.find(differs) ?? usual[0] ?? null;
 }
 
 /** The best points for each seed. Runs are paired by seed, because a seed that is hard for one value is usually hard for all. */
 function winnersBySeed(rivals: readonly Judged[], result: ResultSpec): readonly (readonly Judged[])[] {
-  const columns = rivals.map(({ runs }) => runs.map(({ results }) => resultValue(results, result)));
+  // A model's condition that never held has taken longer than any that did.
+  const absent = isModelResult(result) ? Number.POSITIVE_INFINITY : null;
+  const columns = rivals.map(({ runs }) => runs.map(({ results }) => resultValue(results, result) ?? absent));
   if (result.better === undefined || columns.some((values) => values.includes(null))) return [];
   const pick = result.better === "lower" ? Math.min : Math.max;
   const winners = (columns[0] ?? []).map((_, seedAt) => {

@@ -255,6 +255,7 @@ function marksText(answer: SweepAnswer, isActionNamed: boolean): readonly string
       (field) =>
         `The agents’ field “${field}” is left out, because it has more than ${TEXT_VALUES_MAX} different values.`,
     ),
+    ...answer.notes,
   ];
 }
 

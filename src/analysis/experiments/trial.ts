@@ -72,11 +72,17 @@ export function openTrial(
       figures: reader.figures(),
       ...(scenario.baselines?.(world.nodes)?.metric === "r2" && { isRegression: true }),
       results: readResults(world),
+      ...notesOf(run),
       violation: foundOf(run.checks.firstViolation),
       missedInputs: missedInputsOf(run),
       lost: heldValues.lost(),
     }),
   });
+}
+
+function notesOf({ world }: Run): Pick<TrialOutcome, "notes"> {
+  const notes = world.scenario.notes?.(world) ?? [];
+  return notes.length === 0 ? {} : { notes };
 }
 
 function missedInputsOf(run: Run): readonly MissedInput[] {

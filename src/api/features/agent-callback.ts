@@ -30,6 +30,7 @@ import {
   recordSent,
   sendEnvelope,
 } from "../../platform/cluster/index.ts";
+import { type NotedCallback, noteBrokenValue, noteLocalCall, noteOrderlyExit } from "./silent-mistakes.ts";
 import { isCheapToKeep, whyTooLarge } from "./term-size.ts";
 
 /**
@@ -77,6 +78,9 @@ interface Running {
   directSends: number;
   /** Whether its state or a message was over the limit. Such an error names the agent in every edition. */
   isTooLarge?: true;
+  /** What notes call the callback. Only a user's own agent gets notes. */
+  noted: NotedCallback | undefined;
+  isElixir?: true;
 }
 
 /** The callback that is running now. Callbacks are synchronous, so there is at most one, and none while a snapshot of the world is taken. */
@@ -84,6 +88,13 @@ let running: Running | undefined;
 
 export function isInCallback(): boolean {
   return running !== undefined;
+}
+
+/** Says that the running callback is written in Elixir, where it has this name. */
+export function nameElixirCallback(name: string): void {
+  if (running?.noted === undefined) return;
+  running.noted = { ...running.noted, name };
+  running.isElixir = true;
 }
 
 /** Counts a message or a timer of the running callback against the limit. */
@@ -118,6 +129,13 @@ export function requireTerm(what: "state" | "message", value: Term): Term {
   return value;
 }
 
+/** `requireTerm` for the state that the running callback has returned, with a note on a broken value. Elixir has no such values. */
+export function checkState(ctx: Context, before: Term, next: Term): Term {
+  requireTerm("state", next);
+  if (running?.noted !== undefined && !running.isElixir) noteBrokenValue(ctx, running.noted, before, next);
+  return next;
+}
+
 export function queueMessage(ctx: Context, to: string, body: Term): void {
   countTraffic(ctx);
   running?.messages.push({ to, body: requireTerm("message", body) });
@@ -134,12 +152,22 @@ export interface Callback<T> {
 type Hook = Pick<Callback<unknown>, "name" | "feature">;
 
 export function runCallback<T>(ctx: Context, agent: AgentState, callback: Callback<T>): AgentState {
-  const own: Running = { agent, feature: callback.feature, messages: [], outbox: undefined, directSends: 0 };
+  const { id, kind } = agent.spec;
+  const noted = kind === undefined ? undefined : { agent: id, kind, name: callback.name };
+  const own: Running = {
+    agent,
+    feature: callback.feature,
+    messages: [],
+    outbox: undefined,
+    directSends: 0,
+    noted,
+  };
   let result: T;
   running = own;
   try {
     result = callback.run(hasReplicatedBehaviours(ctx) ? checkingSends(ctx) : ctx);
   } catch (thrown) {
+    if (own.noted !== undefined) noteOrderlyExit(ctx, own.noted, thrown);
     throw named(ctx, own, callback, thrown);
   } finally {
     running = undefined;
@@ -198,7 +226,7 @@ function checkDirectSend(ctx: Context, message: Term): void {
 
 /**
  * Wraps a context so that its messages are checked. A `send` to an agent's name throws an error that explains itself, where the
- * kernel would only crash the sender.
+ * kernel would only crash the sender. Other calls that see only the agent's own node get a note.
  */
 const checkingSends = memoizeByObject((ctx: Context): Context => {
   const send = (to: Address, message: Term): void => {
@@ -210,11 +238,31 @@ const checkingSends = memoizeByObject((ctx: Context): Context => {
     checkDirectSend(ctx, message);
     ctx.send(to, message);
   };
+  const noteCall = (call: Parameters<typeof noteLocalCall>[2], target?: unknown): void => {
+    if (running?.noted !== undefined) noteLocalCall(ctx, running.noted, call, target);
+  };
   const sendAfter: Context["sendAfter"] = (us, to, message) => {
+    noteCall("sendAfter", to);
     checkDirectSend(ctx, message);
     return ctx.sendAfter(us, to, message);
   };
-  return Object.create(ctx, { send: { value: send }, sendAfter: { value: sendAfter } });
+  const noting = (
+    method: "monitor" | "whereis" | "registered" | "processes",
+    call: "monitor" | "whereis" | "list",
+  ) => ({
+    value(...args: unknown[]): unknown {
+      noteCall(call, args[0]);
+      return Reflect.apply(ctx[method], ctx, args);
+    },
+  });
+  return Object.create(ctx, {
+    send: { value: send },
+    sendAfter: { value: sendAfter },
+    monitor: noting("monitor", "monitor"),
+    whereis: noting("whereis", "whereis"),
+    registered: noting("registered", "list"),
+    processes: noting("processes", "list"),
+  });
 });
 
 /**

@@ -12,6 +12,7 @@ import {
   hasTeamJoined,
   isLater,
   messageSlot,
+  readTeamNetwork,
   recordDelivered,
   replicateChange,
   roleState,
@@ -21,6 +22,7 @@ import { saveAgent } from "../../platform/mabeam/agents/index.ts";
 import type { AgentFacts } from "../feature-options.ts";
 import { isActionRequest, requestIn, runAction } from "./actions.ts";
 import {
+  checkState,
   countTraffic,
   RETRY,
   RETRY_US,
@@ -101,7 +103,7 @@ export class BehaviourHooks {
     return runCallback(ctx, agent, {
       name,
       feature: this.#feature,
-      run: (own) => requireTerm("state", nextState(this.#where + name, hook(own, state), state)),
+      run: (own) => checkState(ctx, state, nextState(this.#where + name, hook(own, state), state)),
       commit: (next) => this.#store(ctx, agent, next),
     });
   }
@@ -136,7 +138,11 @@ export class BehaviourHooks {
             name: "init",
             feature: this.#feature,
             run: (own) =>
-              requireTerm("state", nextState(`${this.#where}init`, init?.(own, factsOf(ctx, agent)), state)),
+              checkState(
+                ctx,
+                state,
+                nextState(`${this.#where}init`, init?.(own, factsOf(ctx, agent)), state),
+              ),
             commit: (first) => this.#store(ctx, marked, first),
           });
     // A random first delay makes the agents take their steps in a random order.
@@ -268,5 +274,7 @@ function factsOf(ctx: Context, { spec, learnt }: AgentState, from: string | null
     : Array.from({ length: teamSize }, (_, at) => agentName(at));
   const peers = names.filter((other) => other !== name);
   const facts = { name, index, kind, peers, from, tasks, accuracy, validationLoss };
+  const network = readTeamNetwork(ctx);
+  if (network !== undefined) return { ...facts, neighbours: network.neighbours.get(name) ?? [] };
   return isReplicated ? facts : Object.defineProperties(facts, UNHASHED_FACTS);
 }

@@ -7,6 +7,7 @@ import { refuseUnknown } from "../arguments.ts";
 import type { AgentOptions } from "../feature-options.ts";
 import { behaviourField } from "./agent-states.ts";
 import { entriesOf, requireTypes } from "./options.ts";
+import { bindResults, checkResults, readTopology, type TeamOptions } from "./team-options.ts";
 
 const HOOKS = ["init", "onStart", "step", "onMessage", "onVote"];
 const OPTIONS = ["state", "everyMs", "actions", ...HOOKS];
@@ -56,6 +57,11 @@ export function checkBehaviour(where: string, behaviour: Behaviour): void {
 }
 
 function checkKind(where: string, behaviour: Behaviour, parameters: readonly ParameterSpec[]): void {
+  const [misplaced] = ["network", "results"].filter((name) => Object.hasOwn(behaviour ?? {}, name));
+  if (misplaced !== undefined)
+    throw new Error(
+      `${where}: ${misplaced} belongs to the whole team; give it to defineFeature, beside agents`,
+    );
   refuseUnknown(where, behaviour, [...OPTIONS, ...VIEWS, "count"]);
   checkShared(where, behaviour);
   const { count = 1 } = behaviour;
@@ -66,13 +72,13 @@ function checkKind(where: string, behaviour: Behaviour, parameters: readonly Par
 }
 
 /**
- * Validates the option `agents`, and returns a function that builds the team from a run's parameters. That function throws for an
- * invalid size.
+ * Validates the options `agents`, `network` and `results`, and returns a function that builds the team from a run's parameters. That function throws for an
+ * invalid size or network.
  */
 export function teamOf(
   where: string,
   feature: string,
-  agents: Readonly<Record<string, Behaviour>>,
+  { agents, network, results }: TeamOptions & { readonly agents: Readonly<Record<string, Behaviour>> },
   parameters: readonly ParameterSpec[],
 ): OwnTeamIn {
   const kinds = entriesOf(where, agents);
@@ -83,14 +89,13 @@ export function teamOf(
       throw new Error(`${where}: "${name}" must be a word of up to 60 letters, digits and _`);
     checkKind(`${where}: ${name}`, behaviour, parameters);
   }
+  checkResults(results);
   const teamIn: OwnTeamIn = (given) => {
-    const values = restoreOwnParameters(given);
+    const own = restoreOwnParameters(given);
+    const values = Object.fromEntries(parameters.map(({ name, initial }) => [name, own[name] ?? initial]));
     const counted = kinds.map(
       ([name, { count = kinds.length === 1 ? DEFAULT_COUNT : 1, fields, formatMessage, step }]) => {
-        const value =
-          typeof count === "number"
-            ? count
-            : (values[count] ?? parameters.find((one) => one.name === count)?.initial);
+        const value = typeof count === "number" ? count : values[count];
         if (typeof value === "number" && Number.isInteger(value) && value >= 0)
           return { name, count: value, hasStep: step !== undefined, fields, formatMessage };
         throw new Error(
@@ -99,9 +104,15 @@ export function teamOf(
       },
     );
     const size = counted.reduce((sum, { count }) => sum + count, 0);
-    if (size >= 1 && size <= TEAM_SIZE_MAX)
-      return { feature, stateField: behaviourField(feature), kinds: counted };
-    throw new Error(`a team has 1 to ${TEAM_SIZE_MAX} agents; this one would have ${size}`);
+    if (size < 1 || size > TEAM_SIZE_MAX)
+      throw new Error(`a team has 1 to ${TEAM_SIZE_MAX} agents; this one would have ${size}`);
+    return {
+      feature,
+      stateField: behaviourField(feature),
+      kinds: counted,
+      topology: network === undefined ? undefined : readTopology(network, size, values),
+      results: bindResults(results, { kinds: counted }, values),
+    };
   };
   teamIn({});
   return teamIn;

@@ -6,6 +6,7 @@ import type { ParameterSpec } from "../../engine/world/scenario.ts";
 import {
   type AgentRole,
   METRIC_TITLES,
+  MODEL_RESULTS,
   type OwnTeamIn,
   type PlatformFeature,
   SERVICE_LEVEL_OBJECTIVES,
@@ -37,6 +38,8 @@ export const PART_OPTIONS = [
   "settings",
   "agent",
   "agents",
+  "network",
+  "results",
   "services",
   "modules",
   "children",
@@ -80,7 +83,12 @@ export function partsOf(
   const others = modules.filter(({ name }) => services.every(({ spec }) => spec.name !== name));
   return {
     parameters,
-    needs: [...(hasProcesses ? [RUNTIME] : []), ...(ownTeam ? [TEAM_RESULTS] : []), ...needs],
+    needs: [
+      ...(hasProcesses ? [RUNTIME] : []),
+      ...(ownTeam ? [TEAM_RESULTS] : []),
+      ...(options.results ? [MODEL_RESULTS] : []),
+      ...needs,
+    ],
     ...(ownTeam && { ownTeam }),
     checkers,
     actions: [...services.flatMap(({ actions }) => actions), ...agentActions],
@@ -115,14 +123,15 @@ export function partsOf(
 }
 
 function agentPartsOf(
-  { id, agent, agents }: PartOptions<Term> & { readonly id: string },
+  options: PartOptions<Term> & { readonly id: string },
   parameters: readonly ParameterSpec[],
 ): { readonly role?: AgentRole; readonly ownTeam?: OwnTeamIn; readonly actions: readonly ActionSpec[] } {
+  const { id, agent, agents, network, results } = options;
   const where = `feature ${id}: ${agents === undefined ? "agent" : "agents"}`;
   if (agent !== undefined && agents !== undefined)
     throw new Error(`feature ${id}: agent extends the learning agents, and agents replaces them; keep one`);
   if (agents !== undefined) {
-    const ownTeam = teamOf(where, id, agents, parameters);
+    const ownTeam = teamOf(where, id, { ...options, agents }, parameters);
     // Kinds may share an action. The first one's title and fields count.
     const actions = Object.assign(
       {},
@@ -132,6 +141,10 @@ function agentPartsOf(
     );
     return { ownTeam, role: teamRole(where, id, agents), actions: actionSpecs(`${where}: actions`, actions) };
   }
+  if ((network ?? results) !== undefined)
+    throw new Error(
+      `feature ${id}: ${network ? "network" : "results"} is for a team of your own, so it needs the option agents`,
+    );
   if (agent === undefined) return { actions: [] };
   checkBehaviour(where, agent);
   return { role: addedRole(where, id, agent), actions: actionSpecs(`${where}: actions`, agent.actions) };

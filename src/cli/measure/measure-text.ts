@@ -1,5 +1,6 @@
 /** The text output of `measure`: the answer, a table, and the runs in which something went wrong. */
 
+import { listPlatformFigures } from "../../analysis/experiments/metric-list.ts";
 import type { AnsweredPoint, SweepAnswer } from "../../analysis/experiments/sweep-answer.ts";
 import { isComparable, markText, type SweepRun } from "../../analysis/experiments/sweep-runs.ts";
 import { type SweepRow, sweepRows } from "../../analysis/experiments/sweep-table.ts";
@@ -12,7 +13,12 @@ import {
 import { formatSeconds, NBSP } from "../../analysis/figures/numbers.ts";
 import { pluralize, SECOND_US } from "../../engine/base/index.ts";
 import { median } from "../../engine/numeric/index.ts";
-import type { ResultKind, ResultSpec } from "../../engine/world/run-result.ts";
+import {
+  isModelResult,
+  type ResultKind,
+  type ResultSpec,
+  TEAM_MESSAGES_RESULT,
+} from "../../engine/world/run-result.ts";
 import type { RunPlan } from "../../host/node/run-options.ts";
 import { alignedLines } from "../columns.ts";
 import { runName } from "../settings.ts";
@@ -54,9 +60,22 @@ export function measureText(run: RunPlan, runs: readonly SweepRun[], answer: Swe
   return `${texts.filter(Boolean).join("\n\n").replaceAll(NBSP, " ")}\n`;
 }
 
+/** The results that the table may show: beside a user's own agents, not the platform's figures, unless one is compared. */
+function shownResults({ results, result }: SweepAnswer): readonly ResultSpec[] {
+  const aside = listPlatformFigures(results);
+  return results.filter((spec) => spec === result || !aside.includes(spec));
+}
+
 /** One line for each result. */
 function resultLines(answer: SweepAnswer, rows: readonly SweepRow[]): readonly string[] {
-  return alignedLines(answer.results.map((spec) => [spec.id, cellOf(answer, rows, spec), meaningOf(spec)]));
+  const shown = shownResults(answer);
+  const aside = answer.results.length - shown.length;
+  return [
+    ...alignedLines(shown.map((spec) => [spec.id, cellOf(answer, rows, spec), meaningOf(spec)])),
+    aside > 0
+      ? `--csv and --json also have ${pluralize(aside, "figure")} of the platform under the agents`
+      : "",
+  ];
 }
 
 /** One line for each combination of values. */
@@ -81,7 +100,10 @@ function pointLines(answer: SweepAnswer, rows: readonly SweepRow[]): readonly st
 }
 
 /** The results that get a column: the compared one, then the tuned metrics and missed limits, or without any of those the first results. */
-function columnsOf({ result, results, points, agents }: SweepAnswer): readonly ResultSpec[] {
+function columnsOf(answer: SweepAnswer): readonly ResultSpec[] {
+  const { result, points, agents } = answer;
+  const isLeading = (spec: ResultSpec): boolean => isModelResult(spec) || spec.id === TEAM_MESSAGES_RESULT;
+  const results = shownResults(answer).toSorted((a, b) => Number(isLeading(b)) - Number(isLeading(a)));
   const missed = [...points, ...agents].flatMap(({ runs }) => runs.flatMap((run) => run.missed));
   const goals = results.filter(({ id, isTuned }) => isTuned || missed.some((one) => one.id === id));
   const others = goals.length > 0 ? goals : results;

@@ -12,6 +12,7 @@
  *
  * `agent` is `%{name: :agent_03, index: 2, kind: Trader, peers: [...], from: :agent_07}`. The `index` counts through the whole
  * team from 0, `peers` are all other agents, and `from` is the sender in `handle_message/3`, or nil for a timer or an outcome.
+ * With the option `network`, it also has `neighbours`.
  *
  * A state can be any term, but two kinds of result are reported as mistakes. One is a GenServer's result, such as `{:noreply, state}`.
  * The other is a state that turns into `nil`, `:ok` or a timer's reference, which happens when a callback's last line is not the state.
@@ -31,8 +32,18 @@ import { type Definition, findExported, type Program } from "../runtime/modules.
 import { createElixirCode } from "../runtime/processes.ts";
 import { placeOf } from "../runtime/unsupported.ts";
 import { textOf } from "../terms/binaries.ts";
-import { type Binary, isAtom, isBinary, isEmptyList, isSmall, isTuple, type Tuple } from "../terms/kinds.ts";
-import { EMPTY, itemsOf } from "../terms/lists.ts";
+import {
+  type Binary,
+  isAtom,
+  isBinary,
+  isEmptyList,
+  isNumber,
+  isSmall,
+  isTuple,
+  type Tuple,
+} from "../terms/kinds.ts";
+import { EMPTY, itemsOf, listOf } from "../terms/lists.ts";
+import { toNumber } from "../terms/numbers.ts";
 import { type AgentHost, type InvariantHost, withHost } from "./agent-calls.ts";
 import { CALLBACKS, type Callback } from "./agent-functions.ts";
 import type { AgentInvariant, AgentKind, Team } from "./agent-team.ts";
@@ -47,6 +58,8 @@ const TEXT_LENGTH_MAX = 80;
 const REASON_LENGTH_MAX = 300;
 
 const ENDLESS = `endless loop: it was stopped after ${CALLS_MAX / 1e6} million calls`;
+const NO_NETWORK =
+  "agent.neighbours exists only with the option network, as in use MABEAM.Agent, network: :ring";
 const WAITS =
   "a callback cannot wait, as Process.sleep, receive, GenServer.call and MABEAM.Coordination do; use Process.send_after(self(), message, ms), send_to/2, variable/1 or propose/2";
 
@@ -168,6 +181,11 @@ function reasonOf(raised: TracedRaise, { module, name }: Definition, args: Tuple
   // A call to a name that is not on this node exits before it would wait.
   const call = kind === "exit" && isTuple(reason) ? reason[1] : undefined;
   if (isTuple(call) && call[1] === "call") return WAITS;
+  const banner = describeRaise(raised, program);
+  return banner.includes("key :neighbours not found") && banner.includes("index: ") ? NO_NETWORK : banner;
+}
+
+function describeRaise({ class: kind, reason, stack }: TracedRaise, program: Program): string {
   const how = { program, callsMax: CALLS_MAX };
   const banner = textOf(observe("Elixir.Exception", "format_banner", [kind, reason, stack], how) as Binary);
   return banner
@@ -224,6 +242,38 @@ export function runFields({ program }: Team, kind: AgentKind, definition: Defini
     );
     throw callbackError(kind, "fields", reason, itemsOf(raised.stack));
   }
+}
+
+/** Calls a function of the option `results` outside any process. If it fails, this throws an error with the reason and the line. */
+export function runResult(
+  team: Team,
+  kind: AgentKind,
+  fun: Term,
+  host: InvariantHost,
+): number | boolean | null {
+  const { program } = team;
+  const how = { program, callsMax: CALLS_MAX };
+  let value: Term;
+  try {
+    value = withHost(team, host, () => {
+      const states = observe("Elixir.MABEAM.Agent", "states", [kind.module], how);
+      return observe("erlang", "apply", [fun, listOf([states])], how);
+    });
+  } catch (thrown) {
+    if (!(thrown instanceof Raise)) throw thrown;
+    const raised = traced(thrown);
+    const reason = isEndless(raised) ? ENDLESS : describeRaise(raised, program);
+    const place = (itemsOf(raised.stack) ?? []).map(placeOf).find(({ line }) => line > 0);
+    const at = place === undefined ? "" : `${place.file}:${place.line}: `;
+    throw new Error(
+      at + reason.replace(NO_PROCESS, "a result cannot use processes, tables or random values"),
+    );
+  }
+  if (isNumber(value)) return toNumber(value);
+  if (value === null || typeof value === "boolean") return value;
+  throw new Error(
+    `it returned ${printed(value, program)}; a result is a number, true or false, or nil for no value`,
+  );
 }
 
 /**

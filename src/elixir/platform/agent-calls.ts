@@ -12,10 +12,10 @@
  * | `send_to(name, message)` | Sends any term to an agent, or to each of a list, wherever it runs. The message leaves when the callback has returned. | callbacks |
  * | `propose(variable, value)` | Starts a vote. `handle_message/3` later gets `{:decided, %{variable: _, value: _, accepted?: _, reason: _}}`. | callbacks |
  * | `variable(name)` | the newest value that the agent's node knows | callbacks |
- * | `agents()`, `agents(Module)` | the names of the whole team or of one kind, in order, also of those that are down | both |
- * | `parameter(name)` | this run's value | both |
- * | `now_ms()` | the virtual time since the run began; in a callback, by the clock of the agent's node | both |
- * | `states(Module)` | `%{name => state}` of the running agents of that kind | invariants |
+ * | `agents()`, `agents(Module)` | the names of the whole team or of one kind, in order, also of those that are down | everywhere |
+ * | `parameter(name)` | this run's value | everywhere |
+ * | `now_ms()` | the virtual time since the run began; in a callback, by the clock of the agent's node | everywhere |
+ * | `states(Module)` | `%{name => state}` of the running agents of that kind; in a result, the last states of all of them | invariants, results |
  *
  * A timer is `Process.send_after(self(), message, ms)`. It ends with the agent's process, so set it again in `handle_start/2`.
  *
@@ -145,7 +145,7 @@ export const AGENT_MODULE: NativeModule = {
     "states/1"(kind) {
       if (caller === undefined || !("states" in caller.host))
         return refuse(
-          "only an invariant can read the states of other agents; an agent must send them a message",
+          "only an invariant or a result can read the states of other agents; an agent must send them a message",
         );
       return mapOf(Object.entries(caller.host.states(kindIn(caller.team, kind))));
     },

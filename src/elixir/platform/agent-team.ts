@@ -10,6 +10,8 @@
  * | `every_ms` | the interval of `step/2`; the default is 500 |
  * | `nodes`, `title` | For the whole team, so only one module may have each. The default is 5 nodes. |
  * | `parameters` | `[coins: 5, risk: [initial: 0.1, min: 0, max: 1]]`. They are fixed for a run, which may set them with `--set`. A `title` is optional. |
+ * | `network` | `:ring`, `:grid`, `{:random, degree}` or a list of pairs, for the whole team. It gives each agent [its `neighbours`](docs/agents.md#networks). |
+ * | `results` | `[gini: &gini/1]`. Each function gets `%{name => state}` of its module's agents, and returns a number, a boolean or `nil`. [A boolean gives a time](docs/agents.md#results). |
  * | `variables` | `[tax: [initial: 0.0, min: 0, max: 1]]`. They change by the agents' vote, and a number needs `min` and `max`. |
  *
  * All kinds share the parameters and variables. A value has the type of `initial`: an integer, a float, a boolean, or an atom or
@@ -27,14 +29,15 @@
 import { nearestName } from "../../engine/base/index.ts";
 import { Raise, type Term } from "../../engine/kernel/index.ts";
 import type { CompiledProject } from "../project/compile-project.ts";
-import { type Fields, pairsOf, plain, type Values, valuesOf } from "../project/feature-options.ts";
+import { type Fields, pairsIn, pairsOf, plain, type Values, valuesOf } from "../project/feature-options.ts";
 import { observe } from "../project/observe.ts";
 import { describeCrash } from "../project/print-values.ts";
 import { exitReason, traced } from "../runtime/errors.ts";
 import type { Definition, ElixirModule, Program } from "../runtime/modules.ts";
 import { CompileError } from "../syntax/compile-error.ts";
-import { isMap, moduleText, type Tuple } from "../terms/kinds.ts";
+import { isBinary, isFun, isMap, isNumber, isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf } from "../terms/lists.ts";
+import { printed } from "./agent-callbacks.ts";
 import {
   type Callback,
   callbackIn,
@@ -44,7 +47,7 @@ import {
   refuseAt,
 } from "./agent-functions.ts";
 
-const OPTIONS = ["count", "every_ms", "nodes", "title", "parameters", "variables"];
+const OPTIONS = ["count", "every_ms", "nodes", "title", "parameters", "variables", "network", "results"];
 const INVARIANT_OPTIONS = ["from_ms", "healthy_for_ms"];
 const VARIABLE_OPTIONS = ["initial", "min", "max", "choices"];
 const VALUE_OPTIONS = { parameter: [...VARIABLE_OPTIONS, "title"], variable: VARIABLE_OPTIONS };
@@ -67,6 +70,8 @@ export interface AgentKind {
   readonly options: Fields;
   readonly callback: (name: Callback) => Definition | undefined;
   readonly invariants: readonly AgentInvariant[];
+  /** The names of its `results`, each with its function. */
+  readonly results: Pairs;
 }
 
 export interface Team {
@@ -74,6 +79,8 @@ export interface Team {
   readonly kinds: readonly AgentKind[];
   /** `nodes` and `title`, as far as they are given. */
   readonly options: Fields;
+  /** The option `network`, as `defineFeature` takes it. */
+  readonly network: unknown;
   readonly parameters: Values;
   readonly variables: Values;
   /** Warnings, as sentences. */
@@ -120,6 +127,7 @@ interface Shared {
   readonly options: Map<string, Term>;
   readonly parameters: Map<string, Term>;
   readonly variables: Map<string, Term>;
+  readonly results: Map<string, Term>;
 }
 
 function declare(declared: Map<string, Term>, what: string, name: string, value: Term): void {
@@ -127,11 +135,39 @@ function declare(declared: Map<string, Term>, what: string, name: string, value:
   declared.set(name, value);
 }
 
+/** Converts the option `network`. The platform checks the degree and the pairs, because they depend on the team's size. */
+function convertNetwork(term: Term, program: Program): unknown {
+  const isPair = (one: Term): one is Tuple => isTuple(one) && one.length === 2;
+  const convert = (part: Term): unknown =>
+    isNumber(part) || typeof part === "string" || isBinary(part) ? plain(part) : printed(part, program);
+  if (term === "ring" || term === "grid") return term;
+  if (isPair(term) && term[0] === "random") return { random: convert(term[1]) };
+  const items = itemsOf(term);
+  if (items?.every(isPair)) return items.map((pair) => pair.map(convert));
+  const wrong = items?.find((one) => !isPair(one)) ?? term;
+  throw new Error(
+    `network must be :ring, :grid, {:random, degree} or a list of pairs such as {0, 1}; got ${printed(wrong, program)}`,
+  );
+}
+
+function readResults(term: Term, program: Program): Pairs {
+  const pairs = term === undefined ? [] : pairsIn(term);
+  const wrong = pairs?.find(([, fun]) => !isFun(fun) || fun.arity !== 1);
+  if (pairs !== undefined && wrong === undefined) return pairs;
+  throw new Error(
+    `results must be a keyword list of functions of the states, such as [gini: &gini/1]; got ${printed(wrong ?? term, program)}`,
+  );
+}
+
 function readKind(module: ElixirModule, program: Program, shared: Shared): AgentKind {
   const ask = (name: string, ...args: Term[]): Term =>
     observe(module.name, name, args, { program, callsMax: CALLS_MAX });
   const given = optionsIn("use MABEAM.Agent", ask("__agent__"), OPTIONS);
+  const results = given.flatMap(([option, term]) => (option === "results" ? readResults(term, program) : []));
+  for (const [name, fun] of results) declare(shared.results, "result", name, fun);
   for (const [option, term] of given) {
+    if (option === "network")
+      declare(shared.options, "option", option, convertNetwork(term, program) as Term);
     if (option === "nodes" || option === "title") declare(shared.options, "option", option, term);
     if (option !== "parameters" && option !== "variables") continue;
     const what = option === "parameters" ? "parameter" : "variable";
@@ -150,6 +186,7 @@ function readKind(module: ElixirModule, program: Program, shared: Shared): Agent
     options: fieldsOf(given, ["count", "every_ms"]),
     callback: (name) => callbackIn(module, name),
     invariants: invariantsOf(module, ask("__info__", "attributes")),
+    results,
   };
 }
 
@@ -189,7 +226,12 @@ export function teamOf(project: CompiledProject): Team | undefined {
   const used = namesUsedIn(program);
   const unused = modules.flatMap((module) => checkFunctions(module, used));
   checkInvariantNames(modules);
-  const shared: Shared = { options: new Map(), parameters: new Map(), variables: new Map() };
+  const shared: Shared = {
+    options: new Map(),
+    parameters: new Map(),
+    variables: new Map(),
+    results: new Map(),
+  };
   const kinds = modules.map((module) => {
     try {
       return readKind(module, program, shared);
@@ -202,6 +244,7 @@ export function teamOf(project: CompiledProject): Team | undefined {
     program,
     kinds,
     options: fieldsOf([...shared.options], ["nodes", "title"]),
+    network: shared.options.get("network"),
     parameters: valuesOf([...shared.parameters]),
     variables: valuesOf([...shared.variables]),
     notes: [

@@ -3,8 +3,9 @@
 import { isTagged, type Term } from "../../engine/kernel/index.ts";
 import { pairsIn } from "../project/feature-options.ts";
 import { stringOf, textOf } from "../terms/binaries.ts";
-import { isBinary, isEmptyList, isMap, isNumber, isRef, isTuple } from "../terms/kinds.ts";
-import { itemsOf, listOf } from "../terms/lists.ts";
+import { isBinary, isEmptyList, isMap, isNumber, isRef, isTreeMap, isTuple } from "../terms/kinds.ts";
+import { itemsOf, lengthOf, listOf } from "../terms/lists.ts";
+import { entriesOf } from "../terms/map-entries.ts";
 import { structName } from "../terms/maps.ts";
 import { toNumber } from "../terms/numbers.ts";
 import { same } from "../terms/order.ts";
@@ -20,6 +21,7 @@ interface Facts {
   readonly index: number;
   readonly peers: readonly string[];
   readonly from: string | null;
+  readonly neighbours?: readonly string[];
 }
 
 interface Ballot {
@@ -34,8 +36,15 @@ interface Outcome {
   readonly reason: string | null;
 }
 
-export function agentTerm({ module }: AgentKind, { name, index, peers, from }: Facts): Term {
-  return { name, index, kind: module, peers: listOf(peers), from };
+export function agentTerm({ module }: AgentKind, { name, index, peers, from, neighbours }: Facts): Term {
+  return {
+    name,
+    index,
+    kind: module,
+    peers: listOf(peers),
+    from,
+    ...(neighbours && { neighbours: listOf(neighbours) }),
+  };
 }
 
 export function ballotTerms({ variables }: Team, { proposer, changes }: Ballot): Term[] {
@@ -103,28 +112,63 @@ export function voteOf(
   throw callbackError(kind, "handle_vote", problem);
 }
 
-/** What pages and exports show of a state: numbers, booleans and strings as they are, and other values as Elixir prints them. */
-export function fieldsOf(
-  team: Team,
-  kind: AgentKind,
-  state: Term,
-): Record<string, number | boolean | string> {
-  const definition = kind.callback("fields");
-  const shown = definition === undefined ? state : runFields(team, kind, definition, state);
-  // The fields of the library's structs, such as those of a MapSet, mean nothing to a user.
-  const isOpaque = !team.program.modules.has(structName(shown) ?? kind.module);
-  const pairs = isOpaque || isEmptyList(shown) ? undefined : pairsIn(shown);
-  return Object.fromEntries(
-    (pairs ?? [["state", shown]])
-      .filter(([name]) => name !== "__struct__")
-      .map(([name, value]) => [name, fieldValue(team, value)]),
-  );
+/** The fields of the library's structs, such as those of a MapSet, mean nothing to a user. */
+function isOpaque({ program }: Team, term: Term): boolean {
+  const struct = structName(term);
+  return struct !== undefined && !program.modules.has(struct);
 }
 
-function fieldValue({ program }: Team, value: Term): number | boolean | string {
+/** The names and terms that pages and exports show of a state. */
+export function fieldsOf(team: Team, kind: AgentKind, state: Term): readonly (readonly [string, Term])[] {
+  const definition = kind.callback("fields");
+  const shown = definition === undefined ? state : runFields(team, kind, definition, state);
+  const pairs = isOpaque(team, shown) || isEmptyList(shown) ? undefined : pairsIn(shown);
+  return (pairs ?? [["state", shown] as const]).filter(([name]) => name !== "__struct__");
+}
+
+/** Numbers, booleans and strings are shown as they are, and other values as Elixir prints them. */
+export function fieldValue({ program }: Team, value: Term): number | boolean | string {
   if (isNumber(value)) return toNumber(value);
   if (typeof value === "boolean") return value;
   const text = printed(value, program);
   // Elixir prints a binary between quotes only if it is readable text.
   return isBinary(value) && text.startsWith('"') ? textOf(value) : text;
+}
+
+/** A map's key as a part of a field's name. The key `{:cold, :left}` gives `cold.left`. */
+function keyText(team: Team, key: Term): string {
+  if (isTuple(key)) return key.map((part) => keyText(team, part)).join(".");
+  return typeof key === "string" ? key : String(fieldValue(team, key));
+}
+
+/**
+ * A small map, list or tuple as arrays and objects of field values. Undefined for any other term, and for one that has more than
+ * `size` items in a part or more than `depth` levels.
+ */
+export function plainParts(
+  team: Team,
+  term: Term,
+  limits: { readonly size: number; readonly depth: number },
+): Term {
+  let isSmall = true;
+  const convert = (part: Term, depth: number): Term => {
+    if (!isSmall || isOpaque(team, part)) return undefined;
+    const size = isTuple(part)
+      ? part.length
+      : isTreeMap(part)
+        ? part.size
+        : isMap(part)
+          ? Object.keys(part).length
+          : lengthOf(part);
+    if (size < 0) return depth === 0 ? undefined : fieldValue(team, part);
+    isSmall = size <= limits.size && depth < limits.depth;
+    if (!isSmall) return undefined;
+    const entries = isMap(part) ? entriesOf(part) : size > 0 ? pairsIn(part) : undefined;
+    if (entries === undefined)
+      return (isTuple(part) ? part : (itemsOf(part) ?? [])).map((item) => convert(item, depth + 1));
+    const shown = entries.filter(([key]) => key !== "__struct__");
+    return Object.fromEntries(shown.map(([key, value]) => [keyText(team, key), convert(value, depth + 1)]));
+  };
+  const plain = convert(term, 0);
+  return isSmall ? plain : undefined;
 }

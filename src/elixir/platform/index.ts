@@ -45,11 +45,21 @@ export {
   printed,
   runCallback,
   runInvariant,
+  runResult,
   teamCode,
 } from "./agent-callbacks.ts";
 export type { AgentHost } from "./agent-calls.ts";
 export { type AgentInvariant, type AgentKind, type Team, teamOf } from "./agent-team.ts";
-export { agentTerm, ballotTerms, checkedState, fieldsOf, messageTerm, voteOf } from "./agent-terms.ts";
+export {
+  agentTerm,
+  ballotTerms,
+  checkedState,
+  fieldsOf,
+  fieldValue,
+  messageTerm,
+  plainParts,
+  voteOf,
+} from "./agent-terms.ts";
 
 const NATIVE = "mabeam";
 const NATIVES = { ...SERVICE_FUNCTIONS, ...CONFIG_FUNCTIONS, ...EVENT_FUNCTIONS, ...VARIABLE_FUNCTIONS };

@@ -50,6 +50,7 @@ export const NODE_NAMES = "$node_names";
 
 export class Node {
   readonly index: number;
+  readonly seed: number;
   readonly name: string;
   /** See `Module.nodeName` and `Module.clusterNames`. */
   private readonly soleName: string;
@@ -146,6 +147,7 @@ export class Node {
   constructor(options: NodeOptions) {
     assert(Number.isInteger(options.index) && options.index >= 0, "a node's index is a whole number from 0");
     this.index = options.index;
+    this.seed = options.seed;
     this.name = options.name ?? nodeName(options.index);
     const modules = [...options.code.values()];
     this.firstNames = modules.find(({ clusterNames }) => clusterNames)?.clusterNames;

@@ -37,6 +37,9 @@ export class NodeContext extends TableContext implements Context {
   get nodeIncarnation(): number {
     return this.home.incarnation;
   }
+  get seed(): number {
+    return this.home.seed;
+  }
   get schedulers(): number {
     return this.home.schedulers;
   }

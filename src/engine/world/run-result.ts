@@ -25,6 +25,17 @@ export interface ResultSpec {
   readonly isTuned?: boolean;
   /** Marks a count that a run lists only while it is above zero, such as the number of agents in some state. */
   readonly isZeroIfAbsent?: boolean;
+  /** Marks a result by which a sweep compares its values only if asked to, or if no other result tells them apart. */
+  readonly isSupplementary?: boolean;
+}
+
+/** The id of a result that a user's model declares is this, followed by its name. */
+export const MODEL_RESULT_PREFIX = "results/";
+/** The id of the number of messages that a user's own agents have sent. Every run with such a team has this result. */
+export const TEAM_MESSAGES_RESULT = "team/messages";
+
+export function isModelResult({ id }: Pick<ResultSpec, "id">): boolean {
+  return id.startsWith(MODEL_RESULT_PREFIX);
 }
 
 export interface RunResult extends ResultSpec {

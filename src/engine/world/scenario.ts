@@ -216,6 +216,8 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
    * and returns the next immutable value of `world.measured`. Must not touch the world.
    */
   readonly measure?: (world: World) => unknown;
+  /** Sentences on probable mistakes in a user's code that have not failed the run. Must not touch the world. */
+  readonly notes?: (world: World) => readonly string[];
   /** Where its nodes keep cluster-wide process names, for pages that show what a lookup returns. */
   readonly nameTables?: NameTables;
   /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */

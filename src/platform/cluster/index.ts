@@ -120,7 +120,23 @@ export {
   teamNames,
 } from "./own-agents/messages.ts";
 export { crashWith, type Mistake, readMistake, recordMistake } from "./own-agents/mistakes.ts";
+export {
+  MODEL_RESULTS,
+  type ModelResult,
+  readModelResults,
+  readResultHistory,
+  spellResultName,
+} from "./own-agents/model-results.ts";
+export {
+  isRecord,
+  listFieldNames,
+  NESTED_DEPTH_MAX,
+  NESTED_VALUES_MAX,
+  PrintedValue,
+} from "./own-agents/nested-fields.ts";
+export { readTeamNetwork } from "./own-agents/network.ts";
 export { shownMetrics } from "./own-agents/no-training.ts";
+export { readTeamNotes, recordNote } from "./own-agents/notes.ts";
 export { readPrinted, recordPrinted } from "./own-agents/printed.ts";
 export { formatState, messageText, type OwnAgentReading, readOwnAgents } from "./own-agents/readings.ts";
 export {
@@ -132,7 +148,17 @@ export {
 } from "./own-agents/results.ts";
 export { whyNotWithOwnTeam } from "./own-agents/scenario.ts";
 export { hasReplied, readFirstState, readStateChanges, recordCallback } from "./own-agents/state-log.ts";
-export { type Fields, kindAt, type OwnTeamIn, ownTeamOf, sizeOf } from "./own-agents/team.ts";
+export {
+  type DeclaredResult,
+  type Fields,
+  kindAt,
+  type Link,
+  type OwnTeam,
+  type OwnTeamIn,
+  ownTeamOf,
+  sizeOf,
+  type Topology,
+} from "./own-agents/team.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { readAgentSteps, readClasses } from "./readings/agent-steps.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";

@@ -8,8 +8,8 @@ import { readParameter } from "../../api/configuration.ts";
 import { type Checker, type Cluster, defineChecker } from "../../api/define-checker.ts";
 import { defineFeature } from "../../api/define-feature.ts";
 import { definePlatform } from "../../api/define-platform.ts";
-import type { AgentFacts, AgentOptions } from "../../api/feature-options.ts";
-import { AgentMistake, checkSize } from "../../api/features/agent-callback.ts";
+import type { AgentFacts, AgentOptions, ResultFacts } from "../../api/feature-options.ts";
+import { AgentMistake, checkSize, nameElixirCallback } from "../../api/features/agent-callback.ts";
 import { startOwnTimer } from "../../api/features/agent-hooks.ts";
 import { wantedAgents } from "../../api/features/checker-gate.ts";
 import { RUN_PARAMETERS } from "../../api/features/values.ts";
@@ -25,10 +25,13 @@ import {
   callbackError,
   checkedState,
   fieldsOf,
+  fieldValue,
   messageTerm,
+  plainParts,
   printed,
   runCallback,
   runInvariant,
+  runResult,
   type Team,
   teamCode,
   voteOf,
@@ -40,7 +43,10 @@ import {
   agentName,
   isOnRoster,
   kindAt,
+  NESTED_DEPTH_MAX,
+  NESTED_VALUES_MAX,
   ownTeamOf,
+  PrintedValue,
   sizeOf,
 } from "../../platform/cluster/index.ts";
 import { besideElixir, inElixirSpelling } from "./platform-scenario.ts";
@@ -72,9 +78,17 @@ function namingMistakes<T>(act: () => T): T {
   }
 }
 
+function showField(team: Team, term: Term): Term {
+  const value = fieldValue(team, term);
+  const parts = plainParts(team, term, { size: NESTED_VALUES_MAX, depth: NESTED_DEPTH_MAX });
+  return parts === undefined ? value : new PrintedValue(String(value), parts);
+}
+
 function behaviourOf(team: Team, kind: AgentKind): AgentOptions<Term> {
-  const call = (ctx: Context, name: StateCallback | "handle_vote", args: Term[], agent: AgentFacts): Term =>
-    runCallback(ctx, { team, kind, host: hostOf(ctx) }, name, [...args, agentTerm(kind, agent)]);
+  const call = (ctx: Context, name: StateCallback | "handle_vote", args: Term[], agent: AgentFacts): Term => {
+    nameElixirCallback(name);
+    return runCallback(ctx, { team, kind, host: hostOf(ctx) }, name, [...args, agentTerm(kind, agent)]);
+  };
   const nextState = (ctx: Context, name: StateCallback, args: Term[], agent: AgentFacts): Term =>
     namingMistakes(() => {
       const before = args.at(-1);
@@ -105,7 +119,8 @@ function behaviourOf(team: Team, kind: AgentKind): AgentOptions<Term> {
           return votes.find(({ decision }) => decision !== "accept") ?? votes[0];
         }),
     }),
-    fields: (state) => fieldsOf(team, kind, state),
+    fields: (state) =>
+      Object.fromEntries(fieldsOf(team, kind, state).map(([name, term]) => [name, showField(team, term)])),
     formatMessage: (message) => printed(message, team.program),
   };
 }
@@ -178,6 +193,22 @@ function checkerOf(team: Team, invariant: AgentInvariant): Checker {
   return { ...on(), source: "MABEAM.Agent", create: (world) => on(world.nodes).create(world) };
 }
 
+function resultsOf(team: Team): Definition["results"] {
+  const entries = team.kinds.flatMap((kind) =>
+    kind.results.map(([name, fun]) => {
+      const compute = (all: States, facts: ResultFacts): number | boolean | null =>
+        runResult(team, kind, fun, {
+          agents: (of) => Object.keys(of === undefined ? all : facts.states(of)),
+          parameter: (parameter) => facts.parameter(parameter),
+          nowUs: () => facts.nowUs,
+          states: (of) => (team.kinds.length === 1 ? all : facts.states(of)),
+        });
+      return [name, compute] as const;
+    }),
+  );
+  return entries.length === 0 ? undefined : Object.fromEntries(entries);
+}
+
 function variablesOf({ variables }: Team): NonNullable<Definition["variables"]> {
   return Object.entries(variables.options).map(([name, option]) => {
     const { isWhole, ...given } = option as { isWhole?: boolean; initial?: unknown; choices?: unknown };
@@ -193,11 +224,14 @@ function variablesOf({ variables }: Team): NonNullable<Definition["variables"]> 
 
 function build(project: CompiledProject, team: Team): Scenario {
   const { kinds, options } = team;
+  const results = resultsOf(team);
   const feature = defineFeature({
     id: FEATURE,
     agents: Object.fromEntries(kinds.map((kind) => [kind.name, behaviourOf(team, kind)])),
     parameters: team.parameters.options as NonNullable<Definition["parameters"]>,
     variables: variablesOf(team),
+    ...(team.network !== undefined && { network: team.network as NonNullable<Definition["network"]> }),
+    ...(results && { results }),
     defaults: options["nodes"] === undefined ? {} : { nodes: options["nodes"] as number },
     checkers: kinds.flatMap(({ invariants }) => invariants.map((one) => checkerOf(team, one))),
   });
@@ -209,6 +243,10 @@ function build(project: CompiledProject, team: Team): Scenario {
   }));
 }
 
+/** A problem with the network or the results quotes the user's own names, which must keep their spelling. */
+const spellProblem = (message: string): string =>
+  /^(network|results)\b/.test(message) ? message : inElixirSpelling(message);
+
 /** Builds the team's scenario. For an invalid option it throws a `CompileError`, which names the option as Elixir spells it. */
 export function teamScenario(project: CompiledProject, team: Team): Scenario {
   try {
@@ -218,7 +256,7 @@ export function teamScenario(project: CompiledProject, team: Team): Scenario {
     const { message } = error as Error;
     const kind = team.kinds.find(({ name }) => message.startsWith(at(name)))?.name;
     const problem =
-      kind === undefined ? inElixirSpelling(message) : inElixirSpelling(message.slice(at(kind).length));
+      kind === undefined ? spellProblem(message) : inElixirSpelling(message.slice(at(kind).length));
     return team.refuse(problem.replace(/^(agents|defaults): /, ""), kind);
   }
 }

@@ -4,7 +4,13 @@ import { csvTable } from "../../../analysis/exports/csv.ts";
 import type { FormatWriters } from "../../../analysis/exports/export-format.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure, SECOND_US } from "../../../engine/base/index.ts";
-import { indexOfAgent, kindAt, ownAgentsIn, ownTeamOf } from "../../../platform/cluster/index.ts";
+import {
+  indexOfAgent,
+  kindAt,
+  listFieldNames,
+  ownAgentsIn,
+  ownTeamOf,
+} from "../../../platform/cluster/index.ts";
 
 const FIRST_COLUMNS = ["time_s", "agent", "kind"];
 
@@ -16,7 +22,7 @@ function writeAgentsCsv({ samples, world }: Run): string {
       fields: new Map(Object.entries(fields)),
     })),
   );
-  const names = [...new Set(lines.flatMap(({ fields }) => [...fields.keys()]))];
+  const names = listFieldNames(lines.map(({ fields }) => Object.fromEntries(fields)));
   return csvTable(
     [...FIRST_COLUMNS, ...names.map((name) => (FIRST_COLUMNS.includes(name) ? `state.${name}` : name))],
     lines.map(({ first, fields }) => [

@@ -6,6 +6,7 @@ import { AGENT_REPLICAS, isNewer } from "../model/replicas.ts";
 import { type AgentReading, readAgents } from "../readings/agents.ts";
 import { readServerState } from "../readings/team.ts";
 import { indexOfAgent } from "./messages.ts";
+import { type FieldEntry, flattenField, isRecord, NESTED_VALUES_MAX, PrintedValue } from "./nested-fields.ts";
 import { type AgentKind, type Fields, kindAt, type OwnTeam, ownTeamOf } from "./team.ts";
 
 const TEXT_LENGTH_MAX = 80;
@@ -27,30 +28,55 @@ export function readOwnAgents(
 ): readonly OwnAgentReading[] {
   const team = ownTeamOf(nodes[0]);
   if (team === undefined) return [];
-  return agents.map(({ agent, status, node, home, restarts, pid, staleCopies }) => {
-    const kind = kindAt(team, indexOfAgent(agent));
+  const read = agents.map((reading) => {
+    const { agent, node, pid, staleCopies } = reading;
     const runningOn = (index: number): Checkpoint | undefined =>
       readServerState<AgentState>(nodes[index], agent)?.learnt;
-    const fieldsIn = (checkpoint: Checkpoint | undefined): Fields | null => {
+    const current = (pid === null ? undefined : runningOn(node)) ?? newestReplica(nodes, agent, staleCopies);
+    const kind = kindAt(team, indexOfAgent(agent));
+    const [own = null, ...copies] = [current, ...staleCopies.map(runningOn)].map((checkpoint) => {
       const state = stateIn(team, checkpoint);
       return state === undefined ? null : fieldsOf(kind, state);
-    };
-    const current = (pid === null ? undefined : runningOn(node)) ?? newestReplica(nodes, agent, staleCopies);
-    const isolatedCopies = staleCopies.map((index) => ({ node: index, fields: fieldsIn(runningOn(index)) }));
-    return {
-      agent,
-      kind: kind.name,
-      status,
-      node,
-      home,
-      restarts,
-      fields: fieldsIn(current),
-      isolatedCopies,
-    };
+    });
+    return { ...reading, kind: kind.name, own, copies };
+  });
+  const join = joinFields(read.flatMap(({ own }) => own ?? []));
+  return read.map(({ agent, kind, status, node, home, restarts, staleCopies, own, copies }) => {
+    const isolatedCopies = staleCopies.map((index, copy) => ({
+      node: index,
+      fields: join(copies[copy] ?? null),
+    }));
+    return { agent, kind, status, node, home, restarts, fields: join(own), isolatedCopies };
   });
 }
 
-function stateIn({ stateField }: OwnTeam, checkpoint: Checkpoint | undefined): Term {
+/** The fields of one state: its own, and for each of those the values that are nested in it. */
+interface StateFields {
+  readonly own: Fields;
+  readonly nested: readonly (readonly [field: string, entries: readonly FieldEntry[]])[];
+}
+
+/**
+ * Returns a function that appends a state's nested fields to its own. A field in which the team has too many different names, such
+ * as a map by sender, gets none. A user's own field wins over a nested one of the same name.
+ */
+function joinFields(team: readonly StateFields[]): (fields: StateFields | null) => Fields | null {
+  const names = new Map<string, Set<string>>();
+  for (const [field, entries] of team.flatMap(({ nested }) => nested)) {
+    const known = names.get(field) ?? new Set();
+    for (const [name] of entries) known.add(name);
+    names.set(field, known);
+  }
+  return (fields) => {
+    if (fields === null) return null;
+    const added = fields.nested
+      .flatMap(([field, entries]) => ((names.get(field)?.size ?? 0) > NESTED_VALUES_MAX ? [] : entries))
+      .filter(([name]) => !Object.hasOwn(fields.own, name));
+    return { ...fields.own, ...Object.fromEntries(added.map(([name, value]) => [name, shown(value)])) };
+  };
+}
+
+export function stateIn({ stateField }: OwnTeam, checkpoint: Checkpoint | undefined): Term {
   return (checkpoint as Readonly<Record<string, Term>> | undefined)?.[stateField];
 }
 
@@ -65,11 +91,8 @@ function newestReplica(
     .reduce<Checkpoint | undefined>((best, one) => (best && !isNewer(one, best) ? best : one), undefined);
 }
 
-function isRecord(value: Term): value is Readonly<Record<string, Term>> {
-  return typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype;
-}
-
 function shown(value: Term): Fields[string] {
+  if (value instanceof PrintedValue) return value.text.slice(0, TEXT_LENGTH_MAX);
   if (typeof value === "boolean" || Number.isFinite(value)) return value as number | boolean;
   return (typeof value === "string" ? value : textOf(value, TEXT_LENGTH_MAX)).slice(0, TEXT_LENGTH_MAX);
 }
@@ -88,13 +111,24 @@ function textOf(value: Term, room: number): string {
   return Array.isArray(value) ? `[${text}]` : `{${text}}`;
 }
 
-function fieldsOf({ fields }: AgentKind, state: Term): Fields {
+function fieldsOf({ fields }: AgentKind, state: Term): StateFields {
   try {
     const given = fields === undefined ? state : fields(state);
-    const entries = isRecord(given) ? Object.entries(given) : [["state", given] as const];
-    return Object.fromEntries(entries.slice(0, FIELDS_MAX).map(([name, value]) => [name, shown(value)]));
+    const entries = (isRecord(given) ? Object.entries(given) : [["state", given] as const]).slice(
+      0,
+      FIELDS_MAX,
+    );
+    return {
+      own: Object.fromEntries(entries.map(([name, value]) => [name, shown(value)])),
+      nested: entries.flatMap(([name, value]) =>
+        typeof value === "object" ? [[name, flattenField(name, value)] as const] : [],
+      ),
+    };
   } catch (error) {
-    return { error: `fields failed: ${error instanceof Error ? error.message : String(error)}` };
+    return {
+      own: { error: `fields failed: ${error instanceof Error ? error.message : String(error)}` },
+      nested: [],
+    };
   }
 }
 
@@ -114,5 +148,6 @@ export function messageText(
 
 /** The fields of any state that an agent has had. */
 export function formatState(team: OwnTeam, agent: string, state: Term): Fields {
-  return fieldsOf(kindAt(team, indexOfAgent(agent)), state);
+  const fields = fieldsOf(kindAt(team, indexOfAgent(agent)), state);
+  return joinFields([fields])(fields) ?? {};
 }

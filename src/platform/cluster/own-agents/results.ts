@@ -1,12 +1,15 @@
 /** What a run keeps of a user's own agents for every second, their results, and their section of the summary. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import { type RunResult, TEXT_VALUES_MAX } from "../../../engine/world/run-result.ts";
+import { type RunResult, TEAM_MESSAGES_RESULT, TEXT_VALUES_MAX } from "../../../engine/world/run-result.ts";
 import type { SummaryInput } from "../../../engine/world/scenario.ts";
 import type { PlatformFeature } from "../features/feature.ts";
 import { featureSample } from "../features/readers.ts";
 import { type MessageCounts, readMessageCounts } from "./message-log.ts";
 import { agentsRun } from "./mistakes.ts";
+import { type ModelResult, readModelResults } from "./model-results.ts";
+import { listFieldNames } from "./nested-fields.ts";
+import { readTeamNotes } from "./notes.ts";
 import { type OwnAgentReading, readOwnAgents } from "./readings.ts";
 import type { Fields } from "./team.ts";
 
@@ -38,7 +41,10 @@ export const TEAM_RESULTS: PlatformFeature = {
   checkers: [agentsRun],
   sample: sampleOwnAgents,
   sampleTelemetry: readMessageCounts,
-  results: fieldResults,
+  results: (nodes, { network }) => [
+    ...fieldResults(nodes),
+    messageResult(readMessageCounts({ nodes, network })),
+  ],
 };
 
 /** Reads the agents' fields from the `custom` part of one of the run's samples. */
@@ -60,9 +66,14 @@ export interface TeamSummary {
   readonly fields: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** The fields of each agent that has begun, by its name. */
   readonly agents: Readonly<Record<string, Fields>>;
+  /** Only if the model declares `results`. Each is `{ name, type: "number", value }` or `{ name, type: "condition", heldAtUs }`, with null for no value. */
+  readonly results?: readonly ModelResult[];
+  /** Only if there are any: sentences on probable mistakes that did not fail the run. */
+  readonly notes?: readonly string[];
 }
 
-export function summarizeTeam(nodes: readonly Node[], { network }: SummaryInput): TeamSummary {
+export function summarizeTeam(nodes: readonly Node[], { network, measured }: SummaryInput): TeamSummary {
+  const [results, notes] = [readModelResults({ nodes, measured }), readTeamNotes({ nodes, measured })];
   const agents = readOwnAgents(nodes);
   return {
     kinds: tally(agents.map(({ kind }) => kind)),
@@ -71,6 +82,19 @@ export function summarizeTeam(nodes: readonly Node[], { network }: SummaryInput)
     agents: Object.fromEntries(
       agents.flatMap(({ agent, fields }) => (fields === null ? [] : [[agent, fields]])),
     ),
+    ...(results.length > 0 && { results }),
+    ...(notes.length > 0 && { notes }),
+  };
+}
+
+function messageResult({ sent }: MessageCounts): RunResult {
+  return {
+    id: TEAM_MESSAGES_RESULT,
+    title: "Messages of the agents",
+    unit: "",
+    kind: "total",
+    isSupplementary: true,
+    value: sent,
   };
 }
 
@@ -84,7 +108,9 @@ const STATISTIC_TITLES: Readonly<Record<string, string>> = {
 /** The figures of `TeamSummary.fields`, as `agents/FIELD/STATISTIC` or `agents/FIELD/VALUE`. */
 function fieldResults(nodes: readonly Node[]): readonly RunResult[] {
   const agents = readOwnAgents(nodes);
-  return fieldNames(agents).flatMap((field) => {
+  const names = fieldNames(agents);
+  return names.flatMap((field) => {
+    const isNested = names.some((other) => field.startsWith(`${other}.`));
     const isNumeric = agents.some(({ fields }) => typeof fields?.[field] === "number");
     const [[, figures = {}] = []] = statisticsOf(agents, field, TEXT_VALUES_MAX);
     return Object.entries(figures).map(([key, value]) => ({
@@ -93,13 +119,14 @@ function fieldResults(nodes: readonly Node[]): readonly RunResult[] {
       unit: "",
       kind: "final",
       ...(!isNumeric && { isZeroIfAbsent: true }),
+      ...(isNested && { isSupplementary: true }),
       value,
     }));
   });
 }
 
 function fieldNames(agents: readonly OwnAgentReading[]): readonly string[] {
-  return [...new Set(agents.flatMap(({ fields }) => Object.keys(fields ?? {})))];
+  return listFieldNames(agents.map(({ fields }) => fields));
 }
 
 function tally(words: readonly string[]): Readonly<Record<string, number>> {

@@ -7,6 +7,7 @@ import { HANDWRITING_ACTIONS } from "../setup/handwriting-actions.ts";
 import { INTEREST_ACTIONS } from "../tuning/actions.ts";
 import { restoresModel } from "../tuning/checkers/probation.ts";
 import { TRAINING_ONLY, withTrainingOff } from "./no-training.ts";
+import { readTeamNotes } from "./notes.ts";
 import { summarizeTeam } from "./results.ts";
 import type { OwnTeamIn } from "./team.ts";
 
@@ -39,6 +40,7 @@ export function withoutTraining(platform: Scenario, teamIn: OwnTeamIn): Scenario
       .filter((spec) => !TRAINING_ACTIONS.includes(spec))
       .map((spec) => ({ ...spec, what: EFFECTS.get(spec.kind) ?? spec.what }))
       .map((spec) => (spec.role === "order" ? { ...spec, samples: [] } : spec)),
+    notes: readTeamNotes,
     checkFiles: (parameters) => whyNoTeam(teamIn, parameters),
     summarize(nodes, given) {
       const summary = platform.summarize?.(nodes, {

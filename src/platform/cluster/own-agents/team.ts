@@ -17,6 +17,23 @@ export interface AgentKind {
   readonly formatMessage?: ((message: Term) => string) | undefined;
 }
 
+/** Two agents that are neighbours, by their indexes. */
+export type Link = readonly [number, number];
+
+/** The option `network`, validated for the team's size. */
+export type Topology =
+  | { readonly shape: "ring" }
+  | { readonly shape: "grid" }
+  | { readonly shape: "random"; readonly degree: number }
+  | { readonly shape: "pairs"; readonly links: readonly Link[] };
+
+/** An entry of the option `results`. */
+export interface DeclaredResult {
+  readonly name: string;
+  /** Calls the user's function with the agents' states by name. It throws if that fails, or returns anything else. */
+  readonly compute: (states: Readonly<Record<string, Term>>, nowUs: number) => number | boolean | null;
+}
+
 export interface OwnTeam {
   /** The id of the feature that defines it. */
   readonly feature: string;
@@ -24,6 +41,8 @@ export interface OwnTeam {
   readonly stateField: string;
   /** The kinds of agent. The agents are numbered in this order. */
   readonly kinds: readonly AgentKind[];
+  readonly topology: Topology | undefined;
+  readonly results: readonly DeclaredResult[];
 }
 
 /** Builds the team for a run with these parameters. */
@@ -41,7 +60,7 @@ export function sizeOf({ kinds }: OwnTeam): number {
 }
 
 /** The kind of the agent with this index in the roster. An agent that is added later is of the most numerous kind. */
-export function kindAt({ kinds }: OwnTeam, index: number): AgentKind {
+export function kindAt({ kinds }: Pick<OwnTeam, "kinds">, index: number): AgentKind {
   let end = 0;
   for (const kind of kinds) {
     end += kind.count;
