@@ -13,7 +13,7 @@ import {
 } from "../../platform/cluster/index.ts";
 import type { PartOptions, ResultFacts } from "../feature-options.ts";
 import { noSuch } from "./on-platform.ts";
-import { entriesOf, requireTypes } from "./options.ts";
+import { entriesOf } from "./options.ts";
 
 /**
  * Results that a team of your own declares.
@@ -70,7 +70,8 @@ export function readTopology(network: unknown, size: number, values: Parameters)
 
 export function checkResults(results: TeamOptions["results"]): void {
   const names = entriesOf("results", results).map(([name]) => name);
-  requireTypes("results", results ?? {}, "function", names);
+  const [other] = Object.entries(results ?? {}).find(([, result]) => typeof result !== "function") ?? [];
+  if (other !== undefined) throw new Error(`results: ${other} must be a function of the states`);
   const misnamed = names.find((name) => !/^\p{L}[\p{L}\p{N}_]{0,59}\??$/u.test(name));
   if (misnamed !== undefined)
     throw new Error(`results: "${misnamed}" must be a word of up to 60 letters, digits and _`);
