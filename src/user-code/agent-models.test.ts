@@ -47,7 +47,7 @@ describe("nested values", () => {
     const { team, results } = await play("fixtures/agent-models/qlearn.ex");
     expect(Object.keys(team.agents.agent_01)).toEqual(["move", "q", "reward", "round", "q.a", "q.b"]);
     expect(team.agents.agent_01.q).toContain(`a: ${team.agents.agent_01["q.a"]}`);
-    expect(results["agents/q.a/max"]).toBeGreaterThan(0.9);
+    expect(results["agents/q.a/sum"]).toBe(team.agents.agent_01["q.a"] + team.agents.agent_02["q.a"]);
   });
 
   it("are read from Elixir's maps, tuples and lists, unless they are large or opaque", async () => {
