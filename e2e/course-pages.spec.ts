@@ -22,6 +22,11 @@ const title = (page: Page) => page.getByRole("main").getByRole("heading", { leve
 const topOf = async (element: Locator) => Math.round((await element.boundingBox())?.y ?? Number.NaN);
 const expectTop = (element: Locator, top: number) =>
   expect.poll(async () => Math.abs((await topOf(element)) - top)).toBeLessThanOrEqual(2);
+/** `click` would scroll the page and try again if a loading figure moved the element by a fraction of a pixel. */
+const clickInPlace = async (element: Locator) => {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await element.boundingBox()) ?? {};
+  await element.page().mouse.click(x + width / 2, y + height / 2);
+};
 const expectLive = async (page: Page) => {
   await expect(page.locator("#root .chapter")).toBeVisible();
   await expect(page.locator("#static-page")).toHaveCount(0);
@@ -85,11 +90,36 @@ test("a chapter comes alive where it was being read, and Back returns there from
   await expectLive(page);
   await expect(page).toHaveURL(`${address}course-agents.html#/course/agents`);
   await expectTop(link, top);
-  await link.click();
+  await clickInPlace(link);
   await expect(page).toHaveURL(new RegExp(`^${address}#/run/platform`));
   await expect(page).toHaveTitle(`${await page.locator(".scenario-title").innerText()} · MABEAM Live`);
   await page.goBack();
   await expect(page).toHaveURL(`${address}#/course/agents`);
+  await expectTop(link, top);
+});
+
+test("Back returns to the link that was pressed, although a figure above it loads only then", async ({
+  page,
+}) => {
+  let load = (): void => undefined;
+  const mayLoad = new Promise<void>((resolve) => {
+    load = resolve;
+  });
+  await page.route("**/assets/fault-facade-*", (route) => mayLoad.then(() => route.continue()));
+  await page.goto(`${await host.start()}#/course/agents`);
+  const link = page.getByRole("link", { name: "Open the original team" });
+  await page.waitForFunction(() => history.state !== null);
+  await link.evaluate((element) => element.scrollIntoView({ block: "end" }));
+  await expect(page.getByRole("heading", { name: "Make a proposal that wins" })).toBeInViewport();
+  await expect(page.locator(".chapter-card[aria-busy]")).toHaveCount(0);
+  const top = await topOf(link);
+  await clickInPlace(link);
+  await expect(page.locator(".course")).toHaveCount(0);
+  await page.goBack();
+  await expectTop(link, top);
+  load();
+  const figure = page.locator(".chapter-figure", { hasText: "Proposed batch size" });
+  await expect(figure.locator(".picture-container svg").first()).toBeVisible();
   await expectTop(link, top);
 });
 

@@ -8,7 +8,7 @@ export type ReadingPosition = readonly (readonly [block: string, topPx: number])
 
 const BLOCKS = ".chapter > :not(.chapter-section), .chapter-section > *, .course-overview > li";
 const NAME_LENGTH = 40;
-const INPUTS = ["wheel", "touchstart", "pointerdown", "keydown"];
+const INPUTS = ["wheel", "touchstart", "keydown"];
 
 /** The page's blocks by name. A name is the same in the static page and in the live one, and does not depend on the reader's answers. */
 function blocksIn(page: Element): ReadonlyMap<string, HTMLElement> {
@@ -24,8 +24,11 @@ function blocksIn(page: Element): ReadonlyMap<string, HTMLElement> {
   return blocks;
 }
 
-/** Measures the position. The blocks that begin in view come first; those above them, back to their heading, are fallbacks. */
-export function measurePosition(page: Element): ReadingPosition {
+/**
+ * Measures the position. The block that the reader has `pressed` comes first, because a figure between it and the window's top may
+ * still grow. Then come the blocks that begin in view; those above them, back to their heading, are fallbacks.
+ */
+export function measurePosition(page: Element, pressed?: EventTarget | null): ReadingPosition {
   const viewTop = Math.max(0, page.getBoundingClientRect().top);
   const all = [...blocksIn(page)].map(([name, block]) => ({
     name,
@@ -36,7 +39,8 @@ export function measurePosition(page: Element): ReadingPosition {
   const above = shown.filter(({ top }) => top < viewTop);
   const heading = above.findLastIndex(({ block }) => block.matches("h2"));
   const chosen = [...shown.slice(above.length), ...above.slice(Math.max(0, heading)).reverse()];
-  return chosen.map(({ name, top }) => [name, top]);
+  const own = shown.filter(({ block }) => pressed instanceof Node && block.contains(pressed));
+  return [...new Set([...own, ...chosen])].map(({ name, top }) => [name, top]);
 }
 
 /** Scrolls to the first block of the position that still exists, and returns that block. */
@@ -71,6 +75,12 @@ export function holdPosition(page: Element, position: ReadingPosition, signal: A
   const wasMoved = (): boolean => page.scrollHeight === scrollHeight && page.scrollTop !== scrollTop;
   page.addEventListener("scroll", () => wasMoved() && release(), { signal });
   for (const type of INPUTS) addEventListener(type, release, { signal, capture: true, passive: true });
+  // A press holds the page until it ends, so that no figure moves its target away from under the pointer.
+  const settle = (): void => {
+    if (isHeld && !wasMoved()) scrollToPosition(page, position);
+    release();
+  };
+  addEventListener("click", settle, { signal, capture: true });
   signal.addEventListener("abort", release);
   return () => isHeld;
 }

@@ -57,12 +57,14 @@ export function useReadingPosition(
     const left = new AbortController();
     const isHeld = position && holdPosition(page, position, left.signal);
     if (position === undefined) go();
-    const save = (): void => {
-      const now = position && isHeld?.() ? position : page.scrollTop > 0 ? measurePosition(page) : [];
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const save = (event?: Event): void => {
+      clearTimeout(timer);
+      const now =
+        position && isHeld?.() ? position : page.scrollTop > 0 ? measurePosition(page, event?.target) : [];
       lastKey.current = entryKey(link) ?? lastKey.current;
       writePosition(entryKey(link), now);
     };
-    let timer: ReturnType<typeof setTimeout> | undefined;
     const saveSoon = (): void => {
       clearTimeout(timer);
       timer = setTimeout(save, SAVE_DELAY_MS);
