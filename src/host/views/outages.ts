@@ -8,6 +8,8 @@ export interface Outage {
   readonly kind: "crashed" | "paused" | "killed" | "cut off" | "links cut" | "link flaps";
   /** The nodes that it names; none for single links. */
   readonly nodes: readonly string[];
+  /** The two nodes of a link that flaps. */
+  readonly ends?: readonly string[];
   /** "n1, n2 cut off". */
   readonly label: string;
   readonly fromUs: number;
@@ -79,7 +81,12 @@ function whatOf(action: Action, label: string): What | undefined {
     case "cut_links":
       return { kind: "links cut", nodes: [], label };
     case "flap_link":
-      return { kind: "link flaps", nodes: [], label: `link ${action.target} flaps` };
+      return {
+        kind: "link flaps",
+        nodes: [],
+        ends: action.target.split(/[->]/),
+        label: `link ${action.target} flaps`,
+      };
     case "kill_process":
       return { kind: "killed", nodes: [], label };
     default:

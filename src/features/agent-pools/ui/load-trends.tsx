@@ -33,7 +33,11 @@ const Trends = memo(function Trends(
     Object.values(pools).reduce((sum, sizes) => sum + (sizes[index] ?? 0), 0),
   );
   const trends = [
-    { title: "Load", values: rates["Arrived"] ?? [], text: (value: number) => `${Math.round(value)} jobs/s` },
+    {
+      title: "Arrivals, measured",
+      values: rates["Arrived"] ?? [],
+      text: (value: number) => `${Math.round(value)} jobs/s`,
+    },
     { title: isNarrow ? "Agents" : "Agents in service", values: serving, text: String },
     {
       title: isNarrow ? "Latency" : "Job latency, p95",

@@ -10,7 +10,6 @@ import { type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
 import { AgentShape, Box, Label } from "../../../web/picture/shapes.tsx";
 import { AGENT_TYPES, type AgentType } from "../model/agent-types.ts";
 import { JOBS_MAX } from "../model/directory.ts";
-import { RECENT_US } from "../model/job-book.ts";
 import type { JobKind } from "../model/jobs.ts";
 import type { Pools } from "../view/pools-view.ts";
 import type { AgentQueue } from "../view/queues.ts";
@@ -106,6 +105,8 @@ function Balancer(props: {
   const {
     data: {
       traffic,
+      settings,
+      isComparing,
       queues: { waiting },
       pinned,
     },
@@ -119,9 +120,9 @@ function Balancer(props: {
   const caption = isNarrow ? { x: centre, y: 10 } : { x: 58, y: at.y - 2 };
   return (
     <>
-      <Label at={caption} size={15} isBold>{`${Math.round(traffic.arrivedPerSecond)} jobs/s`}</Label>
+      <Label at={caption} size={15} isBold>{`${isComparing ? 0 : settings.jobsPerSecond} jobs/s`}</Label>
       <Label at={{ x: caption.x, y: caption.y + 17 }} tone="neutral">
-        {`in the last ${RECENT_US / 1_000_000} s`}
+        {isComparing ? "arrivals pause" : "on average"}
       </Label>
       <Link {...inflow} />
       <Flow {...inflow} count={Math.min(6, Math.ceil(traffic.arrivedPerSecond / 8))} />

@@ -9,7 +9,7 @@ import { counted } from "../../../web/widgets/words.ts";
 import type { BoostingData, ShardRow } from "../view/boosting-view.ts";
 import type { Area } from "./histogram.tsx";
 import { NodeStrip } from "./node-strip.tsx";
-import { type Comparison, tellsComparison } from "./outcome.ts";
+import type { Comparison } from "./outcome.ts";
 import { ComparisonLine, ScorePanel, SumPanel, TrialsPanel } from "./panels.tsx";
 import { isTakenOver, ShardCards } from "./shard-cards.tsx";
 import { TreeDrawing } from "./tree-drawing.tsx";
@@ -111,9 +111,7 @@ function Scene({
       {scores ? <ScorePanel {...areas.sum} report={scores} /> : <SumPanel {...areas.sum} data={data} />}
       <Heading over={areas.tree}>{treeTitle(data)}</Heading>
       {drawn === null ? null : <TreeDrawing {...areas.tree} tree={drawn} depth={hyperparameters.depth} />}
-      {data.log.length > 0 && !tellsComparison(data, comparison) && (
-        <ComparisonLine y={height - 12} {...{ comparison, isNarrow }} />
-      )}
+      {data.log.length > 0 && <ComparisonLine y={height - 12} {...{ comparison, isNarrow }} />}
       {isNarrow || growing === null ? null : (
         <>
           <Link {...toSum} hasArrow />

@@ -23,11 +23,6 @@ function named(agents: readonly string[]): string {
   return distinct.length > NAMES_MAX ? counted(distinct.length, "agent") : listed(distinct);
 }
 
-/** Whether the outcome already says how the model compares with a single machine's, so that the picture need not. */
-export function tellsComparison(data: BoostingData, comparison: Comparison): boolean {
-  return comparison === "different" || (data.phase !== "done" && outcomeOf(data, comparison).tone === "good");
-}
-
 function takeoverOutcome(
   { moves, rounds }: Takeover,
   { shards }: BoostingData,

@@ -35,6 +35,9 @@ const WIDE = {
   timeline: { at: { x: 4, y: 232 }, width: 952, height: 166 },
 };
 
+/** While no version has been taken out, the two tracks use its room. */
+const WIDE_WITHOUT_ENDED: typeof WIDE = { ...WIDE, stable: { x: 712, y: 6 }, canary: { x: 712, y: 118 } };
+
 const NARROW: typeof WIDE = {
   gateway: { at: { x: 70, y: 2 }, width: 220, height: 44 },
   failures: { at: { x: 136, y: 66 }, width: 88, height: 24 },
@@ -52,13 +55,20 @@ function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
+const hasEnded = ({ subject }: Release): boolean =>
+  subject !== null && subject.status !== "stable" && subject.status !== "canary";
+
+function chooseLayout(release: Release, isNarrow: boolean): typeof WIDE {
+  return isNarrow ? NARROW : hasEnded(release) ? WIDE : WIDE_WITHOUT_ENDED;
+}
+
 export function ReleaseScene(props: ReleasePictureProps): ReactNode {
   const { release, isNarrow, answersPerSecond } = props;
   const { canary, subject } = release;
-  const layout = isNarrow ? NARROW : WIDE;
+  const layout = chooseLayout(release, isNarrow);
   const { gateway, box } = layout;
-  const hasEnded = subject !== null && subject.status !== "stable" && subject.status !== "canary";
-  const wasCanary = hasEnded && subject.promotedS === null;
+  const isEnded = subject !== null && hasEnded(release);
+  const wasCanary = isEnded && subject.promotedS === null;
   const [x, y] = [gateway.width / 2, gateway.height / 2];
   const exit = isNarrow
     ? {
@@ -98,7 +108,7 @@ export function ReleaseScene(props: ReleasePictureProps): ReactNode {
           {`v${subject.version} out`}
         </Label>
       ) : null}
-      {hasEnded ? <Ended version={subject} {...props} /> : null}
+      {isEnded ? <Ended version={subject} {...props} /> : null}
       <AnswersOverTime release={release} isNarrow={isNarrow} {...layout.timeline} />
     </>
   );
@@ -136,7 +146,7 @@ function toneOf(version: ReleasedVersion | null, track: Track): Tone {
 }
 
 function Route({ release, track, canaryPercent, answersPerSecond, isNarrow }: TrackProps): ReactNode {
-  const layout = isNarrow ? NARROW : WIDE;
+  const layout = chooseLayout(release, isNarrow);
   const { gateway, box } = layout;
   const ofCanary = release.canary === null ? 0 : canaryPercent;
   const percent = release[track] === null ? 0 : track === "canary" ? ofCanary : 100 - ofCanary;
@@ -151,7 +161,7 @@ function Route({ release, track, canaryPercent, answersPerSecond, isNarrow }: Tr
         { x: layout[track].x, y: layout[track].y + box.height / 2 },
       ];
   const tone = toneOf(release[track], track);
-  const at = isNarrow ? { x: 180 + 128 * side, y: 66 } : { x: 276, y: 108 + 68 * side };
+  const at = isNarrow ? { x: 180 + 128 * side, y: 66 } : { x: (from.x + to.x) / 2 - 11, y: 108 + 68 * side };
   return (
     <>
       <g opacity={percent === 0 ? 1 : 0.25}>
@@ -174,7 +184,7 @@ function Route({ release, track, canaryPercent, answersPerSecond, isNarrow }: Tr
 
 /** The canary analysis has the figures of both tracks. Without a canary, the stable version's are those of the last second. */
 function Version({ release, track, isNarrow }: TrackProps): ReactNode {
-  const layout = isNarrow ? NARROW : WIDE;
+  const layout = chooseLayout(release, isNarrow);
   const { width, height } = layout.box;
   const version = release[track];
   const title = capitalised(track);

@@ -21,13 +21,32 @@ const AXIS = 18;
 /** A second that a bad model touched for less than this is not coloured. */
 const SLIVER_S = 0.15;
 
+const SPAN_MIN_S = 8;
+const SHARES_MAX = [0.1, 0.2, 0.4, 0.6];
+
+/** The top of the axis. Above the columns there is room for their figures, and for the count of a bad model's answers. */
+function chooseShareMax({ seconds, failures, flawed }: Release): number {
+  const peak = Math.max(
+    0,
+    ...seconds.map(
+      ({ answers, wrong }) => (wrong.stable + wrong.canary) / Math.max(1, answers.stable + answers.canary),
+    ),
+    ...failures.map(({ share }) => share),
+  );
+  return SHARES_MAX.find((share) => share >= (flawed.length > 0 ? 2 : 1.15) * peak) ?? 1;
+}
+
 export function AnswersOverTime({ release, at, width, height, isNarrow }: TimelineProps): ReactNode {
   const { nowS, seconds, flawed, failures } = release;
   const fromS = Math.max(0, nowS - SECONDS_SHOWN);
-  const column = (width - LEFT) / SECONDS_SHOWN;
+  const spanS = Math.max(SPAN_MIN_S, nowS - fromS);
+  const column = (width - LEFT) / spanS;
   const plot = height - TOP - AXIS;
+  const shareMax = chooseShareMax(release);
   const x = (atS: number): number => LEFT + Math.max(0, atS - fromS) * column;
-  const ticks = Array.from({ length: SECONDS_SHOWN }, (_, i) => fromS + i).filter((atS) => atS % 5 === 0);
+  const ticks = Array.from({ length: Math.ceil(spanS) }, (_, i) => Math.ceil(fromS) + i).filter(
+    (atS) => atS % (spanS > 12 ? 5 : 2) === 0 && x(atS) < width - 16,
+  );
   const isHit = ({ endS }: Second): boolean =>
     flawed.some(
       ({ flaw, deployedS, endedS }) =>
@@ -42,34 +61,39 @@ export function AnswersOverTime({ release, at, width, height, isNarrow }: Timeli
       </Label>
       {[0, 1].map((share) => (
         <Label key={share} at={{ x: LEFT - 6, y: TOP + plot * (1 - share) }} anchor="end" tone="quiet">
-          {percentText(share)}
+          {percentText(share * shareMax)}
         </Label>
       ))}
       <Box at={{ x: LEFT, y: TOP }} width={width - LEFT} height={plot} radius={0} tone="quiet" />
       <Releases {...{ release, x, width, plot, isNarrow }} />
-      {seconds.map((second) => {
+      {seconds.map((second, index) => {
         const { endS, answers, wrong } = second;
         const count = answers.stable + answers.canary;
         if (count === 0) return null;
         const share = (wrong.stable + wrong.canary) / count;
-        const [left, top] = [x(endS - 1), TOP + plot * (1 - share)];
+        // Two samples can be less than a second apart.
+        const left = x(Math.max(endS - 1, seconds[index - 1]?.endS ?? 0));
+        const [room, top] = [x(endS) - left, TOP + plot * (1 - share / shareMax)];
         // The gateways' seconds are offset from the clients'.
         const beside = failures.filter((one) => Math.abs(one.endS - endS) < 0.75);
         const hasFailures = beside.length > 0;
-        const isCovered = beside.some((one) => plot * (share - one.share) < 12);
-        const tone = isHit(second) ? "bad" : "neutral";
+        const isCovered = beside.some((one) => (plot * (share - one.share)) / shareMax < 12);
+        const tone = isHit(second) ? "bad" : "accent";
         return (
           <g key={endS}>
             <Box
-              at={{ x: left + 0.15 * column, y: top }}
-              width={(hasFailures ? 0.25 : 0.7) * column}
-              height={plot * share}
-              radius={0}
+              at={{ x: left + 0.15 * room, y: top }}
+              width={(hasFailures ? 0.25 : 0.7) * room}
+              height={TOP + plot - top}
+              radius={2}
               tone={tone}
               fill="solid"
             />
-            {isNarrow || tone === "neutral" || share > 0.85 || isCovered ? null : (
-              <Label at={{ x: left + (hasFailures ? 0.27 : 0.5) * column, y: top - 8 }} tone={tone}>
+            {isNarrow || (tone !== "bad" && room < 36) || share > 0.88 * shareMax || isCovered ? null : (
+              <Label
+                at={{ x: left + (hasFailures ? 0.27 : 0.5) * room, y: top - 8 }}
+                tone={tone === "bad" ? tone : "neutral"}
+              >
                 {percentText(share)}
               </Label>
             )}
@@ -91,15 +115,16 @@ interface ReleasesProps extends Pick<TimelineProps, "release" | "width" | "isNar
 }
 
 function FailureColumns({ release, x, plot, isNarrow }: Omit<ReleasesProps, "width">): ReactNode {
+  const shareMax = chooseShareMax(release);
   const [worst] = release.failures.toSorted((a, b) => b.share - a.share);
   return release.failures.map(({ endS, share }) => {
-    const at = { x: x(endS - 0.55), y: TOP + plot * (1 - share) };
+    const at = { x: x(endS - 0.55), y: TOP + plot * (1 - share / shareMax) };
     return (
       <g key={endS}>
         <Box
           at={at}
           width={x(endS - 0.05) - x(endS - 0.55)}
-          height={plot * share}
+          height={TOP + plot - at.y}
           radius={0}
           tone="bad"
           fill="tint"

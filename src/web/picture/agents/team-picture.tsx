@@ -174,7 +174,7 @@ function Heading(props: TeamPictureProps & BodySize): ReactNode {
         </Label>
       )}
       <Label at={{ x: width - 2, y }} anchor="end" tone="neutral">
-        {answers?.title ?? "all"}
+        {answers?.title ?? (showsErrors(props) ? "wrong" : "all")}
       </Label>
     </>
   );

@@ -159,7 +159,10 @@ function Workers({ study: { trials }, good, nowUs, ...area }: PartProps & Pick<P
   const failed = trials.filter(({ state }) => state === "fail");
   const lost = shown.findLast(({ state, isInfeasible }) => state === "fail" && !isInfeasible);
   const retry = shown.find(({ retryOf }) => retryOf === lost?.number);
-  const text = `${counted(trials.length, "trial")}${failed.length > 0 ? `, ${failed.length} failed` : ""}`;
+  const running = trials.filter(({ state }) => state === "running").length;
+  // The outcome sentence counts the complete trials too.
+  const complete = counted(trials.filter(({ state }) => state === "complete").length, "trial");
+  const text = `${complete} done${failed.length > 0 ? `, ${failed.length} failed` : running > 0 ? `, ${running} running` : ""}`;
   return (
     <Panel {...area} title="Workers" verdict={{ text, tone: failed.length > 0 ? "warning" : "neutral" }}>
       {workers.map((worker) => (

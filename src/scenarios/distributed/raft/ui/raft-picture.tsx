@@ -281,8 +281,24 @@ function pathBetween({ places }: RaftLayout, a: RaftServer, b: RaftServer): Path
   return betweenRims({ from, to, bend }, NODE_RADIUS + 6);
 }
 
+/** A link that flaps, in a moment in which it is up. */
+function FlappingLink({ path, speed }: { readonly path: Path; readonly speed: number }): ReactNode {
+  const at = { x: (path.from.x + path.to.x) / 2, y: (path.from.y + path.to.y) / 2 };
+  return (
+    <>
+      <Link {...path} tone="warning" isDashed hasArrow />
+      <Flow {...path} count={1} speed={speed} />
+      <Pill at={at} width={76} text="flaps: up" tone="warning" fill="tint" />
+    </>
+  );
+}
+
 /** Heartbeats and entries from each leader, votes for each candidate, and the links that they cannot take. */
-function Messages({ data: { servers }, layout, speed }: LinksProps & { readonly speed: number }): ReactNode {
+function Messages({
+  data: { servers, outages },
+  layout,
+  speed,
+}: LinksProps & { readonly speed: number }): ReactNode {
   const running = servers.filter(({ status, membership }) => status === "up" && membership !== "none");
   return running.flatMap((a) =>
     running.map((b) => {
@@ -294,6 +310,8 @@ function Messages({ data: { servers }, layout, speed }: LinksProps & { readonly 
       const path = pathBetween(layout, a, b);
       if (a.cannotReach.includes(b.name) || b.cannotReach.includes(a.name))
         return <Link key={key} {...path} isBroken />;
+      if (outages.some(({ ends, toUs }) => toUs === null && ends?.includes(a.name) && ends.includes(b.name)))
+        return <FlappingLink key={key} {...{ path, speed }} />;
       return b.follows === a.name ? (
         <g key={key}>
           <Link {...path} tone="accent" hasArrow />

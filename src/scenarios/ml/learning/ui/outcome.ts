@@ -19,6 +19,11 @@ function changeText({ changes }: ShownProposal): string {
   return changes.map(({ variable, to }) => `${spelled(variable)} ${valueText(to)}`).join(" with ");
 }
 
+function successorText({ successor, replacedBy }: ShownProposal): string {
+  if (successor?.rollback) return `a rollback of the ${successor.rollback.reason}`;
+  return replacedBy === undefined ? "a later proposal" : `a later proposal of the ${spelled(replacedBy)}`;
+}
+
 export function votesFor({ votes }: ShownProposal, wanted: "accept" | "reject"): number {
   return votes.filter(({ decision }) => decision === wanted).length;
 }
@@ -61,7 +66,7 @@ export function outcomeOf({ shown, learningRate, agents, study }: RolloutAssigns
       if (successor !== null)
         return {
           tone: "neutral",
-          text: `${change} won the vote and passed its probation. It was replaced, and ${valueText(successor.value)} has been in force since ${secondsText(successor.atUs)}.`,
+          text: `${change} won the vote and passed its probation. It was replaced by ${successorText(shown)}, and ${valueText(successor.value)} has been in force since ${secondsText(successor.atUs)}.`,
         };
       const accuracy = accuracyOf(shown);
       const gain =

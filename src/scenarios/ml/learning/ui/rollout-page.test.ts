@@ -29,7 +29,7 @@ test("a value that the study has replaced does not stay, and its gain is not cre
   const { outcome, assigns } = await figure.press(6_000_000);
   expect(assigns.learningRate.value).toBeCloseTo(0.337, 3);
   expect(outcome.text).toMatch(
-    /^Learning rate 0.0834 .* It was replaced, and 0.337 has been in force since 5.7\ss\.$/,
+    /^Learning rate 0.0834 .* It was replaced by a later proposal of the study, and 0.337 has been in force since 5.7\ss\.$/,
   );
   expect(figure.seek(15_500_000).outcome.text).toMatch(/^Learning rate 0.337 .* stays\. Accuracy is 9\d%\.$/);
 }, 30_000);

@@ -1,7 +1,7 @@
 /** The values of the variable in a row, above the two tests of a change: the vote, and the probation under the guard. */
 
 import type { ReactNode } from "react";
-import { percentText, pluralize } from "../../../../engine/base/index.ts";
+import { labelAgent, percentText, pluralize } from "../../../../engine/base/index.ts";
 import type { Point } from "../../../../web/picture/geometry.ts";
 import { Link, Polyline } from "../../../../web/picture/links.tsx";
 import { Panel, Pill, type Verdict } from "../../../../web/picture/panel.tsx";
@@ -210,7 +210,7 @@ function Vote({ assigns: { shown, agents }, ...area }: Pick<Props, "assigns"> & 
             fill={decision === null ? "plain" : "tint"}
           >
             <Label at={ORIGIN} size={11} isBold>
-              {agent.replace(/^\D+/, "")}
+              {labelAgent(agent)}
             </Label>
             {decision === "accept" || decision === "reject" ? (
               <Badge

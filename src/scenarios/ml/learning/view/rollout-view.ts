@@ -15,6 +15,8 @@ export interface ShownProposal extends Pick<ProposalRow, "changes" | "status" | 
   readonly openedAtUs: number;
   /** The version in force, if a later proposal has put another value in the place of this one's. */
   readonly successor: VersionRow | null;
+  /** Who proposed that value, if the proposal is still listed. */
+  readonly replacedBy?: string | undefined;
   /** It replaced another proposal's value. Agents validate seldom, so a gain in accuracy may still be that one's. */
   readonly sharesGain: boolean;
   /** The agents' mean accuracy before the decision and now; null before they have measured it. */
@@ -55,7 +57,9 @@ export function createRolloutView(): LiveView<"rollout"> {
         accuracy.findLast(({ atUs }) => atUs <= (row?.decidedAtUs ?? 0)),
         accuracy.at(-1),
       ];
+      const place = row && placeInHistory(row, history);
       const shown = row &&
+        place &&
         proposal && {
           ...{ changes: row.changes, status: row.status, watch: row.watch },
           ...{ proposer: row.proposer, openedAtUs: row.openedAtUs },
@@ -65,7 +69,8 @@ export function createRolloutView(): LiveView<"rollout"> {
               decision: proposal.votes.find((vote) => vote.agent === agent)?.decision ?? null,
             }))
             .sort((a, b) => (a.agent < b.agent ? -1 : 1)),
-          ...placeInHistory(row, history),
+          ...place,
+          replacedBy: proposals.find(({ id }) => id === place.successor?.proposal)?.proposer,
           accuracy: now ? { before: before?.mean ?? null, now: now.mean } : null,
         };
       return {

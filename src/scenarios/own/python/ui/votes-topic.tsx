@@ -1,6 +1,7 @@
 /** One vote by a user's policy: what each agent measured, the function that it called, and what that returned. */
 
 import type { ReactNode } from "react";
+import { labelAgent } from "../../../../engine/base/index.ts";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
@@ -85,7 +86,7 @@ export function votesTopic(calls: CallsAssigns, input: Input, policy: Policy): T
       <Picture
         label="Calls of the voting policy"
         description={outcome.text}
-        wide={{ width: 620, height: 320 }}
+        wide={{ width: 620, height: 300 }}
         narrow={{ width: 360, height: 380 }}
         {...{ playing, drawTimeUs }}
       >
@@ -156,7 +157,7 @@ function Votes({ votes, isBuiltIn, width, height, isNarrow }: VotesProps): React
               fill={vote.isFailure ? "down" : "tint"}
             >
               <Label at={{ x: 0, y: 0 }} size={size} isBold>
-                {vote.caller.replace(/^\D+/, "")}
+                {labelAgent(vote.caller)}
               </Label>
             </AgentShape>
             <Label at={{ x: 38, y }} anchor="start" size={size}>
