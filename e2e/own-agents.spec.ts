@@ -67,18 +67,12 @@ test("a crash lowers the traders' sum, which a rewind, a link and a journal show
   );
   const journal = await save(/^Journal/);
 
-  // A visitor has neither the draft nor the approval, and this link names no page.
+  // A visitor has neither the draft nor an approval, which an unchanged example does not need. This link names no page.
   const link = (await inPage<string>(page, "session.linkHash()")).replace(/&lens=[^&]*/, "");
   const visitor = await browser.newPage({ viewport: { width: 1366, height: 650 } });
   await holdRuns(visitor);
   await visitor.goto(new URL(link, page.url()).href);
-  await expect(visitor.getByRole("heading", { name: "Run this code?" })).toBeVisible();
-  await expect(visitor.getByRole("main")).toHaveText("", { useInnerText: true });
-  await visitor.keyboard.press("Escape");
-  await expect(visitor.getByRole("log", { name: "Notices" })).toContainText("traders.ex was not opened");
-  expect(new URL(visitor.url()).hash).toBe(link);
-  await visitor.getByRole("button", { name: "Show the code" }).click();
-  await visitor.getByRole("button", { name: "Run this code" }).click();
+  expect(link).not.toContain("file=");
   await waitForRun(visitor, (run) => run.hash === hash);
   await expect(rowsOf(visitor)).toHaveCount(10);
   await expect(codeOf(visitor)).toContainText("defmodule Trader");

@@ -7,7 +7,13 @@ export interface RunOutline {
   readonly scenario: string;
   /** Its platform features; undefined unless it is built on the platform. */
   readonly features?:
-    | readonly { readonly id: string; readonly ownTeam?: unknown; readonly isOwn?: unknown }[]
+    | readonly {
+        readonly id: string;
+        readonly ownTeam?: unknown;
+        readonly isOwn?: unknown;
+        readonly hasVariables?: unknown;
+        readonly hasServices?: unknown;
+      }[]
     | undefined;
   /** It runs a solution of a lab. */
   readonly isLab?: boolean;

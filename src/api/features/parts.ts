@@ -89,7 +89,7 @@ export function partsOf(
       ...(options.results ? [MODEL_RESULTS] : []),
       ...needs,
     ],
-    ...(ownTeam && { ownTeam }),
+    ...(ownTeam && { ownTeam, hasServices: services.length > 0 }),
     checkers,
     actions: [...services.flatMap(({ actions }) => actions), ...agentActions],
     messages: eventMessages(at("events"), options.events),

@@ -162,6 +162,9 @@ export interface ActiveFeature extends FeatureSummary {
   readonly isFixed: boolean;
   /** Present if a user's own agents replace the learning ones. */
   readonly ownTeam?: true;
+  /** Of such a team's feature: whether it declares variables, and services. */
+  readonly hasVariables?: boolean;
+  readonly hasServices?: boolean;
   /** Present in a user's feature, which may have the id of a built-in one. */
   readonly isOwn?: true;
 }

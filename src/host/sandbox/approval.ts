@@ -1,6 +1,7 @@
 /** The code that the user has agreed to run, by content. The latest files are remembered for this tab, so a reload does not ask again. */
 
 import { contentHashOf } from "../../engine/world/attachments.ts";
+import { EXAMPLE_REFERENCES } from "../examples/references.ts";
 
 const KEY = "mabeam.code.approved";
 /** A lab's run has two files, and a Check in between adds its own. */
@@ -24,5 +25,5 @@ export function isApproved(reference: string): boolean {
   } catch {
     // As above.
   }
-  return approved.has(contentHashOf(reference));
+  return approved.has(contentHashOf(reference)) || EXAMPLE_REFERENCES.includes(reference);
 }

@@ -24,18 +24,20 @@ export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
     ...(world.scenario.trainedModel && { trainsModel: true }),
     ...(baselines && { baselines }),
     ...(features && {
-      features: features.map(({ id, title, summary, exclusive = [], ownTeam, isOwn }) => {
-        const isFixed = presetFeatures.some((one) => one.id === id);
-        return {
-          id,
-          title,
-          summary,
-          exclusive,
-          isFixed,
-          ...(isOwn && { isOwn }),
-          ...(ownTeam && { ownTeam: true as const }),
-        };
-      }),
+      features: features.map(
+        ({ id, title, summary, exclusive = [], ownTeam, isOwn, variables = [], hasServices = false }) => {
+          const isFixed = presetFeatures.some((one) => one.id === id);
+          return {
+            id,
+            title,
+            summary,
+            exclusive,
+            isFixed,
+            ...(isOwn && { isOwn }),
+            ...(ownTeam && { ownTeam: true as const, hasVariables: variables.length > 0, hasServices }),
+          };
+        },
+      ),
     }),
     ...(world.distribution && { needsOneWorker: true }),
     parameterSpecs: world.scenario.parameters,

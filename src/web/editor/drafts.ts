@@ -54,6 +54,8 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "traders.ex": "Your own agents: traders, in Elixir",
   "average.ex": "Your own agents: an average",
   "contract-net.ex": "Your own agents: contract net",
+  "ring-election.ex": "Your own agents: ring election",
+  "epidemic.ex": "Your own agents: epidemic on a network",
   "tuned-cache.ex": "Agents tune a GenServer",
   "request-service.ex": "A service under a surge, in Elixir",
   "voting-policy.ex": "Voting policy in Elixir",

@@ -1,7 +1,7 @@
 /** Metrics across seeds: median, its 95 % confidence interval, the number of seeds, and a dot plot. */
 
 import { useMemo } from "react";
-import { METRICS } from "../../analysis/experiments/metric-list.ts";
+import { listPlatformFigures, METRICS } from "../../analysis/experiments/metric-list.ts";
 import { type MetricSummary, summarise } from "../../analysis/experiments/summary.ts";
 import type { SweepRun } from "../../analysis/experiments/sweep-runs.ts";
 import { resultText } from "../../analysis/experiments/sweep-text.ts";
@@ -46,19 +46,33 @@ const COLUMNS: readonly PlainColumn<MetricSummary>[] = [
 export function MetricsTable({ runs, onOpen }: RunsProps) {
   const baselines = useBaselines();
   const rows = useMemo(() => summarise(runs), [runs]);
+  const aside = listPlatformFigures(rows.map(({ spec }) => spec));
+  const tableOf = (caption: string, isAside: boolean) => (
+    <PlainTable
+      className="ruled measure-table"
+      caption={caption}
+      hidesCaption
+      columns={[...COLUMNS, { title: "Per seed", cell: (row) => <DotStrip summary={row} onOpen={onOpen} /> }]}
+      rows={rows.filter(({ spec }) => aside.includes(spec) === isAside)}
+      rowId={({ spec }) => spec.id}
+    />
+  );
   return (
     <>
-      <PlainTable
-        className="ruled measure-table"
-        caption="Metrics across seeds"
-        hidesCaption
-        columns={[
-          ...COLUMNS,
-          { title: "Per seed", cell: (row) => <DotStrip summary={row} onOpen={onOpen} /> },
-        ]}
-        rows={rows}
-        rowId={({ spec }) => spec.id}
-      />
+      {runs
+        .find(({ outcome }) => outcome?.notes)
+        ?.outcome?.notes?.map((note) => (
+          <p key={note} className="measure-hint">
+            {note}
+          </p>
+        ))}
+      {tableOf("Metrics across seeds", false)}
+      {aside.length > 0 && (
+        <details className="measure-runs">
+          <summary>The platform’s figures ({aside.length})</summary>
+          {tableOf("The platform’s figures across seeds", true)}
+        </details>
+      )}
       {baselines === undefined ? null : (
         <p className="hint measure-hint">Baselines of the validation score: {baselinesText(baselines)}.</p>
       )}

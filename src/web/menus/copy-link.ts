@@ -1,11 +1,11 @@
 /** Copies a link to the current moment of the run. */
-import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
+import { fileNameOf } from "../../engine/world/attachments.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn } from "../../host/user-code.ts";
 import type { CoursePlace } from "../state/course-place.ts";
 import { runStore } from "../state/hooks.ts";
-import { filesNotInLink, writeLinkFiles } from "../state/link-files.ts";
+import { filesNotInLink } from "../state/link-files.ts";
 import { loopbackNote } from "../state/loopback.ts";
 import { packInputs } from "../state/packed-inputs.ts";
 import type { Session } from "../state/session.ts";
@@ -82,10 +82,7 @@ function withoutCode(hash: string): string {
 /** What the recipient of a link with users' files should know. */
 function fileNote(hash: string): string {
   const { parameters = {} } = parseAddress(hash, [], defaultAddress([])).address;
-  const leftOut = Object.entries(parameters).filter(
-    ([name, value]) => writeLinkFiles({ [name]: value }).length === 0,
-  );
-  const needed = referencesIn(Object.fromEntries(leftOut)).map(fileNameOf);
+  const needed = filesNotInLink(parameters).map(fileNameOf);
   if (needed.some((name) => /\.exs?$/.test(name)))
     return " It does not contain the project, which is too large or has data files: send the journal instead.";
   if (needed.length > 0) return ` It does not contain ${needed.join(" or ")}: send that separately.`;

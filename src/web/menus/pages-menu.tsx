@@ -1,4 +1,4 @@
-/** All pages of the open run, for a phone, whose bar has room for only a few. */
+/** The menu behind More: the pages that are folded away, and on a phone all pages, because its bar has room for only a few. */
 import type { ReactNode } from "react";
 import { Menu } from "../aria/menu.tsx";
 import type { OverlayProps } from "../aria/popover.tsx";
@@ -6,12 +6,21 @@ import { PAGE_ENTRIES } from "../navigation/index.ts";
 import { useNavigation } from "../shell/use-navigation.ts";
 import { uiStore } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
+import { PHONE, useMedia } from "../widgets/use-media.ts";
 
 export function PagesMenu(overlay: OverlayProps): ReactNode {
-  const entries = useNavigation().map(({ title, pageIds: [first = "stage"] }) => ({
+  const isPhone = useMedia(PHONE);
+  const pages = useNavigation().filter(({ isFolded }) => isPhone || isFolded);
+  const entries = pages.map(({ title, pageIds: [first = "stage"] }) => ({
     title,
     description: PAGE_ENTRIES[first].hint,
     run: () => setPage(uiStore, first),
   }));
-  return <Menu {...overlay} placement="top end" groups={[{ title: "Pages", entries }]} />;
+  return (
+    <Menu
+      {...overlay}
+      placement={isPhone ? "top end" : "bottom start"}
+      groups={[{ title: "Pages", entries }]}
+    />
+  );
 }

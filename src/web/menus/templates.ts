@@ -26,6 +26,16 @@ export const AGENT_TEMPLATES: readonly Template[] = [
     description: "Your own agents in Elixir. A manager awards tasks to the cheapest bidder.",
   },
   {
+    id: "ring-election.ex",
+    text: "Ring election",
+    description: "Your own agents in Elixir. Ids travel around a ring until the highest wins.",
+  },
+  {
+    id: "epidemic.ex",
+    text: "Epidemic on a network",
+    description: "Your own agents in Elixir. A virus spreads from neighbour to neighbour.",
+  },
+  {
     id: "traders.ts",
     text: "Traders in TypeScript",
     description: "Your own agents in TypeScript. They pass coins and vote on a tax.",

@@ -57,3 +57,18 @@ test("a dialog, a replaced page and the map of a small world have no tab", () =>
   expect(tabs("Supervisors", platform)).toEqual(["supervision", "processes"]);
   expect(tabs("Supervisors", platform, undefined, 1_000)).toContain("density");
 });
+
+test("the pages that a user's own team does not use are folded away, unless one is open", () => {
+  const shown = (uses: object, open?: PageId) =>
+    navigationOf({ scenario: "platform", features: [{ id: "mine", ownTeam: true, ...uses }] }, open)
+      .filter(({ isFolded }) => !isFolded)
+      .map(({ title }) => title);
+  const always = ["Agents", "Telemetry", "Supervisors", "Events"];
+  expect(shown({})).toEqual(always);
+  const added = (...args: Parameters<typeof shown>) =>
+    shown(...args).filter((title) => !always.includes(title));
+  expect(added({ hasVariables: true })).toEqual(["Decisions", "Consensus"]);
+  expect(added({ hasServices: true })).toEqual(["Registry"]);
+  expect(added({}, "consensus")).toEqual(["Consensus"]);
+  expect(navigationOf({ scenario: "platform" }).some(({ isFolded }) => isFolded)).toBe(false);
+});

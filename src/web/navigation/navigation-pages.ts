@@ -14,6 +14,8 @@ export interface NavigationPage {
   readonly pageIds: readonly PageId[];
   /** Not a page that a feature adds. */
   readonly isStandard: boolean;
+  /** A page that the user's own team does not use. It is behind More, unless it is open. */
+  readonly isFolded?: boolean;
 }
 
 function pageTitleOf(id: PageId): string {
@@ -38,6 +40,17 @@ function playgroundNavigation(
   }));
 }
 
+/** The titles of the platform's pages on which a user's own team has nothing of its own. */
+function listUnusedPages({ features }: RunOutline): readonly string[] {
+  const team = features?.find(({ ownTeam }) => ownTeam);
+  if (team === undefined) return [];
+  return [
+    ...["Cluster", "Roadmap"],
+    ...(team.hasVariables ? [] : ["Decisions", "Consensus"]),
+    ...(team.hasServices ? [] : ["Registry"]),
+  ];
+}
+
 /** A link or a key can open a page that does not apply to the run. It is listed while it is `open`. */
 export function navigationOf(
   run: RunOutline,
@@ -60,10 +73,14 @@ export function navigationOf(
     if (title === overview) return "Overview";
     return title === "Cluster" && applicable.includes("agents") ? "Agents" : title;
   };
+  const unused = listUnusedPages(run);
   const leading = applicable.includes("team") ? ["Agents", "Decisions"] : [];
   return [...new Set([...leading, ...STANDARD_PAGES.keys(), ...listed.map(titleOf)])].flatMap((title) => {
     const pageIds = listed.filter((id) => titleOf(id) === title);
     const icon = STANDARD_PAGES.get(title) ?? (pageIds[0] && PAGE_ENTRIES[pageIds[0]].icon) ?? "";
-    return pageIds.length === 0 ? [] : { title, icon, pageIds, isStandard: STANDARD_PAGES.has(title) };
+    const isFolded = unused.includes(title) && !pageIds.some((id) => id === open);
+    return pageIds.length === 0
+      ? []
+      : { title, icon, pageIds, isStandard: STANDARD_PAGES.has(title), isFolded };
   });
 }

@@ -23,7 +23,9 @@ const GROUPS: readonly (readonly string[])[] = [
 const PHONE_PLACES = 5;
 
 export function Navigation(): ReactNode {
-  const pages = useNavigation();
+  const all = useNavigation();
+  const pages = all.filter(({ isFolded }) => !isFolded);
+  const hasFolded = pages.length < all.length;
   const isPhone = useMedia(PHONE);
   const isPlayground = useIsPlayground();
   const inGroup = (group: number): readonly NavigationPage[] =>
@@ -33,29 +35,42 @@ export function Navigation(): ReactNode {
   return (
     <nav className="navigation dark-frame" aria-label="Pages">
       {isPhone ? (
-        <PhoneBar pages={pages} />
+        <PhoneBar pages={pages} hasFolded={hasFolded} />
       ) : isPlayground ? (
         <PageList pages={pages} />
       ) : (
         [0, 1, -1].map((group) => <PageList key={group} pages={inGroup(group)} />)
       )}
+      {hasFolded && !isPhone && <MoreButton icon="chevronDown" />}
     </nav>
   );
 }
 
 /** The open page always has a place in the bar. */
-function PhoneBar({ pages }: { readonly pages: readonly NavigationPage[] }): ReactNode {
+function PhoneBar({
+  pages,
+  hasFolded,
+}: {
+  readonly pages: readonly NavigationPage[];
+  readonly hasFolded: boolean;
+}): ReactNode {
   const open = useUi((state) => pages.findIndex(({ pageIds }) => pageIds.includes(state.lens)));
-  if (pages.length <= PHONE_PLACES) return <PageList pages={pages} />;
+  if (pages.length <= PHONE_PLACES && !hasFolded) return <PageList pages={pages} />;
   const last = PHONE_PLACES - 2;
   return (
     <>
       <PageList pages={pages.filter((_, place) => place < last || place === Math.max(last, open))} />
-      <PopoverButton label="More pages" overlay="pages" className="bare-button navigation-page" isMenu>
-        <Icon name="chevronUp" size={18} />
-        More
-      </PopoverButton>
+      <MoreButton icon="chevronUp" />
     </>
+  );
+}
+
+function MoreButton({ icon }: { readonly icon: "chevronUp" | "chevronDown" }): ReactNode {
+  return (
+    <PopoverButton label="More pages" overlay="pages" className="bare-button navigation-page" isMenu>
+      <Icon name={icon} size={18} />
+      More
+    </PopoverButton>
   );
 }
 

@@ -1,7 +1,8 @@
-/** Users' files in a link: `file=` holds their texts in base64url, separated by dots. */
+/** Users' files in a link: `file=` holds their texts in base64url, separated by dots. An unchanged example needs only its reference. */
 
 import { isReference } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
+import { EXAMPLE_REFERENCES } from "../../host/examples/references.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { fromBase64Url, toBase64Url } from "./base64url.ts";
 
@@ -17,17 +18,21 @@ const PRIVATE_PROJECT =
 export const FILE_BYTES_MAX = 200_000;
 
 export function writeLinkFiles(parameters: Parameters = {}): readonly string[] {
-  return Object.entries(parameters).flatMap(([name, value]) => {
+  return listOwnValues(parameters).flatMap(([name, value]) => {
     const bytes = linkedBytes(name, value);
     return bytes === undefined ? [] : toBase64Url(bytes);
   });
 }
 
-/** The references of the files that a link to this run leaves out. */
+/** The references of the files that a link to this run leaves out, and that its recipient needs. */
 export function filesNotInLink(parameters: Parameters): readonly string[] {
-  return Object.entries(parameters).flatMap(([name, value]) =>
+  return listOwnValues(parameters).flatMap(([name, value]) =>
     isReference(value) && linkedBytes(name, value) === undefined ? value : [],
   );
+}
+
+function listOwnValues(parameters: Parameters): readonly (readonly [string, Parameters[string]])[] {
+  return Object.entries(parameters).filter(([, value]) => !EXAMPLE_REFERENCES.includes(String(value)));
 }
 
 function linkedBytes(name: string, value: Parameters[string]): Uint8Array | undefined {

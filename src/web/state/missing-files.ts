@@ -1,9 +1,10 @@
-/** Gets the users' files that a link or journal names and this tab lacks: from the link itself, from saved work, or from the user. */
+/** Gets the users' files that a link or journal names and this tab lacks: from the link itself, from the examples, from saved work, or from the user. */
 
 import { ATTACHMENT_BYTES_MAX } from "../../engine/base/index.ts";
 import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
+import { findExampleText } from "../../host/examples/texts.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { readLinkFile } from "./link-files.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";
@@ -11,6 +12,10 @@ import type { Address } from "./url-state.ts";
 
 function takeLinkFiles({ files = [], parameters }: Address): readonly string[] {
   for (const packed of files) attach("file", readLinkFile(packed) ?? "");
+  for (const reference of referencesIn(parameters)) {
+    const example = findExampleText(reference);
+    if (example !== undefined) attach(fileNameOf(reference), example);
+  }
   return referencesIn(parameters).filter((reference) => storedBytes(reference) === undefined);
 }
 

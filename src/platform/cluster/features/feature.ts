@@ -103,6 +103,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
 
   /** Present if a user's own agents replace the learning ones. It throws if the parameters give an impossible team. */
   readonly ownTeam?: OwnTeamIn;
+  /** Beside such a team: whether the user's code also has services, which the Registry page lists. */
+  readonly hasServices?: boolean;
   /** Variables on the platform's Raft log. Agents search and vote on those that have a `measure`. */
   readonly variables?: readonly VariableDefinition[];
   /** What pages call them, by name. These are free text, such as the titles of their settings. */

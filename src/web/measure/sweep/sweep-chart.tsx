@@ -5,8 +5,10 @@
  */
 
 import { type KeyboardEvent, type ReactNode, useMemo, useRef, useState } from "react";
+import { listPlatformFigures } from "../../../analysis/experiments/metric-list.ts";
 import type { SweepAnswer } from "../../../analysis/experiments/sweep-answer.ts";
 import { resultText } from "../../../analysis/experiments/sweep-text.ts";
+import { isModelResult, type ResultSpec } from "../../../engine/world/run-result.ts";
 import { isCursorKey, moveIndex } from "../../charts/cursor.ts";
 import { XyChart } from "../../charts/xy-chart.tsx";
 import { PlainTable } from "../../parts/plain-table.tsx";
@@ -28,10 +30,20 @@ interface RunsProps extends Pick<SweepChartProps, "answer" | "onOpen"> {
 
 const KINDS = { total: "total", mean: "mean", final: "at the end" } as const;
 
+function resultOption(spec: ResultSpec): ReactNode {
+  const { id, title, kind } = spec;
+  return (
+    <option key={id} value={id}>
+      {isModelResult(spec) || title.toLowerCase().includes(KINDS[kind]) ? title : `${title} (${KINDS[kind]})`}
+    </option>
+  );
+}
+
 export function SweepChart({ answer, description, onResult, onOpen }: SweepChartProps): ReactNode {
   const [asTable, setAsTable] = useState(false);
   const runs = useMemo(() => plottedRuns(answer), [answer]);
   const { result, results } = answer;
+  const aside = listPlatformFigures(results);
   const title = result?.title ?? "Results";
   return (
     <figure className="card chart sweep-chart" aria-label={title}>
@@ -44,11 +56,10 @@ export function SweepChart({ answer, description, onResult, onOpen }: SweepChart
             value={result.id}
             onChange={(event) => onResult(event.currentTarget.value)}
           >
-            {results.map(({ id, title: name, kind }) => (
-              <option key={id} value={id}>
-                {name.toLowerCase().includes(KINDS[kind]) ? name : `${name} (${KINDS[kind]})`}
-              </option>
-            ))}
+            {results.filter((spec) => !aside.includes(spec)).map(resultOption)}
+            {aside.length > 0 && (
+              <optgroup label="The platform’s figures">{aside.map(resultOption)}</optgroup>
+            )}
           </select>
         )}
         <span className="chart-twin">

@@ -1,0 +1,17 @@
+/**
+ * The texts of the gallery's templates that a link names instead of carrying them. They are part of the app, so they need no approval.
+ *
+ * Invariant: no reference is ever removed, because links depend on it. To change an example, keep its former text as
+ * `former/NAME@HASH.txt`, and add the new reference here.
+ */
+
+export const EXAMPLE_REFERENCES: readonly string[] = [
+  "traders.ex@f58e67f7894ae6695853efb67f6a45e8",
+  "traders.ts@8af0c559ae236eab06028bf018d264ce",
+  "average.ex@8634eebd3d9fc66ba64b04b5301d5226",
+  "contract-net.ex@a5e47eaa87a019e5cecfb515c6b98cb9",
+  "ring-election.ex@7263f51b2a0c912d4235af5cdd200a49",
+  "epidemic.ex@edf690792d02e14afda60592078d532c",
+  "request-service.ex@f64b0320481e8e0e2e44bd33e05d5370",
+  "request-service.ts@4c872b757c365f8e4f9c0f8ba1b2f9b9",
+];

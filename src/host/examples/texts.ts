@@ -1,0 +1,23 @@
+/** The texts behind `EXAMPLE_REFERENCES`: today's examples, and the former texts of those that have changed. Load it on demand. */
+
+import { fileNameOf } from "../../engine/world/attachments.ts";
+import { attachmentOf } from "../attachments/reference.ts";
+import { EXAMPLE_REFERENCES } from "./references.ts";
+
+const TEXTS = import.meta.glob<string>(
+  [
+    "../../../examples/agents/*.{ts,ex}",
+    "../../../examples/request-service.{ts,ex}",
+    "./former/*.txt",
+    "!**/*-repaired.*",
+  ],
+  { query: "?raw", import: "default", eager: true },
+);
+
+/** Undefined unless the reference is an example's, and the build has a text with its hash. */
+export function findExampleText(reference: string): string | undefined {
+  if (!EXAMPLE_REFERENCES.includes(reference)) return undefined;
+  return Object.values(TEXTS).find(
+    (text) => attachmentOf(fileNameOf(reference), text).reference === reference,
+  );
+}
