@@ -45,7 +45,7 @@ test("the arrow keys tell the five steps on the first screen, and a link keeps t
 });
 
 test("a presenter's remote turns the steps, and a released slide opens its step", async ({ page }) => {
-  await openPaused(page, `${LINK}&frame=present&slide=4`);
+  await openPaused(page, `${LINK}&present=1&slide=4`);
   await expect(openStep(page)).toContainText("Blocking calls");
   await page.keyboard.press("PageDown");
   await expect(openStep(page)).toContainText("Failover");
@@ -76,6 +76,7 @@ test("either side opens live with its fault, and the way back leads to the step"
     page
       .getByRole("main")
       .getByText(/n2 crashed/)
+      .filter({ visible: true })
       .first(),
   );
   await page.getByRole("button", { name: "Back to the roadmap" }).click();

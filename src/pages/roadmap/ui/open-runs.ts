@@ -7,9 +7,11 @@ import type { PageId } from "../../../web/navigation/index.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
-import { addNotice } from "../../../web/state/ui-store.ts";
+import { addNotice, dismissNotice } from "../../../web/state/ui-store.ts";
 import type { Address } from "../../../web/state/url-state.ts";
 import type { CriterionRow } from "../view/assigns.ts";
+
+const WAY_BACK = "Back to the roadmap";
 
 function addressOf({ scenario, parameters, inputs, atUs, page }: ShownRun, seed: number): Address {
   const lens = page as PageId;
@@ -31,10 +33,19 @@ export async function openSide(session: Session, { run }: Side, seed: number, ti
   const [before, runId] = [session.linkHash(), runStore.getState().opened?.id];
   const viewParams = run.page === "registry" && { viewParams: { isAtBench: true } };
   if (!(await session.openLink({ ...addressOf(run, seed), ...viewParams }, true))) return;
+  dismissWayBack();
   addNotice(uiStore, "info", title, {
-    label: "Back to the roadmap",
-    press: () => void session.returnTo(before, runId),
+    label: WAY_BACK,
+    press() {
+      dismissWayBack();
+      void session.returnTo(before, runId);
+    },
   });
+}
+
+function dismissWayBack(): void {
+  for (const { id, action } of uiStore.getState().notices)
+    if (action?.label === WAY_BACK) dismissNotice(uiStore, id);
 }
 
 export async function openPairedRuns(

@@ -117,7 +117,7 @@ const Steps = memo(function Steps({ step, more }: StepsProps): ReactNode {
       session,
       sides[side],
       story.seed,
-      `${describeSide(sides, side)}. ${describeStep(story, step)}`,
+      `This is the run ${describeSide(sides, side).toLowerCase()}.`,
     );
   };
   return (

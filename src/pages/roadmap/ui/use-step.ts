@@ -1,6 +1,6 @@
 /** Turns the page's steps, which are a parameter of its view: by keys, and for links that name a slide. */
 
-import { useEffect } from "react";
+import { useEffect, useLayoutEffect } from "react";
 import { shortcutFor } from "../../../web/shell/shortcuts.ts";
 import { mayRun } from "../../../web/shell/use-shortcuts.ts";
 import { NOTHING_CARRIED } from "../../../web/state/carried.ts";
@@ -28,7 +28,8 @@ function isTurn(event: KeyboardEvent): boolean {
 }
 
 export function useStepKeys(step: StepId): void {
-  useEffect(() => {
+  // A layout effect, so that a key pressed right after a step appears turns from that step.
+  useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
       const by = TURNS[event.key];
       if (by === undefined || !isTurn(event)) return;

@@ -144,6 +144,18 @@ export function RegistryBackends({ data, act, params, setParams }: Props): React
           empty="No node is running."
         />
       </Card>
+      {reports.length > 0 && (
+        <Card title="Test results" hint="newest first">
+          <Table
+            label="Test results"
+            columns={REPORT_COLUMNS}
+            rows={reports}
+            rowId={({ node, atUs, text }) => `${node} ${atUs} ${text}`}
+            visibleRowsMax={4}
+            empty="No test has finished."
+          />
+        </Card>
+      )}
       <Grid columnMinPx={340}>
         <Card title="Switch the backend" hint="on all nodes, under load">
           <Form
@@ -177,18 +189,6 @@ export function RegistryBackends({ data, act, params, setParams }: Props): React
           ))}
         </div>
       </Card>
-      {reports.length > 0 && (
-        <Card title="Test results" hint="newest first">
-          <Table
-            label="Test results"
-            columns={REPORT_COLUMNS}
-            rows={reports}
-            rowId={({ node, atUs, text }) => `${node} ${atUs} ${text}`}
-            visibleRowsMax={4}
-            empty="No test has finished."
-          />
-        </Card>
-      )}
     </>
   );
 }
