@@ -310,7 +310,8 @@ function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "to
     };
   if (successor !== undefined && !successor.isRefill)
     return { title: `${nameOf(successor.by)} started it again.` };
-  if (spec === undefined) return { title: `${name} had no supervisor.` };
+  if (spec === undefined)
+    return { title: `${name} had no supervisor${isSettled ? ", and nobody restarted it" : ""}.` };
   const supervisor = nameOf(spec.supervisor);
   if (decideRestart(spec.restart, reason) === "restart") {
     const detail = failureText(telling);

@@ -4,6 +4,7 @@
  */
 
 import type { Node } from "../../engine/kernel/index.ts";
+import type { EntryOutcome } from "../console/entry-outcome.ts";
 import type { Sequence } from "../console/sequence.ts";
 import type { TranscriptLine } from "../console/transcript.ts";
 import type { Timeline } from "./timeline.ts";
@@ -27,6 +28,8 @@ export interface Exchanges {
   counts(): Readonly<Record<string, string>>;
   /** Of the newest entry if `entry` is empty. Undefined for one that has not begun, or is no longer kept. */
   sequenceOf(entry: string, isUnfolded: boolean): EntrySequence | undefined;
+  /** At the moment shown. Undefined unless its requests have queued, or have written data in a program with tables. */
+  outcomeOf(entry: string): EntryOutcome | undefined;
   /** Oldest first. */
   kills(): readonly Kill[];
   /** The lines of a node's transcript that follow those of the moment shown. */

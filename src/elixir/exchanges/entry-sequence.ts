@@ -111,7 +111,7 @@ function isLost({ steps, losses, arrivals, truncatedAt }: Exchange, index: numbe
 const OPAQUE = /"(?:[^"\\]|\\.)*"|(#Function<[^>]*>)|(#PID<|#Reference<)(\d+)\./g;
 
 /** An observer has no node, whereas the console prints 0 for its own. A closure's numbers tell a reader nothing. */
-function asSeenFrom(home: number, text: string): string {
+export function asSeenFrom(home: number, text: string): string {
   return text.replace(OPAQUE, (whole, closure, start, node) => {
     if (closure !== undefined) return "fn";
     return Number(node) === home + 1 ? `${start}0.` : whole;

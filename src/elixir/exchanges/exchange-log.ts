@@ -8,6 +8,7 @@ import type { SequenceArrow } from "../../analysis/console/sequence.ts";
 import type { Kill } from "../../analysis/timeline/exchanges.ts";
 import type { EventId, Pid, Term } from "../../engine/kernel/index.ts";
 import type { Program } from "../runtime/modules.ts";
+import type { ServerTurn } from "./server-turns.ts";
 
 /**
  * Entries whose sequence diagrams are kept: the newest.
@@ -37,6 +38,7 @@ const SPANS_MAX = 5_000;
 /** A replay makes new `Pid` objects, so those of a log are compared by their text. */
 export interface Step extends EventId {
   readonly kind: SequenceArrow["kind"];
+  readonly atUs: number;
   readonly from: Pid;
   readonly to: Pid;
   /** The message without its envelope, the exit reason, or `[before, after]`. The first state has no `before`. */
@@ -67,6 +69,9 @@ export interface Exchange extends EventId {
   /** Present if the exchange begins with a kill from outside instead of an entry. */
   readonly kill: Pick<Kill, "atUs"> | undefined;
   readonly steps: Step[];
+  /** In a session: the turns of servers that work on requests, and the first turn of each caller after its call. */
+  readonly serverTurns: ServerTurn[];
+  readonly wakes: (EventId & { readonly atUs: number; readonly pid: string })[];
   /** By pid, oldest first. A process may get its name after its first message. */
   readonly identities: Map<string, readonly Identity[]>;
   /** The messages that nobody got, by their place in `steps`. */
@@ -114,7 +119,14 @@ export class ExchangeLog {
     const number = ++this.#count;
     const exchange: Exchange = {
       ...{ entry, number, evaluator, kill, node, seq, spanCount: 0, truncatedAt: undefined },
-      ...{ steps: [], identities: new Map(), losses: new Map(), arrivals: new Map() },
+      ...{
+        steps: [],
+        serverTurns: [],
+        wakes: [],
+        identities: new Map(),
+        losses: new Map(),
+        arrivals: new Map(),
+      },
     };
     this.exchanges.set(number, exchange);
     const oldest = number - ENTRIES_MAX;
@@ -167,6 +179,8 @@ export class ExchangeLog {
       copy.exchanges.set(number, {
         ...exchange,
         steps: steps.filter(isPast),
+        serverTurns: exchange.serverTurns.filter(isPast),
+        wakes: exchange.wakes.filter(isPast),
         identities: new Map([...identities].map(([pid, all]) => [pid, all.filter(isPast)])),
         losses: new Map([...losses].filter(([, event]) => isPast(event))),
         arrivals: new Map([...exchange.arrivals].filter(([, one]) => isPast(one) && one.atUs <= nowUs)),

@@ -29,6 +29,7 @@ import { CONSOLE_SERVER, consoleSessionOf, EVALUATOR_LABEL } from "../../engine/
 import { programOn } from "../project/print-values.ts";
 import { type Exchange, type ExchangeLog, RECORDED_STEPS_MAX, STEPS_MAX, type Step } from "./exchange-log.ts";
 import { identify, identifyAfterTurn } from "./identities.ts";
+import { watchServerTurn } from "./server-turns.ts";
 import { visibleSteps } from "./visible-steps.ts";
 
 /** The records that directly precede an exit which the process's own code did not bring about. */
@@ -38,6 +39,7 @@ interface Turn {
   readonly process: Process;
   readonly exchange: Exchange | undefined;
   readonly stateBefore: Term;
+  readonly readServerTurn: ReturnType<typeof watchServerTurn>;
 }
 
 export class NodeObserver implements SignalObserver {
@@ -45,6 +47,8 @@ export class NodeObserver implements SignalObserver {
   readonly #nodes: readonly Node[];
   /** Gives that of the open branch. */
   readonly #log: () => ExchangeLog;
+  /** The serials of the processes that have had no turn since their call. */
+  readonly #callers = new Set<number>();
   #turn: Turn | undefined = undefined;
 
   constructor(node: Node, nodes: readonly Node[], log: () => ExchangeLog) {
@@ -59,7 +63,12 @@ export class NodeObserver implements SignalObserver {
     this.#readUpTo(trace.seq - 1);
     const record = trace.read(trace.seq) as TraceRecord;
     const exchange = this.#exchangeOfTurn(process, record);
-    this.#turn = { process, exchange, stateBefore: exchange && shownState(process) };
+    const stateBefore = exchange && shownState(process);
+    const isWatched = stateBefore !== undefined && consoleSessionOf(this.#node) !== undefined;
+    const readServerTurn = isWatched ? watchServerTurn(this.#node, process, record) : undefined;
+    this.#turn = { process, exchange, stateBefore, readServerTurn };
+    if (this.#callers.delete(process.pid.serial))
+      exchange?.wakes.push({ ...this.#now(), atUs: this.#node.nowUs, pid: String(process.pid) });
     if (exchange === undefined || record.kind !== EVENT_KIND.message) return;
     if (this.#log().ofEvent(record.cause) === exchange || isTagged(record.payload, "$iex")) return;
     const [kind, term] = unwrap(record.payload);
@@ -82,6 +91,7 @@ export class NodeObserver implements SignalObserver {
       !(address instanceof Ref) &&
       String(this.#receiver((body as readonly [Ref, Term])[0], exchange)) !== String(to);
     const from = this.#node.running.pid;
+    if (kind === "call") this.#callers.add(from.serial);
     this.#add(exchange, { kind, from, to, term, ...tag, ...(isPlain && { plainMessage: body }) });
   }
 
@@ -150,10 +160,11 @@ export class NodeObserver implements SignalObserver {
     this.#log().on(node.index).endedSeq = node.trace.seq;
     this.#turn = undefined;
     if (turn?.exchange === undefined || !turn.process.alive) return;
-    const { process, exchange, stateBefore } = turn;
+    const { process, exchange, stateBefore, readServerTurn } = turn;
     const [{ pid }, state] = [process, shownState(process)];
     if (state !== undefined && !isSameState(stateBefore, state))
       this.#add(exchange, { kind: "state", from: pid, to: pid, term: [stateBefore, state] });
+    if (readServerTurn !== undefined) exchange.serverTurns.push(readServerTurn([stateBefore, state]));
     identifyAfterTurn(exchange, node, process, this.#now());
   }
 
@@ -235,11 +246,11 @@ export class NodeObserver implements SignalObserver {
     return home?.watches.get(address)?.owner ?? steps.findLast(({ tag }) => tag === String(address))?.from;
   }
 
-  #add(exchange: Exchange, step: Omit<Step, "node" | "seq" | "program">): void {
+  #add(exchange: Exchange, step: Omit<Step, "node" | "seq" | "atUs" | "program">): void {
     const now = this.#now();
     if (exchange.truncatedAt === undefined && isFull(exchange)) exchange.truncatedAt = now;
     if (exchange.truncatedAt !== undefined) return;
-    exchange.steps.push({ ...step, ...now, program: programOn(this.#node) });
+    exchange.steps.push({ ...step, ...now, atUs: this.#node.nowUs, program: programOn(this.#node) });
     for (const pid of [step.from, step.to]) identify(exchange, this.#nodes[pid.node], pid, now);
   }
 }
@@ -266,7 +277,7 @@ function shownState(process: Process): Term {
 }
 
 /** A term that is too deep to compare counts as changed, because an observer must not stop the run. */
-function isSameState(a: Term, b: Term): boolean {
+export function isSameState(a: Term, b: Term): boolean {
   try {
     return sameTerm(a, b);
   } catch {

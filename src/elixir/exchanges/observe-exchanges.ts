@@ -4,6 +4,7 @@ import { readTranscript, type TranscriptLine } from "../../analysis/console/tran
 import type { Branch } from "../../analysis/timeline/branch.ts";
 import type { Exchanges } from "../../analysis/timeline/exchanges.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
+import { readEntryOutcome } from "./entry-outcome.ts";
 import { countOf, entrySequence, killOf } from "./entry-sequence.ts";
 import { type Exchange, ExchangeLog } from "./exchange-log.ts";
 import { NodeObserver } from "./node-observer.ts";
@@ -38,6 +39,10 @@ export function observeExchanges(timeline: Timeline): Exchanges {
     sequenceOf(entry, isUnfolded) {
       const exchange = entry === "" ? logOf().newest : all().find((one) => one.entry === entry);
       return exchange && entrySequence(exchange, nodes, isUnfolded);
+    },
+    outcomeOf(entry) {
+      const exchange = all().find((one) => one.entry === entry);
+      return exchange && readEntryOutcome(exchange, nodes, world.nowUs);
     },
     kills: () => all().flatMap((exchange) => killOf(exchange, nodes) ?? []),
     laterLines(node, shown) {

@@ -26,7 +26,7 @@ const COMPARED_ENTRIES_MAX = 10_000;
 
 type Print = (term: Term) => string;
 
-function termText(term: Term, program: Program | undefined, limit = TEXT_LENGTH_MAX): string {
+export function termText(term: Term, program: Program | undefined, limit = TEXT_LENGTH_MAX): string {
   const text = printValue(term, limit, program) ?? formatTerm(term, limit);
   return text.length > limit ? `${text.slice(0, limit - 1).replace(/\p{Surrogate}$/u, "")}…` : text;
 }

@@ -1,5 +1,6 @@
 /** Sequence diagrams, and the view of what console entries have caused. */
 
+import type { EntryOutcome } from "../../analysis/console/entry-outcome.ts";
 import type { EntrySequence } from "../../analysis/timeline/exchanges.ts";
 
 export type { Participant, Sequence, SequenceArrow } from "../../analysis/console/sequence.ts";
@@ -10,4 +11,6 @@ export interface ExchangesAssigns {
   readonly counts: Readonly<Record<string, string>>;
   /** Those of `entries`, and the newest. Null for one that has not begun, or is no longer kept. */
   readonly sequences: Readonly<Record<string, EntrySequence | null>>;
+  /** For those of the same entries that have one. */
+  readonly outcomes: Readonly<Record<string, EntryOutcome>>;
 }

@@ -17,7 +17,15 @@ export function createExchangesView(): LiveView<"exchanges"> {
       // The page turns to each new entry, and need not ask for its diagram first.
       const newest = exchanges?.sequenceOf("", false);
       if (newest !== undefined) sequences.unshift([newest.entry, newest]);
-      return { counts: exchanges?.counts() ?? {}, sequences: Object.fromEntries(sequences) };
+      const outcomes = [...new Set([...idsIn(params["entries"]), newest?.entry ?? ""])].flatMap((id) => {
+        const outcome = exchanges?.outcomeOf(id);
+        return outcome === undefined ? [] : [[id, outcome] as const];
+      });
+      return {
+        counts: exchanges?.counts() ?? {},
+        sequences: Object.fromEntries(sequences),
+        outcomes: Object.fromEntries(outcomes),
+      };
     },
   };
 }

@@ -1,5 +1,6 @@
-/** The Playground's picture: the program's processes, under what a crash would do or what the last one did. */
+/** The Playground's picture: the program's processes, under what the last crash or the selected entry did, or what a crash would do. */
 import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from "react";
+import { describeEntryOutcome } from "../../analysis/console/entry-outcome.ts";
 import { EVALUATOR_LABEL } from "../../engine/world/console.ts";
 import type { CrashStory, SupervisionAssigns, SupervisionRow } from "../../host/assigns/supervision.ts";
 import type { PageProps } from "../page.ts";
@@ -8,10 +9,11 @@ import { KillButton, NodeChoice, nodeLabel, treeKeys } from "../picture/supervis
 import { needOfTree, type TreeNeed } from "../picture/supervision/tree-fit.ts";
 import { nodeOf } from "../picture/supervision/tree-fold.ts";
 import { type Subject, useSubject } from "../picture/supervision/use-subject.ts";
-import { uiStore } from "../state/hooks.ts";
+import { uiStore, useRunState } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { useContainerSize } from "../widgets/use-container-size.ts";
+import { OutcomePicture } from "./outcome-picture.tsx";
 import "./live-picture.css";
 
 type Headline = readonly [title: string, detail: string];
@@ -80,25 +82,53 @@ function heightsOf(needs: readonly TreeNeed[], headerPx: number): CSSProperties 
   return { "--tree-least": highest("leastPx"), "--tree-easy": highest("easyPx") } as CSSProperties;
 }
 
-/** `children` are further buttons of its header. */
-export function LivePicture(props: PageProps<"supervision"> & { readonly children: ReactNode }): ReactNode {
-  // A story stays until the next entry or selection.
-  const [dismissed, dismiss] = useState<string | undefined>(undefined);
+/** Few sizes, so that the tree seldom changes its size when a note does. */
+const ZOOMS = [1.8, 1.5, 1.25] as const;
+
+/** Enlarges a small tree in a large pane. */
+function zoomOf(
+  needs: readonly TreeNeed[],
+  room: { readonly width: number; readonly height: number } | null,
+): number {
+  const [need] = needs;
+  if (room === null || need === undefined || needs.length > 1) return 1;
+  return ZOOMS.find((zoom) => zoom * need.widthPx <= room.width && zoom * need.easyPx <= room.height) ?? 1;
+}
+
+interface LivePictureProps extends PageProps<"supervision"> {
+  /** The id of the selected entry. */
+  readonly entry: string | undefined;
+  /** Further buttons of its header. */
+  readonly children: ReactNode;
+}
+
+/** A crash, or else the outcome of the entry, is told until the next entry or selection. */
+function useStory(props: LivePictureProps) {
+  const [dismissed, dismiss] = useState<readonly (string | undefined)[]>([]);
   const { crash } = props.assigns;
-  const isTold = crash?.isLatest === true && crash.event !== dismissed;
+  const isTold = crash?.isLatest === true && !dismissed.includes(crash.event);
   const assigns = useMemo(
     () => (isTold ? props.assigns : { ...props.assigns, crash: undefined }),
     [props.assigns, isTold],
   );
   const followed = useSubject({ ...props, assigns });
   const choose = (id: string): void => {
-    dismiss(crash?.event);
+    dismiss([crash?.event, props.entry]);
     followed.choose(id);
   };
-  const subject = subjectOf(assigns, { ...followed, choose });
-  const { node, id, row } = subject;
-  const [title, detail] = headlineOf(assigns, subject);
-  const header = useRef<HTMLElement>(null);
+  const ofEntry = useRunState(({ assigns: { exchanges } }) => exchanges?.outcomes[props.entry ?? ""]);
+  const outcome = isTold || dismissed.includes(props.entry) ? undefined : ofEntry;
+  return { assigns, outcome, subject: subjectOf(assigns, { ...followed, choose }) };
+}
+
+export function LivePicture(props: LivePictureProps): ReactNode {
+  const { assigns, outcome, subject } = useStory(props);
+  const { crash } = assigns;
+  const { node, id, row, choose } = subject;
+  const [title, detail] = outcome ? describeEntryOutcome(outcome) : headlineOf(assigns, subject);
+  const trees = useRef<HTMLDivElement>(null);
+  const room = useContainerSize(trees, true);
+  const header = useRef<HTMLDivElement>(null);
   const { width = 0, height: headerPx = 0 } = useContainerSize(header, true) ?? {};
   const drawn = useMemo(() => drawnNodes(assigns, node, width), [assigns, node, width]);
   const needs = [...drawn.values()];
@@ -110,18 +140,24 @@ export function LivePicture(props: PageProps<"supervision"> & { readonly childre
       data-nodes={drawn.size > 1}
       style={heightsOf(needs, headerPx)}
     >
-      <header ref={header}>
-        <p role="status" title={isTold ? crash.lines.join("\n") : (assigns.preview?.basis ?? undefined)}>
-          <b>{title}</b> <span>{detail}</span>
-        </p>
-        {drawn.size === 1 && <NodeChoice {...{ assigns, subject }} />}
-        {followed.isSelected && row?.pid && <Button onPress={() => props.select(row.pid)}>Inspect</Button>}
-        {(id !== undefined || assigns.rows[node]?.state === "down") && (
-          <KillButton {...props} subject={subject} isBrief />
-        )}
-        {props.children}
-      </header>
-      <div className="live-nodes">
+      <div ref={header}>
+        <header>
+          <p
+            role="status"
+            title={outcome ? undefined : (crash?.lines.join("\n") ?? assigns.preview?.basis ?? undefined)}
+          >
+            <b>{title}</b> <span>{detail}</span>
+          </p>
+          {drawn.size === 1 && <NodeChoice {...{ assigns, subject }} />}
+          {subject.isSelected && row?.pid && <Button onPress={() => props.select(row.pid)}>Inspect</Button>}
+          {(id !== undefined || assigns.rows[node]?.state === "down") && (
+            <KillButton {...props} subject={subject} isBrief />
+          )}
+          {props.children}
+        </header>
+        {outcome && <OutcomePicture outcome={outcome} />}
+      </div>
+      <div className="live-nodes" ref={trees} style={{ "--zoom": zoomOf(needs, room) } as CSSProperties}>
         {[...drawn.keys()].map((one) => (
           <div key={one}>
             {drawn.size > 1 && (
@@ -134,7 +170,7 @@ export function LivePicture(props: PageProps<"supervision"> & { readonly childre
               node={one}
               isCompact
               subject={id}
-              isSelected={!isTold}
+              isSelected={crash === undefined}
               onSelect={choose}
               onKey={treeKeys({ ...props, subject })}
               onUnlisted={() => setPage(uiStore, "processes")}

@@ -105,7 +105,7 @@ function Pictures(props: PageProps<"supervision">): ReactNode {
   const entry = use(SelectedEntry);
   return (
     <div className="playground-pictures">
-      <LivePicture {...props}>
+      <LivePicture {...props} entry={entry}>
         <EnlargeButton pane="processes" />
       </LivePicture>
       <section

@@ -82,6 +82,8 @@ export interface TreeNeed {
   readonly easyPx: number;
   /** Whether the tree fits the width without cutting off a name. */
   readonly fitsWidth: boolean;
+  /** With its notes and padding. */
+  readonly widthPx: number;
 }
 
 /** The space that a compact tree, which has only the program's own processes, needs in a box of this width. */
@@ -93,6 +95,7 @@ export function needOfTree(assigns: SupervisionAssigns, node: string, widthPx: n
   return {
     leastPx: lines * LINE_PX.tight + MARGIN_PX.compactY,
     easyPx: lines * LINE_PX.min + MARGIN_PX.compactY,
+    widthPx: layout.width + 2 * MARGIN_PX.x,
     fitsWidth: layout.items.every(({ x, width }) => x + width < widthPx - MARGIN_PX.x),
   };
 }
