@@ -7,7 +7,7 @@ import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 import { describeCause } from "./action-words.ts";
 import type { Member } from "./episodes.ts";
-import { endUsOf, measuredUs } from "./harm.ts";
+import { measuredUs } from "./harm.ts";
 import type { FollowedAction, History } from "./history.ts";
 import { readImpact } from "./impact.ts";
 import { actionTarget, findResponse, type Incident, type Response } from "./incident.ts";
@@ -19,7 +19,7 @@ export function readActionIncident(whole: History, { action, cure, overUs }: Mem
   const { run, clients } = history;
   const { note, atUs, cluster, request, nodes, settledUs, affectsClients } = action;
   const { nowUs } = run.world;
-  const cause = describeAction(history, action);
+  const cause = describeCause(history, action);
   const span = { atUs, settledUs, overUs, isBystander: !affectsClients };
   const harm = readImpact(history, span);
   const harmEndUs = harm?.harmedSeconds ? (harm.harmEndUs ?? Infinity) : undefined;
@@ -53,14 +53,6 @@ export function readActionIncident(whole: History, { action, cure, overUs }: Mem
   };
 }
 
-function describeAction({ run, clients }: History, action: FollowedAction): ReturnType<typeof describeCause> {
-  return describeCause(
-    run,
-    action,
-    clients?.seconds.findLast((one) => endUsOf(one) <= action.atUs)?.sent ?? 0,
-  );
-}
-
 /** A cure's responses leave out those that the fault has too. Agents that start again on their own node have not also returned. */
 function readCure(
   history: History,
@@ -77,7 +69,7 @@ function readCure(
     told.some((one) => (one.kind === other.kind && one.atUs === other.atUs) || isSameStart(one, other));
   const responses = cure.cluster.responses.filter((one) => !isTold(one));
   const isSettled = history.clients ? cure.settledUs !== Infinity : cure.doneUs !== Infinity;
-  return { atUs: cure.atUs, text: describeAction(history, cure).text, responses, isSettled };
+  return { atUs: cure.atUs, text: describeCause(history, cure).text, responses, isSettled };
 }
 
 /** What the agents did about the action's harm or, without any, about the conditions that it has changed. */

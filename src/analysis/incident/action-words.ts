@@ -7,7 +7,9 @@ import { observedSpec } from "../run/action-role.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 import { variableNames } from "../tuning/variable-wording.ts";
-import { CUTS, type Fault, HANGS, KILLS } from "./faults.ts";
+import { CUTS, type Fault, HANGS, KILLS, nodeOfProcess } from "./faults.ts";
+import { endUsOf } from "./harm.ts";
+import type { History } from "./history.ts";
 import type { ActionCause, TimelineBar } from "./incident.ts";
 import { nodesText } from "./words.ts";
 
@@ -20,11 +22,12 @@ const MISBEHAVIOURS: Readonly<Record<string, string>> = {
   correct: "became honest again",
 };
 
-/** Describes the action as the cause of an incident. `sent` is the clients' request rate before the action. */
-export function describeCause(run: Run, fault: Fault, sent: number): ActionCause {
+/** Describes the action as the cause of an incident. */
+export function describeCause({ run, clients }: History, fault: Fault): ActionCause {
   const { note, role, nodes, lostNodes, endedUs } = fault;
   const { action } = note.record;
   const spec = observedSpec(run.world, action);
+  const sent = clients?.seconds.findLast((one) => endUsOf(one) <= note.record.atUs)?.sent ?? 0;
   // Until a setting takes effect, the user has only asked for it.
   const opening =
     fault.delayedUntilUs === Infinity ? undefined : spec?.opening?.(action, run.world.parameters, sent).text;
@@ -46,11 +49,12 @@ export function describeCause(run: Run, fault: Fault, sent: number): ActionCause
   };
 }
 
-/** A Raft process is named by its node, because another node may lead by now. */
-function processOf({ isLeaderProcess, leaderNode, processLabel, record }: InputNote): string {
-  return isLeaderProcess
-    ? `the Raft process on ${nodeName(leaderNode ?? 0)}`
-    : (processLabel ?? record.action.target);
+/** Every node has its own Raft process and services, so those are named with their node. An agent exists once. */
+function processOf({ note, nodes }: Fault): string {
+  const { isLeaderProcess, processLabel = note.record.action.target, placed } = note;
+  const node = nodeOfProcess({ note, nodes });
+  if (placed.has(processLabel) || node < 0) return processLabel;
+  return `${isLeaderProcess ? "Raft" : processLabel} on ${nodeName(node)}`;
 }
 
 function faultText(run: Run, fault: Fault): string | undefined {
@@ -61,7 +65,7 @@ function faultText(run: Run, fault: Fault): string | undefined {
   const owner =
     index === note.leaderNode ? "leader's" : index === run.world.scenario.outsideNode && "clients'";
   const machine = owner ? `The ${owner} machine, ${target},` : `Machine ${target}`;
-  const process = note.isLeaderProcess ? "The leader's Raft process" : processOf(note);
+  const process = note.isLeaderProcess ? "The leader's Raft process" : processOf(fault);
   const isCure = fault.role === "cure";
   switch (action.kind) {
     case "crash_node":
@@ -119,14 +123,12 @@ function declaredText({ world }: Run, note: InputNote): string {
 }
 
 /** The names of the rows in which a timeline can draw the action. */
-export function nameRows(
-  { world }: Run,
-  { note, role, lostNodes }: Fault,
-): Pick<TimelineBar, "title" | "family"> {
+export function nameRows({ world }: Run, fault: Fault): Pick<TimelineBar, "title" | "family"> {
+  const { note, role, lostNodes } = fault;
   const { action } = note.record;
   const { kind, target } = action;
   const spec = observedSpec(world, action);
-  const [family, process] = ["Nodes and links", note.isLeaderProcess ? "Raft" : processOf(note)] as const;
+  const [family, process] = ["Nodes and links", processOf(fault)] as const;
   if (spec?.retunes === "live")
     return { title: role === "fault" ? "Traffic surge" : "Traffic set", family: "Traffic and data" };
   if (spec?.retunes === "training") return { title: "Data changed", family: "Traffic and data" };
@@ -146,10 +148,8 @@ export function nameRows(
  * The clause that says a fault is still in effect. Undefined if the state of its nodes says so, and for a change of the traffic or
  * the data, which may last without harm.
  */
-export function describeStanding(
-  { world }: Run,
-  { note, lostNodes, after, delayedUntilUs }: Fault,
-): string | undefined {
+export function describeStanding({ world }: Run, fault: Fault): string | undefined {
+  const { note, lostNodes, after, delayedUntilUs } = fault;
   const { action } = note.record;
   const spec = observedSpec(world, action);
   if (spec?.opening?.(action, world.parameters, 0).lasting !== undefined)
@@ -161,8 +161,8 @@ export function describeStanding(
   if (lostNodes.length > 0) return undefined;
   if (action.kind === "crash_node") return `${action.target} is still down`;
   if (action.kind === "pause_node") return `${action.target} is still paused`;
-  if (KILLS.test(action.kind)) return `${processOf(note)} is still down`;
-  if (HANGS.test(action.kind)) return `${processOf(note)} is still not answering`;
+  if (KILLS.test(action.kind)) return `${processOf(fault)} is still down`;
+  if (HANGS.test(action.kind)) return `${processOf(fault)} is still not answering`;
   if (action.kind === "set_agent_behaviour") return `${action.target} is still Byzantine`;
   return `the fault “${spec?.title ?? action.kind}” is still on`;
 }

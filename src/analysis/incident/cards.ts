@@ -4,10 +4,10 @@ import { pluralize } from "../../engine/base/index.ts";
 import { fieldOf } from "../../engine/world/faults/action.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import { formatCount } from "../figures/numbers.ts";
-import { variableTitle, withCapitalArticle } from "../tuning/variable-wording.ts";
+import { variableTitle } from "../tuning/variable-wording.ts";
 import { CARD_WORDS_MAX, card, cardText, countWords, type IncidentCard } from "./card.ts";
 import { type Change, type Impact, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
-import { responseSentences, shortenResponse } from "./response-text.ts";
+import { responseSentences } from "./response-text.ts";
 import { dipSentence, resultCard } from "./result-card.ts";
 import { inLowerCase, settingsText, shortValue } from "./words.ts";
 
@@ -33,7 +33,7 @@ export function incidentCards(incident: Incident): readonly IncidentCard[] {
 }
 
 function presentValueSentence({ words, to }: Change): string {
-  const subject = withCapitalArticle(`${words.title && !words.isLabel ? "the " : ""}${variableTitle(words)}`);
+  const subject = `The ${words.title && !words.isLabel ? "" : "value of "}${variableTitle(words)}`;
   return `${subject} is now ${shortValue(to)}${words.unit ? ` ${words.unit}` : ""}.`;
 }
 
@@ -61,13 +61,10 @@ function isTooLittle({ cause }: Incident, { capacityBefore, isBeyondCapacity }: 
   return typeof rate === "number" ? rate > (capacityBefore ?? Infinity) : isBeyondCapacity;
 }
 
-/** The first card. With a timeline, it is about the newest fault. */
-export function problemCard(incident: Incident): IncidentCard {
+function problemCard(incident: Incident): IncidentCard {
   const { cause, impact, dip, status } = incident;
   const capacity =
     impact?.capacityBefore != null &&
-    // The sum includes the nodes that a service's new traffic does not reach.
-    !(cause.kind === "action" && cause.action.kind === "set_config" && incident.nodes.includes("cut_off")) &&
     `The cluster could answer ${isTooLittle(incident, impact) ? "only " : ""}${formatCount(impact.capacityBefore)} requests a second.`;
   switch (cause.kind) {
     case "action": {
@@ -114,28 +111,21 @@ function trainingSentence({ dip, responses, cause }: Incident): string | undefin
 }
 
 function responseCard(incident: Incident): IncidentCard {
-  const { responses } = incident;
-  const isRepaired = responses.some(({ kind }) => /^(election|failover|restart|no_majority)$/.test(kind));
-  const hasDecision = responses.some(({ kind }) => kind === "decision");
-  // Where several things happened, the decision matters more than the trials before it.
-  const omitsTrials = isRepaired && (hasDecision || incident.status === "fixed");
-  const told = {
-    ...incident,
-    responses: responses.filter(({ kind }) => !(omitsTrials && kind === "trials")),
-  };
   const training = [trainingSentence(incident) ?? []].flat();
-  const whole = [...training, ...told.responses.flatMap((one) => responseSentences(one, told))];
+  const told = incident.responses.map((one) => responseSentences(one, incident));
+  const whole = [...training, ...told.flat()];
   if (whole.length === 0) return card("neutral", [idleSentence(incident)]);
-  if (countWords(whole) <= CARD_WORDS_MAX || told.responses.length === 1) return card("response", [], whole);
-  return card("response", [...training, ...told.responses.map((one) => shortenResponse(one, told))]);
+  if (countWords(whole) <= CARD_WORDS_MAX || told.length === 1) return card("response", [], whole);
+  return card("response", [...training, ...told.map(([first]) => first)]);
 }
 
 function idleSentence({ cause, status, impact }: Incident): string {
   if (cause.kind === "trial") return "The agents stopped that trial.";
   if ((status === "ongoing" && !impact?.later) || status === "pending")
     return "The cluster has not responded yet.";
-  if (cause.kind !== "action" || cause.retunes !== null) return "The agents changed no setting in response.";
-  return cause.role === "order" && impact?.harmedSeconds
+  return cause.kind !== "action" ||
+    cause.retunes !== null ||
+    (cause.role === "order" && impact?.harmedSeconds)
     ? "The agents changed no setting in response."
     : "No restart or election followed.";
 }

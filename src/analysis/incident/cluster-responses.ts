@@ -53,7 +53,9 @@ export function followCluster(run: Run, fault: Fault, nextUs: number): Reaction 
   const isAllDown = fault.after.at(-1)?.nodes.every((state) => state === "down");
   const isStuck = isAwaited && (isAllDown || readQuorumStatus(run.world)?.state === "lost");
   const certain: readonly Step[] = [
-    KILLS.test(action.kind) && lostNodes[0] !== undefined ? nodeStop(aftermath) : restart(aftermath),
+    KILLS.test(action.kind) && lostNodes[0] !== undefined
+      ? [{ kind: "node_stop", atUs, node: lostNodes[0], failure: run.crashes.failedRestartAt(atUs) ?? null }]
+      : restart(aftermath),
     requestedStart(aftermath),
     ...(isStuck ? [[{ kind: "no_majority", atUs: null }] as const] : [elected, moved, rejoin(aftermath)]),
   ];
@@ -99,13 +101,8 @@ function election(aftermath: Aftermath): Step {
   return [{ kind: "election", atUs: null, leader: null }, isVoting ? "voting" : "timeout"];
 }
 
-function firstOfEachAgent<E extends { readonly data: { readonly id: unknown } }>(
-  starts: readonly E[],
-): readonly E[] {
-  return starts.filter((one, at) => starts.findIndex(({ data }) => data.id === one.data.id) === at);
-}
-
-function moved(kind: "failover" | "rejoin", starts: readonly DomainEvent[]): Step {
+function moved(kind: "failover" | "rejoin", all: readonly DomainEvent[]): Step {
+  const starts = all.filter((one, at) => all.findIndex(({ data }) => data["id"] === one.data["id"]) === at);
   const last = starts.at(-1);
   const nodes = [...new Set(starts.map(({ node }) => node))];
   return last && [{ kind, atUs: last.atUs, agents: starts.length, nodes }];
@@ -119,11 +116,9 @@ function failover({ run: { world }, note, events, lostNodes, endedUs }: Aftermat
   const isGivenUp = eventsNamed(events, "placement.node_lost").some(({ atUs }) => atUs <= endedUs);
   // The agents of a node that comes back in time have never stopped for good.
   if (endedUs !== Infinity && !isGivenUp && (kind === "pause_node" || CUTS.test(kind))) return undefined;
-  const starts = firstOfEachAgent(
-    eventsNamed(events, "placement.copy_started").filter(
-      ({ atUs, node, data }) =>
-        stranded.includes(String(data.id)) && (atUs >= endedUs || !lostNodes.includes(node)),
-    ),
+  const starts = eventsNamed(events, "placement.copy_started").filter(
+    ({ atUs, node, data }) =>
+      stranded.includes(String(data.id)) && (atUs >= endedUs || !lostNodes.includes(node)),
   );
   const missing = stranded.filter((id) => !starts.some(({ data }) => data.id === id));
   if (missing.length === 0) return moved("failover", starts);
@@ -149,11 +144,11 @@ function failover({ run: { world }, note, events, lostNodes, endedUs }: Aftermat
 }
 
 /** A node that was declared lost gets a new lease, and takes its agents back. */
-function rejoin({ run, role, note, events, nodes, nodesBefore, nearUs }: Aftermath): Step {
+function rejoin({ run, role, note, events, nodes, nodesBefore, later, nearUs }: Aftermath): Step {
   const returned = [...nodes.keys()].filter((node) => nodes[node] === "up" && nodesBefore[node] !== "up");
   if (role !== "cure" || returned.length === 0) return undefined;
-  const { nowUs } = run.world;
-  if (nowUs < note.record.atUs + AFTERMATH_US) {
+  // After a later action, an agent may be waiting because of that.
+  if (later.length === 0 && run.world.nowUs < note.record.atUs + AFTERMATH_US) {
     const { instances, waiting } = readPlacement(run.world.nodes);
     const isBack = (node: number): boolean => returned.includes(node) && run.world.nodes[node]?.up === true;
     const agents =
@@ -167,7 +162,7 @@ function rejoin({ run, role, note, events, nodes, nodesBefore, nearUs }: Afterma
     const lease = returned.includes(node) ? leases.find((one) => one.node === node) : undefined;
     return lease !== undefined && atUs >= lease.atUs && atUs < lease.atUs + RESTARTS_US;
   });
-  return moved("rejoin", firstOfEachAgent(starts));
+  return moved("rejoin", starts);
 }
 
 /** The start of an agent that the action has asked for. */
@@ -181,16 +176,6 @@ function requestedStart({ note, events, nearUs }: Aftermath): Step {
   if (start === undefined) return undefined;
   const text = `${String(start.data.id)} started on ${nodeName(start.node)}.`;
   return [{ kind: "report", atUs: start.atUs, text, isFailure: false }];
-}
-
-function nodeStop({
-  run,
-  note: {
-    record: { atUs },
-  },
-  lostNodes: [node = 0],
-}: Aftermath): Step {
-  return [{ kind: "node_stop", atUs, node, failure: run.crashes.failedRestartAt(atUs) ?? null }];
 }
 
 /** Before phase 4 of the roadmap, each node restarts only its own agents. */
@@ -234,39 +219,24 @@ function restart(aftermath: Aftermath): Step {
 
 /** What the cluster has noticed of a fault whose effect is not certain, such as packet loss, or of its cure. */
 function symptoms({ run, note, events, role, nearUs, affectsClients }: Aftermath): readonly Response[] {
-  if (!affectsClients || observedSpec(run.world, note.record.action)?.retunes) return [];
+  const spec = observedSpec(run.world, note.record.action);
+  if (!affectsClients || spec?.retunes || spec?.target === "variable") return [];
   // A fault that names no node may show anywhere.
   const names: readonly string[] = (note.pid ?? note.record.action.target).match(/\bn\d+\b/g) ?? [];
   const near = events.filter(
     ({ atUs, node }) => atUs <= nearUs && (names.length === 0 || names.includes(nodeName(node))),
   );
-  const checks = eventsNamed(near, "health.changed").filter(
-    ({ data }) => (data.status === "healthy") === (role === "cure"),
+  const checks = eventsNamed(near, "health.changed")
+    .filter(({ data }) => (data.status === "healthy") === (role === "cure"))
+    .map(({ atUs, node, data: { service, status } }): Response => {
+      const text = `A health check found ${String(service)} on ${nodeName(node)} ${String(status)}.`;
+      return { kind: "health_check", atUs, text };
+    });
+  const local = { kind: "restart", isAgent: false, wasHung: false, isRegistered: false } as const;
+  const restarts = eventsNamed(near, "otp.child_restarted").map(
+    ({ atUs, data }): Response => ({ ...local, atUs, process: String(data.id), pid: String(data.pid) }),
   );
-  return [
-    ...checks.slice(0, 1).map(
-      ({ atUs, node, data }): Response => ({
-        kind: "health_check",
-        atUs,
-        node,
-        service: String(data.service),
-        status: String(data.status),
-      }),
-    ),
-    ...eventsNamed(near, "otp.child_restarted")
-      .slice(0, 1)
-      .map(
-        ({ atUs, data }): Response => ({
-          kind: "restart",
-          atUs,
-          process: String(data.id),
-          pid: String(data.pid),
-          isAgent: false,
-          wasHung: false,
-          isRegistered: false,
-        }),
-      ),
-  ];
+  return [...checks.slice(0, 1), ...restarts.slice(0, 1)];
 }
 
 /** The events of a feature's steps also happen for other reasons, before the first step and after the last. */

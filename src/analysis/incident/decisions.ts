@@ -153,6 +153,7 @@ export function readLiveTrials(
     if (trial.source !== "live" || !purposes.includes(trial.purpose) || trial.finding?.kind === "recalled")
       return [];
     const { startedUs, endedUs } = timesOf(trial);
-    return startedUs === null ? [] : { ...trial, startedUs, endedUs };
+    // A candidate for which no node was left has not been tried.
+    return startedUs === null || trial.leased.length === 0 ? [] : { ...trial, startedUs, endedUs };
   });
 }

@@ -55,11 +55,10 @@ function listMembers({ actions }: History): readonly Member[] {
   const cures = actions.map((fault, at) => actions.slice(at + 1).findLast((one) => isCureOf(one, fault)));
   return actions.flatMap((action, at) => {
     if (cures.includes(action)) return [];
-    const { affectsClients, settledUs, doneUs, endedUs, dip } = action;
+    const { settledUs, endedUs, dip } = action;
     const cure = cures[at];
     const dipEndUs = dip?.fell ? (dip.recovered?.atUs ?? Infinity) : 0;
-    const resultUs = affectsClients ? Math.max(settledUs, cure?.settledUs ?? 0) : doneUs;
-    return { action, cure, overUs: Math.max(endedUs, resultUs, dipEndUs) };
+    return { action, cure, overUs: Math.max(endedUs, settledUs, cure?.settledUs ?? 0, dipEndUs) };
   });
 }
 
@@ -86,7 +85,10 @@ function beginEpisode(history: History, member: Member, last: Episode | undefine
   const isDuringHarm = before?.notableUs !== undefined && before.toUs + SECOND_US > atUs;
   const isBesideHarm =
     !affectsClients &&
-    findPeriods(clients, atUs, member.overUs).some(({ notableUs }) => notableUs !== undefined);
+    findPeriods(clients, atUs, member.overUs).some(
+      ({ notableUs, seconds }) =>
+        notableUs !== undefined || clients.errorBudget || seconds.some(({ failed }) => failed > 0),
+    );
   if (!isDuringHarm && !isBesideHarm) return alone;
   const overUs = extendPastHarm(history, member.overUs);
   return { ...alone, fromUs: isDuringHarm ? before.fromUs : atUs, overUs, isOverlap: true };

@@ -95,7 +95,7 @@ export function canAffectClients({ world }: Run, { note, dip }: ActionEffects): 
 }
 
 /** The node of the process that an action has hit, or -1. */
-function nodeOfProcess({ note, nodes }: Pick<Fault, "note" | "nodes">): number {
+export function nodeOfProcess({ note, nodes }: Pick<Fault, "note" | "nodes">): number {
   return nodes.findIndex((_, node) => note.pid?.startsWith(`<${nodeName(node)}.`));
 }
 

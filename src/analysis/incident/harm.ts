@@ -17,6 +17,8 @@ export interface Harm {
   readonly toUs: number;
   /** Only the harmed ones. */
   readonly seconds: readonly TrafficSecond[];
+  /** When the period became large enough to report; undefined while it is too small. */
+  readonly notableUs: number | undefined;
 }
 
 /** A period that is still too small to report is continued if harm returns within this time. */
@@ -82,14 +84,9 @@ export function listSeconds({ seconds }: Clients, fromUs: number, toUs: number):
   return seconds.filter((one) => endUsOf(one) > fromUs && endUsOf(one) <= toUs);
 }
 
-export interface Period extends Harm {
-  /** When the period became large enough to report; undefined while it is too small. */
-  readonly notableUs: number | undefined;
-}
-
 /** The periods of harm among the seconds that end after `fromUs`, and no later than `toUs`. */
-export function findPeriods(clients: Clients, fromUs = 0, toUs = Infinity): readonly Period[] {
-  const periods: (Period & { seconds: TrafficSecond[]; toUs: number; notableUs: number | undefined })[] = [];
+export function findPeriods(clients: Clients, fromUs = 0, toUs = Infinity): readonly Harm[] {
+  const periods: (Harm & { seconds: TrafficSecond[]; toUs: number; notableUs: number | undefined })[] = [];
   for (const second of listSeconds(clients, fromUs, toUs).filter((one) => isHarmed(clients, one))) {
     const [last, startUs] = [periods.at(-1), endUsOf(second) - SECOND_US];
     const period =

@@ -37,7 +37,7 @@ export function readImpact(history: Pick<History, "clients" | "proposals">, span
   const harmedIn = (seconds: Seconds): Seconds => seconds.filter((one) => isHarmed(clients, one));
   const [harmed, later] = isBystander ? [[], []] : [harmedIn(during), harmedIn(all.slice(during.length))];
   const [last, lastHarmed, newest] = [during.at(-1), harmed.at(-1), later.at(-1) ?? harmed.at(-1)];
-  const [lastLater, lastFailing] = [later.at(-1), later.findLast(({ failed }) => failed > 0)];
+  const lastLater = later.at(-1);
   // A second's figures outlast a cure that came within it, and a rewind should show this incident uncured.
   const shown =
     [harmed.filter((one) => endUsOf(one) <= changedUs), harmed].find(({ length }) => length > 0) ?? later;
@@ -49,14 +49,7 @@ export function readImpact(history: Pick<History, "clients" | "proposals">, span
     isMeasured: last !== undefined,
     ...countCost(harmed),
     harmedSeconds: harmed.length,
-    ...(lastLater && {
-      later: {
-        ...countCost(later),
-        failedUs: lastFailing ? endUsOf(lastFailing) : null,
-        lastUs: endUsOf(lastLater),
-      },
-    }),
-    ...(isBystander && harmedIn(all).length > 0 && { failedMeanwhile: countCost(all).failed }),
+    ...(lastLater && { later: { ...countCost(later), lastUs: endUsOf(lastLater) } }),
     harmEndUs: lastHarmed && isOver(clients, { toUs: endUsOf(lastHarmed) }) ? endUsOf(lastHarmed) : null,
     harmNow: newest && newest === clients.seconds.at(-1) ? (isFailing ? "failures" : "lateness") : null,
     isOverloaded: !isBystander && settledUs === Infinity && last !== undefined && isOverloaded(last),

@@ -172,15 +172,7 @@ export interface Impact {
   /** The seconds in which a request failed or the latency objective was missed. */
   readonly harmedSeconds: number;
   /** Present if clients were harmed after its result, while its fault still stood. */
-  readonly later?: {
-    readonly failed: number;
-    readonly late: number | null;
-    /** The ends of the last second with a failure, and of the last harmed one. */
-    readonly failedUs: number | null;
-    readonly lastUs: number;
-  };
-  /** Present if clients were harmed although its action cannot affect them: the requests that failed meanwhile. */
-  readonly failedMeanwhile?: number;
+  readonly later?: Pick<Impact, "failed" | "late"> & { readonly lastUs: number };
   /** The end of the harm that `failed` counts. Null while that goes on, and if there is none. */
   readonly harmEndUs: number | null;
   /** What clients suffered in the newest whole second, if that belongs to this incident. */
@@ -248,12 +240,7 @@ export type Response = { readonly atUs: number | null } & (
       /** Whether the registry has the new process under the old name. */
       readonly isRegistered: boolean;
     }
-  | {
-      readonly kind: "health_check";
-      readonly service: string;
-      readonly node: number;
-      readonly status: string;
-    }
+  | { readonly kind: "health_check"; readonly text: string }
   /** What became of a Byzantine agent's ballot in the first vote that ended. */
   | { readonly kind: "false_vote"; readonly ballot: "missing" | "replaced" | "outvoted" | "counted" }
   | {

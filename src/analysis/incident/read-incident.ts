@@ -15,7 +15,7 @@ import { missedAt } from "../tuning/returns.ts";
 import { readActionIncident } from "./action-incident.ts";
 import { changesOf, findReplaced, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
 import { type Episode, findEpisodes } from "./episodes.ts";
-import { findPeriods, isMostlyLate, isOver, MEASURED_AFTER_US, type Period } from "./harm.ts";
+import { findPeriods, type Harm, isMostlyLate, isOver, MEASURED_AFTER_US } from "./harm.ts";
 import { findBreaches, findRemaining, type History, readHistory } from "./history.ts";
 import { readImpact } from "./impact.ts";
 import {
@@ -194,8 +194,8 @@ function unpromptedHarms(history: History, episodes: readonly Episode[]): readon
   });
 }
 
-function readHarm(history: History, harm: Period): Incident {
-  const { run, clients, proposals, observations } = history;
+function readHarm(history: History, harm: Harm): Incident {
+  const { run, clients, proposals } = history;
   const [atUs, harmEndUs] = [harm.fromUs, clients && isOver(clients, harm) ? harm.toUs : Infinity];
   const settledUs = harmEndUs + SECOND_US;
   const measured = explainHarm(run, harm, clients?.seconds ?? [], proposals);
@@ -207,8 +207,7 @@ function readHarm(history: History, harm: Period): Incident {
     measured.kind === "unknown" && decision?.isReturn
       ? { kind: "missed", changes: decision.changes }
       : measured;
-  const nodes = observations.find((one) => one.atUs > atUs)?.nodes ?? [];
-  const facts = { ...SETTLED, id: `harm ${atUs}`, atUs, cause, nodes, responses, phase };
+  const facts = { ...SETTLED, id: `harm ${atUs}`, atUs, cause, responses, phase };
   return {
     ...facts,
     impact: readImpact(history, { atUs, settledUs, changedUs }),

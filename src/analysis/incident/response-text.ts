@@ -40,8 +40,6 @@ export function responseSentences(response: Response, incident: Incident): reado
       return ["Tuning is off, so the agents change nothing."];
     case "restart":
       return restartSentences(response, incident);
-    case "health_check":
-      return [`A health check found ${response.service} on ${nodeName(response.node)} ${response.status}.`];
     case "false_vote":
       if (atUs === null) return ["It can do harm only in the next vote."];
       return [BALLOTS[response.ballot]];
@@ -66,19 +64,11 @@ export function responseSentences(response: Response, incident: Incident): reado
         ...(response.isHarmful ? ["It had measured the harm."] : []),
       ];
     case "refusal":
-      return ["The cluster refused it.", `The reason: ${response.reason.replace(/\.$/, "")}.`];
+      return [`The cluster refused it: ${response.reason.replace(/\.$/, "")}.`];
+    case "health_check":
     case "report":
       return response.text.split(/(?<=\.) /);
   }
-}
-
-/** For a card that has several responses to tell. */
-export function shortenResponse(response: Response, incident: Incident): string | undefined {
-  if (response.kind === "election" && response.leader !== null)
-    return `${response.leader} was elected leader.`;
-  if (response.kind === "failover" && response.atUs !== null)
-    return `${pluralize(response.agents, "agent")} restarted.`;
-  return responseSentences(response, incident)[0];
 }
 
 function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: Incident): readonly string[] {
@@ -92,15 +82,15 @@ function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: 
           "Only a health check can notice it.",
         ]
       : [isAgent ? `${supervisor} is restarting it.` : "It has not been restarted yet."];
+  // After another response, "it" would mean that one's subject.
+  const target = responses[0] === restart ? "it" : process;
   if (wasHung)
     return [
-      `${responses.length > 1 ? "The hung process" : "It"} was killed for not answering.`,
+      `${target === "it" ? "It" : target} was killed for not answering.`,
       `${supervisor} restarted it.`,
     ];
   const isTarget = cause.kind === "action" && /^(kill|exit)_process$/.test(cause.action.kind);
   if (!isTarget) return [`A supervisor restarted ${process}.`];
-  // After another response, "it" would mean that one's subject.
-  const target = responses[0] === restart ? "it" : process;
   return [
     `${supervisor} restarted ${target}.`,
     ...(isRegistered ? ["Its name leads to the new process."] : []),

@@ -8,7 +8,7 @@
  * - The card of a timeline names no cause.
  */
 
-import { percentText, pluralize, SECOND_US } from "../../engine/base/index.ts";
+import { percentText, SECOND_US } from "../../engine/base/index.ts";
 import {
   formatCount,
   formatLatency,
@@ -21,7 +21,7 @@ import { card, type IncidentCard, type Sentences } from "./card.ts";
 import { type Effect, findResponse, type Impact, type Incident, type Timeline } from "./incident.ts";
 import { responseSentences } from "./response-text.ts";
 import { awaitsRepair } from "./status.ts";
-import { HARM_SENTENCES, nodesText } from "./words.ts";
+import { HARM_SENTENCES } from "./words.ts";
 
 type Tone = IncidentCard["tone"];
 
@@ -54,12 +54,9 @@ export function resultCard(incident: Incident): IncidentCard {
 function timelineResult(incident: Incident, timeline: Timeline): Result {
   const { impact, endUs, dip, status, responses, breaches } = incident;
   const { fromS, toS, seconds, failed, late } = timeline;
-  const totals = [
-    failed > 0 && `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} failed`,
-    late > 0 && seconds.length > 0 && `${formatCount(late)} ${late === 1 ? "answer" : "answers"} came late`,
-  ].filter(Boolean);
+  const totals = describeTotals(failed, seconds.length > 0 ? late : 0);
   const span = endUs === null ? `Since ${fromS} s` : `From ${fromS} to ${toS} s`;
-  const cost = totals.length > 0 && `${span}, ${totals.join(" and ")}.`;
+  const cost = totals !== "" && `${span}, ${totals}.`;
   if (endUs !== null) {
     const title =
       breaches.length > 0
@@ -99,12 +96,11 @@ function calmSentence({ impact, status }: Incident, { seconds, failed }: Timelin
 function ownResult(incident: Incident): Result {
   const { status, impact, cause, breaches } = incident;
   if (impact?.later && impact.harmNow) {
-    const [failed, late] = [
+    const totals = describeTotals(
       impact.failed + impact.later.failed,
       (impact.late ?? 0) + (impact.later.late ?? 0),
-    ];
-    const cost = failed + late > 0 && `${harmText({ ...impact, failed, late }, true)}.`;
-    return ["warning", [HARM_SENTENCES[impact.harmNow], cost]];
+    );
+    return ["warning", [HARM_SENTENCES[impact.harmNow], totals !== "" && `So far, ${totals}.`]];
   }
   switch (status) {
     case "routine":
@@ -116,22 +112,19 @@ function ownResult(incident: Incident): Result {
       const sentences = [impact?.isOverloaded && OVERLOAD, ...costSentences(incident, true)];
       return [
         impact?.isOverloaded ? "warning" : "neutral",
-        sentences.some(Boolean) ? sentences : [repairSentence(incident) ?? "It is too early to tell."],
+        sentences.some(Boolean) ? sentences : ["It is too early to tell."],
       ];
     }
     case "ongoing":
     case "unresolved":
-      return [
-        status === "ongoing" ? "warning" : "problem",
-        [...openSentences(incident), repairSentence(incident)],
-      ];
+      return [status === "ongoing" ? "warning" : "problem", openSentences(incident)];
   }
   const cost = costSentences(incident, false);
   const isKept = findResponse(incident, "probation")?.atUs != null && !incident.replaced;
   if (isKept && breaches.length > 0)
     return ["warning", ["The value was kept, but a constraint is broken.", ...cost]];
   if (status === "harmless") return harmlessResult(incident);
-  return [impact?.isSilent ? "warning" : "good", [...endSentences(incident), ...cost]];
+  return [impact?.isSilent ? "warning" : "good", [endSentence(incident), ...cost]];
 }
 
 function harmlessResult(incident: Incident): Result {
@@ -147,7 +140,7 @@ function harmlessResult(incident: Incident): Result {
   const tone = impact?.isSilent ? "warning" : "good";
   if (decision?.outcome === "accepted") return [tone, [...gainAndCost(incident), ...cost]];
   if (decision && isOrder) return ["neutral", ["Nothing changed.", ...cost]];
-  const verdict = !cost[0] || impact?.later || impact?.failedMeanwhile ? ["Nothing had to be repaired."] : [];
+  const verdict = !cost[0] || impact?.later ? ["Nothing had to be repaired."] : [];
   // A command's result is neutral, not green: that nothing broke does not show that it did what it should.
   return [isOrder && tone === "good" ? "neutral" : tone, [...verdict, ...cost]];
 }
@@ -165,12 +158,6 @@ export function dipSentence({ dip }: Incident): string | undefined {
   return `${scoreName(dip)} fell from ${scoreText(dip, dip.before)} to ${scoreText(dip, dip.lowest)}.`;
 }
 
-function recoverySentence({ dip, atUs }: Incident): string | undefined {
-  return dip?.recovered
-    ? `${scoreName(dip)} recovered in ${formatRoundedDuration(dip.recovered.atUs - atUs)}.`
-    : undefined;
-}
-
 function openSentences(incident: Incident): Sentences {
   const { status, impact, dip } = incident;
   const isHarmed = impact !== null && impact.harmedSeconds > 0;
@@ -181,20 +168,6 @@ function openSentences(incident: Incident): Sentences {
   if (dip?.fell && dip.recovered === null && !isHarmed)
     return [title, `${scoreName(dip)} is ${scoreText(dip, dip.now)}.`];
   return [title, ...costSentences(incident, true)];
-}
-
-/** Says what was repaired and how long that took, for a card on which a bare "Recovered" would also seem to cover other harm. */
-function repairSentence(incident: Incident): string | undefined {
-  if (incident.repairedUs === null) return undefined;
-  const time = formatRoundedDuration(incident.repairedUs - incident.atUs);
-  const [moved, returned] = [findResponse(incident, "failover"), findResponse(incident, "rejoin")];
-  if (moved) return `The ${moved.agents === 1 ? "agent" : "agents"} ran again after ${time}.`;
-  if (returned)
-    return `${pluralize(returned.agents, "agent")} ran on ${nodesText(returned.nodes)} again after ${time}.`;
-  const restart = findResponse(incident, "restart");
-  return restart && !findResponse(incident, "election")
-    ? `${restart.process} was back in ${time}.`
-    : `The cluster had a leader again after ${time}.`;
 }
 
 /**
@@ -221,58 +194,48 @@ function isFixedByAgents(incident: Incident): boolean {
   );
 }
 
-function endSentences(incident: Incident): Sentences {
+function endSentence(incident: Incident): string {
   const { atUs, endUs, repairedUs, impact, dip, responses, cause } = incident;
-  if (dip?.recovered && dip.recovered.atUs === endUs) return [recoverySentence(incident)];
-  const ended = `The ${impact?.later ? "first " : ""}trouble ended after`;
-  const harmEnd = `${isFixedByAgents(incident) ? "Fixed in" : ended} ${harmTimeText(incident)}.`;
-  if (repairedUs === null) {
-    if (impact?.harmEndUs == null) return [`Fixed in ${formatRoundedDuration((endUs ?? atUs) - atUs)}.`];
-    return [
-      responses.some(({ kind }) => kind === "report") && !isFixedByAgents(incident)
-        ? `Recovered in ${harmTimeText(incident)}.`
-        : harmEnd,
-    ];
+  const time = formatRoundedDuration((repairedUs ?? endUs ?? atUs) - atUs);
+  if (dip?.recovered?.atUs === endUs)
+    return `${scoreName(dip)} recovered in ${formatRoundedDuration(dip.recovered.atUs - atUs)}.`;
+  // Harm that outlasts the repairs sets the time.
+  if ((impact?.harmEndUs ?? 0) > Math.ceil((repairedUs ?? 0) / SECOND_US) * SECOND_US) {
+    const verdict = responses.some(({ kind }) => kind === "report")
+      ? "Recovered in"
+      : `The ${impact?.later ? "first " : ""}trouble ended after`;
+    return `${isFixedByAgents(incident) ? "Fixed in" : verdict} ${harmTimeText(incident)}.`;
   }
-  if (impact?.harmedSeconds && (impact.harmEndUs ?? 0) > Math.ceil(repairedUs / SECOND_US) * SECOND_US)
-    return [isFixedByAgents(incident) && harmEnd, repairSentence(incident)];
+  if (repairedUs === null) return `Fixed in ${time}.`;
   // An election has not brought back agents that stayed frozen until their node was resumed.
-  const stayedFrozen =
-    cause.kind === "action" &&
-    cause.action.kind === "pause_node" &&
-    cause.agentsLost > 0 &&
-    !findResponse(incident, "failover");
-  if (stayedFrozen) return [repairSentence(incident)];
+  const isPause = cause.kind === "action" && cause.action.kind === "pause_node" && cause.agentsLost > 0;
+  if (isPause && !findResponse(incident, "failover")) return `The cluster had a leader again after ${time}.`;
   const isRestart = !impact?.harmedSeconds && responses.length === 1 && findResponse(incident, "restart");
-  return [`${isRestart ? "Back at work" : "Recovered"} in ${formatRoundedDuration(repairedUs - atUs)}.`];
+  return `${isRestart ? "Back at work" : "Recovered"} in ${time}.`;
 }
 
 function costSentences({ impact }: Incident, isOpen: boolean): readonly string[] {
   if (impact === null || !impact.isMeasured) return [];
-  const { harmedSeconds, later, failedMeanwhile, isSilent, usesErrorBudget } = impact;
+  const { harmedSeconds, later, isSilent, usesErrorBudget } = impact;
   const own = harmedSeconds > 0 ? [`${harmText(impact, isOpen)}.`] : [];
-  if (later) return [...own, ...laterSentences(impact, later)];
+  if (later) {
+    const totals = describeTotals(later.failed, later.late ?? 0) || "answers came late";
+    return [...own, `Later, ${totals}, the last at ${later.lastUs / SECOND_US} s.`];
+  }
   if (own.length > 0) return own;
-  if (failedMeanwhile) return [`Meanwhile, ${pluralize(failedMeanwhile, "request")} failed.`];
   if (isSilent) return [SILENCE];
   if (usesErrorBudget) return [`The objective was met${isOpen ? " so far" : ""}.`];
   return [isOpen ? "No request has failed so far." : "No request failed."];
 }
 
-function laterSentences(
-  impact: Impact,
-  { failed, late, failedUs, lastUs }: NonNullable<Impact["later"]>,
-): readonly string[] {
-  const last = `${lastUs / SECOND_US} s`;
-  if (failedUs === null)
-    return [
-      `Later, ${late ? `${pluralize(late, "answer")} came` : "answers were"} late, the last at ${last}.`,
-    ];
-  const count = `${formatCount(failed)}${impact.failed > 0 ? " more" : ""}`;
-  return [
-    `Later, ${count} ${failed === 1 ? "request failed, at" : "requests failed, the last at"} ${failedUs / SECOND_US} s.`,
-    ...(lastUs > failedUs ? [`Answers were last late at ${last}.`] : []),
+/** "3 requests failed and 1 answer came late". Empty if there are none. */
+export function describeTotals(failed: number, late: number): string {
+  const count = (n: number, noun: string): string => `${formatCount(n)} ${noun}${n === 1 ? "" : "s"}`;
+  const parts = [
+    failed && `${count(failed, "request")} failed`,
+    late && `${count(late, "answer")} came late`,
   ];
+  return parts.filter(Boolean).join(" and ");
 }
 
 function harmText({ failed, late, worstP95Ms, usesErrorBudget }: Impact, isOpen: boolean): string {
@@ -283,7 +246,7 @@ function harmText({ failed, late, worstP95Ms, usesErrorBudget }: Impact, isOpen:
   const verb = isOpen ? (failed > 1 ? "have failed" : "has failed") : "failed";
   if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}`;
   if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}`;
-  return `${formatCount(late)} ${late === 1 ? "answer" : "answers"} came late${suffix}`;
+  return describeTotals(0, late) + suffix;
 }
 
 /**

@@ -1,8 +1,8 @@
 /** A timeline as a list of sentences, for a phone, a screen reader and `--summary`. */
 
 import { listed, nodeName, SECOND_US } from "../../engine/base/index.ts";
-import { formatCount } from "../figures/numbers.ts";
 import type { Timeline, TimelineBar, TimelineMark } from "./incident.ts";
+import { describeTotals } from "./result-card.ts";
 
 /** The list has only the newest trials and changes, and the newest periods of harm. */
 const MARKS_LISTED = 8;
@@ -46,28 +46,20 @@ function describeHarm({ seconds }: Timeline): readonly Line[] {
     else Object.assign(last, { toS: atS, failed: last.failed + failed });
   }
   return stretches.map(({ fromS, toS, failed }) => [
-    toS * SECOND_US,
-    `From ${fromS} to ${toS} s: ${failed === 0 ? "Answers were late" : `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} failed`}.`,
+    fromS * SECOND_US,
+    `From ${fromS} to ${toS} s: ${describeTotals(failed, 0) || "Answers were late"}.`,
   ]);
 }
 
-/** Oldest first, beginning with the first fault. A period of harm is placed by its end. */
+/** In the order of their starts. */
 export function listTimeline(timeline: Timeline): readonly string[] {
-  const { bars, marks } = timeline;
+  const bars = timeline.bars.map((bar): Line => [bar.fromUs, describeBar(bar)]);
   const groups = [
-    marks.map((mark): Line => [Math.max(mark.fromUs, bars[0]?.fromUs ?? 0), describeMark(mark)]),
+    timeline.marks.map((mark): Line => [mark.fromUs, describeMark(mark)]),
     describeHarm(timeline),
   ];
-  const left = groups.reduce((sum, { length }) => sum + Math.max(0, length - MARKS_LISTED), 0);
-  const lines = [
-    bars.map((bar): Line => [bar.fromUs, describeBar(bar)]),
-    ...groups.map((all) => all.slice(-MARKS_LISTED)),
-  ];
-  const sorted = lines
-    .flat()
-    .sort(([a], [b]) => a - b)
-    .map(([, text]) => text);
-  return left === 0
-    ? sorted
-    : [...sorted, `Earlier trials, changes and periods of harm not listed: ${left}.`];
+  const lines = [...bars, ...groups.flatMap((all) => all.slice(-MARKS_LISTED))].sort(([a], [b]) => a - b);
+  const left = bars.length + groups.flat().length - lines.length;
+  const texts = lines.map(([, text]) => text);
+  return left === 0 ? texts : [...texts, `Earlier trials, changes and periods of harm not listed: ${left}.`];
 }

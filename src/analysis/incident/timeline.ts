@@ -4,8 +4,7 @@
  * Invariant: it holds what happened and when, and attributes no harm to any fault.
  */
 
-import { nodeName, pluralize, SECOND_US } from "../../engine/base/index.ts";
-import { isBackground } from "../tuning/in-play.ts";
+import { pluralize, SECOND_US } from "../../engine/base/index.ts";
 import { settingText } from "../tuning/variable-wording.ts";
 import { compareTimes, readActionIncident } from "./action-incident.ts";
 import { nameRows } from "./action-words.ts";
@@ -15,6 +14,7 @@ import { isHarmed, listSeconds } from "./harm.ts";
 import type { History } from "./history.ts";
 import { countCost, readImpact } from "./impact.ts";
 import type { Change, Incident, Response, TimelineBar, TimelineMark } from "./incident.ts";
+import { responseSentences } from "./response-text.ts";
 import { dipSentence } from "./result-card.ts";
 import { inLowerCase, nodesText, settingsText, shortValue } from "./words.ts";
 
@@ -64,15 +64,15 @@ function readBar({ run }: History, { action }: Member, record: Incident): Timeli
   const { note, atUs, role, endedUs, doneUs, request } = action;
   const [{ cause, cure, dip }, fall] = [record, dipSentence(record)];
   // The agents' answer to harm has its own row, because nothing shows which fault prompted it.
+  const isOwn = request !== undefined && role !== "fault";
   const own = record.responses.filter(
-    // A health check that follows a request has noticed one of the faults beside it.
-    ({ kind }) => (request ? kind !== "health_check" : !/^(trials|decision|rollback|tuning_off)$/.test(kind)),
+    ({ kind }) => isOwn || !/^(trials|decision|rollback|tuning_off)$/.test(kind),
   );
   const steps = [
-    ...[...own, ...(cure?.responses ?? [])].flatMap((one) => {
-      const text = role === "fault" && one.kind === "decision" ? undefined : describeStep(one);
-      return text === undefined ? [] : { atUs: one.atUs, text };
-    }),
+    ...[...own, ...(cure?.responses ?? [])].map((one) => ({
+      atUs: one.atUs,
+      text: describeStep(one, record),
+    })),
     ...(cure ? [{ atUs: cure.atUs, text: inLowerCase(cure.text) }] : []),
     ...(dip && fall ? [{ atUs: dip.lowestUs, text: inLowerCase(fall.slice(0, -1)) }] : []),
     ...(dip?.recovered ? [{ atUs: dip.recovered.atUs, text: "the score recovered" }] : []),
@@ -85,8 +85,8 @@ function readBar({ run }: History, { action }: Member, record: Incident): Timeli
   };
 }
 
-/** A response in a few words, without a subject that would have to be guessed. */
-function describeStep(response: Response): string | undefined {
+/** The repairs that most faults have get a few words, so that they fit a bar. Other responses are worded as on a card. */
+function describeStep(response: Response, record: Incident): string {
   const isDone = response.atUs !== null;
   switch (response.kind) {
     case "election":
@@ -96,39 +96,17 @@ function describeStep(response: Response): string | undefined {
     case "rejoin":
       return isDone ? `${pluralize(response.agents, "agent")} returned` : "agents returning";
     case "restart":
-      return `${response.process} ${isDone ? "restarted" : "not restarted yet"}`;
-    case "no_majority":
-      return "no majority";
-    case "no_failover":
-    case "no_restart":
-      return "not restarted";
-    case "node_stop":
-      return `${nodeName(response.node)} stopped`;
-    case "health_check":
-      return `${response.service} on ${nodeName(response.node)} found ${response.status}`;
-    case "false_vote":
-      return isDone ? `ballot ${response.ballot}` : undefined;
+      return `${response.process} ${isDone ? `restarted on ${response.pid?.match(/n\d+/)?.[0]}` : "not restarted yet"}`;
     case "decision":
       return response.outcome === "open" ? "not decided yet" : response.outcome;
-    case "probation":
-      if (isDone) return "kept after its check";
-      return response.isQueued ? "waits for an earlier check" : "being checked";
-    case "rollback":
-      return `rolled back to ${settingsText(response.changes, "from")}`;
-    case "refusal":
-      return `refused: ${response.reason.replace(/\.$/, "")}`;
-    case "report":
-      return inLowerCase(response.text.replace(/\.$/, ""));
     default:
-      return undefined;
+      return inLowerCase(responseSentences(response, record)[0]?.replace(/\.$/, "") ?? "");
   }
 }
 
 function readMarks({ run, proposals }: History, fromUs: number, toUs: number): readonly TimelineMark[] {
   const trials = readLiveTrials(run, ["search", "vote", "holdback"]).filter(
-    // A candidate for which no node was left has not been tried.
-    ({ startedUs, endedUs, leased }) =>
-      startedUs <= toUs && (endedUs ?? Infinity) > fromUs && leased.length > 0,
+    ({ startedUs, endedUs }) => startedUs <= toUs && (endedUs ?? Infinity) > fromUs,
   );
   // Trials that began at once share a mark, but those that still run have their own.
   const keys = trials.map((one) => (one.isWide ? `${one.startedUs} ${one.endedUs === null}` : one.number));
@@ -150,7 +128,7 @@ function readMarks({ run, proposals }: History, fromUs: number, toUs: number): r
   });
   const ofChanges = proposals.flatMap(({ proposal, activeUs, rolledBackUs }) => {
     const mark = (kind: "change" | "rollback", atUs = Infinity): TimelineMark | [] => {
-      if (atUs < fromUs || atUs > toUs || isBackground(run.world.nodes, proposal)) return [];
+      if (atUs < fromUs || atUs > toUs) return [];
       const values = settingsText(changesOf(run, proposal), kind === "change" ? "to" : "from");
       return { kind, fromUs: atUs, toUs: atUs, values, isHarmful: false, nodes: [] };
     };

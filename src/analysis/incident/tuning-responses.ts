@@ -6,7 +6,7 @@ import type { Run } from "../run/run.ts";
 import { variableWords } from "../tuning/variable-wording.ts";
 import { isAccepted } from "../tuning/vote-wording.ts";
 import { changesOf, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
-import type { Phase, Response, ResponseOf } from "./incident.ts";
+import type { Phase, Response } from "./incident.ts";
 
 export interface TuningWindow {
   readonly sinceUs: number;
@@ -56,7 +56,7 @@ export function followProposal(run: Run, timed: TimedProposal): Reaction {
   const { nowUs, nodes } = run.world;
   // The user may also roll back a value long after it has passed its probation.
   if (rolledBackUs !== undefined && proposal.probation !== "passed") {
-    responses.push({ kind: "rollback", atUs: rolledBackUs, ...undoing(run, timed) });
+    responses.push(undoing(run, timed, rolledBackUs));
     return {
       responses,
       phase: nowUs - rolledBackUs < SPREADING_US ? "deciding" : null,
@@ -72,11 +72,13 @@ export function followProposal(run: Run, timed: TimedProposal): Reaction {
   return { responses, phase: phaseOfVote(run, timed) ?? (isOpen ? "watching" : null), changedUs: activeUs };
 }
 
-function undoing(
-  run: Run,
-  { proposal }: TimedProposal,
-): Pick<ResponseOf<"rollback">, "changes" | "isHarmful"> {
-  return { changes: changesOf(run, proposal), isHarmful: proposal.probation === "failed" };
+function undoing(run: Run, { proposal }: TimedProposal, atUs: number): Response {
+  return {
+    kind: "rollback",
+    atUs,
+    changes: changesOf(run, proposal),
+    isHarmful: proposal.probation === "failed",
+  };
 }
 
 function phaseOfVote({ world }: Run, { proposal, decidedUs }: TimedProposal): Phase | null {
@@ -122,7 +124,7 @@ export function followAgents(run: Run, proposals: readonly TimedProposal[], wind
   // Most proposals on training are rejected within a second or two, and could not be read.
   if (chosen && (source === "live" || accepted.length > 0)) responses.push(readDecision(run, chosen));
   if (undone?.rolledBackUs !== undefined && undone.rolledBackUs > (chosen?.openedUs ?? 0))
-    responses.push({ kind: "rollback", atUs: undone.rolledBackUs, ...undoing(run, undone) });
+    responses.push(undoing(run, undone, undone.rolledBackUs));
   if (responses.length === 0 && isTuningOff(run))
     return {
       responses: retunes === "live" || harmEndUs === Infinity ? [{ kind: "tuning_off", atUs: null }] : [],
@@ -144,10 +146,9 @@ function isTuningOff({ world: { parameters } }: Run): boolean {
 
 /** The trials that the agents run at once because an objective is missed. Any other trial is routine, and no response. */
 function findRescue(run: Run, fromUs: number, toUs: number): Reaction | undefined {
-  const trials = readLiveTrials(run)
-    .filter(({ isWide, startedUs }) => isWide && startedUs >= fromUs && startedUs < toUs)
-    // A candidate for which no node was left has not been tried.
-    .filter(({ verdict, leased }) => verdict !== "cancelled" || leased.length > 0);
+  const trials = readLiveTrials(run).filter(
+    (one) => one.isWide && one.startedUs >= fromUs && one.startedUs < toUs,
+  );
   const [first] = trials;
   if (first === undefined) return undefined;
   const names = new Set(trials.flatMap(({ changes }) => changes.map(({ variable }) => variable)));

@@ -56,7 +56,7 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
       {resultActions?.(incident)}
     </>,
   ];
-  const cards = withTime(incidentCards(incident), incident).map(
+  const cards = listDatedCards(incident).map(
     ({ tone, title, detail }, place): StoryCard => ({
       tone,
       title: unbroken(title),
@@ -68,12 +68,12 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
 });
 
 /** A finished incident can stay for long, so the first or the last card, whichever has more room, says when it began. */
-function withTime(
-  cards: readonly IncidentCard[],
-  { atUs, endUs, status }: Incident,
-): readonly IncidentCard[] {
+export function listDatedCards(incident: Incident): readonly IncidentCard[] {
+  const [{ atUs, endUs, status, cause }, cards] = [incident, incidentCards(incident)];
   if (endUs === null) return cards;
-  const time = `${status === "routine" ? "At" : "It began at"} ${formatSeconds(atUs / SECOND_US)}.`;
+  const subject = cause.kind === "action" && cause.role !== "fault" ? "action" : "incident";
+  const lead = status === "routine" ? "The change came" : `The ${subject} began`;
+  const time = `${lead} at ${formatSeconds(atUs / SECOND_US)}.`;
   const [first, last] = [cards[0], cards.at(-1)];
   const dated = (first?.detail?.length ?? 0) > (last?.detail?.length ?? 0) ? last : first;
   return cards.map((one) => (one === dated ? { ...one, detail: `${one.detail ?? ""} ${time}`.trim() } : one));

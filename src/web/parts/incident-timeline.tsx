@@ -108,6 +108,9 @@ function Picture({ timeline }: { readonly timeline: Timeline }): ReactNode {
           <Harm {...{ seconds, scale }} />
         </Row>
       )}
+      {bars.some(({ steps }) => steps.some(({ atUs }) => atUs !== null)) && (
+        <span className="timeline-key">Repair or result</span>
+      )}
       <div className="timeline-axis">
         {ticks.map((atS) => (
           <span key={atS} style={place(scale(atS * SECOND_US))}>

@@ -42,13 +42,11 @@ beforeAll(() => {
 
 beforeEach(() => run.restore(start));
 
-test("a kill that is over before a surge in the same second has no cost, and denies none", () => {
+test("a kill that is over before a surge in the same second shares its timeline", () => {
   inject(KILL, 300);
   inject(SURGE, 1_600);
-  const [kill, surge] = readIncidents(run);
-  expect(surge.impact).toMatchObject({ harmedSeconds: 2 });
-  expect(kill).toMatchObject({ status: "fixed", impact: { failed: 0 } });
-  expect(incidentText(kill)).toMatch(/Back at work in \d+ ms\. Meanwhile, \d+ requests failed\.$/);
+  const [{ timeline }, ...others] = readIncidents(run);
+  expect([timeline.bars.map(({ title }) => title), others]).toEqual([["Agent killed", "Traffic surge"], []]);
 });
 
 test("a kill is not charged with a failure, and does not say that none happened", () => {
@@ -62,7 +60,7 @@ test("a kill is not charged with a failure, and does not say that none happened"
   failOneIn(7);
   expect(text()).toBe(told);
   failOneIn(5);
-  expect(text()).toMatch(/Meanwhile, 1 request failed\.$/);
+  expect(text()).toMatch(/^Back to normal at .* s, 1 request failed\.$/);
 });
 
 test("a command during a surge leaves the surge its response and its cost", () => {
@@ -118,7 +116,7 @@ test("a leader that is resumed before the failover counts its harm, and its elec
   inject({ kind: "resume_node", target }, 3_000);
   const [pause, ...others] = readIncidents(run);
   expect(pause.impact.harmedSeconds).toBeGreaterThan(0);
-  expect(incidentText(pause)).toContain("The cluster had a leader again after");
+  expect(incidentText(pause)).toMatch(/was elected leader after \d+ ms\. The trouble ended after \d s\./);
   expect(others).toEqual([]);
 });
 

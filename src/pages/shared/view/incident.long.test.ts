@@ -103,7 +103,7 @@ test("harm that no action began has an unknown cause, and a later action is not 
     /^Requests began to fail\. The cause is unknown\./,
   );
   expect(last.text).toMatch(/^Requests are failing\. Since [1-6] s, /);
-  expect(last.rows).toContain("agent_01 restarted at 7.");
+  expect(last.rows).toContain("agent_01 restarted on n1 at 7.");
 });
 
 test("an overload by the clients' own pattern is put down to the traffic, and not to an earlier action", () => {
@@ -129,7 +129,7 @@ test("a second forced value is told while it waits for the first one's probation
   expect(states.find(({ atS }) => atS > 3.4).rows).toContain(
     "You forced a batch size of 3; waits for an earlier check",
   );
-  expect(last.rows).toContain("You forced a batch size of 3; kept after its check");
+  expect(last.rows).toContain("You forced a batch size of 3; the cluster checked it for harm, and kept it");
 });
 
 test("a change of the data is told by the agents' accuracy", () => {
@@ -196,7 +196,7 @@ test("a proposal from the console is told with its vote, and no other entry clai
 
 test("a slowdown keeps its late answers when it ends", () => {
   const { last } = watch("at 4.4 s: slow n3 by 20 for 6 s", 13, {}, 7);
-  expect(last.cards[2]).toMatch(/Answers were last late at 11 s\..* full speed at 10\.4 s\./);
+  expect(last.cards[2]).toMatch(/came late, the last at 11 s\..* full speed at 10\.4 s\./);
 });
 
 test("a restart beside earlier failures does not say that none failed", () => {
@@ -226,8 +226,8 @@ test("a cure does not announce a recovery while the agents of a crashed node are
 test("the kill of a hung service ends the record of the hang", () => {
   const plan = ["at 4 s: hang n1:config_server", "at 5 s: kill n1:config_server"];
   expect(cardsAfter(plan, 7, 4)).toEqual([
-    "config_server stopped answering.",
+    "config_server on n1 stopped answering.",
     "A supervisor restarted config_server.",
-    expect.stringMatching(/ config_server was killed at 5\.0 s\.$/),
+    expect.stringMatching(/ config_server on n1 was killed at 5\.0 s\.$/),
   ]);
 });

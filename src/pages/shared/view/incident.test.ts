@@ -147,11 +147,14 @@ test("without distributed supervision no failover is promised", () => {
 test("a hung service goes unnoticed by its supervisor until it is killed", () => {
   inject({ kind: "hang_process", target: "n1:config_server" }, 2_000);
   expect(picture().nodes[0]?.hung).toEqual(["config_server"]);
-  expect(cards()).toEqual(["config_server stopped answering.", expect.stringContaining("notices nothing")]);
+  expect(cards()).toEqual([
+    "config_server on n1 stopped answering.",
+    expect.stringContaining("notices nothing"),
+  ]);
   const hung = run.capture();
   inject({ kind: "kill_process", target: "n1:config_server", reason: "kill" }, 100);
   expect([cards()[1], tone()]).toEqual(["A supervisor restarted config_server.", "good"]);
-  expect(cards()[2]).toContain("config_server was killed at 3.5 s.");
+  expect(cards()[2]).toContain("config_server on n1 was killed at 3.5 s.");
   run.restore(hung);
   while (incident().status === "pending") pass(1_000);
   expect(cards()[1]).toBe("It was killed for not answering. Its supervisor restarted it.");

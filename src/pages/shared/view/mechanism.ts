@@ -202,7 +202,9 @@ function stepsAfter(
   // The steps of the user's own vote have just been told.
   const responses = incident.responses.filter(({ kind }) => kind !== "decision" || action.kind !== "propose");
   // The figures of another incident's harm would read as this action's effect.
-  const isBystander = incident.impact?.failedMeanwhile !== undefined;
+  const isBystander =
+    Boolean(told.impact?.harmedSeconds) &&
+    run.actionEffects.some((one) => one.note === note && !canAffectClients(run, one));
   const parts: readonly Mechanism[] = [
     lostNodes(aftermath, note),
     forcedValue(run, aftermath),

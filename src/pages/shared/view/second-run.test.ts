@@ -20,7 +20,7 @@ test("after a kill in a surge, the card has the surge's failures and names no ca
 }, 60_000);
 
 test("a hung service stays on the card after a kill", () => {
-  expect(resultOf(hang, kill, 3)).toMatch(/ config_server is still not answering\.$/);
+  expect(resultOf(hang, kill, 3)).toMatch(/ config_server on n\d is still not answering\.$/);
 }, 60_000);
 
 test("a crash and a surge share one total", () => {

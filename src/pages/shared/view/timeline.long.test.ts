@@ -56,7 +56,9 @@ test("a restart during a surge keeps the cost of both faults, also in the summar
   expect(text).toMatch(
     /^No request has failed since 18 s\. Since 7 s, 3 236 requests failed and .* The surge goes on\.$/,
   );
-  expect(rows[0]).toMatch(
+  const startsS = rows.flatMap((row) => row.match(/^\w+ ([\d.]+) (s|to)/)?.[1] ?? []).map(Number);
+  expect(startsS).toEqual(startsS.toSorted((a, b) => a - b));
+  expect(rows[1]).toMatch(
     /^From 7\.7 to 20\.0 s: The leader's machine, n2, crashed; .* you restarted n2 at 20\.0 s/,
   );
   expect(incidentLines(run)).toEqual([
@@ -78,7 +80,7 @@ test("agents that move just after their node's restart are told to return", () =
 
 test("a hung Raft process is named by its node, and its detection stays out of a forced value's row", () => {
   const { text, rows } = play({ 3.5: "hang n2:consensus", 4.5: "force inference_batch_size = 12" })(7);
-  expect(text).toContain("The Raft process on n2 is still not answering.");
+  expect(text).toContain("Raft on n2 is still not answering.");
   expect(rows.find((row) => row.includes("You forced"))).not.toContain("unhealthy");
 });
 
@@ -148,4 +150,18 @@ test("a finished surge gives way to the agents' next change, and no card states 
     stories.add(incident.status);
   }
   expect(stories).toContain("routine");
+});
+
+test("a kill whose result is still open has a row beside the next fault", () => {
+  const { rows } = play({ 5.3: "kill n3:agent_05", 6.2: "crash n2" })(12);
+  expect(rows).toContainEqual(expect.stringMatching(/agent_05 was killed; agent_05 restarted on n3/));
+});
+
+test("a kill on a node that has just returned does not reopen that return", () => {
+  const at = play({ 4.3: "crash n4", 9.3: "restart n4", 13.3: "kill n4:agent_07" });
+  for (let atS = 13.3; atS < 13.6; atS += 0.02) {
+    const { run, text } = at(Number(atS.toFixed(2)));
+    expect(text).toMatch(/^agent_07 was killed/);
+    expect(incidentLines(run).join()).not.toMatch(/returning/);
+  }
 });
