@@ -55,10 +55,11 @@ function listMembers({ actions }: History): readonly Member[] {
   const cures = actions.map((fault, at) => actions.slice(at + 1).findLast((one) => isCureOf(one, fault)));
   return actions.flatMap((action, at) => {
     if (cures.includes(action)) return [];
-    const { settledUs, endedUs, dip } = action;
+    const { role, affectsClients, settledUs, doneUs, endedUs, dip } = action;
     const cure = cures[at];
     const dipEndUs = dip?.fell ? (dip.recovered?.atUs ?? Infinity) : 0;
-    return { action, cure, overUs: Math.max(endedUs, settledUs, cure?.settledUs ?? 0, dipEndUs) };
+    const resultUs = affectsClients || role === "fault" ? settledUs : doneUs;
+    return { action, cure, overUs: Math.max(endedUs, resultUs, cure?.settledUs ?? 0, dipEndUs) };
   });
 }
 

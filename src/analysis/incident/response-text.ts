@@ -64,7 +64,7 @@ export function responseSentences(response: Response, incident: Incident): reado
         ...(response.isHarmful ? ["It had measured the harm."] : []),
       ];
     case "refusal":
-      return [`The cluster refused it: ${response.reason.replace(/\.$/, "")}.`];
+      return [`It was refused: ${response.reason.replace(/\.$/, "")}.`];
     case "health_check":
     case "report":
       return response.text.split(/(?<=\.) /);

@@ -127,7 +127,7 @@ test("a second forced value is told while it waits for the first one's probation
   const plan = "at 3 s: force inference_batch_size = 32\nat 3.4 s: force inference_batch_size = 3";
   const { states, last } = watch(plan, 24, SMALL);
   expect(states.find(({ atS }) => atS > 3.4).rows).toContain(
-    "You forced a batch size of 3; waits for an earlier check",
+    "You forced a batch size of 3; it waits until the last change has been checked",
   );
   expect(last.rows).toContain("You forced a batch size of 3; the cluster checked it for harm, and kept it");
 });

@@ -58,7 +58,7 @@ test("a restart during a surge keeps the cost of both faults, also in the summar
   );
   const startsS = rows.flatMap((row) => row.match(/^\w+ ([\d.]+) (s|to)/)?.[1] ?? []).map(Number);
   expect(startsS).toEqual(startsS.toSorted((a, b) => a - b));
-  expect(rows[1]).toMatch(
+  expect(rows.find((row) => row.includes("crashed"))).toMatch(
     /^From 7\.7 to 20\.0 s: The leader's machine, n2, crashed; .* you restarted n2 at 20\.0 s/,
   );
   expect(incidentLines(run)).toEqual([
