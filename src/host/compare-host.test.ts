@@ -40,6 +40,23 @@ test("works in pieces and says in words where two seeds part, with the curves th
   expect(Object.keys(b.telemetry.series)).toEqual(Object.keys(a.telemetry.series));
 });
 
+test("the charts begin with the failed requests, and add up to the table's figure", async () => {
+  const parameters = {
+    with: "serving",
+    edition: 5,
+    nodes: 3,
+    agentsPerNode: 1,
+    maxBatchSize: 1,
+    warmUpTasks: 2,
+  };
+  const surge = { kind: "set_inference_load", target: "network", requests: 1_000 } as const;
+  const calm = { scenario: "platform", seed: 42, parameters, inputs: [] };
+  const { rows, a } = await compared({ ...calm, inputs: [{ atUs: 2_500_000, action: surge }] }, calm, 8e6);
+  const [first] = Object.values(a.telemetry.series);
+  expect([first.id, rows[0].id, rows[0].a > 0]).toEqual(["clients.failed", "clients.failed", true]);
+  expect(first.lines.failed.reduce((sum, count) => sum + (count ?? 0), 0)).toBe(rows[0].a);
+});
+
 test("a seeded bug makes the difference, and its first violation is a figure", async () => {
   const b = { ...A, defects: ["raft_commit_without_quorum"] };
   const { course, rows } = await compared(A, b, 2_000_000);

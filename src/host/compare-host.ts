@@ -6,11 +6,14 @@
  * - The series come from the same views that the pages use.
  */
 
+import { readTrafficSeconds } from "../analysis/cluster/traffic.ts";
 import { differenceOf } from "../analysis/compare/difference.ts";
 import { type Divergence, Lockstep } from "../analysis/compare/divergence.ts";
 import { firstFieldDifference } from "../analysis/compare/field-difference.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { describeError, nodeName } from "../engine/base/index.ts";
+import { sumBy } from "../engine/numeric/index.ts";
+import type { MetricSeries } from "./assigns/views.ts";
 import { withMeasurementSeries } from "./board/measurement-board.ts";
 import { changeFeatures } from "./change-features.ts";
 import type {
@@ -175,11 +178,36 @@ function factsOf(a: Run, b: Run, divergence: Divergence | undefined): Divergence
 
 const AT_REST: Driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
+/** The comparison's table leads with what the clients lost, and so do its charts. */
+function readClientSeries(run: Run, timeS: readonly number[]): Readonly<Record<string, MetricSeries>> {
+  const seconds = readTrafficSeconds(run);
+  if (seconds.length === 0) return {};
+  // A long run's points are several seconds apart, so each is the mean since the one before.
+  const spans = timeS.map((toS, at) =>
+    seconds.filter(({ atS }) => atS <= toS && atS > (timeS[at - 1] ?? toS - 1)),
+  );
+  const titles = [
+    ["failed", "Failed requests"],
+    ["late", "Late answers"],
+  ] as const;
+  return Object.fromEntries(
+    titles.map(([field, title]) => {
+      const rates = spans.map((span) =>
+        span[0]?.[field] == null ? null : sumBy(span, (one) => one[field] ?? 0) / span.length,
+      );
+      return [
+        `clients.${field}`,
+        { id: `clients.${field}`, title, unit: "per s", lines: { [field]: rates } },
+      ];
+    }),
+  );
+}
+
 function curvesOf(run: Run): RunCurves {
   const { timeS, series } = createTelemetryView().render(run, AT_REST, {});
   const { accuracy, history, endUs } = createVariablesView().render(run, AT_REST, {});
   return {
-    telemetry: { timeS, series: withMeasurementSeries(run, series) },
+    telemetry: { timeS, series: { ...readClientSeries(run, timeS), ...withMeasurementSeries(run, series) } },
     variables: { accuracy, history, endUs },
   };
 }

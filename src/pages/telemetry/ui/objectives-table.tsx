@@ -43,7 +43,9 @@ function columnsOf(short: string, long: string): readonly Column<ObjectiveRow>[]
         stateOf(row) === "met" ? (
           "met"
         ) : (
-          <Status tone={row.status === "met" ? "warning" : "bad"}>{stateOf(row)}</Status>
+          <Status tone={row.status === "met" || row.status === "no_data" ? "warning" : "bad"}>
+            {stateOf(row)}
+          </Status>
         ),
       widthPx: 80,
     },

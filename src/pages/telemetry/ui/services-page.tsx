@@ -75,11 +75,15 @@ function alertsToShow(alerts: ServicesData["alerts"]): ServicesData["alerts"] {
 
 function Alerts({ alerts, nodes }: Pick<ServicesData, "alerts" | "nodes">): ReactNode {
   const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null).length;
-  const quiet = nodes.some((state) => state === "up" || state === "cut_off")
-    ? "No alert is firing"
-    : "No data: no node evaluates the alert rules";
+  const hasData = nodes.some((state) => state === "up" || state === "cut_off");
+  const quiet = hasData ? "No alert is firing" : "No data: no node evaluates the alert rules";
   return (
-    <section className="slab health-alerts" aria-label="Firing alerts" data-firing={firing > 0}>
+    <section
+      className="slab health-alerts"
+      aria-label="Firing alerts"
+      data-firing={firing > 0}
+      data-missing={!hasData}
+    >
       <h3>
         {firing === 0 ? quiet : `Firing alerts: ${firing}`}
         {firing > ALERTS_SHOWN ? <small> The Alerts tab has them all.</small> : null}
