@@ -16,7 +16,7 @@ async function startDemo(page: Page): Promise<void> {
   await openPage(page, "#/run/supervision-basics?t=0.1");
   await button(page, "3-minute demo").press("Enter");
   await button(page, "Take over").press("Enter");
-  await expect(scene(page, "draw")).toContainText("Draw one digit");
+  await expect(scene(page, "alone")).toContainText("learn to read handwriting");
 }
 
 const cards = (page: Page) => page.getByRole("list", { name: "What happened" });
@@ -41,6 +41,13 @@ test("doing what each caption asks advances the demo, with one large subject in 
 }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await startDemo(page);
+  await expectSubject(page, "alone", ".agents-team");
+  await button(page, "Start sharing").click();
+  await expect(page.getByRole("list", { name: "What sharing does" })).toContainText(
+    /Now an agent reads [6-9]/,
+  );
+  await pass(page, "team");
+  await expect(scene(page, "draw")).toContainText("Draw one digit");
   const { x = 0, y = 0, width = 0 } = (await page.getByRole("application").boundingBox()) ?? {};
   expect(width).toBeGreaterThan(280);
   await page.mouse.move(x + 0.25 * width, y + 0.15 * width);
@@ -51,8 +58,6 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await expectSubject(page, "answer", '[aria-label="Draw a digit"]');
   await expect(page.getByRole("status", { name: "Prediction" })).toHaveText("7");
   await pass(page, "answer");
-  await expectSubject(page, "team", ".agents-team");
-  await pass(page, "team");
   await expectSubject(page, "kill", ".cluster-card");
   await button(page, "Kill an agent").click();
   await expectSubject(page, "supervisor", ".supervisors-live > :first-child");
@@ -61,6 +66,9 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await expectSubject(page, "registry", '.ownership > [aria-label="Names"]');
   await expect(cards(page)).toContainText("Others find it again");
   await pass(page, "registry");
+  await expectSubject(page, "roadmap", ".roadmap");
+  await expect(page.locator(".roadmap")).toContainText("stays dead");
+  await pass(page, "roadmap");
   await button(page, "Propose 16").click();
   await pass(page, "weigh");
   await expectSubject(page, "contest", ".decisions-frame");
@@ -79,6 +87,9 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await pass(page, "log");
   await expectSubject(page, "recovery", '.part-card[aria-label="Requests a second"]');
   await pass(page, "recovery");
+  await expectSubject(page, "reason", ".decisions-frame");
+  await expect(scene(page, "reason")).toContainText(/^Why \d+ now/);
+  await pass(page, "reason");
 
   await expectSubject(page, "rewind", ".board-rows");
   const latestUs = (await readRun(page))?.nowUs ?? 0;
@@ -86,15 +97,17 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await expectSubject(page, "past", ".cluster-card");
   expect((await readRun(page))?.nowUs).toBeLessThan(latestUs);
   await pass(page, "past");
-  await expectSubject(page, "end", ".comparison");
-  await expect(page.locator(".comparison-differences > li", { hasText: /failed/i })).toHaveAttribute(
-    "data-verdict",
-    "gain",
+  await expect(page.locator('.baselines[aria-busy="false"] h3')).toHaveText(
+    [/^No tuning/, /^The agents/, /^Best fixed batch size \d+, chosen with hindsight/],
+    { timeout: 60_000 },
   );
+  const wins = (column: number) => page.locator(".baselines dl").nth(column).locator('[data-best="true"] dt');
+  await expect(wins(2)).toHaveText(["Failed requests", "Late answers"]);
+  await expect(page.locator(".demo-ways .button")).toHaveText(["Try it yourself", "Explore this run"]);
   expect((await readRun(page))?.nowUs).toBe(latestUs);
   expect(await axeFindings(page)).toEqual([]);
-  await button(page, "Take a lesson").click();
-  await expect(page.getByRole("complementary", { name: "Lessons" })).toBeVisible();
+  await button(page, "Try it yourself").click();
+  await expect(page.locator(".cluster-card")).toBeVisible();
   await expect(page).not.toHaveURL(/:kill:n\d/);
 });
 
@@ -104,6 +117,7 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await startDemo(page);
   expect(await axeFindings(page)).toEqual([]);
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
+  await pass(page, "alone", "team");
   await expect(notes.getByText("Ask someone to draw")).toBeVisible();
   await expect(page.getByText("Ask someone to draw")).toHaveCount(0);
   const pad = page.getByRole("application", { name: "Drawing pad" });
@@ -111,26 +125,24 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await expect(scene(page, "answer")).toBeVisible();
   await expect(page.getByRole("status", { name: "Prediction" })).toHaveText(/\d/);
   await notes.keyboard.press("PageDown");
-  await expect(scene(page, "team")).toBeVisible();
-  await notes.keyboard.press("PageDown");
-  await expect(notes.getByRole("heading")).toHaveText("2/7 Kill an agent");
+  await expect(notes.getByRole("heading")).toHaveText("3/9 Kill an agent");
   await notes.close();
   await expect(button(page, "Notes")).toHaveAttribute("aria-pressed", "false");
   // This scene is paused, so the run that is left shows the very moment at which the demo resumes.
   await page.keyboard.press("Escape");
   await button(page, "Resume the demo").press("Enter");
-  await pass(page, "kill", "supervisor", "registry", "propose", "weigh");
-  await expect(scene(page, "contest")).toContainText("the agents disagree");
+  await pass(page, "kill", "supervisor", "registry", "roadmap", "propose", "weigh");
+  await expect(scene(page, "contest")).toContainText("The agents disagree");
   // The presenter rewinds to answer a question. The second time, they also crash a node there.
   await page.getByRole("slider", { name: "Timeline position" }).click({ position: { x: 30, y: 10 } });
   await expect(scene(page, "contest")).toContainText("You have rewound");
   await page.keyboard.press("ArrowRight");
-  await expect(scene(page, "contest")).toContainText("the agents disagree");
+  await expect(scene(page, "contest")).toContainText("The agents disagree");
   await seek(page, 1.5);
   await page.evaluate(() => window.mabeam?.session.act({ kind: "crash_node", target: "n1" }));
   await expect(page).toHaveURL(/:kill:n\d/);
   await page.keyboard.press("ArrowRight");
-  await expect(scene(page, "contest")).toContainText("the agents disagree");
+  await expect(scene(page, "contest")).toContainText("The agents disagree");
   await expect(page).not.toHaveURL(/:kill:n\d/);
   await pass(page, "contest", "surge");
   await expect(scene(page, "overload")).toContainText("Watch the queues");
@@ -141,7 +153,7 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await expect(button(page, "End the surge")).toBeVisible();
 
   await button(page, "3-minute demo").press("Enter");
-  await button(page, "Resume at step 4").press("Enter");
+  await button(page, "Resume at step 5").press("Enter");
   await expect(scene(page, "surge")).toBeVisible();
   await expect(button(page, "10× traffic")).toBeVisible();
   await pass(page, "surge");
@@ -151,7 +163,7 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
 
   await page.reload();
   await button(page, "3-minute demo").press("Enter");
-  await expect(button(page, "Resume at step 4")).toBeVisible();
+  await expect(button(page, "Resume at step 5")).toBeVisible();
 });
 
 test("after the demo, the run that it replaced comes back with its interventions and branches", {
@@ -166,7 +178,7 @@ test("after the demo, the run that it replaced comes back with its interventions
   const branches = page.getByRole("button", { name: /^Branch: fork at .*, 2 in all/ });
   await expect(branches).toBeVisible();
   await page.getByRole("button", { name: "3-minute demo" }).click();
-  await expect(page.locator(".demo-caption")).toContainText("Draw one digit");
+  await expect(page.locator(".demo-caption")).toContainText("learn to read handwriting");
   await expect(page).not.toHaveURL(/:kill:n\d/);
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Back to my run" }).click();
@@ -192,28 +204,41 @@ test.describe("on a phone", () => {
     await expect(page.locator(".pointer-ring")).toBeVisible();
     await page.locator(".demo").dispatchEvent("pointermove", { pointerType: "touch" });
     await expect(page.locator(".pointer-ring")).toBeHidden();
-    await pass(page, "draw", "answer", "team", "kill", "supervisor", "registry", "propose", "weigh");
+    await pass(
+      page,
+      "alone",
+      "team",
+      "draw",
+      "answer",
+      "kill",
+      "supervisor",
+      "registry",
+      "roadmap",
+      "propose",
+      "weigh",
+    );
     await pass(page, "contest");
     await pass(page, "surge", "overload", "trial", "vote", "election", "log");
     await expect(scene(page, "recovery")).toBeVisible();
-    await expect(cards(page).locator(".timeline-bar")).toHaveCount(2);
-    expect(await overflowing(page, ".story-cards > li, .demo .button")).toEqual([]);
+    expect(await overflowing(page, ".demo .button")).toEqual([]);
     const results = await page.evaluateHandle(() => {
       const seen = new Set<string>();
       new MutationObserver(() => {
-        const text = document.querySelector(".comparison-differences")?.textContent;
+        const text = document
+          .querySelector('.baselines[aria-busy="false"]')
+          ?.querySelector(":scope > :last-child > dl")?.textContent;
         if (text) seen.add(text);
       }).observe(document.body, { subtree: true, childList: true, characterData: true });
       return seen;
     });
-    await pass(page, "recovery");
+    await pass(page, "recovery", "reason");
     await button(page, "Rewind").tap();
     const note = page.locator(".transport .past-note > p");
     await expect(note).toContainText("in the past");
     expect((await note.boundingBox())?.height).toBeLessThan(24);
     expect(await overflowing(page, ".transport, .transport .past-note > p")).toEqual([]);
     await pass(page, "past");
-    await expect(page.locator(".comparison-differences")).toBeInViewport();
+    await expect(page.locator('.baselines[aria-busy="false"]')).toBeInViewport({ timeout: 60_000 });
     await expect(button(page, "Try it yourself")).toBeVisible();
     expect(await overflowing(page, ".demo-ways .button")).toEqual([]);
     expect(await results.evaluate((seen) => [...seen])).toHaveLength(1);

@@ -46,16 +46,18 @@ test("works from a sub-folder without special headers, and on the second visit w
   // The first visit used nothing of the demo: neither the platform nor its Telemetry rows.
   await page.getByRole("button", { name: "3-minute demo" }).click();
   await page.getByRole("button", { name: "Take over" }).click();
-  await expect(page.locator(".demo-caption")).toContainText("Draw one digit");
+  await expect(page.locator(".demo-caption")).toContainText("learn to read handwriting");
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
-  await expect(notes.getByText("Ask someone to draw")).toBeVisible();
+  await expect(notes.getByText("Time and network are simulated")).toBeVisible();
   const subjects = {
+    draw: ".predict-pad",
     supervisor: ".supervisors",
     registry: ".ownership",
+    roadmap: ".roadmap",
     contest: ".decisions-frame",
     log: ".decision-log",
     rewind: ".board-rows",
-    end: ".comparison-differences",
+    end: ".baselines",
   };
   const demo = page.locator(".demo");
   for (const [id, subject] of Object.entries(subjects)) {

@@ -14,12 +14,14 @@ import { openGallery } from "./topics.mjs";
  * The first frame is all that some readers see, so the film starts once the model is trained and has traffic.
  */
 const SCENES = [
+  { id: "alone", frames: 0, until: /learn to read handwriting/ },
+  { id: "team", frames: 0 },
   { id: "draw", frames: 0, until: /Draw one digit/ },
   { id: "answer", frames: 0 },
-  { id: "team", frames: 0 },
   { id: "kill", frames: 1, until: /Clients/ },
   { id: "supervisor", frames: 2, until: /distributed supervisor/i },
   { id: "registry", frames: 1, until: /Others find it again/ },
+  { id: "roadmap", frames: 0 },
   { id: "propose", frames: 0 },
   { id: "weigh", frames: 0 },
   { id: "contest", frames: 1, until: /4.for, 6.against/ },
@@ -29,10 +31,11 @@ const SCENES = [
   { id: "vote", frames: 1 },
   { id: "election", frames: 6 },
   { id: "log", frames: 1, until: /The vote survived/ },
-  { id: "recovery", frames: 3, until: /It is now above the traffic/ },
+  { id: "recovery", frames: 3, until: /Capacity is now above the traffic/ },
+  { id: "reason", frames: 0 },
   { id: "rewind", frames: 1, until: /Requests/ },
   { id: "past", frames: 1, until: /Clients/ },
-  { id: "end", frames: 1, until: /instead of/ },
+  { id: "end", frames: 1, until: /chosen with hindsight/ },
 ];
 const SHOT_EVERY_MS = 700;
 const SHOTS_MAX = 200;

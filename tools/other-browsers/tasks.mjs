@@ -77,19 +77,20 @@ export const TASKS = {
     await tab.clickButton("3-minute demo");
     // From here on, only an action or a key ends a scene.
     await tab.clickButton("Take over");
+    await passScenes(tab, "alone", "team");
     await waitForScene(tab, "draw", /Draw one digit/);
     await tab.clickButton("Sample");
-    await passScenes(tab, "answer", "team", "kill", "supervisor");
+    await passScenes(tab, "answer", "kill", "supervisor");
     await tab.waitForText(".story-cards", /Others find it again/);
-    await passScenes(tab, "registry", "propose", "weigh");
-    await waitForScene(tab, "contest", /the agents disagree/);
+    await passScenes(tab, "registry", "roadmap", "propose", "weigh");
+    await waitForScene(tab, "contest", /The agents disagree/);
     await passScenes(tab, "contest", "surge", "overload", "trial");
     await waitForScene(tab, "vote", /Time is stopped/);
     await tab.click(`//section[@aria-label="Demo"]//button[contains(., "Crash the leader")]`);
     await passScenes(tab, "election");
     await tab.waitForText(".story-cards", /The vote survived/);
-    await passScenes(tab, "log", "recovery", "rewind", "past");
-    await tab.waitForText(".comparison-differences", /Gain/);
+    await passScenes(tab, "log", "recovery", "reason", "rewind", "past");
+    await tab.waitForText(".baselines", /chosen with hindsight/);
   },
 
   async course(tab) {

@@ -3,42 +3,50 @@
  * Where it does claim an outcome, it reads that from the run, which the visitor may have changed.
  */
 
-import { type Facts, hasSpareCapacity } from "./facts.ts";
+import { type Facts, isRescued } from "./facts.ts";
+import { PROPOSAL } from "./scenes.ts";
 
 export const REWOUND_CAPTION =
   "You have rewound the run. Look around, and then press “Return”, which takes back what you do here.";
 
+/** The value that the agents have accepted in answer to the newest incident. */
+function findAccepted({ decision }: Facts): string | undefined {
+  return decision?.outcome === "accepted" ? decision.changes[0]?.to : undefined;
+}
+
 export const CAPTIONS = {
-  draw: () =>
-    "This is a simulated Elixir/OTP cluster. Its agents are learning to read handwriting. Draw one digit.",
-  answer: () =>
-    "The agents keep training, and each new model reads your digit again. If it stays wrong, press “Wrong?” to teach them.",
-  team: () =>
-    "Each row is an agent with its own model. Along the arrows, they average their models, so all gain what one has learnt.",
-  kill: () => "Each row is a node: one machine. Each hexagon is an agent: one process. Kill one.",
-  supervisor: () =>
-    "OTP lets a process crash. Processes form a tree, in which each supervisor watches its children.",
-  registry: () => "How does anyone reach an agent? The registry knows which process holds each name.",
-  propose: () => "A node answers requests in batches. Would a larger batch size be better? Ask the agents.",
-  weigh: () =>
-    "Nobody takes your word for it. A few nodes try the value first, and everyone sees the measurements.",
+  alone: () =>
+    "On this simulated Elixir/OTP cluster, ten agents learn to read handwriting. Each row is one agent.",
+  team: () => "Along the arrows, they average their models. Watch the empty cells fill.",
+  draw: () => "Now a new team starts learning, and serves requests. Draw one digit.",
+  answer: () => "Each new model reads your digit again. If it stays wrong, press “Wrong?”.",
+  kill: () => "Each row is a machine. Each hexagon is an agent: one process. Kill one.",
+  supervisor: () => "OTP lets a process crash, because a supervisor is watching it.",
+  registry: () => "The registry knows which process holds each name.",
+  roadmap: () =>
+    "This platform once had unsupervised processes. Its roadmap fixed that, and two other design flaws.",
+  propose: () => "Nodes answer requests in batches. Would larger ones be better? Ask the agents.",
+  weigh: () => "A few nodes try the value first, and everyone sees the measurements.",
   contest: ({ decision }) =>
-    decision?.tally?.for && decision.tally.against
-      ? "Same measurements, different interests: the agents disagree. No limit is at stake, so the majority decides."
+    decision?.outcome === "rejected" && decision.tally?.for
+      ? `In quiet traffic, batches of ${PROPOSAL.value} only slow the answers. The agents disagree, and most prefer speed to spare capacity.`
       : "Each agent judges the same measurements by its own interest.",
-  surge: () => "So far, traffic has been quiet. Give the agents a real problem.",
+  surge: () => "Now give the agents a real problem.",
   overload: () => "Watch the queues. A full queue turns requests away.",
-  trial: () => "Nobody tells the agents what to do. Compare the nodes: whose queue gets shorter?",
+  trial: () => "Compare the nodes: whose queue gets shorter?",
   vote: ({ decision }) =>
-    `${decision?.outcome === "open" ? "Time is stopped in the middle of their vote." : "No vote is open."} One node, the leader, counts the ballots. Crash it.`,
-  election: () => "The rings are timers. The first node whose timer runs out asks to take over.",
-  log: () =>
-    "This is Raft consensus. Every node keeps a copy of the log, and an entry counts once a majority has it.",
+    `${decision?.outcome === "open" ? "Time is stopped in the middle of their vote." : "No vote is open."} The leader counts the ballots. Crash it.`,
+  election: () => "The first node whose timer runs out asks to take over.",
+  log: () => "This is Raft consensus: an entry counts once most nodes have a copy.",
   recovery: (facts) =>
-    `Capacity is what the cluster can answer.${hasSpareCapacity(facts) ? " It is now above the traffic." : ""}`,
-  rewind: () =>
-    "Telemetry has recorded the whole run. Rewind to its worst second, or click any other moment.",
-  past: () => "This is no video. Every process, queue and model is exactly as it was then.",
-  end: () =>
-    "Did tuning help? Here are the same surge and crash without it. The machines were simulated; the learning and the votes were real.",
+    isRescued(facts) && findAccepted(facts)
+      ? `Fixed: the agents chose a batch size of ${findAccepted(facts)}. Capacity is now above the traffic.`
+      : "Capacity is what the cluster can answer.",
+  reason: (facts) =>
+    findAccepted(facts) === undefined
+      ? "Each agent judges the same measurements by its own interest."
+      : `Why ${findAccepted(facts)} now? Under load, larger batches empty the queues, so they answer faster too. Every interest gains.`,
+  rewind: () => "Telemetry has recorded everything. Rewind to the worst second.",
+  past: () => "Every process, queue and model is exactly as it was.",
+  end: () => "Did tuning help? Here are the same surge and crash, three times.",
 } as const satisfies Readonly<Record<string, (facts: Facts) => string>>;

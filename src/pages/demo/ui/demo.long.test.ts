@@ -1,49 +1,24 @@
 // The demo's script on the real session and run host, with a manual clock: what it promises has to happen in the run.
 // @vitest-environment happy-dom
 
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { incidentText } from "../../../analysis/incident/cards.ts";
-import { openLivePage } from "../../../dev/testkit/live-page.tsx";
 import { scriptedDigits } from "../../../dev/testkit/scripted-digits.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { createPrng } from "../../../engine/base/index.ts";
 import { readTeam } from "../../../platform/cluster/index.ts";
 import { pixelsOf } from "../../../platform/drawing.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import { openDemo, TICK_MS } from "../testkit/open-demo.ts";
 import { CAPTIONS } from "./captions.ts";
-import { createDirector } from "./director.ts";
-import { factsOf, newestInput } from "./facts.ts";
+import { newestInput } from "./facts.ts";
 import { SCENES, SUBJECT_PAGES } from "./scenes.ts";
 
-const TICK_MS = 500;
 const LEFT_ALONE = 0;
 const AFTERWARDS_US = 6_000_000;
 const WORDS_MAX = 320;
 const WORDS_PER_SECOND = 4;
 const JARGON = /stage|roadmap|probation|p95|quorum|holdback|hyperparam|\w_\w|undefined|NaN|null/i;
-
-/** With one frame a tick, the run falls behind to half its speed, as on a slow machine. */
-async function openDemo(framesPerTick) {
-  const { session, pass, run } = await openLivePage("platform", 1_000, {
-    isDrawn: false,
-    // Work that takes no time gets no checkpoints, so each rewind would replay the whole run.
-    msPerReading: 0.05,
-  });
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
-  uiStore.setState({ demoOpen: true });
-  const director = createDirector(session);
-  onTestFinished(() => {
-    director.close();
-    uiStore.setState({ demoOpen: false });
-    vi.useRealTimers();
-  });
-  const tick = async () => {
-    for (let frame = 0; frame < framesPerTick; frame++) await pass(TICK_MS / framesPerTick);
-    await vi.advanceTimersByTimeAsync(TICK_MS);
-    return [SCENES[director.progress.getState().index], factsOf(runStore.getState())];
-  };
-  return { session, director, tick, run };
-}
 
 const readingIn = ({ prediction }) => String(prediction.watched?.answer?.result);
 
@@ -88,7 +63,9 @@ function expectReadable(seen) {
     const text = [...new Set(captions.flatMap((caption) => caption.split(/(?<=[.?]) /)))].join(" ");
     if (scene.id !== "end")
       expect(wordsOf(text).length / scene.seconds, text).toBeLessThanOrEqual(WORDS_PER_SECOND);
-    const told = scene.hasCards ? all.flatMap(({ incident }) => phrasesOf(incidentText(incident))) : [];
+    const told = scene.hasCards
+      ? all.flatMap(({ incident }) => (incident ? phrasesOf(incidentText(incident)) : []))
+      : [];
     expect.soft(phrasesOf(text).filter((phrase) => told.includes(phrase))).toEqual([]);
     return text;
   });
@@ -96,11 +73,14 @@ function expectReadable(seen) {
   expect(wordsOf(script).length).toBeLessThanOrEqual(WORDS_MAX);
   for (const term of ["Elixir", "OTP", "supervisor", "registry"]) expect(script).toContain(term);
   expect(script).not.toMatch(JARGON);
-  // Figures belong to the cards and the pictures.
-  expect(script).not.toMatch(/\d/);
+  // Figures belong to the cards and the pictures. A caption names only the batch sizes that were voted on.
+  expect(new Set(script.match(/\d+/g))).toEqual(new Set(["16", seen.reason.facts.decision.changes[0].to]));
 }
 
-function expectQuietSteps({ answer, team, supervisor, registry, weigh, contest, surge }, digit) {
+function expectQuietSteps(
+  { alone, answer, team, supervisor, registry, roadmap, weigh, contest, surge },
+  digit,
+) {
   // The model misreads a few drawings. Teaching it, as the caption advises, must then help.
   expect.soft(readingIn((answer.hasTaught ? surge : answer).facts)).toBe(String(digit));
 
@@ -108,6 +88,9 @@ function expectQuietSteps({ answer, team, supervisor, registry, weigh, contest, 
   expect
     .soft(team.page.data.team)
     .toMatchObject({ sendsModels: true, arrows: expect.arrayContaining([expect.anything()]) });
+  expect.soft(alone.page.together.accuracy).toBeLessThan(0.35);
+  expect.soft(team.page.together.accuracy).toBeGreaterThan(0.7);
+  expect.soft(roadmap.page.page).toBe("roadmap");
 
   const { restart, incident, figures } = supervisor.facts;
   expect.soft([restart.isAgent, incident.impact.failed, figures.running]).toEqual([true, 0, 10]);
@@ -120,12 +103,12 @@ function expectQuietSteps({ answer, team, supervisor, registry, weigh, contest, 
     .soft(decision)
     .toMatchObject({ outcome: "rejected", decidedBy: "protocol", tally: { for: 4, against: 6 } });
   expect.soft(contest.page.data.shown.number).toBe(decision.proposal);
-  expect.soft(contest.captions.at(-1)).toContain("the agents disagree");
+  expect.soft(contest.captions.at(-1)).toContain("The agents disagree");
   expect.soft(sizesIn(contest.facts)).not.toContain(16);
   expect.soft([supervisor, weigh, contest, surge].flatMap(({ all }) => all).some(isDigitLost)).toBe(false);
 }
 
-function expectIncidentSteps({ overload, trial, vote, election, log, recovery, past, end }) {
+function expectIncidentSteps({ overload, trial, vote, election, log, recovery, reason, past, end }) {
   expect.soft(overload.facts.clients.queues.some((queue) => queue?.failedShare > 0)).toBe(true);
   expect.soft(Math.max(...trial.all.map((facts) => sizesIn(facts).length))).toBeGreaterThan(2);
 
@@ -146,16 +129,22 @@ function expectIncidentSteps({ overload, trial, vote, election, log, recovery, p
   expect
     .soft([incident.status, incident.timeline.bars.length, clients.failed, figures.running])
     .toEqual(["fixed", 2, 0, 10]);
-  expect.soft(recovery.captions.at(-1)).toContain("above the traffic");
+  expect.soft(recovery.captions.at(-1)).toMatch(/^Fixed: the agents chose .* above the traffic/);
+  // The accepted size was faster than the old one in its trial, and nobody voted against it.
+  const { shown, findings } = reason.page.data;
+  expect.soft([shown.number, shown.against]).toEqual([decision.proposal, 0]);
+  expect.soft(findings.pooled.after).toBeLessThan(findings.pooled.before);
   expect.soft(past.all[0].nowUs).toBe(incident.impact.worstUs);
   expect.soft(past.all[0].clients.failed).toBeGreaterThan(0);
   expect.soft(end.facts.nowUs).toBe(nowUs);
-  expect(uiStore.getState()).toMatchObject({ lens: "overview", params: { overview: { untuned: true } } });
+  expect(uiStore.getState()).toMatchObject({ lens: "overview", params: { overview: { baselines: true } } });
 
   // A caption claims nothing that did not happen.
   expect(CAPTIONS.contest(log.facts)).not.toContain("disagree");
   expect(CAPTIONS.vote(log.facts)).not.toContain("middle of");
-  expect(CAPTIONS.recovery({ lastSecond: { sent: 1_000, capacity: 385 } })).not.toContain("above");
+  expect(
+    CAPTIONS.recovery({ ...log.facts, lastSecond: { sent: 1_000, capacity: 385, failed: 0 } }),
+  ).not.toContain("above");
 }
 
 /** From the scene "vote" to "rewind". A visitor who presses Next at once still has time to read the result. */
@@ -169,7 +158,12 @@ async function skipToRewind({ director, tick }) {
   ) {
     if (pressedIn !== scene.id) director.turn(1);
     pressedIn = scene.id;
-    if (facts.incident.status === "fixed" && facts.nowUs === (await tick())[1].nowUs) resultMs += 2 * TICK_MS;
+    if (
+      scene.id === "recovery" &&
+      facts.incident.status === "fixed" &&
+      facts.nowUs === (await tick())[1].nowUs
+    )
+      resultMs += 2 * TICK_MS;
   }
   expect(resultMs).toBeGreaterThanOrEqual(3_000);
 }
@@ -201,7 +195,7 @@ test.each(testSeeds([LEFT_ALONE, 23_009, 910_007, 920_006, 980_008], 10))(
 
     // Going back takes back the later actions, and stops the captions from moving on.
     const kinds = ["watch_prediction", "kill_process", "propose", "set_inference_load", "crash_node"];
-    for (const [id, count] of Object.entries({ rewind: 5, vote: 4 })) {
+    for (const [id, count] of Object.entries({ rewind: 5, recovery: 5, vote: 4 })) {
       demo.director.turn(-1);
       for (let i = 0; i < 6; i++) await demo.tick();
       const [scene, { inputs }] = await demo.tick();

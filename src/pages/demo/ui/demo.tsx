@@ -3,11 +3,9 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { useUntunedSentence } from "../../../web/compare/untuned-store.ts";
-import { openDataDialog } from "../../../web/shell/open-data-dialog.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { runStore, uiStore, useRunState } from "../../../web/state/hooks.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
-import { toggleLessons } from "../../../web/state/ui-store.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { CAPTIONS, REWOUND_CAPTION } from "./captions.ts";
@@ -97,7 +95,7 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
         <Controls {...{ director, scene, isAutomatic, toggleNotes }} hasNotes={notesPlace !== null} />
         <div className="demo-line">
           {caption}
-          {id === "end" ? null : <NextButton {...{ director, scene, isRewound }} />}
+          {id === "end" ? <WaysOn director={director} /> : <NextButton {...{ director, scene, isRewound }} />}
         </div>
         <Announcement {...{ scene, isRewound }} />
         {step === 0 && left && onResume ? (
@@ -105,7 +103,6 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
             <Button onPress={() => onResume(left)}>{`Resume at step ${left.step + 1}`}</Button>
           </div>
         ) : null}
-        {id === "end" ? <WaysOn director={director} /> : null}
         {notesPlace === "page" ? <p className="demo-notes">{notes}</p> : null}
         {isAutomatic && ask && hasBegun && !isRewound ? (
           <i key={waits} className="demo-timer" style={{ animationDuration: `${seconds}s` }} />
@@ -215,27 +212,18 @@ function Announcement({ scene, isRewound }: CaptionProps): ReactNode {
 function WaysOn({ director }: { readonly director: Director }): ReactNode {
   const session = useSession();
   /** On a new landing run, since the demo's has a surge and has lost a node. */
-  const afresh = (open?: () => unknown) => (): void => {
+  const startAfresh = (): void => {
     uiStore.setState({ lens: "overview" });
     offerResume(undefined);
     end();
-    void session.openRun(LANDING_RUN).then(open);
-  };
-  const learnTogether = (): void => {
-    offerResume(undefined);
-    end();
-    void session.openRun({ scenario: "learning-together" });
+    void session.openRun(LANDING_RUN);
   };
   return (
     <div className="demo-ways">
-      <Button variant="primary" onPress={afresh()}>
+      <Button variant="primary" onPress={startAfresh}>
         Try it yourself
       </Button>
-      <Button onPress={learnTogether}>Try Learning together</Button>
       <Button onPress={() => endOnThisRun(director)}>Explore this run</Button>
-      <Button onPress={afresh(() => toggleLessons(uiStore))}>Take a lesson</Button>
-      <Button onPress={afresh(() => openDataDialog(session))}>Use your own data</Button>
-      <Button onPress={afresh(() => uiStore.setState({ editorOpen: true }))}>Write your own code</Button>
     </div>
   );
 }

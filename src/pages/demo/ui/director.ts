@@ -8,22 +8,29 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import { addressOfHash } from "../../../web/state/run-spec.ts";
 import type { Session } from "../../../web/state/session.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
 import { setParams } from "../../../web/state/ui-store.ts";
-import { type Facts, factsOf } from "./facts.ts";
+import { type Facts, factsOf, TOGETHER } from "./facts.ts";
 import { SCENES, type Scene, SUBJECT_PAGES } from "./scenes.ts";
 
-/** The landing run, but only the demo changes the traffic. */
-const DEMO_RUN = {
+/** The landing run, but only the demo changes the traffic. At its start the cluster has a leader, and has hardly trained. */
+const MAIN_RUN = {
   ...LANDING_RUN,
   parameters: { ...LANDING_RUN.parameters, trafficPattern: "steady" },
+  atUs: 600_000,
+};
+/** At its start each agent has learnt its own digits. */
+const TOGETHER_RUN = {
+  ...LANDING_RUN,
+  scenario: TOGETHER,
+  parameters: { edition: NEWEST_EDITION },
+  atUs: 3_000_000,
 };
 
-/** The cluster has a leader, and has hardly trained. */
-const START_US = 600_000;
 const POLL_MS = 100;
 /** How long a scene waits for its event: in the run, and on the clock if the scene has paused the run. */
 const PATIENCE = { us: 20_000_000, ms: 60_000 } as const;
@@ -58,7 +65,7 @@ export interface Director {
   postpone(): void;
   /** In the last steps, which have paused or rewound the run, plays on from the latest moment. */
   resumeRun(): void;
-  /** Undefined in the first step and at the end, where there is nothing to resume. */
+  /** Undefined in the first two steps and at the end, where there is nothing to resume. */
   bookmark(): Bookmark | undefined;
   close(): void;
 }
@@ -78,6 +85,7 @@ interface Stage {
 
 const facts = (): Facts | undefined => factsOf(runStore.getState());
 const run = () => runStore.getState().assigns.run;
+const runOf = ({ isTogether }: Scene) => (isTogether ? TOGETHER_RUN : MAIN_RUN);
 const nowUs = (): number => run()?.nowUs ?? 0;
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -113,7 +121,7 @@ export function createDirector(session: Session, from?: Bookmark): Director {
     },
     bookmark() {
       const { id, step } = SCENES[progress.getState().index] ?? SCENES[0];
-      return step === 0 || id === "end"
+      return step < 2 || id === "end"
         ? undefined
         : {
             step,
@@ -142,10 +150,10 @@ function showsOpenedRun(): boolean {
   return assigns.timeline?.runId === opened?.id;
 }
 
-/** Opens the demo's run, paused at this moment. */
-async function openAt(stage: Stage, atUs: number, inputs: Facts["inputs"]): Promise<void> {
+/** Opens the scene's run, paused at this moment. */
+async function openAt(stage: Stage, scene: Scene, atUs: number, inputs: Facts["inputs"]): Promise<void> {
   const start = { lens: "overview", selection: null, atUs, untilUs: null, speed: 1, inputs } as const;
-  await stage.session.openLink({ ...DEMO_RUN, ...start }, false);
+  await stage.session.openLink({ ...runOf(scene), ...start }, false);
   // The replay up to a late step may outlast one wait.
   while (!(await until(stage, () => showsOpenedRun() && facts()?.nowUs === atUs)))
     if (stage.isClosed || run()?.seekPercent == null) break;
@@ -160,15 +168,22 @@ function hasInputs(inputs: Facts["inputs"], beforeUs = Number.POSITIVE_INFINITY)
 async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
   const { startsUs } = stage;
   const first = stage.progress.getState().index;
-  const firstUs = startsUs[first] ?? START_US;
+  let opened = SCENES[first] ?? SCENES[0];
+  const firstUs = startsUs[first] ?? runOf(opened).atUs;
   const earlier = (from && addressOfHash(from.hash, runStore)?.inputs) ?? [];
   await openAt(
     stage,
+    opened,
     firstUs,
     earlier.filter(({ atUs }) => atUs < firstUs),
   );
   for (let index = first; !stage.isClosed; ) {
     const scene = SCENES[index] ?? SCENES[0];
+    if (runOf(scene) !== runOf(opened)) {
+      opened = scene;
+      stage.progress.setState({ index });
+      await openAt(stage, scene, runOf(scene).atUs, []);
+    }
     const sinceUs = await begin(stage, scene, index);
     startsUs[index] = sinceUs;
     stage.sceneHash = stage.session.linkHash();
@@ -177,7 +192,7 @@ async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
     const isRewound = (): boolean => !scene.looksBack && (nowUs() < sinceUs || !hasInputs(inputs, sinceUs));
     const by = await watch(stage, scene, sinceUs, isRewound);
     if (by !== 0 && isRewound()) {
-      await (hasInputs(inputs) ? seek(stage, sinceUs) : openAt(stage, sinceUs, inputs));
+      await (hasInputs(inputs) ? seek(stage, sinceUs) : openAt(stage, scene, sinceUs, inputs));
       if (by > 0) continue;
     }
     if (by > 0) {
@@ -186,9 +201,10 @@ async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
       if (isSkipped && scene.endsOnResult) await showResult(stage);
       index++;
     } else if (by < 0) {
-      const { step } = SCENES[index - 1] ?? scene;
-      index = SCENES.findIndex((one) => one.step === step);
-      await seek(stage, startsUs[index] ?? START_US);
+      const previous = SCENES[index - 1] ?? scene;
+      index = SCENES.findIndex(({ step }) => step === previous.step);
+      if (runOf(previous) !== runOf(scene)) continue;
+      await seek(stage, startsUs[index] ?? runOf(scene).atUs);
       await dropLaterInputs(stage);
     }
   }

@@ -16,9 +16,10 @@ export interface Facts extends Pick<OverviewData, "figures" | "offers"> {
   /** Those of the open branch, also if they lie ahead. */
   readonly inputs: readonly InputRecord[];
   readonly leader: string | undefined;
-  readonly clients: PictureClients;
+  /** This and the prediction are undefined in Learning together, which serves no requests. */
+  readonly clients: PictureClients | undefined;
   readonly lastSecond: TrafficSecond | undefined;
-  readonly prediction: NonNullable<AssignsByView["overview"]["prediction"]>;
+  readonly prediction: AssignsByView["overview"]["prediction"];
   /** The incident of the newest action. */
   readonly incident: Incident | undefined;
   readonly decision: ResponseOf<"decision"> | undefined;
@@ -27,11 +28,13 @@ export interface Facts extends Pick<OverviewData, "figures" | "offers"> {
   readonly isVoteOpen: boolean;
 }
 
-/** Undefined while the Overview of a run with clients is not mounted. */
+export const TOGETHER = "learning-together";
+
+/** Undefined until the Overview of one of the demo's runs is mounted. */
 export function factsOf({ assigns: { run, timeline, overview } }: RunState): Facts | undefined {
   const { data, prediction, requests } = overview ?? {};
-  if (run === undefined || data?.loop == null || prediction === undefined || requests?.clients === undefined)
-    return undefined;
+  if (run === undefined || data == null) return undefined;
+  if (run.scenario !== TOGETHER && !(data.loop && prediction && requests?.clients)) return undefined;
   const { figures, offers, picture, loop, chart } = data;
   const incident = run.incident?.previous ?? run.incident ?? undefined;
   return {
@@ -41,13 +44,13 @@ export function factsOf({ assigns: { run, timeline, overview } }: RunState): Fac
     figures,
     offers,
     leader: picture.nodes[picture.leader ?? -1]?.name,
-    clients: requests.clients,
+    clients: requests?.clients,
     lastSecond: chart.traffic?.seconds.at(-1),
     prediction,
     incident,
     decision: incident && findResponse(incident, "decision"),
     restart: incident && findResponse(incident, "restart"),
-    isVoteOpen: loop.vote !== null,
+    isVoteOpen: loop?.vote != null,
   };
 }
 
@@ -55,6 +58,7 @@ export function newestInput(inputs: readonly InputRecord[], kind: string): Input
   return inputs.findLast(({ action }) => action.kind === kind);
 }
 
-export function hasSpareCapacity({ lastSecond }: Facts): boolean {
-  return lastSecond !== undefined && (lastSecond.capacity ?? 0) > lastSecond.sent;
+/** Whether the overload is over: the capacity exceeds the traffic, and nothing failed in the last second. */
+export function isRescued({ lastSecond }: Facts): boolean {
+  return lastSecond?.failed === 0 && (lastSecond.capacity ?? 0) > lastSecond.sent;
 }

@@ -8,7 +8,7 @@ import { STEPS } from "./steps.ts";
 
 const LABEL = "Resume the demo";
 /** A bookmark fits only the script that it was made with, so the key changes with the steps. */
-const STORAGE_KEY = "mabeam-demo-bookmark-2";
+const STORAGE_KEY = "mabeam-demo-bookmark-3";
 let chosen: Bookmark | undefined;
 
 /** Undefined for a demo that has ended, or has hardly begun. */

@@ -4,7 +4,7 @@ import type { Action } from "../../../host/protocol.ts";
 import type { PageId } from "../../../web/navigation/index.ts";
 import type { Params } from "../../../web/state/ui-store.ts";
 import type { CAPTIONS } from "./captions.ts";
-import { type Facts, hasSpareCapacity, newestInput } from "./facts.ts";
+import { type Facts, isRescued, newestInput } from "./facts.ts";
 
 /** What can fill the screen, and the page that has it. subjects.css hides the rest of that page. */
 export const SUBJECT_PAGES = {
@@ -18,6 +18,7 @@ export const SUBJECT_PAGES = {
   ballots: "coordination",
   log: "decision-log",
   rows: "telemetry",
+  flaw: "roadmap",
 } as const satisfies Readonly<Record<string, PageId>>;
 
 interface Ask {
@@ -31,6 +32,8 @@ export interface Scene {
   readonly id: keyof typeof CAPTIONS;
   /** The index in `STEPS`. */
   readonly step: number;
+  /** It plays on a run of Learning together, and not on the landing run. */
+  readonly isTogether?: true;
   readonly subject: keyof typeof SUBJECT_PAGES;
   /** Whether the page's three cards are shown above the subject. */
   readonly hasCards?: true;
@@ -55,7 +58,7 @@ export interface Scene {
   readonly looksBack?: true;
 }
 
-const PROPOSAL = { kind: "propose", target: "inference_batch_size", value: 16 } as const;
+export const PROPOSAL = { kind: "propose", target: "inference_batch_size", value: 16 } as const;
 /** The model then reads nearly all drawings. */
 const TRAINED_SCORE = 0.92;
 /** The agents find a cure within two seconds, which is too quick to watch. */
@@ -87,7 +90,7 @@ function sendSample({ prediction }: Facts): Action {
   return {
     kind: "watch_prediction",
     target: "network",
-    request: JSON.stringify(prediction.inputs.examples[0]?.values),
+    request: JSON.stringify(prediction?.inputs.examples[0]?.values),
   };
 }
 
@@ -99,48 +102,54 @@ const hasVoteOnCure = ({ decision, incident }: Facts): boolean =>
 
 export const SCENES: readonly [Scene, ...Scene[]] = [
   {
-    ...{ id: "draw", step: 0, subject: "digit", seconds: 10, speed: 0.75 },
+    ...{ id: "alone", step: 0, isTogether: true, subject: "team", hasCards: true, seconds: 7, speed: 0 },
+    ask: { label: "Start sharing", action: () => ({ kind: "start_sharing", target: "network" }) },
+    isOver: isGiven("start_sharing"),
+  },
+  { id: "team", step: 0, isTogether: true, subject: "team", hasCards: true, seconds: 8, speed: 1.5 },
+  {
+    ...{ id: "draw", step: 1, subject: "digit", seconds: 10, speed: 0.75 },
     ask: { label: "Draw for me", action: sendSample },
     isOver: isGiven("watch_prediction"),
   },
   {
-    ...{ id: "answer", step: 0, subject: "digit", seconds: 7, speed: 1, endsOnResult: true },
-    isOver: ({ clients }) => (clients.servedScore ?? 0) >= TRAINED_SCORE,
+    ...{ id: "answer", step: 1, subject: "digit", seconds: 7, speed: 1, endsOnResult: true },
+    isOver: ({ clients }) => (clients?.servedScore ?? 0) >= TRAINED_SCORE,
   },
-  // It is paused, because a proposal that comes a few seconds later can be vetoed instead of contested.
-  { id: "team", step: 0, subject: "team", seconds: 8, speed: 0 },
   {
-    ...{ id: "kill", step: 1, subject: "cluster", seconds: 8, speed: 0 },
+    ...{ id: "kill", step: 2, subject: "cluster", seconds: 6, speed: 0 },
     ask: { label: "Kill an agent", action: ({ offers }) => offers.kill.action },
     isOver: isGiven("kill_process"),
   },
   {
-    ...{ id: "supervisor", step: 1, subject: "tree", hasCards: true, seconds: 12, speed: 0.25 },
+    ...{ id: "supervisor", step: 2, subject: "tree", hasCards: true, seconds: 9, speed: 0.25 },
     isOver: (facts) => facts.restart?.atUs != null && hasAllAgents(facts),
   },
   {
-    ...{ id: "registry", step: 1, subject: "names", hasCards: true, seconds: 12, speed: 0 },
+    ...{ id: "registry", step: 2, subject: "names", hasCards: true, seconds: 7, speed: 0 },
     params: ({ restart }) => ({ name: restart?.process }),
   },
+  // Like those around it, it is paused, because a proposal that comes a few seconds later can be vetoed instead of contested.
+  { id: "roadmap", step: 2, subject: "flaw", seconds: 11, speed: 0, params: () => ({ step: "supervision" }) },
   {
-    ...{ id: "propose", step: 2, subject: "cluster", seconds: 8, speed: 0 },
+    ...{ id: "propose", step: 3, subject: "cluster", seconds: 7, speed: 0 },
     startUs: ({ isVoteOpen, nowUs }) => (isVoteOpen ? nowUs + VOTE_US : undefined),
     ask: { label: `Propose ${PROPOSAL.value}`, action: () => PROPOSAL },
     isOver: isGiven("propose"),
   },
   {
-    ...{ id: "weigh", step: 2, subject: "cluster", seconds: 6, speed: 1, holds: true },
+    ...{ id: "weigh", step: 3, subject: "cluster", seconds: 5, speed: 1, holds: true },
     // The agents may have opened a vote on the same variable at that very moment.
     retry: ({ incident, isVoteOpen }) =>
       incident?.status === "refused" && !isVoteOpen ? PROPOSAL : undefined,
     isOver: ({ decision }) => decision?.atUs != null,
   },
   {
-    ...{ id: "contest", step: 2, subject: "ballots", seconds: 14, speed: 0 },
+    ...{ id: "contest", step: 3, subject: "ballots", seconds: 11, speed: 0 },
     params: ({ decision }) => ({ proposal: decision?.proposal }),
   },
   {
-    ...{ id: "surge", step: 3, subject: "cluster", seconds: 7, speed: 0.5 },
+    ...{ id: "surge", step: 4, subject: "cluster", seconds: 5, speed: 0.5 },
     startUs: ({ decision, nowUs }) => Math.max(nowUs, (decision?.atUs ?? 0) + AFTER_TRIAL_US),
     ask: { label: "10× traffic", action: ({ offers }) => offers.traffic?.action },
     isOver: ({ offers }) => offers.traffic?.isReverse === true,
@@ -148,10 +157,10 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
   {
     ...{
       id: "overload",
-      step: 3,
+      step: 4,
       subject: "cluster",
       hasCards: true,
-      seconds: 7,
+      seconds: 6,
       speed: RESCUE_SPEED,
       holds: true,
     },
@@ -160,17 +169,17 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
   {
     ...{
       id: "trial",
-      step: 3,
+      step: 4,
       subject: "cluster",
       hasCards: true,
-      seconds: 9,
+      seconds: 8,
       speed: RESCUE_SPEED,
       holds: true,
     },
     isOver: hasVoteOnCure,
   },
   {
-    ...{ id: "vote", step: 4, subject: "cluster", seconds: 9, speed: 0 },
+    ...{ id: "vote", step: 5, subject: "cluster", seconds: 7, speed: 0 },
     startUs: midVoteUs,
     ask: {
       label: "Crash the leader",
@@ -179,29 +188,24 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     isOver: isGiven("crash_node"),
   },
   {
-    ...{ id: "election", step: 4, subject: "cluster", seconds: 7, speed: RESCUE_SPEED, holds: true },
+    ...{ id: "election", step: 5, subject: "cluster", seconds: 6, speed: RESCUE_SPEED, holds: true },
     isOver: ({ decision, leader }) => leader !== undefined && decision?.outcome !== "open",
   },
-  { id: "log", step: 4, subject: "log", hasCards: true, seconds: 13, speed: 0 },
+  { id: "log", step: 5, subject: "log", hasCards: true, seconds: 9, speed: 0 },
   {
-    ...{
-      id: "recovery",
-      step: 4,
-      subject: "chart",
-      hasCards: true,
-      seconds: 12,
-      speed: 1,
-      holds: true,
-      endsOnResult: true,
-    },
+    ...{ id: "recovery", step: 6, subject: "chart", seconds: 9, speed: 1, holds: true, endsOnResult: true },
     isOver: (facts, sinceUs) =>
       facts.incident?.status === "fixed" &&
-      hasSpareCapacity(facts) &&
+      isRescued(facts) &&
       hasAllAgents(facts) &&
       facts.nowUs - sinceUs >= SETTLED_US,
   },
   {
-    ...{ id: "rewind", step: 5, subject: "rows", seconds: 10, speed: 0, looksBack: true },
+    ...{ id: "reason", step: 6, subject: "ballots", seconds: 9, speed: 0 },
+    params: ({ decision }) => ({ proposal: decision?.proposal }),
+  },
+  {
+    ...{ id: "rewind", step: 7, subject: "rows", seconds: 6, speed: 0, looksBack: true },
     params: () => ({ range: "all" }),
     ask: {
       label: "Rewind",
@@ -209,10 +213,10 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     },
     isOver: ({ nowUs }, sinceUs) => nowUs < sinceUs,
   },
-  { id: "past", step: 5, subject: "cluster", seconds: 8, speed: 0, looksBack: true },
+  { id: "past", step: 7, subject: "cluster", seconds: 5, speed: 0, looksBack: true },
   {
-    ...{ id: "end", step: 6, subject: "comparison", seconds: 0, speed: 0, looksBack: true },
+    ...{ id: "end", step: 8, subject: "comparison", seconds: 0, speed: 0, looksBack: true },
     startUs: ({ frontierUs }) => frontierUs,
-    params: () => ({ untuned: true }),
+    params: () => ({ untuned: true, baselines: true }),
   },
 ];

@@ -2,14 +2,19 @@
 
 export const STEPS = [
   {
+    title: "Agents learn together",
+    notes:
+      "Time and network are simulated; the training, the votes and the replicated log are real. A full cell is a digit that this agent reads well. Each agent trains on only three digits. Once sharing starts, each averages its model with a random peer's. No example leaves its agent, and yet all learn every digit. This run is the scenario “Learning together”.",
+  },
+  {
     title: "Draw a digit",
     notes:
-      "Ask someone to draw one large digit. Time and network are simulated; the training, the votes and the replicated log are real. The first models are barely trained, so an early answer may be wrong and correct itself. If it stays wrong, press “Wrong?” and the right digit: the agents then train on the drawing. Without a drawing, the demo uses a sample. Then point at the rows: a full cell is a digit that this agent reads well. The answers came from a snapshot of one agent's model.",
+      "Ask someone to draw one large digit. This is a new run, in which the agents also answer requests. Their first models are barely trained, so an early answer may be wrong and correct itself. If it stays wrong, press “Wrong?” and the right digit: the agents then train on the drawing. Without a drawing, the demo uses a sample.",
   },
   {
     title: "Kill an agent",
     notes:
-      "OTP is the library of process patterns that Elixir inherits from Erlang. A process shares no memory, so its crash damages nothing else. An agent is started again by the distributed supervisor, which can also move it to another node, and it resumes from its checkpoint. The new process has a new id, so callers look it up by name. Point at the gap in its lane: a lookup in that time finds nothing.",
+      "OTP is the library of process patterns that Elixir inherits from Erlang. A process shares no memory, so its crash damages nothing else. An agent is started again by the distributed supervisor, which can also move it to another node, and it resumes from its checkpoint. The new process has a new id, so callers look it up by name. Point at the gap in its lane: a lookup in that time finds nothing. The last picture is from the Roadmap page: two recorded runs with the same fault, before and after the fix.",
   },
   {
     title: "The agents disagree",
@@ -27,13 +32,18 @@ export const STEPS = [
       "A vote takes a tenth of a second, so the demo stops time in the middle of it. The proposal is already in the Raft log, which a majority of the nodes holds. The rings are election timers: the first to run out asks the others to make it leader. Agents send their votes again, and the new leader finishes the count. The lost agents restart elsewhere from their checkpoints.",
   },
   {
+    title: "The agents fix the overload",
+    notes:
+      "Point at the capacity, which jumps above the traffic although one machine is still down. Then recall the first vote. In quiet traffic a request waits for its batch to be computed, so a larger batch is only slower. Under load it waits mostly in the queue, which a larger batch empties. The agents have not changed; the measurements have.",
+  },
+  {
     title: "Rewind the cluster",
     notes:
       "Point at the rows to read a moment. A click restores every process, queue and model as it was then, and not only the charts.",
   },
   {
-    title: "With and without tuning",
+    title: "The agents against fixed settings",
     notes:
-      "A run depends only on its seed and its inputs, so it can be repeated without tuning for a fair comparison. Point at the overload, which ends on one side only. “Try Learning together” shows why there are ten agents: each trains on only three digits, and learns the others from its peers. Or choose “Try it yourself”, and let the audience break something, or play against the agents with “Tune it yourself”.",
+      "A run depends only on its seed and its inputs, so it can be repeated with other settings. The best fixed batch size is the one with the fewest failed or late requests, and choosing it takes knowledge of the surge. It beats the agents in the surge, because they react only once requests fail. It pays with slower answers at normal traffic. Choose “Try it yourself”, and let the audience break something.",
   },
 ] as const;

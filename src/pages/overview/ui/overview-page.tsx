@@ -29,11 +29,21 @@ const Comparison = lazyComponent(async () => (await import("./charts/comparison.
   subject: "The comparison",
 });
 
+const BaselineCards = lazyComponent(async () => (await import("./charts/baseline-cards.tsx")).BaselineCards, {
+  subject: "The comparison",
+});
+
 export function PageComponent(props: PageProps<"overview">): ReactNode {
   const { data } = props.assigns;
   if (data === null) return <NoPlatform />;
   const { rules, round } = data.challenge ?? {};
   if (rules && round) return <RoundScreen {...props} {...{ data, rules, round }} />;
+  if (props.params["baselines"] === true)
+    return (
+      <Page label="Overview">
+        <BaselineCards chart={data.chart} />
+      </Page>
+    );
   return <Overview {...props} data={data} />;
 }
 

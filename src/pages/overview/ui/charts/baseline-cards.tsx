@@ -1,0 +1,83 @@
+/** The open run between two baselines, with the same three figures and the same chart for each. The demo ends on it. */
+
+import { type ReactNode, useEffect, useMemo } from "react";
+import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
+import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
+import { differenceStore } from "../../../../web/compare/untuned-store.ts";
+import { useSession } from "../../../../web/shell/session-context.tsx";
+import { useAssigns } from "../../../../web/state/hooks.ts";
+import { FIXED_SIZES, findBestRun, listBaselines, measureCost } from "../../../shared/view/baselines.ts";
+import type { OverviewChart } from "../../view/overview-chart.ts";
+import { openSpecOf } from "../challenge/commands.ts";
+import { useMeasuredTraffic } from "../use-measured-traffic.ts";
+import { TrafficChart } from "./traffic-chart.tsx";
+import "./baseline-cards.css";
+
+const FIGURES = [
+  ["failed", "Failed requests", formatCount],
+  ["late", "Late answers", formatCount],
+  ["normalMs", "Mean latency at normal traffic", formatLatency],
+] as const;
+
+/** Two runs with equal settings differ by about this share, so both count as the best. */
+const NOISE = 0.03;
+
+export function BaselineCards({ chart: { traffic, spanS } }: { readonly chart: OverviewChart }): ReactNode {
+  const session = useSession();
+  const inputs = useAssigns("timeline", (timeline) => timeline.inputs);
+  const run = useMemo(() => inputs && openSpecOf(session), [session, inputs]);
+  const own = traffic?.seconds ?? [];
+  const endUs = (own.at(-1)?.atS ?? 0) * SECOND_US;
+  const { runs, isThere, problem } = useMeasuredTraffic(run && listBaselines(run), endUs);
+  const costOf = (seconds: readonly TrafficSecond[]) => measureCost(seconds, { inputs: inputs ?? [] });
+  const [untuned = [], ...fixed] = runs;
+  const best = findBestRun(fixed.map(costOf));
+  const columns = (
+    [
+      ["No tuning", `A batch size of ${run?.parameters?.["maxBatchSize"]} throughout`, untuned],
+      ["The agents", "They did not know that a surge was coming", own],
+      [
+        "Best fixed batch size",
+        isThere ? `${FIXED_SIZES[best]}, chosen with hindsight` : "Trying fixed sizes…",
+        fixed[best] ?? [],
+      ],
+    ] as const
+  ).map(([title, hint, seconds]) => ({ title, hint, seconds, cost: costOf(seconds) }));
+  const spoken = columns.map(
+    ({ title, cost }) =>
+      `${title}: ${FIGURES.map(([id, name, format]) => `${name} ${format(cost[id])}`).join(", ")}.`,
+  );
+  const sentence = isThere ? spoken.join(" ") : null;
+  useEffect(() => {
+    differenceStore.setState(sentence, true);
+    return () => differenceStore.setState(null, true);
+  }, [sentence]);
+  if (problem !== undefined) return <p role="alert">{`The other runs have failed: ${problem}`}</p>;
+  const heights = columns.flatMap(({ seconds }) =>
+    seconds.flatMap((one) => [one.sent, one.agreedCapacity ?? 0]),
+  );
+  return (
+    <section className="baselines" aria-label="Comparison" aria-busy={!isThere}>
+      {columns.map(({ title, hint, seconds, cost }) => (
+        <div key={title} className="part-card">
+          <h3>
+            {title} <small>{hint}</small>
+          </h3>
+          <dl>
+            {FIGURES.map(([id, name, format]) => {
+              const lowest = Math.min(...columns.map((one) => one.cost[id] ?? Infinity));
+              return (
+                <div key={id} data-best={isThere && (cost[id] ?? Infinity) <= lowest * (1 + NOISE)}>
+                  <dt>{name}</dt>
+                  <dd>{isThere || seconds === own ? format(cost[id]) : "…"}</dd>
+                </div>
+              );
+            })}
+          </dl>
+          <TrafficChart {...{ seconds, spanS }} label={title} topMin={Math.max(1, ...heights)} />
+        </div>
+      ))}
+    </section>
+  );
+}
