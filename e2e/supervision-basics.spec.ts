@@ -1,6 +1,7 @@
 // Three strategies side by side: crash one worker, and see which siblings go down with it.
 
 import { expect } from "playwright/test";
+import { axeFindings } from "./axe.ts";
 import { openPage } from "./page.ts";
 import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
@@ -18,6 +19,7 @@ test("crashing a worker shows who restarted it, when, and how much of the budget
     /b was restarted by its supervisor .* \(restart \d+ of 4 allowed in 10 s\)/,
   );
   await page.keyboard.press("2");
+  await page.locator('[data-node$="/one_for_all"]').click();
   await page.locator('[data-node$="/one_for_all/a"]').click();
   await expect(page.getByRole("treeitem", { name: /would restart/ })).toHaveText([/^a/, /^b/, /^c/]);
   const inspector = page.getByRole("complementary", { name: "Inspector" });
@@ -51,4 +53,26 @@ test("beside the inspector, the tree still shows the names of the cluster whole"
   await name.click();
   await expect(page.getByRole("complementary", { name: "Inspector" })).toContainText("process_registry");
   await expect.poll(() => name.evaluate((label) => label.scrollWidth - label.clientWidth)).toBe(0);
+});
+
+test("an agent's exit signal and restart are arrows between the processes that the cards name", async ({
+  page,
+}) => {
+  await openPaused(page, "#/run/platform?set=edition:5&t=3&lens=supervision");
+  const tree = page.locator(".process-tree");
+  await expect(tree).toContainText("distributed_supervisor would start agent_01 again.");
+  await expect(tree.getByRole("treeitem", { name: /^flagged_servers/ })).toHaveCount(0);
+  await page.getByRole("button", { name: "Kill agent_01" }).click();
+  await seek(page, 4);
+  await expect(tree).toContainText(
+    "An exit signal went from agent_01 to placed_children. distributed_supervisor started agent_01 again.",
+  );
+  await expect(tree.locator("g[data-arrow][data-forecast=false]")).toHaveText([
+    "1. exit signal",
+    "2. restart",
+  ]);
+  await expect(tree.getByRole("treeitem", { name: /^distributed_supervisor/ })).toBeInViewport();
+  expect(await axeFindings(page)).toEqual([]);
+  await page.getByLabel("Node", { exact: true }).selectOption({ index: 1 });
+  await expect(tree).not.toContainText("went from");
 });

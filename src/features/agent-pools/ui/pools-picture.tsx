@@ -187,7 +187,7 @@ function Pool({ pool, y, data, act, layout }: PoolProps): ReactNode {
       <Box
         at={{ x: poolX, y }}
         {...{ width, height }}
-        tone={isFull ? "warning" : "neutral"}
+        tone={isFull ? "warning" : "quiet"}
         fill={isFull ? "tint" : "plain"}
       >
         <Label at={{ x: 10, y: 14 }} anchor="start" isBold>

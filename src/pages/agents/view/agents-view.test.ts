@@ -126,3 +126,17 @@ test.each(["edge", "compute-market"])("%s is drawn with its own exchanges betwee
   expect(show(run).team.servers).toEqual([]);
   expect(stepsOf(run, "agent_06").join()).toMatch(/model (to|with|from) agent_0[1-5]/);
 });
+
+test("the errors by digit are those of the confusion matrix, and the misread digits are shown", () => {
+  const run = at(open({ edition: 5 }), 3);
+  const { team, detail } = show(run);
+  const { confusion, samples } = detail.mistakes;
+  const expected = confusion.map(
+    (row, digit) => 100 * (1 - row[digit] / row.reduce((sum, one) => sum + one)),
+  );
+  expect(team.rows[0].errors).toEqual(expected.map(Math.round));
+  expect(samples).toHaveLength(7);
+  expect(samples.filter(({ label, predicted }) => label === predicted)).toEqual([]);
+  giveInput(run.world, { kind: "change_handwriting", target: "world" });
+  expect(show(at(run, 3.1)).team.examples).not.toEqual(team.examples);
+});

@@ -15,9 +15,6 @@ interface SubjectCardsProps extends Pick<PageProps<"supervision">, "assigns" | "
   readonly subject: Subject;
 }
 
-/** "Last restart" has the whole account. */
-const ACCOUNT_LINES_MAX = 3;
-
 export function SubjectCards({
   assigns,
   select,
@@ -35,10 +32,7 @@ export function SubjectCards({
     setPage(uiStore, "ownership");
   };
   // After a kill there is no forecast, and the card tells what happened instead.
-  const account =
-    !focus?.exit && crash?.exited[0]?.id === id
-      ? crash?.lines.slice(0, ACCOUNT_LINES_MAX).join(" ")
-      : undefined;
+  const exit = focus?.exit ? undefined : crash?.exited.find((one) => one.id === id);
   const relations = groupBy(isSelected ? (focus?.relations ?? []) : [], ({ kind }) => kind);
   return (
     <div className="supervisors-side">
@@ -59,7 +53,12 @@ export function SubjectCards({
         >
           {!row?.pid && <p>It is not running.</p>}
           {focus?.exit && <p className="supervisors-forecast">{focus.exit.summary}</p>}
-          {account && <p className="supervisors-forecast">{account}</p>}
+          {exit && row?.pid && (
+            <>
+              <p className="supervisors-forecast">{`The process ${exit.pid} is gone, and ${label} now runs as ${row.pid}.`}</p>
+              <p className="supervisors-basis">Select it to see what another crash would do.</p>
+            </>
+          )}
           {focus?.exit?.basis && <p className="supervisors-basis">{focus.exit.basis}</p>}
           {[...relations].map(([kind, others]) => (
             // The picture has the relations within its node.

@@ -7,8 +7,8 @@ import type { BodySize } from "./agent-rows.tsx";
 export const ERROR_PERCENT_HIGH = 20;
 /** A disc fills its cell at this percentage. Beyond it, only its figure grows. */
 const ERROR_PERCENT_FULL = 25;
-/** The least radius of a disc that holds its figure, for each digit of that figure. */
-const DIGIT_RADIUS = [0, 7.5, 9.5, 13] as const;
+/** The least radius of a disc that holds a text, by the text's length. */
+const TEXT_RADIUS = [0, 7.5, 9.5, 12.3, 16] as const;
 
 interface ErrorCellsProps extends BodySize {
   /** The percentage that it gets wrong of each class; null for a class without rows. */
@@ -25,8 +25,10 @@ export function ErrorCells({ errors, isWorking, width, height }: ErrorCellsProps
     const r = Math.round(10 * radiusMax * Math.sqrt(Math.min(1, percent / ERROR_PERCENT_FULL))) / 10;
     const at = { x: Math.round(step * (label + 0.5) - 1), y: Math.round(height / 2) };
     const path = `M${at.x} ${at.y}m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
-    const hasFigure = r >= (DIGIT_RADIUS[String(percent).length] ?? 0);
-    return { label, percent, at, path, hasFigure, isHigh: isWorking && percent >= ERROR_PERCENT_HIGH };
+    const isHigh = isWorking && percent >= ERROR_PERCENT_HIGH;
+    // Without its sign, a figure below 10 would be taken for a digit that the agent has read.
+    const texts = isHigh ? [`${percent}%`, `${percent}`] : [`${percent}%`];
+    return { label, at, path, isHigh, text: texts.find(({ length }) => r >= (TEXT_RADIUS[length] ?? 0)) };
   });
   const pathOf = (isHigh: boolean): string =>
     discs.map((disc) => (disc.isHigh === isHigh ? disc.path : "")).join("");
@@ -36,11 +38,11 @@ export function ErrorCells({ errors, isWorking, width, height }: ErrorCellsProps
       <path className={isWorking ? "agent-errors-low" : "agent-cells-idle"} d={pathOf(false)} />
       <path className="agent-errors-high" d={pathOf(true)} />
       {discs
-        .filter(({ hasFigure }) => hasFigure)
-        .map(({ label, percent, at, isHigh }) => (
+        .filter(({ text }) => text)
+        .map(({ label, text, at, isHigh }) => (
           <g key={label} className={isHigh ? "agent-errors-high" : undefined}>
             <Label at={at} isBold={isHigh}>
-              {percent}
+              {text}
             </Label>
           </g>
         ))}

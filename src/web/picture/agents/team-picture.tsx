@@ -40,7 +40,11 @@ export const TeamPicture = memo(function TeamPicture(props: TeamPictureProps): R
   const { team, onSelect } = props;
   const servers = team.servers.map((id): Row => ({ id, badge: "S", label: id, kind: "server" }));
   const title = {
-    classes: showsErrors(props) ? "Errors in %" : team.target === null ? "Digits it reads" : "By class",
+    classes: showsErrors(props)
+      ? `Errors by ${team.target === null ? "digit" : "class"}`
+      : team.target === null
+        ? "Digits it reads"
+        : "By class",
     r2: "R²",
     interests: "Its interest",
   };

@@ -152,7 +152,8 @@ function Agent(
       ) : null}
       {sign && radius >= AGENT_RADIUS_MIN.number ? (
         <Badge
-          at={{ x: 0.68 * radius, y: -0.68 * radius }}
+          // A small row has its notes right above its agents.
+          at={{ x: 0.68 * radius, y: (radius <= 16 ? 0.68 : -0.68) * radius }}
           sign={sign}
           tone={signTone}
           radius={Math.max(5, 0.4 * radius)}
