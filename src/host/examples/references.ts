@@ -2,7 +2,7 @@
  * The texts of the gallery's templates that a link names instead of carrying them. They are part of the app, so they need no approval.
  *
  * Invariant: no reference is ever removed, because links depend on it. To change an example, keep its former text as
- * `former/NAME@HASH.txt`, and add the new reference here.
+ * `former/NAME@HASH.txt`, and add the new reference at the end.
  */
 
 export const EXAMPLE_REFERENCES: readonly string[] = [

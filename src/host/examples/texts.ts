@@ -1,6 +1,7 @@
 /** The texts behind `EXAMPLE_REFERENCES`: today's examples, and the former texts of those that have changed. Load it on demand. */
 
 import { fileNameOf } from "../../engine/world/attachments.ts";
+import { attach } from "../attachments/attach.ts";
 import { attachmentOf } from "../attachments/reference.ts";
 import { EXAMPLE_REFERENCES } from "./references.ts";
 
@@ -15,9 +16,16 @@ const TEXTS = import.meta.glob<string>(
 );
 
 /** Undefined unless the reference is an example's, and the build has a text with its hash. */
-export function findExampleText(reference: string): string | undefined {
+function findExampleText(reference: string): string | undefined {
   if (!EXAMPLE_REFERENCES.includes(reference)) return undefined;
   return Object.values(TEXTS).find(
     (text) => attachmentOf(fileNameOf(reference), text).reference === reference,
   );
+}
+
+/** Makes an example's text available to the runs of this tab. False for any other reference. */
+export function attachExample(reference: string): boolean {
+  const text = findExampleText(reference);
+  if (text !== undefined) attach(fileNameOf(reference), text);
+  return text !== undefined;
 }

@@ -54,6 +54,13 @@ test.each([
   expect(await mistakesIn(TEXT.replace(from, () => to))).toMatch(expected);
 });
 
+test("a goal reads the results that an example of a user's agents declares", async () => {
+  const [goal] = /```figure outbreak.*?```/s.exec(readFileSync("docs/agents.md", "utf8"));
+  const lines: string[] = [];
+  expect(await mistakesIn(TEXT.replace(EXAMPLE, goal), { onAttempt: (line) => lines.push(line) })).toBe("");
+  expect(lines.map((line) => /: (Met|Missed)/.exec(line)[1])).toEqual(["Met", "Met", "Missed"]);
+});
+
 test("the manual's goal reads results by their ids, whatever letters those have", async () => {
   const lines: string[] = [];
   const [goal] = /```figure queue.*?```/s.exec(GUIDE);

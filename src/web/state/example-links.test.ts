@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { attach } from "../../host/attachments/attach.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import { EXAMPLE_REFERENCES } from "../../host/examples/references.ts";
-import { findExampleText } from "../../host/examples/texts.ts";
+import { attachExample } from "../../host/examples/texts.ts";
 import { isApproved } from "../../host/sandbox/approval.ts";
 import { TEMPLATES } from "../menus/templates.ts";
 import { filesNotInLink, writeLinkFiles } from "./link-files.ts";
@@ -23,7 +23,7 @@ test.each(TEMPLATES)("today's text of $id has a reference", ({ id }) => {
 
 test.each(LINKED)("the build has the text of %s", (reference) => {
   const advice = `keep the former text as src/host/examples/former/${reference}.txt`;
-  expect(findExampleText(reference), advice).toBeDefined();
+  expect(attachExample(reference), advice).toBe(true);
 });
 
 test("only an unchanged example under its own name is left out of a link, and needs no approval", () => {

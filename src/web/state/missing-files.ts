@@ -4,7 +4,7 @@ import { ATTACHMENT_BYTES_MAX } from "../../engine/base/index.ts";
 import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
-import { findExampleText } from "../../host/examples/texts.ts";
+import { attachExample } from "../../host/examples/texts.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { readLinkFile } from "./link-files.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";
@@ -12,10 +12,7 @@ import type { Address } from "./url-state.ts";
 
 function takeLinkFiles({ files = [], parameters }: Address): readonly string[] {
   for (const packed of files) attach("file", readLinkFile(packed) ?? "");
-  for (const reference of referencesIn(parameters)) {
-    const example = findExampleText(reference);
-    if (example !== undefined) attach(fileNameOf(reference), example);
-  }
+  for (const reference of referencesIn(parameters)) attachExample(reference);
   return referencesIn(parameters).filter((reference) => storedBytes(reference) === undefined);
 }
 

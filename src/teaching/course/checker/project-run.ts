@@ -1,4 +1,4 @@
-/** Does for a figure of an Elixir project what the page's sandboxes do: loads its scenario, and diagnoses it. */
+/** Does for a figure of Elixir code what the page's sandboxes do: loads its scenario, and diagnoses it if it is a project. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { provideScenario } from "../../../catalog/load-scenario.ts";
@@ -7,6 +7,7 @@ import { storedBytes } from "../../../host/attachments/store.ts";
 import { answerOf, diagnosisOf } from "../../../host/diagnosis/client.ts";
 import { projectIn } from "../../../host/diagnosis/projects.ts";
 import { openSpec } from "../../../host/open-spec.ts";
+import { isProjectScenario } from "../../../host/user-code.ts";
 import { createDiagnosisHost } from "../../../user-code/elixir/diagnosis-host.ts";
 import { scenarioOfElixir } from "../../../user-code/elixir/load-elixir.ts";
 import { installScenario } from "../../../user-code/install.ts";
@@ -15,13 +16,14 @@ import type { FigureSpec } from "../../../web/figures/spec.ts";
 
 export async function openProject(spec: FigureSpec): Promise<Run> {
   const project = ensure(projectIn(spec.parameters), "the figure's code is attached");
-  await diagnosisOf(spec.parameters, spec.seed, (_reference, seed, hear) => {
-    void createDiagnosisHost(project, () => undefined)
-      .diagnose(seed)
-      .then(answerOf)
-      .then(hear);
-    return () => undefined;
-  })?.result;
+  if (isProjectScenario(spec.scenario))
+    await diagnosisOf(spec.parameters, spec.seed, (_reference, seed, hear) => {
+      void createDiagnosisHost(project, () => undefined)
+        .diagnose(seed)
+        .then(answerOf)
+        .then(hear);
+      return () => undefined;
+    })?.result;
   installScenario(await scenarioOfElixir(project));
   try {
     return accepted(await openSpec(spec, async (name) => ensure(storedBytes(name), `${name} is attached`)));

@@ -39,7 +39,7 @@ function idOf({ words: [kind, id = "", ...more], line }: Fence, report: Report):
  *
  * | key | value |
  * |---|---|
- * | `title`, `scenario`, `until` | required. `title` is its heading, and names its files. `scenario` may also be `example-shop` or `example-shop-repaired`, for that example project's diagnosis |
+ * | `title`, `scenario`, `until` | required. `title` is its heading, and names its files. `scenario` may also be `example-shop` or `example-shop-repaired`, for that example project's diagnosis, or an Elixir example of [your own agents](docs/agents.md), such as `epidemic.ex` |
  * | `seed`, `from`, `speed` | 1, 0 s and 1 unless given; `speed` is in virtual seconds per second |
  * | `page` | the page whose picture is shown, if not the scenario's first |
  * | `show` | a setting of that page, such as `picture = search`. The page `decision-log` needs `picture = log`, and `telemetry` needs its rows, as in `rows = requests, latency, failed` |

@@ -2,10 +2,12 @@
 
 import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
 import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
+import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
+import { EXAMPLE_REFERENCES } from "../../../host/examples/references.ts";
 import { loadCode } from "../../../host/load-code.ts";
 import { loadFaults } from "../../../host/load-faults.ts";
-import { EXAMPLE_PROJECTS, isExampleProject } from "../../../host/user-code.ts";
+import { CODE_PARAMETER, EXAMPLE_PROJECTS, isExampleProject } from "../../../host/user-code.ts";
 import type { FigureOptions } from "../../../web/figures/spec.ts";
 import { firstPageOf, PAGE_IDS } from "../../../web/navigation/index.ts";
 import type { FigureBlock } from "../model/chapter.ts";
@@ -15,6 +17,9 @@ export interface Mistake {
   readonly line: number;
   readonly cause: string;
 }
+
+/** The examples of a user's own agents that a figure can run, by their files' names. */
+const AGENT_EXAMPLES = ["traders.ex", "average.ex", "contract-net.ex", "ring-election.ex", "epidemic.ex"];
 
 export function unknownName(what: string, name: string, known: readonly string[]): string {
   return `there is no ${what} “${name}”; did you mean “${nearestName(name, known)}”?`;
@@ -45,7 +50,7 @@ export async function figureOptions(
   allowsConsole = false,
 ): Promise<Result<FigureOptions, Mistake>> {
   const { lines, scenario, seed, parameters, defects, params, fromUs, untilUs, speed, button } = block;
-  const scenarios = [...SCENARIO_OUTLINES.map(({ id }) => id), ...EXAMPLE_PROJECTS];
+  const scenarios = [...SCENARIO_OUTLINES.map(({ id }) => id), ...EXAMPLE_PROJECTS, ...AGENT_EXAMPLES];
   if (!scenarios.includes(scenario))
     return err({ line: lines.scenario, cause: unknownName("scenario", scenario, scenarios) });
   const released = releasedOpening(scenario, block.edition);
@@ -67,6 +72,13 @@ export async function figureOptions(
     button,
     ...range,
   };
+  if (AGENT_EXAMPLES.includes(scenario)) {
+    // The first text stays, so that a chapter's claims still hold when the example changes.
+    const code = EXAMPLE_REFERENCES.find((reference) => fileNameOf(reference) === scenario) ?? "";
+    (await loadCode(() => import("../../../host/examples/texts.ts"))).attachExample(code);
+    const ofCode = { ...parameters, [CODE_PARAMETER]: code };
+    return ok({ ...options, scenario: "platform", preset: {}, parameters: ofCode, page: page ?? "team" });
+  }
   if (!isExampleProject(scenario)) return ok(options);
   const example = (await loadCode(() => import("../../../host/diagnosis/examples.ts"))).exampleRun(scenario);
   const own = {
