@@ -54,7 +54,7 @@ export function listAgents(ctx: Context, kind?: string): readonly string[] {
 export function sendToAgent(ctx: Context, to: string | readonly string[], message: Term): void {
   requirePlatform(ctx, "sendToAgent");
   if (message === undefined) throw new Error("sendToAgent takes ctx, an agent's name and a message");
-  if (to === undefined)
+  if (to === undefined && ownTeamOf(ctx))
     throw new Error(
       "there is no agent undefined; check the field's name, and note that agent.neighbours exists only with the option network",
     );

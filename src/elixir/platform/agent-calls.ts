@@ -145,7 +145,7 @@ export const AGENT_MODULE: NativeModule = {
     "states/1"(kind) {
       if (caller === undefined || !("states" in caller.host))
         return refuse(
-          "only an invariant or a result can read the states of other agents; an agent must send them a message",
+          "only an invariant can read the states of other agents; an agent must send them a message",
         );
       return mapOf(Object.entries(caller.host.states(kindIn(caller.team, kind))));
     },

@@ -164,7 +164,8 @@ export function plainParts(
     isSmall = size <= limits.size && depth < limits.depth;
     if (!isSmall) return undefined;
     const entries = isMap(part) ? entriesOf(part) : size > 0 ? pairsIn(part) : undefined;
-    if (entries === undefined)
+    // A list of pairs with a repeated key, such as a log of messages, is no table.
+    if (entries === undefined || new Set(entries.map(([key]) => key)).size < entries.length)
       return (isTuple(part) ? part : (itemsOf(part) ?? [])).map((item) => convert(item, depth + 1));
     const shown = entries.filter(([key]) => key !== "__struct__");
     return Object.fromEntries(shown.map(([key, value]) => [keyText(team, key), convert(value, depth + 1)]));

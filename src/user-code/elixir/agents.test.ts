@@ -24,8 +24,8 @@ describe("a team", () => {
       `defmodule Tag do\n  use MABEAM.Agent, count: 21, nodes: 1\n  ${fields}\nend\n`,
     );
     team.agentsAt(2);
-    const results = TEAM_RESULTS.results(team.run.world.nodes);
-    expect(results.map(({ id }) => id.split("/")[1])).toEqual(Array(20).fill("twenty"));
+    const results = TEAM_RESULTS.results(team.run.world.nodes, team.run.world);
+    expect(results.map(({ id }) => id.split("/")[1])).toEqual([...Array(20).fill("twenty"), "messages"]);
   });
 
   it("shows a string as its text, and any other term as Elixir prints it", async () => {
@@ -64,9 +64,10 @@ describe("a team", () => {
       end`,
       { parameters: { bees: 2, rate: 2, mood: "wild" }, fileName: "hive.iex.exs" },
     );
+    const nested = { "odd.honey": 0.5, "seen.agent_02": 1, "seen.agent_03": 2 };
     const state = "{2.0, :wild, MapSet.new([1180591620717411303424])}";
     expect(team.agentsAt(2).map(({ kind, fields }) => [kind, fields])).toEqual([
-      ["Queen", { seen: "[agent_02: 1, agent_03: 2]", odd: "%Bee{honey: 0.5}" }],
+      ["Queen", { seen: "[agent_02: 1, agent_03: 2]", odd: "%Bee{honey: 0.5}", ...nested }],
       ["Bee", { state }],
       ["Bee", { state }],
     ]);

@@ -107,7 +107,7 @@ export const LINK_LENGTH_MAX = 2_000;
  * | `needs` | the newest edition that the link uses, or that one of its actions was released with, written from edition 4 on; it makes an older cached page update itself, and does not change the run |
  * | `with` | features to add, as `NAME+NAME` |
  * | `plant` | seeded bugs, as `NAME;NAME` |
- * | `file` | the texts of your files in base64url, separated by dots |
+ * | `file` | the texts of your files in base64url, separated by dots; absent for an unchanged example, which `set` names as `code:NAME@HASH` |
  * | `do` | [actions](docs/reference/formats.md#link-actions) in order of time |
  * | `x` | the same, packed as base64url with a checksum; written for more than six actions |
  * | `embed`, `loop`, `show`, `present`, `lock`, `hide`, `theme` | [embedding and presenting](docs/reference/formats.md#embed) |
