@@ -1,6 +1,7 @@
 /** A user's own agents run beside their code: examples, faults, edits, mistakes, exports and links. */
 
 import { readFileSync } from "node:fs";
+import { strFromU8, unzipSync } from "fflate";
 import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { chooseExport, chooseFromMenu } from "./frame.ts";
@@ -88,6 +89,36 @@ test("a crash lowers the traders' sum, which a rewind, a link and a journal show
   ]);
   await chooser.setFiles(journal);
   await waitForRun(page, (run) => run.hash === hash);
+});
+
+test("a protocol is stepped through and saved as slides, and a link keeps the chosen picture", async ({ page }) => {
+  await openPaused(page, "#/playground");
+  await page.getByRole("button", { name: "Examples" }).click();
+  await page.getByRole("menuitem", { name: /^Contract net/ }).click();
+  const [picture, sentence] = [page.getByRole("combobox", { name: "Picture" }), page.locator(".page-intro > p")];
+  await expect(picture).toHaveValue("messages");
+  const next = page.getByRole("button", { name: "Next message" });
+  await next.press("Enter");
+  await expect(sentence).toHaveText("Manager 1 sends {:announce, 1} to 5 agents.");
+  await next.press("Enter");
+  await expect(sentence).toHaveText(/^Bidder \d gets \{:announce, 1\} from Manager 1, and sends \{:bid/);
+  await seek(page, 4);
+  await expect(page.getByRole("figure", { name: "Messages" })).toContainText("{:award, 1}");
+  await page.getByRole("listbox", { name: "Team" }).press("ArrowDown");
+  await expect(rowsOf(page).first()).toHaveAttribute("aria-selected", "true");
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+
+  const [download] = await Promise.all([page.waitForEvent("download"), chooseFromMenu(page, "Share", /^Steps for slides/)]);
+  const captions = strFromU8(unzipSync(readFileSync(await download.path()))["captions.txt"] ?? new Uint8Array());
+  expect(captions).toMatch(/^.*sends \{:announce, 1\}.*\n.*5 agents send bid.*\n.*\{:award, 1\}.*\n.*\{:done, 1\}/);
+
+  await picture.selectOption("map");
+  await page.getByRole("combobox", { name: "Field" }).selectOption("price");
+  await page.waitForURL(/price/);
+  await page.reload();
+  await expect(page.getByRole("figure", { name: "Map" })).toContainText("price");
+  await expect(rowsOf(page)).toHaveCount(6);
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
 });
 
 test("the gallery says when it runs a saved draft in place of its example, and offers the original", async ({

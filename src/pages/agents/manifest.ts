@@ -19,7 +19,7 @@ export const TABS: readonly PageEntry[] = [
     hint: "The state and the messages of your own agents, beside their code",
     page: "Agents",
     position: 1,
-    linkedParams: ["field", "chart", "agent"],
+    linkedParams: ["field", "chart", "agent", "picture", "result"],
   },
   {
     id: "data",

@@ -138,7 +138,13 @@ export { readTeamNetwork } from "./own-agents/network.ts";
 export { shownMetrics } from "./own-agents/no-training.ts";
 export { readTeamNotes, recordNote } from "./own-agents/notes.ts";
 export { readPrinted, recordPrinted } from "./own-agents/printed.ts";
-export { formatState, messageText, type OwnAgentReading, readOwnAgents } from "./own-agents/readings.ts";
+export {
+  formatState,
+  messageText,
+  type OwnAgentReading,
+  readCurrentState,
+  readOwnAgents,
+} from "./own-agents/readings.ts";
 export {
   CATEGORIES_MAX,
   CATEGORY_LENGTH_MAX,

@@ -6,6 +6,8 @@
  * acted yet, it begins with a press of the primary button.
  *
  * A figure with **Next message** has a step wherever that button stops, for the first {@value MESSAGES_MAX} presses.
+ * The Messages picture of your own agents has one for each step of the protocol, with the same limit. It begins with the steps that the
+ * picture already shows, and presses no button.
  * Otherwise the steps are those that the picture names, or else each action and each change of the outcome sentence,
  * {@value outcome-steps.ts#STEPS_MAX} at most. A video plays at the run's speed, but gives each step at least
  * {@value pacing.ts#STEP_MIN_S} s, and speeds up a story of more than {@value pacing.ts#MOTION_MAX_S} s.
@@ -42,15 +44,19 @@ export interface StoryRequest extends Pick<FigureMoment, "spec" | "isUntouched" 
 /** Interventions that follow each other more closely are told as one. */
 const CHAPTER_MIN_US = 500_000;
 const MESSAGES_MAX = 60;
+const PHASES_READ_EVERY_US = 100_000;
 const STILL_US = 5_000_000;
 
 export async function readStory(renderer: FrameRenderer, request: StoryRequest): Promise<Story> {
   let { spec, presses } = request;
   const start = await renderer.frameAt(spec.startUs);
   if (renderer.listStills().length > 0) return readStills(renderer, request.title);
-  if (request.isUntouched && (await renderer.press()))
+  const hasPhases = start.stepping?.phases !== undefined;
+  if (request.isUntouched && !hasPhases && (await renderer.press()))
     ({ spec, presses } = await renderer.frameAt(start.nowUs));
-  const messages = await messageSteps(renderer, spec);
+  const messages = hasPhases
+    ? await listPhaseSteps(renderer.frameAt, spec)
+    : await messageSteps(renderer, spec);
   const steps = messages ?? (await ownSteps(renderer, spec)) ?? (await sampledSteps(renderer, spec, presses));
   const source = `${request.title} · seed ${spec.seed} · MABEAM Live`;
   return {
@@ -80,6 +86,29 @@ function readStills(renderer: FrameRenderer, title: string): Story {
       return embedTypeface(slideFile(readDrawing(renderer.drawStill(index)), texts, measureText));
     },
   };
+}
+
+type PhaseMoment = Pick<FigureMoment, "nowUs" | "outcome" | "stepping">;
+
+/** A step for each phase of a protocol, and one for the end. A picture shows only its newest phases, so it is read many times. */
+export async function listPhaseSteps(
+  frameAt: (us: number) => Promise<PhaseMoment>,
+  { startUs, endUs }: Pick<FigureSpec, "startUs" | "endUs">,
+): Promise<readonly StoryStep[]> {
+  const phases = new Map<string, StoryStep>();
+  let moment = await frameAt(startUs);
+  for (let us = startUs; ; moment = await frameAt(us)) {
+    for (const phase of moment.stepping?.phases ?? []) phases.set(`${phase.atUs} ${phase.caption}`, phase);
+    // A violation stops the run short of `us`.
+    if (us >= endUs || moment.nowUs < us || phases.size > MESSAGES_MAX) break;
+    us = Math.min(endUs, Math.max(us + PHASES_READ_EVERY_US, moment.stepping?.nextUs ?? endUs));
+  }
+  const steps = [...phases.values()].sort((a, b) => a.atUs - b.atUs).slice(0, MESSAGES_MAX);
+  const end = outcomeStep(moment);
+  const omission =
+    phases.size > MESSAGES_MAX ? ` The steps after the first ${MESSAGES_MAX} are left out.` : "";
+  const last = { atUs: end.atUs, caption: end.caption + omission };
+  return withEnds(steps[0] ?? last, [...steps, last], last);
 }
 
 /** Undefined if the picture has no "Next message". */
@@ -129,7 +158,7 @@ async function sampledSteps(
   return outcomeSteps(samples, actions);
 }
 
-function outcomeStep({ nowUs, outcome }: FigureMoment): StoryStep {
+function outcomeStep({ nowUs, outcome }: PhaseMoment): StoryStep {
   return { atUs: nowUs, caption: outcome.text };
 }
 

@@ -11,9 +11,11 @@ import { LOOKS_AHEAD_US, toNextMessage } from "./next-message.ts";
 
 interface Props {
   readonly steppingIn: (assigns: RunState["assigns"]) => Stepping | undefined;
+  /** How far one press goes if no message comes. */
+  readonly looksAheadUs?: number;
 }
 
-export function NextMessageButton({ steppingIn }: Props): ReactNode {
+export function NextMessageButton({ steppingIn, looksAheadUs = LOOKS_AHEAD_US }: Props): ReactNode {
   const session = useSession();
   const presses = useRef(0);
   const step = async (): Promise<void> => {
@@ -21,7 +23,7 @@ export function NextMessageButton({ steppingIn }: Props): ReactNode {
     if (assigns.run === undefined || isLocked(uiStore, "time")) return;
     const press = ++presses.current;
     const { nowUs } = assigns.run;
-    await toNextMessage({ nowUs, stepping: steppingIn(assigns) }, nowUs + LOOKS_AHEAD_US, async (us) => {
+    await toNextMessage({ nowUs, stepping: steppingIn(assigns) }, nowUs + looksAheadUs, async (us) => {
       const run = await arriveAt(runStore, us, session.transport);
       const isWanted = press === presses.current && !run.playing;
       return { nowUs: run.nowUs, stepping: isWanted ? steppingIn(runStore.getState().assigns) : undefined };

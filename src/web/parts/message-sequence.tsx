@@ -3,9 +3,12 @@
  * Every arrow is rendered, so give it some hundreds at most; draw a large group as a few lanes.
  */
 
-import { type ReactNode, useId } from "react";
-import { formatDuration } from "../../analysis/figures/numbers.ts";
+import type { ReactNode } from "react";
+import { formatDuration, formatRoundedDuration } from "../../analysis/figures/numbers.ts";
 import { pluralize } from "../../engine/base/index.ts";
+import { useWidth } from "../charts/use-width.ts";
+import { headingOn, type Path, pathData, translate } from "../picture/geometry.ts";
+import { textWidth } from "../picture/search/scales.ts";
 import { createSequenceScale, phaseLabels, type SequenceScale } from "./sequence-scale.ts";
 import "./message-sequence.css";
 
@@ -26,6 +29,10 @@ export interface SequenceMessage {
   readonly sentUs: number;
   /** Null for a message that is lost or still under way. */
   readonly receivedUs: number | null;
+  /** Set it if it is known that the message will never arrive. Its arrow is then red, and ends in a cross. */
+  readonly isLost?: boolean | undefined;
+  /** Its arrow is bold. */
+  readonly isCurrent?: boolean | undefined;
   /** Shown on hover. */
   readonly detail?: string | undefined;
 }
@@ -49,7 +56,8 @@ export interface MessageSequenceProps {
 const LANE_PX = 30;
 const TOP_PX = 18;
 const SERIES = 6;
-const LABELLED_PAUSES_MAX = 8;
+const UNRECEIVED_PX = 16;
+const [HEAD, CROSS] = ["M0 0l-8-3.5v7z", "M-4-4l8 8m0-8l-8 8"];
 
 export function MessageSequence(props: MessageSequenceProps): ReactNode {
   const { label, lanes, phases = [], empty } = props;
@@ -77,9 +85,9 @@ export function MessageSequence(props: MessageSequenceProps): ReactNode {
         <Arrows {...{ summary, rows, messages, phases, kinds, scale }} />
       </div>
       <ul className="legend sequence-legend" aria-label="Messages by kind">
-        {kinds.map((kind, index) => (
+        {kinds.map((kind) => (
           <li key={kind}>
-            <i style={{ background: colourOf(index) }} /> {kind} (
+            <i style={{ background: colourKind(kinds, kind) }} /> {kind} (
             {messages.filter((one) => one.kind === kind).length})
           </li>
         ))}
@@ -91,8 +99,9 @@ export function MessageSequence(props: MessageSequenceProps): ReactNode {
   );
 }
 
-function colourOf(kindIndex: number): string {
-  return `var(--series-${(kindIndex % SERIES) + 1})`;
+/** The CSS colour of one of these kinds of message. */
+export function colourKind(kinds: readonly string[], kind: string): string {
+  return `var(--series-${(kinds.indexOf(kind) % SERIES) + 1})`;
 }
 
 function Phases({
@@ -120,75 +129,105 @@ function Phases({
   );
 }
 
-interface ArrowsProps {
-  readonly summary: string;
-  readonly rows: ReadonlyMap<string, number>;
-  readonly messages: readonly SequenceMessage[];
-  readonly phases: readonly SequencePhase[];
-  readonly kinds: readonly string[];
-  readonly scale: SequenceScale;
+function Arrows(
+  props: Pick<SequencePlotProps, "rows" | "messages" | "kinds" | "scale"> & {
+    readonly summary: string;
+    readonly phases: readonly SequencePhase[];
+  },
+): ReactNode {
+  const { summary, rows, phases, scale } = props;
+  const { ref, width } = useWidth<HTMLDivElement>();
+  const xOf = (us: number): number => width * (0.02 + 0.94 * scale.shareAt(us));
+  const labels = phaseLabels(phases.map(({ startUs }) => scale.shareAt(startUs)));
+  const bottom = TOP_PX + rows.size * LANE_PX;
+  return (
+    <div ref={ref}>
+      <svg role="img" aria-label={summary} height={bottom}>
+        <SequencePlot {...props} {...{ xOf, bottom }} top={TOP_PX}>
+          {[...rows].map(([id, y]) => (
+            <line key={id} className="sequence-lifeline" x1="0" x2="100%" y1={y} y2={y} />
+          ))}
+          {[...phases.entries()].map(([index, { startUs }]) => (
+            <g key={index} className="sequence-phase">
+              <line x1={xOf(startUs)} x2={xOf(startUs)} y1="0" y2={bottom} />
+              <text x={xOf(startUs)} dx="3" y="12">
+                {labels[index]}
+              </text>
+            </g>
+          ))}
+        </SequencePlot>
+      </svg>
+    </div>
+  );
 }
 
-function Arrows({ summary, rows, messages, phases, kinds, scale }: ArrowsProps): ReactNode {
-  const marker = useId();
-  const x = (us: number, shift = 0): string => `${(2 + 94 * scale.shareAt(us) + shift).toFixed(2)}%`;
-  const labels = phaseLabels(phases.map(({ startUs }) => scale.shareAt(startUs)));
-  const heightPx = TOP_PX + rows.size * LANE_PX;
+export interface SequencePlotProps {
+  /** The y of each lane, by its id. */
+  readonly rows: ReadonlyMap<string, number>;
+  readonly messages: readonly SequenceMessage[];
+  readonly kinds: readonly string[];
+  readonly scale: SequenceScale;
+  readonly xOf: (us: number) => number;
+  readonly top: number;
+  readonly bottom: number;
+  /** Half the height of a lane. An arrow ends at that distance from the lane's middle. */
+  readonly inset?: number;
+  /** The lanes, which are drawn over the pauses and under the arrows. */
+  readonly children: ReactNode;
+}
+
+/** The line of a message's arrow. One that has not been received stops short of its recipient. */
+export function traceMessage(
+  { from, to, sentUs, receivedUs, isLost }: SequenceMessage,
+  { rows, xOf, inset = 0 }: Pick<SequencePlotProps, "rows" | "xOf" | "inset">,
+): Path {
+  const [fromY = 0, toY = 0] = [rows.get(from), rows.get(to)];
+  const start = { x: xOf(sentUs), y: fromY + (toY > fromY ? inset : -inset) };
+  const endY = toY + (toY < fromY ? inset : -inset);
+  if (receivedUs !== null)
+    return { from: start, to: { x: xOf(receivedUs), y: endY }, bend: from === to ? 8 : 0 };
+  const y = isLost && from !== to ? endY + Math.sign(start.y - endY) * 7 : start.y + 0.8 * (endY - start.y);
+  return { from: start, to: { x: start.x + UNRECEIVED_PX, y } };
+}
+
+/** The drawing alone, for an SVG that has its own lanes. */
+export function SequencePlot(props: SequencePlotProps): ReactNode {
+  const { messages, kinds, scale, xOf, top, bottom } = props;
   return (
-    <svg role="img" aria-label={summary} height={heightPx}>
-      {kinds.map((kind, index) => (
-        <marker
-          key={kind}
-          id={`${marker}${index}`}
-          viewBox="0 0 6 6"
-          refX="6"
-          refY="3"
-          markerWidth="6"
-          markerHeight="6"
-          orient="auto"
-        >
-          <path d="M0 0L6 3L0 6z" fill={colourOf(index)} />
-        </marker>
-      ))}
-      {scale.pauses.map(({ fromUs, toUs }) => (
-        <g key={fromUs} className="sequence-pause">
-          <rect
-            x={x(fromUs)}
-            width={`${94 * (scale.shareAt(toUs) - scale.shareAt(fromUs))}%`}
-            y={TOP_PX}
-            height={heightPx - TOP_PX}
-          />
-          <text x={x((fromUs + toUs) / 2)} y={TOP_PX + 11}>
-            {scale.pauses.length <= LABELLED_PAUSES_MAX ? formatDuration(toUs - fromUs) : ""}
-          </text>
-        </g>
-      ))}
-      {[...rows].map(([id, y]) => (
-        <line key={id} className="sequence-lifeline" x1="0" x2="100%" y1={y} y2={y} />
-      ))}
-      {phases.map((phase, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: as above.
-        <g key={index} className="sequence-phase">
-          <line x1={x(phase.startUs)} x2={x(phase.startUs)} y1="0" y2={heightPx} />
-          <text x={x(phase.startUs)} dx="3" y="12">
-            {labels[index]}
-          </text>
-        </g>
-      ))}
-      {messages.map(({ from, to, kind, sentUs, receivedUs, detail }, index) => {
-        const [y1 = 0, y2 = 0] = [rows.get(from), rows.get(to)];
-        const kindIndex = kinds.indexOf(kind);
-        const end =
-          receivedUs === null
-            ? { x2: x(sentUs, 3), y2: (y1 + y2) / 2, strokeDasharray: "3 3" }
-            : { x2: x(receivedUs), y2, markerEnd: `url(#${marker}${kindIndex})` };
+    <>
+      {scale.pauses.map(({ fromUs, toUs }) => {
+        const [x, width, text] = [xOf(fromUs), xOf(toUs) - xOf(fromUs), formatRoundedDuration(toUs - fromUs)];
         return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: an arrow has no state.
-          <line key={index} x1={x(sentUs)} y1={y1} stroke={colourOf(kindIndex)} {...end}>
-            <title>{`${from} to ${to}: ${detail ?? kind}`}</title>
-          </line>
+          <g key={fromUs} className="sequence-pause">
+            <rect y={top} height={bottom - top} {...{ x, width }} />
+            {textWidth(text) <= width + 8 && (
+              <text x={x + width / 2} y={top + 11}>
+                {text}
+              </text>
+            )}
+          </g>
         );
       })}
-    </svg>
+      {props.children}
+      {[...messages.entries()].map(([index, message]) => {
+        const { from, to, kind, receivedUs, detail, isLost, isCurrent } = message;
+        const path = traceMessage(message, props);
+        const sign = isLost ? CROSS : receivedUs === null ? "" : HEAD;
+        const turn = isLost ? 0 : headingOn(path, 1).toFixed(0);
+        return (
+          <g
+            key={index}
+            className="sequence-message"
+            data-state={isLost ? "lost" : receivedUs === null ? "open" : "received"}
+            data-current={isCurrent || undefined}
+            color={isLost ? "var(--danger)" : colourKind(kinds, kind)}
+          >
+            <title>{`${from} to ${to}: ${detail ?? kind}`}</title>
+            <path d={pathData(path)} />
+            <path d={sign} transform={`${translate(path.to)} rotate(${turn})`} />
+          </g>
+        );
+      })}
+    </>
   );
 }

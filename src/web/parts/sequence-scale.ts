@@ -17,8 +17,8 @@ export interface SequenceScale {
 /** A shortened pause is as wide as this share of the time in which messages are under way. */
 const PAUSE_SHARE = 0.15;
 
-/** `busy` must not be empty. */
-export function createSequenceScale(busy: readonly Pause[]): SequenceScale {
+/** `busy` must not be empty. `pauseUs` is the width of a shortened pause, for a sequence that has many. */
+export function createSequenceScale(busy: readonly Pause[], pauseUs?: number): SequenceScale {
   const sorted = busy.toSorted((a, b) => a.fromUs - b.fromUs);
   const startUs = sorted[0]?.fromUs ?? 0;
   const gaps: Pause[] = [];
@@ -29,7 +29,7 @@ export function createSequenceScale(busy: readonly Pause[]): SequenceScale {
   }
   const spanUs = Math.max(1, endUs - startUs);
   const busyUs = gaps.reduce((rest, { fromUs, toUs }) => rest - (toUs - fromUs), spanUs);
-  const widthUs = Math.max(PAUSE_SHARE * busyUs, spanUs / 100);
+  const widthUs = pauseUs ?? Math.max(PAUSE_SHARE * busyUs, spanUs / 100);
   const pauses = gaps.filter(({ fromUs, toUs }) => toUs - fromUs > 2 * widthUs);
   const drawnUs = (us: number): number =>
     pauses.reduce((drawn, { fromUs, toUs }) => {

@@ -41,6 +41,8 @@ export interface Stepping {
   readonly isAtStep: boolean;
   /** No step comes before this time. Null if nothing is left to happen. */
   readonly nextUs: number | null;
+  /** The finished phases of the protocol that the picture shows, each with several messages. With it, these are the slides. */
+  readonly phases?: readonly StoryStep[];
 }
 
 /** What a new run has in place of the figure's own inputs and the run's seeded bugs. */

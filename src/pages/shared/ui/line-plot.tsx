@@ -1,6 +1,6 @@
 /** A plot over time. The newest figures stand above it and name its lines, so that it takes the whole width. */
 
-import type { ReactNode } from "react";
+import type { CSSProperties, ReactNode } from "react";
 import type { CurvePoint } from "../../../platform/cluster/index.ts";
 import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
 import { Label } from "../../../web/picture/shapes.tsx";
@@ -16,6 +16,8 @@ export interface PlotLine {
   /** The newest value is beyond a limit. */
   readonly isTrouble?: boolean;
   readonly tone: Tone;
+  /** A CSS colour in place of the tone's, for a line of a user's own category. */
+  readonly colour?: string;
   readonly points: readonly CurvePoint[];
   readonly isDashed?: boolean;
   /** In place of the plot's. */
@@ -75,8 +77,13 @@ function Figures({ lines }: Pick<LinePlotProps, "lines">): ReactNode {
   if (named.length === 0) return null;
   return (
     <ul className="line-plot-figures" aria-hidden="true">
-      {named.map(({ label, figure, tone, isTrouble, isDashed, isBars }) => (
-        <li key={label} data-tone={tone} data-mark={isBars ? "bars" : isDashed ? "dashed" : "line"}>
+      {named.map(({ label, figure, tone, colour, isTrouble, isDashed, isBars }) => (
+        <li
+          key={label}
+          data-tone={tone}
+          style={{ "--tone": colour } as CSSProperties}
+          data-mark={isBars ? "bars" : isDashed ? "dashed" : "line"}
+        >
           {figure !== undefined && (
             <b className="line-plot-figure" data-trouble={isTrouble}>
               {figure}
@@ -146,10 +153,10 @@ function Limit(props: LayerProps & { readonly limit: PlotLimit; readonly spanS: 
 
 /** A solid line ends in a dot. */
 function Lines({ lines, scales, gapS: usualGapS }: LayerProps): ReactNode {
-  return lines.toReversed().map(({ label, tone, points, isDashed, isBars, gapS = usualGapS }) => {
+  return lines.toReversed().map(({ label, tone, colour, points, isDashed, isBars, gapS = usualGapS }) => {
     const [atS = 0, value = 0] = points.at(-1) ?? [];
     return isBars ? null : (
-      <g key={label} data-tone={tone}>
+      <g key={label} data-tone={tone} style={{ "--tone": colour } as CSSProperties}>
         <path
           className="line-plot-line"
           data-line={label}

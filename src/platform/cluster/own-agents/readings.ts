@@ -151,3 +151,11 @@ export function formatState(team: OwnTeam, agent: string, state: Term): Fields {
   const fields = fieldsOf(kindAt(team, indexOfAgent(agent)), state);
   return joinFields([fields])(fields) ?? {};
 }
+
+/** An agent's state as data, from a node that runs it or else from its newest replica; undefined if it has not begun. */
+export function readCurrentState(nodes: readonly Node[], agent: string): Term {
+  const team = ownTeamOf(nodes[0]);
+  const running = nodes.flatMap((node) => (node.up && readServerState<AgentState>(node, agent)) || []);
+  const newest = running.toSorted((a, b) => b.incarnation - a.incarnation)[0];
+  return team && stateIn(team, newest?.learnt ?? newestReplica(nodes, agent, []));
+}

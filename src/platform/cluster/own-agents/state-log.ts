@@ -16,7 +16,7 @@ import { indexOfAgent } from "./messages.ts";
 /** Changes that each node keeps under each key. */
 const CHANGES_KEPT = 80;
 
-export interface StateChange {
+interface StateChange {
   readonly agent: string;
   readonly node: number;
   readonly atUs: number;

@@ -179,7 +179,12 @@ function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly can
   );
 }
 
-function rowAfterKey(key: string, rows: readonly AgentRow[], selected: string | null): AgentRow | undefined {
+/** The row that a key of a list box selects; undefined for any other key. */
+export function rowAfterKey<Row extends Pick<AgentRow, "id">>(
+  key: string,
+  rows: readonly Row[],
+  selected: string | null,
+): Row | undefined {
   const steps = {
     ArrowDown: 1,
     ArrowUp: -1,

@@ -70,11 +70,16 @@ export function Arrows({ arrows, selected, right, heights }: ArrowsProps): React
             </g>
           );
         })}
-      {titled.map(({ key, text = "", y, reach, isOwn, isLost }) => {
-        // A text ends at the top of its arc. Where there is no room for that, it begins at the picture's edge and may lie across the arc.
-        const shown = fitted(text, right - 16);
-        const room = right - reach - 4;
-        const [x, anchor] = textWidth(shown) <= room ? ([room, "end"] as const) : ([0, "start"] as const);
+      {titled.map(({ key, text = "", y, isOwn, isLost }) => {
+        // A text ends before the widest arc at its height. Only in a narrow picture does it begin at the edge, and lie across arcs.
+        const passing = arcs.filter(
+          ({ fromY, toY }) => Math.abs(y - (fromY + toY) / 2) < Math.abs(toY - fromY) / 2 + 8,
+        );
+        const room = right - Math.max(...passing.map(({ reach }) => reach)) - 4;
+        const isBeside = room >= TEXT_ROOM_MIN;
+        const shown = fitted(text, isBeside ? 0.93 * room : right - 16);
+        const [x, anchor] =
+          isBeside || textWidth(shown) <= room ? ([room, "end"] as const) : ([0, "start"] as const);
         return (
           <Label key={key} at={{ x, y }} anchor={anchor} tone={isLost ? "bad" : isOwn ? "accent" : "neutral"}>
             {shown}

@@ -1,12 +1,12 @@
-/** The chosen field of a user's agents over time, with the faults marked. */
+/** The chosen field of a user's agents over time, and their model's results, with the faults marked. */
 
 import { memo, type ReactNode } from "react";
-import { SECOND_US } from "../../../../engine/base/index.ts";
+import { labelAgent, SECOND_US } from "../../../../engine/base/index.ts";
 import { fitted, textWidth } from "../../../../web/picture/search/scales.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
-import type { Tone } from "../../../../web/picture/tone.ts";
 import { LinePlot, type PlotLine, pathOf, type Scales } from "../../../shared/ui/line-plot.tsx";
 import type { ChosenField, FieldLine, OwnTeamData } from "../../view/own-team/assigns.ts";
+import { createColourer } from "./field-colours.ts";
 import { valueText } from "./team-words.ts";
 
 type Charted = Exclude<ChosenField, { readonly type: "text" }>;
@@ -17,21 +17,11 @@ interface FieldChartProps extends Pick<OwnTeamData, "spanS" | "faults"> {
   readonly agent: string | undefined;
 }
 
-/** The colours of the categories' lines. Warning and error colours are left out, because a category is not a problem. */
-const TONES: readonly Tone[] = ["accent", "second", "good", "vote", "neutral"];
 /** The y-axis spans at least this fraction of the largest value, so that an amount in a message in transit shows as only a small dip. */
 const SPAN_MIN_SHARE = 0.25;
 const LABEL_WIDTH_MAX = 110;
-
-/** The colour and dash of a category, shared by its line and its agents' rows. The value `false` is grey. */
-export function categoryStyle(
-  lines: readonly FieldLine[],
-  name: string,
-): { readonly tone: Tone; readonly isDashed: boolean } {
-  const at = lines.findIndex((line) => line.name === name);
-  if (name === "false" && lines.length === 2) return { tone: "neutral", isDashed: true };
-  return { tone: TONES[at % TONES.length] ?? "neutral", isDashed: at >= TONES.length };
-}
+/** The colours of a few agents or results, each of which has a line with its name. */
+const TONES = ["accent", "second", "good", "vote"] as const;
 
 export function chartTitle(field: Charted): string {
   if (field.type === "category") return `Agents by ${field.name}`;
@@ -41,12 +31,14 @@ export function chartTitle(field: Charted): string {
 
 function namedLines(field: Charted, agent: string | undefined): readonly PlotLine[] {
   const endOf = ({ points }: FieldLine): string => valueText(points.at(-1)?.[1] ?? 0);
+  const colourOf = createColourer(field);
   if (field.type === "category")
     return field.lines.map((line) => ({
       label: fitted(line.name, LABEL_WIDTH_MAX),
       figure: endOf(line),
       points: line.points,
-      ...categoryStyle(field.lines, line.name),
+      tone: "accent",
+      colour: colourOf(line.name),
     }));
   if (field.statistic !== "each")
     return field.lines.map((line) => ({
@@ -55,13 +47,24 @@ function namedLines(field: Charted, agent: string | undefined): readonly PlotLin
       tone: "accent",
       points: line.points,
     }));
+  if (field.lines.length <= TONES.length)
+    return field.lines.map((line, at) => ({
+      label: labelAgent(line.name, "words"),
+      figure: endOf(line),
+      tone: TONES[at] ?? "accent",
+      points: line.points,
+    }));
   return field.lines
     .filter(({ name }) => name === agent)
     .map(({ name, points }) => ({ label: name, tone: "vote", points }));
 }
 
 export const FieldChart = memo(function FieldChart(props: FieldChartProps): ReactNode {
-  const { field, spanS, faults, agent } = props;
+  const { field, agent } = props;
+  const spanS = field.burstS ?? props.spanS;
+  const faults = props.faults.filter(
+    ({ fromUs }) => fromUs <= spanS[1] * SECOND_US && fromUs >= spanS[0] * SECOND_US,
+  );
   const values = field.lines.flatMap(({ points }) => points.map(([, value]) => value));
   const [first = 0] = values;
   const [low, high] = [Math.min(first, ...values), Math.max(first, ...values)];
@@ -88,7 +91,7 @@ export const FieldChart = memo(function FieldChart(props: FieldChartProps): Reac
       {(scales) => (
         <>
           <FaultMarks {...{ faults, spanS, scales }} untilS={field.lines[0]?.points.at(-1)?.[0] ?? 0} />
-          {isEach && (
+          {isEach && field.lines.length > TONES.length && (
             <path
               className="team-lines"
               d={field.lines.map(({ points }) => pathOf(points, scales)).join("")}
@@ -99,6 +102,39 @@ export const FieldChart = memo(function FieldChart(props: FieldChartProps): Reac
     </LinePlot>
   );
 });
+
+/** Those of a model's results that can share an axis with `first`, beginning with it. */
+export function listSimilarResults(results: readonly FieldLine[], first: FieldLine): readonly FieldLine[] {
+  const sizeOf = ({ points }: FieldLine): number =>
+    Math.max(1, ...points.map(([, value]) => Math.abs(value)));
+  const isSimilar = (other: FieldLine): boolean =>
+    other !== first && Math.max(sizeOf(other) / sizeOf(first), sizeOf(first) / sizeOf(other)) <= 5;
+  return [first, ...results.filter(isSimilar)].slice(0, TONES.length);
+}
+
+export function ResultChart(props: Pick<OwnTeamData, "results" | "spanS" | "faults">): ReactNode {
+  const { results, spanS, faults } = props;
+  const values = results.flatMap(({ points }) => points.map(([, value]) => value));
+  const [low, high] = [Math.min(0, ...values), Math.max(0, ...values)];
+  const lines = results.map(({ name, points }, at) => ({
+    label: results.length > 1 ? name : "",
+    figure: valueText(points.at(-1)?.[1] ?? 0),
+    tone: TONES[at] ?? "accent",
+    isFilled: results.length === 1,
+    points,
+  }));
+  return (
+    <LinePlot
+      label={`${results.map(({ name }) => name).join(", ")} over time`}
+      description={`now ${lines.map(({ label, figure }) => `${label} ${figure}`.trim()).join(", ")}.`}
+      range={[low, high]}
+      ticks={[high, low].map((level) => [level, valueText(level)])}
+      {...{ lines, spanS }}
+    >
+      {(scales) => <FaultMarks {...{ faults, spanS, scales }} untilS={results[0]?.points.at(-1)?.[0] ?? 0} />}
+    </LinePlot>
+  );
+}
 
 /** Draws each fault as a line, with a band for its duration. Where two labels would overlap, the newer one is shown. */
 function FaultMarks({

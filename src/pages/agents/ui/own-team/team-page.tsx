@@ -1,29 +1,58 @@
-/** The Agents page of a user's own team: the agents' rows, one of their fields over time, and the selected agent's messages. */
+/** The Agents page of a user's own team: a picture of the agents, their results and one field over time, and the selected agent's messages. */
 
 import { type CSSProperties, type ReactNode, use } from "react";
+import { NextMessageButton } from "../../../../web/figures/next-message-button.tsx";
 import { openTemplate } from "../../../../web/menus/templates.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Choice } from "../../../../web/parts/choice.tsx";
 import { Card, Page } from "../../../../web/parts/page.tsx";
 import { PageIntro } from "../../../../web/parts/story-cards.tsx";
-import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import type { Stepping, TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { ReadOnlyRun } from "../../../../web/picture/page-topic.tsx";
-import { useRun } from "../../../../web/state/hooks.ts";
+import { IsEnlarged } from "../../../../web/picture/picture.tsx";
+import { useRun, useUi } from "../../../../web/state/hooks.ts";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { usePush } from "../../../../web/widgets/use-push.ts";
 import { secondsText } from "../../../../web/widgets/words.ts";
 import { FaultButtons } from "../../../shared/ui/fault-buttons.tsx";
-import type { OwnTeamData, Statistic } from "../../view/own-team/assigns.ts";
-import { chartTitle, FieldChart } from "./field-chart.tsx";
+import type { OwnTeamData, PictureName, Statistic } from "../../view/own-team/assigns.ts";
+import { chartTitle, FieldChart, listSimilarResults, ResultChart } from "./field-chart.tsx";
+import { TeamMapPicture } from "./team-map.tsx";
+import { TeamMessages } from "./team-messages.tsx";
+import type { TeamPictureProps } from "./team-parts.tsx";
+import { CONDITIONS_TOLD_MAX, capitalize, describePoint } from "./team-point.ts";
 import { TeamRows } from "./team-rows.tsx";
-import { failureText, fieldsText, introduction, messagesText } from "./team-words.ts";
+import { exactSeconds, failureText, fieldsText, messagesText } from "./team-words.ts";
 import "./team-page.css";
 
 type Push = ReturnType<typeof usePush>;
 
 const STATISTICS: readonly Statistic[] = ["sum", "mean", "each"];
+const PICTURES: readonly (readonly [PictureName, string])[] = [
+  ["rows", "Rows"],
+  ["messages", "Messages"],
+  ["map", "Map"],
+];
+/** A protocol may rest for seconds between two messages. */
+const LOOKS_AHEAD_US = 10_000_000;
+
+function steppingOf(data: OwnTeamData | null | undefined): Stepping | undefined {
+  const sequence = data?.sequence;
+  return sequence
+    ? { isAtStep: sequence.instant !== null, nextUs: sequence.nextUs, phases: sequence.phases }
+    : undefined;
+}
+
+/** At the instant of a message, the sentence tells that message. */
+const describeMoment = (data: OwnTeamData): string => data.sequence?.instant ?? describePoint(data);
+
+function TeamPicture(props: TeamPictureProps): ReactNode {
+  const { sequence, map } = props.data;
+  if (sequence !== null) return <TeamMessages {...props} sequence={sequence} />;
+  return map === null ? <TeamRows {...props} /> : <TeamMapPicture {...props} map={map} />;
+}
 
 export function topicOf({
   assigns: { data },
@@ -35,30 +64,29 @@ export function topicOf({
   if (data === null) return null;
   const failure = failureText(data.mistake, run.invariants);
   const { title, action } = data.offers.cures[0] ?? data.offers.crash;
+  const losses = data.messages.lost > 0 && !data.sequence?.instant ? ` ${messagesText(data.messages)}.` : "";
   return {
     outcome: failure
       ? { tone: "bad", text: failure }
-      : {
-          tone: data.messages.lost > 0 ? "warning" : "neutral",
-          text: `${introduction(data)} ${messagesText(data.messages)}.`,
-        },
+      : { tone: data.messages.lost > 0 ? "warning" : "neutral", text: describeMoment(data) + losses },
     action: { label: title, onPress: action === null ? undefined : () => act(action) },
-    picture: <TeamRows data={data} onSelect={(agent) => setParams({ ...params, agent })} namesField />,
+    picture: <TeamPicture data={data} onSelect={(agent) => setParams({ ...params, agent })} namesField />,
+    stepping: steppingOf(data),
   };
 }
 
 export function PageComponent(props: PageProps<"team">): ReactNode {
-  const { assigns, act, select } = props;
+  const { assigns, act, select, params } = props;
   const { data } = assigns;
   const push = usePush(props);
   const invariants = useRun((run) => run.invariants);
   const failure = failureText(data?.mistake ?? null, use(ReadOnlyRun)?.invariants ?? invariants ?? {});
   if (data === null) return <NoTeam />;
-  const { offers, field, fields, selected, rows } = data;
+  const { offers, selected, results, notes } = data;
   return (
     <Page label="Agents">
       <div className="team">
-        <PageIntro text={introduction(data)}>
+        <PageIntro text={describeMoment(data)}>
           <FaultButtons {...{ offers, act }} />
         </PageIntro>
         {failure !== undefined && (
@@ -66,34 +94,114 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
             {failure}
           </p>
         )}
-        <div className="part-card team-agents" style={{ "--rows": rows.length } as CSSProperties}>
-          <div className="team-field">
-            {fields.length > 1 && field !== null ? (
-              <Choice
-                label="Field"
-                isLabelHidden
-                value={field.name}
-                options={fields.map((name) => [name, name])}
-                onChange={(name) => push({ field: name, chart: "" })}
-              />
-            ) : (
-              <strong>{field?.name}</strong>
-            )}
-            {rows.some(({ isCopy }) => isCopy) && <span>The work of an old copy will be discarded.</span>}
+        {notes.length > 0 && (
+          <ul className="callout callout-warning team-notes" aria-label="Notes">
+            {notes.map((note) => (
+              <li key={note}>{note}</li>
+            ))}
+          </ul>
+        )}
+        <div className="team-cards" data-picture={data.picture}>
+          <PictureCard {...{ data, push }} />
+          <div className="team-below">
+            {results.length > 0 && <ResultCard {...{ data, push }} chosen={params["result"]} />}
+            {(results.length === 0 || selected === null) && <ChartCard {...{ data, push }} />}
+            <SelectedCard {...{ data, push, select }} />
           </div>
-          <TeamRows data={data} onSelect={(id) => push({ agent: id === selected?.id ? "" : id })} />
-        </div>
-        <div className="team-below">
-          <ChartCard {...{ data, push }} />
-          <SelectedCard {...{ data, push, select }} />
         </div>
       </div>
     </Page>
   );
 }
 
-function ChartCard({ data, push }: { readonly data: OwnTeamData; readonly push: Push }): ReactNode {
-  const { field, spanS, faults, messages, rows, selected } = data;
+interface CardProps {
+  readonly data: OwnTeamData;
+  readonly push: Push;
+}
+
+function PictureCard({ data, push }: CardProps): ReactNode {
+  const { picture, fields, selected, rows, sequence, messages } = data;
+  const field = data.colouring ?? data.field;
+  const isPresenting = useUi(({ display }) => display.frame === "present");
+  const isOwnRun = use(ReadOnlyRun) === null;
+  const lanes = sequence === null ? rows.length : sequence.lanes.length + Math.sign(sequence.others);
+  return (
+    <div className="part-card team-agents" style={{ "--rows": lanes } as CSSProperties}>
+      <header>
+        <Choice
+          label="Picture"
+          isLabelHidden
+          value={picture}
+          options={PICTURES}
+          onChange={(name) => push({ picture: name })}
+        />
+        {field !== null && (
+          <Choice
+            label="Field"
+            isLabelHidden
+            value={field.name}
+            options={fields.map((name) => [name, name])}
+            onChange={(name) => push({ field: name, chart: "" })}
+          />
+        )}
+        <span className="team-messages" data-lost={messages.lost > 0}>
+          {messagesText(messages)}
+        </span>
+        {sequence !== null && isOwnRun && (
+          <NextMessageButton
+            steppingIn={({ team }) => steppingOf(team?.data)}
+            looksAheadUs={LOOKS_AHEAD_US}
+          />
+        )}
+      </header>
+      <IsEnlarged value={isPresenting}>
+        <TeamPicture data={data} onSelect={(id) => push({ agent: id === selected?.id ? "" : id })} />
+      </IsEnlarged>
+      {picture === "rows" && rows.some(({ isCopy }) => isCopy) && (
+        <p className="hint team-caption">The work of an old copy will be discarded.</p>
+      )}
+    </div>
+  );
+}
+
+/** The conditions that the page's sentence does not tell. */
+function Conditions({ data: { conditions } }: Pick<CardProps, "data">): ReactNode {
+  const untold = conditions.filter(({ heldAtUs }, at) => heldAtUs === null || at >= CONDITIONS_TOLD_MAX);
+  if (untold.length === 0) return null;
+  const texts = untold.map(
+    ({ name, heldAtUs }) => `${capitalize(name)}: ${heldAtUs === null ? "not yet" : exactSeconds(heldAtUs)}`,
+  );
+  return <p className="hint team-caption">{texts.join(" · ")}</p>;
+}
+
+function ResultCard({ data, push, chosen }: CardProps & { readonly chosen: unknown }): ReactNode {
+  const { spanS, faults } = data;
+  const first = data.results.find(({ name }) => name === chosen) ?? data.results[0];
+  if (first === undefined) return null;
+  const results = listSimilarResults(data.results, first);
+  return (
+    <section className="part-card team-chart" aria-label="Results">
+      <header>
+        {results.length < data.results.length ? (
+          <Choice
+            label="Result"
+            isLabelHidden
+            value={first.name}
+            options={data.results.map(({ name }) => [name, capitalize(name)])}
+            onChange={(result) => push({ result })}
+          />
+        ) : (
+          <h3>{results.length > 1 ? "Results" : capitalize(first.name)}</h3>
+        )}
+      </header>
+      <ResultChart {...{ results, spanS, faults }} />
+      <Conditions data={data} />
+    </section>
+  );
+}
+
+function ChartCard({ data, push }: CardProps): ReactNode {
+  const { field, spanS, faults, messages, rows, selected, results } = data;
   const agent = rows.find(({ id }) => id === selected?.id)?.agent;
   return (
     <section className="part-card team-chart" aria-label="Over time">
@@ -109,9 +217,6 @@ function ChartCard({ data, push }: { readonly data: OwnTeamData; readonly push: 
         ) : (
           <h3>{field?.type === "category" ? chartTitle(field) : "Over time"}</h3>
         )}
-        <span className="team-messages" data-lost={messages.lost > 0}>
-          {messagesText(messages)}
-        </span>
       </header>
       {field === null || field.type === "text" ? (
         <p className="team-hint">
@@ -125,6 +230,7 @@ function ChartCard({ data, push }: { readonly data: OwnTeamData; readonly push: 
       {field?.type === "number" && field.mayDip && messages.lost === 0 && (
         <p className="hint team-caption">The sum omits messages that are under way.</p>
       )}
+      {results.length === 0 && <Conditions data={data} />}
     </section>
   );
 }
@@ -133,7 +239,7 @@ function SelectedCard({
   data: { rows, selected },
   push,
   select,
-}: Pick<PageProps<"team">, "select"> & { readonly data: OwnTeamData; readonly push: Push }): ReactNode {
+}: Pick<PageProps<"team">, "select"> & CardProps): ReactNode {
   const row = rows.find(({ id }) => id === selected?.id);
   if (row === undefined || selected === null) return null;
   const { agent, node, fields, isCopy } = row;

@@ -5,8 +5,9 @@ import { type AgentRow, AgentRows, type BodySize } from "../../../../web/picture
 import { fitted, textWidth } from "../../../../web/picture/search/scales.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
 import type { ChosenField, OwnRow, OwnTeamData } from "../../view/own-team/assigns.ts";
-import { categoryStyle } from "./field-chart.tsx";
-import { fieldsText, valueText } from "./team-words.ts";
+import { type Colourer, createColourer, paint } from "./field-colours.ts";
+import type { TeamPictureProps } from "./team-parts.tsx";
+import { describeRow, describeTeam, fieldsText, valueText } from "./team-words.ts";
 import "./team-page.css";
 
 interface Row extends AgentRow {
@@ -19,27 +20,21 @@ const [VALUE_WIDTH, KIND_WIDTH_MAX, SWATCH_WIDTH, BAR_HEIGHT_MAX] = [58, 84, 26,
 /** A row also lists the agent's other fields only from this width on, and up to this many rows. The selected agent's card always has them. */
 const [OTHERS_FROM_WIDTH, OTHERS_UP_TO_ROWS] = [240, 24];
 
-interface TeamRowsProps {
-  readonly data: OwnTeamData;
-  readonly onSelect: (id: string) => void;
-  /** Whether a heading names the chosen field. A figure in a chapter needs that; the page names the field in its menu. */
-  readonly namesField?: boolean;
-}
-
-export function TeamRows({ data, onSelect, namesField }: TeamRowsProps): ReactNode {
+export function TeamRows({ data, onSelect, namesField }: TeamPictureProps): ReactNode {
   const { rows, arrows, selected, field } = data;
   const working = rows.filter(({ isWorking, isCopy }) => isWorking && !isCopy).length;
+  const colourOf = createColourer(field);
   const messages = arrows.map(
     ({ from, to, text, isLost }) => ` ${from} sent ${text} to ${to}${isLost ? ", which was lost" : ""}.`,
   );
   return (
     <AgentRows
       label="Team"
-      description={`${working} of ${rows.filter(({ isCopy }) => !isCopy).length} agents are working.${messages.join("")}`}
+      description={`${working} of ${rows.filter(({ isCopy }) => !isCopy).length} agents are working.${messages.join("")} ${describeTeam(data)}`}
       rows={rows.map(rowOf)}
       arrows={arrows}
       selected={selected?.id ?? null}
-      arrowWidth={150}
+      arrowWidth={164}
       noteWidth={126}
       heading={({ height }) =>
         namesField && (
@@ -48,20 +43,18 @@ export function TeamRows({ data, onSelect, namesField }: TeamRowsProps): ReactNo
           </Label>
         )
       }
-      body={({ member }, size) => <Body {...size} {...{ data, member }} />}
+      body={({ member }, size) => <Body {...size} {...{ data, member, colourOf }} />}
       onSelect={onSelect}
     />
   );
 }
 
 function rowOf(member: OwnRow): Row {
-  const { id, agent, kind, node, isCopy, isWorking, fields, note } = member;
+  const { id, agent, node, isCopy, isWorking, note } = member;
   return {
     id,
     badge: agent.replace(/^agent_0?/, ""),
-    label: [`${agent} (${kind}) on ${node}`, fields && fieldsText(fields), note?.text]
-      .filter(Boolean)
-      .join(", "),
+    label: describeRow(member),
     kind: isCopy ? "copy" : undefined,
     tone: isWorking && !isCopy ? "accent" : note?.tone,
     fill: isWorking && !isCopy ? "plain" : "dashed",
@@ -74,9 +67,14 @@ function rowOf(member: OwnRow): Row {
 function Body({
   data: { kinds, field, fields: names, rows },
   member,
+  colourOf,
   width,
   height,
-}: BodySize & { readonly data: OwnTeamData; readonly member: OwnRow }): ReactNode {
+}: BodySize & {
+  readonly data: OwnTeamData;
+  readonly member: OwnRow;
+  readonly colourOf: Colourer;
+}): ReactNode {
   const { kind, fields } = member;
   const hasText = height >= TEXT_HEIGHT_MIN;
   const kindWidth =
@@ -99,7 +97,7 @@ function Body({
       )}
       {field && value !== undefined && (
         <g transform={`translate(${kindWidth} 0)`}>
-          <FieldValue {...{ field, value, height }} width={valueWidth} />
+          <FieldValue {...{ field, value, height, colourOf }} width={valueWidth} />
         </g>
       )}
       {hasText && valueWidth < room && (
@@ -112,7 +110,11 @@ function Body({
 }
 
 function FieldValue(
-  props: BodySize & { readonly field: ChosenField; readonly value: string | number | boolean },
+  props: BodySize & {
+    readonly field: ChosenField;
+    readonly value: string | number | boolean;
+    readonly colourOf: Colourer;
+  },
 ): ReactNode {
   const { field, value, width } = props;
   const height = Math.min(BAR_HEIGHT_MAX, props.height);
@@ -120,18 +122,16 @@ function FieldValue(
   const textAt = (x: number): ReactNode =>
     height >= TEXT_HEIGHT_MIN && (
       <Label at={{ x, y: props.height / 2 }} anchor="start" size={14}>
-        {fitted(valueText(value), Math.max(VALUE_WIDTH + 16, width - x - 6), 14)}
+        {fitted(valueText(value), Math.max(VALUE_WIDTH + 16, 0.93 * (width - x - 6)), 14)}
       </Label>
     );
   if (field.type === "category") {
-    const { tone, isDashed } = categoryStyle(field.lines, String(value));
     const swatchWidth = height >= TEXT_HEIGHT_MIN ? SWATCH_WIDTH : width - VALUE_WIDTH;
     return (
       <>
         <rect
           className="team-bar"
-          data-tone={tone}
-          data-pale={isDashed}
+          style={paint(props.colourOf(value))}
           width={Math.max(0, swatchWidth)}
           {...box}
         />

@@ -5,7 +5,7 @@ import { pluralize } from "../../../../engine/base/index.ts";
 import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { Fields, MessageCounts, Mistake } from "../../../../platform/cluster/index.ts";
 import { secondsText } from "../../../../web/widgets/words.ts";
-import type { OwnTeamData } from "../../view/own-team/assigns.ts";
+import type { OwnRow, OwnTeamData } from "../../view/own-team/assigns.ts";
 
 export function introduction({ kinds, rows }: OwnTeamData): string {
   const size = kinds.reduce((sum, { count }) => sum + count, 0);
@@ -38,6 +38,23 @@ export function messagesText({ sent, lost }: MessageCounts): string {
   if (sent === 0) return "No message yet";
   const all = `${formatCount(sent)} ${sent === 1 ? "message" : "messages"}`;
   return lost === 0 ? `${all}, none lost` : `${formatCount(lost)} of ${all} lost`;
+}
+
+/** The start of each picture's text alternative. */
+export function describeTeam(data: OwnTeamData): string {
+  return `${introduction(data)} ${messagesText(data.messages)}.`;
+}
+
+/** An agent's tooltip and accessible name, with all its fields or `only` one. */
+export function describeRow({ agent, kind, node, fields, note }: OwnRow, only?: string): string {
+  const value = only === undefined ? undefined : fields?.[only];
+  const state = value === undefined ? fields && fieldsText(fields) : `${only} ${valueText(value)}`;
+  return [`${agent} (${kind}) on ${node}`, state, note?.text].filter(Boolean).join(", ");
+}
+
+/** A time to a hundredth of a second, which tells the steps of a protocol apart. */
+export function exactSeconds(us: number): string {
+  return `${(us / 1_000_000).toFixed(2)}\u00a0s`;
 }
 
 function mistakeSentence({ agent, kind, callback, line, reason }: Mistake): string {

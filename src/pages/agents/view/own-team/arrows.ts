@@ -14,6 +14,8 @@ const PERIOD_US = 300_000;
 const PERIODS_SHOWN = 4;
 const LOST_SHOWN_US = 2_000_000;
 const [ALL_SHOWN_MAX, LOST_SHOWN_MAX] = [12, 3];
+const [MAP_SHOWN_US, MAP_LOST_SHOWN_US] = [500_000, 1_000_000];
+const MAP_ARROWS_MAX = 60;
 
 export function copyId(agent: string, node: string): string {
   return `${agent}@${node}`;
@@ -32,17 +34,40 @@ function firstOfEachPeriod(messages: readonly AgentMessage[]): readonly AgentMes
   return messages.filter(({ sentUs }, at) => periodOf(sentUs) !== periodOf(messages[at - 1]?.sentUs ?? -1));
 }
 
-/** The arrows to draw: the selected row's messages first, then lost messages, then the others from old to new. */
-export function readArrows(world: World, rows: readonly OwnRow[], selected?: string): readonly OwnArrow[] {
+/** Returns a function that gives the ids of a message's two rows. An old copy has the messages of its own node. */
+export function createEndFinder(
+  rows: readonly OwnRow[],
+): (message: AgentMessage) => Pick<OwnArrow, "from" | "to"> {
   const ids = new Set(rows.map(({ id }) => id));
   const rowOf = (agent: string | null, node: number | null): string => {
     const copy = copyId(agent ?? "", nodeName(node ?? 0));
     return node !== null && ids.has(copy) ? copy : (agent ?? "");
   };
-  const endsOf = ({ from, fromNode, to, toNode }: AgentMessage) => ({
-    from: rowOf(from, fromNode),
-    to: rowOf(to, toNode),
-  });
+  return ({ from, fromNode, to, toNode }) => ({ from: rowOf(from, fromNode), to: rowOf(to, toNode) });
+}
+
+/** The arrows of the map: the newest message of each pair of rows in the last half second, and recent lost ones. */
+export function readMapArrows(world: World, rows: readonly OwnRow[], selected?: string): readonly OwnArrow[] {
+  const findEnds = createEndFinder(rows);
+  const recent = readRecentMessages(world, world.nowUs, MAP_LOST_SHOWN_US)
+    .filter(({ from, to }) => from !== null && from !== to)
+    .filter(({ sentUs, state }) => state === "lost" || world.nowUs - sentUs < MAP_SHOWN_US)
+    .map((message) => ({ ...findEnds(message), message }));
+  const newest = [...new Map(recent.map((one) => [`${one.from} ${one.to}`, one])).values()];
+  const isOwn = ({ from, to }: (typeof newest)[number]): boolean => from === selected || to === selected;
+  return [...newest.filter((one) => !isOwn(one)), ...newest.filter(isOwn)]
+    .slice(-MAP_ARROWS_MAX)
+    .map(({ from, to, message }) => ({
+      from,
+      to,
+      text: shortText(world.nodes, message),
+      isLost: message.state === "lost",
+    }));
+}
+
+/** The arrows to draw: the selected row's messages first, then lost messages, then the others from old to new. */
+export function readArrows(world: World, rows: readonly OwnRow[], selected?: string): readonly OwnArrow[] {
+  const endsOf = createEndFinder(rows);
   const all = readRecentMessages(world, world.nowUs, LOST_SHOWN_US).filter(
     ({ from, to }) => from !== null && from !== to,
   );

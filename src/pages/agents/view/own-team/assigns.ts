@@ -12,7 +12,14 @@ declare module "../../../../host/assigns/views.ts" {
   }
 }
 
+export type PictureName = "rows" | "messages" | "map";
+
 export interface OwnTeamData {
+  /** The picture that the visitor chose, or else the one that suits the model. */
+  readonly picture: PictureName;
+  /** Each is null unless it is that picture. */
+  readonly sequence: TeamSequence | null;
+  readonly map: TeamMap | null;
   readonly kinds: readonly { readonly name: string; readonly count: number }[];
   readonly rows: readonly OwnRow[];
   readonly arrows: readonly OwnArrow[];
@@ -20,6 +27,13 @@ export interface OwnTeamData {
   readonly fields: readonly string[];
   /** The charted field; null until an agent has begun, and for a state without fields. */
   readonly field: ChosenField | null;
+  /** The field that colours the picture, if it is not the charted one. */
+  readonly colouring: ChosenField | null;
+  /** The model's own results, in the order in which it declares them. `name` is in words. */
+  readonly results: readonly FieldLine[];
+  readonly conditions: readonly { readonly name: string; readonly heldAtUs: number | null }[];
+  /** Sentences on mistakes that do not stop the run. */
+  readonly notes: readonly string[];
   readonly spanS: readonly [from: number, to: number];
   readonly faults: readonly FaultSpan[];
   readonly messages: MessageCounts;
@@ -61,7 +75,11 @@ export interface FieldLine {
   readonly points: readonly CurvePoint[];
 }
 
-export type ChosenField = { readonly name: string } & (
+export type ChosenField = {
+  readonly name: string;
+  /** If all changes happened within a moment, the span of that moment. The lines then have each single change. */
+  readonly burstS?: readonly [from: number, to: number] | undefined;
+} & (
   | {
       readonly type: "number";
       readonly statistic: Statistic;
@@ -69,10 +87,17 @@ export type ChosenField = { readonly name: string } & (
       readonly mayDip: boolean;
       /** The scale of the rows' bars. It includes 0 and the values of the last seconds, so that it seldom changes. */
       readonly range: readonly [low: number, high: number];
+      /** The lowest and the highest value so far, which the colours span. */
+      readonly extent: readonly [low: number, high: number];
       readonly lines: readonly FieldLine[];
     }
   /** Each line counts the agents with one value. The values are in the order of their first appearance. */
-  | { readonly type: "category"; readonly lines: readonly FieldLine[] }
+  | {
+      readonly type: "category";
+      readonly lines: readonly FieldLine[];
+      /** The value with which nearly all agents began, if there is one. */
+      readonly usual: string | null;
+    }
   /** The field has too many different values, or too long ones, for a chart. */
   | { readonly type: "text" }
 );
@@ -87,4 +112,70 @@ export interface SelectedAgent {
     readonly peer: string | null;
     readonly text: string;
   }[];
+}
+
+export interface TeamSequence {
+  readonly lanes: readonly TeamLane[];
+  /** The number of agents that have no lane of their own. They share the lane with the id `OTHERS`. */
+  readonly others: number;
+  readonly messages: readonly LaneMessage[];
+  /** The kinds of message in the order of their first use, which gives each its colour. */
+  readonly kinds: readonly string[];
+  /** `hit` has the ids of the lanes whose process the fault ended. */
+  readonly faults: readonly (FaultSpan & { readonly hit: readonly string[] })[];
+  /** The run's time while a message is under way, and otherwise 0, so that a finished protocol is not drawn again. */
+  readonly openUs: number;
+  /** What happens at this very instant, in sentences; null if no message is sent or received. */
+  readonly instant: string | null;
+  /** No message is sent or received before this time. */
+  readonly nextUs: number;
+  /** The finished steps of the protocol that the picture shows, each at the arrival of its last message. */
+  readonly phases: readonly { readonly atUs: number; readonly caption: string }[];
+}
+
+export const OTHERS = "others";
+
+export interface TeamLane {
+  /** The id of its row. */
+  readonly id: string;
+  /** A constant field that tells the agents apart, such as "id 42". */
+  readonly remark: string;
+  /** The values of the colouring field, each from its time on. The first is from time 0. */
+  readonly values: readonly (readonly [fromUs: number, value: Fields[string]])[];
+}
+
+/** `from` and `to` are ids of lanes. */
+export interface LaneMessage extends OwnArrow {
+  readonly id: string;
+  /** Its tag, such as "elect" for `{:elect, 17}`. */
+  readonly kind: string;
+  readonly sentUs: number;
+  /** Null for a message that is lost or under way. */
+  readonly receivedUs: number | null;
+  /** Whether it is sent or received at this very instant. */
+  readonly isCurrent: boolean;
+}
+
+/** Two places in `TeamMap.agents`, the lower one first. */
+export type MapLink = readonly [number, number];
+
+export interface TeamMap {
+  readonly agents: readonly string[];
+  readonly links: readonly MapLink[];
+  /** The links that the agents began with, if they have changed since. The layout follows these, so that it stays. */
+  readonly firstLinks: readonly MapLink[] | null;
+  /** The agents in a row, if the network is a grid. */
+  readonly columns: number | null;
+  /** Null unless the agents have the fields `x` and `y`. */
+  readonly space: MapSpace | null;
+}
+
+export interface MapSpace {
+  /** The bounds of every position so far. */
+  readonly x: readonly [low: number, high: number];
+  readonly y: readonly [low: number, high: number];
+  /** Whether all positions are cells of a small board. */
+  readonly isBoard: boolean;
+  /** Each agent's position about a second ago; empty on a board. */
+  readonly before: Readonly<Record<string, readonly [x: number, y: number]>>;
 }

@@ -15,6 +15,7 @@ import {
   TEAM_RESULTS,
 } from "../../../../platform/cluster/index.ts";
 import type { ChosenField, FieldLine, OwnRow, Statistic } from "./assigns.ts";
+import type { TeamPast } from "./team-past.ts";
 
 type Value = Fields[string];
 
@@ -29,18 +30,13 @@ const STATISTICS: readonly Statistic[] = ["sum", "mean", "each"];
 /** The maximum number of points in all the single agents' lines together. */
 const POINTS_MAX = 4_000;
 const RANGE_SECONDS = 10;
+const LINES_READABLE_MAX = 24;
+const BURST_MAX_US = 1_000_000;
+const USUAL_SHARE = 0.75;
 
 const isNumber = (value: Value | undefined): value is number => typeof value === "number";
 
-/** The names of all the agents' fields, beginning with those of the most numerous kind of agent. */
-export function fieldNamesOf(rows: readonly OwnRow[]): readonly string[] {
-  const sizes = new Map<string, number>();
-  for (const { kind, isCopy } of rows) sizes.set(kind, (sizes.get(kind) ?? 0) + Number(!isCopy));
-  const sorted = rows.toSorted((a, b) => (sizes.get(b.kind) ?? 0) - (sizes.get(a.kind) ?? 0));
-  return [...new Set(sorted.flatMap(({ fields }) => Object.keys(fields ?? {})))];
-}
-
-function valueIn(fields: Fields | null, name: string): readonly Value[] {
+export function valueIn(fields: Fields | null, name: string): readonly Value[] {
   return fields !== null && Object.hasOwn(fields, name) ? [fields[name] as Value] : [];
 }
 
@@ -56,65 +52,128 @@ function secondsOf(samples: readonly Sample[], name: string): readonly Second[] 
     .filter(({ values }) => values.length > 0);
 }
 
-/** The field that is charted by default: the first with numbers, booleans or simple words. A printed list or map is the last resort. */
-function defaultField(rows: readonly OwnRow[], names: readonly string[]): string | undefined {
-  const isPlain = (value: Value): boolean => typeof value !== "string" || /^:?[\w -]*$/.test(value);
-  return names.find((name) => rows.flatMap(({ fields }) => valueIn(fields, name)).every(isPlain)) ?? names[0];
+interface FieldRequest {
+  readonly name: string;
+  /** An unknown statistic gives the one that suits the field. */
+  readonly statistic: string;
+  /** Whether the picture is that of a protocol. */
+  readonly isProtocol: boolean;
 }
 
-/**
- * Reads a field's history for the chart. An unknown field or statistic gives the default. The lines end at the present, so they
- * match the rows.
- */
+/** Reads a field's history for the chart. The lines end at the present, so they match the picture. */
 export function readField(
   { samples, world }: Pick<Run, "samples" | "world">,
-  rows: readonly OwnRow[],
-  wanted: { readonly field: string; readonly statistic: string },
-): ChosenField | null {
-  const names = fieldNamesOf(rows);
-  const name = names.includes(wanted.field) ? wanted.field : defaultField(rows, names);
-  if (name === undefined) return null;
+  { rows, past }: { readonly rows: readonly OwnRow[]; readonly past: TeamPast },
+  { name, statistic: wanted, isProtocol }: FieldRequest,
+): ChosenField {
   const current = rows.flatMap(({ fields }) => valueIn(fields, name));
-  const past = secondsOf(shownSamples(samples), name).filter(({ atS }) => atS < world.nowUs / SECOND_US);
+  const nowS = world.nowUs / SECOND_US;
+  const burst = isProtocol ? burstOf(past, name) : undefined;
   const present: Second = {
-    atS: world.nowUs / SECOND_US,
+    atS: Math.min(nowS, burst?.spanS[1] ?? nowS),
     // Only whole seconds count towards `mayDip`, so that the chart's caption does not flicker.
     hasMessagesUnderWay: false,
     values: rows.flatMap(({ agent, isCopy, fields }) =>
       isCopy ? [] : valueIn(fields, name).map((value) => [agent, value] as const),
     ),
   };
-  const seconds = present.values.length === 0 ? past : [...past, present];
+  const earlier = burst?.moments ?? secondsOf(shownSamples(samples), name).filter(({ atS }) => atS < nowS);
+  const seconds = present.values.length === 0 ? earlier : [...earlier, present];
   const valuesIn = (some: readonly Second[]): readonly Value[] => [
     ...some.flatMap(({ values }) => values.map(([, value]) => value)),
     ...current,
   ];
-  const all = valuesIn(seconds);
-  if (!all.some(isNumber)) return categoryOf(name, seconds, all);
-  // Whole numbers usually count something that adds up. Others are usually each agent's estimate.
-  const usual = all.filter(isNumber).every(Number.isInteger) ? "sum" : "each";
-  const statistic = STATISTICS.find((one) => one === wanted.statistic) ?? usual;
-  const recent = valuesIn(seconds.slice(-RANGE_SECONDS)).filter(isNumber);
+  const first = [...past.first.values()].flatMap((fields) => valueIn(fields, name));
+  const between = isProtocol ? past.changes.flatMap(({ after }) => valueIn(after, name)) : [];
+  const all = [...first, ...valuesIn(seconds), ...between];
+  const category = all.every(isNumber) ? undefined : categoryOf(seconds, all, first);
+  const common = { name, burstS: burst?.spanS };
+  if (category !== undefined) return { ...common, type: "category", ...category };
+  const numbers = all.filter(isNumber);
+  if (numbers.length === 0) return { name, type: "text" };
+  const extent = extentOf(numbers);
+  const statistic =
+    STATISTICS.find((one) => one === wanted) ??
+    (isProtocol && (burst || current.length <= 4) ? "each" : chooseStatistic(seconds, numbers));
   return {
-    name,
+    ...common,
     type: "number",
     statistic,
-    range: [Math.min(0, ...recent), Math.max(0, ...recent)],
+    range: extentOf([0, ...valuesIn(seconds.slice(-RANGE_SECONDS)).filter(isNumber)]),
+    extent,
     ...(statistic === "each"
       ? { lines: linesOfAgents(seconds), mayDip: false }
       : totalOf(statistic, seconds)),
   };
 }
 
-function categoryOf(name: string, seconds: readonly Second[], all: readonly Value[]): ChosenField {
+/** The lowest and the highest of any number of values. `Math.min` takes only as many as fit on the stack. */
+export function extentOf(numbers: readonly number[]): readonly [low: number, high: number] {
+  let [low, high] = [Infinity, -Infinity];
+  for (const value of numbers) [low, high] = [Math.min(low, value), Math.max(high, value)];
+  return [low, high];
+}
+
+/**
+ * Whole numbers usually count something that adds up. Others are usually each agent's estimate, which get a line each. In a large
+ * team those lines are a tangle unless they converge, so a mean that moves is charted instead.
+ */
+function chooseStatistic(seconds: readonly Second[], numbers: readonly number[]): Statistic {
+  if (numbers.every(Number.isInteger)) return "sum";
+  const now =
+    seconds
+      .at(-1)
+      ?.values.map(([, value]) => value)
+      .filter(isNumber) ?? [];
+  if (now.length <= LINES_READABLE_MAX) return "each";
+  const widthOf = (values: readonly number[]): number => extentOf(values)[1] - extentOf(values)[0];
+  const means = totalOf("mean", seconds).lines[0]?.points.map(([, mean]) => mean) ?? [];
+  const whole = widthOf(numbers);
+  return widthOf(means) > 0.1 * whole && widthOf(now) > 0.5 * whole ? "mean" : "each";
+}
+
+/** Each single change of a field, if all are known and lie so close together that samples would miss them. */
+function burstOf(
+  { first, changes, isComplete }: TeamPast,
+  name: string,
+): { readonly spanS: readonly [number, number]; readonly moments: readonly Second[] } | undefined {
+  const own = changes.filter(({ before, after }) => before[name] !== after[name]);
+  const [fromUs, toUs] = [own[0]?.atUs, own.at(-1)?.atUs];
+  if (!isComplete || fromUs === undefined || toUs === undefined || toUs - fromUs > BURST_MAX_US)
+    return undefined;
+  const spanS = [(Math.floor(fromUs / 10_000) - 1) / 100, (Math.ceil(toUs / 10_000) + 1) / 100] as const;
+  const values = new Map(
+    [...first].flatMap(([agent, fields]) => valueIn(fields, name).map((value) => [agent, value] as const)),
+  );
+  const momentAt = (atS: number): Second => ({ atS, hasMessagesUnderWay: false, values: [...values] });
+  const moments = [momentAt(spanS[0])];
+  for (const { agent, atUs, after } of own) {
+    moments.push(momentAt(atUs / SECOND_US));
+    for (const value of valueIn(after, name)) values.set(agent, value);
+    moments.push(momentAt(atUs / SECOND_US));
+  }
+  return { spanS, moments };
+}
+
+/** Undefined if there are too many values, or too long ones. Numbers among words, as in `nil` and 42, count as words. */
+function categoryOf(
+  seconds: readonly Second[],
+  all: readonly Value[],
+  first: readonly Value[],
+): { readonly lines: readonly FieldLine[]; readonly usual: string | null } | undefined {
   const words = all.every((value) => typeof value === "boolean")
     ? ["true", "false"]
     : [...new Set(all.map(String))];
   if (words.length > CATEGORIES_MAX || words.some(({ length }) => length > CATEGORY_LENGTH_MAX))
-    return { name, type: "text" };
+    return undefined;
   const countsOf = (word: string): readonly CurvePoint[] =>
     seconds.map(({ atS, values }) => [atS, values.filter(([, value]) => String(value) === word).length]);
-  return { name, type: "category", lines: words.map((word) => ({ name: word, points: countsOf(word) })) };
+  const isUsual = (word: string): boolean =>
+    first.filter((value) => String(value) === word).length > USUAL_SHARE * first.length;
+  return {
+    lines: words.map((word) => ({ name: word, points: countsOf(word) })),
+    usual: words.find(isUsual) ?? null,
+  };
 }
 
 /**

@@ -1,5 +1,5 @@
 /**
- * The view for the Agents page of a user's own team: the agents' rows, their messages, and one field over time. An old copy of an
+ * The view for the Agents page of a user's own team: the agents, one of three pictures of them, and one field over time. An old copy of an
  * agent, which still runs on a partitioned node after the agent was restarted elsewhere, has a row of its own.
  */
 
@@ -8,36 +8,45 @@ import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts
 import type { Run } from "../../../../analysis/run/run.ts";
 import { nodeName, SECOND_US } from "../../../../engine/base/index.ts";
 import type { RowNote } from "../../../../host/assigns/agents.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../../host/live-view.ts";
+import { type Driving, type LiveView, textParam, type ViewParams } from "../../../../host/live-view.ts";
 import { faultSpansOf } from "../../../../host/views/fault-spans.ts";
+import { shownSamples } from "../../../../host/views/scenario-series.ts";
 import {
   type OwnAgentReading,
   ownTeamOf,
   readExchanges,
   readMessageCounts,
   readMistake,
+  readModelResults,
   readOwnAgents,
+  readResultHistory,
   readStatus,
+  readTeamNotes,
+  spellResultName,
 } from "../../../../platform/cluster/index.ts";
 import { teamOffers } from "../../../shared/view/team-offers.ts";
 import { TROUBLE } from "../agent-notes.ts";
-import { copyId, readArrows, shortText } from "./arrows.ts";
-import type { OwnRow, OwnTeamData, SelectedAgent } from "./assigns.ts";
-import { fieldNamesOf, readField } from "./field-history.ts";
+import { copyId, readArrows, readMapArrows, shortText } from "./arrows.ts";
+import type { ChosenField, OwnRow, OwnTeamData, SelectedAgent } from "./assigns.ts";
+import { chooseFields, choosePicture } from "./choices.ts";
+import { readField } from "./field-history.ts";
+import { readMap } from "./map-data.ts";
+import { readSequence } from "./sequence-data.ts";
+import { readTeamPast } from "./team-past.ts";
 
-const SPAN_MIN_S = 30;
+const SPAN_MIN_S = 3;
 
-/** Parameters: `field` and `chart`, the field that is drawn and its statistic, and `agent`, the selected row. */
+/** Parameters: `picture`; `field` and `chart`, the field that is drawn and its statistic; and `agent`, the selected row. */
 export function createTeamView(): LiveView<"team"> {
   return {
     name: "team",
-    render: (run, _driving, params) => ({
-      data: ownTeamOf(run.world.nodes[0]) === undefined ? null : readTeamPage(run, params),
+    render: (run, driving, params) => ({
+      data: ownTeamOf(run.world.nodes[0]) === undefined ? null : readTeamPage(run, driving, params),
     }),
   };
 }
 
-function readTeamPage(run: Run, params: ViewParams): OwnTeamData {
+function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamData {
   const { world } = run;
   const status = readStatus(world);
   const picture = readClusterPicture(run, status);
@@ -47,22 +56,51 @@ function readTeamPage(run: Run, params: ViewParams): OwnTeamData {
     name,
     count: rows.length === 0 ? count : rows.filter(({ kind, isCopy }) => kind === name && !isCopy).length,
   }));
-  const fields = fieldNamesOf(rows);
+  const team = { rows, past: readTeamPast(world.nodes, rows) };
+  const map = readMap(run, team);
+  const shown = choosePicture(world.nodes, map, textParam(params, "picture"));
+  const isProtocol = shown === "messages";
+  const { names, charted, colouring, remark } = chooseFields(run, team, shown, textParam(params, "field"));
+  const read = (name: string | undefined): ChosenField | null =>
+    name === undefined
+      ? null
+      : readField(run, team, { name, statistic: textParam(params, "chart"), isProtocol });
+  const isAtRest = !driving.playing && driving.seekPercent === null;
   return {
+    picture: shown,
+    sequence: isProtocol
+      ? readSequence(run, team, { colouring, remark, selected: selected?.id, isAtRest })
+      : null,
+    map: shown === "map" ? map : null,
     kinds: kinds.filter(({ count }) => count > 0),
     rows,
-    arrows: readArrows(world, rows, selected?.id),
-    fields,
-    field: readField(run, rows, {
-      field: textParam(params, "field"),
-      statistic: textParam(params, "chart"),
-    }),
+    arrows: isProtocol ? [] : (shown === "map" ? readMapArrows : readArrows)(world, rows, selected?.id),
+    fields: names,
+    field: read(charted),
+    colouring: colouring === charted ? null : read(colouring),
     spanS: [0, Math.max(SPAN_MIN_S, Math.ceil(world.nowUs / SECOND_US))],
+    ...readResults(run),
+    notes: readTeamNotes(world),
     faults: faultSpansOf(run),
     messages: readMessageCounts(world),
     selected: selected === undefined ? null : detailOf(run, selected, rows),
     mistake: readMistake(world.nodes) ?? null,
     offers: teamOffers(run, selected, status, picture),
+  };
+}
+
+function readResults({ world, samples }: Run): Pick<OwnTeamData, "results" | "conditions"> {
+  const all = readModelResults(world);
+  const nowS = world.nowUs / SECOND_US;
+  return {
+    results: all.flatMap((result) => {
+      if (result.type !== "number" || result.value === null) return [];
+      const earlier = readResultHistory(shownSamples(samples), result.name).filter(([atS]) => atS < nowS);
+      return { name: spellResultName(result.name), points: [...earlier, [nowS, result.value] as const] };
+    }),
+    conditions: all.flatMap((result) =>
+      result.type === "condition" ? { name: spellResultName(result.name), heldAtUs: result.heldAtUs } : [],
+    ),
   };
 }
 

@@ -1,0 +1,170 @@
+// The Messages picture and the Map of textbook models: what each opens on, shows and says, and how a protocol is stepped through.
+
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import type { Run } from "../../analysis/run/run.ts";
+import { ensure } from "../../engine/base/index.ts";
+import type { ViewParams } from "../../host/live-view.ts";
+import { playModel } from "../../user-code/testkit/play-model.ts";
+import { listPhaseSteps } from "../../web/figure-export/story.ts";
+import { toNextMessage } from "../../web/figures/next-message.ts";
+import { createColourer } from "./ui/own-team/field-colours.ts";
+import { describePoint } from "./ui/own-team/team-point.ts";
+import { OTHERS, type OwnTeamData } from "./view/own-team/assigns.ts";
+import { createTeamView } from "./view/own-team/team-view.ts";
+
+const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
+
+function show(run: Run, params: ViewParams = {}): OwnTeamData {
+  return ensure(createTeamView().render(run, DRIVING, params).data, "the run has a team");
+}
+
+const sequenceOf = (data: OwnTeamData) => ensure(data.sequence, "the picture is Messages");
+
+async function play(path: string, seconds: number, plan = ""): Promise<Run> {
+  return (await playModel(path.replace(/.*\//, ""), readFileSync(path, "utf8"), { seconds, plan })).run;
+}
+
+const playFixture = (name: string, seconds: number, plan?: string) => play(`fixtures/agent-models/${name}`, seconds, plan);
+
+function momentAt(run: Run, us: number) {
+  run.advance(us, Infinity);
+  const data = show(run);
+  const { instant, nextUs, phases } = sequenceOf(data);
+  const outcome = { tone: "neutral", text: instant ?? describePoint(data) } as const;
+  return { nowUs: run.world.nowUs, outcome, stepping: { isAtStep: instant !== null, nextUs, phases } };
+}
+
+describe("Messages", () => {
+  test("a two-phase commit can be read long after it has ended, with the states between", async () => {
+    const data = show(await playFixture("twopc.ex", 12));
+    const { messages, lanes, phases } = sequenceOf(data);
+    expect(messages.map(({ kind }) => kind).join(" ")).toMatch(/^(prepare ){4}(yes ){4}(commit ?){4}$/);
+    expect(lanes.map(({ values }) => values.map(([, value]) => value).join(" "))).toEqual([
+      ":idle :asking :commit",
+      ...Array(4).fill(":working :prepared :commit"),
+    ]);
+    const prepared = data.field?.type === "category" ? data.field.lines.find(({ name }) => name === ":prepared") : undefined;
+    expect(Math.max(...(prepared?.points ?? []).map(([, count]) => count))).toBe(4);
+    expect(phases.map(({ caption }) => caption)).toEqual([
+      "Coordinator 1 sends :prepare to 4 agents.",
+      "4 agents send :yes to Coordinator 1.",
+      "Coordinator 1 sends :commit to 4 agents.",
+    ]);
+    expect(describePoint(data)).toMatch(/^All 5 agents have phase :commit, after \d+.ms\.$/);
+  });
+
+  test("a ring election shows all its messages, and the field that changes", async () => {
+    const data = show(await playFixture("ring.ex", 5));
+    const { messages, lanes } = sequenceOf(data);
+    expect(["elect", "elected"].map((tag) => messages.filter(({ kind }) => kind === tag).length)).toEqual([21, 8]);
+    expect([data.field?.name, lanes[2]?.remark]).toEqual(["leader", "id 42"]);
+  });
+
+  test("Next message stops only where a message is sent or received, and looking ahead leaves the run alone", async () => {
+    const run = await play("examples/agents/contract-net.ex", 0.7);
+    const told: string[] = [];
+    let seeks = 0;
+    for (let moment = momentAt(run, 700_000); !/gets \{:done/.test(moment.outcome.text) && told.length < 50; ) {
+      moment = await toNextMessage(moment, moment.nowUs + 10e6, async (us) => {
+        seeks++;
+        return momentAt(run, us);
+      });
+      told.push(moment.outcome.text);
+    }
+    // Twelve messages arrive, and three are sent without one having arrived.
+    expect(told).toHaveLength(15);
+    expect(seeks).toBeLessThan(20);
+    expect(told[0]).toBe("Manager 1 sends {:announce, 1} to 5 agents.");
+    expect(told[1]).toMatch(/^Bidder \d gets \{:announce, 1\} from Manager 1, and sends \{:bid, 1, \d+\} to Manager 1\.$/);
+    const unwatched = await play("examples/agents/contract-net.ex", 0.7);
+    unwatched.advance(run.world.nowUs, Infinity);
+    expect(run.world.hash()).toBe(unwatched.world.hash());
+  });
+
+  test("the slides are the steps of the protocol, those that the picture already shows included", async () => {
+    const run = await play("examples/agents/contract-net.ex", 2);
+    const steps = await listPhaseSteps(async (us) => momentAt(run, us), { startUs: 2e6, endUs: 7e6 });
+    const kinds = steps.slice(0, 8).map(({ caption }) => /sends? \W*(\w+)/.exec(caption)?.[1]);
+    expect(kinds.join(" ")).toBe("announce bid award done announce bid award done");
+    expect(steps[1]?.caption).toMatch(/^5 agents send bid to Manager 1: \{:bid, 1, \d+\}, .* and 2 more\.$/);
+  });
+
+  test("a lost message, the fault and the lane that it hit are drawn", async () => {
+    const { messages, faults } = sequenceOf(show(await playFixture("twopc.ex", 4, "at 2.5 s: crash n3")));
+    expect(messages.filter(({ isLost }) => isLost)[0]).toMatchObject({ to: "agent_03", kind: "prepare", receivedUs: null });
+    expect(faults).toEqual([{ label: "n3 down", fromUs: 2_500_000, toUs: null, hit: ["agent_03"] }]);
+  });
+
+  test("a large and busy team keeps 12 lanes and 40 messages, and calls no delivered message lost", async () => {
+    const chatter = `agents: { peer: { count: 30, state: 0, onMessage: (_ctx, _message, n) => n + 1,
+      step(ctx, _state, { peers }) { sendToAgent(ctx, peers, "hello"); } } }`;
+    const { run } = await playModel("chatter.ts", chatter, { seconds: 1.5 });
+    for (let us = 1_500_000; us < 1_700_000; us += 13_000) {
+      run.advance(us, Infinity);
+      const { lanes, others, messages } = sequenceOf(show(run, { picture: "messages", agent: "agent_30" }));
+      expect([lanes.length, others, lanes.at(-1)?.id]).toEqual([12, 18, "agent_30"]);
+      expect(messages.length).toBeLessThanOrEqual(40);
+      expect(messages.some(({ from, to }) => from === OTHERS || to === OTHERS)).toBe(true);
+      expect(messages.filter(({ isLost }) => isLost)).toEqual([]);
+    }
+  });
+
+  test("a rewind gives the picture of that moment, and a slide's limit is told", async () => {
+    const run = await playFixture("qlearn.ex", 1);
+    const [capture, before] = [run.capture(), show(run)];
+    const steps = await listPhaseSteps(async (us) => momentAt(run, us), { startUs: 1e6, endUs: 5e6 });
+    expect(steps).toHaveLength(61);
+    expect(steps.at(-1)?.caption).toMatch(/The steps after the first 60 are left out\.$/);
+    expect(show(run)).not.toEqual(before);
+    run.restore(capture);
+    expect(show(run)).toEqual(before);
+    expect([before.field?.name, show(run, { field: "q" }).field?.name]).toEqual(["q.a", "q.a"]);
+  });
+});
+
+describe("Map", () => {
+  test("a graph colouring has its 15 links, and each colour is the one that it names", async () => {
+    const data = show(await playFixture("colouring.ts", 12));
+    expect(data.map?.links).toHaveLength(15);
+    expect(["red", "green", "blue"].map(createColourer(data.field))).toEqual(["var(--danger)", "var(--good)", "var(--series-1)"]);
+    expect(describePoint(data)).toBe("No two neighbours have the same colour.");
+  });
+
+  test.each([
+    ["a list longer than any text", "agent.peers"],
+    ["a set", "MapSet.new(agent.peers)"],
+    ["a map of weights", "Map.new(agent.peers, &{&1, 0.5})"],
+    ["indexes", "Enum.to_list(0..39)"],
+  ])("a state's own neighbours may be %s", async (_, value) => {
+    const text = `defmodule Hub do
+      use MABEAM.Agent, count: 40
+      def init(agent), do: %{neighbors: if(agent.index == 3, do: ${value}, else: [])}
+    end`;
+    const { map } = show((await playModel("hub.ex", text, { seconds: 1.2 })).run);
+    expect(map?.links.filter((link) => link.includes(3))).toHaveLength(39);
+    expect(map?.links).toHaveLength(39);
+  });
+
+  test("residents stand on their board in their group's colour, and the chart has a field that changes", async () => {
+    const data = show(await playFixture("schelling.ts", 4));
+    expect(data.map?.space).toMatchObject({ x: [0, 11], y: [0, 11], isBoard: true });
+    expect([data.colouring?.name, data.field?.name]).toEqual(["group", "alike"]);
+    expect(describePoint(data)).toMatch(/^The mean of alike rose from/);
+  });
+
+  test("a model's results come first, and a condition has its time", async () => {
+    const epidemic = show(await play("examples/agents/epidemic.ex", 4));
+    expect([epidemic.picture, epidemic.map?.links.length]).toEqual(["map", 60]);
+    expect(describePoint(epidemic)).toMatch(/^Percent ever infected rose from \d/);
+    const election = show(await play("examples/agents/ring-election.ex", 2));
+    expect(election.picture).toBe("messages");
+    expect(describePoint(election)).toMatch(/^All know the leader at 0\.\d\d.s\./);
+  });
+});
+
+test("agents that only take steps open on rows, unless the visitor chooses", async () => {
+  const run = await play("examples/agents/traders.ex", 3);
+  expect(["", "map", "nonsense"].map((picture) => show(run, { picture }).picture)).toEqual(["rows", "map", "rows"]);
+  expect(show(run).spanS).toEqual([0, 3]);
+});

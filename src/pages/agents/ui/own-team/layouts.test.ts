@@ -1,0 +1,37 @@
+// The layouts of the Map and of the messages' texts: nothing covers anything else, and equal input gives equal places.
+
+import { expect, test } from "vitest";
+import type { LaneMessage, MapLink } from "../../view/own-team/assigns.ts";
+import { layOutGraph } from "./graph-layout.ts";
+import { fitGraph } from "./map-places.ts";
+import { placeLabels } from "./message-labels.ts";
+
+const range = (length: number): number[] => Array.from({ length }, (_, at) => at);
+
+test.each([10, 40])("a network of %i agents always gets the same places, within the canvas and apart", (count) => {
+  const links = range(count - 1).flatMap((at): MapLink[] => [[at, at + 1], ...(at % 3 === 0 && at + 7 < count ? [[at, at + 7] as const] : [])]);
+  const layout = layOutGraph(count, links, null);
+  expect(layOutGraph(count, links, null)).toEqual(layout);
+  for (const canvas of [{ width: 650, height: 280 }, { width: 340, height: 420 }]) {
+    const { places, radius } = fitGraph(range(count).map(String), layout, canvas);
+    const points = [...places.values()];
+    expect(radius).toBeGreaterThanOrEqual(6);
+    for (const [at, { x, y }] of points.entries()) {
+      expect(Math.min(x, y, canvas.width - x, canvas.height - y)).toBeGreaterThanOrEqual(radius);
+      for (const other of points.slice(0, at)) expect(Math.hypot(other.x - x, other.y - y)).toBeGreaterThanOrEqual(2 * radius);
+    }
+  }
+});
+
+test("no text of a crowded diagram covers another, and the current message has its whole text", () => {
+  const messages = range(40).map((at): LaneMessage => {
+    const times = { sentUs: at, receivedUs: at + 1, isLost: false, isCurrent: at === 20 };
+    return { id: `${at}`, from: "a", to: "b", kind: "bid", text: `{:bid, ${at}}`, ...times };
+  });
+  const paths = messages.map((_, at) => ({ from: { x: 15 * at, y: 0 }, to: { x: 15 * at + 5, y: 60 } }));
+  const labels = placeLabels(messages, paths, { left: 0, right: 700, lines: [20, 40] });
+  expect(labels.map(({ text }) => text)).toContain("{:bid, 20}");
+  expect(labels.length).toBeGreaterThan(2);
+  for (const one of labels)
+    expect(labels.filter(({ x, y, width }) => y === one.y && x < one.x + one.width && one.x < x + width)).toEqual([one]);
+});

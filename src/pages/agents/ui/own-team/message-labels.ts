@@ -1,0 +1,126 @@
+/** Places the texts of a sequence diagram's messages beside their arrows, so that no text covers another. */
+
+import type { Path } from "../../../../web/picture/geometry.ts";
+import { segmentsCross } from "../../../../web/picture/segments.ts";
+import { shortened } from "../../../../web/widgets/words.ts";
+import type { LaneMessage } from "../../view/own-team/assigns.ts";
+
+export interface MessageLabel {
+  readonly message: LaneMessage;
+  readonly text: string;
+  /** Its left end, and the middle of its height. */
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+}
+
+interface Room {
+  readonly left: number;
+  readonly right: number;
+  /** The heights at which a text may stand, between the lanes. */
+  readonly lines: readonly number[];
+}
+
+const [CHARACTER_WIDTH, HEIGHT, GAP, LENGTH_MAX] = [6.3, 14, 4, 28];
+/** A text is left out if the same one stands within this distance. */
+const REPEAT_DISTANCE = 110;
+
+/** A message without its tag, which the colour gives: "17" for `{:elect, 17}`. */
+function dropKind({ text, kind }: LaneMessage): string {
+  const rest = text.replace(/^%?[{[]|[\]}]$/g, "").split(", ");
+  return rest
+    .filter((part) => ![kind, `:${kind}`, `"${kind}"`].includes(part.replace(/^(type|kind|tag): /, "")))
+    .join(", ");
+}
+
+function listSpots(
+  message: LaneMessage,
+  { from, to }: Path,
+  text: string,
+  room: Room,
+): readonly MessageLabel[] {
+  const width = CHARACTER_WIDTH * text.length;
+  const [top, bottom] = [Math.min(from.y, to.y), Math.max(from.y, to.y)];
+  const distanceOf = (y: number): number => Math.abs(y - (top + bottom) / 2);
+  const nearest = room.lines.toSorted((a, b) => distanceOf(a) - distanceOf(b));
+  const xAt = (y: number): number =>
+    from.x + (to.x - from.x) * Math.max(0, Math.min(1, (y - from.y) / (to.y - from.y || 1)));
+  return nearest
+    .filter((y, at) => at === 0 || (y > top && y < bottom))
+    .flatMap((y) => {
+      const xs = [xAt(y - HEIGHT / 2), xAt(y + HEIGHT / 2)];
+      return [Math.max(...xs) + GAP, Math.min(...xs) - GAP - width].map((x) => ({
+        message,
+        text,
+        x,
+        y,
+        width,
+      }));
+    })
+    .filter(({ x }) => x >= room.left && x + width <= room.right);
+}
+
+function isCrossed(
+  { x, y, width }: Pick<MessageLabel, "x" | "y" | "width">,
+  paths: readonly Path[],
+): boolean {
+  const corner = (right: number, down: number) => ({
+    x: x + right * width,
+    y: y + (down - 0.5) * (HEIGHT - 4),
+  });
+  const diagonals = [0, 1].map((down) => ({ a: corner(0, down), b: corner(1, 1 - down) }));
+  return paths.some(({ from, to }) =>
+    diagonals.some((diagonal) => segmentsCross({ a: from, b: to }, diagonal)),
+  );
+}
+
+/**
+ * The current messages and the first of each kind get their whole text, if need be across an arrow. Each other message gets its text,
+ * or the text without its tag, where no arrow crosses it. `paths` has the arrow of each message.
+ */
+export function placeLabels(
+  messages: readonly LaneMessage[],
+  paths: readonly Path[],
+  room: Room,
+): readonly MessageLabel[] {
+  const placed: MessageLabel[] = [];
+  const rankOf = (message: LaneMessage): number =>
+    message.isCurrent ? 0 : messages.find(({ kind }) => kind === message.kind) === message ? 1 : 2;
+  const isFree = ({ x, y, width }: MessageLabel): boolean =>
+    placed.every(
+      (other) =>
+        Math.abs(other.y - y) >= HEIGHT || x > other.x + other.width + GAP || other.x > x + width + GAP,
+    );
+  for (const [at, message] of [...messages.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b))) {
+    const path = paths[at] as Path;
+    const isRepeat = ({ message: other, x, y, width }: MessageLabel): boolean =>
+      other.text === message.text &&
+      ((other.from === message.from && other.sentUs === message.sentUs) ||
+        (other.to === message.to &&
+          Math.hypot(x + width / 2 - path.to.x, (y - path.to.y) / 3) < REPEAT_DISTANCE));
+    if (placed.some(isRepeat)) continue;
+    const spotsFor = (text: string): readonly MessageLabel[] =>
+      text === "" ? [] : listSpots(message, path, shortened(text, LENGTH_MAX), room).filter(isFree);
+    const whole = spotsFor(message.text);
+    const isClear = (spot: MessageLabel): boolean => !isCrossed(spot, paths);
+    const spot =
+      whole.find(isClear) ??
+      (rankOf(message) < 2 ? whole[0] : undefined) ??
+      spotsFor(dropKind(message)).find(isClear);
+    if (spot !== undefined) placed.push(spot);
+  }
+  return placed;
+}
+
+/** The first place in a stretch of a lane at which no arrow crosses a text; undefined if there is none. */
+export function findClearX(
+  text: string,
+  { from, to, y }: { readonly from: number; readonly to: number; readonly y: number },
+  paths: readonly Path[],
+): number | undefined {
+  const width = (CHARACTER_WIDTH + 0.4) * text.length;
+  const passing = paths.filter((path) => (path.from.y - y) * (path.to.y - y) < 0);
+  for (let x = from + GAP; x + width + 2 <= to; x += 2 * GAP)
+    if (!isCrossed({ x: x - 2, y, width: width + GAP }, passing)) return x;
+  return undefined;
+}

@@ -1,0 +1,271 @@
+/** The Map: a user's agents at their positions or as a network, coloured by a field, with their newest messages. */
+
+import { memo, type ReactNode, useMemo } from "react";
+import { pluralize } from "../../../../engine/base/index.ts";
+import { betweenRims, type Point, pointOn } from "../../../../web/picture/geometry.ts";
+import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
+import { textWidth } from "../../../../web/picture/search/scales.ts";
+import { Label } from "../../../../web/picture/shapes.tsx";
+import { shortened } from "../../../../web/widgets/words.ts";
+import type { MapLink, MapSpace, OwnArrow, OwnRow, TeamMap } from "../../view/own-team/assigns.ts";
+import { createColourer } from "./field-colours.ts";
+import { layOutGraph } from "./graph-layout.ts";
+import { fitGraph, frameSpace, type MapPlaces, placeInSpace, type SpaceFrame } from "./map-places.ts";
+import {
+  AgentList,
+  AgentMark,
+  FLUID,
+  findAgentState,
+  listColourLegend,
+  listTroubleLegend,
+  type TeamPictureProps,
+} from "./team-parts.tsx";
+import { describeRow, describeTeam, valueText } from "./team-words.ts";
+
+type Props = TeamPictureProps & { readonly map: TeamMap };
+
+/** With more arrows than this, only those of the selected agent have a text. */
+const TEXTS_MAX = 4;
+/** The room for the bounds of a space, below it. */
+const AXIS_ROOM = 16;
+
+const drawArrowMark = (isLost: boolean): ReactNode => (
+  <Arrows paths={[{ from: { x: -11, y: 0 }, to: { x: isLost ? 22 : 11, y: 0 } }]} isLost={isLost} />
+);
+
+export function TeamMapPicture(props: Props): ReactNode {
+  const { data, map } = props;
+  const { messages, rows, selected } = data;
+  // On a space without links, the messages of all agents would hide the pattern.
+  const isQuiet = map.space !== null && map.links.length === 0;
+  const arrows = data.arrows.filter(
+    ({ from, to }) => !isQuiet || from === selected?.id || to === selected?.id,
+  );
+  const legend: readonly LegendEntry[] = [
+    ...listColourLegend(data.colouring ?? data.field),
+    ...(messages.sent > 0 && !isQuiet ? [{ mark: drawArrowMark(false), text: "message" }] : []),
+    ...(messages.lost > 0 && !isQuiet ? [{ mark: drawArrowMark(true), text: "lost" }] : []),
+    ...listTroubleLegend(rows),
+  ];
+  const shape =
+    map.space === null
+      ? `Their network has ${pluralize(map.links.length, "link")}.`
+      : "Each stands at its x and y.";
+  return (
+    <Picture label="Map" description={`${describeTeam(data)} ${shape}`} legend={legend} {...FLUID}>
+      {(canvas) =>
+        map.space === null ? (
+          <Network {...props} {...{ canvas, arrows }} />
+        ) : (
+          <Space {...props} {...{ canvas, arrows }} space={map.space} />
+        )
+      }
+    </Picture>
+  );
+}
+
+interface SceneProps extends Props {
+  readonly canvas: Canvas;
+  readonly arrows: readonly OwnArrow[];
+}
+
+/** An old copy stands beside its agent. */
+function Network(props: SceneProps): ReactNode {
+  const { agents, links, firstLinks, columns } = props.map;
+  const { width, height } = props.canvas;
+  const shape = firstLinks ?? links;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: equal links may come in a new array, and a layout takes long.
+  const layout = useMemo(
+    () => layOutGraph(agents.length, shape, columns),
+    [agents.length, shape.join(), columns],
+  );
+  const fit = useMemo(() => fitGraph(agents, layout, { width, height }), [agents, layout, width, height]);
+  const { radius } = fit;
+  const copies = props.data.rows.flatMap(({ id, agent, isCopy }): (readonly [string, Point])[] => {
+    const { x = 0, y = 0 } = fit.places.get(agent) ?? {};
+    return isCopy
+      ? [[id, { x: x + (x < width / 2 ? 1.5 : -1.5) * radius, y: y + (y < height / 2 ? 1 : -1) * radius }]]
+      : [];
+  });
+  return (
+    <>
+      <Links places={fit.places} {...{ agents, links }} />
+      <Agents {...props} radius={radius} places={new Map([...fit.places, ...copies])} />
+    </>
+  );
+}
+
+function Space(props: SceneProps & { readonly space: MapSpace }): ReactNode {
+  const { space, canvas, data, map } = props;
+  const frame = frameSpace(space, { width: canvas.width, height: canvas.height - AXIS_ROOM });
+  const { places, radius } = placeInSpace(data.rows, space, frame);
+  const { box } = frame;
+  const describeAxis = (name: "x" | "y"): string =>
+    `${name} ${space[name].map((end) => valueText(Number(end.toPrecision(12)))).join(" to ")}`;
+  return (
+    <>
+      {space.isBoard ? (
+        <Board {...box} unit={frame.unit} />
+      ) : (
+        <rect
+          className="team-space"
+          rx={8}
+          x={box.x - 6}
+          y={box.y - 6}
+          width={box.width + 12}
+          height={box.height + 12}
+        />
+      )}
+      <Label at={{ x: canvas.width / 2, y: box.y + box.height + (space.isBoard ? 10 : 16) }} tone="neutral">
+        {describeAxis("x")}, {describeAxis("y")}
+      </Label>
+      <path className="team-tails" d={traceTails(data.rows, { places, radius }, space, frame)} />
+      <Links agents={map.agents} links={map.links} places={places} />
+      <Agents {...props} {...{ places, radius }} />
+    </>
+  );
+}
+
+/** A short line behind each agent shows from where it has come. A long way is left out: the agent has wrapped around an edge. */
+function traceTails(
+  rows: readonly OwnRow[],
+  { places, radius }: MapPlaces,
+  { before }: MapSpace,
+  { locate, box }: SpaceFrame,
+): string {
+  return rows
+    .map(({ id }) => {
+      const [now, earlier] = [places.get(id), before[id]];
+      if (now === undefined || earlier === undefined) return "";
+      const from = locate(...earlier);
+      const length = Math.hypot(from.x - now.x, from.y - now.y);
+      if (length < radius || length > Math.max(box.width, box.height) / 2) return "";
+      const end = pointOn({ from: now, to: from }, Math.min(1, (radius + 16) / length));
+      return `M${now.x} ${now.y}L${end.x.toFixed(1)} ${end.y.toFixed(1)}`;
+    })
+    .join("");
+}
+
+const Board = memo(function Board({
+  x,
+  y,
+  width,
+  height,
+  unit,
+}: SpaceFrame["box"] & { readonly unit: number }): ReactNode {
+  const lines = (length: number): readonly number[] =>
+    Array.from({ length: Math.round(length / unit) - 1 }, (_, at) => (at + 1) * unit);
+  return (
+    <>
+      <rect className="team-space" rx={6} {...{ x, y, width, height }} />
+      <path
+        className="team-cells"
+        d={[
+          ...lines(width).map((at) => `M${x + at} ${y}v${height}`),
+          ...lines(height).map((at) => `M${x} ${y + at}h${width}`),
+        ].join("")}
+      />
+    </>
+  );
+});
+
+interface LinksProps extends Pick<MapPlaces, "places"> {
+  readonly agents: readonly string[];
+  readonly links: readonly MapLink[];
+}
+
+const Links = memo(function Links({ agents, links, places }: LinksProps): ReactNode {
+  const at = (index: number): string => {
+    const { x = 0, y = 0 } = places.get(agents[index] ?? "") ?? {};
+    return `${x} ${y}`;
+  };
+  return <path className="team-links" d={links.map(([a, b]) => `M${at(a)}L${at(b)}`).join("")} />;
+});
+
+function Agents(props: SceneProps & MapPlaces): ReactNode {
+  const { data, arrows, places, radius, canvas } = props;
+  const field = data.colouring ?? data.field;
+  const colourOf = createColourer(field);
+  const selected = data.selected?.id;
+  const drawn = arrows.flatMap((arrow) => {
+    const [from, to] = [places.get(arrow.from), places.get(arrow.to)];
+    return from && to ? { ...arrow, path: betweenRims({ from, to }, radius) } : [];
+  });
+  const pathsOf = (isLost: boolean) => drawn.flatMap((one) => (one.isLost === isLost ? one.path : []));
+  const titled = drawn.filter(
+    ({ from, to }) => drawn.length <= TEXTS_MAX || from === selected || to === selected,
+  );
+  return (
+    <>
+      <Arrows paths={pathsOf(false)} isLost={false} size={Math.min(9, radius + 2)} />
+      <Arrows paths={pathsOf(true)} isLost />
+      <AgentList {...props} rows={data.rows}>
+        {data.rows.map((row) => (
+          <AgentMark
+            key={row.id}
+            id={row.id}
+            label={describeRow(row, data.rows.length > 24 ? field?.name : undefined)}
+            colour={colourOf(field === null ? undefined : row.fields?.[field.name])}
+            state={findAgentState(row)}
+            isSelected={row.id === selected}
+            radius={radius}
+            {...(places.get(row.id) as Point)}
+          />
+        ))}
+      </AgentList>
+      {listTexts(titled, canvas.width).map(({ text, x, y, isLost }) => (
+        <text
+          key={text}
+          className="team-text"
+          textAnchor="middle"
+          data-tone={isLost ? "bad" : "neutral"}
+          {...{ x, y }}
+        >
+          {text}
+        </text>
+      ))}
+    </>
+  );
+}
+
+type Segment = { readonly from: Point; readonly to: Point };
+
+/** Each different text once, beside the middle of its arrow, unless it would cover another. */
+function listTexts(arrows: readonly (OwnArrow & { readonly path: Segment })[], width: number) {
+  const texts: (Point & Pick<OwnArrow, "text" | "isLost">)[] = [];
+  for (const { path, isLost, text: whole } of arrows) {
+    const text = shortened(whole, 28);
+    const [middle, half] = [pointOn(path, 0.5), textWidth(text) / 2];
+    const [x, y] = [Math.max(half, Math.min(width - half, middle.x)), Math.max(8, middle.y - 11)];
+    const isClear = (other: (typeof texts)[number]): boolean =>
+      other.text !== text &&
+      (Math.abs(other.y - y) > 15 || Math.abs(other.x - x) > half + textWidth(other.text) / 2);
+    if (texts.length < TEXTS_MAX && texts.every(isClear)) texts.push({ text, x, y, isLost });
+  }
+  return texts;
+}
+
+/** All the arrows are two paths, however many they are. A lost message ends halfway in a cross. */
+function Arrows(props: {
+  readonly paths: readonly Segment[];
+  readonly isLost: boolean;
+  readonly size?: number;
+}): ReactNode {
+  const { paths, isLost, size = 9 } = props;
+  const at = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
+  const traceHead = ({ from, to }: Segment): string => {
+    const angle = Math.atan2(from.y - to.y, from.x - to.x);
+    const corner = (turn: number): string =>
+      at({ x: to.x + size * Math.cos(angle + turn), y: to.y + size * Math.sin(angle + turn) });
+    return `M${at(to)}L${corner(0.45)}L${corner(-0.45)}z`;
+  };
+  const ends = paths.map((path) => (isLost ? { ...path, to: pointOn(path, 0.5) } : path));
+  return (
+    <g className="team-arrows" data-tone={isLost ? "bad" : "neutral"} data-lost={isLost}>
+      <path d={ends.map(({ from, to }) => `M${at(from)}L${at(to)}`).join("")} />
+      <path
+        d={ends.map((path) => (isLost ? `M${at(path.to)}m-4-4l8 8m0-8l-8 8` : traceHead(path))).join("")}
+      />
+    </g>
+  );
+}

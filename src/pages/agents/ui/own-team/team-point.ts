@@ -1,0 +1,121 @@
+/** The sentence at the top of the page of a user's own agents: what their model shows at this moment. */
+
+import { formatRoundedDuration } from "../../../../analysis/figures/numbers.ts";
+import { labelAgent, listed, listedUpTo, pluralize } from "../../../../engine/base/index.ts";
+import type { ChosenField, FieldLine, OwnTeamData } from "../../view/own-team/assigns.ts";
+import { exactSeconds, introduction, valueText } from "./team-words.ts";
+
+/** The sentence names at most this many conditions. The chart's card has the others. */
+export const CONDITIONS_TOLD_MAX = 1;
+const [VALUES_TOLD_MAX, AGENTS_TOLD_MAX] = [3, 3];
+
+/** Fields whose values say what an agent is. */
+const DESCRIBES_AGENT = /^(health|state|status|colou?r)$/;
+
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** A figure in a sentence has three significant digits, or all of a whole number. */
+const tell = (value: number): string =>
+  valueText(Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
+
+function describeTrend(subject: string, { points }: FieldLine): string {
+  const [first, last] = [points[0]?.[1] ?? 0, points.at(-1)?.[1] ?? 0];
+  if (tell(first) === tell(last)) return `${subject} is ${tell(last)}`;
+  return `${subject} ${last > first ? "rose" : "fell"} from ${tell(first)} to ${tell(last)}`;
+}
+
+function describeAll(count: number, name: string, value: string): string {
+  return `${count === 1 ? "The agent has" : count === 2 ? "Both agents have" : `All ${count} agents have`} ${name} ${value}`;
+}
+
+const isFlag = ({ lines }: { readonly lines: readonly FieldLine[] }): boolean =>
+  lines[0]?.name === "true" && lines.length === 2;
+
+function describeCategories({ name, lines }: ChosenField & { readonly type: "category" }): string {
+  const counts = lines.map((line) => ({ value: line.name, count: line.points.at(-1)?.[1] ?? 0 }));
+  const total = counts.reduce((sum, { count }) => sum + count, 0);
+  if (isFlag({ lines })) return `${capitalize(name)} is true for ${counts[0]?.count} of ${total} agents`;
+  const held = counts.filter(({ count }) => count > 0);
+  if (held.length === 1) return describeAll(total, name, held[0]?.value ?? "");
+  if (DESCRIBES_AGENT.test(name) && held.length <= VALUES_TOLD_MAX + 1)
+    return listed(
+      held.map(
+        ({ value, count }, at) =>
+          `${at === 0 ? pluralize(count, "agent is", "agents are") : count} ${value.replace(/^:/, "")}`,
+      ),
+    );
+  const parts = held.map(({ value, count }) => `${value} for ${count}`);
+  return `${capitalize(name)} is ${listedUpTo(VALUES_TOLD_MAX, parts)} ${parts.length > VALUES_TOLD_MAX + 1 ? "values" : "agents"}`;
+}
+
+function describeNumbers(
+  field: ChosenField & { readonly type: "number" },
+  { rows, messages }: OwnTeamData,
+): string {
+  const { name, statistic, lines } = field;
+  const held = rows.flatMap(({ agent, kind, isCopy, fields }) => {
+    const value = fields?.[name];
+    return typeof value === "number" && !isCopy ? { who: `${kind} ${labelAgent(agent)}`, value } : [];
+  });
+  const [low, high] = [
+    Math.min(...held.map(({ value }) => value)),
+    Math.max(...held.map(({ value }) => value)),
+  ];
+  if (held.length === 0) return `No agent has a number as its ${name}`;
+  if (tell(low) === tell(high) && held.length === rows.filter(({ isCopy }) => !isCopy).length)
+    return describeAll(held.length, name, tell(low));
+  if (held.length <= AGENTS_TOLD_MAX)
+    return `${capitalize(name)} is ${listed(held.map(({ who, value }) => `${tell(value)} for ${who}`))}`;
+  const spread = `${capitalize(name)} ranges from ${tell(low)} to ${tell(high)}`;
+  if (statistic === "each" || lines[0] === undefined) return spread;
+  const sums = lines[0].points.map(([, value]) => value);
+  // A sum that only dips while a message carries a part of it has not changed.
+  const isKept =
+    statistic === "sum" &&
+    messages.lost === 0 &&
+    sums.every((sum) => sum <= (sums[0] ?? 0) * 1.25 && sum >= (sums[0] ?? 0) * 0.75);
+  return isKept ? spread : describeTrend(`The ${statistic} of ${name}`, lines[0]);
+}
+
+/** Whether no link joins two agents with the same value, which is the goal of a graph colouring. */
+function isProperColouring({ map, rows }: OwnTeamData, name: string): boolean {
+  const values = rows.flatMap(({ isCopy, fields }) => (isCopy ? [] : [fields?.[name]]));
+  return map !== null && map.links.length > 2 && map.links.every(([a, b]) => values[a] !== values[b]);
+}
+
+/**
+ * The lanes of a protocol show a category, unless it is a game of a few agents, whose scores are the point. A flag says less about
+ * a protocol than its last step does.
+ */
+function describeField(data: OwnTeamData): string | undefined {
+  const { field, colouring, sequence, rows, messages } = data;
+  const told = sequence !== null && rows.length > AGENTS_TOLD_MAX ? (colouring ?? field) : field;
+  const lastStep = sequence?.phases.at(-1)?.caption;
+  if (told === null || told.type === "text") return lastStep;
+  if (told.type === "category" && isFlag(told) && told.burstS === undefined && lastStep) return lastStep;
+  if (told.type === "category" && isProperColouring(data, told.name))
+    return `No two neighbours have the same ${told.name}.`;
+  const sentence = told.type === "category" ? describeCategories(told) : describeNumbers(told, data);
+  const shown = sequence?.messages ?? [];
+  const isOver =
+    told.burstS !== undefined && messages.delivered === shown.length && messages.sent === shown.length;
+  const spanUs = Math.max(...shown.map(({ receivedUs }) => receivedUs ?? 0)) - (shown[0]?.sentUs ?? 0);
+  const isAgreed = new Set(rows.map(({ fields }) => fields?.[told.name])).size === 1;
+  return isOver && isAgreed && spanUs > 0 && data.conditions.length === 0
+    ? `${sentence}, after ${formatRoundedDuration(spanUs)}.`
+    : `${sentence}.`;
+}
+
+/** The model's own results come first. Without any, the sentence is about the field that the page shows. */
+export function describePoint(data: OwnTeamData): string {
+  if (!data.rows.some(({ fields, isWorking }) => fields !== null && isWorking)) return introduction(data);
+  const held = data.conditions
+    .slice(0, CONDITIONS_TOLD_MAX)
+    .flatMap(({ name, heldAtUs }) =>
+      heldAtUs === null ? [] : `${capitalize(name)} at ${exactSeconds(heldAtUs)}.`,
+    );
+  const [result] = data.results;
+  const state =
+    result === undefined ? describeField(data) : `${describeTrend(capitalize(result.name), result)}.`;
+  return [...held, state ?? introduction(data)].join(" ");
+}

@@ -1,0 +1,132 @@
+/**
+ * Chooses the picture and the fields that show a model's point, unless the visitor has chosen.
+ *
+ * The choice depends on the moment alone. It rests on what the first seconds show, so that it seldom changes during a run.
+ */
+
+import type { Run } from "../../../../analysis/run/run.ts";
+import type { Node } from "../../../../engine/kernel/index.ts";
+import {
+  CATEGORIES_MAX,
+  CATEGORY_LENGTH_MAX,
+  type Fields,
+  hasReplied,
+  ownAgentsIn,
+  ownTeamOf,
+} from "../../../../platform/cluster/index.ts";
+import type { OwnRow, PictureName, TeamMap } from "./assigns.ts";
+import { valueIn } from "./field-history.ts";
+import { LANES_MAX } from "./sequence-data.ts";
+import type { Team } from "./team-past.ts";
+
+const PICTURES: readonly PictureName[] = ["rows", "messages", "map"];
+const SAMPLES_READ = 12;
+/** These fields change in most models, and say little about any. */
+const BOOKKEEPING = /^(x|y|neighbou?rs|(round|generation|step|tick|clock|time|seq|task)s?|.*(_ms|Ms|_at))$/;
+
+/**
+ * Agents with positions get the map. A small team gets Messages if it is a protocol: its agents answer each other, have different
+ * roles, or take no steps of their own. Of the rest, those with neighbours get the map.
+ */
+export function choosePicture(nodes: readonly Node[], map: TeamMap, wanted: string): PictureName {
+  const chosen = PICTURES.find((one) => one === wanted);
+  if (chosen !== undefined) return chosen;
+  if (map.space !== null) return "map";
+  const kinds = ownTeamOf(nodes[0])?.kinds.filter(({ count }) => count > 0) ?? [];
+  const size = kinds.reduce((sum, { count }) => sum + count, 0);
+  const isProtocol = kinds.length > 1 || kinds.every(({ hasStep }) => !hasStep) || hasReplied(nodes);
+  if (size > 1 && size <= LANES_MAX && isProtocol) return "messages";
+  return map.links.length > 0 ? "map" : "rows";
+}
+
+interface FieldFacts {
+  readonly name: string;
+  readonly type: "category" | "integer" | "fraction" | "text";
+  readonly hasChanged: boolean;
+  /** Whether the agents have different values now. */
+  readonly differs: boolean;
+  /** Whether every agent has it. */
+  readonly isCommon: boolean;
+}
+
+export interface FieldChoice {
+  /** All that can be chosen, beginning with those of the most numerous kind of agent. */
+  readonly names: readonly string[];
+  readonly charted: string | undefined;
+  readonly colouring: string | undefined;
+  /** A constant field that tells the agents apart, such as an id. */
+  readonly remark: string | undefined;
+}
+
+function listFieldNames(rows: readonly OwnRow[]): readonly string[] {
+  const sizes = new Map<string, number>();
+  for (const { kind, isCopy } of rows) sizes.set(kind, (sizes.get(kind) ?? 0) + Number(!isCopy));
+  const sorted = rows.toSorted((a, b) => (sizes.get(b.kind) ?? 0) - (sizes.get(a.kind) ?? 0));
+  return [...new Set(sorted.flatMap(({ fields }) => Object.keys(fields ?? {})))];
+}
+
+function typeOf(values: ReadonlySet<Fields[string]>): FieldFacts["type"] {
+  const all = [...values];
+  const isWord = (value: Fields[string]): boolean =>
+    typeof value !== "string" || (value.length <= CATEGORY_LENGTH_MAX && /^[:#]?[\p{L}\d_ -]*$/u.test(value));
+  if (!all.every(isWord)) return "text";
+  const numbers = all.filter((value) => typeof value === "number");
+  if (numbers.length < all.length && all.length <= CATEGORIES_MAX) return "category";
+  if (numbers.length === 0) return "text";
+  return numbers.every(Number.isInteger) ? "integer" : "fraction";
+}
+
+function surveyFields({ samples }: Run, { rows, past }: Team, picture: PictureName): readonly FieldFacts[] {
+  const sampled = samples.slice(0, SAMPLES_READ).flatMap(({ custom }) => Object.entries(ownAgentsIn(custom)));
+  const between =
+    picture === "messages" ? past.changes.map(({ agent, after }) => [agent, after] as const) : [];
+  const states = [...sampled, ...between, ...rows.map(({ agent, fields }) => [agent, fields] as const)];
+  return listFieldNames(rows).map((name) => {
+    const values = new Set<Fields[string]>();
+    let hasChanged = false;
+    for (const [agent, fields] of states) {
+      if (fields === null || !Object.hasOwn(fields, name)) continue;
+      values.add(fields[name] as Fields[string]);
+      hasChanged ||= fields[name] !== (past.first.get(agent) ?? fields)[name];
+    }
+    const now = rows.flatMap(({ fields }) => valueIn(fields, name));
+    const differs = new Set(now).size > 1;
+    return { name, type: typeOf(values), hasChanged, differs, isCommon: now.length === rows.length };
+  });
+}
+
+/**
+ * The chart shows a field that changes. Lanes and maps are coloured by a category if there is one, on a map even by a constant one
+ * such as a resident's group. A field that the visitor has chosen does both.
+ */
+export function chooseFields(run: Run, team: Team, picture: PictureName, wanted: string): FieldChoice {
+  const surveyed = surveyFields(run, team, picture);
+  // A nested value is offered by its parts, such as `q.a`.
+  const all = surveyed.filter(({ name }) => !surveyed.some((part) => part.name.startsWith(`${name}.`)));
+  const names = all.map(({ name }) => name);
+  const plain = all.filter(({ type }) => type !== "text");
+  const telling = plain.filter(({ name }) => !BOOKKEEPING.test(name));
+  // The parts of a nested value come last, because they are mostly an agent's notes on its peers.
+  const changing = telling.filter(({ hasChanged, name }) => hasChanged && !/\.agent_\d+/.test(name));
+  const categories = changing.filter(({ type }) => type === "category");
+  const category = categories.find(({ isCommon }) => isCommon) ?? categories[0];
+  const number =
+    changing.find(({ type }) => type === "fraction") ?? changing.find(({ type }) => type === "integer");
+  const constant = telling.filter(
+    ({ hasChanged, differs, name }) => !hasChanged && differs && !name.includes("."),
+  );
+  const anyCategory = picture === "rows" ? undefined : telling.find(({ type }) => type === "category");
+  const fallback =
+    plain.find(({ hasChanged }) => hasChanged) ?? anyCategory ?? telling[0] ?? plain[0] ?? all[0];
+  // The lanes already show a category over time.
+  const charted = (picture === "messages" ? (number ?? category) : (category ?? number)) ?? fallback;
+  const group = picture === "map" ? constant.find(({ type }) => type === "category") : undefined;
+  const colouring = picture === "rows" ? charted : (category ?? group ?? charted);
+  const chosen = names.find((name) => name === wanted) ?? names.find((name) => name.startsWith(`${wanted}.`));
+  return {
+    names,
+    charted: chosen ?? charted?.name,
+    colouring: chosen ?? colouring?.name,
+    remark: constant.find(({ name }) => name !== (chosen ?? colouring?.name))?.name,
+  };
+}

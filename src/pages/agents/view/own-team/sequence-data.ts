@@ -1,0 +1,155 @@
+/** The Messages picture of a user's agents: a lane for each, the newest messages between them, and the faults of that time. */
+
+import type { Run } from "../../../../analysis/run/run.ts";
+import { labelAgent, memoizeByObject, nodeName } from "../../../../engine/base/index.ts";
+import { faultActionsOf } from "../../../../host/views/fault-spans.ts";
+import { faultsNow } from "../../../../host/views/instant.ts";
+import { type Envelope, readFirstMessages, readMessageHistory } from "../../../../platform/cluster/index.ts";
+import { copyId, createEndFinder, shortText } from "./arrows.ts";
+import { type LaneMessage, OTHERS, type OwnRow, type TeamLane, type TeamSequence } from "./assigns.ts";
+import { valueIn } from "./field-history.ts";
+import { findNextStepUs } from "./next-step.ts";
+import { describeInstant, findKind, listPhases } from "./protocol-steps.ts";
+import type { Team } from "./team-past.ts";
+
+/**
+ * Agents that have a lane of their own in the Messages picture. The others share one lane.
+ * @limit Your code
+ */
+export const LANES_MAX = 12;
+/**
+ * Messages that the Messages picture shows. A rewind shows earlier ones.
+ * @limit Your code
+ */
+const MESSAGES_SHOWN_MAX = 40;
+const FAULTS_MAX = 6;
+
+interface SequenceRequest {
+  /** The names of the field that colours the lanes, and of the one beside each lane's name. */
+  readonly colouring: string | undefined;
+  readonly remark: string | undefined;
+  /** The id of the selected row, which always has a lane. */
+  readonly selected: string | undefined;
+  /** Whether the run stands still. Only then is it worth looking for the next message. */
+  readonly isAtRest: boolean;
+}
+
+export function readSequence(run: Run, team: Team, request: SequenceRequest): TeamSequence {
+  const { world } = run;
+  const { nowUs } = world;
+  const findEnds = createEndFinder(team.rows);
+  const history = readMessageHistory(world).map((one): LaneMessage => {
+    const { id, sentUs, receivedUs, state } = one;
+    const text = shortText(world.nodes, one);
+    const isCurrent = sentUs === nowUs || receivedUs === nowUs;
+    return {
+      id,
+      ...findEnds(one),
+      text,
+      kind: findKind(text),
+      sentUs,
+      receivedUs,
+      isLost: state === "lost",
+      isCurrent,
+    };
+  });
+  const rows = chooseLanes(team.rows, history, request.selected);
+  const ids = new Set(rows.map(({ id }) => id));
+  const laneOf = (id: string): string => (ids.has(id) ? id : OTHERS);
+  const messages = history
+    .filter(({ from, to }) => ids.has(from) || ids.has(to))
+    .slice(-MESSAGES_SHOWN_MAX)
+    .map((one) => ({ ...one, from: laneOf(one.from), to: laneOf(one.to) }));
+  const fromUs = messages[0]?.sentUs ?? nowUs;
+  const nameOf = createNamer(team.rows);
+  const told = history.map((one) => ({ ...one, from: nameOf(one.from), to: nameOf(one.to) }));
+  const faults = readFaults(run, rows, messages.length < MESSAGES_SHOWN_MAX ? 0 : fromUs);
+  const sentences = [...describeFaultsNow(run, faults), ...describeInstant(told, nowUs)];
+  const firstKinds = readFirstMessages(world.nodes).map(kindFinderOf(run));
+  return {
+    lanes: rows.map((row) => readLane(row, team, { ...request, fromUs })),
+    others: team.rows.filter(({ id, isCopy }) => !isCopy && !ids.has(id)).length,
+    messages,
+    kinds: [...new Set([...firstKinds, ...messages.map(({ kind }) => kind).sort()])],
+    faults,
+    openUs: messages.some(({ receivedUs, isLost }) => receivedUs === null && !isLost) ? nowUs : 0,
+    instant: sentences.length === 0 ? null : sentences.join(" "),
+    nextUs: request.isAtRest ? findNextStepUs(world) : 0,
+    phases: [
+      ...faults.map(({ fromUs: atUs, label }) => ({ atUs, caption: `Fault: ${label}.` })),
+      ...listPhases(told, new Set(messages.map(({ id }) => id)), nowUs),
+    ].sort((a, b) => a.atUs - b.atUs),
+  };
+}
+
+/** The first messages stay the same throughout a run, so each is formatted once. */
+const kindFinderOf = memoizeByObject(({ world }: Run) =>
+  memoizeByObject((envelope: Envelope) => findKind(shortText(world.nodes, envelope))),
+);
+
+/** A large team gives its lanes to the selected agent, and then to the first agents that take part in the newest messages. */
+function chooseLanes(
+  rows: readonly OwnRow[],
+  history: readonly LaneMessage[],
+  selected: string | undefined,
+): readonly OwnRow[] {
+  const agents = rows.filter(({ isCopy }) => !isCopy);
+  if (agents.length <= LANES_MAX) return rows;
+  const active = new Set(history.flatMap(({ from, to }) => [from, to]));
+  const rankOf = ({ id }: OwnRow): number => (id === selected ? 0 : active.has(id) ? 1 : 2);
+  const chosen = new Set(rows.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, LANES_MAX));
+  return rows.filter((row) => chosen.has(row));
+}
+
+/** Returns a function that names a row in a sentence, such as "Bank 2". */
+function createNamer(rows: readonly OwnRow[]): (id: string) => string {
+  const byId = new Map(rows.map((row) => [row.id, row]));
+  return (id) => {
+    const row = byId.get(id);
+    if (row === undefined) return id === "" ? "A process" : labelAgent(id, "words");
+    return `${row.kind} ${labelAgent(row.agent)}${row.isCopy ? " (old copy)" : ""}`;
+  };
+}
+
+function readLane(
+  row: OwnRow,
+  { rows, past }: Team,
+  { colouring = "", remark = "", fromUs }: SequenceRequest & { readonly fromUs: number },
+): TeamLane {
+  const idOn = (node: number): string => {
+    const copy = copyId(row.agent, nodeName(node));
+    return rows.some(({ id }) => id === copy) ? copy : row.agent;
+  };
+  const changes = past.changes.filter(
+    ({ agent, node, atUs }) => agent === row.agent && atUs >= fromUs && idOn(node) === row.id,
+  );
+  const values = [
+    ...valueIn(changes[0]?.before ?? row.fields, colouring).map((value) => [0, value] as const),
+    ...changes.flatMap(({ atUs, after }) => valueIn(after, colouring).map((value) => [atUs, value] as const)),
+  ];
+  return {
+    id: row.id,
+    remark: valueIn(row.fields, remark).map((value) => `${remark} ${value}`)[0] ?? "",
+    values: values.filter(([, value], at) => value !== values[at - 1]?.[1]),
+  };
+}
+
+function readFaults(run: Run, rows: readonly OwnRow[], sinceUs: number): TeamSequence["faults"] {
+  return faultActionsOf(run, FAULTS_MAX)
+    .filter(({ toUs }) => (toUs ?? Infinity) >= sinceUs)
+    .map(({ label, fromUs, toUs, action }) => {
+      const { placed, processLabel } = run.notes.findLast(({ record }) => record.action === action) ?? {};
+      const isHit = ({ agent, isCopy }: OwnRow): boolean => {
+        const node = placed?.get(agent) ?? null;
+        if (action.kind === "kill_process") return !isCopy && processLabel === agent;
+        return action.kind === "crash_node" && !isCopy && node !== null && nodeName(node) === action.target;
+      };
+      return { label, fromUs, toUs, hit: rows.filter(isHit).map(({ id }) => id) };
+    });
+}
+
+function describeFaultsNow(run: Run, faults: TeamSequence["faults"]): readonly string[] {
+  const sentences = faultsNow(run);
+  if (sentences.length > 0) return sentences;
+  return faults.flatMap(({ fromUs, label }) => (fromUs === run.world.nowUs ? `Fault: ${label}.` : []));
+}
