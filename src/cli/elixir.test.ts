@@ -63,3 +63,12 @@ test.each([
 ])("refuses the arguments %j", async (args, cause) => {
   expect(await elixir(...args)).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(cause) });
 });
+
+test("a script that calls the platform runs on the landing run, and fails if it raises", async () => {
+  const script = `MABEAM.Events.emit_agent_event(agent_id, :noted, %{})
+{:ok, consensus} = MABEAM.Coordination.propose_variable_change(:batch_size, 128)
+IO.puts("é #{consensus.outcome} #{consensus.votes_for}")`;
+  expect(await elixir("-e", script)).toMatchObject({ code: 0, stdout: "é accepted 6\n" });
+  const failed = await elixir("-e", "[] = MABEAM.Coordination.list_agents()");
+  expect(failed).toMatchObject({ code: 1, stdout: "", stderr: expect.stringContaining("MatchError") });
+}, 60_000);

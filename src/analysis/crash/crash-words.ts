@@ -310,8 +310,7 @@ function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "to
     };
   if (successor !== undefined && !successor.isRefill)
     return { title: `${nameOf(successor.by)} started it again.` };
-  if (spec === undefined)
-    return { title: `${name} had no supervisor${isSettled ? ", and nobody restarted it" : ""}.` };
+  if (spec === undefined) return { title: `${name} had no supervisor, and nobody has restarted it.` };
   const supervisor = nameOf(spec.supervisor);
   if (decideRestart(spec.restart, reason) === "restart") {
     const detail = failureText(telling);

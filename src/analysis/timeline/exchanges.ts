@@ -28,7 +28,7 @@ export interface Exchanges {
   counts(): Readonly<Record<string, string>>;
   /** Of the newest entry if `entry` is empty. Undefined for one that has not begun, or is no longer kept. */
   sequenceOf(entry: string, isUnfolded: boolean): EntrySequence | undefined;
-  /** At the moment shown. Undefined unless its requests have queued, or have written data in a program with tables. */
+  /** At the moment shown. Undefined unless its requests have queued, or have stored a key in a program with tables. */
   outcomeOf(entry: string): EntryOutcome | undefined;
   /** Oldest first. */
   kills(): readonly Kill[];

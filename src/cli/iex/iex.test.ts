@@ -199,3 +199,10 @@ test.each([["run"], ["campaign", "--seeds", "2", "--threads", "1"]])(
     expect(nothing).toMatchObject({ exitCode: 2, stderr: expect.stringContaining("mabeam iex") });
   },
 );
+
+test("binds the roadmap's agent_id only while the console has none", async () => {
+  const emit = "MABEAM.Events.emit_agent_event(agent_id, :noted, %{})";
+  const small = ["--set", "nodes=1,agentsPerNode=1,trialEveryTasks=0", "--until", "700ms"];
+  const { stdout } = await piped(`${emit}\nagent_id\nagent_id = :mine\n${emit}\nagent_id\n`, ...small);
+  expect(stdout).toBe(":ok\n:agent_01\n:mine\n:ok\n:mine\n");
+});

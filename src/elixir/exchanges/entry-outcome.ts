@@ -136,6 +136,9 @@ function readStorage(exchange: Exchange, { step, turns }: Request): EntryOutcome
       hasKey: isChanged && rows.some(hasKey),
     };
   });
+  // Any other write is routine, and the forecast of a crash says more.
+  const isBypassed = isStateChanged && written.size === 0 && tables.some(({ size }) => size === 0);
+  if (!isBypassed && !isKeyAdded && !tables.some((one) => one.hasKey)) return undefined;
   return {
     kind: "storage",
     server,
@@ -145,7 +148,7 @@ function readStorage(exchange: Exchange, { step, turns }: Request): EntryOutcome
   };
 }
 
-/** At the moment shown. A queue comes first, and otherwise the last request that wrote anything in a program with tables. */
+/** At the moment shown. A queue comes first, and otherwise the last request that stored a key in a program with tables. */
 export function readEntryOutcome(
   exchange: Exchange,
   nodes: readonly Node[],

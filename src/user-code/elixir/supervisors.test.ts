@@ -237,7 +237,7 @@ test("the process without a supervisor is named, because a linked one is told be
 Process.register(spawn(fn -> Process.link(bank); Process.sleep(:infinity) end), :teller)`);
   expect(kill("Bank").crash.cards.slice(0, 2)).toMatchObject([
     { detail: "teller stopped too: linked to it." },
-    { title: "Bank had no supervisor, and nobody restarted it." },
+    { title: "Bank had no supervisor, and nobody has restarted it." },
   ]);
 });
 

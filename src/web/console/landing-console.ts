@@ -8,6 +8,7 @@ import {
   PLATFORM_CODE_AT_US,
   removeFences,
 } from "../../analysis/console/platform-code.ts";
+import { firstPageOf } from "../navigation/index.ts";
 import { approveLines } from "../state/approved-lines.ts";
 import { uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
@@ -40,6 +41,7 @@ export async function runOnLandingRun(session: Session, typed: readonly string[]
   const address = {
     ...defaultAddress([]),
     ...LANDING_RUN,
+    lens: firstPageOf(LANDING_RUN.scenario),
     inputs,
     atUs: PLATFORM_CODE_AT_US,
     viewParams: { variable },

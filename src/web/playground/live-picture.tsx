@@ -56,6 +56,7 @@ const SMALL_NODE_PX = { width: 190, height: 330 } as const;
 /** A higher tree is folded on a laptop anyway, so it does not squeeze the diagram below it. */
 const WHOLE_TREE_PX_MAX = 560;
 const BORDERS_PX = 2;
+const BELOW_OUTCOME_PX = 16;
 const NODE_NAME_PX = 32;
 
 /** All nodes if each is small, and otherwise the subject's. */
@@ -138,7 +139,7 @@ export function LivePicture(props: LivePictureProps): ReactNode {
       aria-label="Processes"
       data-large={needs.some(({ leastPx }) => leastPx > WHOLE_TREE_PX_MAX)}
       data-nodes={drawn.size > 1}
-      style={heightsOf(needs, headerPx)}
+      style={heightsOf(needs, headerPx + (outcome ? BELOW_OUTCOME_PX : 0))}
     >
       <div ref={header}>
         <header>
@@ -157,7 +158,11 @@ export function LivePicture(props: LivePictureProps): ReactNode {
         </header>
         {outcome && <OutcomePicture outcome={outcome} />}
       </div>
-      <div className="live-nodes" ref={trees} style={{ "--zoom": zoomOf(needs, room) } as CSSProperties}>
+      <div
+        className="live-nodes"
+        ref={trees}
+        style={{ "--zoom": Math.min(outcome ? 1.25 : 2, zoomOf(needs, room)) } as CSSProperties}
+      >
         {[...drawn.keys()].map((one) => (
           <div key={one}>
             {drawn.size > 1 && (

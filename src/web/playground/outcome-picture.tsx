@@ -7,7 +7,7 @@ import { pluralize } from "../../engine/base/index.ts";
 import "./outcome-picture.css";
 
 export function OutcomePicture({ outcome }: { readonly outcome: EntryOutcome }): ReactNode {
-  return outcome.kind === "queue" ? <QueuePicture {...outcome} /> : <StoragePicture {...outcome} />;
+  return outcome.kind === "queue" ? <QueuePicture {...outcome} /> : <StoragePicture storage={outcome} />;
 }
 
 function QueuePicture({ server, requests, waitsUs }: Queue): ReactNode {
@@ -43,7 +43,7 @@ function QueuePicture({ server, requests, waitsUs }: Queue): ReactNode {
   );
 }
 
-function StoragePicture({ server, state, tables }: Storage): ReactNode {
+function StoragePicture({ storage: { server, state, tables } }: { readonly storage: Storage }): ReactNode {
   return (
     <ul className="outcome-stores" aria-label="Where the data is">
       {[state, ...tables].map(({ table, size, lines, isChanged }) => (

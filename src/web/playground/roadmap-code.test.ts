@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { describeEntryOutcome } from "../../analysis/console/entry-outcome.ts";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
+import { FIRST_EXAMPLE } from "./examples.ts";
 import { DEBT_PROGRAMS } from "./roadmap-code.ts";
 
 /** The Playground's headline for a script, after so much virtual time. */
@@ -53,11 +54,12 @@ test("a caller that gives up has waited only until its timeout", async () => {
   expect(await headlineOf(callers(3, call))).toMatch(/from 201 ms to 301 ms/);
 });
 
-test("quick calls, a single slow one and a read have no such headline", async () => {
+test("quick calls, a single slow one, a read and a routine write have no such headline", async () => {
   expect(await headlineOf(callers(9, "GenServer.call(Printer, :count)"))).toBeUndefined();
   expect(await headlineOf(callers(1, "GenServer.call(Printer, {:print, 500})"))).toBeUndefined();
   const table = ":ets.new(:log, [:named_table, :public])\n";
   expect(await headlineOf(`${PRINTER}${table}GenServer.call(Printer, :count)`)).toBeUndefined();
+  expect(await headlineOf(`${FIRST_EXAMPLE.text}\n${FIRST_EXAMPLE.entries.join("\n")}`)).toBeUndefined();
   expect(await headlineOf(`${PRINTER}${table}GenServer.call(Printer, {:note, "a"})`)).toMatch(
     /^Printer stored "a" in the table :log/,
   );
