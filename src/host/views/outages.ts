@@ -61,7 +61,7 @@ function areTogether(a: Outage, b: Outage): boolean {
   return isOfNodes && a.kind === b.kind && isNear(a.fromUs, b.fromUs) && isNear(a.toUs, b.toUs);
 }
 
-type What = Pick<Outage, "kind" | "nodes" | "label">;
+type What = Pick<Outage, "kind" | "ends" | "nodes" | "label">;
 
 function ofNodes(kind: Outage["kind"], nodes: readonly string[]): What {
   return { kind, nodes, label: `${nodes.length > 3 ? `${nodes.length} nodes` : nodes.join(", ")} ${kind}` };
