@@ -16,7 +16,7 @@ function findAccepted({ decision }: Facts): string | undefined {
 
 export const CAPTIONS = {
   alone: () =>
-    "On this simulated Elixir/OTP cluster, ten agents learn to read handwriting. Each row is one agent.",
+    "Ten agents learn to read handwriting, on a simulated Elixir/OTP cluster.",
   team: () => "Along the arrows, they average their models. Watch the empty cells fill.",
   draw: () => "Now a new team starts learning, and serves requests. Draw one digit.",
   answer: () => "Each new model reads your digit again. If it stays wrong, press “Wrong?”.",
@@ -24,7 +24,7 @@ export const CAPTIONS = {
   supervisor: () => "OTP lets a process crash, because a supervisor is watching it.",
   registry: () => "The registry knows which process holds each name.",
   roadmap: () =>
-    "This platform once had unsupervised processes. Its roadmap fixed that, and two other design flaws.",
+    "Once, this platform had processes without a supervisor. That is one of three design flaws that its roadmap has fixed.",
   propose: () => "Nodes answer requests in batches. Would larger ones be better? Ask the agents.",
   weigh: () => "A few nodes try the value first, and everyone sees the measurements.",
   contest: ({ decision }) =>
@@ -48,5 +48,5 @@ export const CAPTIONS = {
       : `Why ${findAccepted(facts)} now? Under load, larger batches empty the queues, so they answer faster too. Every interest gains.`,
   rewind: () => "Telemetry has recorded everything. Rewind to the worst second.",
   past: () => "Every process, queue and model is exactly as it was.",
-  end: () => "Did tuning help? Here are the same surge and crash, three times.",
+  end: () => "Did tuning help? Here are the same surge and crash, three times. The machines were simulated; the learning and the votes were real.",
 } as const satisfies Readonly<Record<string, (facts: Facts) => string>>;

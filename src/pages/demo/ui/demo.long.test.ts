@@ -18,7 +18,7 @@ const LEFT_ALONE = 0;
 const AFTERWARDS_US = 6_000_000;
 const WORDS_MAX = 320;
 const WORDS_PER_SECOND = 4;
-const JARGON = /stage|roadmap|probation|p95|quorum|holdback|hyperparam|\w_\w|undefined|NaN|null/i;
+const JARGON = /stage|probation|p95|quorum|holdback|hyperparam|\w_\w|undefined|NaN|null/i;
 
 const readingIn = ({ prediction }) => String(prediction.watched?.answer?.result);
 

@@ -1,5 +1,6 @@
 /** The demo's script. Each step has a few scenes: one asks the visitor for an action, and the others show what it causes. */
 
+import { findResponse } from "../../../analysis/incident/incident.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { PageId } from "../../../web/navigation/index.ts";
 import type { Params } from "../../../web/state/ui-store.ts";
@@ -141,7 +142,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     ...{ id: "weigh", step: 3, subject: "cluster", seconds: 5, speed: 1, holds: true },
     // The agents may have opened a vote on the same variable at that very moment.
     retry: ({ incident, isVoteOpen }) =>
-      incident?.status === "refused" && !isVoteOpen ? PROPOSAL : undefined,
+      incident && findResponse(incident, "refusal") && !isVoteOpen ? PROPOSAL : undefined,
     isOver: ({ decision }) => decision?.atUs != null,
   },
   {

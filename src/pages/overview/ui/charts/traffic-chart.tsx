@@ -144,9 +144,9 @@ export const TrafficChart = memo(function TrafficChart(props: TrafficChartProps)
     <LinePlot range={[0, top]} gapS={1} {...{ label, description, spanS, lines, ticks }}>
       {(scales) => (
         <>
+          {overloadedS > 0 && <Overload {...{ steps, scales }} />}
           {late > 0 && <path className="line-plot-late" d={barsPath({ steps, scales }, lateOrFailed)} />}
           {failed > 0 && <Failures {...{ steps, scales }} />}
-          {overloadedS > 0 && <Overload {...{ steps, scales }} />}
           <Dips {...{ steps, scales }} trials={props.trials ?? []} />
         </>
       )}
