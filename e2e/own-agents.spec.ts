@@ -91,11 +91,16 @@ test("a crash lowers the traders' sum, which a rewind, a link and a journal show
   await waitForRun(page, (run) => run.hash === hash);
 });
 
-test("a protocol is stepped through and saved as slides, and a link keeps the chosen picture", async ({ page }) => {
+test("a protocol is stepped through and saved as slides, and a link keeps the chosen picture", async ({
+  page,
+}) => {
   await openPaused(page, "#/playground");
   await page.getByRole("button", { name: "Examples" }).click();
   await page.getByRole("menuitem", { name: /^Contract net/ }).click();
-  const [picture, sentence] = [page.getByRole("combobox", { name: "Picture" }), page.locator(".page-intro > p")];
+  const [picture, sentence] = [
+    page.getByRole("combobox", { name: "Picture" }),
+    page.locator(".page-intro > p"),
+  ];
   await expect(picture).toHaveValue("messages");
   const next = page.getByRole("button", { name: "Next message" });
   await next.press("Enter");
@@ -108,9 +113,16 @@ test("a protocol is stepped through and saved as slides, and a link keeps the ch
   await expect(rowsOf(page).first()).toHaveAttribute("aria-selected", "true");
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
 
-  const [download] = await Promise.all([page.waitForEvent("download"), chooseFromMenu(page, "Share", /^Steps for slides/)]);
-  const captions = strFromU8(unzipSync(readFileSync(await download.path()))["captions.txt"] ?? new Uint8Array());
-  expect(captions).toMatch(/^.*sends \{:announce, 1\}.*\n.*5 agents send bid.*\n.*\{:award, 1\}.*\n.*\{:done, 1\}/);
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    chooseFromMenu(page, "Share", /^Steps for slides/),
+  ]);
+  const captions = strFromU8(
+    unzipSync(readFileSync(await download.path()))["captions.txt"] ?? new Uint8Array(),
+  );
+  expect(captions).toMatch(
+    /^.*sends \{:announce, 1\}.*\n.*5 agents send bid.*\n.*\{:award, 1\}.*\n.*\{:done, 1\}/,
+  );
 
   await picture.selectOption("map");
   await page.getByRole("combobox", { name: "Field" }).selectOption("price");

@@ -25,7 +25,8 @@ async function play(path: string, seconds: number, plan = ""): Promise<Run> {
   return (await playModel(path.replace(/.*\//, ""), readFileSync(path, "utf8"), { seconds, plan })).run;
 }
 
-const playFixture = (name: string, seconds: number, plan?: string) => play(`fixtures/agent-models/${name}`, seconds, plan);
+const playFixture = (name: string, seconds: number, plan?: string) =>
+  play(`fixtures/agent-models/${name}`, seconds, plan);
 
 function momentAt(run: Run, us: number) {
   run.advance(us, Infinity);
@@ -44,7 +45,8 @@ describe("Messages", () => {
       ":idle :asking :commit",
       ...Array(4).fill(":working :prepared :commit"),
     ]);
-    const prepared = data.field?.type === "category" ? data.field.lines.find(({ name }) => name === ":prepared") : undefined;
+    const prepared =
+      data.field?.type === "category" ? data.field.lines.find(({ name }) => name === ":prepared") : undefined;
     expect(Math.max(...(prepared?.points ?? []).map(([, count]) => count))).toBe(4);
     expect(phases.map(({ caption }) => caption)).toEqual([
       "Coordinator 1 sends :prepare to 4 agents.",
@@ -57,7 +59,9 @@ describe("Messages", () => {
   test("a ring election shows all its messages, and the field that changes", async () => {
     const data = show(await playFixture("ring.ex", 5));
     const { messages, lanes } = sequenceOf(data);
-    expect(["elect", "elected"].map((tag) => messages.filter(({ kind }) => kind === tag).length)).toEqual([21, 8]);
+    expect(["elect", "elected"].map((tag) => messages.filter(({ kind }) => kind === tag).length)).toEqual([
+      21, 8,
+    ]);
     expect([data.field?.name, lanes[2]?.remark]).toEqual(["leader", "id 42"]);
   });
 
@@ -65,7 +69,10 @@ describe("Messages", () => {
     const run = await play("examples/agents/contract-net.ex", 0.7);
     const told: string[] = [];
     let seeks = 0;
-    for (let moment = momentAt(run, 700_000); !/gets \{:done/.test(moment.outcome.text) && told.length < 50; ) {
+    for (
+      let moment = momentAt(run, 700_000);
+      !/gets \{:done/.test(moment.outcome.text) && told.length < 50;
+    ) {
       moment = await toNextMessage(moment, moment.nowUs + 10e6, async (us) => {
         seeks++;
         return momentAt(run, us);
@@ -76,7 +83,9 @@ describe("Messages", () => {
     expect(told).toHaveLength(15);
     expect(seeks).toBeLessThan(20);
     expect(told[0]).toBe("Manager 1 sends {:announce, 1} to 5 agents.");
-    expect(told[1]).toMatch(/^Bidder \d gets \{:announce, 1\} from Manager 1, and sends \{:bid, 1, \d+\} to Manager 1\.$/);
+    expect(told[1]).toMatch(
+      /^Bidder \d gets \{:announce, 1\} from Manager 1, and sends \{:bid, 1, \d+\} to Manager 1\.$/,
+    );
     const unwatched = await play("examples/agents/contract-net.ex", 0.7);
     unwatched.advance(run.world.nowUs, Infinity);
     expect(run.world.hash()).toBe(unwatched.world.hash());
@@ -90,9 +99,26 @@ describe("Messages", () => {
     expect(steps[1]?.caption).toMatch(/^5 agents send bid to Manager 1: \{:bid, 1, \d+\}, .* and 2 more\.$/);
   });
 
+  test("the sentence says that a value is held in turn, but not if two hold it at once", async () => {
+    const sentenceWith = async (tokens: number): Promise<string> => {
+      const ring = `network: "ring", agents: { site: { count: 5, init: (_ctx, { index }) => ({ holds: index % 2 === 0 && index < ${2 * tokens} }),
+        step(ctx, { holds }, { neighbours }) { if (holds) sendToAgent(ctx, neighbours[1], "token"); return { holds: false }; },
+        onMessage: () => ({ holds: true }) } }`;
+      return describePoint(
+        show((await playModel("ring.ts", ring, { seconds: 3 })).run, { picture: "messages" }),
+      );
+    };
+    expect(await sentenceWith(1)).toBe("In the time shown, holds is true for only one agent at a time.");
+    expect(await sentenceWith(2)).not.toContain("only one");
+  });
+
   test("a lost message, the fault and the lane that it hit are drawn", async () => {
     const { messages, faults } = sequenceOf(show(await playFixture("twopc.ex", 4, "at 2.5 s: crash n3")));
-    expect(messages.filter(({ isLost }) => isLost)[0]).toMatchObject({ to: "agent_03", kind: "prepare", receivedUs: null });
+    expect(messages.filter(({ isLost }) => isLost)[0]).toMatchObject({
+      to: "agent_03",
+      kind: "prepare",
+      receivedUs: null,
+    });
     expect(faults).toEqual([{ label: "n3 down", fromUs: 2_500_000, toUs: null, hit: ["agent_03"] }]);
   });
 
@@ -127,7 +153,11 @@ describe("Map", () => {
   test("a graph colouring has its 15 links, and each colour is the one that it names", async () => {
     const data = show(await playFixture("colouring.ts", 12));
     expect(data.map?.links).toHaveLength(15);
-    expect(["red", "green", "blue"].map(createColourer(data.field))).toEqual(["var(--danger)", "var(--good)", "var(--series-1)"]);
+    expect(["red", "green", "blue"].map(createColourer(data.field))).toEqual([
+      "var(--danger)",
+      "var(--good)",
+      "var(--series-1)",
+    ]);
     expect(describePoint(data)).toBe("No two neighbours have the same colour.");
   });
 
@@ -165,6 +195,10 @@ describe("Map", () => {
 
 test("agents that only take steps open on rows, unless the visitor chooses", async () => {
   const run = await play("examples/agents/traders.ex", 3);
-  expect(["", "map", "nonsense"].map((picture) => show(run, { picture }).picture)).toEqual(["rows", "map", "rows"]);
+  expect(["", "map", "nonsense"].map((picture) => show(run, { picture }).picture)).toEqual([
+    "rows",
+    "map",
+    "rows",
+  ]);
   expect(show(run).spanS).toEqual([0, 3]);
 });

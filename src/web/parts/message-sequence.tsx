@@ -172,6 +172,8 @@ export interface SequencePlotProps {
   readonly bottom: number;
   /** Half the height of a lane. An arrow ends at that distance from the lane's middle. */
   readonly inset?: number;
+  /** The present time, up to which a message under way is drawn. */
+  readonly openUs?: number;
   /** The lanes, which are drawn over the pauses and under the arrows. */
   readonly children: ReactNode;
 }
@@ -179,15 +181,15 @@ export interface SequencePlotProps {
 /** The line of a message's arrow. One that has not been received stops short of its recipient. */
 export function traceMessage(
   { from, to, sentUs, receivedUs, isLost }: SequenceMessage,
-  { rows, xOf, inset = 0 }: Pick<SequencePlotProps, "rows" | "xOf" | "inset">,
+  { rows, xOf, inset = 0, openUs = 0 }: Pick<SequencePlotProps, "rows" | "xOf" | "inset" | "openUs">,
 ): Path {
   const [fromY = 0, toY = 0] = [rows.get(from), rows.get(to)];
   const start = { x: xOf(sentUs), y: fromY + (toY > fromY ? inset : -inset) };
   const endY = toY + (toY < fromY ? inset : -inset);
   if (receivedUs !== null)
     return { from: start, to: { x: xOf(receivedUs), y: endY }, bend: from === to ? 8 : 0 };
-  const y = isLost && from !== to ? endY + Math.sign(start.y - endY) * 7 : start.y + 0.8 * (endY - start.y);
-  return { from: start, to: { x: start.x + UNRECEIVED_PX, y } };
+  const x = Math.max(start.x, isLost || openUs < sentUs ? 0 : xOf(openUs)) + UNRECEIVED_PX;
+  return { from: start, to: { x, y: endY + Math.sign(start.y - endY) * 7 } };
 }
 
 /** The drawing alone, for an SVG that has its own lanes. */

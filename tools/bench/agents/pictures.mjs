@@ -1,7 +1,8 @@
 // `npm run bench:pictures [-- PASSES]`: what each picture of 200 agents costs the page's main thread while it plays, as a ratio to
 // the Overview of the landing page. The exit code is 1 when a ratio is above 1. Linux only.
-import { printTable } from "../../../src/dev/commands/measuring/table.ts";
+
 import { medianOf } from "../../../src/dev/commands/measuring/statistics.ts";
+import { printTable } from "../../../src/dev/commands/measuring/table.ts";
 import { dist, ensureBuilt } from "../../build/build.mjs";
 import { openMeter } from "../compare/processor.mjs";
 import { send, timeToArrive, withTab } from "../compare/tab.mjs";
@@ -37,7 +38,8 @@ async function measure(page) {
     const { mainMs } = await meter.cost(async () => {
       wallMs = await timeToArrive(page, { kind: "run_until", us: UNTIL_US });
     });
-    if (pass > 0) passes.push({ ms: (1_000 * mainMs) / wallMs, speed: (UNTIL_US - FROM_US) / 1_000 / wallMs });
+    if (pass > 0)
+      passes.push({ ms: (1_000 * mainMs) / wallMs, speed: (UNTIL_US - FROM_US) / 1_000 / wallMs });
   }
   return { ms: medianOf(passes.map(({ ms }) => ms)), speed: medianOf(passes.map(({ speed }) => speed)) };
 }

@@ -99,6 +99,7 @@ export interface AgentMessage {
   readonly state: "under_way" | "delivered" | "lost";
 }
 
+/** Its times are those of the run's events. An envelope has the time of its sender's clock, which may differ. */
 export interface PastMessage extends AgentMessage {
   /** Null unless the message was delivered. */
   readonly receivedUs: number | null;
@@ -220,8 +221,9 @@ export function readMessageHistory(cluster: Cluster): readonly PastMessage[] {
   return read(SENT_KEY)
     .filter(({ envelope }) => horizon === undefined || compareSending(envelope, horizon) >= 0)
     .sort((a, b) => compareSending(a.envelope, b.envelope))
-    .map(({ envelope, node: fromNode }): PastMessage => {
-      const { from, to, body, sentUs } = envelope;
+    .sort((a, b) => a.atUs - b.atUs)
+    .map(({ atUs: sentUs, envelope, node: fromNode }): PastMessage => {
+      const { from, to, body } = envelope;
       const id = idOf(envelope);
       const { node: toNode = null, atUs: receivedUs = null } = deliveries.get(id) ?? {};
       const state = toNode !== null ? "delivered" : underWay.has(id) ? "under_way" : "lost";

@@ -29,7 +29,10 @@ const [WITH_MESSAGE, QUIET] = [0, 1];
 const CHANGES: ObservationLog = {
   name: "agent_state_changes",
   keysKept: 2,
-  reduce: (newest, change) => [...((newest ?? []) as Term[]).slice(1 - CHANGES_KEPT), change],
+  reduce: (newest, change, atUs) => [
+    ...((newest ?? []) as Term[]).slice(1 - CHANGES_KEPT),
+    { ...(change as object), atUs },
+  ],
 };
 const FIRST: ObservationLog = {
   name: "agent_first_states",
@@ -49,7 +52,7 @@ export function recordCallback(ctx: Context, record: CallbackRecord): void {
   if (hasReceived && hasSent) ctx.observe(REPLIES, 0, null);
   if (before === undefined) ctx.observe(FIRST, indexOfAgent(agent), after);
   else if (before !== after) {
-    const change = { agent, node: ctx.node, atUs: ctx.now(), before, after };
+    const change = { agent, node: ctx.node, before, after };
     ctx.observe(CHANGES, hasReceived || hasSent ? WITH_MESSAGE : QUIET, change);
   }
 }

@@ -8,20 +8,30 @@ import { placeLabels } from "./message-labels.ts";
 
 const range = (length: number): number[] => Array.from({ length }, (_, at) => at);
 
-test.each([10, 40])("a network of %i agents always gets the same places, within the canvas and apart", (count) => {
-  const links = range(count - 1).flatMap((at): MapLink[] => [[at, at + 1], ...(at % 3 === 0 && at + 7 < count ? [[at, at + 7] as const] : [])]);
-  const layout = layOutGraph(count, links, null);
-  expect(layOutGraph(count, links, null)).toEqual(layout);
-  for (const canvas of [{ width: 650, height: 280 }, { width: 340, height: 420 }]) {
-    const { places, radius } = fitGraph(range(count).map(String), layout, canvas);
-    const points = [...places.values()];
-    expect(radius).toBeGreaterThanOrEqual(6);
-    for (const [at, { x, y }] of points.entries()) {
-      expect(Math.min(x, y, canvas.width - x, canvas.height - y)).toBeGreaterThanOrEqual(radius);
-      for (const other of points.slice(0, at)) expect(Math.hypot(other.x - x, other.y - y)).toBeGreaterThanOrEqual(2 * radius);
+test.each([10, 40])(
+  "a network of %i agents always gets the same places, within the canvas and apart",
+  (count) => {
+    const links = range(count - 1).flatMap((at): MapLink[] => [
+      [at, at + 1],
+      ...(at % 3 === 0 && at + 7 < count ? [[at, at + 7] as const] : []),
+    ]);
+    const layout = layOutGraph(count, links, null);
+    expect(layOutGraph(count, links, null)).toEqual(layout);
+    for (const canvas of [
+      { width: 650, height: 280 },
+      { width: 340, height: 420 },
+    ]) {
+      const { places, radius } = fitGraph(range(count).map(String), layout, canvas);
+      const points = [...places.values()];
+      expect(radius).toBeGreaterThanOrEqual(6);
+      for (const [at, { x, y }] of points.entries()) {
+        expect(Math.min(x, y, canvas.width - x, canvas.height - y)).toBeGreaterThanOrEqual(radius);
+        for (const other of points.slice(0, at))
+          expect(Math.hypot(other.x - x, other.y - y)).toBeGreaterThanOrEqual(2 * radius);
+      }
     }
-  }
-});
+  },
+);
 
 test("no text of a crowded diagram covers another, and the current message has its whole text", () => {
   const messages = range(40).map((at): LaneMessage => {
@@ -33,5 +43,7 @@ test("no text of a crowded diagram covers another, and the current message has i
   expect(labels.map(({ text }) => text)).toContain("{:bid, 20}");
   expect(labels.length).toBeGreaterThan(2);
   for (const one of labels)
-    expect(labels.filter(({ x, y, width }) => y === one.y && x < one.x + one.width && one.x < x + width)).toEqual([one]);
+    expect(
+      labels.filter(({ x, y, width }) => y === one.y && x < one.x + one.width && one.x < x + width),
+    ).toEqual([one]);
 });

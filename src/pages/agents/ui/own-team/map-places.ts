@@ -90,7 +90,9 @@ export function placeInSpace(
   { box, locate, unit }: SpaceFrame,
 ): MapPlaces {
   const radius = clampRadius(
-    space.isBoard ? 0.5 * unit : Math.min(11, 0.15 * Math.sqrt((box.width * box.height) / rows.length) + 1.5),
+    space.isBoard
+      ? 0.5 * unit
+      : Math.min(rows.length > 12 ? 8 : 12, 0.15 * Math.sqrt((box.width * box.height) / rows.length) + 1.5),
   );
   const taken = new Map<string, number>();
   const places = rows.map(({ id, fields }): readonly [string, Point] => {

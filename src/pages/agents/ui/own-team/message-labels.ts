@@ -60,23 +60,23 @@ function listSpots(
     .filter(({ x }) => x >= room.left && x + width <= room.right);
 }
 
-function isCrossed(
+function countCrossings(
   { x, y, width }: Pick<MessageLabel, "x" | "y" | "width">,
   paths: readonly Path[],
-): boolean {
+): number {
   const corner = (right: number, down: number) => ({
     x: x + right * width,
     y: y + (down - 0.5) * (HEIGHT - 4),
   });
   const diagonals = [0, 1].map((down) => ({ a: corner(0, down), b: corner(1, 1 - down) }));
-  return paths.some(({ from, to }) =>
+  return paths.filter(({ from, to }) =>
     diagonals.some((diagonal) => segmentsCross({ a: from, b: to }, diagonal)),
-  );
+  ).length;
 }
 
 /**
- * The current messages and the first of each kind get their whole text, if need be across an arrow. Each other message gets its text,
- * or the text without its tag, where no arrow crosses it. `paths` has the arrow of each message.
+ * The current messages and one of each kind get their whole text, if need be across an arrow. Each other message gets its text, or
+ * the text without its tag, where no arrow crosses it. `paths` has the arrow of each message.
  */
 export function placeLabels(
   messages: readonly LaneMessage[],
@@ -84,29 +84,37 @@ export function placeLabels(
   room: Room,
 ): readonly MessageLabel[] {
   const placed: MessageLabel[] = [];
-  const rankOf = (message: LaneMessage): number =>
-    message.isCurrent ? 0 : messages.find(({ kind }) => kind === message.kind) === message ? 1 : 2;
   const isFree = ({ x, y, width }: MessageLabel): boolean =>
     placed.every(
       (other) =>
         Math.abs(other.y - y) >= HEIGHT || x > other.x + other.width + GAP || other.x > x + width + GAP,
     );
-  for (const [at, message] of [...messages.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b))) {
-    const path = paths[at] as Path;
-    const isRepeat = ({ message: other, x, y, width }: MessageLabel): boolean =>
-      other.text === message.text &&
-      ((other.from === message.from && other.sentUs === message.sentUs) ||
-        (other.to === message.to &&
-          Math.hypot(x + width / 2 - path.to.x, (y - path.to.y) / 3) < REPEAT_DISTANCE));
-    if (placed.some(isRepeat)) continue;
-    const spotsFor = (text: string): readonly MessageLabel[] =>
-      text === "" ? [] : listSpots(message, path, shortened(text, LENGTH_MAX), room).filter(isFree);
-    const whole = spotsFor(message.text);
-    const isClear = (spot: MessageLabel): boolean => !isCrossed(spot, paths);
-    const spot =
-      whole.find(isClear) ??
-      (rankOf(message) < 2 ? whole[0] : undefined) ??
-      spotsFor(dropKind(message)).find(isClear);
+  const pathOf = (message: LaneMessage): Path => paths[messages.indexOf(message)] as Path;
+  const isTold = (message: LaneMessage): boolean =>
+    placed.some(({ message: other, x, width }) => {
+      const isSameFan = other.from === message.from && other.sentUs === message.sentUs;
+      const isNear =
+        other.to === message.to && Math.abs(x + width / 2 - pathOf(message).to.x) < REPEAT_DISTANCE;
+      return other === message || (other.text === message.text && (isSameFan || isNear));
+    });
+  const spotsOf = (message: LaneMessage, text = message.text): readonly MessageLabel[] =>
+    text === "" ? [] : listSpots(message, pathOf(message), shortened(text, LENGTH_MAX), room).filter(isFree);
+  const findClear = (spots: readonly MessageLabel[]) =>
+    spots.find((spot) => countCrossings(spot, paths) === 0);
+  const placeBest = (spots: readonly MessageLabel[]): void => {
+    const rank = () =>
+      spots.map((spot) => ({ spot, count: countCrossings(spot, paths) })).sort((a, b) => a.count - b.count);
+    const best = findClear(spots) ?? rank()[0]?.spot;
+    if (best !== undefined) placed.push(best);
+  };
+  for (const message of messages) if (message.isCurrent && !isTold(message)) placeBest(spotsOf(message));
+  for (const kind of new Set(messages.map((one) => one.kind)))
+    if (!placed.some(({ message }) => message.kind === kind))
+      placeBest(messages.filter((one) => one.kind === kind).flatMap((one) => spotsOf(one)));
+  for (const message of messages) {
+    const spot = isTold(message)
+      ? undefined
+      : (findClear(spotsOf(message)) ?? findClear(spotsOf(message, dropKind(message))));
     if (spot !== undefined) placed.push(spot);
   }
   return placed;
@@ -121,6 +129,6 @@ export function findClearX(
   const width = (CHARACTER_WIDTH + 0.4) * text.length;
   const passing = paths.filter((path) => (path.from.y - y) * (path.to.y - y) < 0);
   for (let x = from + GAP; x + width + 2 <= to; x += 2 * GAP)
-    if (!isCrossed({ x: x - 2, y, width: width + GAP }, passing)) return x;
+    if (countCrossings({ x: x - 2, y, width: width + GAP }, passing) === 0) return x;
   return undefined;
 }

@@ -84,7 +84,15 @@ function Network(props: SceneProps): ReactNode {
   const copies = props.data.rows.flatMap(({ id, agent, isCopy }): (readonly [string, Point])[] => {
     const { x = 0, y = 0 } = fit.places.get(agent) ?? {};
     return isCopy
-      ? [[id, { x: x + (x < width / 2 ? 1.5 : -1.5) * radius, y: y + (y < height / 2 ? 1 : -1) * radius }]]
+      ? [
+          [
+            id,
+            {
+              x: x + (x < width - 2.5 * radius ? 1.5 : -1.5) * radius,
+              y: y + (y < 2 * radius ? 1 : -1) * radius,
+            },
+          ],
+        ]
       : [];
   });
   return (
@@ -192,9 +200,11 @@ function Agents(props: SceneProps & MapPlaces): ReactNode {
     return from && to ? { ...arrow, path: betweenRims({ from, to }, radius) } : [];
   });
   const pathsOf = (isLost: boolean) => drawn.flatMap((one) => (one.isLost === isLost ? one.path : []));
-  const titled = drawn.filter(
-    ({ from, to }) => drawn.length <= TEXTS_MAX || from === selected || to === selected,
-  );
+  const hasFewTexts = drawn.length <= TEXTS_MAX || new Set(drawn.map(({ text }) => text)).size <= 1;
+  const titled = drawn.filter(({ from, to }) => hasFewTexts || from === selected || to === selected);
+  // In a space, the numbers of a crowd would hide its pattern.
+  const isCrowd = props.map.space !== null && data.rows.length > 12;
+  const isNumbered = !isCrowd && radius >= (props.map.agents.length < 100 ? 11 : 14);
   return (
     <>
       <Arrows paths={pathsOf(false)} isLost={false} size={Math.min(9, radius + 2)} />
@@ -208,12 +218,12 @@ function Agents(props: SceneProps & MapPlaces): ReactNode {
             colour={colourOf(field === null ? undefined : row.fields?.[field.name])}
             state={findAgentState(row)}
             isSelected={row.id === selected}
-            radius={radius}
+            {...{ radius, isNumbered }}
             {...(places.get(row.id) as Point)}
           />
         ))}
       </AgentList>
-      {listTexts(titled, canvas.width).map(({ text, x, y, isLost }) => (
+      {listTexts(titled, props, canvas.width).map(({ text, x, y, isLost }) => (
         <text
           key={text}
           className="team-text"
@@ -230,8 +240,12 @@ function Agents(props: SceneProps & MapPlaces): ReactNode {
 
 type Segment = { readonly from: Point; readonly to: Point };
 
-/** Each different text once, beside the middle of its arrow, unless it would cover another. */
-function listTexts(arrows: readonly (OwnArrow & { readonly path: Segment })[], width: number) {
+/** Each different text once, beside the middle of its arrow, unless it would cover another or an agent. */
+function listTexts(
+  arrows: readonly (OwnArrow & { readonly path: Segment })[],
+  { places, radius }: MapPlaces,
+  width: number,
+) {
   const texts: (Point & Pick<OwnArrow, "text" | "isLost">)[] = [];
   for (const { path, isLost, text: whole } of arrows) {
     const text = shortened(whole, 28);
@@ -240,7 +254,10 @@ function listTexts(arrows: readonly (OwnArrow & { readonly path: Segment })[], w
     const isClear = (other: (typeof texts)[number]): boolean =>
       other.text !== text &&
       (Math.abs(other.y - y) > 15 || Math.abs(other.x - x) > half + textWidth(other.text) / 2);
-    if (texts.length < TEXTS_MAX && texts.every(isClear)) texts.push({ text, x, y, isLost });
+    const isApart = (agent: Point): boolean =>
+      Math.abs(agent.y - y) > radius + 5 || Math.abs(agent.x - x) > radius + half;
+    if (texts.length < TEXTS_MAX && texts.every(isClear) && [...places.values()].every(isApart))
+      texts.push({ text, x, y, isLost });
   }
   return texts;
 }

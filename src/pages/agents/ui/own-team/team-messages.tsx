@@ -110,6 +110,7 @@ interface Layout {
   /** The ends of the lanes. */
   readonly left: number;
   readonly right: number;
+  readonly top: number;
   readonly bottom: number;
   readonly pitch: number;
   readonly rows: ReadonlyMap<string, number>;
@@ -129,7 +130,7 @@ function layOut(
   const ids = [...lanes.map(({ id }) => id), ...(hasOthers ? [OTHERS] : [])];
   const left = Math.max(hasOthers ? 50 : 0, MARK_ROOM + (isNarrow ? 0 : nameWidth));
   const bottom = height - AXIS_HEIGHT * (isNarrow && hasScope ? 2 : 1);
-  const top = sequence.faults.length > 0 ? AXIS_HEIGHT : 0;
+  const top = sequence.faults.length > 0 ? AXIS_HEIGHT + 3 : 0;
   const pitch = (bottom - top) / Math.max(1, ids.length);
   const scale = createScale(sequence);
   // The lanes go on at both ends, where they show the first and the last state.
@@ -137,7 +138,7 @@ function layOut(
   const xOf = (us: number): number =>
     us < scale.startUs ? left : start + (end - start) * Math.min(1, scale.shareAt(us));
   const rows = new Map(ids.map((id, at) => [id, Math.round(top + (at + 0.5) * pitch)]));
-  return { isNarrow, left, right: width, bottom, pitch, rows, scale, xOf };
+  return { isNarrow, left, right: width, top, bottom, pitch, rows, scale, xOf };
 }
 
 function Scene(props: Props & { readonly canvas: Canvas }): ReactNode {
@@ -159,7 +160,7 @@ function Scene(props: Props & { readonly canvas: Canvas }): ReactNode {
   const othersY = layout.rows.get(OTHERS);
   return (
     <g className="team-sequence">
-      <SequencePlot {...layout} {...{ messages, kinds, inset }} top={0}>
+      <SequencePlot {...layout} {...{ messages, kinds, inset }} openUs={sequence.openUs}>
         <AgentList {...props} rows={data.rows}>
           {rows.map((row, at) => (
             <Lane
@@ -236,6 +237,7 @@ function Lane({ lane, row, name, layout, colourOf, inset, isSelected }: LaneProp
       radius={Math.min(13, Math.floor(layout.pitch / 2))}
       colour={colourOf(lane.values.at(-1)?.[1])}
       state={findAgentState(row)}
+      isNumbered
       {...{ x, y, isSelected }}
     >
       <Label at={{ x: MARK_ROOM - x, y: 0 }} anchor="start">
@@ -268,16 +270,24 @@ interface TextsProps {
 /** The texts of the messages, and each stretch's value where no arrow crosses it. */
 function Texts({ sequence, layout, inset, field }: TextsProps): ReactNode {
   const { rows, pitch, right } = layout;
-  const paths = sequence.messages.map((message) => traceMessage(message, { ...layout, inset }));
+  const paths = sequence.messages.map((message) =>
+    traceMessage(message, { ...layout, inset, openUs: sequence.openUs }),
+  );
   const perGap = Math.max(1, Math.floor((pitch - 2 * inset) / 16));
   const lines = [...rows.values()]
     .slice(0, -1)
     .flatMap((y) => Array.from({ length: perGap }, (_, at) => y + pitch / 2 + 16 * (at - (perGap - 1) / 2)));
+  const crosses = sequence.faults.flatMap(({ fromUs }) =>
+    [-6, 6]
+      .map((side) => layout.xOf(fromUs) + side)
+      .map((x) => ({ from: { x, y: 0 }, to: { x, y: layout.bottom } })),
+  );
   const values = sequence.lanes.flatMap((lane) =>
     listStretches(lane, layout).flatMap(({ value, from, to }) => {
       const text = value === true ? field : value === false || value === undefined ? "" : valueText(value);
       const y = rows.get(lane.id) ?? 0;
-      const x = text === "" || inset < 6 ? undefined : findClearX(text, { from, to, y }, paths);
+      const x =
+        text === "" || inset < 6 ? undefined : findClearX(text, { from, to, y }, [...paths, ...crosses]);
       return x === undefined ? [] : { text, x, y };
     }),
   );
@@ -305,7 +315,7 @@ function Texts({ sequence, layout, inset, field }: TextsProps): ReactNode {
   );
 }
 
-/** Each fault is a line with a band for its duration, and a cross on the lanes that it ended. Of two close labels, the newer is shown. */
+/** Each fault is a line with a bar for its duration, and a cross on the lanes that it ended. Of two close labels, the newer is shown. */
 function Faults({
   sequence,
   layout,
@@ -322,12 +332,7 @@ function Faults({
     if (hasLabel) freeUntil = labelX - 8;
     return (
       <g key={at} className="team-fault">
-        <rect
-          x={x}
-          y={AXIS_HEIGHT}
-          width={(toUs === null ? right : xOf(toUs)) - x}
-          height={bottom - AXIS_HEIGHT}
-        />
+        <rect x={x} y={AXIS_HEIGHT} width={(toUs === null ? right : xOf(toUs)) - x} height={3} />
         {fromUs >= scale.startUs && <path d={`M${x} ${AXIS_HEIGHT}V${bottom}`} />}
         {fromUs >= scale.startUs &&
           hit.map((id) => <Badge key={id} at={{ x, y: rows.get(id) ?? 0 }} sign="cross" radius={7} />)}

@@ -101,7 +101,7 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
             ))}
           </ul>
         )}
-        <div className="team-cards" data-picture={data.picture}>
+        <div className="team-cards" data-picture={data.picture} data-square={isSquare(data)}>
           <PictureCard {...{ data, push }} />
           <div className="team-below">
             {results.length > 0 && <ResultCard {...{ data, push }} chosen={params["result"]} />}
@@ -112,6 +112,12 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
       </div>
     </Page>
   );
+}
+
+/** Whether the picture is a space that is about as high as wide, which leaves room for the charts beside it. */
+function isSquare({ map }: OwnTeamData): boolean {
+  const { x, y } = map?.space ?? {};
+  return x !== undefined && y !== undefined && x[1] - x[0] <= 1.3 * (y[1] - y[0]);
 }
 
 interface CardProps {
@@ -171,7 +177,7 @@ function Conditions({ data: { conditions } }: Pick<CardProps, "data">): ReactNod
   const texts = untold.map(
     ({ name, heldAtUs }) => `${capitalize(name)}: ${heldAtUs === null ? "not yet" : exactSeconds(heldAtUs)}`,
   );
-  return <p className="hint team-caption">{texts.join(" · ")}</p>;
+  return <span className="team-messages">{texts.join(" · ")}</span>;
 }
 
 function ResultCard({ data, push, chosen }: CardProps & { readonly chosen: unknown }): ReactNode {
@@ -193,9 +199,9 @@ function ResultCard({ data, push, chosen }: CardProps & { readonly chosen: unkno
         ) : (
           <h3>{results.length > 1 ? "Results" : capitalize(first.name)}</h3>
         )}
+        <Conditions data={data} />
       </header>
       <ResultChart {...{ results, spanS, faults }} />
-      <Conditions data={data} />
     </section>
   );
 }
@@ -217,6 +223,7 @@ function ChartCard({ data, push }: CardProps): ReactNode {
         ) : (
           <h3>{field?.type === "category" ? chartTitle(field) : "Over time"}</h3>
         )}
+        {results.length === 0 && <Conditions data={data} />}
       </header>
       {field === null || field.type === "text" ? (
         <p className="team-hint">
@@ -230,7 +237,6 @@ function ChartCard({ data, push }: CardProps): ReactNode {
       {field?.type === "number" && field.mayDip && messages.lost === 0 && (
         <p className="hint team-caption">The sum omits messages that are under way.</p>
       )}
-      {results.length === 0 && <Conditions data={data} />}
     </section>
   );
 }

@@ -26,9 +26,6 @@ export const FLUID = {
   narrow: { width: 340, height: 420 },
 } as const;
 
-/** The least radius of a mark that has room for the agent's number. */
-const NUMBERED_RADIUS_MIN = 11;
-
 const ListId = createContext("");
 
 interface AgentListProps extends TeamPictureProps {
@@ -85,6 +82,7 @@ interface AgentMarkProps {
   readonly colour: string;
   readonly state: AgentState;
   readonly isSelected: boolean;
+  readonly isNumbered: boolean;
   readonly children?: ReactNode;
 }
 
@@ -95,7 +93,7 @@ function traceHexagon(radius: number): string {
 
 /** One option of an `AgentList`. Its props are plain values, so that only the agents that change are rendered again. */
 export const AgentMark = memo(function AgentMark(props: AgentMarkProps): ReactNode {
-  const { id, label, x, y, radius, colour, state, isSelected, children } = props;
+  const { id, label, x, y, radius, colour, state, isSelected, isNumbered, children } = props;
   const number = labelAgent(id.replace(/@.*/, ""));
   return (
     <g
@@ -112,9 +110,7 @@ export const AgentMark = memo(function AgentMark(props: AgentMarkProps): ReactNo
       {children}
       {isSelected && <path className="team-halo" d={traceHexagon(radius + 4)} />}
       <path className="team-body" d={traceHexagon(radius)} />
-      {radius >= NUMBERED_RADIUS_MIN + 3 * Math.max(0, number.length - 2) && (
-        <text className="team-number">{number}</text>
-      )}
+      {isNumbered && <text className="team-number">{number}</text>}
       {(state === "down" || state === "troubled") && (
         <Badge
           at={{ x: 0.8 * radius, y: -0.75 * radius }}

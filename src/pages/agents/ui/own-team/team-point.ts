@@ -2,7 +2,8 @@
 
 import { formatRoundedDuration } from "../../../../analysis/figures/numbers.ts";
 import { labelAgent, listed, listedUpTo, pluralize } from "../../../../engine/base/index.ts";
-import type { ChosenField, FieldLine, OwnTeamData } from "../../view/own-team/assigns.ts";
+import type { Fields } from "../../../../platform/cluster/index.ts";
+import type { ChosenField, FieldLine, OwnTeamData, TeamSequence } from "../../view/own-team/assigns.ts";
 import { exactSeconds, introduction, valueText } from "./team-words.ts";
 
 /** The sentence names at most this many conditions. The chart's card has the others. */
@@ -12,7 +13,10 @@ const [VALUES_TOLD_MAX, AGENTS_TOLD_MAX] = [3, 3];
 /** Fields whose values say what an agent is. */
 const DESCRIBES_AGENT = /^(health|state|status|colou?r)$/;
 
-export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+/** A name such as `q.a` stays as it is in the code. */
+export function capitalize(text: string): string {
+  return /[._]/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
+}
 
 /** A figure in a sentence has three significant digits, or all of a whole number. */
 const tell = (value: number): string =>
@@ -44,8 +48,33 @@ function describeCategories({ name, lines }: ChosenField & { readonly type: "cat
           `${at === 0 ? pluralize(count, "agent is", "agents are") : count} ${value.replace(/^:/, "")}`,
       ),
     );
-  const parts = held.map(({ value, count }) => `${value} for ${count}`);
-  return `${capitalize(name)} is ${listedUpTo(VALUES_TOLD_MAX, parts)} ${parts.length > VALUES_TOLD_MAX + 1 ? "values" : "agents"}`;
+  const parts = held.map(
+    ({ value, count }, at) => `${value} for ${at === 0 ? pluralize(count, "agent") : count}`,
+  );
+  return `${capitalize(name)} is ${listedUpTo(VALUES_TOLD_MAX, parts)}${parts.length > VALUES_TOLD_MAX + 1 ? " values" : ""}`;
+}
+
+/** A value that several lanes have had in turn, and never two at once, as with a lock or a token. Of several, it is the one held longest. */
+function findExclusiveValue({ lanes, messages }: TeamSequence): Fields[string] | undefined {
+  const [startUs, endUs] = [
+    messages[0]?.sentUs ?? 0,
+    Math.max(...lanes.map(({ values }) => values.at(-1)?.[0] ?? 0)) + 1,
+  ];
+  const holds = lanes.flatMap(({ id, values }) =>
+    values.map(([fromUs, value], at) => ({
+      id,
+      value,
+      fromUs: Math.max(startUs, fromUs),
+      toUs: values[at + 1]?.[0] ?? endUs,
+    })),
+  );
+  const candidates = [...new Set(holds.map(({ value }) => value))].flatMap((value) => {
+    const own = holds.filter((hold) => hold.value === value).sort((a, b) => a.fromUs - b.fromUs);
+    const isInTurn = own.every(({ fromUs }, at) => fromUs >= (own[at - 1]?.toUs ?? 0));
+    const heldUs = own.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0);
+    return isInTurn && new Set(own.map(({ id }) => id)).size > 1 ? { value, heldUs } : [];
+  });
+  return candidates.sort((a, b) => b.heldUs - a.heldUs)[0]?.value;
 }
 
 function describeNumbers(
@@ -66,7 +95,8 @@ function describeNumbers(
     return describeAll(held.length, name, tell(low));
   if (held.length <= AGENTS_TOLD_MAX)
     return `${capitalize(name)} is ${listed(held.map(({ who, value }) => `${tell(value)} for ${who}`))}`;
-  const spread = `${capitalize(name)} ranges from ${tell(low)} to ${tell(high)}`;
+  const hasConverged = high - low < 0.1 * (field.extent[1] - field.extent[0]);
+  const spread = `The values of ${name} ${hasConverged ? "have converged to" : "lie"} between ${tell(low)} and ${tell(high)}`;
   if (statistic === "each" || lines[0] === undefined) return spread;
   const sums = lines[0].points.map(([, value]) => value);
   // A sum that only dips while a message carries a part of it has not changed.
@@ -92,6 +122,10 @@ function describeField(data: OwnTeamData): string | undefined {
   const told = sequence !== null && rows.length > AGENTS_TOLD_MAX ? (colouring ?? field) : field;
   const lastStep = sequence?.phases.at(-1)?.caption;
   if (told === null || told.type === "text") return lastStep;
+  const exclusive =
+    sequence && told.type === "category" && !told.burstS ? findExclusiveValue(sequence) : undefined;
+  if (exclusive !== undefined)
+    return `In the time shown, ${told.name} is ${exclusive} for only one agent at a time.`;
   if (told.type === "category" && isFlag(told) && told.burstS === undefined && lastStep) return lastStep;
   if (told.type === "category" && isProperColouring(data, told.name))
     return `No two neighbours have the same ${told.name}.`;

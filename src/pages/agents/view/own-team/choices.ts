@@ -5,10 +5,10 @@
  */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import type { Node } from "../../../../engine/kernel/index.ts";
 import {
   CATEGORIES_MAX,
   CATEGORY_LENGTH_MAX,
+  countMessageEvents,
   type Fields,
   hasReplied,
   ownAgentsIn,
@@ -21,6 +21,8 @@ import type { Team } from "./team-past.ts";
 
 const PICTURES: readonly PictureName[] = ["rows", "messages", "map"];
 const SAMPLES_READ = 12;
+/** A team that has sent nothing by this time is no protocol. */
+const SILENT_AFTER_US = 5_000_000;
 /** These fields change in most models, and say little about any. */
 const BOOKKEEPING = /^(x|y|neighbou?rs|(round|generation|step|tick|clock|time|seq|task)s?|.*(_ms|Ms|_at))$/;
 
@@ -28,14 +30,15 @@ const BOOKKEEPING = /^(x|y|neighbou?rs|(round|generation|step|tick|clock|time|se
  * Agents with positions get the map. A small team gets Messages if it is a protocol: its agents answer each other, have different
  * roles, or take no steps of their own. Of the rest, those with neighbours get the map.
  */
-export function choosePicture(nodes: readonly Node[], map: TeamMap, wanted: string): PictureName {
+export function choosePicture({ nodes, nowUs }: Run["world"], map: TeamMap, wanted: string): PictureName {
   const chosen = PICTURES.find((one) => one === wanted);
   if (chosen !== undefined) return chosen;
   if (map.space !== null) return "map";
   const kinds = ownTeamOf(nodes[0])?.kinds.filter(({ count }) => count > 0) ?? [];
   const size = kinds.reduce((sum, { count }) => sum + count, 0);
   const isProtocol = kinds.length > 1 || kinds.every(({ hasStep }) => !hasStep) || hasReplied(nodes);
-  if (size > 1 && size <= LANES_MAX && isProtocol) return "messages";
+  const isSilent = nowUs > SILENT_AFTER_US && countMessageEvents(nodes) === 0;
+  if (size > 1 && size <= LANES_MAX && isProtocol && !isSilent) return "messages";
   return map.links.length > 0 ? "map" : "rows";
 }
 
@@ -43,6 +46,8 @@ interface FieldFacts {
   readonly name: string;
   readonly type: "category" | "integer" | "fraction" | "text";
   readonly hasChanged: boolean;
+  /** Whether every agent began with 0, as with a score or a count. */
+  readonly isTally: boolean;
   /** Whether the agents have different values now. */
   readonly differs: boolean;
   /** Whether every agent has it. */
@@ -90,8 +95,9 @@ function surveyFields({ samples }: Run, { rows, past }: Team, picture: PictureNa
       hasChanged ||= fields[name] !== (past.first.get(agent) ?? fields)[name];
     }
     const now = rows.flatMap(({ fields }) => valueIn(fields, name));
+    const isTally = [...past.first.values()].every((fields) => (fields[name] ?? 0) === 0);
     const differs = new Set(now).size > 1;
-    return { name, type: typeOf(values), hasChanged, differs, isCommon: now.length === rows.length };
+    return { name, type: typeOf(values), hasChanged, isTally, differs, isCommon: now.length === rows.length };
   });
 }
 
@@ -110,17 +116,18 @@ export function chooseFields(run: Run, team: Team, picture: PictureName, wanted:
   const changing = telling.filter(({ hasChanged, name }) => hasChanged && !/\.agent_\d+/.test(name));
   const categories = changing.filter(({ type }) => type === "category");
   const category = categories.find(({ isCommon }) => isCommon) ?? categories[0];
+  const integers = changing.filter(({ type }) => type === "integer");
   const number =
-    changing.find(({ type }) => type === "fraction") ?? changing.find(({ type }) => type === "integer");
+    changing.find(({ type }) => type === "fraction") ??
+    integers.find(({ isTally }) => isTally) ??
+    integers[0];
   const constant = telling.filter(
     ({ hasChanged, differs, name }) => !hasChanged && differs && !name.includes("."),
   );
-  const anyCategory = picture === "rows" ? undefined : telling.find(({ type }) => type === "category");
-  const fallback =
-    plain.find(({ hasChanged }) => hasChanged) ?? anyCategory ?? telling[0] ?? plain[0] ?? all[0];
+  const fallback = plain.find(({ hasChanged }) => hasChanged) ?? telling[0] ?? plain[0] ?? all[0];
   // The lanes already show a category over time.
   const charted = (picture === "messages" ? (number ?? category) : (category ?? number)) ?? fallback;
-  const group = picture === "map" ? constant.find(({ type }) => type === "category") : undefined;
+  const group = (picture === "map" ? constant : telling).find(({ type }) => type === "category");
   const colouring = picture === "rows" ? charted : (category ?? group ?? charted);
   const chosen = names.find((name) => name === wanted) ?? names.find((name) => name.startsWith(`${wanted}.`));
   return {

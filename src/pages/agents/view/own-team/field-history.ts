@@ -10,6 +10,7 @@ import {
   type CurvePoint,
   type Fields,
   featureSample,
+  indexOfAgent,
   type MessageCounts,
   ownAgentsIn,
   TEAM_RESULTS,
@@ -132,14 +133,20 @@ function chooseStatistic(seconds: readonly Second[], numbers: readonly number[])
   return widthOf(means) > 0.1 * whole && widthOf(now) > 0.5 * whole ? "mean" : "each";
 }
 
-/** Each single change of a field, if all are known and lie so close together that samples would miss them. */
+/** Each single change of a field, if all the team's changes are known and lie so close together that samples would miss them. */
 function burstOf(
   { first, changes, isComplete }: TeamPast,
   name: string,
 ): { readonly spanS: readonly [number, number]; readonly moments: readonly Second[] } | undefined {
   const own = changes.filter(({ before, after }) => before[name] !== after[name]);
-  const [fromUs, toUs] = [own[0]?.atUs, own.at(-1)?.atUs];
-  if (!isComplete || fromUs === undefined || toUs === undefined || toUs - fromUs > BURST_MAX_US)
+  const [fromUs, toUs] = [changes[0]?.atUs, changes.at(-1)?.atUs];
+  if (
+    !isComplete ||
+    own.length === 0 ||
+    fromUs === undefined ||
+    toUs === undefined ||
+    toUs - fromUs > BURST_MAX_US
+  )
     return undefined;
   const spanS = [(Math.floor(fromUs / 10_000) - 1) / 100, (Math.ceil(toUs / 10_000) + 1) / 100] as const;
   const values = new Map(
@@ -208,5 +215,7 @@ function linesOfAgents(seconds: readonly Second[]): readonly FieldLine[] {
       lines.get(agent)?.push([atS, value]);
     }
   }
-  return [...lines].map(([name, points]) => ({ name, points }));
+  return [...lines]
+    .map(([name, points]) => ({ name, points }))
+    .sort((a, b) => indexOfAgent(a.name) - indexOfAgent(b.name));
 }

@@ -58,7 +58,7 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamDa
   }));
   const team = { rows, past: readTeamPast(world.nodes, rows) };
   const map = readMap(run, team);
-  const shown = choosePicture(world.nodes, map, textParam(params, "picture"));
+  const shown = choosePicture(world, map, textParam(params, "picture"));
   const isProtocol = shown === "messages";
   const { names, charted, colouring, remark } = chooseFields(run, team, shown, textParam(params, "field"));
   const read = (name: string | undefined): ChosenField | null =>
