@@ -48,7 +48,6 @@ test("released links to a list of Events, its key, and links without navigation 
 }) => {
   await openPaused(page, "#/run/partition-3-2?v=6&t=2&lens=events&show=tab:trace");
   await expect(page.getByRole("combobox", { name: "Source of events" })).toHaveValue("trace");
-  await goTo(page, "Cluster");
   await page.getByRole("button", { name: "History" }).press("Enter");
   await expect(page.getByRole("main").getByRole("list", { name: /^Narration so far/ })).toContainText(
     "leader",
@@ -57,7 +56,7 @@ test("released links to a list of Events, its key, and links without navigation 
   await page.keyboard.press("6");
   await expect(page.getByRole("region", { name: "Key events over time" })).toBeVisible();
 
-  await openPaused(page, "#/run/partition-3-2?v=6&t=3&lens=stage&lock=lens,tools");
+  await openPaused(page, "#/run/partition-3-2?v=6&t=3&lens=telemetry&lock=lens,tools");
   for (const name of [/^History/, /^Key events/]) {
     await page.getByRole("button", { name }).click();
     await expect(page.getByRole("dialog", { name })).toContainText("leader");

@@ -5,6 +5,7 @@ import { type Browser, expect, type Page } from "playwright/test";
 import decodeQr from "qr/decode.js";
 import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
+import { openQuiz } from "./frame.ts";
 import { inPage, openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 
