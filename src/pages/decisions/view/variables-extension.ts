@@ -79,25 +79,34 @@ export function createVariablesExtension(): ViewExtension<"variables"> {
 /** A trial that has ended never changes. */
 const evidences = new WeakMap<Trial, Evidence>();
 
-/** The nodes keep only their newest windows. Before those, the figures are the pooled ones of the trials in the Raft log. */
-function readEarlierPoints(run: Run, { source, quantity, current }: ObjectiveSeries) {
+type Point = readonly [atS: number, value: number];
+
+/**
+ * The nodes keep only their newest windows. Before those, the figures are the pooled ones of the trials in the Raft log.
+ * Each holds for the time of its trial, and the line has a gap between two trials.
+ */
+function readEarlierPoints(
+  run: Run,
+  { source, quantity, current }: ObjectiveSeries,
+): Record<"inForce" | "tried", readonly Point[]> {
   const { nodes } = run.world;
   const timesOf = trialTimesIn(run);
-  const ended = readTuning(nodes).trials.flatMap((trial) => {
-    const atS = (timesOf(trial).endedUs ?? Infinity) / SECOND_US;
-    if (source !== "live" || trial.source !== "live" || atS >= (current[0]?.[0] ?? 0)) return [];
+  const [inForce, tried]: [Point[], Point[]] = [[], []];
+  for (const trial of source === "live" ? readTuning(nodes).trials : []) {
+    const { startedUs, endedUs } = timesOf(trial);
+    const [fromS, toS] = [(startedUs ?? Infinity) / SECOND_US, (endedUs ?? Infinity) / SECOND_US];
+    if (trial.source !== "live" || Math.max(fromS, toS) >= (current[0]?.[0] ?? 0)) continue;
     const evidence = evidences.get(trial) ?? readEvidence(nodes, trial);
     evidences.set(trial, evidence);
-    return evidence.pooled && evidence.quantity.name === quantity.name
-      ? { atS, isInForce: isProbation(trial), ...evidence.pooled }
-      : [];
-  });
-  return {
-    inForce: ended
-      .map(({ atS, isInForce, before, after }) => [atS, isInForce ? after : before] as const)
-      .sort(([a], [b]) => a - b),
-    tried: ended.flatMap(({ atS, isInForce, after }) => (isInForce ? [] : [[atS, after] as const])),
-  };
+    if (evidence.pooled === null || evidence.quantity.name !== quantity.name) continue;
+    const { before, after } = evidence.pooled;
+    // In a probation and a holdback, the new value is the one in force.
+    const isNewInForce = trial.purpose === "probation" || trial.purpose === "holdback";
+    if (!isNewInForce) tried.push([toS, after]);
+    const level = isNewInForce ? after : before;
+    if (fromS >= (inForce.at(-1)?.[0] ?? 0)) inForce.push([fromS, level], [toS, level], [toS, Number.NaN]);
+  }
+  return { inForce, tried };
 }
 
 function curveOf(run: Run, series: ObjectiveSeries): MetricCurve {

@@ -9,7 +9,7 @@ export interface Area extends Point {
 }
 
 /** The heights of the parts of the vote's column. A side grows with the room that there is. */
-export const VOTE_ROWS = { heading: 28, sideMin: 124, sideMax: 260 } as const;
+export const VOTE_ROWS = { heading: 28, sideMin: 124, sideMax: 320 } as const;
 
 /** The compact width keeps the plot and the vote side by side in a chapter's column of text. */
 const WIDTHS = { full: 1_000, compact: 720, narrow: 350 } as const;

@@ -235,13 +235,10 @@ function PointLabels({ marks, frame, limits, handles, isUntried }: PointsProps):
     .sort((a, b) => Number(b.isInForce) - Number(a.isInForce) || Number(b.isRequired) - Number(a.isRequired))
     .slice(0, LABELS_MAX);
   const places = placeLabels(labelled, frame, limits, handles);
-  // The note keeps to the half of the plot that the horizontal limit and its handle leave free.
-  const isLimitLow = limits.some(({ y }) => y > frame.y + frame.height / 2);
-  const noteY = frame.y + (isLimitLow ? 0.3 : 0.55) * frame.height;
   return (
     <g className="decisions-points">
       {isUntried || marks.length === 0 ? (
-        <Label at={{ x: frame.x + frame.width / 2, y: noteY }} tone="neutral">
+        <Label at={{ x: frame.x + 12, y: frame.y + 24 }} anchor="start" tone="neutral">
           No trial has a result yet
         </Label>
       ) : null}
