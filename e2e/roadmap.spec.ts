@@ -83,7 +83,7 @@ test("either side opens live with its fault, and the way back leads to the step"
   await expect(openStep(page)).toContainText("Failover");
   await steps(page).getByRole("button", { name: "Ignored backend" }).click();
   await page.getByRole("button", { name: "Open this run: before phase 1" }).click();
-  await advanceUntil(page.getByText(/name different holders/));
+  await advanceUntil(page.getByRole("gridcell", { name: /name different holders/ }));
   await expect(page.getByRole("region", { name: "Backends" })).toBeInViewport();
 });
 

@@ -126,7 +126,8 @@ export const optionalParts = [
     id: "types",
     test: /^node_modules\/@typescript\/|virtual:api-types|\/type-service\./,
   },
-  { id: "playground", test: /^src\/web\/playground\// },
+  // The Roadmap page shows the texts of roadmap-code.ts, and must stay precached.
+  { id: "playground", test: /^src\/web\/playground\/(?!roadmap-code\.ts)/ },
   { id: "editor", test: /^src\/web\/editor\/|^node_modules\/@codemirror\// },
   { id: "sandbox", test: /virtual:sandbox-(script|alerts)/ },
   // The worker that evaluates a supervision tree is built apart, with its own copy of Elixir.

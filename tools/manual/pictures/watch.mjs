@@ -83,6 +83,8 @@ export const RECIPES = {
   "roadmap.png": {
     link: "#/run/platform?set=edition:latest&t=1&lens=roadmap&show=step:calls",
     show: ".roadmap",
+    width: 1_160,
+    height: 720,
   },
   "editions.svg": { command: "mabeam run serving --until 2s" },
   "campaign.svg": { command: "mabeam campaign --plant raft_small_quorum" },

@@ -62,7 +62,7 @@ export const STEPS: { readonly [Id in FaultStep]: Step<FactsByStep[Id]> } = {
     // At exactly 2 s the agent manager would be the first to block, and the agents would queue there instead.
     setup: { parameters: ONE_NODE, plan: `at 2050 ms: suspend n1:${STORE} for 3 s` },
     seconds: 1,
-    page: "overview",
+    page: "processes",
     read: readCalls,
   },
   failover: {

@@ -113,12 +113,7 @@ const Steps = memo(function Steps({ step, more }: StepsProps): ReactNode {
   const onOpen = (side: SideIndex): void => {
     if (step === "scorecard") return;
     const sides = story.steps[step];
-    void openSide(
-      session,
-      sides[side],
-      story.seed,
-      `This is the run ${describeSide(sides, side).toLowerCase()}.`,
-    );
+    void openSide(session, sides[side], story.seed, describeSide(sides, side));
   };
   return (
     <div className="roadmap" data-step={step}>
