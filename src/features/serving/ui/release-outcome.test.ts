@@ -39,13 +39,20 @@ test("without a canary the same model reaches every user, and that is no good ou
     tone: "bad",
     text: "45% of the requests fail: 450 of 1000 in the last second.",
   });
-  expect(releaseOutcome({ ...calm, stable: null }, 1000, null, ["down", "down"]).text).toMatch(
-    /^No node is running/,
-  );
   expect(releaseOutcome(calm, 1000, { succeeded: 1000, failed: 0 }).tone).toBe("neutral");
   const withCanary = after(3, BAD).release.peakError;
   const { release, tone, text, step } = after(3, BAD, { kind: "promote_model" });
   expect({ tone, step }).toEqual({ tone: "bad", step: "roll_back" });
   expect(text).toMatch(/^Without a canary analysis the bad model/);
   expect(release.peakError).toBeGreaterThan(withCanary + 0.25);
+});
+
+test("with all nodes down, the versions are unknown, and the agents are not said to be training", () => {
+  const { run, after } = open(4);
+  expect(after(5).release.isUnknown).toBe(false);
+  const crashes = run.world.nodes.map(({ name }) => ({ kind: "crash_node", target: name }));
+  expect(after(1, ...crashes)).toMatchObject({
+    release: { isUnknown: true },
+    text: "No node is running, so no model answers.",
+  });
 });

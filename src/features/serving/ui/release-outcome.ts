@@ -41,11 +41,8 @@ export function releaseOutcome(
   release: Release,
   requestsPerSecond: number,
   lastSecond?: { readonly succeeded: number; readonly failed: number } | null,
-  nodes: readonly string[] = [],
 ): TopicOutcome {
-  // The nodes hold the list of versions, so without them it is unknown and not empty.
-  if (nodes.length > 0 && nodes.every((state) => state === "down"))
-    return { tone: "bad", text: "No node is running, so no model answers." };
+  if (release.isUnknown) return { tone: "bad", text: "No node is running, so no model answers." };
   const { tone, text: told } = ofRelease(release, requestsPerSecond);
   const exception =
     release.isPartitioned && release.stable !== null

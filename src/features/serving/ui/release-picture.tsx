@@ -188,14 +188,17 @@ function Version({ release, track, isNarrow }: TrackProps): ReactNode {
   const { width, height } = layout.box;
   const version = release[track];
   const title = capitalised(track);
+  const usual =
+    track === "stable" ? ["No model yet", "the agents are training"] : ["No canary", "nothing is on trial"];
+  const [absence, reason] = release.isUnknown ? ["No data", "no node is running"] : usual;
   if (version === null)
     return (
       <Box at={layout[track]} {...{ width, height }} tone="quiet" fill="dashed">
         <Label at={{ x: width / 2, y: height / 2 - 10 }} tone="quiet" isBold>
-          {track === "stable" ? "No model yet" : "No canary"}
+          {absence}
         </Label>
         <Label at={{ x: width / 2, y: height / 2 + 10 }} tone="quiet">
-          {track === "stable" ? "the agents are training" : "nothing is on trial"}
+          {reason}
         </Label>
       </Box>
     );

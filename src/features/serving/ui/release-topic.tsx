@@ -45,7 +45,7 @@ export function topicOf(input: TopicInput<"serving">, deferred?: TopicAction): T
       withdraw();
     },
   };
-  const outcome = releaseOutcome(release, settings.requestsPerSecond, lastSecond, input.run.cluster?.nodes);
+  const outcome = releaseOutcome(release, settings.requestsPerSecond, lastSecond);
   const peak =
     release.peakError === null
       ? ""

@@ -4,7 +4,12 @@ import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { EventName } from "../../../engine/kernel/index.ts";
 import { isNamed } from "../../../engine/world/domain-log.ts";
-import { featureSample, type RequestFigures, readStatus } from "../../../platform/cluster/index.ts";
+import {
+  featureSample,
+  memberNodes,
+  type RequestFigures,
+  readStatus,
+} from "../../../platform/cluster/index.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, type Tallies } from "../model/canary-analysis.ts";
 import { sourceOfFlawed } from "../model/flaws.ts";
@@ -55,6 +60,8 @@ export interface Release {
   readonly peakError: number | null;
   /** Whether a node is cut off, and so cannot learn of releases. */
   readonly isPartitioned?: boolean;
+  /** Whether all nodes are down. They hold the list of versions, which is then unknown and not empty. */
+  readonly isUnknown?: boolean;
 }
 
 function measuredOf(tallies: Tallies): ReleasedVersion["measured"] {
@@ -150,6 +157,7 @@ export function createReleaseReading(): (run: Run, registry: Registry | undefine
         .flatMap((record) => shown(record) ?? [])
         .filter(({ endedS }) => (endedS ?? nowS) > nowS - SECONDS_SHOWN),
       isPartitioned: readStatus(run.world).nodes.includes("cut_off"),
+      isUnknown: run.world.nowUs > 0 && memberNodes(run.world.nodes).every(({ up }) => !up),
       peakError: errors.length === 0 ? null : Math.max(...errors),
     };
   };

@@ -40,7 +40,10 @@ export function healthOutcome({
   alerts,
 }: ServicesData): TopicOutcome {
   const { word, cause, causeKind, healthy, total } = health;
-  const count = `${healthy} of ${total} service instances pass their health checks`;
+  const count =
+    total === 0
+      ? "No service runs, so there are no health checks"
+      : `${healthy} of ${total} service instances pass their health checks`;
   if (word === "Starting") return { tone: "pending", text: "The services are starting." };
   const stuck = services.find(({ pid }) => hung.some((one) => one.pid === pid));
   const hang = stuck && `${plainWords(stuck.name)} on ${stuck.node} hangs`;

@@ -89,7 +89,7 @@ function Alerts({ alerts, nodes }: Pick<ServicesData, "alerts" | "nodes">): Reac
         {firing > ALERTS_SHOWN ? <small> The Alerts tab has them all.</small> : null}
       </h3>
       <ul>
-        {alertsToShow(alerts).map((alert) => (
+        {alertsToShow(hasData ? alerts : []).map((alert) => (
           <li
             key={`${alert.rule} ${alert.subject} ${alert.firedAtUs}`}
             data-firing={alert.resolvedAtUs === null}
