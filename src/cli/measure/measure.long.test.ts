@@ -45,3 +45,28 @@ test("threads give the results of one thread for Elixir agents, and their fields
   });
   expect(coins.max).toBeGreaterThan(coins.min);
 });
+
+test("a model's results lead its table, and only JSON has the platform's figures", async () => {
+  const line = "measure examples/agents/ring-election.ex --until 2s --seeds 1 --threads 1";
+  const { stdout } = await runCommand(".", line.split(" "));
+  const ids = [...stdout.matchAll(/^ {2}(\S+)/gm)].map(([, id]) => id);
+  expect([ids[0], ids.at(-1)]).toEqual(["results/all_know_the_leader", "team/messages"]);
+  expect(ids).not.toContain("sent");
+  const { runs } = await inProcess(`${line} --json`);
+  expect(runs[0].results.sent).toBeGreaterThan(runs[0].results["team/messages"]);
+});
+
+test("a condition that never held ranks last", async () => {
+  const run = "examples/agents/ring-election.ex --until 1.5s --seeds 1 --threads 1 --json";
+  const { comparedBy, points, runs } = await inProcess(`measure ${run} --vary candidates=4,60`);
+  expect(comparedBy).toBe("results/all_know_the_leader");
+  expect(runs[1].results[comparedBy]).toBeNull();
+  expect(points.map(({ isBest }) => isBest)).toEqual([true, false]);
+});
+
+test("the team's messages and nested fields do not displace the result that a sweep compares by", async () => {
+  const sweep = "--until 2s --seeds 1 --threads 1 --json --vary rounds=3,9";
+  const { comparedBy, results } = await inProcess(`measure fixtures/agent-models/qlearn.ex ${sweep}`);
+  expect(comparedBy).toMatch(/^agents\/(move|reward|round)\//);
+  expect(results.map(({ id }) => id)).toContain("agents/q.a/mean");
+});

@@ -10,8 +10,8 @@ export const EXAMPLE_REFERENCES: readonly string[] = [
   "traders.ts@8af0c559ae236eab06028bf018d264ce",
   "average.ex@8634eebd3d9fc66ba64b04b5301d5226",
   "contract-net.ex@a5e47eaa87a019e5cecfb515c6b98cb9",
-  "ring-election.ex@7263f51b2a0c912d4235af5cdd200a49",
-  "epidemic.ex@edf690792d02e14afda60592078d532c",
+  "ring-election.ex@09678fce2304007712b23b8ab7018bc3",
+  "epidemic.ex@7c92fe1b65a046c32492e68c4dad6384",
   "request-service.ex@f64b0320481e8e0e2e44bd33e05d5370",
   "request-service.ts@4c872b757c365f8e4f9c0f8ba1b2f9b9",
 ];

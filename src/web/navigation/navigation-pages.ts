@@ -45,7 +45,7 @@ function listUnusedPages({ features }: RunOutline): readonly string[] {
   const team = features?.find(({ ownTeam }) => ownTeam);
   if (team === undefined) return [];
   return [
-    ...["Cluster", "Roadmap"],
+    "Cluster",
     ...(team.hasVariables ? [] : ["Decisions", "Consensus"]),
     ...(team.hasServices ? [] : ["Registry"]),
   ];

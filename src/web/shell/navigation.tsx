@@ -36,7 +36,7 @@ export function Navigation(): ReactNode {
     <nav className="navigation dark-frame" aria-label="Pages">
       {isPhone ? (
         <PhoneBar pages={pages} hasFolded={hasFolded} />
-      ) : isPlayground ? (
+      ) : isPlayground || hasFolded ? (
         <PageList pages={pages} />
       ) : (
         [0, 1, -1].map((group) => <PageList key={group} pages={inGroup(group)} />)

@@ -1,0 +1,51 @@
+/** A model's results and notes on the page, links to examples, and the pages that a team does not use. */
+
+import { readFileSync } from "node:fs";
+import { expect } from "playwright/test";
+import { attachmentOf } from "../src/host/attachments/reference.ts";
+import { EXAMPLE_REFERENCES } from "../src/host/examples/references.ts";
+import { axeFindingsInBothThemes } from "./axe.ts";
+import { goTo, openPage, withoutTypeChecker } from "./page.ts";
+import { test } from "./test.ts";
+
+const RING = EXAMPLE_REFERENCES.findLast((reference) => reference.startsWith("ring-election.ex@"));
+
+test("a link that names an example opens without approval, and its results can be swept", async ({
+  page,
+}) => {
+  const form = "lens=sweep&show=vary:candidates;values:4%2C12;seeds:1;until:2";
+  await openPage(page, `#/run/platform?seed=1&t=2&set=code:${RING}&${form}`);
+  await page.getByLabel("Values, separated by commas").press("Enter");
+  await expect(page.locator(".sweep-answer")).toContainText(
+    /4 had the lowest time until all know the leader/,
+  );
+  const aside = page.getByLabel("Result", { exact: true }).locator("optgroup");
+  await expect(aside).toContainText("Time to first leader");
+  await expect(aside).not.toContainText("Messages of the agents");
+  expect(page.url()).not.toContain("file=");
+});
+
+test("the pages that a team does not use are behind More", async ({ page }) => {
+  await openPage(page, `#/run/platform?seed=1&t=2&lens=team&set=code:${RING}`);
+  const buttons = page.getByRole("navigation", { name: "Pages" }).getByRole("button");
+  await expect(buttons).toHaveText(["Agents", "Telemetry", "Supervisors", "Events", "More"]);
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+  await goTo(page, "Consensus");
+  await expect(buttons.filter({ hasText: "Consensus" })).toHaveAttribute("aria-current", "page");
+});
+
+test("other code still waits for approval, and a silent mistake in it gets a note", async ({ page }) => {
+  await withoutTypeChecker(page);
+  const text = readFileSync("fixtures/agent-models/monitor.ex", "utf8");
+  const { reference, bytes } = attachmentOf("ring-election.ex", text);
+  const link = `#/run/platform?seed=1&t=2&set=code:${reference}&file=${Buffer.from(bytes).toString("base64url")}`;
+  await page.goto(`./${link}`);
+  await expect(page.getByRole("heading", { name: "Run this code?" })).toBeVisible();
+  await expect(page.getByRole("main")).toHaveText("", { useInnerText: true });
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("log", { name: "Notices" })).toContainText("ring-election.ex was not opened");
+  expect(new URL(page.url()).hash).toBe(link);
+  await page.getByRole("button", { name: "Show the code" }).click();
+  await page.getByRole("button", { name: "Run this code" }).click();
+  await expect(page.getByRole("main")).toContainText(/\(Watcher\) monitors agent_0\d by its name/);
+});
