@@ -96,7 +96,7 @@ function describeStorage({ server, key, state, tables }: Storage): Headline {
   const other = [state, ...tables].find(({ isChanged }) => !isChanged);
   if (other === undefined) return [title, ""];
   if (other.table === null) return [title, "Its own state did not change."];
-  return [title, `The table ${other.table} ${other.size === 0 ? "is empty" : "did not change"}.`];
+  return [title, `The table ${other.table} ${other.size === 0 ? "stayed empty" : "did not change"}.`];
 }
 
 export function describeEntryOutcome(outcome: EntryOutcome): Headline {

@@ -234,7 +234,7 @@ export type Response = { readonly atUs: number | null } & (
       /** Whether the distributed supervisor starts it, and not a local one. */
       readonly isAgent: boolean;
       /** Of an agent in a run without distributed supervision. */
-      readonly isNodeLocal?: true;
+      readonly isNodeLocal?: boolean;
       readonly wasHung: boolean;
       readonly pid: string | null;
       /** Whether the registry has the new process under the old name. */

@@ -104,6 +104,9 @@ function readQueue(
   };
 }
 
+const hasWritten = ({ state, tables }: ServerTurn): boolean =>
+  tables.length > 0 && (tables.some(({ isWritten }) => isWritten) || !isSameState(...state));
+
 function readStorage(exchange: Exchange, { step, turns }: Request): EntryOutcome | undefined {
   const last = turns.at(-1);
   if (!last?.isLast || last.tables.length === 0) return undefined;
@@ -114,7 +117,6 @@ function readStorage(exchange: Exchange, { step, turns }: Request): EntryOutcome
   );
   const [before, after] = last.state;
   const isStateChanged = !isSameState(before, after);
-  if (!isStateChanged && written.size === 0) return undefined;
   // The first element of a request names the operation, and the second is most often its key.
   const key = isTuple(step.term) && step.term.length > 1 ? step.term[1] : undefined;
   const hasKey = (row: Term): boolean => key !== undefined && isTuple(row) && isSameState(row[0], key);
@@ -148,7 +150,7 @@ function readStorage(exchange: Exchange, { step, turns }: Request): EntryOutcome
   };
 }
 
-/** At the moment shown. A queue comes first, and otherwise the last request that stored a key in a program with tables. */
+/** At the moment shown. A queue comes first, and otherwise the last request that wrote anything, if the program has tables. */
 export function readEntryOutcome(
   exchange: Exchange,
   nodes: readonly Node[],
@@ -161,9 +163,9 @@ export function readEntryOutcome(
     const queue = readQueue(exchange, requests, nowUs, isPast);
     if (queue !== undefined) return queue;
   }
-  for (const request of servers.flat().sort((a, b) => b.step.atUs - a.step.atUs || b.step.seq - a.step.seq)) {
-    const storage = readStorage(exchange, request);
-    if (storage !== undefined) return storage;
-  }
-  return undefined;
+  const last = servers
+    .flat()
+    .sort((a, b) => b.step.atUs - a.step.atUs || b.step.seq - a.step.seq)
+    .find(({ turns }) => turns.some(hasWritten));
+  return last && readStorage(exchange, last);
 }

@@ -51,9 +51,12 @@ test.each([
   const { examples } = view();
   expect(examples).toHaveLength(count);
   for (const { text } of examples) {
-    enter(text);
+    enter(bindNames(text, listFreeNames(text)));
     for (let i = 0; i < 20 && view().isWaiting; i++) seek(world.nowUs + 250_000);
-    expect(view().lines.at(-1), text).toMatchObject({ kind: "result" });
+    expect(
+      view().lines.findLast(({ kind }) => kind !== "notice"),
+      text,
+    ).toMatchObject({ kind: "result" });
   }
 });
 

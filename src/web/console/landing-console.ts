@@ -34,7 +34,7 @@ export async function runOnLandingRun(session: Session, typed: readonly string[]
   approveLines(entries);
   const inputs = entries.map((text, at) => ({
     atUs: PLATFORM_CODE_AT_US + 1 + at,
-    action: { kind: "console", target: NODE, text },
+    action: { kind: "console", target: NODE, text } as const,
   }));
   // The Overview's card and chart then show what the proposal changes.
   const variable = PROPOSED_VARIABLE.exec(texts.join("\n"))?.[1] ?? "";

@@ -18,7 +18,7 @@ const { registry, calls, supervision } = DEBT_PROGRAMS;
 
 // As on the BEAM, a sleep takes a millisecond longer than it asks for.
 test.each([
-  [registry.before, "Names stored :config_server in its own state. The table :backend is empty."],
+  [registry.before, "Names stored :config_server in its own state. The table :backend stayed empty."],
   [registry.after, "Names stored :config_server in the table :backend. Its own state did not change."],
   [
     calls.before,
