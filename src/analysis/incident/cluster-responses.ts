@@ -101,8 +101,8 @@ function election(aftermath: Aftermath): Step {
   return [{ kind: "election", atUs: null, leader: null }, isVoting ? "voting" : "timeout"];
 }
 
-function moved(kind: "failover" | "rejoin", all: readonly DomainEvent[]): Step {
-  const starts = all.filter((one, at) => all.findIndex(({ data }) => data["id"] === one.data["id"]) === at);
+function moved(kind: "failover" | "rejoin", all: readonly (DomainEvent & { data: { id: unknown } })[]): Step {
+  const starts = all.filter((one, at) => all.findIndex(({ data }) => data.id === one.data.id) === at);
   const last = starts.at(-1);
   const nodes = [...new Set(starts.map(({ node }) => node))];
   return last && [{ kind, atUs: last.atUs, agents: starts.length, nodes }];
