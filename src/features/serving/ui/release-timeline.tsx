@@ -36,8 +36,16 @@ function chooseShareMax({ seconds, failures, flawed }: Release): number {
   return SHARES_MAX.find((share) => share >= (flawed.length > 0 ? 2 : 1.15) * peak) ?? 1;
 }
 
+/** Whether a bad model answered in this second. */
+function isHit({ flawed, nowS }: Release, { endS }: Second): boolean {
+  return flawed.some(
+    ({ flaw, deployedS, endedS }) =>
+      flaw === "bad" && endS - SLIVER_S > (deployedS ?? nowS) && endS - 1 + SLIVER_S < (endedS ?? nowS),
+  );
+}
+
 export function AnswersOverTime({ release, at, width, height, isNarrow }: TimelineProps): ReactNode {
-  const { nowS, seconds, flawed, failures } = release;
+  const { nowS, seconds, failures } = release;
   const fromS = Math.max(0, nowS - SECONDS_SHOWN);
   const spanS = Math.max(SPAN_MIN_S, nowS - fromS);
   const column = (width - LEFT) / spanS;
@@ -47,11 +55,6 @@ export function AnswersOverTime({ release, at, width, height, isNarrow }: Timeli
   const ticks = Array.from({ length: Math.ceil(spanS) }, (_, i) => Math.ceil(fromS) + i).filter(
     (atS) => atS % (spanS > 12 ? 5 : 2) === 0 && x(atS) < width - 16,
   );
-  const isHit = ({ endS }: Second): boolean =>
-    flawed.some(
-      ({ flaw, deployedS, endedS }) =>
-        flaw === "bad" && endS - SLIVER_S > (deployedS ?? nowS) && endS - 1 + SLIVER_S < (endedS ?? nowS),
-    );
   return (
     <g transform={translate(at)}>
       <Label at={{ x: 0, y: 8 }} anchor="start" isBold={!isNarrow}>
@@ -78,7 +81,7 @@ export function AnswersOverTime({ release, at, width, height, isNarrow }: Timeli
         const beside = failures.filter((one) => Math.abs(one.endS - endS) < 0.75);
         const hasFailures = beside.length > 0;
         const isCovered = beside.some((one) => (plot * (share - one.share)) / shareMax < 12);
-        const tone = isHit(second) ? "bad" : "accent";
+        const tone = isHit(release, second) ? "bad" : "accent";
         return (
           <g key={endS}>
             <Box

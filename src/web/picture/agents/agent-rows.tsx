@@ -97,28 +97,16 @@ function columnsOf({ width, height }: Canvas, noteWidth = 190, arrowWidth = 89):
   };
 }
 
-function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly canvas: Canvas }): ReactNode {
-  const {
-    canvas,
-    rows,
-    arrows,
-    selected,
-    onSelect,
-    label,
-    title,
-    heading,
-    body,
-    headingHeight = HEADING_HEIGHT,
-  } = props;
-  const id = useId();
-  const columns = columnsOf(canvas, props.noteWidth, props.arrowWidth);
-  const chosen = rows.findIndex((row) => row.id === selected);
-  const isFull = rows.map(({ kind }, index) => index === chosen || kind === "server");
-  const places = placeRows(isFull, headingHeight, canvas.height - headingHeight - BOTTOM, ROW_MAX);
+/** The rows that have room for their notes, and those that have room for their badges. */
+function chooseLabelled(
+  { rows, arrows, selected }: Pick<AgentRowsProps<AgentRow>, "rows" | "arrows" | "selected">,
+  places: readonly RowPlace[],
+  isFull: readonly boolean[],
+): Record<"noted" | "badged", ReadonlySet<number>> {
   const indexes = [...rows.keys()];
   const urgencyOf = (index: number): number => {
     const urgency = NOTE_ORDER.indexOf(rows[index]?.note?.tone ?? "quiet");
-    return index === chosen ? -1 : urgency < 0 ? NOTE_ORDER.length : urgency;
+    return rows[index]?.id === selected ? -1 : urgency < 0 ? NOTE_ORDER.length : urgency;
   };
   const withNote = indexes.filter((index) => rows[index]?.note).sort((a, b) => urgencyOf(a) - urgencyOf(b));
   const noted = withRoomForText(places, withNote);
@@ -129,6 +117,18 @@ function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly can
     ...indexes.filter((index) => ends.includes(rows[index]?.id ?? "")),
     ...indexes.filter((index) => (index + 1) % every === 0),
   ]);
+  return { noted, badged };
+}
+
+function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly canvas: Canvas }): ReactNode {
+  const { canvas, rows, arrows, selected, onSelect, label, title, heading, body } = props;
+  const { headingHeight = HEADING_HEIGHT } = props;
+  const id = useId();
+  const columns = columnsOf(canvas, props.noteWidth, props.arrowWidth);
+  const chosen = rows.findIndex((row) => row.id === selected);
+  const isFull = rows.map(({ kind }, index) => index === chosen || kind === "server");
+  const places = placeRows(isFull, headingHeight, canvas.height - headingHeight - BOTTOM, ROW_MAX);
+  const { noted, badged } = chooseLabelled(props, places, isFull);
   const onKeyDown = (event: KeyboardEvent): void => {
     const next = rowAfterKey(
       event.key,

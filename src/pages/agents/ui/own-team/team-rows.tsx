@@ -1,6 +1,7 @@
 /** A user's agents as rows: the chosen field as a bar or a colour, the other fields as text, and arrows for their messages. */
 
 import type { ReactNode } from "react";
+import { labelAgent } from "../../../../engine/base/index.ts";
 import { type AgentRow, AgentRows, type BodySize } from "../../../../web/picture/agents/agent-rows.tsx";
 import { fitted, textWidth } from "../../../../web/picture/search/scales.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
@@ -53,7 +54,7 @@ function rowOf(member: OwnRow): Row {
   const { id, agent, node, isCopy, isWorking, note } = member;
   return {
     id,
-    badge: agent.replace(/^agent_0?/, ""),
+    badge: labelAgent(agent),
     label: describeRow(member),
     kind: isCopy ? "copy" : undefined,
     tone: isWorking && !isCopy ? "accent" : note?.tone,

@@ -46,7 +46,7 @@ export function layoutOf(size: Size, lines: readonly SpacetimeLine[]): Layout {
   const scaleBand = isDown ? SCALE_PX.vertical : SCALE_PX.horizontal;
   const across = (isDown ? size.width : size.height) - scaleBand;
   const lane = Math.min(LANE_MAX_PX, across / Math.max(1, lines.length));
-  const gutter = isDown ? (lane < UPRIGHT_PX && hasProcesses ? 120 : 28) : hasProcesses ? 150 : 48;
+  const gutter = isDown ? (lane < UPRIGHT_PX && hasProcesses ? 120 : 28) : hasProcesses ? 150 : 64;
   return {
     isVertical: isDown,
     gutter,

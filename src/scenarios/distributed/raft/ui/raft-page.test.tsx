@@ -202,3 +202,15 @@ test("a released link, which names no preset, still gets the scenario's own faul
     ).n1.status;
   expect([await at(true), await at(false)]).toEqual(["paused", "up"]);
 });
+
+test("a flapping link is marked while it is up, and only after it has begun to flap", async () => {
+  const figure = await openFigure({ scenario: "flapping-link", seed: 42, startUs });
+  expect(textsOf(figure.read())).not.toContain("flaps: up");
+  await figure.press(100_000);
+  const states = Array.from({ length: 24 }, (_, step) => {
+    const moment = figure.seek(startUs + (step + 2) * 100_000);
+    const isCut = moment.assigns.data.servers.some(({ cannotReach }) => cannotReach.length > 0);
+    return `${isCut ? "cut" : "up"}, ${textsOf(moment).includes("flaps: up") ? "marked" : "plain"}`;
+  });
+  expect(new Set(states)).toEqual(new Set(["cut, plain", "up, marked"]));
+});
