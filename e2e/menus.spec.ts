@@ -117,9 +117,9 @@ test("Search opens on places, Teach on presenting, and Help has the theme", asyn
   const teach = page.getByRole("complementary", { name: "Teach" });
   await expect(teach.getByRole("tab")).toHaveText(["Present", "Quiz", "Live", "Talk"]);
   expect(await axeFindings(page)).toEqual([]);
-  const download = page.waitForEvent("download");
   await teach.getByRole("button", { name: /^SVG/ }).press("Enter");
-  expect((await download).suggestedFilename()).toMatch(/\.svg$/);
+  await expect(page.getByRole("dialog", { name: "Save as SVG" })).toBeVisible();
+  await closePopover(page.getByRole("dialog", { name: "Save as SVG" }));
   await teach.getByRole("button", { name: "Presentation mode" }).press("Enter");
   await expect(page.locator("html")).toHaveAttribute("data-frame", "present");
 });

@@ -32,7 +32,10 @@ try {
     if (!known.includes(id) && example === undefined) throw new Error(`There is no scenario "${id}".`);
     if (example !== undefined) await openExample(page, example);
     else await (id === "roadmap" ? openRoadmap(page) : pressPrimary(page, id));
-    writeFileSync(join(folder, `${id}.webp`), await thumbnailOf(page));
+    writeFileSync(
+      join(folder, `${id}.webp`),
+      await thumbnailOf(page, id.startsWith("example-") ? "main" : PICTURE),
+    );
     process.stdout.write(`${id}\n`);
   }
 } finally {
@@ -99,9 +102,10 @@ async function openRoadmap(page) {
  * The page's picture, whole.
  *
  * @param {import("playwright").Page} page
+ * @param {string} part its selector; an example project's diagnosis is the whole page
  */
-async function thumbnailOf(page) {
-  const box = await page.locator(PICTURE).first().boundingBox();
+async function thumbnailOf(page, part) {
+  const box = await page.locator(part).first().boundingBox();
   if (box === null) throw new Error("The picture is not drawn.");
   const clip = { ...box, scale: WIDTH_PX / box.width };
   const devTools = await page.context().newCDPSession(page);

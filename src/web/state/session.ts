@@ -141,15 +141,10 @@ export function createSession(options: SessionOptions): Session {
       uiStore.setState({ isFresh: true });
       await opening;
     },
-    setFeatures: async (features, change = {}) =>
-      (await loadCode(() => import("./set-features.ts"))).setFeatures(
-        options,
-        { features, ...change },
-        {
-          open: show,
-          report,
-        },
-      ),
+    async setFeatures(features, change) {
+      const { setFeatures } = await loadCode(() => import("./set-features.ts"));
+      await setFeatures(options, { features, ...change }, { open: show, report });
+    },
     act: (action, forUs) => afterSeek(options, async () => report(await client.act(action, forUs))),
     plan: async (coming) => report(await client.plan(coming)),
     actFromInspector: (entry) => session.act(entry.action as unknown as Action),

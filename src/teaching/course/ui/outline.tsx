@@ -75,44 +75,50 @@ export function Outline({ place, section, isHome }: OutlineProps): ReactNode {
           ))}
         </div>
       </div>
-      {!isHome && (
-        <ol className="course-chapters">
-          {chapters.map(({ id, number, title, isDone, doneSections, sectionsWithGoalsMet, sections }) => (
-            <li key={id}>
-              <PlaceLink place={{ chapter: id }} current={id === place.chapter && "page"} isDone={isDone}>
-                <span className="course-number" data-done={isDone}>
-                  {number}
-                </span>
-                <bdi>{withMaths(title)}</bdi>
-              </PlaceLink>
-              {id === place.chapter && (
-                <ol className="course-sections">
-                  {sections.map((one) => (
-                    <li key={one.id}>
-                      <PlaceLink
-                        place={{ chapter: id, section: one.id }}
-                        current={one.id === section && "location"}
-                        isDone={doneSections.includes(one.id)}
-                      >
-                        <span>
-                          <bdi>{withMaths(one.title)}</bdi>
-                          {one.goals && (
-                            <span className="course-goal hint">
-                              {sectionsWithGoalsMet.includes(one.id) ? "Goal met" : "Goal to meet"}
-                            </span>
-                          )}
-                        </span>
-                      </PlaceLink>
-                    </li>
-                  ))}
-                </ol>
-              )}
-            </li>
-          ))}
-        </ol>
-      )}
+      {!isHome && <Chapters {...{ place, section }} />}
       <MoreLinks />
     </nav>
+  );
+}
+
+function Chapters({ place, section }: Omit<OutlineProps, "isHome">): ReactNode {
+  const standingIn = useStandings();
+  const chapters = useChapters().map((chapter) => ({ ...chapter, ...standingIn(chapter) }));
+  return (
+    <ol className="course-chapters">
+      {chapters.map(({ id, number, title, isDone, doneSections, sectionsWithGoalsMet, sections }) => (
+        <li key={id}>
+          <PlaceLink place={{ chapter: id }} current={id === place.chapter && "page"} isDone={isDone}>
+            <span className="course-number" data-done={isDone}>
+              {number}
+            </span>
+            <bdi>{withMaths(title)}</bdi>
+          </PlaceLink>
+          {id === place.chapter && (
+            <ol className="course-sections">
+              {sections.map((one) => (
+                <li key={one.id}>
+                  <PlaceLink
+                    place={{ chapter: id, section: one.id }}
+                    current={one.id === section && "location"}
+                    isDone={doneSections.includes(one.id)}
+                  >
+                    <span>
+                      <bdi>{withMaths(one.title)}</bdi>
+                      {one.goals && (
+                        <span className="course-goal hint">
+                          {sectionsWithGoalsMet.includes(one.id) ? "Goal met" : "Goal to meet"}
+                        </span>
+                      )}
+                    </span>
+                  </PlaceLink>
+                </li>
+              ))}
+            </ol>
+          )}
+        </li>
+      ))}
+    </ol>
   );
 }
 

@@ -38,6 +38,9 @@ const QUIZ_TABS = [
   ["answers", "Answers"],
 ] as const;
 
+/** Of the quiz's own tabs while it is open. */
+const SELECTED_TAB = "[role=tab][aria-selected=true]:not([data-key=quiz])";
+
 const chooseTab = (tab: BenchTab) => benchStore.setState({ tab });
 const close = () => uiStore.setState({ teachOpen: false });
 
@@ -45,7 +48,7 @@ export function BenchPanel() {
   const tab = useStore(benchStore, (state) => state.tab);
   const outer = tab === "present" || tab === "live" || tab === "talk" ? tab : "quiz";
   const panel = usePanelFocus(close, "#page");
-  useEffect(() => keepFocus(panel.current as HTMLElement, "[role=tab][aria-selected=true]"), [panel]);
+  useEffect(() => keepFocus(panel.current as HTMLElement, SELECTED_TAB), [panel]);
   useQuizInterventions();
   return (
     <aside className="side-panel lesson bench" ref={panel} tabIndex={-1} aria-label="Teach">
