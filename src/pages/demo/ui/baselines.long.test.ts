@@ -1,23 +1,16 @@
 // The demo's last screen runs four fixed batch sizes. Their best has to be the best of all sizes, on the inputs that the demo gave.
 // @vitest-environment happy-dom
 
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { readNewestSecond, readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
+import { TrafficRuns } from "../../../host/traffic-runs.ts";
 import { FIXED_SIZES, findBestRun, listBaselines, measureCost } from "../../shared/view/baselines.ts";
 import { openDemo } from "../testkit/open-demo.ts";
 
 const ALL_SIZES = Array.from({ length: 32 }, (_, at) => at + 1);
 
-function measure({ scenario, seed, parameters, inputs }, untilS) {
-  const run = new Run({ ...optionsFor(scenario, seed, parameters), inputs, checks: false, isLean: true });
-  const seconds = Array.from({ length: untilS }, (_, at) => {
-    run.advance((at + 1) * 1e6, Number.POSITIVE_INFINITY);
-    return readNewestSecond(run.world);
-  });
-  return measureCost(seconds, { inputs });
-}
+const loadDigits = async () => new Uint8Array(readFileSync("src/platform/mabeam/learning/data/digits.bin"));
 
 test.for(["left alone", "skipped through"])(
   "no other fixed batch size beats the one that is shown, in a demo that is %s",
@@ -32,7 +25,9 @@ test.for(["left alone", "skipped through"])(
     const spec = { scenario: "platform", seed: 42, ...client.settings(), inputs: client.inputs() };
     const own = readTrafficSeconds(run());
     const agents = measureCost(own, spec);
-    const [untuned, ...fixed] = listBaselines(spec, ALL_SIZES).map((one) => measure(one, own.at(-1).atS));
+    const specs = listBaselines(spec, ALL_SIZES);
+    const { value } = await new TrafficRuns(loadDigits).measure(specs, own.at(-1).atS * 1e6, () => true);
+    const [untuned, ...fixed] = value.runs.map((seconds) => measureCost(seconds, spec));
     const best = findBestRun(fixed);
     expect(FIXED_SIZES).toContain(ALL_SIZES[best]);
 

@@ -227,15 +227,19 @@ test.for(["waits", "skips ahead"])(
     }
     await goTo("propose", () => true);
     const isOpen = ({ state, changes }) => state === "open" && changes[0].variable === "inference_batch_size";
+    // The steps are short, so that the vote is still open when the proposal arrives.
     while (!readTeam(run().world.nodes).proposals.some(isOpen)) {
-      await session.transport({ kind: "seek", us: run().world.nowUs + 50_000 });
+      await session.transport({ kind: "seek", us: run().world.nowUs + 20_000 });
       await tick();
     }
     const { inputs, decision } = await goTo(
       "contest",
       (scene, facts) => scene.id === "propose" || pace === "skips ahead" || scene.isOver(facts),
     );
-    expect(inputs.filter(({ action }) => action.kind === "propose")).toHaveLength(2);
+    expect(
+      inputs.filter(({ action }) => action.kind === "propose"),
+      JSON.stringify(decision),
+    ).toHaveLength(2);
     expect(decision.tally).toEqual({ for: 4, against: 6 });
   },
 );

@@ -159,7 +159,7 @@ describe("a surge from 4 s to 9 s", () => {
   test("overload and failures are drawn once they have happened, and failures also without a capacity", () => {
     const seconds = readTrafficSeconds(runs[1]);
     expect(chartOf(seconds.slice(0, 5))).not.toMatch(/line-plot-(failed|overload)/);
-    expect(chartOf(seconds)).toMatch(/line-plot-failed.*line-plot-overload.*overload for 5 s/);
+    expect(chartOf(seconds)).toMatch(/line-plot-overload.*line-plot-failed.*overload for 5 s/);
     const unmeasured = chartOf(seconds.map((one) => ({ ...one, capacity: null })));
     expect(unmeasured).toMatch(/answered in time.*line-plot-failed/);
     expect(unmeasured).not.toMatch(/capacity|overload/);
