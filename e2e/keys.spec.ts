@@ -120,10 +120,9 @@ test("variables are read at a moment, and telemetry's charts by samples and as a
   const moment = page.getByRole("slider", { name: "Moment to read" });
   await tabTo(page, moment);
   await press(page, "ArrowLeft");
-  await expect(moment).toHaveAttribute(
-    "aria-valuetext",
-    /^At 5\.0\ss: validation accuracy \d.*learning_rate \d/,
-  );
+  await expect(moment).toHaveAttribute("aria-valuetext", /^At 5\.0\ss: .*learning_rate \d/);
+  await press(page, "ArrowRight");
+  await expect(moment).toHaveAttribute("aria-valuetext", /^At 6\.0\ss: validation accuracy \d/);
   await enter(page, "5");
   await readChart(page);
 });

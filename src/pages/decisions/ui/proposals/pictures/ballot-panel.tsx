@@ -15,6 +15,7 @@ import type { Area } from "../conflict/layout.ts";
 
 const PADDING = 16;
 const SEAT = { min: 8, max: 84 } as const;
+const COLUMNS_MIN = 4;
 /** A lower panel has one line of text, and no titles of interests. */
 const FULL_HEIGHT_MIN = 200;
 const TITLE_HEIGHT = 28;
@@ -34,7 +35,7 @@ export function fitSeats(counts: readonly number[], width: number, height: numbe
     const columns = Math.max(1, Math.floor(width / seat));
     return { seat, columns, height: seat * sumBy(counts, (count) => Math.ceil(count / columns)) };
   };
-  let seat: number = SEAT.max;
+  let seat = Math.min(SEAT.max, Math.floor(width / COLUMNS_MIN));
   while (seat > SEAT.min && at(seat).height > height) seat -= 2;
   return at(seat);
 }
