@@ -117,7 +117,7 @@ test("a surge is told from the full queues to the kept value, and a forced value
   await pass(20);
   await until(() => assigns().run.slowMotion !== undefined);
   await until(() => incident().status === "fixed" && cards().length === 2);
-  expect(cards()[0]).toMatch(/You forced a batch size of 1; rolled back to a batch size of \d+/);
+  expect(cards()[0]).toMatch(/You forced a batch size of 1; the cluster rolled back to a batch size of \d+/);
   const causes = why("variables.rolled_back");
   expect(causes[0]).toMatch(/^You forced/);
   expect(causes.at(-2)).toContain("failed its probation");

@@ -8,7 +8,7 @@
  * - The card of a timeline names no cause.
  */
 
-import { percentText, SECOND_US } from "../../engine/base/index.ts";
+import { percentText, pluralize, SECOND_US } from "../../engine/base/index.ts";
 import {
   formatCount,
   formatLatency,
@@ -230,7 +230,7 @@ function costSentences({ impact }: Incident, isOpen: boolean): readonly string[]
 
 /** "3 requests failed and 1 answer came late". Empty if there are none. */
 export function describeTotals(failed: number, late: number): string {
-  const count = (n: number, noun: string): string => `${formatCount(n)} ${noun}${n === 1 ? "" : "s"}`;
+  const count = (n: number, noun: string): string => pluralize(n, noun).replace(String(n), formatCount(n));
   const parts = [
     failed && `${count(failed, "request")} failed`,
     late && `${count(late, "answer")} came late`,

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
 import { TrafficRuns } from "../../../host/traffic-runs.ts";
 import { FIXED_SIZES, findBestRun, listBaselines, measureCost } from "../../shared/view/baselines.ts";
-import { openDemo } from "../testkit/open-demo.ts";
+import { openDemo } from "./testkit/open-demo.ts";
 
 const ALL_SIZES = Array.from({ length: 32 }, (_, at) => at + 1);
 

@@ -9,10 +9,10 @@ import { createPrng } from "../../../engine/base/index.ts";
 import { readTeam } from "../../../platform/cluster/index.ts";
 import { pixelsOf } from "../../../platform/drawing.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
-import { openDemo, TICK_MS } from "../testkit/open-demo.ts";
 import { CAPTIONS } from "./captions.ts";
 import { newestInput } from "./facts.ts";
 import { SCENES, SUBJECT_PAGES } from "./scenes.ts";
+import { openDemo, TICK_MS } from "./testkit/open-demo.ts";
 
 const LEFT_ALONE = 0;
 const AFTERWARDS_US = 6_000_000;

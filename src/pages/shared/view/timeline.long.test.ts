@@ -15,6 +15,7 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { checkRandomPresses } from "../../../features/dashboard/testkit/second-run.ts";
 import { readVariableValues } from "../../../platform/cluster/index.ts";
+import { listDatedCards } from "../../../web/parts/incident-cards.tsx";
 import { arrangeRows } from "../../../web/parts/timeline-layout.ts";
 import { createAlertsView } from "../../telemetry/view/alerts-view.ts";
 import { nodeLanes } from "../../telemetry/view/lanes.ts";
@@ -164,4 +165,13 @@ test("a kill on a node that has just returned does not reopen that return", () =
     expect(text).toMatch(/^agent_07 was killed/);
     expect(incidentLines(run).join()).not.toMatch(/returning/);
   }
+});
+
+test("a finished incident names itself with its time, and a service is named with its node", () => {
+  const { incident } = play({ 4.3: "kill n1:config_server" })(7);
+  const [{ title, detail }] = listDatedCards(incident);
+  expect([title, detail.replaceAll("\u00a0", " ")]).toEqual([
+    "config_server on n1 was killed.",
+    "The incident began at 4.3 s.",
+  ]);
 });

@@ -33,9 +33,10 @@ export function BaselineCards({ chart: { traffic, spanS } }: { readonly chart: O
   const costOf = (seconds: readonly TrafficSecond[]) => measureCost(seconds, { inputs: inputs ?? [] });
   const [untuned = [], ...fixed] = runs;
   const best = findBestRun(fixed.map(costOf));
+  const { maxBatchSize }: { readonly maxBatchSize?: unknown } = run?.parameters ?? {};
   const columns = (
     [
-      ["No tuning", `A batch size of ${run?.parameters?.["maxBatchSize"]} throughout`, untuned],
+      ["No tuning", `A batch size of ${maxBatchSize} throughout`, untuned],
       ["The agents", "They did not know that a surge was coming", own],
       [
         "Best fixed batch size",

@@ -1,11 +1,11 @@
 /** The demo's director on the real session and run host, with a manual clock. */
 
 import { onTestFinished, vi } from "vitest";
-import { openLivePage } from "../../../dev/testkit/live-page.tsx";
-import { runStore, uiStore } from "../../../web/state/hooks.ts";
-import { createDirector } from "../ui/director.ts";
-import { factsOf } from "../ui/facts.ts";
-import { SCENES } from "../ui/scenes.ts";
+import { openLivePage } from "../../../../dev/testkit/live-page.tsx";
+import { runStore, uiStore } from "../../../../web/state/hooks.ts";
+import { createDirector } from "../director.ts";
+import { factsOf } from "../facts.ts";
+import { SCENES } from "../scenes.ts";
 
 export const TICK_MS = 500;
 
