@@ -1,10 +1,11 @@
 /** A model's results and notes on the page, links to examples, and the pages that a team does not use. */
 
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { expect } from "playwright/test";
 import { attachmentOf } from "../src/host/attachments/reference.ts";
 import { EXAMPLE_REFERENCES } from "../src/host/examples/references.ts";
 import { axeFindingsInBothThemes } from "./axe.ts";
+import { dropPath } from "./drop.ts";
 import { goTo, openPage, withoutTypeChecker } from "./page.ts";
 import { test } from "./test.ts";
 
@@ -48,4 +49,17 @@ test("other code still waits for approval, and a silent mistake in it gets a not
   await page.getByRole("button", { name: "Show the code" }).click();
   await page.getByRole("button", { name: "Run this code" }).click();
   await expect(page.getByRole("main")).toContainText(/\(Watcher\) monitors agent_0\d by its name/);
+});
+
+test("a chapter's goal reads a result of an example", async ({ page }, info) => {
+  const [figure] = /```figure outbreak.*?```/s.exec(readFileSync("docs/agents.md", "utf8")) ?? [];
+  await page.goto("./#/course");
+  await expect(page.locator(".chapter h1")).toHaveText("Course");
+  await expect(page.locator("#still")).toHaveCount(0);
+  writeFileSync(info.outputPath("outbreak.md"), `# Outbreak\n\n${figure}\n`);
+  await dropPath(page, info.outputPath("outbreak.md"), { x: 600, y: 300 });
+  const shown = page.locator(".chapter-figure");
+  await expect(shown.locator(".picture").first()).toBeVisible({ timeout: 30_000 });
+  await shown.getByRole("slider", { name: "Contacts of each person" }).press("Home");
+  await expect(shown).toContainText("Goal met", { timeout: 40_000 });
 });
