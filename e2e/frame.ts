@@ -57,7 +57,7 @@ export async function runUntil(page: Page, seconds: string): Promise<void> {
 export async function chooseFromSearch(page: Page, name: string): Promise<void> {
   await page.getByRole("banner").getByRole("button", { name: "Search" }).click();
   await page.getByRole("combobox", { name: "Command" }).fill(name);
-  await page.getByRole("option").filter({ hasText: name }).first().click();
+  await page.locator(".palette-line", { hasText: name }).first().click();
 }
 
 /** Opens the TypeScript and Python editor beside the open run. The way through the Playground would start its example. */

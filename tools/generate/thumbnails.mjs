@@ -82,6 +82,7 @@ async function openExample(page, title) {
   await cards.filter({ has: page.getByText(title, { exact: true }) }).click();
   await page.waitForURL((url) => !url.hash.includes("supervision-basics"), { timeout: 120_000 });
   await page.locator(PICTURE).first().waitFor({ timeout: 120_000 });
+  await page.locator(".diagnosis-progress").waitFor({ state: "detached", timeout: 120_000 });
   const close = page.getByRole("button", { name: "Close the editor" });
   if (await close.isVisible()) await close.click();
   await skipAhead(page, 6);
