@@ -2,7 +2,7 @@
  * A team as one picture: a row for each agent, and arrows for messages between them. It knows no domain; the caller draws what
  * a row holds. The rows are a list box, so one Tab stop and the arrow keys reach them all.
  */
-import { type KeyboardEvent, type ReactNode, useId } from "react";
+import { type KeyboardEvent, memo, type ReactNode, useId } from "react";
 import { type Canvas, type LegendEntry, Picture } from "../picture.tsx";
 import { fitted, textWidth } from "../search/scales.ts";
 import { AgentShape, Box, type Fill, Label } from "../shapes.tsx";
@@ -26,6 +26,8 @@ export interface AgentRow {
   readonly note?: { readonly text: string; readonly tone: Tone } | null | undefined;
   /** Shown in place of a missing note, where the picture is wide and the row is high enough. */
   readonly remark?: string;
+  /** With it, the row is rendered again only when this text or its layout changes. It must cover all that the row and its body use. */
+  readonly version?: string;
 }
 
 /** The room for a row's body or for the heading, with the origin at its top left. In a large team a row may be 1 unit high. */
@@ -159,7 +161,7 @@ function Scene<Row extends AgentRow>(props: AgentRowsProps<Row> & { readonly can
         onKeyDown={onKeyDown}
       >
         {rows.map((row, index) => (
-          <RowShape
+          <VersionedRow
             key={row.id}
             id={`${id}-${index}`}
             place={places[index] as RowPlace}
@@ -261,6 +263,21 @@ function RowShape<Row extends AgentRow>(props: RowShapeProps<Row>): ReactNode {
     </g>
   );
 }
+
+const VersionedRow = memo(RowShape, (a, b) => {
+  const isPlaced = a.place.top === b.place.top && a.place.height === b.place.height;
+  const isLaidOut = a.columns.width === b.columns.width && a.columns.isNarrow === b.columns.isNarrow;
+  const isMarked =
+    a.isSelected === b.isSelected && a.showsNote === b.showsNote && a.showsBadge === b.showsBadge;
+  return (
+    a.row.version !== undefined &&
+    a.row.version === b.row.version &&
+    a.id === b.id &&
+    isPlaced &&
+    isLaidOut &&
+    isMarked
+  );
+}) as typeof RowShape;
 
 function RowBadge({
   row,

@@ -1,6 +1,7 @@
 /** The Agents page of a user's own team: a picture of the agents, their results and one field over time, and the selected agent's messages. */
 
-import { type CSSProperties, type ReactNode, use } from "react";
+import { type CSSProperties, memo, type ReactNode, use } from "react";
+import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { NextMessageButton } from "../../../../web/figures/next-message-button.tsx";
 import { openTemplate } from "../../../../web/menus/templates.ts";
 import type { PageProps } from "../../../../web/page.ts";
@@ -37,6 +38,7 @@ const PICTURES: readonly (readonly [PictureName, string])[] = [
 ];
 /** A protocol may rest for seconds between two messages. */
 const LOOKS_AHEAD_US = 10_000_000;
+const [LARGE_FROM, RECORD_INTERVAL_MS] = [50, 500];
 
 function steppingOf(data: OwnTeamData | null | undefined): Stepping | undefined {
   const sequence = data?.sequence;
@@ -75,13 +77,28 @@ export function topicOf({
   };
 }
 
+/** The data for the charts and Messages, which are records of the past. While a large team plays, they are drawn less often. */
+function useRecord(data: OwnTeamData | null, isPlaying: boolean): OwnTeamData | null {
+  const isBusy = isPlaying && data !== null && data.rows.length > LARGE_FROM;
+  const { picture, field, selected } = data ?? {};
+  const choices = [
+    isBusy,
+    picture,
+    field?.name,
+    field?.type === "number" && field.statistic,
+    selected?.id,
+  ].join();
+  return useThrottled(isBusy ? data : null, RECORD_INTERVAL_MS, choices);
+}
+
 export function PageComponent(props: PageProps<"team">): ReactNode {
   const { assigns, act, select, params } = props;
   const { data } = assigns;
   const push = usePush(props);
   const invariants = useRun((run) => run.invariants);
   const failure = failureText(data?.mistake ?? null, use(ReadOnlyRun)?.invariants ?? invariants ?? {});
-  if (data === null) return <NoTeam />;
+  const record = useRecord(data, props.playing) ?? data;
+  if (data === null || record === null) return <NoTeam />;
   const { offers, selected, results, notes } = data;
   return (
     <Page label="Agents">
@@ -102,10 +119,10 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
           </ul>
         )}
         <div className="team-cards" data-picture={data.picture} data-square={isSquare(data)}>
-          <PictureCard {...{ data, push }} />
+          <PictureCard data={data.sequence === null ? data : record} push={push} />
           <div className="team-below">
-            {results.length > 0 && <ResultCard {...{ data, push }} chosen={params["result"]} />}
-            {(results.length === 0 || selected === null) && <ChartCard {...{ data, push }} />}
+            {results.length > 0 && <ResultCard data={record} push={push} chosen={params["result"]} />}
+            {(results.length === 0 || selected === null) && <ChartCard data={record} push={push} />}
             <SelectedCard {...{ data, push, select }} />
           </div>
         </div>
@@ -125,7 +142,7 @@ interface CardProps {
   readonly push: Push;
 }
 
-function PictureCard({ data, push }: CardProps): ReactNode {
+const PictureCard = memo(function PictureCard({ data, push }: CardProps): ReactNode {
   const { picture, fields, selected, rows, sequence, messages } = data;
   const field = data.colouring ?? data.field;
   const isPresenting = useUi(({ display }) => display.frame === "present");
@@ -168,7 +185,7 @@ function PictureCard({ data, push }: CardProps): ReactNode {
       )}
     </div>
   );
-}
+});
 
 /** The conditions that the page's sentence does not tell. */
 function Conditions({ data: { conditions } }: Pick<CardProps, "data">): ReactNode {
@@ -206,7 +223,7 @@ function ResultCard({ data, push, chosen }: CardProps & { readonly chosen: unkno
   );
 }
 
-function ChartCard({ data, push }: CardProps): ReactNode {
+const ChartCard = memo(function ChartCard({ data, push }: CardProps): ReactNode {
   const { field, spanS, faults, messages, rows, selected, results } = data;
   const agent = rows.find(({ id }) => id === selected?.id)?.agent;
   return (
@@ -239,7 +256,7 @@ function ChartCard({ data, push }: CardProps): ReactNode {
       )}
     </section>
   );
-}
+});
 
 function SelectedCard({
   data: { rows, selected },

@@ -25,6 +25,19 @@ export function TeamRows({ data, onSelect, namesField }: TeamPictureProps): Reac
   const { rows, arrows, selected, field } = data;
   const working = rows.filter(({ isWorking, isCopy }) => isWorking && !isCopy).length;
   const colourOf = createColourer(field);
+  const scale =
+    field?.type === "category"
+      ? field.lines.map(({ name }) => colourOf(name))
+      : field?.type === "number" && field.range;
+  const context = [
+    field?.name,
+    field?.type,
+    scale,
+    data.fields.length,
+    data.kinds.length,
+    rows.length,
+    selected?.id,
+  ].join();
   const messages = arrows.map(
     ({ from, to, text, isLost }) => ` ${from} sent ${text} to ${to}${isLost ? ", which was lost" : ""}.`,
   );
@@ -32,7 +45,7 @@ export function TeamRows({ data, onSelect, namesField }: TeamPictureProps): Reac
     <AgentRows
       label="Team"
       description={`${working} of ${rows.filter(({ isCopy }) => !isCopy).length} agents are working.${messages.join("")} ${describeTeam(data)}`}
-      rows={rows.map(rowOf)}
+      rows={rows.map((member) => rowOf(member, context))}
       arrows={arrows}
       selected={selected?.id ?? null}
       arrowWidth={164}
@@ -50,12 +63,15 @@ export function TeamRows({ data, onSelect, namesField }: TeamPictureProps): Reac
   );
 }
 
-function rowOf(member: OwnRow): Row {
+/** `context` has what the body of a row uses besides its own agent. */
+function rowOf(member: OwnRow, context: string): Row {
+  const label = describeRow(member);
   const { id, agent, node, isCopy, isWorking, note } = member;
   return {
     id,
     badge: labelAgent(agent),
-    label: describeRow(member),
+    label,
+    version: `${label} ${isWorking} ${context}`,
     kind: isCopy ? "copy" : undefined,
     tone: isWorking && !isCopy ? "accent" : note?.tone,
     fill: isWorking && !isCopy ? "plain" : "dashed",

@@ -15,7 +15,8 @@ const PERIODS_SHOWN = 4;
 const LOST_SHOWN_US = 2_000_000;
 const [ALL_SHOWN_MAX, LOST_SHOWN_MAX] = [12, 3];
 const [MAP_SHOWN_US, MAP_LOST_SHOWN_US] = [500_000, 1_000_000];
-const MAP_ARROWS_MAX = 60;
+/** The links of a team of over 100 are so short that many arrows would hide the agents. */
+const [MAP_ARROWS_MAX, CROWD_ARROWS_MAX] = [60, 20];
 
 export function copyId(agent: string, node: string): string {
   return `${agent}@${node}`;
@@ -56,7 +57,7 @@ export function readMapArrows(world: World, rows: readonly OwnRow[], selected?: 
   const newest = [...new Map(recent.map((one) => [`${one.from} ${one.to}`, one])).values()];
   const isOwn = ({ from, to }: (typeof newest)[number]): boolean => from === selected || to === selected;
   return [...newest.filter((one) => !isOwn(one)), ...newest.filter(isOwn)]
-    .slice(-MAP_ARROWS_MAX)
+    .slice(-(rows.length > 100 ? CROWD_ARROWS_MAX : MAP_ARROWS_MAX))
     .map(({ from, to, message }) => ({
       from,
       to,
