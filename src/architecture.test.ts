@@ -122,7 +122,7 @@ const architecture: Architecture = {
     "shared view": layer("pages/shared/view/", pageView, []),
     "shared ui": layer("pages/shared/ui/", pageUi, screen),
     "page view": layer("pages/[^/]+/view/", pageView, []),
-    "page ui": layer("pages/[^/]+/ui/", [...pageUi, "page view", "shared ui"], screen),
+    "page ui": layer("pages/[^/]+/ui/", [...pageUi, "page view", "shared ui"], [...screen, "d3-force"]),
     "page manifest": layer("pages/[^/]+/manifest\\.ts$", ["analysis"]),
     // The page must not reach the command line through the catalog.
     "command catalog": layer("catalog/generated/commands\\.ts", ["feature commands", "node host"], []),

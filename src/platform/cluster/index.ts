@@ -99,7 +99,6 @@ export {
   type AgentMessage,
   countMessageEvents,
   type MessageCounts,
-  type PastMessage,
   readExchanges,
   readFirstMessages,
   readMessageCounts,

@@ -100,7 +100,7 @@ export interface AgentMessage {
 }
 
 /** Its times are those of the run's events. An envelope has the time of its sender's clock, which may differ. */
-export interface PastMessage extends AgentMessage {
+interface PastMessage extends AgentMessage {
   /** Null unless the message was delivered. */
   readonly receivedUs: number | null;
 }
