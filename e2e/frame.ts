@@ -60,9 +60,13 @@ export async function chooseFromSearch(page: Page, name: string): Promise<void> 
   await page.locator(".palette-line", { hasText: name }).first().click();
 }
 
-/** Opens the TypeScript and Python editor beside the open run. The way through the Playground would start its example. */
-export function openCodeEditor(page: Page): Promise<void> {
-  return chooseFromSearch(page, "Edit code");
+/**
+ * Opens the TypeScript and Python editor beside the open run. The way through the Playground would start its example, and
+ * typing would fetch Search's index.
+ */
+export async function openCodeEditor(page: Page): Promise<void> {
+  await page.getByRole("banner").getByRole("button", { name: "Search" }).click();
+  await page.locator(".palette-line", { hasText: "Edit code in TypeScript" }).click();
 }
 
 /** Opens Teach on its quiz. */
