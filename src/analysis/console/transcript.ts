@@ -21,7 +21,6 @@ import {
   type SourceWarning,
   warningText,
 } from "../../engine/world/console.ts";
-import { listRejectionNotes } from "./rejection-notes.ts";
 
 export interface TranscriptLine {
   /** Unique in a transcript, and the same on each reading. */
@@ -69,12 +68,21 @@ function factsOf(node: Node, log: ObservationLog, count: number): Placed[] {
   return placed;
 }
 
+type ListNotes = (nodes: readonly Node[], own: Node) => readonly (readonly [atUs: number, text: string])[];
+
+let listNotes: ListNotes = () => [];
+
+/** Adds remarks that are read from all nodes. Their code comes with the console, so that the first download lacks it. */
+export function installNotes(list: ListNotes): void {
+  listNotes = list;
+}
+
 /** The node's remarks from that time on, as notices. Each instant has at most one, after its other facts. */
 export function remarksSince(nodes: readonly Node[], node: Node, sinceUs: number): Placed[] {
   const notice = { kind: "notice", number: 0, writer: 0, order: REMARK_ORDER } as const;
   const remarks = new Map(node.observations.read()[REMARK_LOG.name]);
   const first = readObservations<[number, string]>([node], FIRST_REMARK_LOG, 0);
-  for (const [atUs, text] of [...first, ...listRejectionNotes(nodes, node)])
+  for (const [atUs, text] of [...first, ...listNotes(nodes, node)])
     remarks.set(atUs, [...(remarks.get(atUs) ?? []), text]);
   return [...remarks].flatMap(([atUs, texts]) =>
     atUs < sinceUs ? [] : { atUs, node, fact: { ...notice, text: [...new Set(texts)].join("\n") } },

@@ -20,6 +20,8 @@
  * @format Platform API in Elixir
  */
 
+import { installNotes } from "../../analysis/console/transcript.ts";
+import { listRejectionNotes } from "./rejection-notes.ts";
 import { installExchanges } from "../../analysis/timeline/exchanges.ts";
 import type { Module } from "../../engine/kernel/index.ts";
 import type { ConsoleRuntime } from "../../engine/world/console.ts";
@@ -72,6 +74,7 @@ export async function loadPlatformConsole(): Promise<ConsoleRuntime> {
   const base = { ...EMPTY_PROGRAM, modules: new Map([[NATIVE, { name: NATIVE, functions }]]) };
   const { program } = elixir.compile({ file: "mabeam.ex", text }, base);
   installExchanges(observeExchanges);
+  installNotes(listRejectionNotes);
   return elixir.consoleWith({ program, modules: hookModules([CONSOLE_REQUESTS.add(answerInElixir)]) });
 }
 

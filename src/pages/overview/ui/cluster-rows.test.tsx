@@ -32,7 +32,7 @@ test("a lost message, a pause, a partition, a crash and a moved agent each have 
 }, async () => {
   const after = await open({ ...DEFAULT_SCENARIO.preset, ...SMALL });
   const calm = after();
-  expect(labelsIn(calm).slice(0, 5)).toEqual(["queue", "batch", "agents", "node", "links"]);
+  expect(labelsIn(calm).slice(0, 5)).toEqual(["queue", "serving batch", "agents", "node", "links"]);
   expect(calm.querySelectorAll(".cluster-crosses, [data-trouble]")).toHaveLength(0);
 
   const lossy = after({ kind: "loss", target: "n1-n2", percent: 100 }, 0.2);

@@ -9,7 +9,7 @@ import { referenceScores } from "./reference-learner.ts";
 
 const SHORT_NAMES: Readonly<Record<string, string>> = {
   learning_rate: "lr",
-  batch_size: "batch",
+  batch_size: "training batch",
   hidden_units: "width",
 };
 
