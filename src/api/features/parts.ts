@@ -80,15 +80,11 @@ export function partsOf(
   const metrics = metricDefinitions(at("metrics"), options.metrics);
   const objectives = objectiveDefinitions(at("objectives"), options.objectives);
   const hasProcesses = services.length + modules.length > 0 || role !== undefined;
+  const teamNeeds = ownTeam ? [TEAM_RESULTS, ...(options.results ? [MODEL_RESULTS] : [])] : [];
   const others = modules.filter(({ name }) => services.every(({ spec }) => spec.name !== name));
   return {
     parameters,
-    needs: [
-      ...(hasProcesses ? [RUNTIME] : []),
-      ...(ownTeam ? [TEAM_RESULTS] : []),
-      ...(options.results ? [MODEL_RESULTS] : []),
-      ...needs,
-    ],
+    needs: [...(hasProcesses ? [RUNTIME] : []), ...teamNeeds, ...needs],
     ...(ownTeam && { ownTeam, hasServices: services.length > 0 }),
     checkers,
     actions: [...services.flatMap(({ actions }) => actions), ...agentActions],
