@@ -21,7 +21,6 @@
  */
 
 import { installNotes } from "../../analysis/console/transcript.ts";
-import { listRejectionNotes } from "./rejection-notes.ts";
 import { installExchanges } from "../../analysis/timeline/exchanges.ts";
 import type { Module } from "../../engine/kernel/index.ts";
 import type { ConsoleRuntime } from "../../engine/world/console.ts";
@@ -38,6 +37,7 @@ import { AGENT_MODULE } from "./agent-calls.ts";
 import { answerInElixir, CONFIG_FUNCTIONS } from "./configuration.ts";
 import { EVENT_FUNCTIONS } from "./events.ts";
 import text from "./platform.ex?raw";
+import { listRejectionNotes } from "./rejection-notes.ts";
 import { SERVICE_FUNCTIONS } from "./services.ts";
 import { VARIABLE_FUNCTIONS } from "./variables.ts";
 

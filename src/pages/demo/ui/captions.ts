@@ -15,8 +15,7 @@ function findAccepted({ decision }: Facts): string | undefined {
 }
 
 export const CAPTIONS = {
-  alone: () =>
-    "Ten agents learn to read handwriting, on a simulated Elixir/OTP cluster.",
+  alone: () => "Ten agents learn to read handwriting, on a simulated Elixir/OTP cluster.",
   team: () => "Along the arrows, they average their models. Watch the empty cells fill.",
   draw: () => "Now a new team starts learning, and serves requests. Draw one digit.",
   answer: () => "Each new model reads your digit again. If it stays wrong, press “Wrong?”.",
@@ -48,5 +47,6 @@ export const CAPTIONS = {
       : `Why ${findAccepted(facts)} now? Under load, larger batches empty the queues, so they answer faster too. Every interest gains.`,
   rewind: () => "Telemetry has recorded everything. Rewind to the worst second.",
   past: () => "Every process, queue and model is exactly as it was.",
-  end: () => "Did tuning help? Here are the same surge and crash, three times. The machines were simulated; the learning and the votes were real.",
+  end: () =>
+    "Did tuning help? Here are the same surge and crash, three times. The machines were simulated; the learning and the votes were real.",
 } as const satisfies Readonly<Record<string, (facts: Facts) => string>>;

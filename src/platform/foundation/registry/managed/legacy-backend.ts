@@ -11,7 +11,13 @@
  * A migration is spared the loss of metadata: what it writes here keeps it, and `restoreMetadata` brings back what was dropped.
  */
 
-import { type Blocking, type Context, type Node, type Pid, receiveWithin } from "../../../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  type Node,
+  type Pid,
+  receiveWithin,
+} from "../../../../engine/kernel/index.ts";
 import {
   hasMetadata,
   isHeld,
