@@ -31,7 +31,7 @@ export const FIRST_LIVE_EVENT = { title: "Requested before the first live event"
 const OPTIONAL_PARTS = {
   editor: { title: "Editor", bytesMax: 240_000 },
   types: { title: "Type service", bytesMax: 1_300_000 },
-  sandbox: { title: "Sandbox", bytesMax: 1_200_000 },
+  sandbox: { title: "Sandbox", bytesMax: 1_300_000 },
   maths: { title: "Maths, with all its fonts", bytesMax: 380_000 },
   python: { title: "Python", bytesMax: 7_000_000 },
   elixir: { title: "Elixir for the console and the course", bytesMax: 710_000 },

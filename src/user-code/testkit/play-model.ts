@@ -43,6 +43,7 @@ export async function playModel(
   const run = new Run({ scenario, seed, parameters: resolved.value, resources: {}, inputs });
   run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
   const { world } = run;
-  const { team } = world.scenario.summarize?.(world.nodes, world) as { readonly team: TeamSummary };
+  const summary = world.scenario.summarize?.(world.nodes, world);
+  const { team } = summary as { readonly team: TeamSummary };
   return { run, team, results: Object.fromEntries(readResults(world).map(({ id, value }) => [id, value])) };
 }
