@@ -16,8 +16,11 @@ const LINK = "#/run/platform?seed=42&t=1&lens=roadmap";
 /** The title of each step, and what its picture and cards say. */
 const STEPS = [
   ["Ignored backend", /2 owners.*1 owner.*configured backend.*0%.*100%.*Target met/s],
-  ["Unsupervised processes", /Nobody notices.*noticed in 1.1.s.*under a supervisor.*19.*13.*Target met/s],
-  ["Blocking calls", /stop: 4 tasks.*16 tasks.*GenServer.cast.*78%.*Target met/s],
+  [
+    "Unsupervised processes",
+    /Nobody notices.*noticed in 1.1.s.*under a supervisor.*82.8%.*89.6%.*100%.*Target met/s,
+  ],
+  ["Blocking calls", /stop: 4 tasks.*16 tasks.*GenServer.cast.*78.6%.*Target met/s],
   ["Failover", /2 of 6 agents stay dead.*All 6 agents run again.*across nodes.*Target met/s],
   ["Scorecard", /all 6 targets are met.*1 of 6.*6 of 6.*propose_variable_change/s],
 ] as const;
@@ -58,7 +61,7 @@ test("on a phone, each step's text lies inside the screen", async ({ page }) => 
   for (const [title] of STEPS) {
     await steps(page).getByRole("button", { name: title }).click();
     await expect(page.getByRole("figure", { name: title }).locator("text").first()).toBeVisible();
-    const outside = await page.locator(".roadmap :is(text, button, code)").evaluateAll((all) =>
+    const outside = await page.locator(".roadmap :is(text, button, code, li)").evaluateAll((all) =>
       all.flatMap((one) => {
         const { left, right } = one.getBoundingClientRect();
         return left < 0 || right > innerWidth ? one.textContent : [];
@@ -177,7 +180,7 @@ test("all criteria fill by themselves, catch a seeded bug, and open their paired
 test("Search finds the page by the roadmap's own terms", async ({ page }) => {
   await openPaused(page, "#/run/platform?seed=42&t=1");
   await page.getByRole("button", { name: /^Search/ }).click();
-  for (const term of ["technical debt", "architectural debt", "success metrics"]) {
+  for (const term of ["technical debt", "architectural debt", "success metrics", "supervision overhead"]) {
     await page.getByRole("dialog").getByRole("combobox").fill(term);
     await expect(page.getByRole("dialog").getByRole("option").first()).toContainText("Roadmap");
   }

@@ -19,6 +19,7 @@ export const TABS: readonly PageEntry[] = [
     hint: "Three design flaws, before and after their fixes",
     keywords: [
       ...["technical debt", "architectural debt", "success metrics", "success criteria", "technical metrics"],
+      ...["architectural inconsistencies", "process leaks", "supervision overhead"],
       ...["scorecard", "phase", "stage", "feature flags", "rollback", "tour"],
     ],
     page: "Roadmap",
@@ -39,6 +40,7 @@ export const TABS: readonly PageEntry[] = [
     keywords: [
       "supervision gaps",
       "supervision coverage",
+      "process spawning",
       "tests",
       "benchmark",
       "flaky",
@@ -51,6 +53,6 @@ export const TABS: readonly PageEntry[] = [
     id: "bottlenecks",
     title: "Blocking calls",
     hint: "The debt of synchronous calls, with the hot calls and the data service",
-    keywords: ["GenServer bottlenecks", "mailbox"],
+    keywords: ["GenServer bottlenecks", "GenServer.call reduction", "mailbox"],
   },
 ];

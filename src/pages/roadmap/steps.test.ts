@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import type { FaultStep, Story } from "../../features/roadmap/index.ts";
+import { CRITERIA, type FaultStep, formatValue, type MetricId, type Story } from "../../features/roadmap/index.ts";
 import { readFacts } from "../../features/roadmap/story/record.ts";
 import { STEPS } from "../../features/roadmap/story/steps.ts";
 import { LAST_STAGE } from "../../platform/cluster/index.ts";
@@ -41,7 +41,7 @@ test("the recorded runs give these verdicts and this scorecard", () => {
   ).toEqual([
     ["Backend ignored: a name has 2 owners", "Backend used: a name has 1 owner"],
     ["Nobody notices the hang", "The hang is noticed in 1.1 s"],
-    ["All agents stop: 4 tasks in 3 s", "They work on: 16 tasks in 3 s"],
+    ["All agents stop: 4 tasks in 3 s", "No agent stops: 16 tasks in 3 s"],
     ["2 of 6 agents stay dead", "All 6 agents run again in 3.2 s"],
   ]);
   expect(SCORECARD.map((id) => RECORDED.metrics[id].cells.findIndex(({ met }) => met))).toEqual([
@@ -50,11 +50,21 @@ test("the recorded runs give these verdicts and this scorecard", () => {
   expect(describeStep(RECORDED, "scorecard")).toBe("After the last phase, all 6 targets are met.");
 });
 
+test("a figure reads the same on the scorecard and in the table of all criteria", () => {
+  const criteria = CRITERIA.filter(({ id }) => id in RECORDED.metrics);
+  expect(criteria).toHaveLength(5);
+  for (const { id, unit } of criteria)
+    for (const { value } of RECORDED.metrics[id as MetricId].cells)
+      expect(Number.parseFloat(formatMetric(id as MetricId, value))).toBe(
+        Number.parseFloat(formatValue(value, unit)),
+      );
+});
+
 test("a missed target changes the scorecard's sentence, and is not rounded up to the target", () => {
   const missed = { ...RECORDED.metrics.supervision_coverage, cells: [{ value: 99.7, met: false }] };
   const story = { ...RECORDED, metrics: { ...RECORDED.metrics, supervision_coverage: missed } };
   expect(describeStep(story, "scorecard")).toBe("After the last phase, 5 of 6 targets are met.");
-  expect(formatMetric("supervision_coverage", 99.7)).toBe("99%");
+  expect(formatMetric("supervision_coverage", 99.7)).toBe("99.7%");
 });
 
 test.each(Object.entries(DEBT_PROGRAMS))(

@@ -323,7 +323,6 @@ export { readStage, type StageReading, whyExpected } from "./stages/read-stage.t
 export { type Census, readCensus, readProposalHealth } from "./stages/read-supervision.ts";
 export { REGISTRY_FLAGS } from "./stages/registry-flags.ts";
 export { SESSION_HOT_CALLS } from "./stages/session-call-flags.ts";
-export { SUPERVISION_FLAGS } from "./stages/supervision-flags.ts";
 export { BARE_TASKS, SUPERVISED_TASKS } from "./test-suites/benchmarks.ts";
 export { CLEAN_CYCLES, LEAKY_CYCLES } from "./test-suites/leaks.ts";
 export { TEST_MESSAGES } from "./test-suites/messages.ts";

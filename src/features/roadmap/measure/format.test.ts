@@ -10,6 +10,8 @@ test.each([
   [1, "steps missing from the trace", "1 step missing from the trace"],
   [1, "ms to alert", "1 ms to alert"],
   [1, "s", "1 s"],
+  [89.552, "%", "89.6%"],
+  [99.96, "%", "99.96%"],
   [1, "% of faults", "1% of faults"],
 ])("%d with the unit %s", (value, unit, text) => {
   expect(formatValue(value, unit)).toBe(text);

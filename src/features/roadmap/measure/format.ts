@@ -4,8 +4,11 @@ import type { Criterion } from "../criteria/criterion.ts";
 
 export function formatValue(value: number | null, unit: string): string {
   if (value === null) return "(not observed)";
-  const rounded = Math.abs(value) >= 1 ? Number(value.toFixed(2)) : Number(value.toPrecision(2));
-  if (unit.startsWith("%")) return `${rounded}${unit}`;
+  const isShare = unit.startsWith("%");
+  // With one decimal, a share just below 100% would read as its target.
+  const decimals = isShare && value < 99.9 ? 1 : 2;
+  const rounded = Number(Math.abs(value) >= 1 ? value.toFixed(decimals) : value.toPrecision(2));
+  if (isShare) return `${rounded}${unit}`;
   return `${rounded} ${rounded === 1 ? singularOf(unit) : unit}`.trimEnd();
 }
 

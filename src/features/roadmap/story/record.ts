@@ -2,9 +2,8 @@
 
 import type { JobHost } from "../../../analysis/experiments/feature-job.ts";
 import { ensure } from "../../../engine/base/index.ts";
-import { readStage, SUPERVISION_FLAGS } from "../../../platform/cluster/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
-import type { Configuration, ObservedRun, Readings, RunSetup } from "../criteria/criterion.ts";
+import type { Configuration, Readings } from "../criteria/criterion.ts";
 import { meets } from "../measure/evaluate.ts";
 import { openRun, runJob } from "../measure/job.ts";
 import { describeRun } from "../measure/shown-run.ts";
@@ -31,14 +30,8 @@ export function readFacts<Id extends FaultStep>(
   host: JobHost,
 ): FactsByStep[Id] {
   const step = STEPS[id];
-  return step.read(
-    open(step.setup, seed, configuration, host),
-    describeRun(step, configuration.stage).inputs,
-  );
-}
-
-function open(setup: RunSetup, seed: number, configuration: Configuration, host: JobHost): ObservedRun {
-  return openRun({ experiment: "story", seed, configuration }, setup, {}, host.resources);
+  const observed = openRun({ experiment: "story", seed, configuration }, step.setup, {}, host.resources);
+  return step.read(observed, describeRun(step, configuration.stage).inputs);
 }
 
 function measureMetric(id: MetricId, seed: number, host: JobHost): Metric {
@@ -54,11 +47,6 @@ function measureMetric(id: MetricId, seed: number, host: JobHost): Metric {
       teams.map((agents) => agents.filter(({ node }) => node === null).length),
     );
   }
-  if (id === "unsupervised_spawns")
-    return judge(
-      NONE,
-      stages.map((stage) => countUnsupervisedSpawns(open(STEPS.supervision.setup, seed, stage, host))),
-    );
   const { experiment, baselineStage, sample, target } = ensure(
     CRITERIA.find((criterion) => criterion.id === id),
     `there is no criterion "${id}"`,
@@ -70,11 +58,4 @@ function measureMetric(id: MetricId, seed: number, host: JobHost): Metric {
     target,
     readings.map((own, stage) => sample(own, readings[baselineStage ?? stage] as Readings)),
   );
-}
-
-/** Each place in the platform's code that can spawn without a supervisor has one flag, which is read from the booted node. */
-function countUnsupervisedSpawns({ run, runTo }: ObservedRun): number {
-  runTo(0.1);
-  const { flags } = ensure(readStage(run.world.nodes), "the platform has booted");
-  return SUPERVISION_FLAGS.filter(({ id }) => !flags[id]).length;
 }

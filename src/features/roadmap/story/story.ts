@@ -78,8 +78,7 @@ export type MetricId =
   | "supervision_coverage"
   | "zero_process_leaks"
   | "agents_lost"
-  | "supervision_overhead"
-  | "unsupervised_spawns";
+  | "supervision_overhead";
 
 export interface Metric {
   readonly target: Target;

@@ -67,7 +67,7 @@ export function FailoverCard({ onWatch }: { readonly onWatch: () => void }): Rea
 /** The metric of each step, and the phases after which it is shown. */
 const STEP_METRICS: Readonly<Record<FaultStep, readonly [MetricId, readonly number[]]>> = {
   registry: ["backend_delegation", [0, 1]],
-  supervision: ["unsupervised_spawns", [0, 1, 3]],
+  supervision: ["supervision_coverage", [0, 1, 3]],
   calls: ["call_reduction", [1, 2]],
   failover: ["agents_lost", [3, 4]],
 };

@@ -1,15 +1,16 @@
 /** The page's sentences. Each number and each verdict in them is computed from a story's facts. */
 
-import type {
-  CallsFacts,
-  FailoverFacts,
-  FaultStep,
-  Metric,
-  MetricId,
-  RegistryFacts,
-  Side,
-  Story,
-  SupervisionFacts,
+import {
+  type CallsFacts,
+  type FailoverFacts,
+  type FaultStep,
+  formatValue,
+  type Metric,
+  type MetricId,
+  type RegistryFacts,
+  type Side,
+  type Story,
+  type SupervisionFacts,
 } from "../../../features/roadmap/index.ts";
 import { counted, secondsText } from "../../../web/widgets/words.ts";
 import type { StepId } from "../view/steps.ts";
@@ -29,14 +30,13 @@ export const STEP_TITLES: Readonly<Record<StepId, readonly [title: string, phase
   scorecard: ["Scorecard", "All phases"],
 };
 
-export const METRIC_TITLES: Readonly<Record<MetricId, readonly [title: string, unit: "%" | " ms" | ""]>> = {
+export const METRIC_TITLES: Readonly<Record<MetricId, readonly [title: string, unit: "%" | "ms" | ""]>> = {
   backend_delegation: ["Registry requests that reach the backend", "%"],
   call_reduction: ["Blocking calls removed", "%"],
   supervision_coverage: ["Processes under supervision", "%"],
   zero_process_leaks: ["Processes that tests leak", ""],
   agents_lost: ["Agents lost when a node crashes", ""],
-  supervision_overhead: ["Cost of supervision (modelled)", " ms"],
-  unsupervised_spawns: ["Places that spawn without a supervisor", ""],
+  supervision_overhead: ["Cost of supervision (modelled)", "ms"],
 };
 
 /** The roadmap's five technical metrics, and one for phase 4, which moves none of them. */
@@ -49,11 +49,9 @@ export const SCORECARD: readonly MetricId[] = [
   "supervision_overhead",
 ];
 
-/** A share is rounded down, so that one below its target never reads as the target. */
+/** It reads as in the table of all criteria and on the command line. */
 export function formatMetric(id: MetricId, value: number | null): string {
-  const [, unit] = METRIC_TITLES[id];
-  if (value === null) return "–";
-  return `${unit === "%" ? Math.floor(value) : Number(value.toPrecision(2))}${unit}`;
+  return value === null ? "–" : formatValue(value, METRIC_TITLES[id][1]);
 }
 
 const COMPARISONS = { "=": "", "<": "under ", "<=": "at most ", ">=": "at least ", ">": "over " } as const;
@@ -128,7 +126,7 @@ function judgeCalls(facts: CallsFacts): Verdict {
   const who = blocked === agents.length ? "All agents stop" : `${blocked} of ${agents.length} agents stop`;
   return {
     isGood: blocked === 0,
-    text: `${blocked === 0 ? "They work on" : who}: ${counted(tasks.length, "task")} in ${secondsText(hang.toUs - hang.fromUs)}`,
+    text: `${blocked === 0 ? "No agent stops" : who}: ${counted(tasks.length, "task")} in ${secondsText(hang.toUs - hang.fromUs)}`,
     detail:
       blocked === 0 ? "No agent waits for the server." : "They call the server and wait for its answer.",
   };
