@@ -34,6 +34,8 @@ test.each([
   ["is read and only kept", `def init(_), do: {:ok, %{store: ${READ}}}`],
   ["is only printed", `def info, do: inspect(${READ})`],
   ["shares its callback's name with a message", "def put(key), do: GenServer.call(Shop, {:put, key, 1})"],
+  ["shares it with an option", "def put?(options), do: Keyword.get(options, :put, true)"],
+  ["shares it with a bare message", "def put(server), do: GenServer.call(server, :put, 5_000)"],
 ])("a configured backend that %s is reported", (_, body) => {
   const test = {
     "test/store_test.exs": 'defmodule T do\nuse ExUnit.Case\ntest "a", do: Store.ETS.put(:a, 1)\nend',

@@ -57,6 +57,9 @@ export function functionIn({ target }: Call): string {
   return (isCall(target, ".", 2) && atomIn(target.args[1])) || "";
 }
 
+/** An atom among the arguments of these functions is a key or a message, and names no function. */
+const TAKES_KEYS = /^((Map|Keyword|Access|Application|:ets)\.|GenServer\.call$|Process\.send)/;
+
 /** The calls that this one may make on another module: as written, by delegation, or through `module, :name, arguments`. */
 export function listRemoteCalls(ast: Call, names: Names): readonly string[] {
   const [callee, name] = [calleeOf(ast, names), functionIn(ast)];
@@ -66,6 +69,7 @@ export function listRemoteCalls(ast: Call, names: Names): readonly string[] {
     return [/^\w+[?!]?$/.test(own) && own !== "unquote" ? `.${own}` : ".*"];
   }
   if (name === "unquote") return [".*"];
+  if (TAKES_KEYS.test(callee)) return [callee];
   const { args } = ast;
   const isApply = /^((:erlang\.)?apply|Function\.capture)$/.test(callee);
   if (isApply && atomIn(args.at(-2)) === undefined) return [".*"];
