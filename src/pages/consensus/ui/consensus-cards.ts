@@ -16,12 +16,14 @@ export const entriesText = ({ count, mayBeMore }: StaleEntries): string =>
 export const violatesRaft = ({ invariants }: RunAssigns): boolean =>
   Object.entries(invariants).some(([id, { violation }]) => id.startsWith("raft_") && violation !== null);
 
-function faultText({ kind, nodes, lostLeader }: LogStory): string {
+function faultText({ kind, nodes, lostLeader }: LogStory, { quorum }: DecisionLog): string {
   if (kind === "links cut") return "Links were cut";
   if (kind === "link flaps") return "A link kept failing";
   if (kind === "killed" || kind === "hung")
     return `The leader's Raft process ${kind === "hung" ? "hung" : "was killed"}`;
-  if (kind === "cut off" && nodes.length > NODES_MAX) return "The network was partitioned";
+  // If the named nodes are a majority, the picture marks the others as cut off.
+  if (kind === "cut off" && (nodes.length > NODES_MAX || nodes.length >= quorum.needed))
+    return "The network was partitioned";
   const who =
     nodes.length === 1 && nodes[0] === lostLeader ? `The leader ${lostLeader}` : listedUpTo(NODES_MAX, nodes);
   return kind === "crashed" ? `${who} crashed` : `${who} ${nodes.length === 1 ? "was" : "were"} ${kind}`;
@@ -72,9 +74,13 @@ function resultCard(log: DecisionLog, story: LogStory, isViolated: boolean): Sto
   );
 }
 
-function responseCard({ quorum }: DecisionLog, { election, vote, isOver }: LogStory): StoryCard {
+/** In a large cluster, only some of the nodes vote. */
+const votersText = ({ quorum, nodes }: DecisionLog): string =>
+  `${quorum.voters} ${nodes.length > quorum.voters ? "voting " : ""}nodes`;
+
+function responseCard(log: DecisionLog, { election, vote, isOver }: LogStory): StoryCard {
   if (election === null) {
-    const detail = isOver ? undefined : `It reaches ${quorum.reached} of ${quorum.voters} nodes: a majority.`;
+    const detail = isOver ? undefined : `It reaches ${log.quorum.reached} of ${votersText(log)}: a majority.`;
     return { tone: "response", title: "The leader stayed.", detail };
   }
   return {
@@ -109,7 +115,7 @@ export function cardsOf(log: DecisionLog, isViolated: boolean): readonly StoryCa
   }
   const fault: StoryCard = {
     tone: "problem",
-    title: `${faultText(story)}${story.vote === null ? "" : " during a vote"}.`,
+    title: `${faultText(story, log)}${story.vote === null ? "" : " during a vote"}.`,
     detail: faultDetail(story),
   };
   return [

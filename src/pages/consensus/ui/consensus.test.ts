@@ -149,3 +149,18 @@ test.each(["crash_node", "partition"])("a later election is not blamed on a foll
   pass(run, 1);
   expect(read(run)).toMatchObject({ leader: heir, story: null });
 });
+
+test("a majority is not said to be cut off, and nodes without a vote do not count in it", SLOW, () => {
+  const run = openRun(
+    "platform",
+    42,
+    optionsFor("platform", 42, { edition: NEWEST_EDITION, nodes: 7, agentsPerNode: 1 }),
+  );
+  pass(run, 1.5);
+  const group = [...new Set([read(run).leader, "n1", "n2", "n3"])].slice(0, 3);
+  run.world.schedule({ atUs: run.world.nowUs + 1, action: { kind: "partition", group } });
+  pass(run, 0.5);
+  expect(told(run)).toMatch(
+    /^The network was partitioned. The leader stayed. It reaches 3 of 5 voting nodes/,
+  );
+});
