@@ -2,13 +2,17 @@
 
 import { type ReactNode, useMemo, useState } from "react";
 import { labelVariable } from "../../../../analysis/tuning/variable-wording.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
+import { listedUpTo, SECOND_US } from "../../../../engine/base/index.ts";
+import type { Span } from "../../../../host/assigns/board.ts";
+import type { MetricCurve } from "../../../../host/assigns/platform.ts";
 import type { VariablesAssigns } from "../../../../host/assigns/views.ts";
 import { spanOf } from "../../../../host/board/params.ts";
 import { useThrottled } from "../../../../web/charts/use-throttled.ts";
+import { ValueTable } from "../../../../web/charts/value-table.tsx";
 import type { PageProps } from "../../../../web/page.ts";
 import { useRunCommands } from "../../../../web/parts/story-actions.tsx";
 import { useRun } from "../../../../web/state/hooks.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
 import { covers, figureText, timeText } from "../../../shared/ui/rows/readings.ts";
 import { RangeSelect, TimeLayer } from "../../../shared/ui/rows/time-layer.tsx";
 import {
@@ -21,6 +25,7 @@ import {
 import { MetricLine, readCurve, type VariableActions, VariableLine } from "./variable-lines.tsx";
 
 const REDRAW_MS = 500;
+const TABLE = { rowsMax: 60, heightPx: 320 } as const;
 
 interface BoardProps extends VariableActions, Pick<PageProps<"variables">, "params" | "setParams"> {
   readonly assigns: VariablesAssigns;
@@ -49,7 +54,9 @@ export function VariableBoard({ assigns, shown, params, setParams, ...actions }:
   const range = String(params["range"] ?? "all");
   const { axis, groups, idle } = useCurves(assigns, shown, range);
   const [readS, setReadS] = useState<number | null>(null);
+  const [asTable, setAsTable] = useState(false);
   const { span } = axis;
+  const allCurves = groups.flatMap(({ metric, curves }) => [metric ?? [], ...curves].flat());
   const cursorS = readS !== null && covers(span, readS) ? readS : null;
   const setRange = (wanted: string): void => setParams({ ...params, range: wanted });
   const go = (atS: number): void => {
@@ -59,17 +66,20 @@ export function VariableBoard({ assigns, shown, params, setParams, ...actions }:
   const valueText =
     cursorS === null
       ? "The newest moment"
-      : `At ${timeText(cursorS)}: ${groups
-          .flatMap(({ metric, curves }) => [metric ?? [], ...curves].flat())
+      : `At ${timeText(cursorS)}: ${allCurves
           .map((curve) => `${curve.title} ${figureText(curve, readCurve(curve, cursorS))}`)
           .join(", ")}.`;
   return (
     <section className="card board variable-board" aria-label="Variables over time">
       <header>
         <h2>{describeChanges(assigns)}</h2>
-        <RangeSelect {...{ span, range, setRange }} />
+        <div className="control-row">
+          <Button onPress={() => setAsTable(!asTable)}>{asTable ? "Show as chart" : "Show as table"}</Button>
+          <RangeSelect {...{ span, range, setRange }} />
+        </div>
       </header>
-      <div className="board-rows">
+      {asTable && <CurveTable curves={allCurves} span={[span[0], Math.min(span[1], axis.nowS)]} />}
+      <div className="board-rows" hidden={asTable}>
         <p className="board-range variable-key">
           <span data-mark="line">value in force</span> {assigns.tuning && <span data-mark="dot">trial</span>}
         </p>
@@ -99,8 +109,40 @@ export function VariableBoard({ assigns, shown, params, setParams, ...actions }:
           )),
         ])}
       </div>
-      {idle.length > 0 && <IdleVariables {...{ assigns, idle }} onShow={actions.onShow} />}
+      {idle.length > 0 && !asTable && <IdleVariables {...{ assigns, idle }} onShow={actions.onShow} />}
     </section>
+  );
+}
+
+/** The newest moment, and then whole seconds backwards. A cell also lists the trials that ended since the row below it. */
+function CurveTable({
+  curves,
+  span: [fromS, toS],
+}: {
+  readonly curves: readonly MetricCurve[];
+  readonly span: Span;
+}): ReactNode {
+  const stepS = Math.max(1, Math.ceil((toS - fromS) / TABLE.rowsMax));
+  const times = [toS];
+  for (let atS = stepS * (Math.ceil(toS / stepS - 0.1) - 1); atS >= fromS; atS -= stepS) times.push(atS);
+  const cellOf = (curve: MetricCurve, atS: number, sinceS = -Infinity): string => {
+    const trials = curve.variable?.trials.map(({ span, value }) => ({ atS: span[1], value })) ?? [];
+    const tried = [...trials, ...(curve.dots ?? [])]
+      .filter((one) => one.atS > sinceS && one.atS <= atS)
+      .map(({ value }) => figureText(curve, value));
+    const inForce = figureText(curve, readCurve(curve, atS));
+    return tried.length === 0 ? inForce : `${inForce} (trial: ${listedUpTo(3, [...new Set(tried)])})`;
+  };
+  return (
+    <ValueTable
+      title="Variables over time"
+      columns={["time", ...curves.map(({ title }) => title)]}
+      rows={times.map((atS, at) => [
+        timeText(atS),
+        ...curves.map((curve) => cellOf(curve, atS, times[at + 1])),
+      ])}
+      height={TABLE.heightPx}
+    />
   );
 }
 

@@ -2,7 +2,7 @@
 
 import { labelVariable } from "../../../../analysis/tuning/variable-wording.ts";
 import { sentenceOf } from "../../../../analysis/tuning/vote-wording.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
+import { pluralize, SECOND_US } from "../../../../engine/base/index.ts";
 import type { Happening, Span } from "../../../../host/assigns/board.ts";
 import type { MetricCurve } from "../../../../host/assigns/platform.ts";
 import type { VariableRow, VariablesAssigns } from "../../../../host/assigns/views.ts";
@@ -152,5 +152,7 @@ export function describeChanges(assigns: VariablesAssigns): string {
     return `${labelVariable(one)} ${at === 0 ? "went " : ""}from ${from} to ${to}`;
   });
   const more = changed.length - clauses.length;
-  return sentenceOf(clauses.join(", and ")) + (more > 0 ? ` Another ${more} changed too.` : "");
+  return (
+    sentenceOf(clauses.join(", and ")) + (more > 0 ? ` ${pluralize(more, "other value")} changed too.` : "")
+  );
 }

@@ -37,6 +37,17 @@ describe("the rows of variables", () => {
     expect(row?.textContent).toContain("3 of 7 agents");
   });
 
+  test("can be read as a table, from the values in force back to the first", () => {
+    renderPage();
+    fireEvent.click(screen.getByRole("button", { name: "Show as table" }));
+    const [titles, ...rows] = within(screen.getByRole("region", { name: /as a table$/ }))
+      .getAllByRole("row")
+      .map(({ children }) => [...children].map((cell) => cell.textContent));
+    const values = rows.map((row) => row[titles.indexOf("learning_rate")]);
+    expect([...new Set(values)].filter((value) => value !== "–")).toEqual(["0.025", "0.05", "0.1"]);
+    expect(screen.queryByRole("figure")).toBeNull();
+  });
+
   test("selecting a variable shows its history", () => {
     const { select, setParams } = renderPage();
     fireEvent.click(screen.getByRole("button", { name: "optimiser" }));
