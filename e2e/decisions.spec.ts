@@ -46,7 +46,7 @@ test("a vote is recounted at once, and its limits and agents are controls", { ta
   await expect(page.getByRole("form", { name: "Fast answers" })).toContainText(/at most 1[34]\d ms/);
   await form.getByLabel("New limit").fill("10");
   await page.keyboard.press("Enter");
-  await form.getByRole("button", { name: "Move agent_01 here" }).click();
+  await form.getByRole("button", { name: "Move agent 1 here" }).click();
   await expect(form.getByRole("status")).toContainText("on its way to the Raft log");
   await advance(page, 0.2);
   await expect(form.getByRole("status")).toContainText("How many times its present traffic");
@@ -60,7 +60,7 @@ test("a vote is recounted at once, and its limits and agents are controls", { ta
     /\d+ → \d+ at.*Judged by lower p95 inference response time and higher headroom/,
   );
   await goTo(page, "Agents");
-  await expect(page.getByRole("region", { name: "agent_01" })).toContainText("Headroom for a surge");
+  await expect(page.getByRole("region", { name: "agent 1" })).toContainText("Headroom for a surge");
 
   await goTo(page, "Events");
   await page.getByRole("button", { name: "Why?", exact: true }).last().press("Enter");

@@ -62,7 +62,7 @@ test("an agent's exit signal and restart are arrows between the processes that t
   const tree = page.locator(".process-tree");
   await expect(tree).toContainText("distributed_supervisor would start agent_01 again.");
   await expect(tree.getByRole("treeitem", { name: /^flagged_servers/ })).toHaveCount(0);
-  await page.getByRole("button", { name: "Kill agent_01" }).click();
+  await page.getByRole("button", { name: "Kill agent 1" }).click();
   await seek(page, 4);
   await expect(tree).toContainText(
     "An exit signal went from agent_01 to placed_children. distributed_supervisor started agent_01 again.",

@@ -9,8 +9,12 @@ import type { LiveView, ViewParams } from "../host/live-view.ts";
 import { readTeam, summarizePlatform } from "../platform/cluster/index.ts";
 import { createAgentsView } from "./agents/view/agents-view.ts";
 import { createInspectorExtension } from "./agents/view/inspect-agent.ts";
+import { nodeWords } from "./cluster/ui/topology/words.ts";
+import { createTopologyView } from "./cluster/view/topology-view.ts";
 import { createEventsExtension } from "./events/view/events-extension.ts";
+import { createEventsView } from "./events/view/events-view.ts";
 import { createOverviewView } from "./overview/view/overview-view.ts";
+import { createProcessesView } from "./supervisors/view/processes/processes-view.ts";
 import { createAlertsView } from "./telemetry/view/alerts-view.ts";
 import { createServicesView } from "./telemetry/view/services-view.ts";
 
@@ -170,4 +174,17 @@ test("a node that is cut off is not offered for a migration", () => {
 
 test("another scenario has no data for these pages", () => {
   expect(show(createOverviewView, openRun("supervision-basics", 1)).data).toBeNull();
+});
+
+test("tables and pictures call the clients' machine by that name, and give it no Raft log", () => {
+  const run = openPlatform({ edition: 5, with: "serving", agentsPerNode: 1 });
+  advance(run, 1);
+  const nodesOf = ({ rows }: { readonly rows: readonly { node: string }[] }) => [
+    ...new Set(rows.map(({ node }) => node)),
+  ];
+  expect(nodesOf(createProcessesView().render(run, driving, { filter: "n6." }))).toEqual(["clients"]);
+  expect(nodesOf(createProcessesView().render(run, driving, { filter: "clients" }))).toContain("clients");
+  expect(nodesOf(createEventsView().render(run, driving, { tab: "trace", node: "n6" }))).toEqual(["clients"]);
+  const { n6 } = createTopologyView().render(run, driving, {}).nodes;
+  expect(nodeWords(n6, null, true)).toMatch(/^clients, \d+ processes, node up, \d+ messages? waiting$/);
 });

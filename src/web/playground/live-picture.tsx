@@ -6,8 +6,8 @@ import type { CrashStory, SupervisionAssigns, SupervisionRow } from "../../host/
 import type { PageProps } from "../page.ts";
 import { ProcessTree } from "../picture/supervision/process-tree.tsx";
 import { KillButton, NodeChoice, nodeLabel, treeKeys } from "../picture/supervision/subject-controls.tsx";
+import { nodeOf } from "../picture/supervision/tree-entries.ts";
 import { needOfTree, type TreeNeed } from "../picture/supervision/tree-fit.ts";
-import { nodeOf } from "../picture/supervision/tree-fold.ts";
 import { type Subject, useSubject } from "../picture/supervision/use-subject.ts";
 import { uiStore, useRunState } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";

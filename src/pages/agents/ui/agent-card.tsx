@@ -1,7 +1,7 @@
 /** The selected agent on the Agents page: its last steps in sentences, and what can be done with it. */
 
 import { type ReactNode, useRef, useState } from "react";
-import { nodeName } from "../../../engine/base/index.ts";
+import { labelAgent, nodeName } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import type { MenuEntry } from "../../../web/aria/menu.tsx";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
@@ -44,7 +44,10 @@ export function AgentCard(props: AgentCardProps): ReactNode {
     setParams(uiStore, "inspector", { ...uiStore.getState().params.inspector, section: "Messages" });
   };
   return (
-    <Card title={agent} hint={`on ${nodeName(node)}${interest ? `, interest: ${interest}` : ""}`}>
+    <Card
+      title={labelAgent(agent, "words")}
+      hint={`on ${nodeName(node)}${interest ? `, interest: ${interest}` : ""}`}
+    >
       {detail.mistakes && <Mistakes {...detail.mistakes} />}
       <ul className="agent-steps" aria-label="Last steps">
         {detail.steps.length === 0 && <li>No recent steps.</li>}

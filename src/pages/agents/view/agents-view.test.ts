@@ -41,7 +41,7 @@ describe("a team of the first edition", () => {
 
   test("the kill button hits the selected agent", () => {
     expect(show(run, "agent_04").offers.kill).toMatchObject({
-      title: "Kill agent_04",
+      title: "Kill agent 4",
       action: { kind: "kill_process", target: "n2:agent_04" },
     });
     expect(show(run, "").offers.kill.title).toBe("Kill an agent");

@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { isBackground } from "../../../analysis/tuning/in-play.ts";
 import { labelVariable, variableWords, withTitles } from "../../../analysis/tuning/variable-wording.ts";
-import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
+import { labelAgent, nodeName, SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { TeamData } from "../../../host/assigns/agents.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
@@ -108,7 +108,7 @@ function readAgentsPage(run: Run, params: ViewParams): AgentsData {
 function killing({ agent, node, status }: AgentReading, usual: AgentsData["offers"]["kill"]): typeof usual {
   if (status !== "running") return usual;
   const action = { kind: "kill_process", target: `${nodeName(node)}:${agent}`, reason: "kill" } as const;
-  return { ...usual, title: `Kill ${agent}`, action };
+  return { ...usual, title: `Kill ${labelAgent(agent, "words")}`, action };
 }
 
 function teamOf(sources: Sources): TeamData {

@@ -6,7 +6,7 @@ import { isEvent, partiesText } from "../../../web/widgets/why-messages.ts";
 
 export const WIDE_COLUMNS: readonly GridColumn<EventRow>[] = [
   column("time", "Time", "7.6rem", (row) => <span className="event-time">{formatTime(row.atUs)}</span>),
-  column("node", "Node", "3.2rem", (row) => row.node),
+  column("node", "Node", "4.2rem", (row) => row.node),
   column("kind", "Kind", "7rem", (row) => <span className="event-kind">{row.kind}</span>),
   column("parties", "Actor → peer", "13rem", (row) => <span className="data">{partiesText(row)}</span>),
   column("text", "Description", "", (row) => <span title={row.text}>{row.text}</span>),

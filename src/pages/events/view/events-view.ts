@@ -89,14 +89,16 @@ function listed<Item>(
     return (node === "" || node === row.node) && text.toLowerCase().includes(filter);
   });
   const selected = parseEventId(textParam(params, "select"));
+  const nodeLabels = Object.fromEntries(
+    run.world.nodes.map(({ name, index }) => [name, labelNode(index, run.world.scenario.outsideNode)]),
+  );
+  const labelled = (row: EventRow): EventRow => ({ ...row, node: nodeLabels[row.node] ?? row.node });
   return withSessionPids(run, {
     matching: matching.length,
-    rows: matching.slice(0, limit).map(rowOf),
+    rows: matching.slice(0, limit).map(rowOf).map(labelled),
     kinds: countKinds(items.map(kindOf)),
     nodes: run.world.nodes.map(({ name }) => name),
-    nodeLabels: Object.fromEntries(
-      run.world.nodes.map(({ name, index }) => [name, labelNode(index, run.world.scenario.outsideNode)]),
-    ),
+    nodeLabels,
     kept: items.length,
     why: selected === undefined || selected.node === INPUT_NODE ? null : whyOf(context, selected),
   });

@@ -4,7 +4,7 @@ import { groupBy, listedUpTo } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { RELATION_WORDS } from "../../../web/picture/supervision/row-messages.ts";
-import { nodeOf } from "../../../web/picture/supervision/tree-fold.ts";
+import { nodeOf } from "../../../web/picture/supervision/tree-entries.ts";
 import type { Subject } from "../../../web/picture/supervision/use-subject.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { setPage, setParams } from "../../../web/state/ui-store.ts";

@@ -67,7 +67,7 @@ describe("the live tree", () => {
     expect(screen.getAllByRole("treeitem")).toHaveLength(
       fixture.order.filter((row) => row.startsWith("n1/")).length,
     );
-    expect(screen.getByRole("button", { name: "Kill agent_01" })).toBeTruthy();
+    expect(screen.getByRole("button", { name: "Kill agent 1" })).toBeTruthy();
     keys("ArrowLeft", "ArrowRight", "ArrowDown", "k", "Enter");
     expect(given.act).toHaveBeenCalledWith({ kind: "kill_process", target: pid, reason: "kill" });
     expect(given.select).toHaveBeenCalledWith(pid);
@@ -80,7 +80,7 @@ describe("the live tree", () => {
     });
     const { rerender } = render(<PageComponent {...given} />);
     expect(given.setParams).toHaveBeenLastCalledWith({ at: id, pid, forecast: true });
-    expect(screen.getByRole("treeitem", { selected: true }).textContent).toBe("agent_02 would restart");
+    expect(screen.getByRole("treeitem", { selected: true }).textContent).toBe("agent 2 would restart");
     const rows = { ...fixture.rows, [id]: { ...fixture.rows[id], pid: "<n1.99>" } };
     rerender(<PageComponent {...given} assigns={{ ...fixture, rows }} />);
     keys("k");

@@ -28,7 +28,9 @@ export function ErrorCells({ errors, isWorking, width, height }: ErrorCellsProps
     const isHigh = isWorking && percent >= ERROR_PERCENT_HIGH;
     // Without its sign, a figure below 10 would be taken for a digit that the agent has read.
     const texts = isHigh ? [`${percent}%`, `${percent}`] : [`${percent}%`];
-    return { label, at, path, isHigh, text: texts.find(({ length }) => r >= (TEXT_RADIUS[length] ?? 0)) };
+    // A pale disc may be narrower than its figure, or else 8% would have one and 10% none.
+    const room = !isHigh && r >= TEXT_RADIUS[2] ? radiusMax : r;
+    return { label, at, path, isHigh, text: texts.find(({ length }) => room >= (TEXT_RADIUS[length] ?? 0)) };
   });
   const pathOf = (isHigh: boolean): string =>
     discs.map((disc) => (disc.isHigh === isHigh ? disc.path : "")).join("");

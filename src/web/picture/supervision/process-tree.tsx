@@ -10,7 +10,7 @@ import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { useContainerSize } from "../../widgets/use-container-size.ts";
 import { ARROW_WORDS, type CrashArrow, CrashArrows, describeArrows, routeCrash } from "./crash-arrows.tsx";
-import { chooseCrashRoute } from "./tree-entries.ts";
+import { chooseCrashRoute, labelProcess } from "./tree-entries.ts";
 import { layOutToFit } from "./tree-fit.ts";
 import type { FoldOptions } from "./tree-fold.ts";
 import {
@@ -83,6 +83,7 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
   const lines = layout === null ? [] : routeRelations(layout, subject, relations);
   const route = chooseCrashRoute(assigns, props);
   const arrows = layout === null ? [] : routeCrash(layout, route);
+  const subjectRow = assigns.rows[subject ?? ""];
   const isForecast = route?.isForecast === true;
   const onPress = ({ id, shape, folded }: PlacedItem): void => {
     if (folded.length > 0) setOpened([...opened, ...folded.slice(0, UNFOLDED)]);
@@ -115,7 +116,10 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
       )}
       <div className="control-row process-tree-legend">
         {layout && (
-          <Legend {...{ layout, lines, arrows, isForecast }} subject={assigns.rows[subject ?? ""]?.label} />
+          <Legend
+            {...{ layout, lines, arrows, isForecast }}
+            subject={subjectRow && labelProcess(subjectRow)}
+          />
         )}
         {opened.length > 0 && <Button onPress={fold}>Fold</Button>}
       </div>

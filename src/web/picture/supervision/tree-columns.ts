@@ -137,7 +137,7 @@ export function layOutColumns(
   return {
     ...{ items, linePx, width: right, height: lineCount * linePx },
     boxPx: Math.min(Math.round(textScale * BOX_HEIGHT_MAX), linePx - 6),
-    edges: edgesTo(({ isLinked }) => !isLinked),
+    edges: edgesTo(({ isLinked, isRemote }) => !isLinked && !isRemote),
     links: edgesTo(({ isLinked }) => isLinked) + topLinks(items, true),
     path: edgesTo((child) => !child.isLinked && holds(child, subject)),
   };

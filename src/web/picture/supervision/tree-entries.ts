@@ -1,5 +1,6 @@
 /** The processes that the picture may draw, each under its supervisor, or else under the process that started it with a link. */
 
+import { labelAgent } from "../../../engine/base/index.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 
 /** A process that is gone for good has only the first fields. */
@@ -7,7 +8,14 @@ export type Entry = Pick<SupervisionRow, "id" | "parent" | "label" | "kind"> &
   Partial<SupervisionRow> & {
     /** Its parent in the picture is linked to it, but does not supervise it. */
     readonly isLinked?: boolean;
+    /** It runs on another node, so no edge leads to it. */
+    readonly isRemote?: boolean;
   };
+
+/** What the picture and its buttons call a process. Sentences keep its registered name. */
+export function labelProcess({ label, kind }: Pick<Entry, "label" | "kind">): string {
+  return kind === "agent" ? labelAgent(label, "words") : label;
+}
 
 export interface Scope {
   readonly node: string;
@@ -38,6 +46,24 @@ export function chooseCrashRoute(
       : undefined;
   if (!row?.startsWith(`${node}/`) || (isSelected && (forecast || row !== subject))) return forecast;
   return { row, restarter: crash?.restarter ?? null, isForecast: false };
+}
+
+/** A restarter on another node stands beside the crashed process's parent, so that its arrow can be drawn. */
+export function findRemoteRestarter(
+  { rows }: SupervisionAssigns,
+  entries: readonly Entry[],
+  route: CrashRoute | undefined,
+): readonly Entry[] {
+  const find = (id: string | null | undefined) => entries.find((entry) => entry.id === id);
+  const [crashed, restarter] = [find(route?.row), rows[route?.restarter ?? ""]];
+  if (crashed === undefined || restarter === undefined || find(restarter.id)) return [];
+  const { id, kind, pid, state } = restarter;
+  const label = `${restarter.label} on ${nodeOf(id)}`;
+  return [{ id, kind, pid, state, label, parent: (find(crashed.parent) ?? crashed).parent, isRemote: true }];
+}
+
+export function nodeOf(id: string): string {
+  return id.split("/", 1)[0] as string;
 }
 
 export const NATURAL: Intl.Collator = new Intl.Collator("en", { numeric: true });

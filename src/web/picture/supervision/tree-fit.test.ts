@@ -99,3 +99,12 @@ it.each([360, 700, 1600])("draws both arrows and their ends in any height, in a 
     }
   }
 });
+
+it.each([360, 1600])("draws a restarter that runs on another node, in a width of %i px", (width) => {
+  const rows = [...ROWS, ...rowsOf(["Top", ["Placer"]], "n2", 0)];
+  const assigns = { ...assignsOf(rows), crash: { ...CRASH, restarter: "n2/0/0" } };
+  const layout = layOutToFit(assigns, PAGE, { width, height: 300 });
+  const { kind, from, to } = routeCrash(layout, chooseCrashRoute(assigns, PAGE))[1];
+  expect([kind, from.label, to.id]).toEqual(["restart", "Placer on n2", PAGE.subject]);
+  expect(layout.edges).not.toMatch(new RegExp(`[ V]${from.y}H${from.x}`));
+});

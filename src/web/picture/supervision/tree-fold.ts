@@ -5,9 +5,17 @@ import { EVALUATOR_LABEL } from "../../../engine/world/console.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { MARK_WORDS } from "./row-messages.ts";
-import { chooseCrashRoute, type Entry, entriesOf, NATURAL, type Scope } from "./tree-entries.ts";
+import {
+  chooseCrashRoute,
+  type Entry,
+  entriesOf,
+  findRemoteRestarter,
+  labelProcess,
+  NATURAL,
+  type Scope,
+} from "./tree-entries.ts";
 
-export interface TreeItem extends Pick<Entry, "pid" | "links" | "isLinked"> {
+export interface TreeItem extends Pick<Entry, "pid" | "links" | "isLinked" | "isRemote"> {
   readonly id: string;
   readonly label: string;
   /** What the box says, where that is shorter than `label`. */
@@ -54,10 +62,6 @@ export function linesOf(items: readonly TreeItem[], indentedLevels: number): num
     // Beside its children, a supervisor needs a second line for its note.
     return sum + (indentedLevels > 0 || below === 0 ? below + 1 : Math.max(2, below));
   }, 0);
-}
-
-export function nodeOf(id: string): string {
-  return id.split("/", 1)[0] as string;
 }
 
 /** Dynamic supervisors change their size all the time, so the size does not decide. */
@@ -198,7 +202,7 @@ function folderOf(assigns: SupervisionAssigns, entries: readonly Entry[], option
   };
   const itemOf = (entry: Entry, children: readonly TreeItem[], isWhole: boolean): TreeItem => {
     const { id, label, kind, strategy, backlog = 0 } = entry;
-    const { pid = null, links = [], isLinked = false } = entry;
+    const { pid = null, links = [], isLinked = false, isRemote = false } = entry;
     const folded =
       children.length > 0
         ? []
@@ -208,8 +212,8 @@ function folderOf(assigns: SupervisionAssigns, entries: readonly Entry[], option
       children.length > 0 &&
       (isWhole || options.countLines || id === subject || id === byId.get(subject)?.parent);
     return {
-      ...{ id, label, tone, fate, backlog, folded, children, pid, links, isLinked },
-      shortLabel: isCompact && kind === "supervisor" ? idInLabel(label) : undefined,
+      ...{ id, label, tone, fate, backlog, folded, children, pid, links, isLinked, isRemote },
+      shortLabel: isCompact && kind === "supervisor" ? idInLabel(label) : labelProcess(entry),
       foldedCount: folded.length > 0 ? countBelow(entry) : 0,
       shape: kind === "supervisor" && !(isCompact && entry.summary) ? kind : "worker",
       note: note || (showsStrategy && strategy !== label && strategy) || "",
@@ -229,7 +233,9 @@ function listContext(entries: readonly Entry[], drawn: ReadonlySet<Entry>): Entr
 
 export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): readonly TreeItem[] {
   const { subject, opened, linesMax, indentedLevels, isCompact } = options;
-  const entries = entriesOf(assigns, options);
+  const route = chooseCrashRoute(assigns, options);
+  const local = entriesOf(assigns, options);
+  const entries = [...local, ...findRemoteRestarter(assigns, local, route)];
   const { byId, treeOf } = folderOf(assigns, entries, options);
   const { countLines = (roots) => linesOf(roots, indentedLevels) } = options;
   const fits = (some: ReadonlySet<Entry>): boolean => countLines(treeOf(some)) <= linesMax;
@@ -246,7 +252,6 @@ export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): rea
     for (let entry = byId.get(id); entry !== undefined; entry = byId.get(entry.parent)) next.add(entry);
     if (next.size > drawn.size && (isForced || fits(next))) drawn = next;
   };
-  const route = chooseCrashRoute(assigns, options);
   for (const id of [subject, route?.row, route?.restarter ?? undefined]) draw(id, true);
   for (const id of wantedRows(assigns, entries, options)) draw(id, false);
   const isFilled = isCompact || isSmall || subject === undefined;

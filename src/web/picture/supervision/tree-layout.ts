@@ -120,7 +120,7 @@ export function layOutTree(
         ? { from: x + INDENT_PX / 2, x: x + INDENT_PX / 2 }
         : { from: x + width, x: x + width + GAP_PX / 2 };
       const linked = children.filter(({ isLinked }) => isLinked);
-      const supervised = children.filter(({ isLinked }) => !isLinked);
+      const supervised = children.filter(({ isLinked, isRemote }) => !isLinked && !isRemote);
       edges.push(branchPath(trunk, supervised, y));
       links.push(branchPath(trunk, linked, y));
       line += linesOf([item], indentedLevels - level + 1);

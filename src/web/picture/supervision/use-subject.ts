@@ -6,7 +6,7 @@ import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/v
 import type { PageProps } from "../../page.ts";
 import { ShowsOpenRun } from "../../shell/incident-line.tsx";
 import { uiStore } from "../../state/hooks.ts";
-import { nodeOf } from "./tree-fold.ts";
+import { labelProcess, nodeOf } from "./tree-entries.ts";
 
 export interface Subject {
   readonly node: string;
@@ -76,5 +76,6 @@ export function useSubject({
     select(target);
     if (isOpenRun) uiStore.setState({ inspectorOpen });
   };
-  return { node, id, label: entryOf(id)?.label, row: rows[id ?? ""], isSelected, choose };
+  const entry = entryOf(id);
+  return { node, id, label: entry && labelProcess(entry), row: rows[id ?? ""], isSelected, choose };
 }

@@ -46,7 +46,7 @@ export function TopologyTables({ assigns: stage, selection, select }: PageProps<
     ...node,
     roleText: roleWord(node, stage.hasConsensus),
     side: sides.find(({ indices }) => indices.includes(index))?.letter ?? null,
-    hasLog: stage.hasConsensus && node.status !== "down",
+    hasLog: stage.hasConsensus && node.status !== "down" && !node.isOutside,
   }));
   const table = <R,>(
     label: string,

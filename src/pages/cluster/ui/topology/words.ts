@@ -97,12 +97,12 @@ function leadsLogOnly({ status, role, leadsLog }: RoleFacts): boolean {
 
 /** What a node's box says after its role. */
 export function progressWords(
-  node: Pick<StageNode, "status" | "term" | "commitIndex" | "processCount">,
+  node: Pick<StageNode, "status" | "term" | "commitIndex" | "processCount" | "isOutside">,
   hasConsensus: boolean,
 ): string {
   // A node that is down has no current term, but its disk contents survive.
   if (node.status === "down") return "disk retained";
-  if (!hasConsensus) return counted(node.processCount, "process", "processes");
+  if (!hasConsensus || node.isOutside) return counted(node.processCount, "process", "processes");
   return `term ${formatCount(node.term)} · commit ${formatCount(node.commitIndex)}`;
 }
 
@@ -116,9 +116,12 @@ export function nodeWords(node: StageNode, island: string | null, hasConsensus: 
     progressWords(node, hasConsensus),
     STATUS_WORDS[node.status],
   ];
-  if (hasConsensus && node.status !== "down") parts.push(`log length ${formatCount(node.logLength)}`);
   if (node.status !== "down") {
-    if (hasConsensus) parts.push(counted(node.processCount, "process", "processes"));
+    if (hasConsensus && !node.isOutside)
+      parts.push(
+        `log length ${formatCount(node.logLength)}`,
+        counted(node.processCount, "process", "processes"),
+      );
     parts.push(`${counted(node.mailboxTotal, "message")} waiting`);
   }
   if (island !== null) parts.push(`partition ${island}`);
@@ -171,7 +174,7 @@ export function tooltipWords(id: string, stage: StageAssigns): string {
   const [node, link, process] = [stage.nodes[id], stage.links[id], findProcess(id, stage)];
   if (link !== undefined) return linkWords(link);
   if (node !== undefined)
-    return `${id} ${roleWord(node, stage.hasConsensus)} · ${progressWords(node, stage.hasConsensus)}`;
+    return `${node.label ?? id} ${roleWord(node, stage.hasConsensus)} · ${progressWords(node, stage.hasConsensus)}`;
   if (process === null) return "";
   const restarts = process.restarts > 0 ? ` · ${counted(process.restarts, "restart")}` : "";
   return `${process.label} · ${process.status} · mailbox ${formatCount(process.mailbox)}${restarts}`;

@@ -8,6 +8,7 @@
  */
 
 import { processName } from "../../../../analysis/narration/process-name.ts";
+import { labelNode } from "../../../../engine/base/index.ts";
 import type { Node, Pid, Process } from "../../../../engine/kernel/index.ts";
 import type { World } from "../../../../engine/world/world.ts";
 import type { ProcessColumn } from "../../../../host/assigns/views.ts";
@@ -48,7 +49,7 @@ export class ProcessTable {
     this.#direction = query.descending ? -1 : 1;
     const filter = createTextFilter(query.filter);
     let at = 0;
-    for (const node of world.nodes) at = this.#gatherNode(node, world.nowUs, query, { filter, at });
+    for (const node of world.nodes) at = this.#gatherNode(node, world, query, { filter, at });
     // Drops references from the previous snapshot, so that dead processes can be collected.
     for (let i = at; i < this.matching; i++) this.#who[i] = undefined;
     this.matching = at;
@@ -82,13 +83,14 @@ export class ProcessTable {
 
   #gatherNode(
     node: Node,
-    nowUs: number,
+    { nowUs, scenario }: World,
     { sort, registered }: TableQuery,
     { filter, at }: { readonly filter: TextFilter | undefined; readonly at: number },
   ): number {
     const inTree = factsInTree(node);
     const isInTree = slotsOf(node, inTree);
     const keys = registered ? registryKeys(node) : undefined;
+    const nodeLabel = labelNode(node.index, scenario.outsideNode);
     let next = at;
     for (const process of node.slots) {
       if (process === undefined || keys?.has(process.pid) === false) continue;
@@ -99,7 +101,7 @@ export class ProcessTable {
         (filter !== undefined || sort === "label" ? processName(process) : "");
       if (filter !== undefined) {
         const kind = facts?.kind ?? kindOf(process);
-        if (!filter({ process, label, node: node.name, kind })) continue;
+        if (!filter({ process, label, node: nodeLabel, kind })) continue;
       }
       this.#who[next] = process;
       this.#pids[next] = pidKey(process);

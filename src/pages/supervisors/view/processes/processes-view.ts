@@ -1,6 +1,7 @@
 /** Processes: a window of a sorted, filtered table over all nodes, and the place of the process that is followed. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { labelNode } from "../../../../engine/base/index.ts";
 import type { Process } from "../../../../engine/kernel/index.ts";
 import { parsePid } from "../../../../engine/world/input.ts";
 import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "../../../../host/assigns/views.ts";
@@ -81,7 +82,7 @@ function rowOf({ world }: Run, process: Process, key: string | undefined): Proce
   return {
     pid: process.pid.toString(),
     label: key ?? facts?.label ?? process.label,
-    node: facts?.node ?? "",
+    node: labelNode(process.pid.node, world.scenario.outsideNode),
     kind: facts?.kind ?? "worker",
     status: statusOf(process),
     mailbox: process.mailboxLength,

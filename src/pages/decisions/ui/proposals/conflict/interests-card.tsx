@@ -2,6 +2,7 @@
 
 import { type FormEvent, type ReactNode, useState } from "react";
 import { metricDescription } from "../../../../../analysis/tuning/wording.ts";
+import { labelAgent } from "../../../../../engine/base/index.ts";
 import type { InterestRow } from "../../../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../../../web/page.ts";
 import { Card } from "../../../../../web/parts/page.tsx";
@@ -22,7 +23,9 @@ export function InterestsCard({ interests, act }: InterestsCardProps): ReactNode
       Agent to move
       <select value={agent} onChange={(event) => setChosen(event.target.value)}>
         {team.map((one) => (
-          <option key={one}>{one}</option>
+          <option key={one} value={one}>
+            {labelAgent(one, "words")}
+          </option>
         ))}
       </select>
     </label>
@@ -103,7 +106,7 @@ function InterestForm({
       </Button>
       {agent === undefined ? null : (
         <Button disabled={agents.includes(agent)} onPress={() => move(agent)}>
-          {`Move ${agent} here`}
+          {`Move ${labelAgent(agent, "words")} here`}
         </Button>
       )}
     </form>

@@ -48,7 +48,7 @@ export function Heading({
         {fitted(shown.change, canvas.width - 10, size)}
       </Label>
       <Label at={{ x, y: 32 }} tone="neutral">
-        {`proposal ${shown.number}, by ${proposerText(shown.by)}`}
+        {`proposal ${shown.number}, by ${labelAgent(proposerText(shown.by), "words")}`}
       </Label>
     </>
   );
