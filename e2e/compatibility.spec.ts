@@ -63,6 +63,7 @@ const LATER_WORDING: Readonly<Record<string, string>> = {
   "Take over": "Import",
   "Student by student": "Answers by student",
   "Who else has to go": "Which siblings restart with it",
+  "Batch size": "Serving batch size",
 };
 
 const worded = (released: string): string => LATER_WORDING[released] ?? released;

@@ -82,7 +82,7 @@ test("harm that begins after the result belongs to the fault for as long as that
   const counts = [50, 0, 0, 7, "late", 0, 9];
   expect(impactOf(counts, { atUs: 0, settledUs: 2e6, overUs: 6e6 })).toMatchObject({
     ...{ failed: 50, harmEndUs: 1e6, harmNow: null },
-    later: { failed: 7, late: 90, failedUs: 4e6, lastUs: 5e6 },
+    later: { failed: 7, late: 90, lastUs: 5e6 },
   });
   expect(impactOf(counts, { atUs: 0, settledUs: 2e6, overUs: Infinity }).harmNow).toBe("failures");
 });
@@ -91,7 +91,7 @@ test("late answers just before an action are not its cost, and a killed agent ha
   expect(impactOf(["late", 50, 0], { atUs: 1.2e6, settledUs: 3e6 })).toMatchObject({ failed: 50, late: 0 });
   expect(impactOf([0, 50, 0], { atUs: 1.1e6, settledUs: 3e6, isBystander: true })).toMatchObject({
     failed: 0,
-    failedMeanwhile: 50,
+    harmedSeconds: 0,
   });
 });
 
