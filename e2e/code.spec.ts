@@ -261,9 +261,7 @@ test.describe("offline", () => {
     }
     await context.setOffline(true);
     await page.reload();
-    // Search asks the network for what is new, and the browser logs that request's failure as an error.
-    await page.waitForFunction(() => window.mabeam?.runStore.getState().assigns.run !== undefined);
-    await page.evaluate("window.mabeam.uiStore.setState({ editorOpen: true })");
+    await openCodeEditor(page);
     await run(page);
     await waitFor(page, "counter");
     await expect(editor(page).getByRole("status")).toContainText("No type errors");

@@ -150,7 +150,8 @@ export const optionalParts = [
   { id: "gif", test: /^node_modules\/gifenc\// },
   // Its style sheet and fonts are named in maths-plugin.mjs.
   { id: "maths", test: /^node_modules\/katex\// },
-  { id: "console", test: /^src\/web\/console\// },
+  // The editor imports landing-console.ts with its store, and must open offline without the console.
+  { id: "console", test: /^src\/web\/console\/(?!(landing-console|console-store)\.ts)/ },
   // Not chunks, but a folder of files (tools/build/python-plugin.mjs).
   { id: "python" },
 ];
