@@ -47,7 +47,7 @@ export interface SweepAnswer {
   readonly factors: readonly Factor[];
   readonly seeds: readonly number[];
   readonly isComplete: boolean;
-  /** The results that a user's model declares, and those for which some run has a value. The scenario's own come first. */
+  /** The results that a user's model declares, and those for which some run has a value. The scenario's own come first, and supplementary ones last. */
   readonly results: readonly ResultSpec[];
   /** The result by which points are compared; null while no run has a result. */
   readonly result: ResultSpec | null;
@@ -83,6 +83,8 @@ export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId
   const byPoint = groupByPoint(plan, runs);
   const lists = byPoint.flatMap((point) => point.runs.map(({ results }) => results));
   const ownIds = new Set(runs.flatMap(({ outcome }) => outcome?.results.map(({ id }) => id) ?? []));
+  const rankOf = ({ id, isSupplementary }: ResultSpec): number =>
+    isSupplementary ? 2 : ownIds.has(id) ? 0 : 1;
   const specs = mergeResultSpecs(lists);
   const wanted = resultId === undefined ? undefined : findResult(specs, resultId);
   const results = dropCrowdedFields(specs, wanted)
@@ -91,7 +93,7 @@ export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId
         isModelResult(spec) ||
         lists.some((list) => list.some(({ id, value }) => id === spec.id && value !== null)),
     )
-    .toSorted((a, b) => Number(ownIds.has(b.id)) - Number(ownIds.has(a.id)));
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
   const limits = results.filter(({ limit }) => limit !== undefined);
   const judged = byPoint.map((point) => judge(point, limits, seeds.length));
   const fixed = judged.filter(({ values }) => !values.includes(null));
@@ -102,10 +104,7 @@ export function answerSweep(plan: SweepPlan, runs: readonly SweepRun[], resultId
   const own = usual.filter(({ id }) => ownIds.has(id));
   const result =
     results.find((spec) => spec === wanted) ??
-    tellingResult(
-      [own.length > 0 ? own : usual, results.filter((spec) => spec.isSupplementary)],
-      rivals.length > 1 ? rivals : known,
-    );
+    tellingResult(own.length > 0 ? own : usual, rivals.length > 1 ? rivals : known);
   const isComplete = runs.length === plan.jobs.length;
   const winners = isComplete && result !== null && known.length > 1 ? winnersBySeed(rivals, result) : [];
   const answered = (point: Judged): AnsweredPoint => ({
@@ -181,15 +180,13 @@ function missOf(results: readonly RunResult[], { id }: ResultSpec): AnsweredRun[
  * Picks the first result in which the points differ. It prefers one that a user's model declares, and then one that says whether
  * higher or lower is better.
  */
-function tellingResult(
-  [usual, supplementary]: readonly [readonly ResultSpec[], readonly ResultSpec[]],
-  points: readonly Judged[],
-): ResultSpec | null {
-  const differs = (spec: ResultSpec): boolean =>
-    new Set(points.map(({ runs }) => runs.map((run) => resultValue(run.results, spec)).join())).size > 1;
-  const differing = usual.filter(differs);
+function tellingResult(results: readonly ResultSpec[], points: readonly Judged[]): ResultSpec | null {
+  const differing = results.filter(
+    (spec) =>
+      new Set(points.map(({ runs }) => runs.map((run) => resultValue(run.results, spec)).join())).size > 1,
+  );
   const preferred = differing.find(isModelResult) ?? differing.find(({ better }) => better !== undefined);
-  return preferred ?? differing[0] ?? supplementary.find(differs) ?? usual[0] ?? null;
+  return preferred ?? differing[0] ?? results[0] ?? null;
 }
 
 /** The best points for each seed. Runs are paired by seed, because a seed that is hard for one value is usually hard for all. */

@@ -70,3 +70,15 @@ test("the team's messages and nested fields do not displace the result that a sw
   expect(comparedBy).toMatch(/^agents\/(move|reward|round)\//);
   expect(results.map(({ id }) => id)).toContain("agents/q.a/mean");
 });
+
+test("a model without the option results is compared as in 0.6.0, and newer results come last", async () => {
+  const sweep = "measure fixtures/agent-models/own-names.ts --until 2s --seeds 1 --threads 1 --json --vary";
+  const { comparedBy, results } = await inProcess(`${sweep} nested=1,2`);
+  const ids = results.map(({ id }) => id);
+  expect(comparedBy).toBe("agents/n/sum");
+  expect(ids).toContain("sent");
+  expect(ids.slice(ids.indexOf("agents/w.weight/sum")).filter((id) => !id.startsWith("agents/w."))).toEqual([
+    "team/messages",
+  ]);
+  expect((await inProcess(`${sweep} dotted=1,2`)).comparedBy).toBe("agents/w.own/sum");
+});

@@ -25,7 +25,7 @@ export interface ResultSpec {
   readonly isTuned?: boolean;
   /** Marks a count that a run lists only while it is above zero, such as the number of agents in some state. */
   readonly isZeroIfAbsent?: boolean;
-  /** Marks a result by which a sweep compares its values only if asked to, or if no other result tells them apart. */
+  /** Marks a result that a sweep lists after all others, and by which it compares its values only if asked to. */
   readonly isSupplementary?: boolean;
 }
 

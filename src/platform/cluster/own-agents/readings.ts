@@ -17,6 +17,8 @@ export interface OwnAgentReading
   readonly kind: string;
   /** The fields of its state; null until it has one. For an agent without a process, they come from the newest replica of its checkpoint. */
   readonly fields: Fields | null;
+  /** The names among `fields` that the state itself gives. The others are parts of nested values. */
+  readonly ownNames: readonly string[];
   /** Old processes of the agent that still run on a partitioned node. Their work is discarded when the partition heals. */
   readonly isolatedCopies: readonly { readonly node: number; readonly fields: Fields | null }[];
 }
@@ -46,7 +48,8 @@ export function readOwnAgents(
       node: index,
       fields: join(copies[copy] ?? null),
     }));
-    return { agent, kind, status, node, home, restarts, fields: join(own), isolatedCopies };
+    const ownNames = Object.keys(own?.own ?? {});
+    return { agent, kind, status, node, home, restarts, fields: join(own), ownNames, isolatedCopies };
   });
 }
 

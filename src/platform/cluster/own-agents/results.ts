@@ -108,9 +108,8 @@ const STATISTIC_TITLES: Readonly<Record<string, string>> = {
 /** The figures of `TeamSummary.fields`, as `agents/FIELD/STATISTIC` or `agents/FIELD/VALUE`. */
 function fieldResults(nodes: readonly Node[]): readonly RunResult[] {
   const agents = readOwnAgents(nodes);
-  const names = fieldNames(agents);
-  return names.flatMap((field) => {
-    const isNested = names.some((other) => field.startsWith(`${other}.`));
+  return fieldNames(agents).flatMap((field) => {
+    const isNested = agents.every(({ ownNames }) => !ownNames.includes(field));
     const isNumeric = agents.some(({ fields }) => typeof fields?.[field] === "number");
     const [[, figures = {}] = []] = statisticsOf(agents, field, TEXT_VALUES_MAX);
     return Object.entries(figures).map(([key, value]) => ({
