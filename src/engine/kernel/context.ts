@@ -51,8 +51,8 @@ export interface Context {
   readonly clusterNames: readonly string[] | undefined;
   /** How often this node has been started in this run, from 1. */
   readonly nodeIncarnation: number;
-  /** The run's seed, for data on which all nodes must agree without messages. For other random values, use `draw`. */
-  readonly seed: number;
+  /** For built-in code: the run's seed, for data on which all nodes must agree without messages. A user's stand-in for a context need not have it. */
+  readonly seed?: number;
   /** How many handlers the node can run at once. */
   readonly schedulers: number;
   /** The node's modules, for built-in code. */

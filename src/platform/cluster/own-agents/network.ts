@@ -88,7 +88,7 @@ const networksOf = memoizeByObject((_team: OwnTeam) => new Map<number, TeamNetwo
 /** The team's network; undefined without the option `network`. Takes a process's context, or any node. A run always gets the same object. */
 export function readTeamNetwork(where: Pick<Context, "code" | "seed"> | undefined): TeamNetwork | undefined {
   const team = ownTeamOf(where);
-  if (where === undefined || team?.topology === undefined) return undefined;
+  if (where?.seed === undefined || team?.topology === undefined) return undefined;
   const known = networksOf(team).get(where.seed);
   if (known !== undefined) return known;
   const [{ shape }, size] = [team.topology, sizeOf(team)];
