@@ -100,16 +100,22 @@ describe("Messages", () => {
   });
 
   test("the sentence says that a value is held in turn, but not if two hold it at once", async () => {
-    const sentenceWith = async (tokens: number): Promise<string> => {
-      const ring = `network: "ring", agents: { site: { count: 5, init: (_ctx, { index }) => ({ holds: index % 2 === 0 && index < ${2 * tokens} }),
-        step(ctx, { holds }, { neighbours }) { if (holds) sendToAgent(ctx, neighbours[1], "token"); return { holds: false }; },
+    const sentenceWith = async (holders: readonly number[], count = 5): Promise<string> => {
+      const ring = `network: "ring", agents: { site: { count: ${count}, init: (_ctx, { index }) => ({ holds: [${holders}].includes(index) }),
+        step(ctx, { holds }, { neighbours, index }) {
+          if (index === 19) return { holds };
+          if (holds) sendToAgent(ctx, neighbours[1], "token");
+          return { holds: false };
+        },
         onMessage: () => ({ holds: true }) } }`;
       return describePoint(
         show((await playModel("ring.ts", ring, { seconds: 3 })).run, { picture: "messages" }),
       );
     };
-    expect(await sentenceWith(1)).toBe("In the time shown, holds is true for only one agent at a time.");
-    expect(await sentenceWith(2)).not.toContain("only one");
+    expect(await sentenceWith([0])).toBe("In the time shown, holds is true for only one agent at a time.");
+    expect(await sentenceWith([0, 2])).not.toContain("only one");
+    // The last of 20 keeps a token of its own, and has no lane.
+    expect(await sentenceWith([0, 19], 20)).not.toContain("only one");
   });
 
   test("a lost message, the fault and the lane that it hit are drawn", async () => {
@@ -159,6 +165,23 @@ describe("Map", () => {
       "var(--series-1)",
     ]);
     expect(describePoint(data)).toBe("No two neighbours have the same colour.");
+  });
+
+  test.each([
+    [[":susceptible", ":infected", ":infectious", ":recovered", ":immune"]],
+    [["waiting", "nil", ":idle", "failed", "red"]],
+  ])("the values %j have a colour each", (values) => {
+    const lines = values.map((name) => ({ name, points: [] }));
+    const colourOf = createColourer({ name: "state", type: "category", lines, usual: values[0] ?? null });
+    expect(new Set(values.map(colourOf)).size).toBe(values.length);
+    expect(colourOf(values.includes("red") ? "red" : ":infected")).toBe("var(--danger)");
+  });
+
+  test("a result that comes as a wave is told with its peak", async () => {
+    const wave = `agents: { a: { count: 1, state: { n: 0 }, step: (ctx) => ({ n: Math.floor(ctx.now() / 1e6) === 1 ? 9 : 0 }) } },
+      results: { sick: (states) => states.agent_01.n }`;
+    const { run } = await playModel("wave.ts", wave, { seconds: 3 });
+    expect(describePoint(show(run))).toBe("Sick rose from 0 to 9, and fell to 0.");
   });
 
   test.each([

@@ -47,16 +47,24 @@ function findNamedColour(value: string): string | undefined {
   return /^#([\da-f]{3}|[\da-f]{6})$/i.test(value) ? value : NAMED.get(wordOf(value));
 }
 
-/** A value that names a colour gets it. The value that nearly all agents began with is grey, so that a change stands out. */
+/**
+ * A value that names a colour gets it. Of the others, no two get the same colour. The value that nearly all agents began with is
+ * grey, so that a change stands out.
+ */
 function colourCategories(values: readonly string[], usual: string | null): ReadonlyMap<string, string> {
-  const fixed = values.map(
-    (value) =>
-      findNamedColour(value) ??
-      MEANINGS.find(([pattern]) => pattern.test(wordOf(value)))?.[1] ??
-      (value === usual && value !== "true" ? GREY : undefined),
-  );
-  const free = PALETTE.filter((colour) => !fixed.includes(colour));
-  return new Map(values.map((value, at) => [value, fixed[at] ?? free.shift() ?? GREY]));
+  const colours = new Map(values.map((value) => [value, findNamedColour(value)]));
+  const isFree = (colour: string | undefined): boolean => ![...colours.values()].includes(colour);
+  const rules: readonly ((value: string) => string | undefined)[] = [
+    (value) => MEANINGS.find(([pattern]) => pattern.test(wordOf(value)))?.[1],
+    (value) => (value === usual && value !== "true" ? GREY : undefined),
+    () => PALETTE.find(isFree),
+  ];
+  for (const rule of rules)
+    for (const value of values) {
+      const colour = rule(value);
+      if (colours.get(value) === undefined && isFree(colour)) colours.set(value, colour);
+    }
+  return new Map(values.map((value) => [value, colours.get(value) ?? GREY]));
 }
 
 export type Colourer = (value: Fields[string] | undefined) => string;

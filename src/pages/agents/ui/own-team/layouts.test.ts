@@ -33,6 +33,12 @@ test.each([10, 40])(
   },
 );
 
+test("the marks of a grid leave room for the links between its rows", () => {
+  const layout = layOutGraph(49, [], 7);
+  const { places, radius } = fitGraph(range(49).map(String), layout, { width: 650, height: 250 }, true);
+  expect((places.get("7")?.y ?? 0) - (places.get("0")?.y ?? 0) - 2 * radius).toBeGreaterThanOrEqual(10);
+});
+
 test("no text of a crowded diagram covers another, and the current message has its whole text", () => {
   const messages = range(40).map((at): LaneMessage => {
     const times = { sentUs: at, receivedUs: at + 1, isLost: false, isCurrent: at === 20 };

@@ -22,11 +22,15 @@ const round = ({ x, y }: Point): Point => ({ x: Math.round(10 * x) / 10, y: Math
 const clampRadius = (radius: number): number =>
   Math.floor(Math.max(RADIUS_MIN, Math.min(RADIUS_MAX, radius)));
 
-/** Fits a network's layout to the canvas, turned if that is upright. The marks are as large as they can be without overlapping. */
+/**
+ * Fits a network's layout to the canvas, turned if that is upright. The marks are as large as they can be without overlapping. In a
+ * grid, where every agent is that close to a neighbour, they leave room for the links.
+ */
 export function fitGraph(
   agents: readonly string[],
   layout: readonly Point[],
   { width, height }: Size,
+  isGrid = false,
 ): MapPlaces {
   const points = width < height ? layout.map(({ x, y }) => ({ x: -y, y: x })) : layout;
   const margin = clampRadius(0.4 * Math.sqrt((width * height) / (agents.length + 1))) + 5;
@@ -50,7 +54,7 @@ export function fitGraph(
     for (const b of placed.slice(0, at)) nearest = Math.min(nearest, Math.hypot(a.x - b.x, a.y - b.y));
   return {
     places: new Map(agents.map((agent, at) => [agent, placed[at] as Point])),
-    radius: clampRadius(Math.min(margin - 5, 0.5 * nearest)),
+    radius: clampRadius(Math.min(margin - 5, (isGrid ? 0.34 : 0.5) * nearest)),
   };
 }
 

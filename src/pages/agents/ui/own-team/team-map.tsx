@@ -79,7 +79,10 @@ function Network(props: SceneProps): ReactNode {
     () => layOutGraph(agents.length, shape, columns),
     [agents.length, shape.join(), columns],
   );
-  const fit = useMemo(() => fitGraph(agents, layout, { width, height }), [agents, layout, width, height]);
+  const fit = useMemo(
+    () => fitGraph(agents, layout, { width, height }, columns !== null),
+    [agents, layout, width, height, columns],
+  );
   const { radius } = fit;
   const copies = props.data.rows.flatMap(({ id, agent, isCopy }): (readonly [string, Point])[] => {
     const { x = 0, y = 0 } = fit.places.get(agent) ?? {};

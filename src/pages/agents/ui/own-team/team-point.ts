@@ -22,8 +22,13 @@ export function capitalize(text: string): string {
 const tell = (value: number): string =>
   valueText(Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
 
+/** A wave, as of an epidemic, ends about where it began, so its peak is told. */
 function describeTrend(subject: string, { points }: FieldLine): string {
-  const [first, last] = [points[0]?.[1] ?? 0, points.at(-1)?.[1] ?? 0];
+  const values = points.map(([, value]) => value);
+  const [first, last, peak] = [values[0] ?? 0, values.at(-1) ?? 0, Math.max(...values)];
+  const isWave = peak - Math.max(first, last) > (peak - Math.min(...values)) / 2;
+  if (isWave && tell(peak) !== tell(Math.max(first, last)))
+    return `${subject} rose from ${tell(first)} to ${tell(peak)}, and fell to ${tell(last)}`;
   if (tell(first) === tell(last)) return `${subject} is ${tell(last)}`;
   return `${subject} ${last > first ? "rose" : "fell"} from ${tell(first)} to ${tell(last)}`;
 }
@@ -55,7 +60,9 @@ function describeCategories({ name, lines }: ChosenField & { readonly type: "cat
 }
 
 /** A value that several lanes have had in turn, and never two at once, as with a lock or a token. Of several, it is the one held longest. */
-function findExclusiveValue({ lanes, messages }: TeamSequence): Fields[string] | undefined {
+function findExclusiveValue({ lanes, messages, others }: TeamSequence): Fields[string] | undefined {
+  // An agent without a lane may have had the value too.
+  if (others > 0) return undefined;
   const [startUs, endUs] = [
     messages[0]?.sentUs ?? 0,
     Math.max(...lanes.map(({ values }) => values.at(-1)?.[0] ?? 0)) + 1,
