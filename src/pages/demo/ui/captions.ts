@@ -28,7 +28,7 @@ export const CAPTIONS = {
   weigh: () => "A few nodes try the value first, and everyone sees the measurements.",
   contest: ({ decision }) =>
     decision?.outcome === "rejected" && decision.tally?.for
-      ? `In quiet traffic, batches of ${PROPOSAL.value} only slow the answers. The agents disagree, and most prefer speed to spare capacity.`
+      ? `In quiet traffic, batches of ${PROPOSAL.value} slow the answers. The agents disagree: most value speed above spare capacity.`
       : "Each agent judges the same measurements by its own interest.",
   surge: () => "Now give the agents a real problem.",
   overload: () => "Watch the queues. A full queue turns requests away.",
