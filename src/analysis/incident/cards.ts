@@ -41,18 +41,11 @@ export function incidentText(incident: Incident): string {
   return incidentCards(incident).map(cardText).join(" ");
 }
 
-const OUTCOME_TONES = {
-  neutral: "neutral",
-  response: "pending",
-  problem: "bad",
-  warning: "warning",
-  good: "good",
-} as const;
-
 /** The tone of `incidentText`, which is that of the result. */
 export function incidentTone(incident: Incident): OutcomeTone {
   const { tone } = resultCard(incident);
-  return tone === "neutral" && incident.status === "pending" ? "pending" : OUTCOME_TONES[tone];
+  if (tone === "response" || (tone === "neutral" && incident.status === "pending")) return "pending";
+  return tone === "problem" ? "bad" : tone;
 }
 
 /** A rate that the action names is known before the first second has been measured. */
@@ -69,9 +62,8 @@ function problemCard(incident: Incident): IncidentCard {
   switch (cause.kind) {
     case "action": {
       const { text, role, retunes, agentsLost } = cause;
-      const isHarmed = (impact?.harmedSeconds ?? 0) > 0;
       return card(
-        role === "fault" || (role === "order" && isHarmed) || dip?.fell ? "problem" : "neutral",
+        role === "fault" || (role === "order" && impact?.harmedSeconds) || dip?.fell ? "problem" : "neutral",
         [`${text}.`, dipSentence(incident)],
         [
           retunes === "live" && role === "fault" && capacity,

@@ -212,8 +212,11 @@ function restart(aftermath: Aftermath): Step {
   const isAlive = action.kind === "exit_process" && findProcess(run.world, note.pid ?? "") !== undefined;
   const isReplaced = endedUs !== Infinity && (isHang || endedUs > atUs || note.killed?.name != null);
   if (isAlive || isReplaced) return undefined;
+  const isNoticed = eventsNamed(events, "health.changed").some(
+    ({ data }) => data.service === process && data.status === "unhealthy",
+  );
   return run.world.nowUs - atUs < RESTART_WITHIN_US[isHang ? "hung" : "exited"]
-    ? [{ ...response, atUs: null }, isHang ? "detection" : "recovery"]
+    ? [{ ...response, atUs: null, isNoticed }, isHang ? "detection" : "recovery"]
     : [{ kind: "no_restart", atUs: null }];
 }
 

@@ -62,9 +62,8 @@ export function notableSinceUs(
   for (const [at, second] of seconds.entries()) {
     // Chance alone takes a second just past its budget, so only the excess counts.
     failed += Math.max(0, second.failed - errorBudget * second.sent);
-    if (isMostlyLate(second)) return endUsOf(second);
-    if (failed >= Math.max(NOTABLE.failed, NOTABLE.share * second.sent) || at + 1 >= NOTABLE.seconds)
-      return endUsOf(second);
+    const isMany = failed >= Math.max(NOTABLE.failed, NOTABLE.share * second.sent);
+    if (isMany || isMostlyLate(second) || at + 1 >= NOTABLE.seconds) return endUsOf(second);
   }
   return undefined;
 }

@@ -11,7 +11,7 @@ import { followCluster } from "./cluster-responses.ts";
 import { readTimedProposals, type TimedProposal } from "./decisions.ts";
 import { type Fault, readFaults } from "./faults.ts";
 import { type Awaited, type Clients, findSettledUs, measuredUs } from "./harm.ts";
-import { type NodeObservation, readNodeHistory } from "./node-history.ts";
+import { type NodeStates, readNodeHistory } from "./node-history.ts";
 import { followRequest } from "./requests.ts";
 import { DEAD_ENDS, repairedUsOf } from "./status.ts";
 import type { Reaction } from "./tuning-responses.ts";
@@ -24,7 +24,7 @@ export interface History {
   /** Undefined in a run that serves no requests. */
   readonly clients: Clients | undefined;
   readonly proposals: readonly TimedProposal[];
-  readonly observations: readonly NodeObservation[];
+  readonly nodes: NodeStates;
 }
 
 export interface FollowedAction extends Fault, Awaited {
@@ -52,8 +52,7 @@ export function readHistory(run: Run): History {
 }
 
 function computeHistory(run: Run): History {
-  const { nodes } = run.world;
-  const figures = readClientFigures(nodes);
+  const figures = readClientFigures(run.world.nodes);
   const clients = figures && {
     seconds: readTrafficSeconds(run),
     objectiveMs: figures.objectiveMs,
@@ -65,8 +64,7 @@ function computeHistory(run: Run): History {
     const next = faults.slice(at + 1).find(({ affectsClients }) => affectsClients);
     return follow({ run, proposals, clients }, fault, next?.note.record.atUs ?? Infinity);
   });
-  const { observations } = nodeHistory;
-  return { run, actions, clients, proposals, observations };
+  return { run, actions, clients, proposals, nodes: nodeHistory.observations.at(-1)?.nodes ?? [] };
 }
 
 function follow(
@@ -119,8 +117,7 @@ export function findBreaches({ world }: Run): readonly string[] {
 }
 
 /** The faults that stand now, as clauses. */
-export function findRemaining({ run, actions, observations }: History): readonly string[] {
+export function findRemaining({ run, actions, nodes }: History): readonly string[] {
   const others = actions.flatMap((one) => (one.endedUs === Infinity && describeStanding(run, one)) || []);
-  const nodes = observations.at(-1)?.nodes ?? [];
   return [...absenceClauses(nodes, ["is still", "are still"]), ...new Set(others)];
 }

@@ -36,8 +36,8 @@ export function readImpact(history: Pick<History, "clients" | "proposals">, span
   const all = listSeconds(clients, atUs, Math.max(settledUs, overUs));
   const harmedIn = (seconds: Seconds): Seconds => seconds.filter((one) => isHarmed(clients, one));
   const [harmed, later] = isBystander ? [[], []] : [harmedIn(during), harmedIn(all.slice(during.length))];
-  const [last, lastHarmed, newest] = [during.at(-1), harmed.at(-1), later.at(-1) ?? harmed.at(-1)];
-  const lastLater = later.at(-1);
+  const [last, lastHarmed, lastLater] = [during, harmed, later].map((some) => some.at(-1));
+  const newest = lastLater ?? lastHarmed;
   // A second's figures outlast a cure that came within it, and a rewind should show this incident uncured.
   const shown =
     [harmed.filter((one) => endUsOf(one) <= changedUs), harmed].find(({ length }) => length > 0) ?? later;

@@ -193,9 +193,7 @@ export interface Impact {
   readonly worstUs: number | null;
 }
 
-interface Moment {
-  readonly atUs: number;
-}
+type Moment = Pick<Incident, "atUs">;
 
 /** The agents' mean validation score around a change of the data. */
 export interface Dip {
@@ -236,6 +234,8 @@ export type Response = { readonly atUs: number | null } & (
       /** Of an agent in a run without distributed supervision. */
       readonly isNodeLocal?: boolean;
       readonly wasHung: boolean;
+      /** Whether it has failed a health check. */
+      readonly isNoticed?: boolean;
       readonly pid: string | null;
       /** Whether the registry has the new process under the old name. */
       readonly isRegistered: boolean;

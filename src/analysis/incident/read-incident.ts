@@ -127,13 +127,13 @@ function chooseIncident(history: History): Incident | null {
   const pressedUs = history.actions.at(-1)?.atUs ?? 0;
   const finalUs = Math.max(pressedUs, findFinalUs(history, told));
   const own = findResponse(told, "decision")?.proposal;
-  const later = [
+  const queue = [
+    { dueUs: pressedUs, finalUs, isUrgent: true, read: () => told },
     // Harm does not wait until the cards of an action have been read.
     ...harms.flatMap((one) => (one.dueUs > pressedUs ? { ...one, isUrgent: true } : [])),
     ...changes(history, harms, finalUs, own),
   ];
-  const first = { dueUs: pressedUs, finalUs, isUrgent: true, read: () => told };
-  const incident = chooseInTurn([first, ...later], nowUs)?.read() ?? told;
+  const incident = chooseInTurn(queue, nowUs)?.read() ?? told;
   return incident.status === "routine" ? { ...incident, previous: told } : incident;
 }
 

@@ -86,5 +86,5 @@ function followLiar(
     isByInterest(vote) && vote.sides.some((side) => side.ballot.corrected.includes(action.target));
   const cast = isReplaced ? "replaced" : own === losing ? "outvoted" : "counted";
   const ballot = own === undefined ? "missing" : cast;
-  return { responses: [{ kind: "false_vote", atUs: next.openedUs, ballot }, decision], phase: null };
+  return { responses: [{ kind: "false_vote", atUs: decision.atUs, ballot }, decision], phase: null };
 }

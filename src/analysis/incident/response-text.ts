@@ -41,8 +41,7 @@ export function responseSentences(response: Response, incident: Incident): reado
     case "restart":
       return restartSentences(response, incident);
     case "false_vote":
-      if (atUs === null) return ["It can do harm only in the next vote."];
-      return [BALLOTS[response.ballot]];
+      return [atUs === null ? "It can do harm only in the next vote." : BALLOTS[response.ballot]];
     case "node_stop":
       return response.failure
         ? [`${failedRestartText(response.failure)} Then ${nodeName(response.node)} stopped.`]
@@ -79,7 +78,7 @@ function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: 
     return wasHung
       ? [
           "The hung process is alive, so its supervisor notices nothing.",
-          "Only a health check can notice it.",
+          restart.isNoticed ? "A health check has noticed it." : "Only a health check can notice it.",
         ]
       : [isAgent ? `${supervisor} is restarting it.` : "It has not been restarted yet."];
   // After another response, "it" would mean that one's subject.

@@ -57,11 +57,9 @@ function timelineResult(incident: Incident, timeline: Timeline): Result {
   const totals = describeTotals(failed, seconds.length > 0 ? late : 0);
   const span = endUs === null ? `Since ${fromS} s` : `From ${fromS} to ${toS} s`;
   const cost = totals !== "" && `${span}, ${totals}.`;
+  const breach = breaches.length > 0 && "A constraint is broken.";
   if (endUs !== null) {
-    const title =
-      breaches.length > 0
-        ? "A constraint is broken."
-        : `Back to normal at ${formatSeconds(endUs / SECOND_US)}.`;
+    const title = breach || `Back to normal at ${formatSeconds(endUs / SECOND_US)}.`;
     return ["good", [title, cost || (impact && "No request failed."), impact?.isSilent && SILENCE]];
   }
   const isDown = dip?.fell != null && dip.recovered === null;
@@ -71,7 +69,7 @@ function timelineResult(incident: Incident, timeline: Timeline): Result {
     impact?.isOverloaded && !impact.harmNow && OVERLOAD,
     responses.some(({ kind }) => kind === "no_majority") && "No majority is left to elect a leader.",
     isDown && `${scoreName(dip)} is still down, at ${scoreText(dip, dip.now)}.`,
-    breaches.length > 0 && "A constraint is broken.",
+    breach,
   ].filter(Boolean);
   const surge = timeline.isSurging && "The surge goes on.";
   const [first = awaitsRepair(incident) && "Not everything is repaired yet.", ...others] = problems;
@@ -160,7 +158,7 @@ export function dipSentence({ dip }: Incident): string | undefined {
 
 function openSentences(incident: Incident): Sentences {
   const { status, impact, dip } = incident;
-  const isHarmed = impact !== null && impact.harmedSeconds > 0;
+  const isHarmed = Boolean(impact?.harmedSeconds);
   if (impact?.failed && impact.harmNow === "lateness" && !impact.usesErrorBudget)
     return ["Requests no longer fail, but answers are late.", ...costSentences(incident, false)];
   const title =
@@ -243,8 +241,8 @@ function harmText({ failed, late, worstP95Ms, usesErrorBudget }: Impact, isOpen:
   // Where some failures are normal, they alone would understate the harm.
   if (failed > 0 && late && usesErrorBudget)
     return `${formatCount(failed + late)} requests were late or failed${suffix || " in this incident"}`;
-  const verb = isOpen ? (failed > 1 ? "have failed" : "has failed") : "failed";
-  if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}`;
+  const verb = isOpen ? `${failed > 1 ? "have" : "has"} failed` : "failed";
+  if (failed > 0) return describeTotals(failed, 0).replace("failed", verb) + suffix;
   if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}`;
   return describeTotals(0, late) + suffix;
 }

@@ -25,7 +25,7 @@ export function repairedUsOf(responses: readonly Response[]): number | null {
   return Number.isFinite(doneUs) ? doneUs : null;
 }
 
-export function awaitsRepair({ responses }: Pick<Incident, "responses">): boolean {
+export function awaitsRepair({ responses }: Incident): boolean {
   return responses.some(({ kind, atUs }) => atUs === null && REPAIRS.includes(kind));
 }
 

@@ -18,6 +18,9 @@ import { responseSentences } from "./response-text.ts";
 import { dipSentence } from "./result-card.ts";
 import { inLowerCase, nodesText, settingsText, shortValue } from "./words.ts";
 
+/** A response, and the place of its fault. */
+type Owned = Readonly<{ at: number; one: Response }>;
+
 export function readOverlap(history: History, { members, fromUs, overUs }: Episode): Incident {
   const { run, clients } = history;
   const records = members.map((one) => readActionIncident(history, one));
@@ -28,9 +31,10 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
   const seconds = clients ? listSeconds(clients, fromUs, overUs) : [];
   const harmed = seconds.filter((one) => clients && isHarmed(clients, one));
   const { failed, late } = countCost(seconds);
-  const bars = members.map((one, at) => readBar(history, one, records[at] ?? newest));
-  const responses = records.flatMap((one) => [...one.responses, ...(one.cure?.responses ?? [])]);
-  responses.sort(compareTimes);
+  const owned = assignResponses(members, records);
+  const ownedBy = (row: number) => owned.flatMap(({ at, one }) => (at === row ? one : []));
+  const bars = members.map((one, at) => readBar(history, one, records[at] ?? newest, ownedBy(at)));
+  const responses = owned.map(({ one }) => one).sort(compareTimes);
   const endsUs = bars.flatMap((bar) => [bar.toUs ?? 0, ...bar.steps.map(({ atUs }) => atUs ?? 0)]);
   const impact = readImpact(history, { atUs: fromUs, settledUs: overUs });
   const dips = records.flatMap(({ dip }) => dip ?? []);
@@ -60,19 +64,29 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
   };
 }
 
-function readBar({ run }: History, { action }: Member, record: Incident): TimelineBar {
+/** A repair that several faults needed is told once, for the first of them. A cure gets only what no fault has. */
+function assignResponses(members: readonly Member[], records: readonly Incident[]): readonly Owned[] {
+  const all = [records, records.map(({ cure }) => cure)].flatMap((owners) =>
+    owners.flatMap((owner, at) => owner?.responses.map((one) => ({ at, one })) ?? []),
+  );
+  const lost = (at: number): readonly number[] => members[at]?.action.lostNodes ?? [];
+  const covers = (first: Owned, { at, one }: Owned): boolean =>
+    first.one.kind === one.kind &&
+    (one.kind === "failover"
+      ? compareTimes(first.one, one) >= 0 && lost(at).every((node) => lost(first.at).includes(node))
+      : /^(election|rejoin)$/.test(one.kind) && first.one.atUs === one.atUs);
+  return all.filter((later, place) => !all.slice(0, place).some((first) => covers(first, later)));
+}
+
+function readBar({ run }: History, { action }: Member, record: Incident, own: Response[]): TimelineBar {
   const { note, atUs, role, endedUs, doneUs, request } = action;
   const [{ cause, cure, dip }, fall] = [record, dipSentence(record)];
   // The agents' answer to harm has its own row, because nothing shows which fault prompted it.
   const isOwn = request !== undefined && role !== "fault";
-  const own = record.responses.filter(
-    ({ kind }) => isOwn || !/^(trials|decision|rollback|tuning_off)$/.test(kind),
-  );
   const steps = [
-    ...[...own, ...(cure?.responses ?? [])].map((one) => ({
-      atUs: one.atUs,
-      text: describeStep(one, record),
-    })),
+    ...own
+      .filter(({ kind }) => isOwn || !/^(trials|decision|rollback|tuning_off)$/.test(kind))
+      .map((one) => ({ atUs: one.atUs, text: describeStep(one, record) })),
     ...(cure ? [{ atUs: cure.atUs, text: inLowerCase(cure.text) }] : []),
     ...(dip && fall ? [{ atUs: dip.lowestUs, text: inLowerCase(fall.slice(0, -1)) }] : []),
     ...(dip?.recovered ? [{ atUs: dip.recovered.atUs, text: "the score recovered" }] : []),
@@ -111,14 +125,14 @@ function readMarks({ run, proposals }: History, fromUs: number, toUs: number): r
   // Trials that began at once share a mark, but those that still run have their own.
   const keys = trials.map((one) => (one.isWide ? `${one.startedUs} ${one.endedUs === null}` : one.number));
   const ofTrials = trials.flatMap((first, place): TimelineMark | [] => {
-    if (keys.indexOf(keys[place] ?? "") !== place) return [];
     const all = trials.filter((_, at) => keys[at] === keys[place]);
+    if (all[0] !== first) return [];
     const isCheck = first.purpose === "holdback";
-    const endsUs = all.map(({ endedUs }) => endedUs ?? Infinity);
+    const endUs = Math.max(...all.map(({ endedUs }) => endedUs ?? Infinity));
     return {
       kind: isCheck ? "check" : "trial",
       fromUs: first.startedUs,
-      toUs: endsUs.includes(Infinity) ? null : Math.max(...endsUs),
+      toUs: endUs === Infinity ? null : endUs,
       values: isCheck
         ? settingsText(changesOf(run, first), "from")
         : describeValues(all.map((one) => changesOf(run, one))),

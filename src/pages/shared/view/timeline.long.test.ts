@@ -6,6 +6,7 @@ import { differenceOf } from "../../../analysis/compare/difference.ts";
 import { incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { listTimeline } from "../../../analysis/incident/timeline-text.ts";
+import { eventsOfNames } from "../../../analysis/run/event-index.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
@@ -174,4 +175,34 @@ test("a finished incident names itself with its time, and a service is named wit
     "config_server on n1 was killed.",
     "The incident began at 4.3 s.",
   ]);
+});
+
+test.each([
+  [{ 3: "partition n3", 4.5: "crash n3" }, / agents restarted/g, "cut off n3"],
+  [{ 3: "partition n3, n4", 4.5: "crash n3" }, / agents restarted/g, "cut off n3 and n4"],
+  [{ 3: "crash n1", 3.4: "crash n3", 3.8: "crash n2", 5: "restart n1" }, / elected/g, "n2, crashed"],
+])("a repair that several faults needed is told once: %j", (presses, repair, fault) => {
+  const { rows } = play(presses)(8);
+  expect(rows.join().match(repair)).toHaveLength(1);
+  expect(rows.find((row) => row.match(repair))).toContain(fault);
+});
+
+test("two crashes of one node each keep their own failover", () => {
+  const { rows } = play({ 2.5: "make agent_01 forging", 3: "crash n3", 7: "restart n3", 9: "crash n3" })(13);
+  expect(
+    rows.filter((row) => /n3 crashed; 2 agents restarted/.test(row)),
+    rows.join(),
+  ).toHaveLength(2);
+});
+
+test("a liar's ballot is dated by the end of its vote", () => {
+  const { run, incident } = play({ 3: "make agent_01 forging", 3.5: SURGE })(7);
+  const decidedUs = eventsOfNames(run.domain, "variables.proposal_decided").map(({ atUs }) => atUs);
+  expect(decidedUs).toContain(incident.timeline.bars[0].steps[0].atUs);
+});
+
+test("the cards of a hung service say when a health check has noticed it", () => {
+  const at = play({ 3.2: "hang n3:config_server" });
+  expect(at(3.6).text).toContain("Only a health check can notice it.");
+  expect(at(6).text).toContain("A health check has noticed it.");
 });
