@@ -90,9 +90,12 @@ test("either side opens live with its fault, and the way back leads to the step"
   await expect(page.getByRole("region", { name: "Backends" })).toBeInViewport();
 });
 
-test("Run after runs the fixed program in the Playground", async ({ page }) => {
+test("Run before and Run after run each program in the Playground, and Back leads to the step", async ({ page }) => {
   await withoutTypeChecker(page);
   await openPaused(page, `${LINK}&show=step:calls`);
+  await page.getByRole("button", { name: "Run before" }).click();
+  await expect(page.getByText("agents that still wait: 4 of 4").first()).toBeVisible({ timeout: 60_000 });
+  await page.goBack();
   await page.getByRole("button", { name: "Run after" }).click();
   await expect(page.getByText("agents that still wait: 0 of 4").first()).toBeVisible({ timeout: 60_000 });
 });

@@ -73,3 +73,10 @@ test("a dependency may call a backend that also has one of its behaviours", () =
   const store = STORE.replace("@behaviour Store", "@behaviour Store\n@behaviour Swoosh.Adapter");
   expect(findingsWith("", { "lib/store.ex": store })).toEqual([]);
 });
+
+test("the users of a package may call a backend that its documentation offers", () => {
+  const mix = "defmodule Shop.MixProject do\nuse Mix.Project\ndef project, do: [package: []]\nend";
+  expect(findingsWith("", { "mix.exs": mix })).toHaveLength(1);
+  const store = STORE.replace("@behaviour Store", '@moduledoc "Keeps values in ETS."\n@behaviour Store');
+  expect(findingsWith("", { "mix.exs": mix, "lib/store.ex": store })).toEqual([]);
+});
