@@ -90,7 +90,9 @@ test("either side opens live with its fault, and the way back leads to the step"
   await expect(page.getByRole("region", { name: "Backends" })).toBeInViewport();
 });
 
-test("Run before and Run after run each program in the Playground, and Back leads to the step", async ({ page }) => {
+test("Run before and Run after run each program in the Playground, and Back leads to the step", async ({
+  page,
+}) => {
   await withoutTypeChecker(page);
   await openPaused(page, `${LINK}&show=step:calls`);
   await page.getByRole("button", { name: "Run before" }).click();

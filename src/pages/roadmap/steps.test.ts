@@ -3,7 +3,13 @@
 import { describe, expect, test } from "vitest";
 import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { CRITERIA, type FaultStep, formatValue, type MetricId, type Story } from "../../features/roadmap/index.ts";
+import {
+  CRITERIA,
+  type FaultStep,
+  formatValue,
+  type MetricId,
+  type Story,
+} from "../../features/roadmap/index.ts";
 import { readFacts } from "../../features/roadmap/story/record.ts";
 import { STEPS } from "../../features/roadmap/story/steps.ts";
 import { LAST_STAGE } from "../../platform/cluster/index.ts";
