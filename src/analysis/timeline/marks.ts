@@ -12,15 +12,27 @@ import type { World } from "../../engine/world/world.ts";
 import { actionText } from "../narration/action-descriptions.ts";
 import { numberOf } from "../narration/facts.ts";
 import { narrate } from "../narration/narrate.ts";
+import { fillTemplate } from "../narration/template.ts";
 import type { InputNote } from "../run/input-note.ts";
+import { variableNames } from "../tuning/variable-wording.ts";
 
-export type MarkKind = "input" | "fault" | "election" | "version" | "alert" | "restart" | "violation";
+export type MarkKind =
+  | "input"
+  | "fault"
+  | "election"
+  | "version"
+  | "alert"
+  | "recovery"
+  | "restart"
+  | "violation";
 
 export interface Mark {
   readonly id: string;
   readonly atUs: number;
   readonly kind: MarkKind;
   readonly text: string;
+  /** A few words for a drawing, where `text` is too long. */
+  readonly label?: string;
   readonly importance: 1 | 2 | 3;
   /** The winner and the term of an election. */
   readonly election?: { readonly node: number; readonly term: number };
@@ -33,6 +45,21 @@ const KINDS: ByEvent<MarkKind> = {
   "variables.activated": "version",
   "variables.proposal_decided": "version",
   "otp.child_restarted": "restart",
+};
+/** Any other important event is an alert, except these, which end one. */
+const RECOVERIES: ReadonlySet<string> = new Set([
+  "circuit.closed",
+  "drill.cured",
+  "load.served_again",
+  "regions.writes_succeeding",
+  "registry.recovered",
+  "serving.requests_recovered",
+]);
+const LABELS: ByEvent<string> = {
+  "raft.leader_elected": "{node} leads term {term}",
+  "variables.activated": "{variable:subject} is {value}",
+  "serving.requests_failing": "{count:request|requests} failed in 1 s",
+  "serving.requests_recovered": "Recovered",
 };
 /** Lowers the importance of events that matter in the narration, but are so frequent that they would hide other marks. */
 const IMPORTANCE: ByEvent<1 | 2> = {
@@ -49,11 +76,13 @@ export function markOfEvent(
   const narration = narrate(event, nameOf, "operator", world);
   const kind = KINDS[event.name];
   if (narration === undefined || (kind === undefined && narration.importance < 3)) return undefined;
+  const label = LABELS[event.name];
   return {
     id: `${nodeName(event.node)}#${event.seq}`,
     atUs: event.atUs,
-    kind: kind ?? "alert",
+    kind: kind ?? (RECOVERIES.has(event.name) ? "recovery" : "alert"),
     text: narration.text,
+    ...(label && { label: fillTemplate(label, event, nameOf, variableNames(world.scenario)) }),
     importance: IMPORTANCE[event.name] ?? narration.importance,
     ...(event.name === "raft.leader_elected" && {
       election: { node: event.node, term: numberOf(event, "term") },

@@ -60,7 +60,15 @@ export interface EventDensity {
   readonly counts: Uint32Array;
 }
 
-export type MarkKind = "input" | "fault" | "election" | "version" | "alert" | "restart" | "violation";
+export type MarkKind =
+  | "input"
+  | "fault"
+  | "election"
+  | "version"
+  | "alert"
+  | "recovery"
+  | "restart"
+  | "violation";
 
 /** A notable event. Marks are in time order, at most 400; the least important are dropped first. */
 export interface TimelineMark {
@@ -68,6 +76,8 @@ export interface TimelineMark {
   readonly atUs: number;
   readonly kind: MarkKind;
   readonly text: string;
+  /** A few words for a drawing, where `text` is too long. */
+  readonly label?: string;
   readonly importance: 1 | 2 | 3;
 }
 

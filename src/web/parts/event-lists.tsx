@@ -82,12 +82,11 @@ function KeyEvent({ mark, isHere }: { readonly mark: TimelineMark; readonly isHe
   );
 }
 
-/** The sentences so far, newest first, in the style that the reader chooses. A brief list has only the last of each stretch of routine ones. */
+/** The sentences so far, newest first, in the style that the reader chooses. A brief list leaves out the routine ones, unless there are no others. */
 export function NarrationList({ isBrief = false }: { readonly isBrief?: boolean }): ReactNode {
   const all = useRun((run) => run.narration) ?? [];
-  const lines = isBrief
-    ? all.filter(({ importance }, at) => importance > 1 || all[at + 1]?.importance !== 1)
-    : all;
+  const notable = all.filter(({ importance }) => importance > 1);
+  const lines = isBrief && notable.length > 0 ? notable : all;
   const language = languageOf(useUi((state) => state.level));
   const [count, setCount] = useState(LINES_STEP);
   return (

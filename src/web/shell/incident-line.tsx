@@ -36,13 +36,22 @@ function lineText({ cluster, incident }: RunAssigns, omit: readonly Subject[]): 
   return unbroken([...(omit.includes("nodes") ? [] : lost), ...harmed, ...broken].join(" "));
 }
 
-export function IncidentLine({ omit = [], prefix }: IncidentLineProps): ReactNode {
+/** Null while nothing is wrong. */
+export function useIncidentLine(
+  omit: readonly Subject[] = [],
+): { readonly text: string; readonly isSevere: boolean } | null {
   const tellsIncident = use(TellsIncident);
   const text = useRun((run) =>
     tellsIncident ? lineText(run, omit) : lineText({ ...run, incident: null }, [...omit, "alerts"]),
   );
   const isSevere = useRun(({ cluster, requests }) => !cluster?.hasQuorum || (requests?.failed ?? 0) > 0);
-  if (!use(ShowsOpenRun) || !text) return null;
+  return use(ShowsOpenRun) && text ? { text, isSevere: Boolean(isSevere) } : null;
+}
+
+export function IncidentLine({ omit, prefix }: IncidentLineProps): ReactNode {
+  const line = useIncidentLine(omit);
+  if (line === null) return null;
+  const { text, isSevere } = line;
   return (
     <p className="incident-line" data-severe={isSevere} lang="en">
       {prefix}

@@ -25,6 +25,7 @@ export const MARK_STYLES: Readonly<Record<MarkKind, MarkStyle>> = {
   election: above("M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0z", "--accent", ["election", "elections"]),
   version: above("M0-4.5L4.5 0 0 4.5-4.5 0z", "--series-4", ["decision", "decisions"]),
   alert: below("M0-4.5L4.5 3.5h-9z", "--warning", ["alert", "alerts"]),
+  recovery: below("M-4 0l3 3 5-6", "--good", ["recovery", "recoveries"], true),
   restart: below(
     "M-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0z",
     "--state-candidate",
@@ -35,7 +36,16 @@ export const MARK_STYLES: Readonly<Record<MarkKind, MarkStyle>> = {
 };
 
 /** Drawing priority among overlapping marks of equal importance. */
-const RANK: readonly MarkKind[] = ["violation", "fault", "input", "election", "alert", "restart", "version"];
+const RANK: readonly MarkKind[] = [
+  "violation",
+  "fault",
+  "input",
+  "election",
+  "alert",
+  "recovery",
+  "restart",
+  "version",
+];
 
 /** The kinds in the order in which they are offered. */
 export const MARK_KINDS: readonly MarkKind[] = [
@@ -44,6 +54,7 @@ export const MARK_KINDS: readonly MarkKind[] = [
   "election",
   "version",
   "alert",
+  "recovery",
   "restart",
   "violation",
 ];

@@ -5,7 +5,7 @@ import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { PageIntro, StoryCards } from "../../../web/parts/story-cards.tsx";
 import { TeamPicture } from "../../../web/picture/agents/team-picture.tsx";
-import { IncidentLine } from "../../../web/shell/incident-line.tsx";
+import { IncidentLine, useIncidentLine } from "../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { AgentsSlots } from "../../../web/slots/agents-slots.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
@@ -25,8 +25,13 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
   const [section, setSection] = useState<Section | null>(null);
   const push = usePush(props);
   const onSelect = useCallback((agent: string) => push({ agent }), [push]);
+  const incident = useIncidentLine();
   if (data === null) return <NoPlatform />;
   const { team, curve, metric, detail, offers } = data;
+  const trouble = incident && {
+    tone: incident.isSevere ? ("problem" as const) : ("warning" as const),
+    title: <span className="incident-line">{incident.text}</span>,
+  };
   const dataLink = (
     <button type="button" className="link-button" onClick={() => openPage("data")}>
       {team.target === null ? "Use your own data" : "Change the data"}
@@ -42,12 +47,12 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
           </PageIntro>
           <StoryCards
             label={story ? "What sharing does" : "Who does what"}
-            cards={story?.cards ?? agentsCards(data, served)}
+            cards={story?.cards ?? agentsCards(data, served, trouble)}
             isCounting
           />
-          <IncidentLine />
         </div>
         <div className="part-card agents-team">
+          {story && <IncidentLine />}
           <TeamPicture {...{ team, served, trainsOn, hasNeverShared, answers, onSelect }} />
           <div className="page-intro-actions">
             <button

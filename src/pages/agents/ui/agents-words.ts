@@ -96,10 +96,15 @@ function clientsCard({ showsModel, team }: AgentsData, served: AgentsAdditions["
   };
 }
 
-export function agentsCards(data: AgentsData, served: AgentsAdditions["served"]): readonly StoryCard[] {
+/** `trouble` is what is wrong with the run now. It takes the place of the card about the clients. */
+export function agentsCards(
+  data: AgentsData,
+  served: AgentsAdditions["served"],
+  trouble: StoryCard | null = null,
+): readonly StoryCard[] {
   return [
     data.showsModel ? (changeCard(data) ?? learningCard(data)) : [],
     decisionCard(data),
-    clientsCard(data, served),
+    trouble ?? clientsCard(data, served),
   ].flat();
 }

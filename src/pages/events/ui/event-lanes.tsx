@@ -20,7 +20,11 @@ import "./event-lanes.css";
 /** The width of a mark with its gap. */
 const MARK_PX = 28;
 const BAR_PX = 9;
-const TITLES: Readonly<Record<MarkKind, string>> = {
+/** Recoveries are drawn among the alerts that they end. */
+type LaneKind = Exclude<MarkKind, "recovery">;
+const LANES = MARK_KINDS.filter((kind) => kind !== "recovery");
+const laneOf = ({ kind }: TimelineMark): LaneKind => (kind === "recovery" ? "alert" : kind);
+const TITLES: Readonly<Record<LaneKind, string>> = {
   input: "Your actions",
   fault: "Script",
   election: "Elections",
@@ -45,8 +49,12 @@ export const EventLanes = memo(function EventLanes(props: EventLanesProps): Reac
   return (
     <section className="card event-lanes" aria-label="Key events over time">
       {incidents && <IncidentLane {...{ incidents, axis }} />}
-      {MARK_KINDS.map((kind) => (
-        <MarkLane key={kind} {...{ kind, axis, onList }} marks={marks.filter((mark) => mark.kind === kind)} />
+      {LANES.map((kind) => (
+        <MarkLane
+          key={kind}
+          {...{ kind, axis, onList }}
+          marks={marks.filter((mark) => laneOf(mark) === kind)}
+        />
       ))}
       <ActivityLane axis={axis} />
       <div className="lanes-axis" ref={ref} aria-hidden="true">
@@ -110,7 +118,7 @@ function IncidentLane(props: {
 }
 
 interface MarkLaneProps extends Pick<EventLanesProps, "onList"> {
-  readonly kind: MarkKind;
+  readonly kind: LaneKind;
   readonly marks: readonly TimelineMark[];
   readonly axis: Axis;
 }
@@ -118,12 +126,11 @@ interface MarkLaneProps extends Pick<EventLanesProps, "onList"> {
 function MarkLane({ kind, marks, axis, onList }: MarkLaneProps): ReactNode {
   const session = useSession();
   if (marks.length === 0) return null;
-  const { token } = MARK_STYLES[kind];
   const drawn = layMarks(marks, axis, MARK_PX);
   const spans = drawn.map(({ x }) => ({ left: x - MARK_PX / 2, right: x + MARK_PX / 2 }));
   const labels = placeLabels(spans, axis.width + MARK_PX);
   return (
-    <div className="lane" style={{ "--lane": `var(${token})` } as CSSProperties}>
+    <div className="lane">
       <button type="button" className="row-button lane-title" title="List them" onClick={() => onList(kind)}>
         {TITLES[kind]}
       </button>
@@ -135,15 +142,15 @@ function MarkLane({ kind, marks, axis, onList }: MarkLaneProps): ReactNode {
               className="bare-button lane-mark"
               tabIndex={-1}
               data-several={count > 1}
-              style={{ left: x }}
+              style={{ left: x, "--lane": `var(${MARK_STYLES[mark.kind].token})` } as CSSProperties}
               onMouseDown={(event) => event.preventDefault()}
               onClick={() => void session.transport({ kind: "seek", us: mark.atUs })}
             >
-              <MarkGlyph kind={kind} />
+              <MarkGlyph kind={mark.kind} />
             </button>
             {labels[at] && (
               <span className="lane-label" data-kind={kind} style={labels[at]}>
-                {mark.text}
+                <span>{mark.label ?? mark.text}</span>
               </span>
             )}
           </div>

@@ -5,6 +5,7 @@ import { Choice } from "../../../web/parts/choice.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";
 import { ProcessTree } from "../../../web/picture/supervision/process-tree.tsx";
 import { KillButton, NodeChoice, treeKeys } from "../../../web/picture/supervision/subject-controls.tsx";
+import { isDistributedSupervisor } from "../../../web/picture/supervision/tree-entries.ts";
 import { useSubject } from "../../../web/picture/supervision/use-subject.ts";
 import { uiStore, useRun } from "../../../web/state/hooks.ts";
 import { setPage } from "../../../web/state/ui-store.ts";
@@ -20,6 +21,11 @@ const VIEWS = [
   ["table", "Table"],
 ] as const;
 
+const INTROS = {
+  node: "A supervisor restarts the processes below it when they crash.",
+  cluster: "A node’s supervisors restart its services. The distributed supervisor restarts the agents.",
+} as const;
+
 /** The table asks the worker for a row of its own. */
 const KEEP_PARAMS = (): void => undefined;
 
@@ -34,9 +40,11 @@ function Supervisors(props: PageProps<"supervision">): ReactNode {
   const subject = useSubject(isTable ? { ...props, setParams: KEEP_PARAMS } : props);
   const { node, id, isSelected, choose } = subject;
   const onKey = treeKeys({ ...props, subject });
+  const rows = Object.values(assigns.rows);
+  const placesAgents = rows.some(isDistributedSupervisor) && rows.some(({ kind }) => kind === "agent");
   return (
     <div className="part-page supervisors">
-      <PageIntro text="A supervisor restarts the processes below it when they crash.">
+      <PageIntro text={INTROS[placesAgents ? "cluster" : "node"]}>
         <Choice label="View" isLabelHidden value={view} options={VIEWS} onChange={setView} />
         {!isTable && <NodeChoice assigns={assigns} subject={subject} />}
         {!isTable && <KillButton {...props} subject={subject} />}

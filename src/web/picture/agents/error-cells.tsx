@@ -8,7 +8,7 @@ export const ERROR_PERCENT_HIGH = 20;
 /** A disc fills its cell at this percentage. Beyond it, only its figure grows. */
 const ERROR_PERCENT_FULL = 25;
 /** The least radius of a disc that holds a text, by the text's length. */
-const TEXT_RADIUS = [0, 7.5, 9.5, 12.3, 16] as const;
+const TEXT_RADIUS = [0, 7.5, 9.5, 14, 17.5] as const;
 
 interface ErrorCellsProps extends BodySize {
   /** The percentage that it gets wrong of each class; null for a class without rows. */
@@ -28,9 +28,10 @@ export function ErrorCells({ errors, isWorking, width, height }: ErrorCellsProps
     const isHigh = isWorking && percent >= ERROR_PERCENT_HIGH;
     // Without its sign, a figure below 10 would be taken for a digit that the agent has read.
     const texts = isHigh ? [`${percent}%`, `${percent}`] : [`${percent}%`];
-    // A pale disc may be narrower than its figure, or else 8% would have one and 10% none.
-    const room = !isHigh && r >= TEXT_RADIUS[2] ? radiusMax : r;
-    return { label, at, path, isHigh, text: texts.find(({ length }) => room >= (TEXT_RADIUS[length] ?? 0)) };
+    // "8%" needs the room of "10%", or else the smaller error would have a figure and the larger none.
+    const fits = ({ length }: string): boolean =>
+      r >= (TEXT_RADIUS[isHigh ? length : Math.max(3, length)] ?? 0);
+    return { label, at, path, isHigh, text: texts.find(fits) };
   });
   const pathOf = (isHigh: boolean): string =>
     discs.map((disc) => (disc.isHigh === isHigh ? disc.path : "")).join("");

@@ -19,19 +19,35 @@ export const ARROW_WORDS = { exit: "1. exit signal", restart: "2. restart" } as 
 
 /** The length of an arrow's head, and how far the label is from its line. */
 const [HEAD_PX, LABEL_PX] = [9, 14];
+const BEND_PX = 20;
 
 /** The head's tip is at `x`, and `direction` is 1 if it points to the right. */
 const headPath = ({ x, y }: Point, direction: number): string =>
   `M${x - direction * HEAD_PX} ${y - 6}L${x} ${y}L${x - direction * HEAD_PX} ${y + 6}`;
 
+/** A restart that runs to the right and turns up into the process. Undefined if anything is in its way. */
+function routeFromBelow(from: PlacedItem, to: PlacedItem, layout: TreeLayout): CrashArrow | undefined {
+  const { boxPx, items } = layout;
+  const isBlocked = items.some(({ level, y }) => level === to.level && y > to.y);
+  if (boxPx === undefined || from.level !== to.level - 1 || from.y <= to.y || isBlocked) return undefined;
+  const [x, y] = [(to.x + to.right) / 2, to.y + boxPx / 2 + 4];
+  const bend = Math.min(BEND_PX, (from.y - y) / 2);
+  return {
+    ...{ kind: "restart", from, to, right: 0 },
+    path: `M${from.right + 3} ${from.y}H${x - bend}q${bend} 0 ${bend} ${-bend}V${y}`,
+    head: `M${x - 6} ${y + HEAD_PX}L${x} ${y}L${x + 6} ${y + HEAD_PX}`,
+    labelAt: { x: (from.right + to.x) / 2, y: from.y + LABEL_PX },
+  };
+}
+
+/** `side` is -1 for an arrow above the tree's edge, and 1 for one below it. */
 function routeArrow(
   kind: CrashArrow["kind"],
   from: PlacedItem,
   to: PlacedItem,
   layout: TreeLayout,
+  side: -1 | 1,
 ): CrashArrow {
-  // The exit signal runs above the tree's edge, and the restart below it.
-  const side = kind === "exit" ? -1 : 1;
   const isColumns = layout.boxPx !== undefined;
   const offset = side * Math.round((layout.boxPx ?? 18) / 4);
   const [fromY, toY] = [from.y + offset, to.y + offset];
@@ -56,9 +72,12 @@ export function routeCrash(layout: TreeLayout, route: CrashRoute | undefined): r
   const crashed = find(route?.row);
   if (crashed === undefined) return [];
   const [parent, restarter] = [find(crashed.parent), find(route?.restarter)];
+  const fromBelow = restarter && routeFromBelow(restarter, crashed, layout);
   return [
-    ...(parent ? [routeArrow("exit", crashed, parent, layout)] : []),
-    ...(restarter && restarter !== crashed ? [routeArrow("restart", restarter, crashed, layout)] : []),
+    ...(parent ? [routeArrow("exit", crashed, parent, layout, fromBelow ? 1 : -1)] : []),
+    ...(restarter && restarter !== crashed
+      ? [fromBelow ?? routeArrow("restart", restarter, crashed, layout, 1)]
+      : []),
   ];
 }
 

@@ -102,7 +102,7 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
       {layout !== null && layout.items.length > 0 && (
         <Items
           {...props}
-          {...{ layout, onPress }}
+          {...{ layout, arrows, onPress }}
           width={Math.max(layout.width, ...[...lines, ...arrows].map(({ right }) => right))}
         >
           <path d={layout.edges} />
@@ -179,6 +179,7 @@ function Legend({
 
 interface ItemsProps extends Pick<ProcessTreeProps, "subject" | "onKey"> {
   readonly layout: TreeLayout;
+  readonly arrows: readonly CrashArrow[];
   readonly width: number;
   readonly onPress: (item: PlacedItem) => void;
   /** The lines behind the items. */
@@ -187,6 +188,7 @@ interface ItemsProps extends Pick<ProcessTreeProps, "subject" | "onKey"> {
 
 function Items({
   layout: { items, height, boxPx },
+  arrows,
   width,
   subject,
   onPress,
@@ -199,6 +201,9 @@ function Items({
     items.find((item) => item.id === id);
   const active = find(movedTo) ?? find(subject) ?? (items[0] as PlacedItem);
   const elementId = ({ id }: PlacedItem): string => `${prefix}${encodeURIComponent(id)}`;
+  const takesPart = (item: PlacedItem): boolean =>
+    subject?.startsWith(`${item.id}/`) === true ||
+    arrows.some(({ kind, from }) => kind === "restart" && from === item);
   const press = (item: PlacedItem): void => {
     setMovedTo(item.shape === "more" ? item.folded[0] : undefined);
     onPress(item);
@@ -237,8 +242,8 @@ function Items({
             item={item}
             id={elementId(item)}
             isActive={item === active}
-            boxPx={boxPx}
-            isOnPath={subject?.startsWith(`${item.id}/`) === true}
+            boxPx={boxPx && (item.id === subject || takesPart(item) ? boxPx : heightOf(item, boxPx))}
+            isOnPath={takesPart(item)}
             repeatsNote={
               boxPx === undefined &&
               item.tone !== undefined &&
@@ -254,6 +259,11 @@ function Items({
   );
 }
 
+/** A worker with nothing but its name is lower than a supervisor. */
+function heightOf({ shape, note, foldedCount }: PlacedItem, boxPx: number): number {
+  return shape === "worker" && note === "" && foldedCount === 0 ? Math.round(0.66 * boxPx) : boxPx;
+}
+
 interface ItemProps {
   readonly item: PlacedItem;
   readonly id: string;
@@ -261,6 +271,7 @@ interface ItemProps {
   /** A branch that shares one fate says so once, at its top. */
   readonly repeatsNote: boolean;
   readonly isSubject: boolean;
+  /** It is above the subject, or restarts it. */
   readonly isOnPath: boolean;
   /** The height of a box in a layout in columns. */
   readonly boxPx: number | undefined;

@@ -17,6 +17,11 @@ export function labelProcess({ label, kind }: Pick<Entry, "label" | "kind">): st
   return kind === "agent" ? labelAgent(label, "words") : label;
 }
 
+/** To OTP it is a worker, but it restarts other processes, so the picture draws it as a supervisor. */
+export function isDistributedSupervisor({ id }: Pick<Entry, "id">): boolean {
+  return id.endsWith("/distributed_supervisor");
+}
+
 export interface Scope {
   readonly node: string;
   /** The row that the page is about. */

@@ -10,6 +10,7 @@ import {
   type Entry,
   entriesOf,
   findRemoteRestarter,
+  isDistributedSupervisor,
   labelProcess,
   NATURAL,
   type Scope,
@@ -105,6 +106,15 @@ function wantedRows(
   ].flatMap((ids) => ids.slice(0, WANTED_MAX));
 }
 
+/** The crash in the picture, if the process's supervisor leaves its restart to another process. */
+function findDelegatedRestart(assigns: SupervisionAssigns, options: FoldOptions) {
+  const route = chooseCrashRoute(assigns, options);
+  const crashed = assigns.rows[route?.row ?? ""];
+  return crashed?.restart === "temporary" && route?.restarter && route.restarter !== crashed.parent
+    ? { ...route, parent: crashed.parent }
+    : undefined;
+}
+
 function noteOf(
   entry: Entry,
   assigns: SupervisionAssigns,
@@ -129,14 +139,10 @@ function noteOf(
   if (move !== undefined) return { note: `from ${move.from}`, tone: "good" };
   const back = exit?.isRefilled ? "new" : "restarted";
   if (exit?.isBack) return { note: summary ? `${back}, ${summary}` : back, tone: "good" };
-  const route = chooseCrashRoute(assigns, options);
-  const crashed = assigns.rows[route?.row ?? ""];
-  // Where a supervisor leaves the restart to another process, both say so.
-  if (crashed?.restart === "temporary" && route?.restarter && route.restarter !== crashed.parent) {
-    if (id === crashed.parent) return { note: "does not restart it" };
-    if (id === route.restarter) return { note: "restarts it" };
-    if (id === crashed.id) return { note: "temporary child" };
-  }
+  const delegated = findDelegatedRestart(assigns, options);
+  if (id === delegated?.parent) return { note: "only hosts it" };
+  if (id === delegated?.restarter) return { note: "restarts it" };
+  if (id === delegated?.row) return { note: "temporary child" };
   if (summary !== undefined || entry.label === EVALUATOR_LABEL) return { note: summary ?? "" };
   return { note: depth === 1 && kind !== "supervisor" && !isIncidental ? "no supervisor" : "" };
 }
@@ -186,6 +192,8 @@ function folderOf(assigns: SupervisionAssigns, entries: readonly Entry[], option
   const byId = new Map<string | null | undefined, Entry>(entries.map((entry) => [entry.id, entry]));
   const below = groupBy(entries, ({ parent }) => parent);
   const countBelow = descendantCounter(below);
+  // In columns, the restart reaches the process from below, so its siblings stand above it. Dynamic children have no order to keep.
+  const lastId = options.countLines && findDelegatedRestart(assigns, options)?.row;
   const itemsBelow = (parent: string, drawn: ReadonlySet<Entry>, isWhole: boolean): TreeItem[] => {
     const all = below.get(parent) ?? [];
     const rest = all.filter((entry) => !drawn.has(entry) && !entry.isIncidental);
@@ -198,7 +206,9 @@ function folderOf(assigns: SupervisionAssigns, entries: readonly Entry[], option
     if (byId.get(parent)?.isDynamic) shown.sort(inDynamicOrder);
     const items = shown.map((entry) => itemOf(entry, itemsBelow(entry.id, drawn, isWhole), isWhole));
     const count = rest.reduce((sum, entry) => sum + 1 + countBelow(entry), unlisted);
-    return count === 0 || isLastDrawn ? items : [...items, moreItem(parent, count, rest)];
+    if (count > 0 && !isLastDrawn) items.push(moreItem(parent, count, rest));
+    if (byId.get(parent)?.isDynamic) items.sort((a, b) => Number(a.id === lastId) - Number(b.id === lastId));
+    return items;
   };
   const itemOf = (entry: Entry, children: readonly TreeItem[], isWhole: boolean): TreeItem => {
     const { id, label, kind, strategy, backlog = 0 } = entry;
@@ -208,6 +218,7 @@ function folderOf(assigns: SupervisionAssigns, entries: readonly Entry[], option
         ? []
         : (below.get(id) ?? []).flatMap((child) => (child.isIncidental ? [] : child.id));
     const { note, tone, fate } = noteOf(entry, assigns, options);
+    const isSupervisor = kind === "supervisor" || isDistributedSupervisor(entry);
     const showsStrategy =
       children.length > 0 &&
       (isWhole || options.countLines || id === subject || id === byId.get(subject)?.parent);
@@ -215,7 +226,7 @@ function folderOf(assigns: SupervisionAssigns, entries: readonly Entry[], option
       ...{ id, label, tone, fate, backlog, folded, children, pid, links, isLinked, isRemote },
       shortLabel: isCompact && kind === "supervisor" ? idInLabel(label) : labelProcess(entry),
       foldedCount: folded.length > 0 ? countBelow(entry) : 0,
-      shape: kind === "supervisor" && !(isCompact && entry.summary) ? kind : "worker",
+      shape: isSupervisor && !(isCompact && entry.summary) ? "supervisor" : "worker",
       note: note || (showsStrategy && strategy !== label && strategy) || "",
     };
   };

@@ -12,7 +12,7 @@ import { CHAR_WIDTH_PX } from "../../../../web/charts/plots/ticks.ts";
 import { GHOST_STYLE, type SeriesStyle, seriesStyle } from "../../../../web/charts/series-style.ts";
 import { useContainerSize } from "../../../../web/widgets/use-container-size.ts";
 import { boxOf, percent, scaleOf, shareOf } from "./geometry.ts";
-import { covers, figureText, ROLE_WORDS } from "./readings.ts";
+import { covers, figureText, isWorking, ROLE_WORDS } from "./readings.ts";
 
 interface PlotProps {
   readonly board: Board;
@@ -236,14 +236,26 @@ export const HeatPlot = memo(function HeatPlot({ board, row }: PlotProps): React
   );
 });
 
+/** One lane names the leader. A node has a lane of its own only if it has been out of service. */
 export const NodesPlot = memo(function NodesPlot({ board }: Pick<PlotProps, "board">): ReactNode {
+  const periods = board.nodes.flatMap(({ name, periods }) => periods.map((period) => ({ name, ...period })));
+  const troubled = board.nodes.filter(({ periods }) => periods.some(({ role }) => !isWorking(role)));
   return (
     <div className="board-lanes" aria-hidden="true">
-      {board.nodes.map(({ name, periods }) => (
+      <Lane name="leader">
+        {periods
+          .filter(({ role }) => role === "leader")
+          .map(({ name, span }) => (
+            <i key={`${name} ${span[0]}`} data-role="leader" style={boxOf(board.span, span)}>
+              <span>{name}</span>
+            </i>
+          ))}
+      </Lane>
+      {troubled.map(({ name, periods }) => (
         <Lane key={name} name={name}>
           {periods.map(({ span, role }) => (
-            <i key={span[0]} data-role={role} style={boxOf(board.span, span)}>
-              {role !== "up" && <span>{ROLE_WORDS[role]}</span>}
+            <i key={span[0]} data-role={isWorking(role) ? "up" : role} style={boxOf(board.span, span)}>
+              {!isWorking(role) && <span>{ROLE_WORDS[role]}</span>}
             </i>
           ))}
         </Lane>

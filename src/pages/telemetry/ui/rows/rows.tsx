@@ -59,7 +59,7 @@ function ClusterRows({ board, index }: MomentProps): ReactNode {
   const hasData = up + cutOff > 0;
   return (
     <>
-      <figure className="board-row" aria-label="Nodes">
+      <figure className="board-row board-cluster" aria-label="Nodes">
         <Caption title="Nodes" hint="">
           <b data-trouble={up < board.nodes.length}>
             {index < 0 ? "–" : `${up} of ${board.nodes.length} ${cutOff > 0 ? "connected" : "up"}`}
