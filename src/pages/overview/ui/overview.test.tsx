@@ -12,6 +12,7 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { readClients } from "../../../features/serving/read-clients.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
+import { readTrialSpans } from "../../shared/view/trial-spans.ts";
 import { createOverviewView } from "../view/overview-view.ts";
 import { subjectDifferences, trafficDifferences } from "./charts/differences.ts";
 import { TrafficChart } from "./charts/traffic-chart.tsx";
@@ -41,6 +42,18 @@ function chartOf(seconds, showsLate = false): string {
     </PictureWidth>,
   );
 }
+
+test("on the landing run, the card is trying a value only while Telemetry draws its trial", () => {
+  const run = new Run({ ...optionsFor("platform", 42, DEFAULT_SCENARIO.preset), checks: false });
+  const tryingAt = (atS: number) => {
+    const { tried, words } = showAt(run, atS).variable;
+    const onCard = tried.flatMap(({ value, outcome }) => (outcome === "trying" ? value : []));
+    const drawn = readTrialSpans(run, words.name).flatMap(({ value, span }) => (span[1] >= atS ? value : []));
+    return [onCard, drawn];
+  };
+  expect(tryingAt(9)).toEqual([[3], [3]]);
+  expect(tryingAt(12)).toEqual([[], []]);
+}, 60_000);
 
 describe("a surge from 4 s to 9 s", () => {
   const runs: Run[] = [];

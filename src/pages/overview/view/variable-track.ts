@@ -84,7 +84,9 @@ function comparableTrials(
 ): readonly Trial[] {
   const changeIn = ({ changes }: Trial) => changes.find(({ variable }) => variable === name);
   const trials = readTuning(world.nodes).trials.filter(
-    (one) => changeIn(one) && one.purpose !== "probation" && one.purpose !== "holdback",
+    // A trial that waits for its start tries nothing yet.
+    (one) =>
+      changeIn(one) && one.startedUs !== null && one.purpose !== "probation" && one.purpose !== "holdback",
   );
   const wonUs = trials.findLast((one) => changeIn(one)?.value === value)?.startedUs ?? 0;
   return trials.filter(
