@@ -30,6 +30,17 @@ test.each([
   expect(await headlineOf(text)).toBe(headline);
 });
 
+test.each([
+  ["before", ":ok"],
+  ["after", "{:error, :refused}"],
+] as const)("%s the registry's fix, a second owner of the name gets %s", async (side, reply) => {
+  const claim = "Task.await(Task.async(fn -> GenServer.call(Names, {:register, :config_server}) end))";
+  const { lines } = (
+    await openIexSession(`${registry[side].text}IO.inspect(${claim}, label: "second")`)
+  ).view();
+  expect(lines.map(({ text }) => text).join("")).toContain(`second: ${reply}`);
+});
+
 const PRINTER = `defmodule Printer do
   use GenServer
   def init(_), do: {:ok, 0}
