@@ -37,7 +37,8 @@ export function listing(nowUs: number, wanted: ReadonlySet<Pid | undefined>, new
     count < LISTED_MAX ||
     (process !== undefined &&
       (wanted.has(process.pid) ||
-        (count < 2 * LISTED_MAX && (process.spawnedAtUs >= newUs || backlogOf(process, nowUs) > 0))));
+        (count < 2 * LISTED_MAX &&
+          (process.spawnedAtUs >= newUs || process.suspensions > 0 || backlogOf(process, nowUs) > 0))));
 }
 
 interface NodeTrees {

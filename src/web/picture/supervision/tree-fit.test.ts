@@ -108,3 +108,14 @@ it.each([360, 1600])("draws a restarter that runs on another node, in a width of
   expect([kind, from.label, to.id]).toEqual(["restart", "Placer on n2", PAGE.subject]);
   expect(layout.edges).not.toMatch(new RegExp(`[ V]${from.y}H${from.x}`));
 });
+
+it.each(["suspended", "restarting"] as const)("never folds a %s process away", (state) => {
+  const [stuck, subject] = ["n1/0/0/2/1/3", "n1/0/0/0/1/0"];
+  const rows = ROWS.map((row) => (row.id === stuck ? { ...row, state } : row));
+  for (const isCompact of [true, false])
+    for (const width of [360, 688, 1200]) {
+      const options = { ...OPTIONS, subject, isCompact };
+      const { items } = layOutToFit(assignsOf(rows), options, { width, height: 160 });
+      expect(items.find(({ id }) => id === stuck)?.note).toBe(state);
+    }
+});

@@ -72,6 +72,15 @@ function topDown(entries: readonly Entry[]): Entry[] {
   return entries.toSorted((a, b) => rank(a) - rank(b));
 }
 
+/** The processes that hang, or have crashed and are not back. They are drawn even if the tree then has to be scrolled. */
+function listTroubled({ crash }: SupervisionAssigns, entries: readonly Entry[]): string[] {
+  const [crashed] = crash?.exited ?? [];
+  const stuck = entries.filter(({ state }) => state === "suspended" || state === "restarting");
+  return [...(crashed && !crashed.isBack ? [crashed] : []), ...stuck]
+    .slice(0, WANTED_MAX)
+    .map(({ id }) => id);
+}
+
 /** The rows that matter now, the most important first. */
 function wantedRows(
   { crash, focus, rows }: SupervisionAssigns,
@@ -93,7 +102,7 @@ function wantedRows(
       ({ id }) => id,
     ),
     where(({ kind }) => kind === "agent" && (isCompact || !isSelected)).slice(0, 4),
-    where(({ backlog, state }) => backlog || state === "suspended" || state === "restarting"),
+    where(({ backlog }) => backlog),
     where(({ parent }) => isSelected && parent === subject),
     Object.keys(own?.exit?.marks ?? {}),
     // The living workers of a pool come before the dead ones that they may have replaced.
@@ -264,6 +273,7 @@ export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): rea
     if (next.size > drawn.size && (isForced || fits(next))) drawn = next;
   };
   for (const id of [subject, route?.row, route?.restarter ?? undefined]) draw(id, true);
+  for (const id of listTroubled(assigns, entries)) draw(id, true);
   for (const id of wantedRows(assigns, entries, options)) draw(id, false);
   const isFilled = isCompact || isSmall || subject === undefined;
   for (const { id } of isFilled ? topDown(ofProgram).slice(0, rowsMax) : listContext(ofProgram, drawn))
