@@ -22,6 +22,9 @@ const MISBEHAVIOURS: Readonly<Record<string, string>> = {
   correct: "became honest again",
 };
 
+/** A card has room only for one short line of code, without a comment. */
+const QUOTABLE_ENTRY = /^[^\n#]{1,32}$/;
+
 /** Describes the action as the cause of an incident. */
 export function describeCause({ run, clients }: History, fault: Fault): ActionCause {
   const { note, role, nodes, lostNodes, endedUs } = fault;
@@ -113,8 +116,11 @@ function cutText({ world }: Run, { note, lostNodes, endedUs }: Fault): string | 
 function declaredText({ world }: Run, note: InputNote): string {
   const { action } = note.record;
   const spec = world.actions.find(action.kind);
+  const who = isScripted(world, note) ? "The script" : "You";
+  if (action.kind === "console" && !QUOTABLE_ENTRY.test(action.text))
+    return `${who} evaluated Elixir code on ${action.target}`;
   if (spec !== undefined && spec.narration === undefined)
-    return `${isScripted(world, note) ? "The script" : "You"} chose “${spec.title}”${spec.target === "world" ? "" : ` for ${note.processLabel ?? action.target}`}`;
+    return `${who} chose “${spec.title}”${spec.target === "world" ? "" : ` for ${note.processLabel ?? action.target}`}`;
   return describeInput(action, world.actions, {
     who: isScripted(world, note) ? "script" : "you",
     processName: () => note.processLabel ?? action.target,

@@ -188,10 +188,15 @@ test("a proposal from the console is told with its vote, and no other entry clai
     return incidentCards(readIncident(run));
   };
   run.advance(4e6, Number.POSITIVE_INFINITY);
-  const [, response, result] = enter("MABEAM.Coordination.propose_variable_change(:batch_size, 128)", 8);
+  const [problem, response, result] = enter(
+    "# A vote\nMABEAM.Coordination.propose_variable_change(:batch_size, 128)",
+    8,
+  );
+  expect(problem.title).toBe("You evaluated Elixir code on n1.");
   expect(cardText(response)).toMatch(/^The agents rejected a training batch size of 128\./);
   expect(result).toMatchObject({ tone: "neutral", title: "Nothing changed." });
-  expect(enter('raise "no"', 10)[2].tone).toBe("neutral");
+  const [quoted, , outcome] = enter('raise "no"', 10);
+  expect([quoted.title, outcome.tone]).toEqual(['You evaluated “raise "no"” on n1.', "neutral"]);
 });
 
 test("a slowdown keeps its late answers when it ends", () => {
