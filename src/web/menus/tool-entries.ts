@@ -70,6 +70,7 @@ export function searchOnlyEntries(): readonly MenuEntry[] {
       description: "The editor that the Playground's Open menu leads to",
       keywords: [
         "editor",
+        "TypeScript",
         "own code",
         "template",
         "example",

@@ -75,6 +75,12 @@ test.each([
   expect(matching(all, query)[0]?.id).toBe(id);
 });
 
+test("TypeScript finds the editor first, and its licence later", () => {
+  const found = resultsFor("TypeScript", all).map(({ text }) => text);
+  expect(found[0]).toBe("Edit code in TypeScript or Python");
+  expect(found).toContain("Third-party licences: TypeScript");
+});
+
 test("a glossary term is listed in German only by its German name, or for a reader of German", () => {
   const terms = (query: string) =>
     resultsFor(query, all).flatMap(({ id }) => id.match(/^word (.*)/)?.[1] ?? []);
