@@ -58,6 +58,13 @@ test("a presenter's remote turns the steps, and a released slide opens its step"
 test("on a phone, each step's text lies inside the screen", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPaused(page, LINK);
+  // The ribbon to the backend passes below the setting's right end.
+  const rightOf = (text: string) =>
+    page
+      .getByText(text, { exact: true })
+      .last()
+      .evaluate((one) => one.getBoundingClientRect().right);
+  expect(await rightOf("followed")).toBeLessThan((await rightOf("backend: partitioned")) - 40);
   for (const [title] of STEPS) {
     await steps(page).getByRole("button", { name: title }).click();
     await expect(page.getByRole("figure", { name: title }).locator("text").first()).toBeVisible();
@@ -100,6 +107,48 @@ test("Run before and Run after run each program in the Playground, and Back lead
   await page.goBack();
   await page.getByRole("button", { name: "Run after" }).click();
   await expect(page.getByText("agents that still wait: 0 of 4").first()).toBeVisible({ timeout: 60_000 });
+});
+
+test("a flaw's program leads to its fix, and both ways back lead to the step", async ({ page }) => {
+  await withoutTypeChecker(page);
+  await openPaused(page, LINK);
+  const notices = page.getByRole("log", { name: "Notices" });
+  const output = (text: string) => expect(page.locator(".console")).toContainText(text, { timeout: 60_000 });
+  await steps(page).getByRole("button", { name: "Unsupervised processes" }).click();
+  await page.getByRole("button", { name: "Run before" }).click();
+  await output("the monitor is back: false");
+  await expect(page).not.toHaveURL(/lens=roadmap/);
+  await page.goBack();
+  await expect(openStep(page)).toContainText("Unsupervised processes");
+  await expect(notices).toBeEmpty();
+  await page.getByRole("button", { name: "Run before" }).click();
+  await output("the monitor is back: false");
+  await notices.getByRole("button", { name: "Run after" }).click();
+  await output("the monitor is back: true");
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(async () => (await notices.boundingBox())?.height).toBeLessThan(70);
+  await notices.getByRole("button", { name: "Back to the roadmap" }).click();
+  await expect(openStep(page)).toContainText("Unsupervised processes");
+});
+
+test("the live flaw 2 draws the hung server, and its timeline fits a narrow page", async ({ page }) => {
+  await openPaused(page, `${LINK}&show=step:supervision`);
+  await page.getByRole("button", { name: "Open this run: before phase 1" }).click();
+  await advanceUntil(page.locator(".timeline-axis").getByText(/^8\ss$/));
+  await expect(page.getByRole("treeitem", { name: /config_server.*suspended/ })).toBeInViewport();
+  await page.setViewportSize({ width: 830, height: 900 });
+  const compare = page.getByRole("button", { name: "Compare without one fault" });
+  const overflowPx = () =>
+    compare.evaluate(
+      (one) => one.getBoundingClientRect().right - (one.closest("li")?.getBoundingClientRect().right ?? 0),
+    );
+  await expect.poll(overflowPx).toBeLessThan(0);
+  const gapsPx = await page.locator(".timeline-axis > span > span:visible").evaluateAll((labels) => {
+    const boxes = labels.map((one) => one.getBoundingClientRect());
+    return boxes.slice(1).map(({ left }, at) => left - (boxes[at]?.right ?? left));
+  });
+  expect(gapsPx.length).toBeGreaterThan(0);
+  expect(Math.min(...gapsPx)).toBeGreaterThan(10);
 });
 
 test("a snippet runs on the landing run, and the flaws lead to the diagnosis", async ({ page }) => {

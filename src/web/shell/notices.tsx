@@ -40,6 +40,9 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
     >
       <Icon name={notice.tone === "problem" ? "alert" : "info"} size={16} />
       <p>{notice.text}</p>
+      {notice.action?.other && (
+        <Button onPress={notice.action.other.press}>{notice.action.other.label}</Button>
+      )}
       {notice.action === undefined ? null : (
         <Button onPress={notice.action.press}>{notice.action.label}</Button>
       )}

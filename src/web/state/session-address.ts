@@ -94,6 +94,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let written: Address | undefined;
   let catchingUp = 0;
+  let hasUnwrittenParams = false;
   const link = trackFollowedLink(options);
   const lacksEntry = (): boolean => written === undefined && !link.isRefused();
   const isSettled = (): boolean =>
@@ -117,6 +118,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
     }
     const isNavigation = link.isRefused() || (written !== undefined && isElsewhere(address, written));
     link.forgetIfLeft();
+    hasUnwrittenParams = false;
     written = address;
     const hash = writeAddress(withoutDefaults(address, options), engineVersion ?? undefined);
     options.writeHash(hash, isNavigation, opened?.id);
@@ -127,8 +129,10 @@ export function followAddress(options: SessionOptions): AddressFollower {
   };
   const stopUi = options.uiStore.subscribe((state, before) => {
     if (state.linkRefusals !== before.linkRefusals) link.refuse();
-    // A page that is left before the first address is written would get no entry for Back.
-    if (lacksEntry() && PLACES.some((key) => state[key] !== before[key])) write(before);
+    // A page that is left before its address is written would get no entry for Back, or one without its newest parameters.
+    if (PLACES.every((key) => state[key] === before[key]))
+      hasUnwrittenParams ||= paramsChanged(state, before);
+    else if (lacksEntry() || hasUnwrittenParams) write(before);
     if (uiChanged(state, before)) schedule();
   });
   const stopRun = options.runStore.subscribe((state, before) => {
@@ -262,8 +266,12 @@ function uiChanged(state: UiState, before: UiState): boolean {
   return (
     IN_ADDRESS.some((key) => state[key] !== before[key]) ||
     offerOf(state) !== offerOf(before) ||
-    String(linkedParamsOf(state)) !== String(linkedParamsOf(before))
+    paramsChanged(state, before)
   );
+}
+
+function paramsChanged(state: UiState, before: UiState): boolean {
+  return String(linkedParamsOf(state)) !== String(linkedParamsOf(before));
 }
 
 function addressChanged({ assigns: { run } }: RunState, { assigns: { run: before } }: RunState): boolean {

@@ -546,6 +546,18 @@ describe("the browser's history", () => {
     expect(bar.entries).toBe(3);
   });
 
+  test("keeps a page's parameter that was set just before the page is left", () => {
+    const { uiStore, show, bar } = setUp();
+    setPage(uiStore, "roadmap");
+    show({ playing: false });
+    tick();
+    setParams(uiStore, "roadmap", { step: "calls" });
+    setPage(uiStore, "events");
+    expect(bar).toEqual({ hash: expect.stringMatching(/lens=roadmap.*step:calls/), entries: 1 });
+    tick();
+    expect(bar).toEqual({ hash: expect.stringContaining("lens=events"), entries: 2 });
+  });
+
   test("has an entry for a run that is left before its first address was written", async () => {
     const { session, show, bar } = setUp();
     show({ playing: false });

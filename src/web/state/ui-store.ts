@@ -43,6 +43,8 @@ export interface NoticeAction {
   readonly press: () => void;
   /** The notice gets the focus, because it is the way back from a page that the user has just been taken to. */
   readonly takesFocus?: boolean;
+  /** A second button, which stands before this one. */
+  readonly other?: Pick<NoticeAction, "label" | "press">;
 }
 
 /** A word of the glossary, in the language of the sentence it stood in. */

@@ -1,13 +1,14 @@
-/** Opens one side of a step as the live run, or a criterion's paired runs in Compare. */
+/** Opens one side of a step as the live run or as a program, or a criterion's paired runs in Compare. */
 
 import type { ShownRun, Side } from "../../../features/roadmap/index.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
 import type { PageId } from "../../../web/navigation/index.ts";
+import { DEBT_PROGRAMS, openDebtProgram } from "../../../web/playground/roadmap-code.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
-import { addNotice, dismissNotice } from "../../../web/state/ui-store.ts";
+import { addNotice, dismissNotice, type NoticeAction } from "../../../web/state/ui-store.ts";
 import type { Address } from "../../../web/state/url-state.ts";
 import type { CriterionRow } from "../view/assigns.ts";
 
@@ -30,17 +31,44 @@ function addressOf({ scenario, parameters, inputs, atUs, page }: ShownRun, seed:
 
 /** It plays from just before the fault. `title` says which side it is. */
 export async function openSide(session: Session, { run }: Side, seed: number, title: string): Promise<void> {
-  const [before, runId] = [session.linkHash(), runStore.getState().opened?.id];
+  const wayBack = createWayBack(session);
   const viewParams = run.page === "registry" && { viewParams: { isAtBench: true } };
   if (!(await session.openLink({ ...addressOf(run, seed), ...viewParams }, true))) return;
   dismissWayBack();
-  addNotice(uiStore, "info", title, {
+  addNotice(uiStore, "info", title, wayBack);
+}
+
+/** Runs a flaw's program in the Playground, and offers the other side of the fix and the way back. */
+export async function openProgram(
+  session: Session,
+  debt: keyof typeof DEBT_PROGRAMS,
+  side: "before" | "after",
+  wayBack: NoticeAction = createWayBack(session),
+): Promise<void> {
+  await openDebtProgram(DEBT_PROGRAMS[debt][side]);
+  const otherSide = side === "before" ? "after" : "before";
+  dismissWayBack();
+  addNotice(uiStore, "info", side === "before" ? "The flaw" : "The fix", {
+    ...wayBack,
+    other: { label: `Run ${otherSide}`, press: () => void openProgram(session, debt, otherSide, wayBack) },
+  });
+}
+
+/** It leads to the step that is open now, and goes away when the browser's Back is used instead. */
+function createWayBack(session: Session): NoticeAction {
+  const [hash, runId] = [session.linkHash(), runStore.getState().opened?.id];
+  addEventListener("hashchange", dismissAtRoadmap);
+  return {
     label: WAY_BACK,
     press() {
       dismissWayBack();
-      void session.returnTo(before, runId);
+      void session.returnTo(hash, runId);
     },
-  });
+  };
+}
+
+function dismissAtRoadmap(): void {
+  if (/[?&]lens=roadmap\b/.test(location.hash)) dismissWayBack();
 }
 
 function dismissWayBack(): void {

@@ -3,16 +3,12 @@
 import type { ReactNode } from "react";
 import type { FaultStep, MetricId, Story } from "../../../features/roadmap/index.ts";
 import { Card } from "../../../web/parts/page.tsx";
-import {
-  DEBT_PROGRAMS,
-  openDebtProgram,
-  ROADMAP_SNIPPETS,
-  runSnippet,
-} from "../../../web/playground/roadmap-code.ts";
+import { DEBT_PROGRAMS, ROADMAP_SNIPPETS, runSnippet } from "../../../web/playground/roadmap-code.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { diffLines } from "./diff.ts";
+import { openProgram } from "./open-runs.ts";
 import { describeTarget, formatMetric, METRIC_TITLES } from "./wording.ts";
 
 const DIFF_LINES_MAX = 5;
@@ -25,11 +21,12 @@ const FIXES = {
 } as const;
 
 export function FixCard({ debt }: { readonly debt: keyof typeof FIXES }): ReactNode {
+  const session = useSession();
   const { before, after } = DEBT_PROGRAMS[debt];
   const buttons = (
     <div className="control-row">
-      <Button onPress={() => void openDebtProgram(before)}>Run before</Button>
-      <Button variant="primary" onPress={() => void openDebtProgram(after)}>
+      <Button onPress={() => void openProgram(session, debt, "before")}>Run before</Button>
+      <Button variant="primary" onPress={() => void openProgram(session, debt, "after")}>
         Run after
       </Button>
     </div>

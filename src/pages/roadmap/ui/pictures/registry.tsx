@@ -135,8 +135,8 @@ function Setting({ backend, namesInBackend, at, toY }: ColumnProps): ReactNode {
         </>
       )}
       <Note
-        at={{ x: at.x + (isFollowed ? 10 : 17), y: middle.y }}
-        anchor="start"
+        at={{ x: at.x - (isFollowed ? 10 : 17), y: middle.y }}
+        anchor="end"
         tone={isFollowed ? "good" : "bad"}
       >
         {isFollowed ? "followed" : "ignored"}
