@@ -109,7 +109,7 @@ function Picture({ timeline }: { readonly timeline: Timeline }): ReactNode {
         </Row>
       )}
       {bars.some(({ steps }) => steps.some(({ atUs }) => atUs !== null)) && (
-        <span className="timeline-key">Repair or result</span>
+        <span className="timeline-key">Response</span>
       )}
       <div className="timeline-axis">
         {ticks.map((atS) => (
