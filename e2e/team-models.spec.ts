@@ -6,6 +6,7 @@ import { attachmentOf } from "../src/host/attachments/reference.ts";
 import { EXAMPLE_REFERENCES } from "../src/host/examples/references.ts";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { dropPath } from "./drop.ts";
+import { openQuiz } from "./frame.ts";
 import { goTo, openPage, withoutTypeChecker } from "./page.ts";
 import { test } from "./test.ts";
 
@@ -24,6 +25,22 @@ test("a link that names an example opens without approval, and its results can b
   await expect(aside).toContainText("Time to first leader");
   await expect(aside).not.toContainText("Messages of the agents");
   expect(page.url()).not.toContain("file=");
+});
+
+test("another text in an example's link is not run, and the example's quiz has a QR code", async ({
+  page,
+}) => {
+  const other = readFileSync("fixtures/agent-models/monitor.ex").toString("base64url");
+  await openPage(page, `#/run/platform?seed=1&t=2&lens=team&set=code:${RING}&file=${other}`);
+  await expect(page.locator(".page-intro > p")).toContainText("All know the leader");
+  await expect(page.getByRole("main")).not.toContainText("Watcher");
+  await openQuiz(page);
+  await page.getByRole("button", { name: /^Add a question/ }).click();
+  await page.getByRole("textbox", { name: "Question 1" }).fill("Who becomes the leader?");
+  await page.getByRole("textbox", { name: /^Answers/ }).fill("* the highest id\nthe lowest id");
+  await page.getByRole("tab", { name: "Link" }).click();
+  await expect(page.getByRole("img", { name: /as a QR code/ })).toBeVisible();
+  await expect(page.getByRole("link", { name: "Try it as a student" })).not.toHaveAttribute("href", /file=/);
 });
 
 test("the pages that a team does not use are behind More", async ({ page }) => {

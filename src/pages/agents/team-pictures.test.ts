@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";
 import { ensure } from "../../engine/base/index.ts";
 import type { ViewParams } from "../../host/live-view.ts";
+import { readMessageHistory } from "../../platform/cluster/index.ts";
 import { playModel } from "../../user-code/testkit/play-model.ts";
 import { listPhaseSteps } from "../../web/figure-export/story.ts";
 import { toNextMessage } from "../../web/figures/next-message.ts";
@@ -142,6 +143,16 @@ describe("Messages", () => {
     }
   });
 
+  test("an old message whose delivery is no longer kept is left out, and not called lost", async () => {
+    const burst = `agents: { peer: { count: 3, state: 0, onMessage() {}, step(ctx, n, { index }) {
+      if (index === 0 && n === 0) sendToAgent(ctx, "agent_03", "old");
+      if (index === 1 && n === 1) sendToAgent(ctx, Array(70).fill("agent_03"), "new");
+      return n + 1;
+    } } }`;
+    const history = readMessageHistory((await playModel("burst.ts", burst, { seconds: 2.5 })).run.world);
+    expect(history.map(({ body, state }) => `${body} ${state}`)).toEqual(Array(60).fill("new delivered"));
+  });
+
   test("a rewind gives the picture of that moment, and a slide's limit is told", async () => {
     const run = await playFixture("qlearn.ex", 1);
     const [capture, before] = [run.capture(), show(run)];
@@ -197,6 +208,12 @@ describe("Map", () => {
     const { map } = show((await playModel("hub.ex", text, { seconds: 1.2 })).run);
     expect(map?.links.filter((link) => link.includes(3))).toHaveLength(39);
     expect(map?.links).toHaveLength(39);
+  });
+
+  test("a network that a model rewires is laid out by its first links, so that no agent moves", async () => {
+    const rewiring = `agents: { a: { count: 3, state: { neighbours: [0] }, step: () => ({ neighbours: [2] }) } }`;
+    const { map } = show((await playModel("rewire.ts", rewiring)).run);
+    expect([map?.firstLinks?.join(" "), map?.links.join(" ")]).toEqual(["0,1 0,2", "0,2 1,2"]);
   });
 
   test("residents stand on their board in their group's colour, and the chart has a field that changes", async () => {
