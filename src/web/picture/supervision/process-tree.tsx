@@ -5,11 +5,13 @@
  * Invariant: the focus stays on the tree and `aria-activedescendant` names the item, so items may vanish under it.
  */
 import { type KeyboardEvent, type ReactNode, useId, useMemo, useRef, useState } from "react";
+import { groupBy, listedUpTo } from "../../../engine/base/index.ts";
 import type { Relation } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { useContainerSize } from "../../widgets/use-container-size.ts";
 import { ARROW_WORDS, type CrashArrow, CrashArrows, describeArrows, routeCrash } from "./crash-arrows.tsx";
+import { RELATION_WORDS } from "./row-messages.ts";
 import { chooseCrashRoute, labelProcess } from "./tree-entries.ts";
 import { layOutToFit } from "./tree-fit.ts";
 import type { FoldOptions } from "./tree-fold.ts";
@@ -20,6 +22,7 @@ import {
   type PlacedItem,
   type RelationLine,
   routeRelations,
+  splitRelations,
   type TreeLayout,
 } from "./tree-layout.ts";
 import "./process-tree.css";
@@ -80,7 +83,8 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
     [assigns, node, subject, isSelected, isCompact, opened, size],
   );
   const relations = isSelected && assigns.focus?.row === subject ? (assigns.focus?.relations ?? []) : [];
-  const lines = layout === null ? [] : routeRelations(layout, subject, relations);
+  const { drawn, named } = splitRelations(layout, node, relations);
+  const lines = layout === null ? [] : routeRelations(layout, subject, drawn);
   const route = chooseCrashRoute(assigns, props);
   const arrows = layout === null ? [] : routeCrash(layout, route);
   const subjectRow = assigns.rows[subject ?? ""];
@@ -117,7 +121,7 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
       <div className="control-row process-tree-legend">
         {layout && (
           <Legend
-            {...{ layout, lines, arrows, isForecast }}
+            {...{ layout, lines, named, arrows, isForecast }}
             subject={subjectRow && labelProcess(subjectRow)}
           />
         )}
@@ -131,6 +135,8 @@ export function ProcessTree(props: ProcessTreeProps): ReactNode {
 interface LegendProps {
   readonly layout: TreeLayout;
   readonly lines: readonly RelationLine[];
+  /** The relations that have no line. */
+  readonly named: readonly Relation[];
   readonly arrows: readonly CrashArrow[];
   readonly isForecast: boolean;
   readonly subject: string | undefined;
@@ -139,6 +145,7 @@ interface LegendProps {
 function Legend({
   layout: { items, links, boxPx },
   lines,
+  named,
   arrows,
   isForecast,
   subject,
@@ -173,6 +180,15 @@ function Legend({
             {`${LEGEND[kind]} ${subject}`}
           </span>
         ))}
+      {Array.from(
+        groupBy(named, ({ kind }) => kind),
+        ([kind, others]) => (
+          <p key={kind} aria-hidden="true">{`${RELATION_WORDS[kind]} ${listedUpTo(
+            3,
+            others.map(({ label }) => label),
+          )}`}</p>
+        ),
+      )}
     </>
   );
 }

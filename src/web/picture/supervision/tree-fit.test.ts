@@ -4,6 +4,7 @@ import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/v
 import { routeCrash } from "./crash-arrows.tsx";
 import { chooseCrashRoute } from "./tree-entries.ts";
 import { layOutToFit, needOfTree } from "./tree-fit.ts";
+import { splitRelations } from "./tree-layout.ts";
 
 type Branch = readonly [label: string, ...children: Branch[]];
 
@@ -118,4 +119,11 @@ it.each(["suspended", "restarting"] as const)("never folds a %s process away", (
       const { items } = layOutToFit(assignsOf(rows), options, { width, height: 160 });
       expect(items.find(({ id }) => id === stuck)?.note).toBe(state);
     }
+});
+
+it("names the monitors if one of them is folded, and draws a link to a process in view", () => {
+  const layout = layOutToFit(assignsOf(ROWS), PAGE, { width: 1600, height: 800 });
+  const link = { kind: "link", row: "n1/0/0/2/1", label: "" } as const;
+  const monitors = ["n1/0", "n1/0/0/0/0"].map((row) => ({ kind: "monitored_by", row, label: "" }) as const);
+  expect(splitRelations(layout, "n1", [link, ...monitors])).toEqual({ drawn: [link], named: monitors });
 });

@@ -212,6 +212,23 @@ export interface RelationLine {
 const LANE_PX = 12;
 
 /** Each kind of relation gets one vertical lane at the right of the tree. A folded process is reached at the item that holds it. */
+/** In columns, a line to a folded process would cross the whole picture and end on a count. The legend names those of its kind instead. */
+export function splitRelations(
+  layout: TreeLayout | null,
+  node: string,
+  relations: readonly Relation[],
+): Record<"drawn" | "named", readonly Relation[]> {
+  const isFolded = ({ row }: Relation): boolean =>
+    layout?.boxPx !== undefined &&
+    row?.startsWith(`${node}/`) === true &&
+    !layout.items.some(({ id }) => id === row);
+  const kinds = new Set(relations.filter(isFolded).map(({ kind }) => kind));
+  return {
+    drawn: relations.filter(({ kind }) => !kinds.has(kind)),
+    named: relations.filter(({ kind }) => kinds.has(kind)),
+  };
+}
+
 export function routeRelations(
   layout: TreeLayout,
   subject: string | undefined,
