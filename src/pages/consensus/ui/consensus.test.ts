@@ -1,4 +1,6 @@
 // The Consensus page's buttons, columns and cards on real runs.
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
@@ -7,6 +9,7 @@ import { readLane } from "../../../host/raft-log/reading.ts";
 import { createConsensusView } from "../view/consensus-view.ts";
 import { crashAction, cutAction } from "./consensus-actions.ts";
 import { cardsOf } from "./consensus-cards.ts";
+import { ConsensusTable } from "./consensus-table.tsx";
 
 const SLOW = { timeout: 120_000 };
 
@@ -163,4 +166,10 @@ test("a majority is not said to be cut off, and nodes without a vote do not coun
   expect(told(run)).toMatch(
     /^The network was partitioned. The leader stayed. It reaches 3 of 5 voting nodes/,
   );
+});
+
+test("each node's copy of an entry says what it holds", SLOW, () => {
+  const log = read(platform(42));
+  const markup = renderToStaticMarkup(createElement(ConsensusTable, { log, onServer() {}, onColumn() {} }));
+  expect(markup.match(/<b>New leader<\/b>/g)).toHaveLength(log.servers.length);
 });
