@@ -133,6 +133,19 @@ test("a protocol is stepped through and saved as slides, and a link keeps the ch
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
 });
 
+test("Next message stays where it is after the last message, and says so", async ({ page }) => {
+  await openPaused(page, "#/playground");
+  await page.getByRole("button", { name: "Examples" }).click();
+  await page.getByRole("menuitem", { name: /^Ring election/ }).click();
+  await expect(page.getByRole("combobox", { name: "Picture" })).toHaveValue("messages");
+  await seek(page, 2);
+  await page.getByRole("button", { name: "Next message" }).click();
+  await expect(page.getByRole("log", { name: "Notices" })).toContainText("No message follows", {
+    timeout: 30_000,
+  });
+  await expect(page.locator("body")).toContainText(/t\s2\.000\ss/);
+});
+
 test("the gallery says when it runs a saved draft in place of its example, and offers the original", async ({
   page,
 }) => {

@@ -9,8 +9,12 @@ import { readMessageHistory } from "../../platform/cluster/index.ts";
 import { playModel } from "../../user-code/testkit/play-model.ts";
 import { listPhaseSteps } from "../../web/figure-export/story.ts";
 import { toNextMessage } from "../../web/figures/next-message.ts";
+import { colourKind } from "../../web/parts/message-sequence.tsx";
+import { repeatsResult } from "./ui/own-team/field-chart.tsx";
 import { createColourer } from "./ui/own-team/field-colours.ts";
+import { listTicks } from "./ui/own-team/map-places.ts";
 import { describePoint } from "./ui/own-team/team-point.ts";
+import { abbreviateNumber, describeKinds } from "./ui/own-team/team-words.ts";
 import { OTHERS, type OwnTeamData } from "./view/own-team/assigns.ts";
 import { createTeamView } from "./view/own-team/team-view.ts";
 
@@ -229,7 +233,72 @@ describe("Map", () => {
     expect(describePoint(epidemic)).toMatch(/^Percent ever infected rose from \d/);
     const election = show(await play("examples/agents/ring-election.ex", 2));
     expect(election.picture).toBe("messages");
-    expect(describePoint(election)).toMatch(/^All know the leader at 0\.\d\d.s\./);
+    expect(describePoint(election)).toMatch(/^All know the leader, first at 0\.\d\d.s\./);
+  });
+});
+
+describe("a matching, whose field `partner` names an agent", () => {
+  test("stepping keeps the field, and tells which receiver gets which message", async () => {
+    const run = await playFixture("matching.ex", 0.6);
+    const [fields, told] = [new Set<string | undefined>(), [] as string[]];
+    for (let moment = momentAt(run, 600_000); moment.nowUs < 1e6; ) {
+      moment = await toNextMessage(moment, 1e6, async (us) => momentAt(run, us));
+      fields.add(show(run).field?.name);
+      told.push(moment.outcome.text);
+    }
+    expect([...fields]).toEqual(["status"]);
+    expect(told.join("\n")).toMatch(/sends :reject to Student \d and :accept to Student \d\./);
+  });
+
+  test("the result has every change, a consent is green, and partners are arrows with the lanes' names", async () => {
+    const run = await playFixture("matching.ex", 5);
+    const data = show(run);
+    expect(data.resultSpanS).toEqual(data.field?.burstS);
+    expect([...new Set(data.results[0]?.points.map(([, value]) => value))]).toEqual([0, 1, 2, 3, 4]);
+    expect(describePoint(data)).toMatch(/^All matched, first at 0\.\d\d.s\. Matched rose from 0 to 4\.$/);
+    expect(colourKind(sequenceOf(data).kinds, "accept")).toBe("var(--series-3)");
+    expect(data.rows[0]?.fields?.["partner"]).toMatch(/^School \d$/);
+    expect(describeKinds(data)).toBe("4 Student and 4 School agents");
+    const arrows = show(run, { picture: "map" }).map?.pointers?.arrows ?? [];
+    expect(arrows).toHaveLength(8);
+    for (const { from, to } of arrows) expect(arrows).toContainEqual({ from: to, to: from });
+  });
+});
+
+describe("values on the Map", () => {
+  const playOptions = async (options: string) =>
+    show((await playModel("model.ts", options, { seconds: 4 })).run);
+
+  test("a distance that starts as null is a number, and many words are written out", async () => {
+    const { field, map } =
+      await playOptions(`network: "ring", agents: { site: { count: 14, state: { hops: null, word: null },
+      step: (_ctx, _state, { index }) => ({ hops: index % 3, word: "w" + index }) } }`);
+    expect(field).toMatchObject({ name: "hops", type: "number", extent: [0, 2], statistic: "mean" });
+    expect(map?.caption).toBe("word");
+    expect([7, 0.126, 12345, "null"].map((value) => abbreviateNumber(value, 4))).toEqual([
+      "7",
+      "0.13",
+      undefined,
+      "",
+    ]);
+  });
+
+  test.each([
+    [0.1, 5],
+    [0.99, 0],
+  ])("a team that shrinks by %d a step has %i starting points", async (factor, count) => {
+    const { map } =
+      await playOptions(`agents: { bird: { count: 5, everyMs: 500, init: (_ctx, { index }) => ({ x: 20.5 * index, y: index }),
+      step: (_ctx, { x, y }) => ({ x: x * ${factor}, y }) } }`);
+    expect(Object.keys(map?.space?.starts ?? {})).toHaveLength(count);
+    expect(listTicks(map?.space?.x ?? [0, 0])).toEqual([0, 20, 40, 60, 80]);
+  });
+
+  test("a field's sum repeats a result that is its mean, and no other", async () => {
+    const { field, results } =
+      await playOptions(`agents: { cell: { count: 2, state: { n: 0 }, step: (_ctx, { n }) => ({ n: n + 1 }) } },
+      results: { mean: (all) => (all.agent_01.n + all.agent_02.n) / 2, square: (all) => all.agent_01.n ** 2 }`);
+    expect(results.map((result) => repeatsResult(field, [result]))).toEqual([true, false]);
   });
 });
 

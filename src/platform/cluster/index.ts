@@ -124,6 +124,7 @@ export {
   type ModelResult,
   readModelResults,
   readResultHistory,
+  readResultSteps,
   spellResultName,
 } from "./own-agents/model-results.ts";
 export {

@@ -5,17 +5,17 @@ import { useSession } from "../shell/session-context.tsx";
 import { arriveAt } from "../state/arrival.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import type { RunState } from "../state/run-store.ts";
-import { isLocked } from "../state/ui-store.ts";
+import { addNotice, isLocked } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { LOOKS_AHEAD_US, toNextMessage } from "./next-message.ts";
 
 interface Props {
   readonly steppingIn: (assigns: RunState["assigns"]) => Stepping | undefined;
-  /** How far one press goes if no message comes. */
+  /** How far one press looks. If no message comes, the run stays where it was. Without this, a press goes on by a second. */
   readonly looksAheadUs?: number;
 }
 
-export function NextMessageButton({ steppingIn, looksAheadUs = LOOKS_AHEAD_US }: Props): ReactNode {
+export function NextMessageButton({ steppingIn, looksAheadUs }: Props): ReactNode {
   const session = useSession();
   const presses = useRef(0);
   const step = async (): Promise<void> => {
@@ -23,11 +23,15 @@ export function NextMessageButton({ steppingIn, looksAheadUs = LOOKS_AHEAD_US }:
     if (assigns.run === undefined || isLocked(uiStore, "time")) return;
     const press = ++presses.current;
     const { nowUs } = assigns.run;
-    await toNextMessage({ nowUs, stepping: steppingIn(assigns) }, nowUs + looksAheadUs, async (us) => {
+    const endUs = nowUs + (looksAheadUs ?? LOOKS_AHEAD_US);
+    const end = await toNextMessage({ nowUs, stepping: steppingIn(assigns) }, endUs, async (us) => {
       const run = await arriveAt(runStore, us, session.transport);
       const isWanted = press === presses.current && !run.playing;
       return { nowUs: run.nowUs, stepping: isWanted ? steppingIn(runStore.getState().assigns) : undefined };
     });
+    if (looksAheadUs === undefined || end.nowUs < endUs || end.stepping?.isAtStep !== false) return;
+    await arriveAt(runStore, nowUs, session.transport);
+    addNotice(uiStore, "info", `No message follows in the next ${looksAheadUs / 1_000_000} s.`);
   };
   // A worker that fails meanwhile is reported by the connection's status.
   return <Button onPress={() => void step().catch(() => undefined)}>Next message</Button>;

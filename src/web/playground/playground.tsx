@@ -136,6 +136,6 @@ function NoRun({ isStarting }: { readonly isStarting: boolean }): ReactNode {
 }
 
 function PausedRun(): null {
-  usePausedRun();
+  usePausedRun({ startsRuns: true });
   return null;
 }

@@ -16,6 +16,7 @@ import { AGENT_MANAGER } from "../model/requests.ts";
 import { agentName } from "../model/roster.ts";
 import { readServerState } from "../readings/team.ts";
 import { stateIn } from "./readings.ts";
+import { readFirstState, readStateChanges } from "./state-log.ts";
 import { type DeclaredResult, type OwnTeam, ownTeamOf, sizeOf } from "./team.ts";
 
 /** A declared result at one moment. It is a `condition` once its function has returned true or false. */
@@ -177,6 +178,36 @@ export function readResultHistory(
     const value = results.find(({ id }) => id === MODEL_RESULT_PREFIX + name)?.value ?? null;
     return value === null ? [] : [[atUs / SECOND_US, value] as const];
   });
+}
+
+type Steps = readonly (readonly [atS: number, value: number])[];
+
+const knownStepsOf = memoizeByObject((_tracked: Tracked) => new Map<string, Steps>());
+
+/**
+ * A numeric result from `fromS` on, before and after each change of a state, for a protocol that samples would miss. The log must still
+ * have every change. The steps end at the first failure, because that may be an endless loop.
+ */
+export function readResultSteps({ nodes, measured }: MeasuredCluster, name: string, fromS: number): Steps {
+  const tracked = (featureMeasure(measured, MODEL_RESULTS.id) ?? NOTHING_TRACKED) as Tracked;
+  const declared = ownTeamOf(nodes[0])?.results.find((one) => one.name === name);
+  const known = knownStepsOf(tracked).get(name);
+  if (known !== undefined || declared === undefined || tracked.changedAtUs === null) return known ?? [];
+  let states = Object.fromEntries(
+    Object.keys(tracked.states).map((agent) => [agent, readFirstState(nodes, agent)]),
+  );
+  const steps: (readonly [number, number])[] = [];
+  for (const change of [undefined, ...readStateChanges(nodes).changes]) {
+    if (change !== undefined) states = { ...states, [change.agent]: change.after };
+    const atS = change === undefined ? fromS : change.atUs / SECOND_US;
+    const evaluation = evaluate(declared, { ...tracked, states, changedAtUs: Math.round(atS * SECOND_US) });
+    if ("reason" in evaluation) break;
+    const last = steps.at(-1);
+    if (last !== undefined) steps.push([atS, last[1]]);
+    if (typeof evaluation.value === "number") steps.push([atS, evaluation.value]);
+  }
+  knownStepsOf(tracked).set(name, steps);
+  return steps;
 }
 
 /** A result's name as words: `all_agree?` and `allAgree` both give "all agree". */

@@ -62,9 +62,7 @@ function namedLines(field: Charted, agent: string | undefined): readonly PlotLin
 export const FieldChart = memo(function FieldChart(props: FieldChartProps): ReactNode {
   const { field, agent } = props;
   const spanS = field.burstS ?? props.spanS;
-  const faults = props.faults.filter(
-    ({ fromUs }) => fromUs <= spanS[1] * SECOND_US && fromUs >= spanS[0] * SECOND_US,
-  );
+  const faults = listFaultsIn({ faults: props.faults, spanS });
   const values = field.lines.flatMap(({ points }) => points.map(([, value]) => value));
   const [first = 0] = values;
   const [low, high] = [Math.min(first, ...values), Math.max(first, ...values)];
@@ -112,8 +110,24 @@ export function listSimilarResults(results: readonly FieldLine[], first: FieldLi
   return [first, ...results.filter(isSimilar)].slice(0, TONES.length);
 }
 
+/** Whether a field's sum or mean is one of these results times a constant, so that its chart would have the same curve. */
+export function repeatsResult(field: ChosenField | null, results: readonly FieldLine[]): boolean {
+  const own = new Map(field?.type === "number" && field.statistic !== "each" ? field.lines[0]?.points : []);
+  return results.some(({ points }) => {
+    const pairs = points.flatMap(([atS, value]) =>
+      own.has(atS) ? [[value, own.get(atS) ?? 0] as const] : [],
+    );
+    const [a, b] = pairs.find(([value, level]) => value !== 0 && level !== 0) ?? [0, 0];
+    return a !== 0 && pairs.every(([value, level]) => Math.abs(value / a - level / b) < 1e-6);
+  });
+}
+
+const listFaultsIn = ({ faults, spanS }: Pick<OwnTeamData, "spanS" | "faults">): OwnTeamData["faults"] =>
+  faults.filter(({ fromUs }) => fromUs <= spanS[1] * SECOND_US && fromUs >= spanS[0] * SECOND_US);
+
 export function ResultChart(props: Pick<OwnTeamData, "results" | "spanS" | "faults">): ReactNode {
-  const { results, spanS, faults } = props;
+  const { results, spanS } = props;
+  const faults = listFaultsIn(props);
   const values = results.flatMap(({ points }) => points.map(([, value]) => value));
   const [low, high] = [Math.min(0, ...values), Math.max(0, ...values)];
   const lines = results.map(({ name, points }, at) => ({

@@ -37,7 +37,7 @@ const NAMED: ReadonlyMap<string, string> = new Map([
 /** Words of textbook models that mean trouble, a good outcome, or no value yet. */
 const MEANINGS: readonly (readonly [RegExp, string])[] = [
   [/^(infected|infectious|sick|burning|abort|aborted|failed)$/, RED],
-  [/^(recovered|resistant|immune|commit|committed)$/, GREEN],
+  [/^(recovered|resistant|immune|commit|committed|matched|satisfied|solved)$/, GREEN],
   [/^(false|nil|null|undefined|none|idle)$/, GREY],
 ];
 

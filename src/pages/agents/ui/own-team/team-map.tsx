@@ -6,11 +6,19 @@ import { betweenRims, type Point, pointOn } from "../../../../web/picture/geomet
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { textWidth } from "../../../../web/picture/search/scales.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../../web/picture/tone.ts";
 import { shortened } from "../../../../web/widgets/words.ts";
 import type { MapLink, MapSpace, OwnArrow, OwnRow, TeamMap } from "../../view/own-team/assigns.ts";
 import { createColourer } from "./field-colours.ts";
 import { layOutGraph } from "./graph-layout.ts";
-import { fitGraph, frameSpace, type MapPlaces, placeInSpace, type SpaceFrame } from "./map-places.ts";
+import {
+  fitGraph,
+  frameSpace,
+  listTicks,
+  type MapPlaces,
+  placeInSpace,
+  type SpaceFrame,
+} from "./map-places.ts";
 import {
   AgentList,
   AgentMark,
@@ -20,7 +28,7 @@ import {
   listTroubleLegend,
   type TeamPictureProps,
 } from "./team-parts.tsx";
-import { describeRow, describeTeam, valueText } from "./team-words.ts";
+import { abbreviateNumber, describeRow, describeTeam, valueText } from "./team-words.ts";
 
 type Props = TeamPictureProps & { readonly map: TeamMap };
 
@@ -28,6 +36,9 @@ type Props = TeamPictureProps & { readonly map: TeamMap };
 const TEXTS_MAX = 4;
 /** The room for the bounds of a space, below it. */
 const AXIS_ROOM = 16;
+/** The room for the numbers of the y-axis, and for a word below the lowest agent. */
+const [Y_AXIS_ROOM, CAPTION_ROOM] = [30, 14];
+const CAPTIONS_UP_TO_AGENTS = 40;
 
 const drawArrowMark = (isLost: boolean): ReactNode => (
   <Arrows paths={[{ from: { x: -11, y: 0 }, to: { x: isLost ? 22 : 11, y: 0 } }]} isLost={isLost} />
@@ -41,9 +52,23 @@ export function TeamMapPicture(props: Props): ReactNode {
   const arrows = data.arrows.filter(
     ({ from, to }) => !isQuiet || from === selected?.id || to === selected?.id,
   );
+  const tags = map.tags.filter((tag) => tag.length > 2 && tag !== "value").slice(0, 3);
   const legend: readonly LegendEntry[] = [
     ...listColourLegend(data.colouring ?? data.field),
-    ...(messages.sent > 0 && !isQuiet ? [{ mark: drawArrowMark(false), text: "message" }] : []),
+    ...(map.pointers
+      ? [
+          {
+            mark: <Pointers paths={[{ from: { x: -11, y: 0 }, to: { x: 9, y: 0 } }]} />,
+            text: map.pointers.name,
+          },
+        ]
+      : []),
+    ...(Object.keys(map.space?.starts ?? {}).length > 0
+      ? [{ mark: <circle className="team-starts" r={4} />, text: "start" }]
+      : []),
+    ...(messages.sent > 0 && !isQuiet
+      ? [{ mark: drawArrowMark(false), text: tags.length > 0 ? `message (${tags.join(", ")})` : "message" }]
+      : []),
     ...(messages.lost > 0 && !isQuiet ? [{ mark: drawArrowMark(true), text: "lost" }] : []),
     ...listTroubleLegend(rows),
   ];
@@ -72,7 +97,8 @@ interface SceneProps extends Props {
 /** An old copy stands beside its agent. */
 function Network(props: SceneProps): ReactNode {
   const { agents, links, firstLinks, columns } = props.map;
-  const { width, height } = props.canvas;
+  const { width } = props.canvas;
+  const height = props.canvas.height - (props.map.caption === null ? 0 : CAPTION_ROOM);
   const shape = firstLinks ?? links;
   // biome-ignore lint/correctness/useExhaustiveDependencies: equal links may come in a new array, and a layout takes long.
   const layout = useMemo(
@@ -108,33 +134,122 @@ function Network(props: SceneProps): ReactNode {
 
 function Space(props: SceneProps & { readonly space: MapSpace }): ReactNode {
   const { space, canvas, data, map } = props;
-  const frame = frameSpace(space, { width: canvas.width, height: canvas.height - AXIS_ROOM });
+  const left = space.isBoard ? 0 : Y_AXIS_ROOM;
+  const frame = frameSpace(space, { width: canvas.width - left, height: canvas.height - AXIS_ROOM });
   const { places, radius } = placeInSpace(data.rows, space, frame);
   const { box } = frame;
   const describeAxis = (name: "x" | "y"): string =>
     `${name} ${space[name].map((end) => valueText(Number(end.toPrecision(12)))).join(" to ")}`;
   return (
-    <>
+    <g transform={`translate(${left} 0)`}>
       {space.isBoard ? (
-        <Board {...box} unit={frame.unit} />
+        <>
+          <Board {...box} unit={frame.unit} />
+          <Label at={{ x: canvas.width / 2, y: box.y + box.height + 10 }} tone="neutral">
+            {describeAxis("x")}, {describeAxis("y")}
+          </Label>
+        </>
       ) : (
-        <rect
-          className="team-space"
-          rx={8}
-          x={box.x - 6}
-          y={box.y - 6}
-          width={box.width + 12}
-          height={box.height + 12}
-        />
+        <Axes {...{ space, frame }} />
       )}
-      <Label at={{ x: canvas.width / 2, y: box.y + box.height + (space.isBoard ? 10 : 16) }} tone="neutral">
-        {describeAxis("x")}, {describeAxis("y")}
-      </Label>
+      <path className="team-starts" d={traceStarts(places, space, frame)} />
       <path className="team-tails" d={traceTails(data.rows, { places, radius }, space, frame)} />
       <Links agents={map.agents} links={map.links} places={places} />
       <Agents {...props} {...{ places, radius }} />
+    </g>
+  );
+}
+
+function Axes({
+  space,
+  frame: { box, locate },
+}: {
+  readonly space: MapSpace;
+  readonly frame: SpaceFrame;
+}): ReactNode {
+  const xs = listTicks(space.x).map((value) => ({ value, x: locate(value, 0).x }));
+  const ys = listTicks(space.y).map((value) => ({ value, y: locate(0, value).y }));
+  const grid = [
+    ...xs.map(({ x }) => `M${x} ${box.y}v${box.height}`),
+    ...ys.map(({ y }) => `M${box.x} ${y}h${box.width}`),
+  ];
+  return (
+    <>
+      <rect
+        className="team-space"
+        rx={8}
+        x={box.x - 6}
+        y={box.y - 6}
+        width={box.width + 12}
+        height={box.height + 12}
+      />
+      <path className="team-cells" d={grid.join("")} />
+      {xs.map(({ value, x }, at) => (
+        <Label
+          key={value}
+          at={{ x, y: box.y + box.height + 16 }}
+          anchor={x > box.x + box.width - 16 ? "end" : "middle"}
+          tone="neutral"
+        >
+          {`${at === 0 ? "x " : ""}${valueText(value)}`}
+        </Label>
+      ))}
+      {ys.map(({ value, y }, at) => (
+        <Label key={value} at={{ x: box.x - 9, y }} anchor="end" tone="neutral">
+          {`${valueText(value)}`}
+          {at === ys.length - 1 && (
+            <tspan x={box.x - 9} dy={15}>
+              y
+            </tspan>
+          )}
+        </Label>
+      ))}
     </>
   );
+}
+
+/** A ring at each agent's first position, and a line from there to its present one. */
+function traceStarts(places: MapPlaces["places"], { starts }: MapSpace, { locate }: SpaceFrame): string {
+  return Object.entries(starts)
+    .map(([agent, start]) => {
+      const from = locate(...start);
+      const to = places.get(agent) ?? from;
+      return `M${to.x} ${to.y}L${from.x} ${from.y}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0`;
+    })
+    .join("");
+}
+
+function Pointers({ paths }: { readonly paths: readonly Segment[] }): ReactNode {
+  return (
+    <g className="team-pointers">
+      <Arrows paths={paths} isLost={false} tone="vote" />
+    </g>
+  );
+}
+
+/** The word of each agent, below it, unless it would cover another agent or word. */
+function Captions({ data: { rows }, map: { caption }, places, radius }: SceneProps & MapPlaces): ReactNode {
+  if (caption === null || rows.length > CAPTIONS_UP_TO_AGENTS) return null;
+  const taken = [...places.values()].map((place) => ({ ...place, across: 0.8 * radius, up: 0.8 * radius }));
+  return rows.map(({ id, fields }) => {
+    const [text, { x, y: middle }] = [
+      shortened(String(fields?.[caption] ?? ""), 12),
+      places.get(id) as Point,
+    ];
+    const [y, across] = [middle + radius + 8, textWidth(text) / 2];
+    if (
+      taken.some(
+        (other) => Math.abs(other.x - x) < other.across + across && Math.abs(other.y - y) < other.up + 6,
+      )
+    )
+      return null;
+    taken.push({ x, y, across, up: 7 });
+    return (
+      <text key={id} className="team-text" textAnchor="middle" {...{ x, y }}>
+        {text}
+      </text>
+    );
+  });
 }
 
 /** A short line behind each agent shows from where it has come. A long way is left out: the agent has wrapped around an edge. */
@@ -198,10 +313,18 @@ function Agents(props: SceneProps & MapPlaces): ReactNode {
   const field = data.colouring ?? data.field;
   const colourOf = createColourer(field);
   const selected = data.selected?.id;
-  const drawn = arrows.flatMap((arrow) => {
+  // An arrow between two agents that touch would point backwards.
+  const trace = <A extends Pick<OwnArrow, "from" | "to">>(arrow: A) => {
     const [from, to] = [places.get(arrow.from), places.get(arrow.to)];
-    return from && to ? { ...arrow, path: betweenRims({ from, to }, radius) } : [];
-  });
+    const isApart = from && to && Math.hypot(from.x - to.x, from.y - to.y) > 2 * radius;
+    return isApart ? { ...arrow, path: betweenRims({ from, to }, radius) } : [];
+  };
+  const drawn = arrows.flatMap(trace);
+  const { pointers, caption } = props.map;
+  const values = data.rows.map(({ fields }) =>
+    abbreviateNumber(fields?.[field?.name ?? ""], Math.floor(radius / 4.5)),
+  );
+  const hasValues = field?.type === "number" && !values.includes(undefined);
   const pathsOf = (isLost: boolean) => drawn.flatMap((one) => (one.isLost === isLost ? one.path : []));
   const hasFewTexts = drawn.length <= TEXTS_MAX || new Set(drawn.map(({ text }) => text)).size <= 1;
   const titled = drawn.filter(({ from, to }) => hasFewTexts || from === selected || to === selected);
@@ -210,15 +333,19 @@ function Agents(props: SceneProps & MapPlaces): ReactNode {
   const isNumbered = !isCrowd && radius >= (props.map.agents.length < 100 ? 11 : 14);
   return (
     <>
-      <Arrows paths={pathsOf(false)} isLost={false} size={Math.min(9, radius + 2)} />
+      <g className={pointers === null && caption === null ? undefined : "team-faint"}>
+        <Arrows paths={pathsOf(false)} isLost={false} size={Math.min(9, radius + 2)} />
+      </g>
+      {pointers && <Pointers paths={pointers.arrows.flatMap(trace).map(({ path }) => path)} />}
       <Arrows paths={pathsOf(true)} isLost />
       <AgentList {...props} rows={data.rows}>
-        {data.rows.map((row) => (
+        {data.rows.map((row, at) => (
           <AgentMark
             key={row.id}
             id={row.id}
             label={describeRow(row, data.rows.length > 24 ? field?.name : undefined)}
             colour={colourOf(field === null ? undefined : row.fields?.[field.name])}
+            value={hasValues ? values[at] : undefined}
             state={findAgentState(row)}
             isSelected={row.id === selected}
             {...{ radius, isNumbered }}
@@ -226,6 +353,7 @@ function Agents(props: SceneProps & MapPlaces): ReactNode {
           />
         ))}
       </AgentList>
+      <Captions {...props} />
       {listTexts(titled, props, canvas.width).map(({ text, x, y, isLost }) => (
         <text
           key={text}
@@ -270,8 +398,9 @@ function Arrows(props: {
   readonly paths: readonly Segment[];
   readonly isLost: boolean;
   readonly size?: number;
+  readonly tone?: Tone;
 }): ReactNode {
-  const { paths, isLost, size = 9 } = props;
+  const { paths, isLost, size = 9, tone = "neutral" } = props;
   const at = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
   const traceHead = ({ from, to }: Segment): string => {
     const angle = Math.atan2(from.y - to.y, from.x - to.x);
@@ -281,7 +410,7 @@ function Arrows(props: {
   };
   const ends = paths.map((path) => (isLost ? { ...path, to: pointOn(path, 0.5) } : path));
   return (
-    <g className="team-arrows" data-tone={isLost ? "bad" : "neutral"} data-lost={isLost}>
+    <g className="team-arrows" data-tone={isLost ? "bad" : tone} data-lost={isLost}>
       <path d={ends.map(({ from, to }) => `M${at(from)}L${at(to)}`).join("")} />
       <path
         d={ends.map((path) => (isLost ? `M${at(path.to)}m-4-4l8 8m0-8l-8 8` : traceHead(path))).join("")}

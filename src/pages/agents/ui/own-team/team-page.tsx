@@ -18,14 +18,14 @@ import { Icon } from "../../../../web/widgets/icon.tsx";
 import { usePush } from "../../../../web/widgets/use-push.ts";
 import { secondsText } from "../../../../web/widgets/words.ts";
 import { FaultButtons } from "../../../shared/ui/fault-buttons.tsx";
-import type { OwnTeamData, PictureName, Statistic } from "../../view/own-team/assigns.ts";
-import { chartTitle, FieldChart, listSimilarResults, ResultChart } from "./field-chart.tsx";
+import type { FieldLine, OwnTeamData, PictureName, Statistic } from "../../view/own-team/assigns.ts";
+import { chartTitle, FieldChart, listSimilarResults, ResultChart, repeatsResult } from "./field-chart.tsx";
 import { TeamMapPicture } from "./team-map.tsx";
 import { TeamMessages } from "./team-messages.tsx";
 import type { TeamPictureProps } from "./team-parts.tsx";
 import { CONDITIONS_TOLD_MAX, capitalize, describePoint } from "./team-point.ts";
 import { TeamRows } from "./team-rows.tsx";
-import { exactSeconds, failureText, fieldsText, messagesText } from "./team-words.ts";
+import { describeKinds, exactSeconds, failureText, fieldsText, messagesText } from "./team-words.ts";
 import "./team-page.css";
 
 type Push = ReturnType<typeof usePush>;
@@ -99,7 +99,7 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
   const failure = failureText(data?.mistake ?? null, use(ReadOnlyRun)?.invariants ?? invariants ?? {});
   const record = useRecord(data, props.playing) ?? data;
   if (data === null || record === null) return <NoTeam />;
-  const { offers, selected, results, notes } = data;
+  const { offers, notes } = data;
   return (
     <Page label="Agents">
       <div className="team">
@@ -121,8 +121,7 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
         <div className="team-cards" data-picture={data.picture} data-square={isSquare(data)}>
           <PictureCard data={data.sequence === null ? data : record} push={push} />
           <div className="team-below">
-            {results.length > 0 && <ResultCard data={record} push={push} chosen={params["result"]} />}
-            {(results.length === 0 || selected === null) && <ChartCard data={record} push={push} />}
+            <Charts data={record} {...{ push, params }} />
             <SelectedCard {...{ data, push, select }} />
           </div>
         </div>
@@ -140,6 +139,31 @@ function isSquare({ map }: OwnTeamData): boolean {
 interface CardProps {
   readonly data: OwnTeamData;
   readonly push: Push;
+}
+
+/** The results come first. A field's chart that would repeat them gives way to the other results, unless the visitor has chosen it. */
+function Charts({ data, push, params }: CardProps & Pick<PageProps<"team">, "params">): ReactNode {
+  const first = data.results.find(({ name }) => name === params["result"]) ?? data.results[0];
+  if (first === undefined) return <ChartCard {...{ data, push }} />;
+  const results = listSimilarResults(data.results, first);
+  const rest = data.results.filter((one) => !results.includes(one));
+  const isRepeat = !params["field"] && !params["chart"] && repeatsResult(data.field, results);
+  const hasField = data.selected === null && !isRepeat && data.field?.type !== "text";
+  const others = data.selected === null && !hasField && rest[0] ? listSimilarResults(rest, rest[0]) : [];
+  return (
+    <>
+      <ResultCard {...{ data, push, results }} />
+      {hasField && <ChartCard {...{ data, push }} />}
+      {others.length > 0 && (
+        <section className="part-card team-chart" aria-label="More results">
+          <header>
+            <h3>{others.length > 1 ? "More results" : capitalize(others[0]?.name ?? "")}</h3>
+          </header>
+          <ResultChart results={others} spanS={data.resultSpanS} faults={data.faults} />
+        </section>
+      )}
+    </>
+  );
 }
 
 const PictureCard = memo(function PictureCard({ data, push }: CardProps): ReactNode {
@@ -167,6 +191,7 @@ const PictureCard = memo(function PictureCard({ data, push }: CardProps): ReactN
             onChange={(name) => push({ field: name, chart: "" })}
           />
         )}
+        {sequence === null && <span className="team-kinds">{describeKinds(data)}</span>}
         <span className="team-messages" data-lost={messages.lost > 0}>
           {messagesText(messages)}
         </span>
@@ -197,11 +222,14 @@ function Conditions({ data: { conditions } }: Pick<CardProps, "data">): ReactNod
   return <span className="team-messages">{texts.join(" · ")}</span>;
 }
 
-function ResultCard({ data, push, chosen }: CardProps & { readonly chosen: unknown }): ReactNode {
-  const { spanS, faults } = data;
-  const first = data.results.find(({ name }) => name === chosen) ?? data.results[0];
+function ResultCard({
+  data,
+  push,
+  results,
+}: CardProps & { readonly results: readonly FieldLine[] }): ReactNode {
+  const { resultSpanS: spanS, faults } = data;
+  const [first] = results;
   if (first === undefined) return null;
-  const results = listSimilarResults(data.results, first);
   return (
     <section className="part-card team-chart" aria-label="Results">
       <header>
@@ -224,7 +252,7 @@ function ResultCard({ data, push, chosen }: CardProps & { readonly chosen: unkno
 }
 
 const ChartCard = memo(function ChartCard({ data, push }: CardProps): ReactNode {
-  const { field, spanS, faults, messages, rows, selected, results } = data;
+  const { field, spanS, faults, rows, selected, results } = data;
   const agent = rows.find(({ id }) => id === selected?.id)?.agent;
   return (
     <section className="part-card team-chart" aria-label="Over time">
@@ -250,9 +278,6 @@ const ChartCard = memo(function ChartCard({ data, push }: CardProps): ReactNode 
         </p>
       ) : (
         <FieldChart {...{ field, spanS, faults, agent }} />
-      )}
-      {field?.type === "number" && field.mayDip && messages.lost === 0 && (
-        <p className="hint team-caption">The sum omits messages that are under way.</p>
       )}
     </section>
   );

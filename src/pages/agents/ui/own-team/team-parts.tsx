@@ -83,6 +83,8 @@ interface AgentMarkProps {
   readonly state: AgentState;
   readonly isSelected: boolean;
   readonly isNumbered: boolean;
+  /** Written in the mark in place of the agent's number. */
+  readonly value?: string | undefined;
   readonly children?: ReactNode;
 }
 
@@ -94,7 +96,7 @@ function traceHexagon(radius: number): string {
 /** One option of an `AgentList`. Its props are plain values, so that only the agents that change are rendered again. */
 export const AgentMark = memo(function AgentMark(props: AgentMarkProps): ReactNode {
   const { id, label, x, y, radius, colour, state, isSelected, isNumbered, children } = props;
-  const number = labelAgent(id.replace(/@.*/, ""));
+  const number = props.value ?? labelAgent(id.replace(/@.*/, ""));
   return (
     <g
       id={use(ListId) + id}

@@ -153,7 +153,7 @@ export function describePoint(data: OwnTeamData): string {
   const held = data.conditions
     .slice(0, CONDITIONS_TOLD_MAX)
     .flatMap(({ name, heldAtUs }) =>
-      heldAtUs === null ? [] : `${capitalize(name)} at ${exactSeconds(heldAtUs)}.`,
+      heldAtUs === null ? [] : `${capitalize(name)}, first at ${exactSeconds(heldAtUs)}.`,
     );
   const [result] = data.results;
   const state =

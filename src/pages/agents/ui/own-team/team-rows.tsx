@@ -7,7 +7,7 @@ import { fitted, textWidth } from "../../../../web/picture/search/scales.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
 import type { ChosenField, OwnRow, OwnTeamData } from "../../view/own-team/assigns.ts";
 import { type Colourer, createColourer, paint } from "./field-colours.ts";
-import type { TeamPictureProps } from "./team-parts.tsx";
+import { listColourLegend, type TeamPictureProps } from "./team-parts.tsx";
 import { describeRow, describeTeam, fieldsText, valueText } from "./team-words.ts";
 import "./team-page.css";
 
@@ -15,11 +15,13 @@ interface Row extends AgentRow {
   readonly member: OwnRow;
 }
 
-/** The least height of a row, in pixels, that has room for text. */
-const TEXT_HEIGHT_MIN = 12;
+/** The least height of a row's body, in pixels, that has room for text, which also uses the gap between two rows. */
+const TEXT_HEIGHT_MIN = 10.5;
 const [VALUE_WIDTH, KIND_WIDTH_MAX, SWATCH_WIDTH, BAR_HEIGHT_MAX] = [58, 84, 26, 24];
 /** A row also lists the agent's other fields only from this width on, and up to this many rows. The selected agent's card always has them. */
-const [OTHERS_FROM_WIDTH, OTHERS_UP_TO_ROWS] = [240, 24];
+const [OTHERS_FROM_WIDTH, OTHERS_UP_TO_ROWS] = [240, 40];
+/** With more rows than this, they may be too thin for text, so the colours get a legend. */
+const LEGEND_FROM_ROWS = 16;
 
 export function TeamRows({ data, onSelect, namesField }: TeamPictureProps): ReactNode {
   const { rows, arrows, selected, field } = data;
@@ -49,7 +51,10 @@ export function TeamRows({ data, onSelect, namesField }: TeamPictureProps): Reac
       arrows={arrows}
       selected={selected?.id ?? null}
       arrowWidth={164}
-      noteWidth={126}
+      // Bars keep the room for notes free, so that a fault does not change their scale.
+      noteWidth={field?.type === "number" || rows.some(({ note }) => note !== null) ? 126 : 40}
+      legend={field?.type === "category" && rows.length > LEGEND_FROM_ROWS ? listColourLegend(field) : []}
+      {...(!namesField && { headingHeight: 4 })}
       heading={({ height }) =>
         namesField && (
           <Label at={{ x: 0, y: height / 2 }} anchor="start" size={14} isBold>
@@ -102,7 +107,7 @@ function Body({
   const room = width - kindWidth;
   const hasOthers = names.length > 1 && room >= OTHERS_FROM_WIDTH && rows.length <= OTHERS_UP_TO_ROWS;
   // A colour needs less room than a bar.
-  const share = field?.type === "category" ? 0.36 : names.length > 2 ? 0.48 : 0.68;
+  const share = field?.type !== "number" ? 0.3 : names.length > 2 ? 0.48 : 0.68;
   const valueWidth = value === undefined ? 0 : hasOthers ? Math.round(share * room) : room;
   const others = fields === null ? "has not begun" : fieldsText(fields, field?.name);
   return (

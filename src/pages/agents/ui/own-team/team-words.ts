@@ -1,7 +1,7 @@
 /** What the page of a user's own agents says about the team, its messages and its mistakes. */
 
 import { formatCount } from "../../../../analysis/figures/numbers.ts";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { listed, pluralize } from "../../../../engine/base/index.ts";
 import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { Fields, MessageCounts, Mistake } from "../../../../platform/cluster/index.ts";
 import { secondsText } from "../../../../web/widgets/words.ts";
@@ -18,6 +18,20 @@ export function introduction({ kinds, rows }: OwnTeamData): string {
   const share = working.length < size ? `${working.length} of ` : "";
   const nodes = pluralize(new Set(working.map(({ node }) => node)).size, "node");
   return `${share}${pluralize(size, "agent")} ${working.length === 1 ? "runs" : "run"}${kind} on ${nodes}.`;
+}
+
+/** "30 patron agents", or "1 bar and 30 patron agents". */
+export function describeKinds({ kinds }: Pick<OwnTeamData, "kinds">): string {
+  return `${listed(kinds.map(({ name, count }) => `${count} ${name}`))} ${kinds.length === 1 && kinds[0]?.count === 1 ? "agent" : "agents"}`;
+}
+
+/** A number in at most `length` characters, with two significant digits if it is a fraction; undefined if it does not fit. */
+export function abbreviateNumber(value: Fields[string] | undefined, length: number): string | undefined {
+  if (typeof value !== "number") return "";
+  const text = String(
+    Math.abs(value) >= 10 ? Math.round(value) : Number(value.toFixed(Math.abs(value) < 1 ? 2 : 1)),
+  );
+  return text.length <= length ? text : undefined;
 }
 
 /** Formats a field's value. Integers are exact, and other numbers are rounded, mostly to four significant digits. */

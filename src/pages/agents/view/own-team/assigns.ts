@@ -31,6 +31,8 @@ export interface OwnTeamData {
   readonly colouring: ChosenField | null;
   /** The model's own results, in the order in which it declares them. `name` is in words. */
   readonly results: readonly FieldLine[];
+  /** The span of the results' chart, which is that of a fast protocol if there is one. */
+  readonly resultSpanS: readonly [from: number, to: number];
   readonly conditions: readonly { readonly name: string; readonly heldAtUs: number | null }[];
   /** Sentences on mistakes that do not stop the run. */
   readonly notes: readonly string[];
@@ -83,8 +85,6 @@ export type ChosenField = {
   | {
       readonly type: "number";
       readonly statistic: Statistic;
-      /** Whether the chart shows a sum that has fallen at a second when messages were in transit. A caption then explains the dip. */
-      readonly mayDip: boolean;
       /** The scale of the rows' bars. It includes 0 and the values of the last seconds, so that it seldom changes. */
       readonly range: readonly [low: number, high: number];
       /** The lowest and the highest value so far, which the colours span. */
@@ -119,7 +119,7 @@ export interface TeamSequence {
   /** The number of agents that have no lane of their own. They share the lane with the id `OTHERS`. */
   readonly others: number;
   readonly messages: readonly LaneMessage[];
-  /** The kinds of message in the order of their first use, which gives each its colour. */
+  /** The kinds of message, each at the place of its colour. */
   readonly kinds: readonly string[];
   /** `hit` has the ids of the lanes whose process the fault ended. */
   readonly faults: readonly (FaultSpan & { readonly hit: readonly string[] })[];
@@ -168,6 +168,15 @@ export interface TeamMap {
   readonly columns: number | null;
   /** Null unless the agents have the fields `x` and `y`. */
   readonly space: MapSpace | null;
+  /** A field whose values name agents, such as a partner or a next hop, with an arrow for each value. */
+  readonly pointers: {
+    readonly name: string;
+    readonly arrows: readonly Pick<OwnArrow, "from" | "to">[];
+  } | null;
+  /** The name of a field of short words, which is written below each agent. */
+  readonly caption: string | null;
+  /** The tags of the first messages, for the legend. */
+  readonly tags: readonly string[];
 }
 
 export interface MapSpace {
@@ -178,4 +187,6 @@ export interface MapSpace {
   readonly isBoard: boolean;
   /** Each agent's position about a second ago; empty on a board. */
   readonly before: Readonly<Record<string, readonly [x: number, y: number]>>;
+  /** Each agent's first position if the team has gathered since, and otherwise empty. */
+  readonly starts: MapSpace["before"];
 }

@@ -14,8 +14,9 @@ import {
   ownAgentsIn,
   ownTeamOf,
 } from "../../../../platform/cluster/index.ts";
+import { findNamedAgent } from "./agent-names.ts";
 import type { OwnRow, PictureName, TeamMap } from "./assigns.ts";
-import { valueIn } from "./field-history.ts";
+import { isBlank, isNumeric, valueIn } from "./field-history.ts";
 import { LANES_MAX } from "./sequence-data.ts";
 import type { Team } from "./team-past.ts";
 
@@ -30,7 +31,11 @@ const BOOKKEEPING = /^(x|y|neighbou?rs|(round|generation|step|tick|clock|time|se
  * Agents with positions get the map. A small team gets Messages if it is a protocol: its agents answer each other, have different
  * roles, or take no steps of their own. Of the rest, those with neighbours get the map.
  */
-export function choosePicture({ nodes, nowUs }: Run["world"], map: TeamMap, wanted: string): PictureName {
+export function choosePicture(
+  { nodes, nowUs }: Run["world"],
+  map: Pick<TeamMap, "space" | "links">,
+  wanted: string,
+): PictureName {
   const chosen = PICTURES.find((one) => one === wanted);
   if (chosen !== undefined) return chosen;
   if (map.space !== null) return "map";
@@ -44,7 +49,8 @@ export function choosePicture({ nodes, nowUs }: Run["world"], map: TeamMap, want
 
 interface FieldFacts {
   readonly name: string;
-  readonly type: "category" | "integer" | "fraction" | "text";
+  /** `agent` has names of agents, `word` has too many words for a category, and `blank` has had no value but `nil`. */
+  readonly type: "category" | "integer" | "fraction" | "agent" | "word" | "blank" | "text";
   readonly hasChanged: boolean;
   /** Whether every agent began with 0, as with a score or a count. */
   readonly isTally: boolean;
@@ -61,6 +67,9 @@ export interface FieldChoice {
   readonly colouring: string | undefined;
   /** A constant field that tells the agents apart, such as an id. */
   readonly remark: string | undefined;
+  /** For the map: a field that names agents, and one of words. */
+  readonly pointer: string | undefined;
+  readonly caption: string | undefined;
 }
 
 function listFieldNames(rows: readonly OwnRow[]): readonly string[] {
@@ -70,14 +79,16 @@ function listFieldNames(rows: readonly OwnRow[]): readonly string[] {
   return [...new Set(sorted.flatMap(({ fields }) => Object.keys(fields ?? {})))];
 }
 
-function typeOf(values: ReadonlySet<Fields[string]>): FieldFacts["type"] {
+function typeOf(values: ReadonlySet<Fields[string]>, isProtocol: boolean): FieldFacts["type"] {
   const all = [...values];
   const isWord = (value: Fields[string]): boolean =>
     typeof value !== "string" || (value.length <= CATEGORY_LENGTH_MAX && /^[:#]?[\p{L}\d_ -]*$/u.test(value));
   if (!all.every(isWord)) return "text";
   const numbers = all.filter((value) => typeof value === "number");
-  if (numbers.length < all.length && all.length <= CATEGORIES_MAX) return "category";
-  if (numbers.length === 0) return "text";
+  if (all.every(isBlank)) return "blank";
+  if (all.every((value) => isBlank(value) || findNamedAgent(value))) return "agent";
+  if (!isNumeric(all, isProtocol) && all.length <= CATEGORIES_MAX) return "category";
+  if (numbers.length === 0) return "word";
   return numbers.every(Number.isInteger) ? "integer" : "fraction";
 }
 
@@ -97,7 +108,14 @@ function surveyFields({ samples }: Run, { rows, past }: Team, picture: PictureNa
     const now = rows.flatMap(({ fields }) => valueIn(fields, name));
     const isTally = [...past.first.values()].every((fields) => (fields[name] ?? 0) === 0);
     const differs = new Set(now).size > 1;
-    return { name, type: typeOf(values), hasChanged, isTally, differs, isCommon: now.length === rows.length };
+    return {
+      name,
+      type: typeOf(values, picture === "messages"),
+      hasChanged,
+      isTally,
+      differs,
+      isCommon: now.length === rows.length,
+    };
   });
 }
 
@@ -110,12 +128,14 @@ export function chooseFields(run: Run, team: Team, picture: PictureName, wanted:
   // A nested value is offered by its parts, such as `q.a`.
   const all = surveyed.filter(({ name }) => !surveyed.some((part) => part.name.startsWith(`${name}.`)));
   const names = all.map(({ name }) => name);
-  const plain = all.filter(({ type }) => type !== "text");
+  const plain = all.filter(({ type }) => !["text", "word", "blank"].includes(type));
   const telling = plain.filter(({ name }) => !BOOKKEEPING.test(name));
   // The parts of a nested value come last, because they are mostly an agent's notes on its peers.
   const changing = telling.filter(({ hasChanged, name }) => hasChanged && !/\.agent_\d+/.test(name));
   const categories = changing.filter(({ type }) => type === "category");
   const category = categories.find(({ isCommon }) => isCommon) ?? categories[0];
+  // Names of agents soon outnumber the colours, so such a field would be given up in the middle of a run.
+  const lasting = telling.filter(({ type }) => type !== "agent");
   const integers = changing.filter(({ type }) => type === "integer");
   const number =
     changing.find(({ type }) => type === "fraction") ??
@@ -124,14 +144,26 @@ export function chooseFields(run: Run, team: Team, picture: PictureName, wanted:
   const constant = telling.filter(
     ({ hasChanged, differs, name }) => !hasChanged && differs && !name.includes("."),
   );
-  const fallback = plain.find(({ hasChanged }) => hasChanged) ?? telling[0] ?? plain[0] ?? all[0];
+  const fallback =
+    plain.find(({ hasChanged, type }) => hasChanged && type !== "agent") ??
+    lasting.find(({ type, differs }) => type === "category" && !differs) ??
+    plain.find(({ hasChanged }) => hasChanged) ??
+    lasting[0] ??
+    plain[0] ??
+    all[0];
   // The lanes already show a category over time.
   const charted = (picture === "messages" ? (number ?? category) : (category ?? number)) ?? fallback;
   const group = (picture === "map" ? constant : telling).find(({ type }) => type === "category");
   const colouring = picture === "rows" ? charted : (category ?? group ?? charted);
   const chosen = names.find((name) => name === wanted) ?? names.find((name) => name.startsWith(`${wanted}.`));
+  const findOfType = (type: FieldFacts["type"]): string | undefined => {
+    const found = all.filter((one) => one.type === type);
+    return (found.find(({ name }) => name === chosen) ?? found.find(({ hasChanged }) => hasChanged))?.name;
+  };
   return {
     names,
+    pointer: findOfType("agent"),
+    caption: findOfType("word"),
     charted: chosen ?? charted?.name,
     colouring: chosen ?? colouring?.name,
     remark: constant.find(({ name }) => name !== (chosen ?? colouring?.name))?.name,

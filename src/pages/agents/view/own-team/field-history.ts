@@ -9,11 +9,8 @@ import {
   CATEGORY_LENGTH_MAX,
   type CurvePoint,
   type Fields,
-  featureSample,
   indexOfAgent,
-  type MessageCounts,
   ownAgentsIn,
-  TEAM_RESULTS,
 } from "../../../../platform/cluster/index.ts";
 import type { ChosenField, FieldLine, OwnRow, Statistic } from "./assigns.ts";
 import type { TeamPast } from "./team-past.ts";
@@ -23,7 +20,6 @@ type Value = Fields[string];
 /** The agents that had the field at one second, with their values. */
 interface Second {
   readonly atS: number;
-  readonly hasMessagesUnderWay: boolean;
   readonly values: readonly (readonly [agent: string, value: Value])[];
 }
 
@@ -37,14 +33,24 @@ const USUAL_SHARE = 0.75;
 
 const isNumber = (value: Value | undefined): value is number => typeof value === "number";
 
+/** Whether a value stands for "none yet". */
+export const isBlank = (value: Value): boolean =>
+  value === "nil" || value === "null" || value === "undefined";
+
+/** Numbers stay numbers beside `nil`. In a protocol, `nil` and one number, such as the leader's id, are two states. */
+export function isNumeric(values: readonly Value[], isProtocol: boolean): boolean {
+  if (values.every(isNumber)) return true;
+  const known = values.filter((value) => !isBlank(value));
+  return known.every(isNumber) && new Set(known).size > (isProtocol ? 1 : 0);
+}
+
 export function valueIn(fields: Fields | null, name: string): readonly Value[] {
   return fields !== null && Object.hasOwn(fields, name) ? [fields[name] as Value] : [];
 }
 
 function secondsOf(samples: readonly Sample[], name: string): readonly Second[] {
   return samples
-    .map(({ atUs, custom, telemetry }) => ({
-      hasMessagesUnderWay: featureSample<MessageCounts>(telemetry, TEAM_RESULTS.id).underWay > 0,
+    .map(({ atUs, custom }) => ({
       atS: atUs / SECOND_US,
       values: Object.entries(ownAgentsIn(custom)).flatMap(([agent, fields]) =>
         valueIn(fields, name).map((value) => [agent, value] as const),
@@ -72,8 +78,6 @@ export function readField(
   const burst = isProtocol ? burstOf(past, name) : undefined;
   const present: Second = {
     atS: Math.min(nowS, burst?.spanS[1] ?? nowS),
-    // Only whole seconds count towards `mayDip`, so that the chart's caption does not flicker.
-    hasMessagesUnderWay: false,
     values: rows.flatMap(({ agent, isCopy, fields }) =>
       isCopy ? [] : valueIn(fields, name).map((value) => [agent, value] as const),
     ),
@@ -87,7 +91,7 @@ export function readField(
   const first = [...past.first.values()].flatMap((fields) => valueIn(fields, name));
   const between = isProtocol ? past.changes.flatMap(({ after }) => valueIn(after, name)) : [];
   const all = [...first, ...valuesIn(seconds), ...between];
-  const category = all.every(isNumber) ? undefined : categoryOf(seconds, all, first);
+  const category = isNumeric(all, isProtocol) ? undefined : categoryOf(seconds, all, first);
   const common = { name, burstS: burst?.spanS };
   if (category !== undefined) return { ...common, type: "category", ...category };
   const numbers = all.filter(isNumber);
@@ -95,16 +99,14 @@ export function readField(
   const extent = extentOf(numbers);
   const statistic =
     STATISTICS.find((one) => one === wanted) ??
-    (isProtocol && (burst || current.length <= 4) ? "each" : chooseStatistic(seconds, numbers));
+    (isProtocol && (burst || current.length <= 4) ? "each" : chooseStatistic(seconds, all));
   return {
     ...common,
     type: "number",
     statistic,
     range: extentOf([0, ...valuesIn(seconds.slice(-RANGE_SECONDS)).filter(isNumber)]),
     extent,
-    ...(statistic === "each"
-      ? { lines: linesOfAgents(seconds), mayDip: false }
-      : totalOf(statistic, seconds)),
+    lines: statistic === "each" ? linesOfAgents(seconds) : [totalOf(statistic, seconds)],
   };
 }
 
@@ -119,8 +121,10 @@ export function extentOf(numbers: readonly number[]): readonly [low: number, hig
  * Whole numbers usually count something that adds up. Others are usually each agent's estimate, which get a line each. In a large
  * team those lines are a tangle unless they converge, so a mean that moves is charted instead.
  */
-function chooseStatistic(seconds: readonly Second[], numbers: readonly number[]): Statistic {
-  if (numbers.every(Number.isInteger)) return "sum";
+function chooseStatistic(seconds: readonly Second[], all: readonly Value[]): Statistic {
+  const numbers = all.filter(isNumber);
+  // An amount starts at 0. A number that starts as `nil`, such as a distance, does not add up.
+  if (numbers.every(Number.isInteger)) return numbers.length === all.length ? "sum" : "mean";
   const now =
     seconds
       .at(-1)
@@ -128,31 +132,35 @@ function chooseStatistic(seconds: readonly Second[], numbers: readonly number[])
       .filter(isNumber) ?? [];
   if (now.length <= LINES_READABLE_MAX) return "each";
   const widthOf = (values: readonly number[]): number => extentOf(values)[1] - extentOf(values)[0];
-  const means = totalOf("mean", seconds).lines[0]?.points.map(([, mean]) => mean) ?? [];
+  const means = totalOf("mean", seconds).points.map(([, mean]) => mean);
   const whole = widthOf(numbers);
   return widthOf(means) > 0.1 * whole && widthOf(now) > 0.5 * whole ? "mean" : "each";
 }
 
-/** Each single change of a field, if all the team's changes are known and lie so close together that samples would miss them. */
+/** The span of the team's changes, if all are known and lie so close together that samples would miss them. */
+export function findBurstS({
+  changes,
+  isComplete,
+}: TeamPast): readonly [from: number, to: number] | undefined {
+  const [fromUs, toUs] = [changes[0]?.atUs, changes.at(-1)?.atUs];
+  if (!isComplete || fromUs === undefined || toUs === undefined || toUs - fromUs > BURST_MAX_US)
+    return undefined;
+  return [(Math.floor(fromUs / 10_000) - 1) / 100, (Math.ceil(toUs / 10_000) + 1) / 100];
+}
+
+/** Each single change of a field within such a span. */
 function burstOf(
-  { first, changes, isComplete }: TeamPast,
+  past: TeamPast,
   name: string,
 ): { readonly spanS: readonly [number, number]; readonly moments: readonly Second[] } | undefined {
+  const { first, changes } = past;
   const own = changes.filter(({ before, after }) => before[name] !== after[name]);
-  const [fromUs, toUs] = [changes[0]?.atUs, changes.at(-1)?.atUs];
-  if (
-    !isComplete ||
-    own.length === 0 ||
-    fromUs === undefined ||
-    toUs === undefined ||
-    toUs - fromUs > BURST_MAX_US
-  )
-    return undefined;
-  const spanS = [(Math.floor(fromUs / 10_000) - 1) / 100, (Math.ceil(toUs / 10_000) + 1) / 100] as const;
+  const spanS = findBurstS(past);
+  if (spanS === undefined || own.length === 0) return undefined;
   const values = new Map(
     [...first].flatMap(([agent, fields]) => valueIn(fields, name).map((value) => [agent, value] as const)),
   );
-  const momentAt = (atS: number): Second => ({ atS, hasMessagesUnderWay: false, values: [...values] });
+  const momentAt = (atS: number): Second => ({ atS, values: [...values] });
   const moments = [momentAt(spanS[0])];
   for (const { agent, atUs, after } of own) {
     moments.push(momentAt(atUs / SECOND_US));
@@ -162,7 +170,7 @@ function burstOf(
   return { spanS, moments };
 }
 
-/** Undefined if there are too many values, or too long ones. Numbers among words, as in `nil` and 42, count as words. */
+/** Undefined if there are too many values, or too long ones. Numbers among words count as words. */
 function categoryOf(
   seconds: readonly Second[],
   all: readonly Value[],
@@ -183,25 +191,13 @@ function categoryOf(
   };
 }
 
-/**
- * The line of a field's sum or mean. An amount in a message in transit is in no agent's state, so the sum can dip, which `mayDip`
- * reports.
- */
-function totalOf(
-  statistic: "sum" | "mean",
-  seconds: readonly Second[],
-): { readonly lines: readonly FieldLine[]; readonly mayDip: boolean } {
-  const levels = seconds.flatMap(({ atS, values, hasMessagesUnderWay }) => {
+function totalOf(statistic: "sum" | "mean", seconds: readonly Second[]): FieldLine {
+  const points = seconds.flatMap(({ atS, values }): readonly CurvePoint[] => {
     const numbers = values.map(([, value]) => value).filter(isNumber);
     const sum = numbers.reduce((total, value) => total + value, 0);
-    const level = statistic === "sum" ? sum : sum / numbers.length;
-    return numbers.length === 0 ? [] : { atS, level, hasMessagesUnderWay };
+    return numbers.length === 0 ? [] : [[atS, statistic === "sum" ? sum : sum / numbers.length]];
   });
-  const hasDipped = levels.some(
-    ({ level, hasMessagesUnderWay }, at) => hasMessagesUnderWay && level < (levels[at - 1]?.level ?? level),
-  );
-  const points = levels.map(({ atS, level }): CurvePoint => [atS, level]);
-  return { lines: [{ name: statistic, points }], mayDip: statistic === "sum" && hasDipped };
+  return { name: statistic, points };
 }
 
 function linesOfAgents(seconds: readonly Second[]): readonly FieldLine[] {

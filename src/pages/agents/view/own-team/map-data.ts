@@ -12,13 +12,16 @@ import {
   readFirstState,
   readTeamNetwork,
 } from "../../../../platform/cluster/index.ts";
+import { findNamedAgent } from "./agent-names.ts";
 import type { MapLink, MapSpace, TeamMap } from "./assigns.ts";
 import { extentOf } from "./field-history.ts";
 import type { Team } from "./team-past.ts";
 
 const BOARD_SIDE_MAX = 40;
+/** A team has gathered when it takes less than this share of the width and of the height that it began with. */
+const GATHERED_SHARE = 0.4;
 
-export function readMap(run: Run, team: Team): TeamMap {
+export function readMap(run: Run, team: Team): Omit<TeamMap, "pointers" | "caption" | "tags"> {
   const { nodes } = run.world;
   const agents = team.rows.flatMap(({ agent, isCopy }) => (isCopy ? [] : agent));
   const network = readTeamNetwork(nodes[0]);
@@ -36,6 +39,25 @@ export function readMap(run: Run, team: Team): TeamMap {
     columns: network?.columns ?? null,
     space: readSpace(run, team),
   };
+}
+
+/** The arrows of a field that names agents. On a network they must all follow its links, unless the visitor has chosen the field. */
+export function readPointers(
+  { rows }: Team,
+  { agents, links }: Pick<TeamMap, "agents" | "links">,
+  name: string | undefined,
+  isChosen: boolean,
+): TeamMap["pointers"] {
+  if (name === undefined) return null;
+  const arrows = rows.flatMap(({ agent: from, isCopy, fields }) => {
+    const to = findNamedAgent(fields?.[name]);
+    return to === undefined || to === from || isCopy ? [] : { from, to };
+  });
+  const linked = new Set(links.map(([a, b]) => `${agents[a]} ${agents[b]}`));
+  const isOnLinks = arrows.every(
+    ({ from, to }) => linked.has(`${from} ${to}`) || linked.has(`${to} ${from}`),
+  );
+  return isChosen || links.length === 0 || isOnLinks ? { name, arrows } : null;
 }
 
 function listLinks(
@@ -102,12 +124,13 @@ const summarizeSample = memoizeByObject(({ custom }: Run["samples"][number]) =>
 function readSpace({ samples, world }: Run, { rows, past }: Team): MapSpace | null {
   const now = summarize(rows.map(({ fields }) => fields));
   if (now.corners.length === 0) return null;
-  const all = [summarize([...past.first.values()]), ...samples.map(summarizeSample), now];
+  const first = summarize([...past.first.values()]);
+  const all = [first, ...samples.map(summarizeSample), now];
   const corners = all.flatMap((one) => one.corners);
   const [x, y] = [extentOf(corners.map(([one]) => one)), extentOf(corners.map(([, one]) => one))];
   const side = Math.max(x[1] - x[0], y[1] - y[0]);
   if (side < BOARD_SIDE_MAX && all.every(({ isWhole }) => isWhole))
-    return { x, y, isBoard: true, before: {} };
+    return { x, y, isBoard: true, before: {}, starts: {} };
   // The bounds are round numbers, so they do not move with each agent that comes near one.
   const unit = 10 ** Math.floor(Math.log10(side / 5 || 1));
   const widen = ([low, high]: Position): Position => [
@@ -115,8 +138,15 @@ function readSpace({ samples, world }: Run, { rows, past }: Team): MapSpace | nu
     Math.ceil(high / unit) * unit,
   ];
   const earlier = samples.findLast(({ atUs }) => atUs <= world.nowUs - SECOND_US / 2);
-  const before = Object.entries(earlier === undefined ? {} : ownAgentsIn(earlier.custom)).flatMap(
-    ([agent, fields]) => findPosition(fields).map((position) => [agent, position] as const),
-  );
-  return { x: widen(x), y: widen(y), isBoard: false, before: Object.fromEntries(before) };
+  const locate = (states: readonly (readonly [string, Fields])[]): MapSpace["before"] =>
+    Object.fromEntries(states.flatMap(([agent, fields]) => findPosition(fields).map((at) => [agent, at])));
+  const sizeOf = ({ corners: [low = [0, 0], high = [0, 0]] }: typeof now): number =>
+    Math.max(high[0] - low[0], high[1] - low[1]);
+  return {
+    x: widen(x),
+    y: widen(y),
+    isBoard: false,
+    before: locate(Object.entries(earlier === undefined ? {} : ownAgentsIn(earlier.custom))),
+    starts: locate(sizeOf(now) < GATHERED_SHARE * sizeOf(first) ? [...past.first] : []),
+  };
 }

@@ -19,17 +19,37 @@ export function findKind(text: string): string {
   return (tagged ?? first ?? "value").replace(/^agent_\d+$/, "value").slice(0, 20);
 }
 
+const REFUSAL = /^(no|nack|reject|refuse|deny|denied|decline|abort|fail|error)(e?d)?$/i;
+const CONSENT = /^(yes|ok|ack|accept|agree|grant|approve|confirm)(e?d)?$/i;
+
+/** Puts each kind at the place of its colour: a refusal second, which is orange, and a consent third, which is green. An unused place is "". */
+export function orderKinds(used: readonly string[]): readonly string[] {
+  const kinds = distinct(used);
+  const fixed = [undefined, ...[REFUSAL, CONSENT].map((words) => kinds.find((kind) => words.test(kind)))];
+  const rest = kinds.filter((kind) => !fixed.includes(kind));
+  return [...fixed.map((kind) => kind ?? rest.shift() ?? ""), ...rest];
+}
+
 function nameAgents(names: readonly string[]): string {
   const all = distinct(names);
   return all.length <= NAMED_MAX ? listed(all) : `${all.length} agents`;
 }
 
-/** "sends :prepare to 4 agents", and the texts as an addition if they differ. */
+/** "sends :prepare to 4 agents". One sender's few texts each have their receivers; other texts that differ are an addition. */
 function describeSending(messages: readonly Told[]): string {
   const texts = distinct(messages.map(({ text }) => text));
   const verb = distinct(messages.map(({ from }) => from)).length === 1 ? "sends" : "send";
   const to = nameAgents(messages.map((one) => one.to));
-  if (texts.length === 1) return `${verb} ${texts[0]} to ${to}`;
+  const receiversOf = (text: string): string =>
+    nameAgents(messages.flatMap((one) => (one.text === text ? one.to : [])));
+  if (
+    texts.length <= NAMED_MAX &&
+    texts.every((text) => receiversOf(text) === to) &&
+    (texts.length === 1 || verb === "sends")
+  )
+    return `${verb} ${listed(texts)} to ${to}`;
+  if (texts.length <= NAMED_MAX && verb === "sends")
+    return `${verb} ${listed(texts.map((text) => `${text} to ${receiversOf(text)}`))}`;
   const kinds = listed(distinct(messages.map(({ kind }) => kind)));
   return `${verb} ${kinds} to ${to}: ${listedUpTo(NAMED_MAX, texts)}`;
 }

@@ -1,15 +1,16 @@
 /** The Messages picture of a user's agents: a lane for each, the newest messages between them, and the faults of that time. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import { labelAgent, memoizeByObject, nodeName } from "../../../../engine/base/index.ts";
+import { memoizeByObject, nodeName } from "../../../../engine/base/index.ts";
 import { faultActionsOf } from "../../../../host/views/fault-spans.ts";
 import { faultsNow } from "../../../../host/views/instant.ts";
 import { type Envelope, readFirstMessages, readMessageHistory } from "../../../../platform/cluster/index.ts";
+import { createNamer } from "./agent-names.ts";
 import { copyId, createEndFinder, shortText } from "./arrows.ts";
 import { type LaneMessage, OTHERS, type OwnRow, type TeamLane, type TeamSequence } from "./assigns.ts";
 import { valueIn } from "./field-history.ts";
 import { findNextStepUs } from "./next-step.ts";
-import { describeInstant, findKind, listPhases } from "./protocol-steps.ts";
+import { describeInstant, findKind, listPhases, orderKinds } from "./protocol-steps.ts";
 import type { Team } from "./team-past.ts";
 
 /**
@@ -65,12 +66,11 @@ export function readSequence(run: Run, team: Team, request: SequenceRequest): Te
   const told = history.map((one) => ({ ...one, from: nameOf(one.from), to: nameOf(one.to) }));
   const faults = readFaults(run, rows, messages.length < MESSAGES_SHOWN_MAX ? 0 : fromUs);
   const sentences = [...describeFaultsNow(run, faults), ...describeInstant(told, nowUs)];
-  const firstKinds = readFirstMessages(world.nodes).map(kindFinderOf(run));
   return {
     lanes: rows.map((row) => readLane(row, team, { ...request, fromUs })),
     others: team.rows.filter(({ id, isCopy }) => !isCopy && !ids.has(id)).length,
     messages,
-    kinds: [...new Set([...firstKinds, ...messages.map(({ kind }) => kind).sort()])],
+    kinds: orderKinds([...listFirstKinds(run), ...messages.map(({ kind }) => kind).sort()]),
     faults,
     openUs: messages.some(({ receivedUs, isLost }) => receivedUs === null && !isLost) ? nowUs : 0,
     instant: sentences.length === 0 ? null : sentences.join(" "),
@@ -80,6 +80,11 @@ export function readSequence(run: Run, team: Team, request: SequenceRequest): Te
       ...listPhases(told, new Set(messages.map(({ id }) => id)), nowUs),
     ].sort((a, b) => a.atUs - b.atUs),
   };
+}
+
+/** The kinds of a run's first messages, in the order of their first use. */
+export function listFirstKinds(run: Run): readonly string[] {
+  return [...new Set(readFirstMessages(run.world.nodes).map(kindFinderOf(run)))];
 }
 
 /** The first messages stay the same throughout a run, so each is formatted once. */
@@ -99,16 +104,6 @@ function chooseLanes(
   const rankOf = ({ id }: OwnRow): number => (id === selected ? 0 : active.has(id) ? 1 : 2);
   const chosen = new Set(rows.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, LANES_MAX));
   return rows.filter((row) => chosen.has(row));
-}
-
-/** Returns a function that names a row in a sentence, such as "Bank 2". */
-function createNamer(rows: readonly OwnRow[]): (id: string) => string {
-  const byId = new Map(rows.map((row) => [row.id, row]));
-  return (id) => {
-    const row = byId.get(id);
-    if (row === undefined) return id === "" ? "A process" : labelAgent(id, "words");
-    return `${row.kind} ${labelAgent(row.agent)}${row.isCopy ? " (old copy)" : ""}`;
-  };
 }
 
 function readLane(

@@ -20,18 +20,20 @@ import {
   readModelResults,
   readOwnAgents,
   readResultHistory,
+  readResultSteps,
   readStatus,
   readTeamNotes,
   spellResultName,
 } from "../../../../platform/cluster/index.ts";
 import { teamOffers } from "../../../shared/view/team-offers.ts";
 import { TROUBLE } from "../agent-notes.ts";
+import { spellAgentNames } from "./agent-names.ts";
 import { copyId, readArrows, readMapArrows, shortText } from "./arrows.ts";
 import type { ChosenField, OwnRow, OwnTeamData, SelectedAgent } from "./assigns.ts";
 import { chooseFields, choosePicture } from "./choices.ts";
-import { readField } from "./field-history.ts";
-import { readMap } from "./map-data.ts";
-import { readSequence } from "./sequence-data.ts";
+import { findBurstS, readField } from "./field-history.ts";
+import { readMap, readPointers } from "./map-data.ts";
+import { listFirstKinds, readSequence } from "./sequence-data.ts";
 import { readTeamPast } from "./team-past.ts";
 
 const SPAN_MIN_S = 3;
@@ -41,7 +43,10 @@ export function createTeamView(): LiveView<"team"> {
   return {
     name: "team",
     render: (run, driving, params) => ({
-      data: ownTeamOf(run.world.nodes[0]) === undefined ? null : readTeamPage(run, driving, params),
+      data:
+        ownTeamOf(run.world.nodes[0]) === undefined
+          ? null
+          : spellAgentNames(readTeamPage(run, driving, params)),
     }),
   };
 }
@@ -60,7 +65,17 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamDa
   const map = readMap(run, team);
   const shown = choosePicture(world, map, textParam(params, "picture"));
   const isProtocol = shown === "messages";
-  const { names, charted, colouring, remark } = chooseFields(run, team, shown, textParam(params, "field"));
+  const wanted = textParam(params, "field");
+  const {
+    names,
+    charted,
+    colouring,
+    remark,
+    pointer,
+    caption = null,
+  } = chooseFields(run, team, shown, wanted);
+  const spanS = [0, Math.max(SPAN_MIN_S, Math.ceil(world.nowUs / SECOND_US))] as const;
+  const burstS = isProtocol ? findBurstS(team.past) : undefined;
   const read = (name: string | undefined): ChosenField | null =>
     name === undefined
       ? null
@@ -71,15 +86,24 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamDa
     sequence: isProtocol
       ? readSequence(run, team, { colouring, remark, selected: selected?.id, isAtRest })
       : null,
-    map: shown === "map" ? map : null,
+    map:
+      shown === "map"
+        ? {
+            ...map,
+            caption,
+            pointers: readPointers(team, map, pointer, pointer === wanted),
+            tags: listFirstKinds(run),
+          }
+        : null,
     kinds: kinds.filter(({ count }) => count > 0),
     rows,
     arrows: isProtocol ? [] : (shown === "map" ? readMapArrows : readArrows)(world, rows, selected?.id),
     fields: names,
     field: read(charted),
     colouring: colouring === charted ? null : read(colouring),
-    spanS: [0, Math.max(SPAN_MIN_S, Math.ceil(world.nowUs / SECOND_US))],
-    ...readResults(run),
+    spanS,
+    resultSpanS: burstS ?? spanS,
+    ...readResults(run, burstS),
     notes: readTeamNotes(world),
     faults: faultSpansOf(run),
     messages: readMessageCounts(world),
@@ -89,13 +113,18 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamDa
   };
 }
 
-function readResults({ world, samples }: Run): Pick<OwnTeamData, "results" | "conditions"> {
+function readResults(
+  { world, samples }: Run,
+  burstS: ChosenField["burstS"],
+): Pick<OwnTeamData, "results" | "conditions"> {
   const all = readModelResults(world);
-  const nowS = world.nowUs / SECOND_US;
+  const nowS = Math.min(world.nowUs / SECOND_US, burstS?.[1] ?? Infinity);
   return {
     results: all.flatMap((result) => {
       if (result.type !== "number" || result.value === null) return [];
-      const earlier = readResultHistory(shownSamples(samples), result.name).filter(([atS]) => atS < nowS);
+      const earlier = burstS
+        ? readResultSteps(world, result.name, burstS[0])
+        : readResultHistory(shownSamples(samples), result.name).filter(([atS]) => atS < nowS);
       return { name: spellResultName(result.name), points: [...earlier, [nowS, result.value] as const] };
     }),
     conditions: all.flatMap((result) =>
