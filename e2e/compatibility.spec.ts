@@ -58,7 +58,7 @@ interface ReleasedDatabase {
 const LATER_WORDING: Readonly<Record<string, string>> = {
   "Go on: Two halves of a cluster": "Continue: Raft under a network partition",
   Pages: "Pages",
-  "The trade-off: batch size": "What each batch size gives",
+  "The trade-off: batch size": "What each serving batch size gives",
   "Or from a link you gave to a class": "Or import a quiz link",
   "Take over": "Import",
   "Student by student": "Answers by student",

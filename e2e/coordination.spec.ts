@@ -15,9 +15,13 @@ test("the same ballots give three results, and the button replays the run under 
   await tryTopic(page, "voting-protocols");
   const picture = page.getByRole("figure", { name: "The same ballots under three protocols" });
   await expect(picture.getByText("Auction, in use")).toBeVisible();
-  await expect(page.locator(".topic-outcome")).toContainText("both proposals, and the batch size is 6");
+  await expect(page.locator(".topic-outcome")).toContainText(
+    "both proposals, and the serving batch size is 6",
+  );
   await page.getByRole("button", { name: "Replay under negotiation" }).press("Enter");
-  await expect(page.locator(".topic-outcome")).toContainText("neither proposal, and the batch size is 16");
+  await expect(page.locator(".topic-outcome")).toContainText(
+    "neither proposal, and the serving batch size is 16",
+  );
 });
 
 test("the cap stops liars, and the run is switched to PBFT and compared", async ({ page }) => {

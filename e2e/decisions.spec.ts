@@ -14,7 +14,7 @@ test("a vote is recounted at once, and its limits and agents are controls", { ta
   await openPaused(page, "");
   await seek(page, 22);
   await goTo(page, "Events");
-  await page.getByRole("button", { name: /is rejected: a batch size/ }).press("Enter");
+  await page.getByRole("button", { name: /is rejected: a serving batch size/ }).press("Enter");
   await page.getByRole("button", { name: "Show the vote" }).press("Enter");
   const recount = page.getByRole("region", { name: "The same ballots, recounted" });
   await expect(recount.getByRole("listitem")).toHaveText([

@@ -6,6 +6,8 @@ import { goTo } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, openPaused, pressToPlay, seek } from "./virtual-time.ts";
 
+test.use({ viewport: { width: 1440, height: 900 } });
+
 test("a surge shows as trials, a new value and a cured metric", async ({ page }) => {
   await openPaused(page, "");
   await seek(page, 7);
@@ -14,7 +16,8 @@ test("a surge shows as trials, a new value and a cured metric", async ({ page })
   await pressToPlay(main.locator(".button-primary"));
   await advance(page, 7);
   await expect(main.getByRole("heading", { name: /^Serving batch size went from 2 to 16/ })).toBeVisible();
-  await expect(main.getByRole("figure", { name: "serving batch size" })).toContainText("4, 8, 16, 32");
+  const row = main.getByRole("figure", { name: "serving batch size" });
+  await expect(row.locator(".board-trial > span")).toContainText(["32", "16", "8", "4"]);
   const metric = main.getByRole("figure", { name: "p95 inference response time" }).locator("figcaption b");
   await expect(metric).toHaveAttribute("data-trouble", "false");
   const moment = main.getByRole("slider", { name: "Moment to read" });

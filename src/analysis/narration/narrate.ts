@@ -17,7 +17,7 @@ import {
   type Template,
 } from "../../engine/world/messages.ts";
 import type { World } from "../../engine/world/world.ts";
-import { variableNames } from "../tuning/variable-wording.ts";
+import { type VariableNames, variableNames } from "../tuning/variable-wording.ts";
 import { PLATFORM_MESSAGES } from "./english/index.ts";
 import { field } from "./facts.ts";
 import { germanFigures } from "./german/figures.ts";
@@ -88,9 +88,12 @@ export function tellEvent(
   event: DomainEvent,
   nameOf: NameOf,
   level: Level,
-  source?: Messages | World,
+  source?: Messages | World | { readonly world: World; readonly variableNames: VariableNames },
 ): string {
-  const { messages, world } = partsOf(source);
+  const own = source !== undefined && "variableNames" in source ? source : undefined;
+  const { messages, world } = partsOf(
+    source !== undefined && "variableNames" in source ? source.world : source,
+  );
   const english = messageOf(event.name, messages);
   if (level === "raw" || english === undefined)
     return `${eventIdText(event.node, event.seq)} ${event.name} ${formatTerm(event.data, 400)}`;
@@ -105,7 +108,12 @@ export function tellEvent(
     );
   const facts = world && english.fieldsIn?.(world, event);
   const filled = facts ? { ...shown, data: { ...(shown.data as object), ...facts } } : shown;
-  return fillTemplate(templateAt(level, english), filled, nameOf, variableNames(world?.scenario));
+  return fillTemplate(
+    templateAt(level, english),
+    filled,
+    nameOf,
+    own?.variableNames ?? variableNames(world?.scenario),
+  );
 }
 
 function messageOf(name: string, messages: Messages | undefined): WorldMessage | undefined {

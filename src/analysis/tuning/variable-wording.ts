@@ -36,6 +36,11 @@ export function labelVariable(words: VariableWords): string {
   return words.fullTitle ?? variableTitle(words);
 }
 
+/** For sentences among which other variables can appear too. */
+export function withFullTitle<Words extends Pick<VariableWords, "title" | "fullTitle">>(words: Words): Words {
+  return words.fullTitle === undefined ? words : { ...words, title: words.fullTitle };
+}
+
 /** "a timeout of 250 ms", "timeouts of 100 and 250 ms", "the adam optimiser", or without a title "size = 8". */
 export function settingText(
   { name, title, unit, isLabel }: VariableWords,
@@ -85,6 +90,11 @@ export interface VariableNames {
   readonly setting: (path: string) => string;
   /** "a batch size of 8 and a timeout of 250 ms". */
   readonly settings: (settings: readonly { readonly variable: string; readonly value: unknown }[]) => string;
+}
+
+/** The wording for a list in which all variables appear. */
+export function nameVariablesInFull(scenario: Declared): VariableNames {
+  return variableNames({ ...scenario, variables: scenario.variables?.map(withFullTitle) ?? [] });
 }
 
 /** The wording of a scenario's variables. Without a scenario, variables are written as in a plan. */

@@ -5,7 +5,7 @@ import type { Language, Level } from "../../analysis/narration/language.ts";
 import { tellEvent } from "../../analysis/narration/narrate.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { variableNames } from "../../analysis/tuning/variable-wording.ts";
+import { type VariableNames, variableNames } from "../../analysis/tuning/variable-wording.ts";
 import { nodeName } from "../../engine/base/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Action } from "../../engine/world/input.ts";
@@ -33,9 +33,14 @@ export function topicOf({ name }: DomainEvent): string {
 
 const NO_PARTIES = { actor: null, peer: null, cause: null };
 
-export function domainRow(run: Run, event: DomainEvent, level: Level): EventRow {
+export function domainRow(run: Run, event: DomainEvent, level: Level, names?: VariableNames): EventRow {
   const { node, seq, atUs } = event;
-  const text = tellEvent(event, namesOf(run).nameOf, level, run.world);
+  const text = tellEvent(
+    event,
+    namesOf(run).nameOf,
+    level,
+    names ? { world: run.world, variableNames: names } : run.world,
+  );
   return {
     id: eventIdText(node, seq),
     atUs,

@@ -30,7 +30,7 @@ test("a crash and a decision are one row each, which expands into its events, an
   expect(crashes).toHaveLength(1);
   expect(told(expand(crashes[0]))).toMatch(/^You crashed n2\..* agent_03 on n\d restarted.* Alert resolved/);
   const decision = rows.findLast(
-    ({ kind, text }) => kind === "Decision" && /accepted: a batch size/.test(text),
+    ({ kind, text }) => kind === "Decision" && /accepted: a serving batch size/.test(text),
   );
   expect(told(expand(decision))).toMatch(/Trial \d+ tries .* is accepted/);
 
@@ -50,7 +50,7 @@ test("the cure of overlapping faults has a row, and so has the start of all agen
   const surge = rows.find(({ atUs }) => atUs === 4_000_000);
   expect(
     rows.filter(({ kind, proposal }) => kind === "Decision" && proposal === surge.proposal),
-  ).toMatchObject([{ text: expect.stringMatching(/accepted: a batch size of \d+/) }]);
+  ).toMatchObject([{ text: expect.stringMatching(/accepted: a serving batch size of \d+/) }]);
   expect(rows.at(-1).text).toBe("The distributed supervisor started 10 processes.");
 });
 

@@ -9,6 +9,7 @@ import { languageOf } from "../../../analysis/narration/language.ts";
 import { isRoutine } from "../../../analysis/narration/narrate.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
+import { nameVariablesInFull } from "../../../analysis/tuning/variable-wording.ts";
 import type { AnyEvent, DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { EventRow, Level } from "../../../host/assigns/events.ts";
 import { numberParam, textParam, type ViewParams } from "../../../host/live-view.ts";
@@ -212,11 +213,14 @@ function textOf(run: Run, group: Group, level: Level): string {
   const areStarts = events.length > 1 && events.every(({ name }) => name === "placement.copy_started");
   return areStarts
     ? `${lacksFailover(run.world.nodes) ? "The nodes" : "The distributed supervisor"} started ${events.length} processes.`
-    : domainRow(run, headOf(group), level).text;
+    : domainRow(run, headOf(group), level, nameVariablesInFull(run.world.scenario)).text;
 }
 
 function eventsOf(run: Run, { incident, events }: Group, level: Level): readonly EventRow[] {
   const inputs = incident?.inputs.flatMap((number) => inputRow(run, number, languageOf(level)) ?? []) ?? [];
   const shown = incident ? events.slice(0, EVENTS_SHOWN) : events.slice(-EVENTS_SHOWN);
-  return [...inputs, ...shown.map((event) => domainRow(run, event, level))].sort((a, b) => a.atUs - b.atUs);
+  const names = nameVariablesInFull(run.world.scenario);
+  return [...inputs, ...shown.map((event) => domainRow(run, event, level, names))].sort(
+    (a, b) => a.atUs - b.atUs,
+  );
 }

@@ -2,7 +2,11 @@
 
 import { tellEvent } from "../../../analysis/narration/narrate.ts";
 import { RETURN_NOTE } from "../../../analysis/tuning/returns.ts";
-import { variableNames, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
+import {
+  nameVariablesInFull,
+  variableNames,
+  withCapitalArticle,
+} from "../../../analysis/tuning/variable-wording.ts";
 import { narratedRule } from "../../../analysis/tuning/vote-wording.ts";
 import { formatTerm, type Term } from "../../../engine/kernel/index.ts";
 import type { AnyEvent, DomainEvent } from "../../../engine/world/domain-log.ts";
@@ -28,7 +32,7 @@ export function storedEventRow(
   const text =
     describeAgentEvent(
       isScripted || rule ? { ...event, data: { ...data, ...added } } : event,
-      variableNames(world.scenario).settings,
+      nameVariablesInFull(world.scenario).settings,
     ) ?? describeServiceEvent(event, world);
   const note = state && isReturn(world.nodes, String(correlation)) ? `. ${RETURN_NOTE}` : "";
   return {

@@ -1,9 +1,10 @@
-/** What a lookup of the chosen name returns before, during and after its latest gap, and on each node now. */
+/** The chosen name, with an arrow to what a lookup returns before, during and after its latest gap, and on each node now. */
 
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { listedUpTo, SECOND_US } from "../../../engine/base/index.ts";
+import { labelAgent, listedUpTo, SECOND_US } from "../../../engine/base/index.ts";
 import type { ChosenName, NamePeriod } from "../../../host/assigns/registry.ts";
+import { unbroken } from "../../../web/widgets/format.ts";
 import { answerText, NOT_FOUND } from "../../shared/ui/name-lanes.tsx";
 import { describeLength, shortName } from "./name-cards.ts";
 
@@ -29,7 +30,9 @@ function rowsOf({ story, periods, answers }: ChosenName, nowUs: number): readonl
   );
   return [
     ...earlier,
-    ...(byNode.length > 0 ? byNode : [rowOf(`Now, since ${formatSeconds(now.fromUs / SECOND_US)}`, now)]),
+    ...(byNode.length > 0
+      ? byNode
+      : [rowOf(`Now, since ${unbroken(formatSeconds(now.fromUs / SECOND_US))}`, now)]),
   ];
 }
 
@@ -54,25 +57,30 @@ export function LookupCard({ chosen, nowUs, onInspect, onSeek }: LookupCardProps
             {metadata}
           </details>
         )}
+        {isGapOver && onSeek !== undefined && (
+          <button type="button" className="button" onClick={() => onSeek(story.during.event)}>
+            Rewind to the gap
+          </button>
+        )}
+        {holder !== null && (
+          <button type="button" className="button" onClick={() => onInspect(holder.pid)}>
+            Inspect
+          </button>
+        )}
       </header>
-      <dl>
-        {rowsOf(chosen, nowUs).map(([when, answer, state]) => (
-          <div key={when} data-state={state}>
-            <dt>{when}</dt>
-            <dd>{answer}</dd>
-          </div>
-        ))}
-      </dl>
-      {isGapOver && onSeek !== undefined && (
-        <button type="button" className="button" onClick={() => onSeek(story.during.event)}>
-          Rewind to the gap
-        </button>
-      )}
-      {holder !== null && (
-        <button type="button" className="button" onClick={() => onInspect(holder.pid)}>
-          Inspect
-        </button>
-      )}
+      <div className="lookup-picture" data-agent={labelAgent(chosen.label) !== chosen.label}>
+        <p>
+          Name <b translate="no">{shortName(chosen)}</b>
+        </p>
+        <dl>
+          {rowsOf(chosen, nowUs).map(([when, answer, state]) => (
+            <div key={when} data-state={state}>
+              <dt>{when}</dt>
+              <dd>{answer}</dd>
+            </div>
+          ))}
+        </dl>
+      </div>
     </section>
   );
 }

@@ -1,4 +1,4 @@
-/** The names by node: a row for each node, with a tile for each name that a process on it holds, or held last. */
+/** The names by node: a column for each node, with a tile for each name that a process on it holds, or held last. */
 
 import type { ReactNode } from "react";
 import { labelAgent } from "../../../engine/base/index.ts";
@@ -60,13 +60,15 @@ function Tile({ lane, pid, nowUs, isChosen, onChoose }: TileProps): ReactNode {
       <i aria-hidden="true" data-agent={number === label ? undefined : number} />
       <span>
         <b translate="no">{label}</b> {pid !== null && <code>{pid}</code>}{" "}
-        <span data-gap={isShared ? now?.state : gap?.state}>
-          {isShared
-            ? `${formatCount(now?.holderCount ?? 0)} holders`
-            : gap
-              ? describeGap(gap, nowUs)
-              : group.replace(/ on \S+$/, "")}
-        </span>
+        {(isShared || gap || number === label) && (
+          <span data-gap={isShared ? now?.state : gap?.state}>
+            {isShared
+              ? `${formatCount(now?.holderCount ?? 0)} holders`
+              : gap
+                ? describeGap(gap, nowUs)
+                : group.replace(/ on \S+$/, "")}
+          </span>
+        )}
       </span>
       {gap && <History {...{ periods, nowUs }} />}
     </button>

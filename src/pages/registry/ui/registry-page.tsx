@@ -77,8 +77,16 @@ export function PageComponent(page: PageProps<"ownership">): ReactNode {
       </PageIntro>
       <StoryCards cards={withWhy(cards, (chosen?.story?.after ?? chosen?.story?.during)?.event, select)} />
       <div className="ownership">
+        {chosen !== null && (
+          <LookupCard
+            {...{ chosen, nowUs }}
+            onInspect={select}
+            onSeek={commands && ((event) => commands().transport({ kind: "seek_event", event }))}
+          />
+        )}
         <section className="part-card" aria-label="Names">
           <div className="control-row ownership-controls">
+            <h3>Names by node</h3>
             <FilterBox
               label="Search names"
               placeholder="Search names"
@@ -91,7 +99,6 @@ export function PageComponent(page: PageProps<"ownership">): ReactNode {
                 More names
               </button>
             )}
-            <span className="hint">Each name, with the id of the process that holds it</span>
             <Backend {...{ backend, act }} />
           </div>
           <NodeNames {...{ nodes, lanes, nowUs }} chosen={chosen?.id} onChoose={(name) => push({ name })} />
@@ -101,13 +108,6 @@ export function PageComponent(page: PageProps<"ownership">): ReactNode {
           {!canShowMore && lanes.length < matchCount && <p>Search to find the other names.</p>}
           {reachedLimit !== null && <p>{`Only ${formatCount(reachedLimit)} names are recorded.`}</p>}
         </section>
-        {chosen !== null && (
-          <LookupCard
-            {...{ chosen, nowUs }}
-            onInspect={select}
-            onSeek={commands && ((event) => commands().transport({ kind: "seek_event", event }))}
-          />
-        )}
       </div>
     </Page>
   );

@@ -101,6 +101,9 @@ test("a name is on its holder's node, and a restart's gap reads differently from
     const rows = nodes.filter(({ names }) => names.some((name) => name.id === id));
     return `${rows.map((row) => `${row.label} ${row.status}`)}: ${describeGap(findLatestGap(periods), nowUs)}`;
   };
+  const labels = (params = {}) => read(run, params).lanes.map(({ label }) => label);
+  expect(labels()).not.toContain("agent_directory");
+  expect(labels({ count: 80 })).toContain("agent_directory");
   give(run, kill("n2:agent_02"), 1);
   expect(tileOf("agent_02")).toMatch(/^n2 up: had no holder for \d+\sµs$/);
   give(run, { kind: "crash_node", target: "n3" }, 0.5);

@@ -180,14 +180,14 @@ interface Selection {
   /** It is shown in any case. */
   readonly chosen: RecordedName | undefined;
   readonly count: number;
-  /** Whether the clients' machine gets a row. */
-  readonly hasClients: boolean;
+  /** A summary leaves out the clients' machine, and the names that several nodes have for themselves. */
+  readonly isSummary: boolean;
 }
 
 function groupByNode(
   names: readonly RecordedName[],
   world: World,
-  { chosen, count, hasClients }: Selection,
+  { chosen, count, isSummary }: Selection,
 ): readonly NodeNames[] {
   const { outsideNode } = world.scenario;
   // A name that processes take in turn, like a lock, is without a holder most of the time, so it comes last.
@@ -198,12 +198,17 @@ function groupByNode(
     .sort(([a], [b]) => a - b)
     .filter(
       ([node, all], at) =>
-        all.some(({ name }) => name === chosen) || (at < count && (hasClients || node !== outsideNode)),
+        all.some(({ name }) => name === chosen) || (at < count && (!isSummary || node !== outsideNode)),
     );
   const each = LANES.inLine * Math.ceil(count / rows.length / LANES.inLine);
+  const byLabel = groupBy(names, ({ label }) => label);
+  const isDistinct = (name: RecordedName): boolean =>
+    name.isClusterWide || (byLabel.get(name.label)?.length === 1 && !isTakenInTurn(name));
+  const hidesRepeated = isSummary && rows.length > 1 && names.some(({ isClusterWide }) => isClusterWide);
   return rows.map(([node, all]) => {
-    const late = all.slice(each).filter(({ name }) => name === chosen);
-    const shown = [...all.slice(0, each - late.length), ...late];
+    const listed = all.filter(({ name }) => !hidesRepeated || name === chosen || isDistinct(name));
+    const late = listed.slice(each).filter(({ name }) => name === chosen);
+    const shown = [...listed.slice(0, each - late.length), ...late];
     return {
       label: labelNode(node, outsideNode),
       status: !world.nodes[node]?.up
@@ -276,7 +281,7 @@ export function createRegistryView(): LiveView<"ownership"> {
       const rows = groupByNode(matching, world, {
         chosen,
         count,
-        hasClients: filter !== "" || count > LANES.initial,
+        isSummary: filter === "" && count <= LANES.initial,
       });
       const ids = new Set(rows.flatMap((row) => row.names.map(({ id }) => id)));
       const shown = matching.filter(({ id }) => ids.has(id));

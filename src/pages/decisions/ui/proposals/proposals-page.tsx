@@ -1,6 +1,7 @@
 /** The proposals tab of the Decisions page: the conflict or one proposal's vote as a picture, with its evidence below. */
 
-import { type CSSProperties, type ReactNode, type Ref, useRef } from "react";
+import { type CSSProperties, type ReactNode, type Ref, useMemo, useRef } from "react";
+import { withFullTitle } from "../../../../analysis/tuning/variable-wording.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Grid, Page } from "../../../../web/parts/page.tsx";
 import { PageIntro } from "../../../../web/parts/story-cards.tsx";
@@ -165,7 +166,26 @@ function Intro({ data, chosen, onShow, onEvidence }: IntroProps): ReactNode {
   );
 }
 
-export function PageComponent(props: PageProps<"coordination">): ReactNode {
+/** The page shows votes on all variables, so it tells their titles apart. Figures keep the short ones, which chapters check. */
+function withFullTitles(data: CoordinationData): CoordinationData {
+  const { variables, findings } = data;
+  return {
+    ...data,
+    variables: variables.map(withFullTitle),
+    findings: findings && {
+      ...findings,
+      changes: findings.changes.map((change) => ({ ...change, words: withFullTitle(change.words) })),
+    },
+  };
+}
+
+export function PageComponent(page: PageProps<"coordination">): ReactNode {
+  const { data } = page.assigns;
+  const titled = useMemo(() => data && withFullTitles(data), [data]);
+  return <Proposals {...page} assigns={{ ...page.assigns, data: titled }} />;
+}
+
+function Proposals(props: PageProps<"coordination">): ReactNode {
   const { assigns, act, params, setParams, playing, drawTimeUs } = props;
   const session = useSession();
   const searchRef = useRef<HTMLDivElement>(null);

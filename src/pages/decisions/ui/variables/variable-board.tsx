@@ -159,7 +159,7 @@ function IdleVariables({ assigns, idle, onShow }: IdleProps): ReactNode {
   };
   return (
     <footer className="control-row">
-      No recent trials:
+      Unchanged:
       {idle
         .flatMap((name) => assigns.variables[name] ?? [])
         .map((variable) => (

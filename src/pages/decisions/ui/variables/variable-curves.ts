@@ -81,12 +81,14 @@ function metricIdOf(assigns: VariablesAssigns, { name, hasOwnMetric }: VariableR
   return metrics?.find(({ judged }) => judged.includes(name))?.id ?? (isScored ? SCORE_ID : null);
 }
 
-/** The variables that get no row, because they were neither tried nor changed. */
+/** The variables that get no row, because they have not changed, and only single agents have tried other values. */
 export function listIdleVariables(assigns: VariablesAssigns, shown: string | undefined): readonly string[] {
   const { order, tuning } = assigns;
   if (tuning === undefined || order.length <= UNFOLDED_MAX) return [];
+  const hasTeamTrial = (name: string): boolean =>
+    tuning[name]?.trials.some(({ span }) => span[0] < span[1]) ?? false;
   return order.filter(
-    (name) => name !== shown && !tuning[name]?.trials.length && versionsOf(assigns, name).length < 2,
+    (name) => name !== shown && !hasTeamTrial(name) && versionsOf(assigns, name).length < 2,
   );
 }
 

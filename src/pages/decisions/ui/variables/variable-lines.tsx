@@ -1,6 +1,6 @@
 /** The two kinds of row on the Variables tab: a metric, and a variable with the button that proposes a value for it. */
 
-import { type ReactNode, useRef, useState } from "react";
+import { type ReactNode, useMemo, useRef, useState } from "react";
 import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
 import { sentenceOf } from "../../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
@@ -48,6 +48,11 @@ export function MetricLine({
   const title =
     isScore && baselines?.metric === "r2" ? "Validation R²" : sentenceOf(curve.title).slice(0, -1);
   const value = readCurve(curve, cursorS);
+  // The trials' measurements are drawn only for the time before the line begins.
+  const row = useMemo(
+    () => ({ ...curve, dots: curve.dots?.filter(({ atS }) => atS < (curve.timeS[0] ?? Infinity)) ?? [] }),
+    [curve],
+  );
   return (
     <figure className="board-row variable-metric" aria-label={title} data-judges={judgesShown}>
       <figcaption>
@@ -62,7 +67,7 @@ export function MetricLine({
         </div>
         <p title={isScore && baselines ? baselinesText(baselines) : undefined}>{curve.hint}</p>
       </figcaption>
-      <LinePlot row={curve} span={span} timeS={curve.timeS} />
+      <LinePlot row={row} span={span} timeS={curve.timeS} />
     </figure>
   );
 }
@@ -90,7 +95,12 @@ export function VariableLine(props: VariableProps): ReactNode {
   };
   const tuning = assigns.tuning?.[name];
   return (
-    <figure className="board-row variable-line" aria-label={curve.title} data-shown={isShown || undefined}>
+    <figure
+      className="board-row variable-line"
+      aria-label={curve.title}
+      data-shown={isShown || undefined}
+      data-changed={variable.value !== initialValue || undefined}
+    >
       <figcaption>
         <button
           type="button"
@@ -108,7 +118,7 @@ export function VariableLine(props: VariableProps): ReactNode {
         {applied < agents && <p>{`applied by ${applied} of ${pluralize(agents, "agent")}`}</p>}
         {isShown && (tuning ? <Judgement {...tuning} /> : <p>{`Allowed: ${variable.bounds}`}</p>)}
       </figcaption>
-      <LinePlot row={curve} span={span} timeS={curve.timeS} />
+      <LinePlot row={curve} span={span} timeS={curve.timeS} labelsEachTrial={isShown} />
       <button
         ref={button}
         type="button"

@@ -160,7 +160,7 @@ describe("the rows of the variables", () => {
         ...assigns.variables,
         ...Object.fromEntries(extra.map((name) => [name, { ...variable("batch_size"), name }])),
       },
-      tuning: { x3: tuningOf([{ span: [1, 2], value: 8 }]) },
+      tuning: { x3: tuningOf([{ span: [1, 2], value: 8 }]), x4: tuningOf([{ span: [1, 1], value: 8 }]) },
     };
     expect(groupCurves(many, "x7", [0, 20])[0].curves.map(({ id }) => id)).toEqual([
       "learning_rate",

@@ -266,6 +266,7 @@ export interface CoordinationData {
     readonly spec: VariableSpec;
     readonly value: VariableValue;
     readonly title: string;
+    readonly fullTitle?: string | undefined;
     readonly isLabel?: boolean | undefined;
     readonly isLive: boolean;
   }[];

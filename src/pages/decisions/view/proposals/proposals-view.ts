@@ -135,6 +135,7 @@ function readCoordination(run: Run, wanted: unknown): Omit<CoordinationData, "fi
       spec,
       value,
       title: variableWords(scenario, spec.name).title ?? readVariableTitle(nodes, spec.name),
+      fullTitle: variableWords(scenario, spec.name).fullTitle,
       isLabel: variableWords(scenario, spec.name).isLabel,
       isLive: readLiveStudy(nodes, spec.name) !== undefined,
     })),

@@ -45,9 +45,16 @@ function ghostOf({ telemetry: { timeS, series }, variables }: RunCurves, row: Ro
 
 interface LinePlotProps extends Pick<Board, "span" | "timeS"> {
   readonly row: Row;
+  /** Trials that began together get a label each, if the row is high enough. */
+  readonly labelsEachTrial?: boolean;
 }
 
-export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotProps): ReactNode {
+export const LinePlot = memo(function LinePlot({
+  span,
+  timeS,
+  row,
+  labelsEachTrial,
+}: LinePlotProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const size = useContainerSize(box, true);
   const ghost = useGhost(useCallback((curves: RunCurves) => ghostOf(curves, row), [row]));
@@ -102,7 +109,7 @@ export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotPro
       {row.limit?.label && <div className="board-limit" style={at(row.limit.value)} />}
       {ghost && <span className="board-note">dashed: run B</span>}
       {size && <Dots {...{ row, span, heightOf }} {...size} />}
-      {size && <Trials {...{ row, span, heightOf }} {...size} />}
+      {size && <Trials {...{ row, span, heightOf, labelsEachTrial }} {...size} />}
     </div>
   );
 });
@@ -156,21 +163,30 @@ const LABEL_HEIGHT_PX = 15;
  * Draws a variable's trials as labelled bars. Of labels that would overlap, the highest stays, because no bar
  * crosses it. It names all trials that began together.
  */
-function Trials({ row, span, heightOf, width, height }: TrialsProps): ReactNode {
+function Trials({
+  row,
+  span,
+  heightOf,
+  width,
+  height,
+  labelsEachTrial,
+}: TrialsProps & { readonly labelsEachTrial: boolean | undefined }): ReactNode {
   const taken: { readonly xPx: number; readonly yPx: number; readonly halfPx: number }[] = [];
   return row.variable?.trials
     .toSorted((a, b) => b.value - a.value)
     .map((trial) => {
       const together =
         row.variable?.trials.filter((one) => Math.abs(one.span[0] - trial.span[0]) < 0.2) ?? [];
-      const text = [...new Set(together.map(({ value }) => value))]
-        .sort((a, b) => a - b)
-        .map((value) => figureText(row, value))
-        .join(", ");
+      const values = [...new Set(together.map(({ value }) => value))].sort((a, b) => a - b);
+      const places = values.map((value) => height * heightOf(value));
+      const isApart =
+        labelsEachTrial &&
+        places.every((place, at) => place - (places[at - 1] ?? -Infinity) > 1.4 * LABEL_HEIGHT_PX);
+      const text = (isApart ? [trial.value] : values).map((value) => figureText(row, value)).join(", ");
       const xPx = width * shareOf(span, (trial.span[0] + trial.span[1]) / 2);
       const [yPx, halfPx] = [height * heightOf(trial.value), (text.length * CHAR_WIDTH_PX) / 2 + 2];
       const fits =
-        together.every(({ value }) => value <= trial.value) &&
+        (isApart || together.every(({ value }) => value <= trial.value)) &&
         taken.every(
           (other) => Math.abs(other.xPx - xPx) > other.halfPx + halfPx || other.yPx - yPx > LABEL_HEIGHT_PX,
         );

@@ -157,7 +157,7 @@ function PlotAndVote({ isFigure, ...props }: ConflictProps & { readonly isFigure
         return (
           <>
             <TradeOffPlot
-              {...{ data, conflict, pair, onNextInterest }}
+              {...{ data, conflict, pair, isFigure, onNextInterest }}
               area={layout.plot}
               onLimit={isPastTeam ? undefined : onLimit}
             />

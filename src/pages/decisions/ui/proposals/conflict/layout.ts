@@ -55,6 +55,8 @@ export interface Axis {
   /** A limit moves by this much. */
   readonly step: number;
   readonly ticks: readonly number[];
+  /** Where the scale changes, if the axis is broken. */
+  readonly breakPlace?: number;
   readonly placeOf: (level: number) => number;
   /** The nearest step on the axis. */
   readonly levelAt: (place: number) => number;
@@ -79,6 +81,31 @@ export function axisFor(levels: readonly number[], from: number, to: number): Ax
   };
 }
 
+/** A limit that is this many times the largest level would squeeze the levels into a corner. */
+const FAR_RATIO = 2.5;
+const FITTED_SHARE = 0.8;
+
+/** An axis that fits the levels. If the limit is far above them, a short stretch after a break leads to it. */
+export function fitAxis(levels: readonly number[], limit: number | null, from: number, to: number): Axis {
+  // Only a limit needs the axis's whole margin, to be dragged into.
+  const tight = levels.map((level) => 0.9 * level);
+  const whole = axisFor([limit ?? 0, ...tight], from, to);
+  const most = Math.max(0, ...levels);
+  if (limit === null || most === 0 || limit < FAR_RATIO * most) return whole;
+  const end = from + FITTED_SHARE * (to - from);
+  const near = axisFor(tight, from, end);
+  const pitch = (to - end) / (whole.max - near.max);
+  return {
+    ...{ min: near.min, max: whole.max, step: whole.step, ticks: near.ticks },
+    breakPlace: end + (to - end) / 3,
+    placeOf: (level) => (level <= near.max ? near.placeOf(level) : end + pitch * (level - near.max)),
+    levelAt(place) {
+      const beyond = (place - end) / pitch;
+      return beyond <= 0 ? near.levelAt(place) : whole.levelAt(whole.placeOf(near.max + beyond));
+    },
+  };
+}
+
 function overlap(a: Area, b: Area): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
@@ -96,23 +123,24 @@ export function placeLabels(
   }[],
   within: Area,
   limits: readonly Area[],
-  handles: readonly Area[],
+  { handles, size }: { readonly handles: readonly Area[]; readonly size: number },
 ): readonly (Point | undefined)[] {
   const taken: Area[] = labels
     .map(({ at }) => ({ x: at.x - 5, y: at.y - 5, width: 10, height: 10 }))
     .concat(handles);
+  const gap = size - 3;
   return labels.map(({ at, text, unknown, isRequired }) => {
-    const [width, height] = [textWidth(text, 13) + 4, 16];
+    const [width, height] = [textWidth(text, size) + 4, size + 3];
     const x = Math.max(within.x, Math.min(within.x + within.width - width, at.x - width / 2));
     // A tick's label stays near the axis, where nobody reads its place as a measurement.
     const onLine = [0, 1, 2, 3, 4, 5].map((step) =>
       unknown === "x" ? { x: at.x + 12 + 30 * step, y: at.y - 8 } : { x, y: at.y - 25 - 16 * step },
     );
     const around = [
-      { x, y: at.y - 26 },
-      { x, y: at.y + 10 },
-      { x: at.x + 10, y: at.y - 8 },
-      { x: at.x - 10 - width, y: at.y - 8 },
+      { x, y: at.y - gap - height },
+      { x, y: at.y + gap },
+      { x: at.x + gap, y: at.y - height / 2 },
+      { x: at.x - gap - width, y: at.y - height / 2 },
     ];
     const further = (isRequired ? [-44, 28, -62, 46, -80, 64] : []).map((offset) => ({
       x,

@@ -34,6 +34,8 @@ interface SidesProps {
 }
 
 const PADDING = 12;
+/** A side of this height leads with a large figure, and has its agents at the bottom. */
+const LARGE_HEIGHT_MIN = 200;
 const BALLOT_TONES = { accept: "vote", reject: "neutral", veto: "bad", abstain: "quiet" } as const;
 /** Agents that stand closer are too small to press. The form below the picture moves them too. */
 const PITCH_MIN = { mouse: 24, touch: 47 } as const;
@@ -100,7 +102,10 @@ function rowOf(
   index: number,
 ): Readonly<Record<"top" | "height" | "agentsY", number>> {
   const pitch = Math.min(VOTE_ROWS.sideMax, (area.height - VOTE_ROWS.heading) / conflict.interests.length);
-  return { top: VOTE_ROWS.heading + index * pitch, height: pitch - 6, agentsY: Math.max(52, pitch / 2 - 14) };
+  const height = pitch - 6;
+  const agentsY =
+    height >= LARGE_HEIGHT_MIN ? Math.min(height - 46, height / 2 + 64) : Math.max(52, pitch / 2 - 14);
+  return { top: VOTE_ROWS.heading + index * pitch, height, agentsY };
 }
 
 /** The largest radius of an agent in a side of this height. */
@@ -113,41 +118,52 @@ function Side(
     interest,
     index,
     vote,
+    conflict,
     area: { width },
   } = props;
   const { top, height, agentsY } = rowOf(props, index);
   const change = changeOf(sideOf(interest, vote));
   const isGain = change > 0 === interest.quantity.isMaximized;
   const size = height > 170 ? 16 : 13;
+  const isLarge = height >= LARGE_HEIGHT_MIN;
+  const inForce = isLarge && vote === null && conflict.points.find(({ isInForce }) => isInForce);
+  const level = inForce ? inForce.levels[interest.id] : undefined;
+  const figure =
+    change === 0
+      ? level !== undefined && `${figureText(level, interest.quantity.unit)} now`
+      : `${figureText(100 * Math.abs(change), "%", 2)} ${isGain ? "better" : "worse"}`;
+  const lines = wrapText(positionText(interest, vote), width - 2 * PADDING, isLarge ? 15 : size);
+  const linesY = Math.min(98, agentsY - 68);
   return (
     <InterestColour index={index}>
       <Box at={{ x: 0, y: top }} {...{ width, height }} radius={12} tone="quiet" fill="pale">
         <Label at={{ x: PADDING, y: size + 3 }} anchor="start" size={size + 1} tone="accent" isBold>
           {fitted(interest.title, width - 120, size + 2)}
         </Label>
-        {change !== 0 && (
+        {figure && (
           <Label
-            at={{ x: width - PADDING, y: size + 3 }}
-            anchor="end"
-            size={size}
-            tone={isGain ? "good" : "neutral"}
+            at={isLarge ? { x: PADDING, y: linesY / 2 + 10 } : { x: width - PADDING, y: size + 3 }}
+            anchor={isLarge ? "start" : "end"}
+            size={isLarge ? 34 : size}
+            tone={change !== 0 && isGain ? "good" : "neutral"}
             isBold
           >
-            {`${figureText(100 * Math.abs(change), "%", 2)} ${isGain ? "better" : "worse"}`}
+            {figure}
           </Label>
         )}
-        {wrapText(positionText(interest, vote), width - 2 * PADDING, size)
-          .slice(0, 3)
-          .map((line, row) => (
-            <Label
-              key={line}
-              at={{ x: PADDING, y: agentsY + radiusIn(height) + size * (1.2 + 1.3 * row) }}
-              anchor="start"
-              size={size}
-            >
-              {line}
-            </Label>
-          ))}
+        {lines.slice(0, 3).map((line, row) => (
+          <Label
+            key={line}
+            at={{
+              x: PADDING,
+              y: isLarge ? linesY + 18 * row : agentsY + radiusIn(height) + size * (1.2 + 1.3 * row),
+            }}
+            anchor="start"
+            size={isLarge ? 15 : size}
+          >
+            {line}
+          </Label>
+        ))}
       </Box>
     </InterestColour>
   );

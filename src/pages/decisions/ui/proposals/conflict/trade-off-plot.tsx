@@ -10,13 +10,15 @@ import { fitted, placeText } from "../../../../../web/picture/search/scales.ts";
 import { Label, NodeShape } from "../../../../../web/picture/shapes.tsx";
 import type { Conflict, ConflictInterest, CoordinationData } from "../../../view/proposals/assigns.ts";
 import { titleOf } from "../activity-text.ts";
-import { type Area, type Axis, axisFor, placeLabels } from "./layout.ts";
+import { type Area, type Axis, axisFor, fitAxis, placeLabels } from "./layout.ts";
 import { handleOf, LimitLine } from "./limit-line.tsx";
 
 interface PlotProps {
   readonly data: CoordinationData;
   readonly conflict: Conflict;
   readonly area: Area;
+  /** A figure is small, and its chapter is about the limits, so its axes are never broken. */
+  readonly isFigure: boolean;
   readonly pair: Readonly<Record<"x" | "y", ConflictInterest>>;
   readonly onNextInterest: (along: "x" | "y") => void;
   readonly onLimit: ((interest: ConflictInterest, limit: number) => void) | undefined;
@@ -24,6 +26,7 @@ interface PlotProps {
 
 /** Labels beyond these would crowd the curve. The picture's description has every value. */
 const LABELS_MAX = 6;
+const LARGE_HEIGHT_MIN = 420;
 
 /** The stretch of an axis that is within the interest's limit, as its start and its length. */
 function allowedOn(
@@ -61,15 +64,16 @@ function axisTitle(
 }
 
 export function TradeOffPlot(props: PlotProps): ReactNode {
-  const { conflict, area, pair, onLimit } = props;
+  const { conflict, area, pair, isFigure, onLimit } = props;
+  const isLarge = !isFigure && area.height >= LARGE_HEIGHT_MIN;
   const frame = { x: 60, y: 60, width: area.width - 80, height: area.height - 104 };
-  const levelsOf = ({ id, limit }: ConflictInterest): readonly number[] => [
-    limit ?? 0,
-    ...conflict.points.flatMap(({ levels }) => levels[id] ?? []),
-  ];
+  const axisOf = ({ id, limit }: ConflictInterest, from: number, to: number): Axis => {
+    const levels = conflict.points.flatMap((point) => point.levels[id] ?? []);
+    return isFigure ? axisFor([limit ?? 0, ...levels], from, to) : fitAxis(levels, limit, from, to);
+  };
   const axes = {
-    x: axisFor(levelsOf(pair.x), frame.x, frame.x + frame.width),
-    y: axisFor(levelsOf(pair.y), frame.y + frame.height, frame.y),
+    x: axisOf(pair.x, frame.x, frame.x + frame.width),
+    y: axisOf(pair.y, frame.y + frame.height, frame.y),
   };
   const measured = conflict.points.flatMap((point): Mark | [] => {
     const [x, y] = [point.levels[pair.x.id], point.levels[pair.y.id]];
@@ -109,9 +113,9 @@ export function TradeOffPlot(props: PlotProps): ReactNode {
           <LimitLine {...line} />
         </InterestColour>
       ))}
-      <Points marks={marks} />
+      <Points {...{ marks, isLarge }} />
       <PointLabels
-        {...{ marks, frame, limits }}
+        {...{ marks, frame, limits, isLarge }}
         handles={lines.map(handleOf)}
         isUntried={conflict.isUntried}
       />
@@ -156,6 +160,17 @@ function Scale(
           </g>
         );
       })}
+      {axis.breakPlace !== undefined && (
+        <path
+          className="decisions-break"
+          transform={
+            isX
+              ? `translate(${axis.breakPlace} ${bottom}) rotate(90)`
+              : `translate(${frame.x} ${axis.breakPlace})`
+          }
+          d="M-8 0l16 -6M-8 6l16 -6"
+        />
+      )}
       {hasChoice ? (
         <Control label={`Show another interest on the ${along} axis`} onPress={() => onNextInterest(along)}>
           {title}
@@ -176,6 +191,7 @@ interface PointsProps {
   readonly limits: readonly Area[];
   readonly handles: readonly Area[];
   readonly isUntried: boolean;
+  readonly isLarge: boolean;
 }
 
 const TICK = 9;
@@ -183,7 +199,7 @@ const TICK = 9;
 const isNotable = ({ isInForce, isProposed, isBase }: Mark): boolean => isInForce || isProposed || isBase;
 const toneOf = ({ isInForce, isProposed }: Mark) => (isProposed && !isInForce ? "vote" : undefined);
 
-function Points({ marks }: Pick<PointsProps, "marks">): ReactNode {
+function Points({ marks, isLarge }: Pick<PointsProps, "marks" | "isLarge">): ReactNode {
   const isOrdered = marks.every(({ place }) => place.length === 1 && typeof place[0] === "number");
   const curve = isOrdered
     ? marks.filter(({ unknown }) => unknown === null).sort((a, b) => Number(a.place[0]) - Number(b.place[0]))
@@ -198,7 +214,7 @@ function Points({ marks }: Pick<PointsProps, "marks">): ReactNode {
             key={key}
             at={at}
             tone={toneOf(mark)}
-            radius={mark.isInForce || mark.isProposed ? 8 : 4.5}
+            radius={(mark.isInForce || mark.isProposed ? 8 : 4.5) * (isLarge ? 1.6 : 1)}
             fill="solid"
           />
         ) : (
@@ -216,7 +232,7 @@ function Points({ marks }: Pick<PointsProps, "marks">): ReactNode {
 }
 
 /** The labels of the plot's points. They are drawn last, so that no limit crosses them out. */
-function PointLabels({ marks, frame, limits, handles, isUntried }: PointsProps): ReactNode {
+function PointLabels({ marks, frame, limits, handles, isUntried, isLarge }: PointsProps): ReactNode {
   const labelled = marks
     .map((mark) => {
       const role = mark.isInForce
@@ -234,11 +250,20 @@ function PointLabels({ marks, frame, limits, handles, isUntried }: PointsProps):
     })
     .sort((a, b) => Number(b.isInForce) - Number(a.isInForce) || Number(b.isRequired) - Number(a.isRequired))
     .slice(0, LABELS_MAX);
-  const places = placeLabels(labelled, frame, limits, handles);
+  const size = isLarge ? 19 : 13;
+  const places = placeLabels(labelled, frame, limits, { handles, size });
   return (
     <g className="decisions-points">
       {isUntried || marks.length === 0 ? (
-        <Label at={{ x: frame.x + 12, y: frame.y + 24 }} anchor="start" tone="neutral">
+        <Label
+          at={
+            isLarge
+              ? { x: frame.x + frame.width - 12, y: frame.y + frame.height - 18 }
+              : { x: frame.x + 12, y: frame.y + 24 }
+          }
+          anchor={isLarge ? "end" : "start"}
+          tone="neutral"
+        >
           No trial has a result yet
         </Label>
       ) : null}
@@ -246,7 +271,13 @@ function PointLabels({ marks, frame, limits, handles, isUntried }: PointsProps):
         const at = places[index];
         return (
           at && (
-            <Label key={JSON.stringify(mark.place)} at={at} tone={toneOf(mark)} isBold={isNotable(mark)}>
+            <Label
+              key={JSON.stringify(mark.place)}
+              at={at}
+              {...(isLarge && { size })}
+              tone={toneOf(mark)}
+              isBold={isNotable(mark)}
+            >
               {mark.text}
             </Label>
           )
