@@ -13,6 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, type Locator, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { openQuiz } from "./frame.ts";
 import {
   joinClass,
   openPhone,
@@ -244,7 +245,7 @@ test("a phone can choose none of the options, and the quiz link leaves the tally
   const hasTally = (place: Page) =>
     place.evaluate(() => window.mabeam?.client.inputs().some(({ action }) => action.kind === "class_tally"));
   await expect.poll(() => hasTally(page)).toBe(true);
-  await page.keyboard.press("e");
+  await openQuiz(page);
   await page.getByRole("tab", { name: "Link" }).click();
   const link = await page.getByRole("link", { name: "Try it as a student" }).getAttribute("href");
   await page.close();
