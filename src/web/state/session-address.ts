@@ -130,14 +130,12 @@ export function followAddress(options: SessionOptions): AddressFollower {
   const stopUi = options.uiStore.subscribe((state, before) => {
     if (state.linkRefusals !== before.linkRefusals) link.refuse();
     // A page that is left before its address is written would get no entry for Back, or one without its newest parameters.
-    if (PLACES.every((key) => state[key] === before[key]))
-      hasUnwrittenParams ||= paramsChanged(state, before);
+    if (isSamePlace(state, before)) hasUnwrittenParams ||= paramsChanged(state, before);
     else if (lacksEntry() || hasUnwrittenParams) write(before);
     if (uiChanged(state, before)) schedule();
   });
   const stopRun = options.runStore.subscribe((state, before) => {
-    if (state.opened !== before.opened || addressChanged(state, before) || branchChanged(state, before))
-      schedule();
+    if (runChanged(state, before)) schedule();
   });
   return {
     resumePoint: () =>
@@ -268,6 +266,14 @@ function uiChanged(state: UiState, before: UiState): boolean {
     offerOf(state) !== offerOf(before) ||
     paramsChanged(state, before)
   );
+}
+
+function isSamePlace(state: UiState, before: UiState): boolean {
+  return PLACES.every((key) => state[key] === before[key]);
+}
+
+function runChanged(state: RunState, before: RunState): boolean {
+  return state.opened !== before.opened || addressChanged(state, before) || branchChanged(state, before);
 }
 
 function paramsChanged(state: UiState, before: UiState): boolean {
