@@ -118,7 +118,10 @@ export function repeatsResult(field: ChosenField | null, results: readonly Field
       own.has(atS) ? [[value, own.get(atS) ?? 0] as const] : [],
     );
     const [a, b] = pairs.find(([value, level]) => value !== 0 && level !== 0) ?? [0, 0];
-    return a !== 0 && pairs.every(([value, level]) => Math.abs(value / a - level / b) < 1e-6);
+    // The first points of any two curves are proportional.
+    return (
+      a !== 0 && pairs.length > 2 && pairs.every(([value, level]) => Math.abs(value / a - level / b) < 1e-6)
+    );
   });
 }
 

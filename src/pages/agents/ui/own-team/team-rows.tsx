@@ -108,7 +108,12 @@ function Body({
   const hasOthers = names.length > 1 && room >= OTHERS_FROM_WIDTH && rows.length <= OTHERS_UP_TO_ROWS;
   // A colour needs less room than a bar.
   const share = field?.type !== "number" ? 0.3 : names.length > 2 ? 0.48 : 0.68;
-  const valueWidth = value === undefined ? 0 : hasOthers ? Math.round(share * room) : room;
+  const valueWidth =
+    value === undefined
+      ? 0
+      : hasOthers
+        ? Math.max(SWATCH_WIDTH + VALUE_WIDTH + 26, Math.round(share * room))
+        : room;
   const others = fields === null ? "has not begun" : fieldsText(fields, field?.name);
   return (
     <g className="team-row" data-idle={!member.isWorking} data-copy={member.isCopy}>

@@ -25,7 +25,7 @@ export function describeKinds({ kinds }: Pick<OwnTeamData, "kinds">): string {
   return `${listed(kinds.map(({ name, count }) => `${count} ${name}`))} ${kinds.length === 1 && kinds[0]?.count === 1 ? "agent" : "agents"}`;
 }
 
-/** A number in at most `length` characters, with two significant digits if it is a fraction; undefined if it does not fit. */
+/** A number in at most `length` characters, rounded if it is a fraction; undefined if it does not fit, and empty for any other value. */
 export function abbreviateNumber(value: Fields[string] | undefined, length: number): string | undefined {
   if (typeof value !== "number") return "";
   const text = String(
