@@ -22,6 +22,7 @@ test("Events draws a crash, lists its key events, and explains a sentence of the
   await openPaused(page, `${SMALL}&do=3:kill:n2&t=8&lens=events`);
   const lanes = page.getByRole("region", { name: "Key events over time" });
   await expect(lanes.locator(".lane-incident")).toHaveCount(1);
+  await expect(lanes).toContainText(/n\d leads term \d/);
   await expect(page.getByRole("region", { name: "Incidents and decisions" })).toContainText(/Incident.*n2/);
   expect(await axeFindings(page)).toEqual([]);
   await expectTenToolsAtMost(page);

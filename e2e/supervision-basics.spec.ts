@@ -71,7 +71,10 @@ test("an agent's exit signal and restart are arrows between the processes that t
     "1. exit signal",
     "2. restart",
   ]);
-  await expect(tree.getByRole("treeitem", { name: /^distributed_supervisor/ })).toBeInViewport();
+  const restarter = tree.getByRole("treeitem", { name: /^distributed_supervisor/ });
+  await expect(restarter).toBeInViewport();
+  await expect(restarter).toHaveAttribute("data-shape", "supervisor");
+  await expect(page.locator(".page-intro")).toContainText("The distributed supervisor restarts the agents.");
   expect(await axeFindings(page)).toEqual([]);
   await page.getByLabel("Node", { exact: true }).selectOption({ index: 1 });
   await expect(tree).not.toContainText("went from");

@@ -56,6 +56,7 @@ const RECOVERIES: ReadonlySet<string> = new Set([
   "serving.requests_recovered",
 ]);
 const LABELS: ByEvent<string> = {
+  "alerts.raised": "{title}",
   "raft.leader_elected": "{node} leads term {term}",
   "variables.activated": "{variable:subject} is {value}",
   "serving.requests_failing": "{count:request|requests} failed in 1 s",

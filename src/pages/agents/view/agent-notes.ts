@@ -113,7 +113,6 @@ export function noteOf(
     const vote = proposal.votes.find((one) => one.agent === agent);
     if (vote?.stage === "late") return { text: "voted after the decision", tone: "neutral" };
     if (vote?.decision) return { text: BALLOTS[vote.decision], tone: "neutral" };
-    if (vote?.stage === "evaluating") return { text: "voting…", tone: "quiet" };
   }
   const trial = trialsIn(run, steps).at(-1);
   if (trial && nowUs - trial.atUs < SHOWN_US.trial)

@@ -4,6 +4,10 @@ import { Area, ComposedChart, XAxis, YAxis } from "recharts";
 import { pathOf, runsOf } from "./paths.ts";
 import { LINE } from "./style.ts";
 
+/** A solid line is the row's figure, and a dashed one its context. */
+const findStrokeWidth = (dash: string | undefined): number =>
+  dash && dash !== "none" ? LINE.strokeWidth : 2.25;
+
 export interface RowPlotLine {
   readonly name: string;
   readonly colour: string;
@@ -33,6 +37,7 @@ export const RowPlot = memo(function RowPlot({ lines, isStepped, width, height }
         <Area
           key={name}
           {...LINE}
+          strokeWidth={findStrokeWidth(dash)}
           data={points}
           dataKey="y"
           type={isStepped ? "stepAfter" : "linear"}
@@ -69,7 +74,7 @@ export function RowSketch({ lines, isStepped, width, height }: RowPlotProps): Re
               d={pathOf(runs)}
               fill="none"
               stroke={colour}
-              strokeWidth={LINE.strokeWidth}
+              strokeWidth={findStrokeWidth(dash)}
               strokeDasharray={dash}
             />
           </g>

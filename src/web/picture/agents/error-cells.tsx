@@ -8,7 +8,7 @@ export const ERROR_PERCENT_HIGH = 20;
 /** A disc fills its cell at this percentage. Beyond it, only its figure grows. */
 const ERROR_PERCENT_FULL = 25;
 /** The least radius of a disc that holds a text, by the text's length. */
-const TEXT_RADIUS = [0, 7.5, 9.5, 14, 17.5] as const;
+const TEXT_RADIUS = [0, 7.5, 9.5, 15, 18] as const;
 
 interface ErrorCellsProps extends BodySize {
   /** The percentage that it gets wrong of each class; null for a class without rows. */

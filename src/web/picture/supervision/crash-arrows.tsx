@@ -43,8 +43,7 @@ function routeFromBelow(from: PlacedItem, to: PlacedItem, layout: TreeLayout): C
 /** `side` is -1 for an arrow above the tree's edge, and 1 for one below it. */
 function routeArrow(
   kind: CrashArrow["kind"],
-  from: PlacedItem,
-  to: PlacedItem,
+  [from, to]: readonly [PlacedItem, PlacedItem],
   layout: TreeLayout,
   side: -1 | 1,
 ): CrashArrow {
@@ -74,9 +73,9 @@ export function routeCrash(layout: TreeLayout, route: CrashRoute | undefined): r
   const [parent, restarter] = [find(crashed.parent), find(route?.restarter)];
   const fromBelow = restarter && routeFromBelow(restarter, crashed, layout);
   return [
-    ...(parent ? [routeArrow("exit", crashed, parent, layout, fromBelow ? 1 : -1)] : []),
+    ...(parent ? [routeArrow("exit", [crashed, parent], layout, fromBelow ? 1 : -1)] : []),
     ...(restarter && restarter !== crashed
-      ? [fromBelow ?? routeArrow("restart", restarter, crashed, layout, 1)]
+      ? [fromBelow ?? routeArrow("restart", [restarter, crashed], layout, 1)]
       : []),
   ];
 }

@@ -202,15 +202,8 @@ interface ItemsProps extends Pick<ProcessTreeProps, "subject" | "onKey"> {
   readonly children: ReactNode;
 }
 
-function Items({
-  layout: { items, height, boxPx },
-  arrows,
-  width,
-  subject,
-  onPress,
-  onKey,
-  children,
-}: ItemsProps): ReactNode {
+function Items({ layout, arrows, width, subject, onPress, onKey, children }: ItemsProps): ReactNode {
+  const { items, height, boxPx } = layout;
   const prefix = useId();
   const [movedTo, setMovedTo] = useState<string | undefined>(undefined);
   const find = (id: string | null | undefined): PlacedItem | undefined =>

@@ -127,3 +127,16 @@ it("names the monitors if one of them is folded, and draws a link to a process i
   const monitors = ["n1/0", "n1/0/0/0/0"].map((row) => ({ kind: "monitored_by", row, label: "" }) as const);
   expect(splitRelations(layout, "n1", [link, ...monitors])).toEqual({ drawn: [link], named: monitors });
 });
+
+it("leads another process's restart of a temporary child in from below, past none of its siblings", () => {
+  const subject = "n1/0/0/0";
+  const rows = rowsOf(["Top", ["Pool", ["a"], ["b"], ["c"]], ["Placer"]], "n1", 0).map((row) => ({
+    ...row,
+    ...{ isDynamic: row.label === "Pool", restart: "temporary" },
+  }));
+  const assigns = { ...assignsOf(rows), crash: { ...CRASH, exited: [{ id: subject, isBack: true }] } };
+  const layout = layOutToFit(assigns, { ...PAGE, subject }, { width: 1200, height: 500 });
+  const { to, path } = routeCrash(layout, chooseCrashRoute(assigns, { ...PAGE, subject }))[1];
+  expect(layout.items.filter(({ level, y }) => level === to.level && y < to.y)).toHaveLength(2);
+  expect(Number(/V([\d.]+)$/.exec(path)?.[1])).toBeGreaterThan(to.y + layout.boxPx / 2);
+});
