@@ -242,7 +242,7 @@ function harmText({ failed, late, worstP95Ms, usesErrorBudget }: Impact, isOpen:
   if (failed > 0 && late && usesErrorBudget)
     return `${formatCount(failed + late)} requests were late or failed${suffix || " in this incident"}`;
   const verb = isOpen ? `${failed > 1 ? "have" : "has"} failed` : "failed";
-  if (failed > 0) return describeTotals(failed, 0).replace("failed", verb) + suffix;
+  if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}`;
   if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}`;
   return describeTotals(0, late) + suffix;
 }
