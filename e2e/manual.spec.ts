@@ -43,7 +43,8 @@ test("the address of a page or section that has moved opens its successor", asyn
     "cli.html#run---json": "reference/formats.html#run-result",
     "api.html#windowmabeam": "reference/api.html#windowmabeam",
     "dashboard.html#topology": "dashboard.html#pages",
-    "dashboard.html#features": "features.html#on-the-page",
+    "dashboard.html#features": "features.html#combine-features",
+    "topics.html#choose-a-topic": "features.html#choose-a-scenario",
   };
   for (const [old, current] of Object.entries(moves)) {
     await page.goto(manual + old, { waitUntil: "commit" });
