@@ -80,3 +80,24 @@ test("a chapter's goal reads a result of an example", async ({ page }, info) => 
   await shown.getByRole("slider", { name: "Contacts of each person" }).press("Home");
   await expect(shown).toContainText("Goal met", { timeout: 40_000 });
 });
+
+test("31 rows have their kinds and values, and seven values leave the chart its height", async ({ page }) => {
+  await withoutTypeChecker(page);
+  await page.setViewportSize({ width: 1440, height: 900 });
+  const text = `defmodule Host do
+  use MABEAM.Agent, count: 1
+  def init(_agent), do: %{day: "day 0"}
+end
+defmodule Guest do
+  use MABEAM.Agent, count: 30
+  def init(agent), do: %{day: "day #{rem(agent.index, 7)}"}
+end`;
+  const { reference, bytes } = attachmentOf("guests.ex", text);
+  const file = Buffer.from(bytes).toString("base64url");
+  await page.goto(`./#/run/platform?seed=1&t=2&set=code:${reference}&file=${file}`);
+  await page.getByRole("button", { name: "Run this code" }).click();
+  await expect(page.locator(".team-row").last()).toHaveText("Guestday 2", { timeout: 30_000 });
+  const chart = page.getByRole("region", { name: "Over time" });
+  await expect(chart.locator(".line-plot-figure")).toHaveCount(7);
+  expect((await chart.locator(".line-plot").boundingBox())?.height).toBeGreaterThan(80);
+});
