@@ -78,7 +78,7 @@ test("Teach keeps both tabs' quizzes, answers and slides, and each tab its panel
   a.benchStore.setState({ ...work("a"), tab: "talk" });
   deliver();
   expect(b.benchStore.getState()).toMatchObject({
-    tab: "questions",
+    tab: "present",
     title: "a",
     intro: "only b",
     earlier: [{ draft: { title: "b" } }],

@@ -48,7 +48,7 @@ function labelled(box: string, label: string, value: string): Shown[] {
   ]);
 }
 
-const rows = (): Shown[] => labelled(".board-row", "strong", "figcaption b");
+const rows = (): Shown[] => labelled(".board-row", "strong, figcaption > button", "figcaption b");
 
 /** The picture gives each node's queue, and Telemetry their sum. */
 function queuesIn(text: string): Shown[] {

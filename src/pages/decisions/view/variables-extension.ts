@@ -35,6 +35,7 @@ import { isProbation, type Trial } from "../../../platform/tuning/model/index.ts
 import { readActionMarks } from "../../shared/view/action-marks.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { type Offer, readOffers } from "../../shared/view/offers.ts";
+import { scorePointsOf } from "../../shared/view/score-points.ts";
 import { readTrialSpans } from "../../shared/view/trial-spans.ts";
 
 declare module "../../../host/assigns/platform.ts" {
@@ -66,6 +67,9 @@ export function createVariablesExtension(): ViewExtension<"variables"> {
     return {
       tuning: Object.fromEntries(rows),
       background: backgroundOf(run),
+      accuracy: scorePointsOf(run).flatMap(({ atS, accuracy }) =>
+        accuracy === null ? [] : { atUs: Math.round(atS * SECOND_US), ...accuracy },
+      ),
       metrics: Array.from(metrics.values(), ({ series, judged }) => ({ ...curveOf(run, series), judged })),
       actions: readActionMarks(
         run,

@@ -48,5 +48,5 @@ export const CAPTIONS = {
   rewind: () => "Telemetry has recorded everything. Rewind to the worst second.",
   past: () => "Every process, queue and model is exactly as it was.",
   end: () =>
-    "Did tuning help? Here are the same surge and crash, three times. The machines were simulated; the learning and the votes were real.",
+    "Here are the same surge and crash, three times. The machines were simulated; the learning and the votes were real.",
 } as const satisfies Readonly<Record<string, (facts: Facts) => string>>;

@@ -1,6 +1,7 @@
 /** The two kinds of row on the Variables tab: a metric, and a variable with the button that proposes a value for it. */
 
 import { type ReactNode, useMemo, useRef, useState } from "react";
+import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
 import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
 import { sentenceOf } from "../../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
@@ -48,6 +49,8 @@ export function MetricLine({
   const title =
     isScore && baselines?.metric === "r2" ? "Validation R²" : sentenceOf(curve.title).slice(0, -1);
   const value = readCurve(curve, cursorS);
+  const formatFigure = (figure: number): string =>
+    isScore ? FIGURES[baselines?.metric ?? "accuracy"].format(figure / 100) : figureText(figure, curve.unit);
   // The trials' measurements are drawn only for the time before the line begins.
   const row = useMemo(
     () => ({ ...curve, dots: curve.dots?.filter(({ atS }) => atS < (curve.timeS[0] ?? Infinity)) ?? [] }),
@@ -61,7 +64,7 @@ export function MetricLine({
         </p>
         <div className="board-figures">
           <b data-trouble={isOverLimit(curve, indexAt(curve, cursorS))}>
-            {value === null ? "–" : figureText(value, curve.unit)}
+            {value === null ? "–" : formatFigure(value)}
           </b>{" "}
           {curve.limit && <span className="board-limit-key">{curve.limit.label}</span>}
         </div>
