@@ -1,7 +1,6 @@
 /** The two kinds of row on the Variables tab: a metric, and a variable with the button that proposes a value for it. */
 
 import { type ReactNode, useMemo, useRef, useState } from "react";
-import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
 import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
 import { sentenceOf } from "../../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
@@ -9,7 +8,7 @@ import { listed, pluralize, SECOND_US } from "../../../../engine/base/index.ts";
 import type { Span } from "../../../../host/assigns/board.ts";
 import type { MetricCurve, VariableTuning } from "../../../../host/assigns/platform.ts";
 import type { VariablesAssigns } from "../../../../host/assigns/views.ts";
-import { baselinesText } from "../../../../web/picture/score.ts";
+import { baselinesText, scoreText } from "../../../../web/picture/score.ts";
 import { useBaselines } from "../../../../web/report/use-baselines.ts";
 import { type VariableValue, valueText } from "../../../../web/variables/variable-values.ts";
 import { unbroken } from "../../../../web/widgets/format.ts";
@@ -50,7 +49,7 @@ export function MetricLine({
     isScore && baselines?.metric === "r2" ? "Validation R²" : sentenceOf(curve.title).slice(0, -1);
   const value = readCurve(curve, cursorS);
   const formatFigure = (figure: number): string =>
-    isScore ? FIGURES[baselines?.metric ?? "accuracy"].format(figure / 100) : figureText(figure, curve.unit);
+    isScore ? scoreText(figure / 100, baselines?.metric === "r2") : figureText(figure, curve.unit);
   // The trials' measurements are drawn only for the time before the line begins.
   const row = useMemo(
     () => ({ ...curve, dots: curve.dots?.filter(({ atS }) => atS < (curve.timeS[0] ?? Infinity)) ?? [] }),
