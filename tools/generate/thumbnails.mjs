@@ -68,6 +68,7 @@ async function listExamples(page, scenarios) {
       if (!scenarios.includes(id)) examples.set(id, await card.locator(".scenario-name").innerText());
     }
     await page.reload();
+    await page.locator(PICTURE).first().waitFor({ timeout: 120_000 });
   }
   return examples;
 }
@@ -82,10 +83,10 @@ async function openExample(page, title) {
   await cards.filter({ has: page.getByText(title, { exact: true }) }).click();
   await page.waitForURL((url) => !url.hash.includes("supervision-basics"), { timeout: 120_000 });
   await page.locator(PICTURE).first().waitFor({ timeout: 120_000 });
-  await page.locator(".diagnosis-progress").waitFor({ state: "detached", timeout: 120_000 });
   const close = page.getByRole("button", { name: "Close the editor" });
   if (await close.isVisible()) await close.click();
   await skipAhead(page, 6);
+  await page.locator(".diagnosis-progress").waitFor({ state: "detached", timeout: 120_000 });
   await page.mouse.move(0, 0);
 }
 
