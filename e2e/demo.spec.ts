@@ -63,7 +63,7 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await expectSubject(page, "supervisor", ".supervisors-live > :first-child");
   await expect(cards(page)).toContainText("supervisor");
   await pass(page, "supervisor");
-  await expectSubject(page, "registry", '.ownership > [aria-label="Names"]');
+  await expectSubject(page, "registry", ".name-lookup");
   await expect(cards(page)).toContainText("Others find it again");
   await pass(page, "registry");
   await expectSubject(page, "roadmap", ".roadmap");
