@@ -86,7 +86,7 @@ async function openExample(page, title) {
   const close = page.getByRole("button", { name: "Close the editor" });
   if (await close.isVisible()) await close.click();
   await skipAhead(page, 6);
-  await page.locator(".diagnosis-progress").waitFor({ state: "detached", timeout: 120_000 });
+  await page.getByText("Diagnosing the project").first().waitFor({ state: "detached", timeout: 120_000 });
   await page.mouse.move(0, 0);
 }
 

@@ -1,5 +1,7 @@
 /** The forms below the picture: a proposal of the user's own, Byzantine agents, and the protocol with its settings. */
+
 import type { ReactNode } from "react";
+import { labelAgent } from "../../../../engine/base/index.ts";
 import type { PlatformParameters } from "../../../../platform/cluster/index.ts";
 import { BALLOT_HANDLINGS } from "../../../../platform/mabeam/protocols/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
@@ -166,7 +168,13 @@ export function OwnExperiments({ data, act }: FormProps): ReactNode {
   const { agents, behaviours } = data;
   const byzantine = agents.filter(({ behaviour }) => behaviour !== "correct");
   const fields: readonly Field[] = [
-    { name: "agent", label: "Agent", type: "choice", choices: agents.map(({ agent }) => agent) },
+    {
+      name: "agent",
+      label: "Agent",
+      type: "choice",
+      choices: agents.map(({ agent }) => agent),
+      titles: agents.map(({ agent }) => labelAgent(agent, "words")),
+    },
     { name: "behaviour", label: "Behaviour", type: "choice", choices: behaviours },
   ];
   return (
