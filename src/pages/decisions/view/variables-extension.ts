@@ -54,7 +54,7 @@ export function createVariablesExtension(): ViewExtension<"variables"> {
       const { name } = variable.spec;
       const [objectives, solos] = [objectivesOf(run, variable), readSoloTrials(run, variable)];
       const series = objectives.length > 0 ? readObjectiveSeries(nodes, name) : undefined;
-      if (series !== undefined)
+      if (series !== undefined && !series.hasPenalty)
         metrics.set(series.id, { series, judged: [...(metrics.get(series.id)?.judged ?? []), name] });
       const trials = [
         ...readTrialSpans(run, name, assigns.endUs).map(({ span, value }) => ({ span, value })),

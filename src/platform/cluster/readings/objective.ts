@@ -28,6 +28,7 @@ import {
   valuesOf,
 } from "../../tuning/model/index.ts";
 import { levelLog, readFacts, WINDOW_LOG } from "../tuning/evidence-log.ts";
+import { includesPenalty } from "./edition-2-latency.ts";
 import { figureIn } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";
 import { type Quantity, quantityOf } from "./quantity.ts";
@@ -42,6 +43,8 @@ export interface ObjectiveSeries {
   readonly source: "live" | "measure";
   readonly quantity: Quantity;
   readonly target: number | null;
+  /** Whether each failure enters the figures as a fixed penalty, so that they are no measured times. */
+  readonly hasPenalty?: boolean;
   /** With the agreed values: on most nodes, or as agents have measured it. */
   readonly current: readonly CurvePoint[];
   /** With other values: on a minority of the nodes, or in a trial of a measure. */
@@ -146,7 +149,16 @@ function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): Objectiv
     }
   }
   const quantity = quantityOf(nodes, goal, variables[0]?.spec.metric?.name);
-  return { id, source: "live", quantity, target: target && target * goalText(goal).scale, current, trials };
+  const hasPenalty = includesPenalty(nodes, goal);
+  return {
+    id,
+    source: "live",
+    quantity,
+    target: target && target * goalText(goal).scale,
+    current,
+    trials,
+    ...(hasPenalty && { hasPenalty }),
+  };
 }
 
 function ofMeasure(nodes: readonly Node[], { spec }: FeatureVariable): ObjectiveSeries {
