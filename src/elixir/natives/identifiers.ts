@@ -9,7 +9,7 @@
 
 /**
  * `System.unique_integer` repeats its values after a node restarts, as on the BEAM, but an application needs
- * [edition 2](docs/editions.md#what-edition-2-changes) for that.
+ * [edition 2](docs/editions.md#the-editions) for that.
  *
  * @difference Processes
  */

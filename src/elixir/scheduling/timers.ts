@@ -5,7 +5,7 @@
 
 /**
  * A timer or timeout ends with the first millisecond that begins after its time, as on an idle BEAM. An application needs
- * [edition 2](docs/editions.md#what-edition-2-changes) for that.
+ * [edition 2](docs/editions.md#the-editions) for that.
  *
  * @difference Tables and time
  */
