@@ -4,6 +4,7 @@ import { readFactors } from "../analysis/experiments/factors.ts";
 import { summarise } from "../analysis/experiments/summary.ts";
 import { planSweep, SWEEP_RUNS_MAX, type SweepJob, type SweepPlan } from "../analysis/experiments/sweep.ts";
 import { type AnsweredPoint, answerSweep } from "../analysis/experiments/sweep-answer.ts";
+import { runRefinedSweep } from "../analysis/experiments/sweep-refinement.ts";
 import { marksOf, markText, type SweepRun } from "../analysis/experiments/sweep-runs.ts";
 import { answerText } from "../analysis/experiments/sweep-text.ts";
 import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
@@ -41,8 +42,8 @@ interface MeasureOptions extends Omit<RunOptions, "seed"> {
   /** Your own metrics, by name. Each reads the final state of a run; undefined means no value. */
   readonly metrics?: Readonly<Record<string, (cluster: Cluster) => number | undefined>> | undefined;
   /**
-   * The values to try, by the name of a parameter, a setting or a variable. "auto" chooses round ones. Several names give
-   * all combinations, up to 1000 runs in all.
+   * The values to try, by the name of a parameter, a setting or a variable. "auto" chooses round ones, and refines
+   * around the best. Several names give all combinations, up to 1000 runs in all.
    */
   readonly vary?: Readonly<Record<string, readonly Value[] | "auto">> | undefined;
   /** The metric that values are compared by. Default: the first of the scenario's own that tells them apart. */
@@ -120,14 +121,23 @@ export async function measureScenario(
   const first = firstOfSeeds(options.firstSeed ?? 1, count);
   const settings = settingsOf(await openScenario(scenario, options.parameters), { ...options, seed: first });
   orThrow(await prepareInputs(settings.inputs));
-  const plan = planOf(
+  const planned = planOf(
     settings,
     options,
     Array.from({ length: count }, (_, i) => first + i),
   );
-  const finished = plan.jobs.map((job) => runJob(job, settings, options));
-  const measured = finished.map(({ run }) => run);
-  const runs = finished.flatMap(({ report }) => report ?? []);
+  const reports = new Map<SweepRun, RunReport | undefined>();
+  const runAndKeepReport = (job: SweepJob): SweepRun => {
+    const { run, report } = runJob(job, settings, options);
+    reports.set(run, report);
+    return run;
+  };
+  const { plan, runs: measured } = await runRefinedSweep(
+    planned,
+    (_plan, jobs) => Promise.resolve(jobs.map(runAndKeepReport)),
+    options.compareBy,
+  );
+  const runs = measured.flatMap((run) => reports.get(run) ?? []);
   if (options.vary === undefined) return { runs, metrics: metricsOf(measured) };
   return { runs, metrics: {}, sweep: sweepOf(plan, measured, options) };
 }

@@ -29,6 +29,7 @@ const TRAINING_VARIABLES = [
   ["momentum", "momentum"],
   ["batch_size", "batchSize"],
 ] as const;
+const PROBES = 32;
 const BOOT_STEP_US = SECOND_US / 100;
 
 /** Lists the factors, with the likeliest choice first: the variables, then the scenario's parameters, then the settings. */
@@ -118,8 +119,24 @@ function featureFactors({ nodes, scenario, parameters }: World): readonly Factor
     .map(({ spec, definition: { setting }, validate }): Factor => {
       const domain = withSuggestions(domainOf(spec), true);
       const suggested = domain.suggested.filter((value) => validate?.(value) === undefined);
-      return { kind: "variable", ...variableWords(scenario, spec.name), setting, ...domain, suggested };
+      const isPartial = validate && listProbes(domain).some((value) => validate(value) !== undefined);
+      const words = variableWords(scenario, spec.name);
+      return {
+        kind: "variable",
+        ...words,
+        setting,
+        ...domain,
+        suggested,
+        ...(isPartial && { hasInvalidValues: true }),
+      };
     });
+}
+
+/** Evenly spaced values and their successors, which show whether a setting accepts its whole range. */
+function listProbes({ min, max, isWhole }: Domain): readonly number[] {
+  if (min === undefined || max === undefined) return [];
+  const values = Array.from({ length: PROBES }, (_, i) => min + ((max - min) * i) / PROBES);
+  return isWhole ? values.flatMap((value) => [Math.floor(value), Math.floor(value) + 1]) : values;
 }
 
 function trainingFactors(scenario: Scenario, parameters: readonly Factor[]): readonly Factor[] {

@@ -31,6 +31,20 @@ export function suggestedValues(range: NumberRange, isSearchRange: boolean): rea
   return [current, ...thinned(others, SUGGESTED_MAX - 1)].sort((a, b) => a - b);
 }
 
+/** A round value near the middle of a gap, on a logarithmic scale if both ends are positive; undefined if the gap has no value. */
+export function pickValueBetween(
+  low: number,
+  high: number,
+  { isWhole }: Pick<NumberRange, "isWhole">,
+): number | undefined {
+  const middle = low > 0 ? Math.sqrt(low * high) : (low + high) / 2;
+  const tolerance = Math.min(middle - low, high - middle) / 3;
+  const rounded = [1, 2, 3, 6].map((digits) => Number(middle.toPrecision(digits)));
+  const value = rounded.find((one) => Math.abs(one - middle) <= tolerance) ?? middle;
+  const picked = isWhole ? Math.round(value) : value;
+  return picked > low && picked < high ? picked : undefined;
+}
+
 function nearCurrent({
   current,
   min = -Infinity,

@@ -35,6 +35,8 @@ export interface Factor extends VariableWords {
   readonly isWhole?: boolean | undefined;
   readonly choices?: readonly SweepValue[] | undefined;
   readonly suggested: readonly SweepValue[];
+  /** Whether the setting refuses some values within its limits, such as odd ones. A sweep then adds no values of its own. */
+  readonly hasInvalidValues?: true;
 }
 
 export interface Sweep extends Omit<RunOrder, "seed"> {

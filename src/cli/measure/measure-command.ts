@@ -3,6 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { SWEEP_RUNS_MAX } from "../../analysis/experiments/sweep.ts";
 import { answerSweep } from "../../analysis/experiments/sweep-answer.ts";
+import { runRefinedSweep } from "../../analysis/experiments/sweep-refinement.ts";
 import { isComparable, marksOf } from "../../analysis/experiments/sweep-runs.ts";
 import { sweepCsv } from "../../analysis/experiments/sweep-table.ts";
 import { findResult } from "../../engine/world/run-result.ts";
@@ -22,8 +23,8 @@ Repeats a run on several seeds, with each value of a parameter, a setting or a v
 SCENARIO is as for run: a built-in id, your own FILE.ts or FILE.py, or Elixir files or a project folder.
 The first line of the output is the answer, and a table follows. Without --vary, the table has every result of the run.
 
-  --vary NAME=A,B,C the values to try; --vary NAME chooses them. Repeat the option for all combinations. A variable is
-                    held fixed, and the agents' own result on the same seeds stands beside it
+  --vary NAME=A,B,C the values to try; --vary NAME chooses them, and refines around the best. Repeat the option for all
+                    combinations. A variable is held fixed, and the agents' own result on the same seeds stands beside it
   --seeds N         how many seeds for each value (default ${DEFAULT_SEEDS}). All runs together may be at most ${SWEEP_RUNS_MAX}
   --result ID       the result to compare the values by (default: the first that tells them apart)
   --csv FILE        write one row for each run, with all its results
@@ -42,10 +43,14 @@ export const measureCommand: CommandBody = {
     if (!parsed.ok) return fail(parsed.error);
     const planned = await measurePlanOf(parsed.value);
     if (!planned.ok) return fail(planned.error);
-    const { run, sweep, where, resultId, csvPath } = planned.value;
+    const { run, sweep: first, where, resultId, csvPath } = planned.value;
     if (typeof where !== "number") noteUnused(parsed.value, ["threads"], "with --nats");
-    for (const text of [...notesOf(run, []), ...describeRepeatedValues(sweep)]) note(text);
-    const runs = await runJobs(sweep, where);
+    for (const text of [...notesOf(run, []), ...describeRepeatedValues(first)]) note(text);
+    const { plan: sweep, runs } = await runRefinedSweep(
+      first,
+      (plan, jobs) => runJobs({ ...plan, jobs }, where),
+      resultId,
+    );
     const answer = answerSweep(sweep, runs, resultId);
     if (resultId !== undefined && findResult(answer.results, resultId) === undefined)
       note(`no run has a value for ${resultId}, so --result has no effect`);

@@ -47,12 +47,15 @@ export function planOf(form: SweepForm, factors: readonly Factor[], base: BaseRu
   const { seed, inputs, ...run } = base;
   const first = Math.min(seed, SEED_MAX - count + 1);
   const values = form.values.split(",").filter((text) => text.trim() !== "");
+  const factor = findFactor(factors, form.vary);
+  // The suggested values are the sweep's own choice, which it may refine.
+  const isSuggested = factor.ok && form.values === factor.value.suggested.join(", ");
   const sweep = {
     ...run,
     inputs: inputs.filter(({ atUs }) => atUs <= untilUs),
     untilUs,
     seeds: Array.from({ length: count }, (_, i) => first + i),
-    vary: [{ name: form.vary, values }],
+    vary: [{ name: form.vary, values: isSuggested ? undefined : values }],
   };
   const plan = planSweep(sweep, factors);
   return plan.ok ? plan : err(`Cannot run: ${plan.error}.`);

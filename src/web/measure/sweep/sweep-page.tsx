@@ -43,7 +43,7 @@ export function PageComponent({ assigns: { factors }, params, setParams }: PageP
   const start = (): void => {
     setHasTried(!plan.ok);
     change({});
-    if (plan.ok) void startSweep(plan.value, baseKey);
+    if (plan.ok) void startSweep(plan.value, baseKey, resultId);
   };
   useEffect(() => (params["starts"] === true ? start() : undefined));
   useEffect(dismissWayBack, []);

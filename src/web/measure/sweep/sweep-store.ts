@@ -2,12 +2,13 @@
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { SweepPlan } from "../../../analysis/experiments/sweep.ts";
+import { runRefinedSweep } from "../../../analysis/experiments/sweep-refinement.ts";
 import { createExperimentPool, type ExperimentPool, poolSizeFor } from "../../../host/experiment-pool.ts";
-import { runSweep } from "../../../host/experiments.ts";
+import { runSweep, type SweepProgress } from "../../../host/experiments.ts";
 import { startExperimentWorker } from "../../../host/start-experiment-worker.ts";
 import type { MeasureRun } from "../../state/experiment-store.ts";
 
-export interface StartedSweep extends MeasureRun {
+export interface StartedSweep extends Omit<MeasureRun, "events"> {
   /** Identifies the run that it repeats. */
   readonly baseKey: string;
 }
@@ -18,15 +19,32 @@ export const sweepStore: StoreApi<{ readonly sweep: StartedSweep | null }> = cre
 
 let current: ExperimentPool | undefined;
 
-export async function startSweep(plan: SweepPlan, baseKey: string): Promise<void> {
+export async function startSweep(first: SweepPlan, baseKey: string, resultId?: string): Promise<void> {
   stopSweep();
   const pool = createExperimentPool(startExperimentWorker, poolSizeFor(navigator.hardwareConcurrency ?? 1));
   current = pool;
-  sweepStore.setState({ sweep: { status: "running", plan, baseKey, share: 0, events: 0, runs: [] } });
-  await runSweep(pool, plan, (progress) => {
-    const status = progress.runs.length === plan.jobs.length ? "done" : "running";
-    if (current === pool) sweepStore.setState({ sweep: { status, plan, baseKey, ...progress } });
-  });
+  const show = (state: Omit<StartedSweep, "baseKey">): void => {
+    if (current === pool) sweepStore.setState({ sweep: { ...state, baseKey } });
+  };
+  const finished = await runRefinedSweep(
+    first,
+    async (plan, jobs, earlier) => {
+      let shown = earlier;
+      const showRound = ({ share, runs }: Omit<SweepProgress, "events">): void => {
+        const done = earlier.length + share * jobs.length;
+        // A new array only when a run has finished, because the page computes the answer again for each.
+        if (earlier.length + runs.length > shown.length) shown = [...earlier, ...runs];
+        // The last run is shown with the next round or the end, so that an answer is never called final and then changed.
+        if (runs.length < jobs.length)
+          show({ status: "running", plan, share: done / plan.jobs.length, runs: shown });
+      };
+      showRound({ share: 0, runs: [] });
+      const runs = await runSweep(pool, { ...plan, jobs }, showRound);
+      return current === pool ? runs : [];
+    },
+    resultId,
+  );
+  show({ status: "done", share: 1, ...finished });
   if (current === pool) stopSweep();
 }
 
