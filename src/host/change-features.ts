@@ -20,9 +20,10 @@ export async function changeFeatures(change: FeatureChange): Promise<Reply<Carri
   if (!after.ok) return after;
   const kept: Record<string, ParameterValue> = { ...chosen };
   const resets: string[] = [];
-  for (const [name, initial] of Object.entries(defaultsOf(before.value.parameters, parameters))) {
+  const defaults = defaultsOf(before.value.parameters, parameters);
+  for (const { name } of before.value.parameters) {
     const value = parameters[name];
-    const isSet = value !== undefined && (value !== initial || name === CODE_PARAMETER);
+    const isSet = value !== undefined && (value !== defaults[name] || name === CODE_PARAMETER);
     if (!isSet || name === WITH_PARAMETER || after.value.parameters.every((spec) => spec.name !== name))
       continue;
     const checked = resolveParameters(after.value, { [name]: value });

@@ -45,7 +45,8 @@ export function readFactors(
   if (problem !== undefined) return err(problem);
   const edition = editionIn(scenario.parameters, parameters);
   const specs = scenario.parameters.filter(
-    (spec) => !belongsToFile(spec) && !spec.isEdition && !spec.isSet && !isTooNew(spec, edition),
+    (spec) =>
+      !belongsToFile(spec) && !spec.isEdition && !spec.isSet && !spec.isOptional && !isTooNew(spec, edition),
   );
   const ofParameters = specs.map((spec) =>
     parameterFactor(spec, parameters[spec.name] ?? defaultOf(spec, edition)),

@@ -86,16 +86,24 @@ export function defaultOf(spec: ParameterSpec, edition = FIRST_EDITION): Paramet
   return row?.[1] ?? spec.initial;
 }
 
+/** Whether a run that does not set this parameter lacks it. */
+export function isLeftOut({ isOptional, initial }: ParameterSpec): boolean {
+  return isOptional === true && initial === "";
+}
+
 /** The default of every parameter in the edition of `given`. */
 export function defaultsOf(specs: readonly ParameterSpec[], given: Parameters): Parameters {
   const edition = editionIn(specs, given);
-  const defaults = specs.map((spec) => [spec.name, defaultOf(spec, edition)]);
+  const defaults = specs
+    .filter((spec) => !isLeftOut(spec))
+    .map((spec) => [spec.name, defaultOf(spec, edition)]);
   return { ...blankParameters(specs), ...Object.fromEntries(defaults) };
 }
 
 /** The values that differ from their defaults. They resolve to the same run as `given`. */
 export function overridesIn(specs: readonly ParameterSpec[], given: Parameters): Parameters {
-  const defaults = defaultsOf(specs, given);
+  const empty = specs.filter(isLeftOut).map(({ name }) => [name, ""]);
+  const defaults: Parameters = { ...Object.fromEntries(empty), ...defaultsOf(specs, given) };
   const entries = Object.entries(withEditionNumber(specs, given));
   return Object.fromEntries(entries.filter(([name, value]) => value !== defaults[name]));
 }

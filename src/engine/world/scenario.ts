@@ -13,6 +13,7 @@ import {
   blankParameters,
   defaultOf,
   editionIn,
+  isLeftOut,
   isTooNew,
   whyNoEdition,
   withEditionNumber,
@@ -50,6 +51,8 @@ export interface ParameterSpec {
   readonly choices?: readonly string[];
   /** A set of names. It is stored sorted and joined with "+", however it was written. */
   readonly isSet?: boolean;
+  /** A text that a run's parameters leave out while it is empty, so that adding it changes no journal, link or report. */
+  readonly isOptional?: boolean;
   /** Parameters with the same group are folded away under this heading in forms. */
   readonly group?: string;
   /** Makes it a file parameter (see attachments.ts); `accept` lists the file name extensions. */
@@ -334,6 +337,7 @@ export function resolveParameters(
     if (problem !== undefined) return { ok: false, error: problem };
     if (isTooNew(spec, edition) && chosen !== spec.initial)
       return { ok: false, error: `${spec.name} needs edition ${spec.sinceEdition} or later` };
+    if (chosen === "" && isLeftOut(spec)) continue;
     value[spec.name] = spec.isSet === true ? namesIn(chosen).join("+") : chosen;
   }
   return { ok: true, value };

@@ -56,8 +56,8 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
 /** The value of `--set`: NAME=VALUE pairs separated by commas. */
 export function parseSettings(text: string | undefined): Result<Parameters> {
   const settings = new Map<string, number | string | boolean>();
-  // The commas of a list of features do not end the pair.
-  const joined = text?.replace(/(?<=^|,)with=[^=]*(?=,|$)/g, (pair) => pair.replaceAll(",", "+"));
+  // The commas of a list of features or of ranges do not end the pair.
+  const joined = text?.replace(/(?<=^|,)(?:with|ranges)=[^=]*(?=,|$)/g, (pair) => pair.replaceAll(",", "+"));
   for (const part of joined?.split(",") ?? []) {
     const [, name, word] = /^([^=]+)=(.*)$/s.exec(part)?.map((piece) => piece.trim()) ?? [];
     if (name === undefined || word === undefined)

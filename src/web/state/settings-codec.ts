@@ -31,7 +31,9 @@ export function readSettings(
   if (text === undefined || text === "") return {};
   const parameters: Record<string, number | string | boolean> = {};
   for (const part of text.split(";")) {
-    const [name, value, ...rest] = part.split(":").map((piece) => decode(piece) ?? "");
+    // The value of `ranges` has colons of its own, which people do not encode when they type it.
+    const pieces = part.startsWith("ranges:") ? ["ranges", part.slice("ranges:".length)] : part.split(":");
+    const [name, value, ...rest] = pieces.map((piece) => decode(piece) ?? "");
     if (!name || value === undefined || value === "" || rest.length > 0) {
       problems.push(`“${part}” is not a setting: write name:value, such as taskEveryMs:2000.`);
       continue;

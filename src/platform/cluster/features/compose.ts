@@ -12,13 +12,13 @@ import {
   variablesIn,
 } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
-import { variablesOfFeatures } from "../../tuning/model/index.ts";
+import { RANGES_PARAMETER, variablesOfFeatures } from "../../tuning/model/index.ts";
 import { whyNotWithOwnTeam, withoutTraining } from "../own-agents/scenario.ts";
 import { withReport } from "../readings/table-scores.ts";
 import { clusterCode, whyVariablesMisfit } from "../setup/cluster.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";
 import { targetOf } from "../tuning/targets.ts";
-import { hasLoop, hasTuningParameter } from "../tuning/wiring.ts";
+import { hasLoop, hasRangesParameter, hasTuningParameter } from "../tuning/wiring.ts";
 import type { PlatformFeature } from "./feature.ts";
 import { inOrder } from "./layout.ts";
 import { keepHiddenDefaults, removeHiddenNames } from "./own-names.ts";
@@ -93,9 +93,10 @@ function compose(platform: Scenario, preset: Preset, given: readonly PlatformFea
     ]);
   const platformGroup = preset.summary && "Platform";
   const defaults = { ...layered("defaults"), ...(added.length === 0 && preset.defaultsAlone) };
-  const platformParameters = base.parameters.filter(
-    (spec) => spec !== TUNING_PARAMETER || hasTuningParameter(features),
-  );
+  const platformParameters = [
+    ...base.parameters.filter((spec) => spec !== TUNING_PARAMETER || hasTuningParameter(features)),
+    ...(hasRangesParameter(features) ? [RANGES_PARAMETER] : []),
+  ];
   const parameters = [
     ...composeParameters(platformParameters, { own, added }, defaults, platformGroup),
     ...(rival === undefined ? [editionSpec(preset.edition)] : []),
@@ -193,8 +194,9 @@ function whyNotTunable(
   const live = features
     .flatMap(({ variables = [] }) => variables)
     .find(({ objective }) => objective !== undefined);
-  if (live === undefined) return undefined;
-  if (hasLoop(parameters)) return whyVariablesMisfit(parameters, resources, features);
+  if (live === undefined && !(RANGES_PARAMETER.name in parameters && hasRangesParameter(features)))
+    return undefined;
+  if (live === undefined || hasLoop(parameters)) return whyVariablesMisfit(parameters, resources, features);
   return `the variable ${live.name} has an objective, which edition 1 cannot tune; use definePlatform({ edition: "latest" }) or --set edition=latest`;
 }
 

@@ -21,7 +21,7 @@ import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
 import { SERVICE_LEVEL_OBJECTIVES, type ServiceLevelObjective } from "../slo/objective.ts";
 import { SLO_MONITORING, withObjectiveHooks } from "../slo/wiring.ts";
-import { tuningHooks } from "../tuning/wiring.ts";
+import { applyRanges, startSettings, tuningHooks } from "../tuning/wiring.ts";
 import { chainRoles } from "./chain-roles.ts";
 import { ADDED_OUTSIDE_NODE, outsideSupervisor } from "./deployment.ts";
 import { EXTRA_NODE_MONITORING } from "./extra-node-monitor.ts";
@@ -56,7 +56,7 @@ export function extendCluster(
     feature.variablesIn ? { ...feature, variables: feature.variablesIn(setupOf(feature)) } : feature,
   );
   const defined = variablesOfFeatures(owners, parameters);
-  const variables = defined.ok ? defined.value : mistake(defined.error);
+  const variables = applyRanges(defined.ok ? defined.value : mistake(defined.error), features, parameters);
   const hooks = [
     ...(parameters.resilience === "on" ? [RESILIENCE.add(true)] : []),
     ...(editionOf(parameters).fencing === "durable" ? [DURABLE_FENCING.add(true)] : []),
@@ -84,7 +84,7 @@ export function extendCluster(
     operations: parts.flatMap(({ operations = [] }) => operations),
     catalogue: Object.assign({}, ...parts.map(({ catalogue }) => catalogue)),
     metrics: parts.flatMap(({ metrics = [] }) => metrics),
-    settings: parts.flatMap(({ settings = [] }) => settings),
+    settings: parts.flatMap(({ settings = [] }) => startSettings(settings, variables)),
     agentSettings: Object.assign({}, ...parts.map(({ agentSettings }) => agentSettings)),
     ...(role && { role }),
   };

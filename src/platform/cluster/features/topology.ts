@@ -5,9 +5,10 @@ import { defaultsOf } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LinkBetween } from "../../../engine/world/link-state.ts";
 import type { ParameterSpec, Scenario } from "../../../engine/world/scenario.ts";
+import { RANGES_PARAMETER } from "../../tuning/model/index.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";
-import { hasTuningParameter } from "../tuning/wiring.ts";
+import { hasRangesParameter, hasTuningParameter } from "../tuning/wiring.ts";
 import { outsideSupervisor } from "./deployment.ts";
 import { withMonitor } from "./extra-node-monitor.ts";
 import type { FeatureLayout, PlatformFeature } from "./feature.ts";
@@ -34,6 +35,7 @@ export function composeTopology(
   // An edition reaches the hash only through what it changes.
   unhashed.push(...specs.flatMap(({ name, isEdition }) => (isEdition ? name : [])));
   if (hasTuningParameter(features)) unhashed.push(TUNING_PARAMETER.name);
+  if (hasRangesParameter(features)) unhashed.push(RANGES_PARAMETER.name);
   const each = <T>(
     parameters: PlatformParameters,
     read: (feature: PlatformFeature, layout: FeatureLayout) => T | undefined,

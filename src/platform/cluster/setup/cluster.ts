@@ -85,7 +85,7 @@ import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts
 import { BENCHMARK_SAMPLES } from "../test-suites/operations.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
-import { installLoop, withLoop } from "../tuning/wiring.ts";
+import { installLoop, RangesError, withLoop } from "../tuning/wiring.ts";
 import { editionOf } from "./editions.ts";
 import { CLUSTER_EVENTS } from "./events.ts";
 import { MAX_VOTERS, SUPERVISION_SETTINGS } from "./hooks.ts";
@@ -290,11 +290,14 @@ export function whyVariablesMisfit(
   resources: Resources,
   features: readonly PlatformFeature[],
 ): string | undefined {
-  const extended = extendCluster(features, given, resources);
+  let extended: ReturnType<typeof extendCluster> | undefined;
   try {
+    extended = extendCluster(features, given, resources);
     withTuning(given, extended);
     return undefined;
   } catch (error) {
+    // Any other mistake in building a feature keeps its stack, from which the editor reads the line.
+    if (extended === undefined && !(error instanceof RangesError)) throw error;
     return (error as Error).message;
   }
 }

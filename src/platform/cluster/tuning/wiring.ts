@@ -4,7 +4,12 @@ import { mistake } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import { namedServer } from "../../../engine/otp/index.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import { type ConfigSchema, installPins, pinsModule } from "../../foundation/config/index.ts";
+import {
+  type ConfigSchema,
+  installPins,
+  pinsModule,
+  type SettingSpec,
+} from "../../foundation/config/index.ts";
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { type HookValue, hookModules } from "../../foundation/hooks/index.ts";
 import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
@@ -12,7 +17,16 @@ import { EDITION_2_RULES } from "../../tuning/edition-2/index.ts";
 import { LIVE_RULES } from "../../tuning/live/index.ts";
 import { withTuningLoop } from "../../tuning/log/index.ts";
 import type { FeatureVariable } from "../../tuning/model/index.ts";
-import { createLoop, type DeclaredInterests, LOOP, TUNER } from "../../tuning/model/index.ts";
+import {
+  createLoop,
+  type DeclaredInterests,
+  LOOP,
+  parseRanges,
+  RANGES_PARAMETER,
+  TUNER,
+  takesRange,
+  withRange,
+} from "../../tuning/model/index.ts";
 import type { ClusterExtension, PlatformFeature } from "../features/feature.ts";
 import { ADDED_ALERT_RULES, conditionRule } from "../foundation/alert-rules.ts";
 import type { MachineGuard } from "../model/team-machine.ts";
@@ -29,6 +43,42 @@ import { SEARCH_OFF, STRATEGY } from "./strategy.ts";
 /** A user's feature with a parameter of the same name keeps it, and the platform then has none. */
 export function hasTuningParameter(features: readonly PlatformFeature[]): boolean {
   return !features.some(({ parameters }) => parameters?.some(({ name }) => name === TUNING_PARAMETER.name));
+}
+
+/** Only a run with live variables has the parameter `ranges`. A user's parameter of the same name wins. */
+export function hasRangesParameter(features: readonly PlatformFeature[]): boolean {
+  return (
+    features.some(({ variables, variableTargets }) => variableTargets ?? variables?.some(takesRange)) &&
+    !features.some(({ parameters }) => parameters?.some(({ name }) => name === RANGES_PARAMETER.name))
+  );
+}
+
+/** Applies the parameter `ranges`. Throws if its text is wrong. */
+export function applyRanges(
+  variables: readonly FeatureVariable[],
+  features: readonly PlatformFeature[],
+  parameters: Parameters,
+): readonly FeatureVariable[] {
+  const text = parameters[RANGES_PARAMETER.name];
+  if (text === undefined || !hasRangesParameter(features)) return variables;
+  const parsed = parseRanges(String(text), variables);
+  if (!parsed.ok) throw new RangesError(`ranges: ${parsed.error}`);
+  return variables.map((one) =>
+    withRange(
+      one,
+      parsed.value.find(({ name }) => name === one.spec.name),
+    ),
+  );
+}
+
+export class RangesError extends Error {}
+
+/** A setting starts with the value that `ranges` gives its variable. */
+export function startSettings(settings: ConfigSchema, variables: readonly FeatureVariable[]): ConfigSchema {
+  return settings.map((setting) => {
+    const range = variables.find(({ definition }) => definition.setting === setting.path)?.range;
+    return range === undefined ? setting : ({ ...setting, initial: range.start } as SettingSpec);
+  });
 }
 
 export function hasLoop(parameters: Parameters): boolean {

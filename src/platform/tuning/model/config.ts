@@ -14,6 +14,7 @@ import type {
 import { RELATIVE_COST, type VariableSpec } from "../../mabeam/variables/index.ts";
 import type { FeatureVariable } from "./feature-variable.ts";
 import type { Interest } from "./interests.ts";
+import { narrowToRange } from "./ranges.ts";
 import type { Slo } from "./readings.ts";
 import type { LiveRules } from "./rules.ts";
 import type { Source } from "./state.ts";
@@ -35,6 +36,7 @@ export interface Goal {
 export interface LiveStudy {
   /** The name of its first variable. */
   readonly id: string;
+  /** Their limits are those within which agents move, which the parameter `ranges` may have narrowed. */
   readonly variables: readonly FeatureVariable[];
   readonly objective: Goal;
   readonly target: number | null;
@@ -125,7 +127,7 @@ export function createLoop({ metrics, declared, ...given }: Given): Loop {
     });
   const idOf = (one: FeatureVariable): string => `${objectiveOf(one).key} ${objectiveOf(one).isMaximized}`;
   const studies = [...new Set(live.map(idOf))].map((id): LiveStudy => {
-    const variables = live.filter((one) => idOf(one) === id);
+    const variables = live.filter((one) => idOf(one) === id).map(narrowToRange);
     const first = variables[0] as FeatureVariable;
     const loads = variables.flatMap(({ definition: { load }, spec }) =>
       load === undefined ? [] : goalOf(metrics, `variable ${spec.name}`, { metric: load, statistic: "rate" }),

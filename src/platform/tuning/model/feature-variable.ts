@@ -13,6 +13,7 @@ import {
   type VariableValue,
 } from "../../mabeam/variables/index.ts";
 import { specOf } from "./check-definition.ts";
+import type { VariableRange } from "./ranges.ts";
 
 /** The defaults of a measured variable: calls of `measure` for one value, and the virtual time of each. */
 export const SAMPLES = 8;
@@ -23,6 +24,8 @@ type Agent = Omit<TuningContext, "parameters">;
 export interface FeatureVariable extends VariableFunctions {
   readonly definition: VariableDefinition;
   readonly spec: VariableSpec;
+  /** Present if the parameter `ranges` names it. */
+  readonly range?: VariableRange;
   readonly measure?: (value: VariableValue, agent: Agent) => number;
   /** Some may be out of range or invalid. */
   readonly candidates?: (current: VariableValue, agent: Agent) => readonly VariableValue[];

@@ -62,6 +62,16 @@ export type {
   Regression,
   Visit,
 } from "./memory.ts";
+export {
+  formatRanges,
+  hasOneValue,
+  isInRange,
+  parseRanges,
+  RANGES_PARAMETER,
+  takesRange,
+  type VariableRange,
+  withRange,
+} from "./ranges.ts";
 export type {
   ClusterEffect,
   Finding,
