@@ -1,6 +1,6 @@
 /**
  * Public API for users who write their own agents. An agent is a simulated process whose behaviour is given by callbacks, such as
- * `onStart` and `onMessage`. With these functions it lists the other agents, sends messages, sets timers and proposes a new value
+ * `onStart` and `onMessage`. With these functions it lists the other agents, sends messages, sets timers, reads metrics and proposes a new value
  * for a shared variable. All of them return at once.
  */
 
@@ -9,6 +9,7 @@ import {
   isOnRoster,
   kindAt,
   ownTeamOf,
+  RUN_METRICS,
   recordSent,
   sendEnvelope,
   sizeOf,
@@ -17,9 +18,10 @@ import {
 import { localView } from "../platform/mabeam/coordination/index.ts";
 import { variablesOf } from "../platform/mabeam/variables/index.ts";
 import { FEATURE_VARIABLES } from "../platform/tuning/model/index.ts";
-import { countTraffic, isInCallback, queueMessage } from "./features/agent-callback.ts";
+import { countTraffic, isInCallback, queueMessage, readWindow } from "./features/agent-callback.ts";
 import { startOwnTimer } from "./features/agent-hooks.ts";
 import { AGENT_PROPOSALS } from "./features/agent-proposals.ts";
+import { STATISTICS, takeSnapshot } from "./features/metric-windows.ts";
 import { noSuch, requirePlatform } from "./features/on-platform.ts";
 import { RUN_PARAMETERS } from "./features/values.ts";
 import type { Context, Term } from "./processes.ts";
@@ -113,6 +115,46 @@ export function propose(ctx: Context, variable: string, value: Term): void {
     link: true,
     label: `proposes ${variable}`,
   });
+}
+
+/**
+ * Reads a metric of the agent's own node, in an agent's callback. A gauge gives its value. A counter gives its "rate" per second (the default) or
+ * its "count", and a histogram also its "mean" (the default) or a quantile. These cover [the time since the agent last read the metric](docs/agents.md#tune-a-service).
+ * The result is null for a gauge that was never set, and for a mean or quantile of no values.
+ *
+ * @example
+ * const metrics = { "shop.orders": { kind: "counter" } } as const;
+ * const agents = { clerk: { count: 1, state: 0, step(ctx: Context) { recordMetric(ctx, "shop.orders", 3); return readMetric(ctx, "shop.orders", "count"); } } };
+ * const scenario = definePlatform({ features: [defineFeature({ id: "shop", agents, metrics })] });
+ * const orders = (cluster: Cluster) => Number(cluster.agentStates("shop")["agent_01"]);
+ * (await measureScenario(scenario, { seeds: 1, until: "3s", metrics: { orders } })).metrics["orders"]?.median; // => 3
+ */
+export function readMetric(ctx: Context, metric: string, statistic: "rate" | "count"): number;
+export function readMetric(
+  ctx: Context,
+  metric: string,
+  statistic?: "value" | "rate" | "count" | "mean" | "p50" | "p90" | "p95" | "p99",
+): number | null;
+export function readMetric(ctx: Context, metric: string, statistic?: string): number | null {
+  requireCallback(ctx, "readMetric");
+  const metrics = RUN_METRICS.valuesIn(ctx);
+  const kind = metrics.find(({ id }) => id === metric)?.kind;
+  if (kind === undefined)
+    throw noSuch(
+      "readMetric",
+      "metric",
+      metric,
+      metrics.map(({ id }) => id),
+    );
+  const offered = STATISTICS[kind];
+  const chosen = statistic ?? offered[0] ?? "";
+  if (!offered.includes(chosen))
+    throw new Error(
+      `readMetric: the ${kind} ${metric} has no statistic ${JSON.stringify(chosen)}; it has ${offered.join(", ")}`,
+    );
+  if (kind !== "gauge") return readWindow(ctx, metric, chosen);
+  const { count, value } = takeSnapshot(ctx, metric).total;
+  return count === 0 ? null : value;
 }
 
 function requireCallback(ctx: Context, caller: string): void {

@@ -8,6 +8,7 @@ import { resolveParameters } from "../engine/world/scenario.ts";
 import {
   adaptScenario,
   type PlatformFeature,
+  TRAINING_ONLY,
   votingPolicyModule,
   whyNotWithOwnTeam,
 } from "../platform/cluster/index.ts";
@@ -78,7 +79,7 @@ export function definePlatform(definition: PlatformDefinition): Scenario {
   const {
     title = hasOwnTeam ? "Your own agents" : `Platform with ${vote ? "your voting policy" : "your features"}`,
   } = definition;
-  for (const feature of own) checkDefaults(preset, feature);
+  for (const feature of own) checkDefaults(preset, feature, hasOwnTeam);
   // Only ids are kept of the built-in features, so that a run loads the code of no others.
   return adaptScenario(preset, (platform) => ({
     ...platform,
@@ -96,7 +97,7 @@ export function definePlatform(definition: PlatformDefinition): Scenario {
   }));
 }
 
-/** Whether a feature replaces the learning agents. Throws if the others cannot run with it. */
+/** Whether a feature replaces the learning agents. Throws if the others cannot run with it, or need one that does. */
 function checkOwnTeam(own: readonly PlatformFeature[], builtIn: readonly string[]): boolean {
   const [first, second] = own.filter(({ ownTeam }) => ownTeam);
   if (first && second)
@@ -104,6 +105,11 @@ function checkOwnTeam(own: readonly PlatformFeature[], builtIn: readonly string[
       `definePlatform: ${first.id} and ${second.id} both have agents; put all kinds into one feature`,
     );
   if (first && builtIn[0]) throw new Error(`definePlatform: ${whyNotWithOwnTeam(builtIn[0])}`);
+  const untuned = own.flatMap(({ variables = [] }) => variables).find((one) => one.setting && !one.objective);
+  if (!first && untuned)
+    throw new Error(
+      `definePlatform: the variable ${untuned.name} has a setting, so it needs an objective for the built-in trials, or agents of your own that propose its values`,
+    );
   return first !== undefined;
 }
 
@@ -122,11 +128,19 @@ function builtInId(id: string): string {
   );
 }
 
-function checkDefaults(scenario: Scenario, { id, defaults = {} }: PlatformFeature): void {
+function checkDefaults(
+  scenario: Scenario,
+  { id, defaults = {} }: PlatformFeature,
+  hasOwnTeam: boolean,
+): void {
   if (EDITION_PARAMETER in defaults && editionIn(scenario.parameters, {}) !== undefined)
     throw new Error(
       `feature ${id}: defaults: a feature cannot choose the edition; give it to definePlatform`,
     );
-  const resolved = resolveParameters(scenario, defaults);
+  // A service keeps its defaults for training when it gets a team, which does not train.
+  const isIgnored = (name: string): boolean =>
+    hasOwnTeam && TRAINING_ONLY.includes(name) && scenario.parameters.every((one) => one.name !== name);
+  const used = Object.entries(defaults).filter(([name]) => !isIgnored(name));
+  const resolved = resolveParameters(scenario, Object.fromEntries(used));
   if (!resolved.ok) throw new Error(`feature ${id}: defaults: ${resolved.error}`);
 }

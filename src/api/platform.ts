@@ -11,7 +11,7 @@ import * as pool from "../platform/foundation/pool/index.ts";
 import * as limiter from "../platform/foundation/rate-limiter/index.ts";
 import type { Module } from "./processes.ts";
 
-export { listAgents, propose, sendToAgent, sendToSelf } from "./agents.ts";
+export { listAgents, propose, readMetric, sendToAgent, sendToSelf } from "./agents.ts";
 export { readConfig, readParameter, writeConfig } from "./configuration.ts";
 export { definePlatform } from "./define-platform.ts";
 

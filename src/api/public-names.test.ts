@@ -25,7 +25,7 @@ const PLATFORM =
   rateLimiterModule readVariable throughBreaker withSlot`);
 const ON_PLATFORM =
   words(`acquireLock addToCounter awaitBarrier emitAgentEvent listAgents lookup propose proposeVariableChange queryEvents sendToAgent sendToSelf
-  readConfig readCounter readParameter recordMetric recordOutcome releaseLock runInBackground withServiceFallback writeConfig`);
+  readConfig readCounter readMetric readParameter recordMetric recordOutcome releaseLock runInBackground withServiceFallback writeConfig`);
 const ALL = [...ON_PLATFORM, "PlatformResult", ...ROOT, ...TYPES, ...OTP, ...PLATFORM].sort();
 
 const sources = readdirSync("src/api").filter((file) => /(?<!\.test)\.ts$/.test(file));

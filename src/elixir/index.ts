@@ -24,7 +24,7 @@ export { HALT_EVENT } from "./natives/processes.ts";
 export { TELEMETRY_EVENT } from "./natives/telemetry.ts";
 export { type Application, applicationOf, NODES_MAX } from "./project/application.ts";
 export type { CompiledProject } from "./project/compile-project.ts";
-export { type FeatureOptions, featureOptionsOf } from "./project/feature-options.ts";
+export { type FeatureOptions, featureOptionsOf, NO_FEATURE_OPTIONS } from "./project/feature-options.ts";
 export { NAME_TABLES } from "./project/name-tables.ts";
 export { hasStartedOn, telemetryOn } from "./project/node-facts.ts";
 export { type Policy, policyOf } from "./project/policy.ts";

@@ -30,6 +30,7 @@ import {
   recordSent,
   sendEnvelope,
 } from "../../platform/cluster/index.ts";
+import { computeStatistic, type Snapshots, storeSnapshots, takeSnapshot } from "./metric-windows.ts";
 import { type NotedCallback, noteBrokenValue, noteLocalCall, noteOrderlyExit } from "./silent-mistakes.ts";
 import { isCheapToKeep, whyTooLarge } from "./term-size.ts";
 
@@ -74,6 +75,8 @@ interface Running {
   readonly feature: string;
   readonly messages: { readonly to: string; readonly body: Term }[];
   outbox: Outbox | undefined;
+  /** The totals of the counters and histograms that it has read. */
+  snapshots?: Snapshots;
   /** Calls of `ctx.send` and `ctx.sendAfter`. */
   directSends: number;
   /** Whether its state or a message was over the limit. Such an error names the agent in every edition. */
@@ -141,6 +144,14 @@ export function queueMessage(ctx: Context, to: string, body: Term): void {
   running?.messages.push({ to, body: requireTerm("message", body) });
 }
 
+/** A statistic of a counter or histogram for the running callback. All its reads of one metric cover the same window. */
+export function readWindow(ctx: Context, metric: string, statistic: string): number | null {
+  if (running === undefined) return null;
+  const now = running.snapshots?.[metric] ?? takeSnapshot(ctx, metric);
+  running.snapshots = { ...running.snapshots, [metric]: now };
+  return computeStatistic(running.agent, metric, statistic, now);
+}
+
 export interface Callback<T> {
   readonly name: string;
   readonly feature: string;
@@ -172,7 +183,8 @@ export function runCallback<T>(ctx: Context, agent: AgentState, callback: Callba
   } finally {
     running = undefined;
   }
-  const next = callback.commit(result);
+  const committed = callback.commit(result);
+  const next = own.snapshots ? storeSnapshots(ctx, committed, own.snapshots) : committed;
   if (agent.spec.kind !== undefined) recordEffect(ctx, own, callback.name, next);
   if (own.outbox === undefined) return next;
   const { sequence, held } = own.outbox;

@@ -34,6 +34,7 @@ import {
 import type { Behaviour } from "./agent-options.ts";
 import { behaviourField } from "./agent-states.ts";
 import { voteOf } from "./agent-vote.ts";
+import { restartWindows } from "./metric-windows.ts";
 import { nextState, withoutWaiting } from "./options.ts";
 
 /** The tags of the agent's messages to itself. In a message, the feature's id follows the tag. */
@@ -114,7 +115,8 @@ export class BehaviourHooks {
     return this.#update(ctx, name, agent, behaviour[name] && hook);
   }
 
-  start(ctx: Context, agent: AgentState): AgentState {
+  start(ctx: Context, restored: AgentState): AgentState {
+    const agent = restartWindows(ctx, restored);
     if (this.#waitsForTeam) {
       ctx.send(ctx.self, [BEGIN, this.#feature]);
       return this.#progress.withLive(agent, null);

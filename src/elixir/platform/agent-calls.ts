@@ -12,6 +12,7 @@
  * | `send_to(name, message)` | Sends any term to an agent, or to each of a list, wherever it runs. The message leaves when the callback has returned. | callbacks |
  * | `propose(variable, value)` | Starts a vote. `handle_message/3` later gets `{:decided, %{variable: _, value: _, accepted?: _, reason: _}}`. | callbacks |
  * | `variable(name)` | the newest value that the agent's node knows | callbacks |
+ * | `metric(name)`, `metric(name, statistic)` | [A metric of the agent's node](docs/agents.md#tune-a-service): a gauge's value, a counter's `:rate` or `:count`, or a histogram's `:mean`, `:p50`, `:p90`, `:p95`, `:p99`, `:rate` or `:count`, since the agent last read it. | callbacks |
  * | `agents()`, `agents(Module)` | the names of the whole team or of one kind, in order, also of those that are down | everywhere |
  * | `parameter(name)` | this run's value | everywhere |
  * | `now_ms()` | the virtual time since the run began; in a callback, by the clock of the agent's node | everywhere |
@@ -30,6 +31,7 @@ import { inspected } from "../runtime/execution.ts";
 import { isBinary, moduleText } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import { mapOf } from "../terms/maps.ts";
+import { float } from "../terms/numbers.ts";
 import { toPlain } from "../terms/plain-data.ts";
 import type { Team } from "./agent-team.ts";
 import { nameOf } from "./native.ts";
@@ -49,6 +51,8 @@ export interface AgentHost extends TeamReader {
   /** Returns the timer's reference. */
   readonly sendToSelf: (afterMs: number, message: Term) => Term;
   readonly variable: (name: string) => Term;
+  /** Without a statistic, the default of the metric's kind. It throws for an unknown metric or statistic. */
+  readonly metric: (name: string, statistic?: string) => number | null;
   readonly propose: (variable: string, value: Term) => void;
 }
 
@@ -117,6 +121,13 @@ function sendTo(to: Term, message: Term): Term {
   return "ok";
 }
 
+/** A whole value is an integer. */
+function readMetric(name: Term, statistic?: Term): Term {
+  const { host } = inCallback(statistic === undefined ? "metric/1" : "metric/2");
+  const value = host.metric(nameOf(name), statistic === undefined ? undefined : nameOf(statistic));
+  return value === null || Number.isSafeInteger(value) ? value : float(value);
+}
+
 export const AGENT_MODULE: NativeModule = {
   name: "Elixir.MABEAM.Agent",
   functions: {
@@ -131,6 +142,8 @@ export const AGENT_MODULE: NativeModule = {
       const name = known("variable", given, team.variables.names);
       return team.variables.termOf(name, host.variable(name));
     },
+    "metric/1": (name) => readMetric(name),
+    "metric/2": readMetric,
     "agents/0": () => listOf(callerOf("agents/0").host.agents()),
     "agents/1"(kind) {
       const { team, host } = callerOf("agents/1");

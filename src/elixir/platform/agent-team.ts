@@ -14,6 +14,9 @@
  * | `results` | `[gini: &gini/1]`. Each function gets `%{name => state}` of its module's agents, and returns a number, a boolean or `nil`. [A boolean gives a time](docs/agents.md#results). |
  * | `variables` | `[tax: [initial: 0.0, min: 0, max: 1]]`. They change by the agents' vote, and a number needs `min` and `max`. |
  *
+ * Beside a module with `use MABEAM.Simulation`, the agents [run with its application](docs/agents.md#tune-a-service), on its nodes, and also have the variables of its
+ * `platform_feature/0`.
+ *
  * All kinds share the parameters and variables. A value has the type of `initial`: an integer, a float, a boolean, or an atom or
  * string, for which `choices` lists the values that are allowed.
  *
@@ -50,7 +53,10 @@ import {
 const OPTIONS = ["count", "every_ms", "nodes", "title", "parameters", "variables", "network", "results"];
 const INVARIANT_OPTIONS = ["from_ms", "healthy_for_ms"];
 const VARIABLE_OPTIONS = ["initial", "min", "max", "choices"];
-const VALUE_OPTIONS = { parameter: [...VARIABLE_OPTIONS, "title"], variable: VARIABLE_OPTIONS };
+const VALUE_OPTIONS = {
+  parameter: [...VARIABLE_OPTIONS, "title"],
+  variable: [...VARIABLE_OPTIONS, "setting"],
+};
 const CALLS_MAX = 5_000_000;
 
 export interface AgentInvariant {
@@ -83,6 +89,8 @@ export interface Team {
   readonly network: unknown;
   readonly parameters: Values;
   readonly variables: Values;
+  /** Whether a module has `use MABEAM.Simulation`, so that the agents run beside an application. */
+  readonly hasApplication: boolean;
   /** Warnings, as sentences. */
   readonly notes: readonly string[];
   /** Throws a `CompileError` at the options of the kind with this name, or else of the first. */
@@ -217,12 +225,7 @@ export function teamOf(project: CompiledProject): Team | undefined {
     .sort((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
   const [first] = modules;
   if (first === undefined) return undefined;
-  const simulation = all.find(({ functions }) => functions.has("__simulation__/0"));
-  if (simulation !== undefined)
-    refuseAt(
-      simulation,
-      "agents run without use MABEAM.Simulation; give the options and invariants to an agent's module",
-    );
+  const hasApplication = all.some(({ functions }) => functions.has("__simulation__/0"));
   const used = namesUsedIn(program);
   const unused = modules.flatMap((module) => checkFunctions(module, used));
   checkInvariantNames(modules);
@@ -247,11 +250,14 @@ export function teamOf(project: CompiledProject): Team | undefined {
     network: shared.options.get("network"),
     parameters: valuesOf([...shared.parameters]),
     variables: valuesOf([...shared.variables]),
+    hasApplication,
     notes: [
       ...project.notes,
       ...warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`),
       ...unused,
-      ...(hasExpressions ? ["expressions outside a module are not run; the platform starts the agents"] : []),
+      ...(hasExpressions && !hasApplication
+        ? ["expressions outside a module are not run; the platform starts the agents"]
+        : []),
     ],
     refuse(message, kind) {
       const module = modules.find(({ name }) => moduleText(name) === kind) ?? first;

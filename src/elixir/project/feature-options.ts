@@ -43,7 +43,7 @@ export interface Values {
 export interface FeatureOptions {
   /** Plain data. Options have their names in camel case, and the name of an event is joined by dots. */
   readonly options: Fields;
-  /** A setting's value, of the same Elixir type as its initial one. */
+  /** The value of a setting, or of a variable without one, of the same Elixir type as its initial one. */
   readonly termOf: (path: string, value: number | string | boolean) => Term;
   /** Throws a `CompileError` at the function. */
   readonly refuse: (message: string) => never;
@@ -126,6 +126,9 @@ function convert(returned: Term): Omit<FeatureOptions, "refuse"> {
   if (unknown !== undefined)
     throw new Error(`there is no option ${unknown}; there are: ${OPTIONS.join(", ")}`);
   const settings = valuesOf(pairsOf("settings", given.get("settings")));
+  const variables = (itemsOf(given.get("variables") ?? null) ?? []).map(
+    (one) => [String(plain(new Map(pairsIn(one)).get("name") ?? null)), one] as const,
+  );
   const others = [...given].filter(([key]) => !["settings", "metrics", "objectives"].includes(key));
   return {
     options: {
@@ -136,9 +139,12 @@ function convert(returned: Term): Omit<FeatureOptions, "refuse"> {
       metrics: fedByEvents("metric", given.get("metrics")),
       objectives: fedByEvents("objective", given.get("objectives")),
     },
-    termOf: settings.termOf,
+    termOf: valuesOf([...variables, ...pairsOf("settings", given.get("settings"))]).termOf,
   };
 }
+
+/** The options of an application without `platform_feature/0`. */
+export const NO_FEATURE_OPTIONS = convert(undefined);
 
 /** Undefined if the module has no such function. Throws a `CompileError`. */
 export function featureOptionsOf(

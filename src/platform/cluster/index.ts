@@ -135,7 +135,7 @@ export {
   PrintedValue,
 } from "./own-agents/nested-fields.ts";
 export { readTeamNetwork } from "./own-agents/network.ts";
-export { shownMetrics } from "./own-agents/no-training.ts";
+export { shownMetrics, TRAINING_ONLY } from "./own-agents/no-training.ts";
 export { readTeamNotes, recordNote } from "./own-agents/notes.ts";
 export { readPrinted, recordPrinted } from "./own-agents/printed.ts";
 export {
@@ -283,6 +283,7 @@ export {
   FAILOVER_US,
   MODEL_NAME,
   PLATFORM_ROOT,
+  RUN_METRICS,
   VALIDATION_SET,
 } from "./setup/cluster.ts";
 export { editionOf } from "./setup/editions.ts";

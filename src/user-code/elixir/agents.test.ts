@@ -249,10 +249,6 @@ describe("a mistake in a module is named before the run", () => {
     [agent("", "parameters: [p: [inital: 1]]"), /the parameter p has no option inital/],
     [agent("", "variables: [tax: 0.1]"), /^team.ex:2: .*tax.*min/],
     ["defmodule Bee do\n  use MABEAM.Agent\nend", /^team.ex:1: .*an agent needs def init\(agent\)/],
-    [
-      `${agent("")}defmodule S do\n  use MABEAM.Simulation\nend`,
-      /^team.ex:6: .*without use MABEAM.Simulation/,
-    ],
   ])("%j", async (text, message) => {
     await expect(load(text)).rejects.toThrow(message);
   });

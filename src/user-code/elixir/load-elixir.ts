@@ -33,7 +33,7 @@ import { platformScenario } from "./platform-scenario.ts";
 import { elixirPolicyScenario } from "./policy-scenario.ts";
 import { processNamesOf } from "./process-names.ts";
 import { sessionScenario } from "./session-scenario.ts";
-import { teamScenario } from "./team-scenario.ts";
+import { teamBesideApplication, teamScenario } from "./team-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
 /** Its message begins with the place of the first problem: a file of the bundle, and that file's own line. */
@@ -80,16 +80,18 @@ function scenarioOfProject(
   if (lab !== undefined) throw new CodeError(fileName, undefined, needsItsLab(lab));
   const read = codeReadOf(project, fileName);
   const team = definesAgents(files.filter(isSource)) ? teamOf(project) : undefined;
-  if (team !== undefined) return adaptScenario(teamScenario(project, team), (one) => ({ ...one, ...read }));
-  const policy = policyOf(project, files);
+  const withCode = (scenario: Scenario): Scenario => adaptScenario(scenario, (one) => ({ ...one, ...read }));
+  if (team?.hasApplication === false) return withCode(teamScenario(project, team));
+  const policy = team ? undefined : policyOf(project, files);
   if (policy !== undefined) {
     refuseUnsupported(project.warnings);
     return { ...elixirPolicyScenario(policy, fileName), ...read };
   }
   const application = applicationIn(project, fileName);
   const feature = featureOptionsOf(project, application.simulation ?? "", files);
+  if (team !== undefined) return withCode(teamBesideApplication(project, team, application, feature));
   if (feature === undefined) return applicationScenario(project, application, fileName);
-  return adaptScenario(platformScenario(project, application, feature), (one) => ({ ...one, ...read }));
+  return withCode(platformScenario(project, application, feature));
 }
 
 /** Rejects with a `CodeError`. */

@@ -14,10 +14,10 @@
  * | `metrics` | `"cache.hits": [kind: :counter, event: [:cache, :read], measurement: :hit]` adds up that measurement. Without one, a counter counts the events. A `:gauge` or `:histogram` needs one. |
  * | `objectives` | `in_time: [target: 0.95, event: [:shop, :done], measurement: :good]` is a [service-level objective](docs/objectives.md). Each such event is a bad outcome if that measurement is 0, and a good one if it is any other number. |
  * | `requests` | the [roles of the metrics](docs/your-service.md), such as `[sent: "shop.sent", latency: "shop.latency_ms", within_ms: 400]` |
- * | `variables` | a list of live variables, without functions |
+ * | `variables` | A list of live variables, without functions. One with a `setting` and no `objective` is left to [your own agents](docs/agents.md#tune-a-service). |
  * | `interests` | a keyword list of [interests](docs/tuning.md#interests), such as `fresh: [metric: "cache.stale", per: "cache.reads", limit: 0.1, agents: 4]` |
  * | `id`, `title`, `defaults` | the name of its section in the summary, its title, and other defaults for the platform's parameters |
- * | `edition` | `:latest`, or the number of an [edition](docs/editions.md); the default is 2, the first with live variables |
+ * | `edition` | `:latest`, or the number of an [edition](docs/editions.md); the default is 2, the first with live variables, or `:latest` with agents of your own |
  *
  * Events that feed a metric reach your handlers, but not the Events page. `kill n1:application_init` starts the
  * application on that node again. The platform's invariant `no_orphan` is left out.
@@ -175,20 +175,32 @@ export function inElixirSpelling(message: string): string {
     .replace(/(?<=\b[a-z][a-zA-Z]*)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
 
-function build(project: CompiledProject, application: Application, given: FeatureOptions): Scenario {
-  const { edition = DEFAULT_EDITION, ...options } = given.options as Partial<Definition> & {
-    readonly edition?: EditionChoice;
-  };
+/** The options of `defineFeature` that a team of the user's own agents adds to the application's feature, whose id it gets. */
+export type TeamParts = (feature: string) => Partial<Definition>;
+
+function build(
+  project: CompiledProject,
+  application: Application,
+  given: FeatureOptions,
+  teamParts: TeamParts | undefined,
+): Scenario {
+  const { edition = teamParts ? "latest" : DEFAULT_EDITION, ...options } =
+    given.options as Partial<Definition> & {
+      readonly edition?: EditionChoice;
+    };
+  const { id = "application" } = options;
+  const team = teamParts?.(id);
   const feature = defineFeature({
-    id: "application",
     ...options,
+    ...team,
+    id,
     defaults: { nodes: application.nodes, ...options.defaults },
     metrics: withoutEvents(options.metrics),
     objectives: withoutEvents(options.objectives),
     services: [environment],
     modules: [starterOf(application)],
     children: [STARTER_CHILD],
-    checkers: application.checkers,
+    checkers: [...application.checkers, ...(team?.checkers ?? [])],
   });
   const host = hostOf(given);
   const title = `Platform with ${options.title ?? "your Elixir application"}`;
@@ -217,9 +229,10 @@ export function platformScenario(
   project: CompiledProject,
   application: Application,
   given: FeatureOptions,
+  teamParts?: TeamParts,
 ): Scenario {
   try {
-    return build(project, application, given);
+    return build(project, application, given, teamParts);
   } catch (error) {
     return given.refuse(inElixirSpelling((error as Error).message));
   }

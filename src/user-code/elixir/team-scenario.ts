@@ -1,20 +1,25 @@
 /**
  * Builds the scenario for Elixir modules with `use MABEAM.Agent`. Each module becomes a kind of agent in the option `agents` of one
- * feature.
+ * feature, which is that of the application if the file has one.
  */
 
-import { listAgents, propose, sendToAgent } from "../../api/agents.ts";
+import { listAgents, propose, readMetric, sendToAgent } from "../../api/agents.ts";
 import { readParameter } from "../../api/configuration.ts";
 import { type Checker, type Cluster, defineChecker } from "../../api/define-checker.ts";
 import { defineFeature } from "../../api/define-feature.ts";
 import { definePlatform } from "../../api/define-platform.ts";
-import type { AgentFacts, AgentOptions, ResultFacts } from "../../api/feature-options.ts";
+import type { AgentFacts, AgentOptions, ResultFacts, Scalar } from "../../api/feature-options.ts";
 import { AgentMistake, checkSize, nameElixirCallback } from "../../api/features/agent-callback.ts";
 import { startOwnTimer } from "../../api/features/agent-hooks.ts";
 import { wantedAgents } from "../../api/features/checker-gate.ts";
 import { RUN_PARAMETERS } from "../../api/features/values.ts";
 import { readVariable } from "../../api/read-variable.ts";
-import type { CompiledProject } from "../../elixir/index.ts";
+import {
+  type Application,
+  type CompiledProject,
+  type FeatureOptions,
+  NO_FEATURE_OPTIONS,
+} from "../../elixir/index.ts";
 import {
   type AgentHost,
   type AgentInvariant,
@@ -49,7 +54,7 @@ import {
   PrintedValue,
   sizeOf,
 } from "../../platform/cluster/index.ts";
-import { besideElixir, inElixirSpelling } from "./platform-scenario.ts";
+import { besideElixir, inElixirSpelling, platformScenario } from "./platform-scenario.ts";
 
 const FEATURE = "agents";
 
@@ -67,6 +72,13 @@ function hostOf(ctx: Context): AgentHost {
     sendToSelf: (afterMs, message) => startOwnTimer(ctx, afterMs, message),
     variable: (name) => readVariable(ctx, name),
     propose: (variable, value) => propose(ctx, variable, value),
+    metric(name, statistic) {
+      try {
+        return readMetric(ctx, name, statistic as never);
+      } catch (error) {
+        throw new Error((error as Error).message.replace(/^readMetric: /, ""));
+      }
+    },
   };
 }
 
@@ -138,9 +150,9 @@ type Evaluation = {
 
 const nowMsOf = ({ nowUs }: Cluster): number => Math.floor(nowUs / 1_000);
 
-function isCurrent({ states, nowMs }: Evaluation, cluster: Cluster): boolean {
+function isCurrent({ states, nowMs }: Evaluation, cluster: Cluster, feature: string): boolean {
   const isSame = ([kind, before]: readonly [string, States]): boolean =>
-    cluster.agentStates(FEATURE, kind) === before;
+    cluster.agentStates(feature, kind) === before;
   return (nowMs === null || nowMs === nowMsOf(cluster)) && Object.entries(states).every(isSame);
 }
 
@@ -152,12 +164,12 @@ function namesOn(node: Node | undefined, kind?: string): string[] {
 }
 
 /** Whether every agent has its first state. One that was stopped or retired is not waited for, or the invariant would never be checked. */
-function hasTeamBegun(cluster: Cluster, nodes: readonly Node[]): boolean {
-  const begun = Object.keys(cluster.agentStates(FEATURE)).length;
+function hasTeamBegun(cluster: Cluster, nodes: readonly Node[], feature: string): boolean {
+  const begun = Object.keys(cluster.agentStates(feature)).length;
   return begun > 0 && begun >= wantedAgents(nodes).length;
 }
 
-function checkerOf(team: Team, invariant: AgentInvariant): Checker {
+function checkerOf(team: Team, invariant: AgentInvariant, feature: string): Checker {
   const { id, options } = invariant;
   const words = id.replaceAll("_", " ");
   const on = (nodes: readonly Node[] = []): Checker =>
@@ -167,7 +179,11 @@ function checkerOf(team: Team, invariant: AgentInvariant): Checker {
       ...options,
       memory: null,
       check(cluster, last) {
-        if (last.value === null ? !hasTeamBegun(cluster, nodes) : isCurrent(last.value, cluster))
+        if (
+          last.value === null
+            ? !hasTeamBegun(cluster, nodes, feature)
+            : isCurrent(last.value, cluster, feature)
+        )
           return undefined;
         const [node] = nodes;
         const states: Record<string, States> = {};
@@ -180,7 +196,7 @@ function checkerOf(team: Team, invariant: AgentInvariant): Checker {
             return cluster.nowUs;
           },
           states(kind) {
-            states[kind] = cluster.agentStates(FEATURE, kind);
+            states[kind] = cluster.agentStates(feature, kind);
             return states[kind];
           },
         });
@@ -212,6 +228,7 @@ function resultsOf(team: Team): Definition["results"] {
 function variablesOf({ variables }: Team): NonNullable<Definition["variables"]> {
   return Object.entries(variables.options).map(([name, option]) => {
     const { isWhole, ...given } = option as { isWhole?: boolean; initial?: unknown; choices?: unknown };
+    if ("setting" in given) return { name, ...given } as never;
     const numeric = isWhole ? "integer" : "float";
     const type = given.choices
       ? "choice"
@@ -222,21 +239,28 @@ function variablesOf({ variables }: Team): NonNullable<Definition["variables"]> 
   });
 }
 
-function build(project: CompiledProject, team: Team): Scenario {
-  const { kinds, options } = team;
+/** The options of `defineFeature` for the team. `feature` is that feature's id. */
+function partsOf(team: Team, feature: string): Omit<Definition, "id"> {
+  const { kinds } = team;
   const results = resultsOf(team);
-  const feature = defineFeature({
-    id: FEATURE,
+  return {
     agents: Object.fromEntries(kinds.map((kind) => [kind.name, behaviourOf(team, kind)])),
     parameters: team.parameters.options as NonNullable<Definition["parameters"]>,
     variables: variablesOf(team),
     ...(team.network !== undefined && { network: team.network as NonNullable<Definition["network"]> }),
     ...(results && { results }),
-    defaults: options["nodes"] === undefined ? {} : { nodes: options["nodes"] as number },
-    checkers: kinds.flatMap(({ invariants }) => invariants.map((one) => checkerOf(team, one))),
-  });
-  const title = options["title"] === undefined ? {} : { title: String(options["title"]) };
-  return adaptScenario(definePlatform({ ...title, features: [feature] }), (platform) => ({
+    checkers: kinds.flatMap(({ invariants }) => invariants.map((one) => checkerOf(team, one, feature))),
+  };
+}
+
+const titleOf = ({ options }: Team): { readonly title?: string } =>
+  options["title"] === undefined ? {} : { title: String(options["title"]) };
+
+function build(project: CompiledProject, team: Team): Scenario {
+  const { nodes } = team.options;
+  const defaults = nodes === undefined ? {} : { nodes: nodes as number };
+  const feature = defineFeature({ id: FEATURE, ...partsOf(team, FEATURE), defaults });
+  return adaptScenario(definePlatform({ ...titleOf(team), features: [feature] }), (platform) => ({
     ...platform,
     ...besideElixir(platform, project, (edition) => teamCode(team, edition)),
     loadNotes: team.notes,
@@ -247,10 +271,10 @@ function build(project: CompiledProject, team: Team): Scenario {
 const spellProblem = (message: string): string =>
   /^(network|results)\b/.test(message) ? message : inElixirSpelling(message);
 
-/** Builds the team's scenario. For an invalid option it throws a `CompileError`, which names the option as Elixir spells it. */
-export function teamScenario(project: CompiledProject, team: Team): Scenario {
+/** Runs `act`, and turns its error into a `CompileError` at the options of the agent's module, spelt as in Elixir. */
+function refusingOptions<T>(team: Team, act: () => T): T {
   try {
-    return build(project, team);
+    return act();
   } catch (error) {
     const at = (name: string): string => `feature ${FEATURE}: agents: ${name}: `;
     const { message } = error as Error;
@@ -259,4 +283,50 @@ export function teamScenario(project: CompiledProject, team: Team): Scenario {
       kind === undefined ? spellProblem(message) : inElixirSpelling(message.slice(at(kind).length));
     return team.refuse(problem.replace(/^(agents|defaults): /, ""), kind);
   }
+}
+
+/** Builds the scenario of a team without an application. It throws a `CompileError` for an invalid option. */
+export function teamScenario(project: CompiledProject, team: Team): Scenario {
+  return refusingOptions(team, () => build(project, team));
+}
+
+type Variable = { readonly name?: unknown; readonly setting?: unknown };
+
+/** The team with the application's variables too. A variable with a setting has the Elixir type of that setting. */
+function withVariables(team: Team, all: readonly Variable[], given: FeatureOptions): Team {
+  const termOf = (name: string, value: Term): Term => {
+    const { setting } = all.find((one) => one.name === name) ?? {};
+    if (typeof setting === "string") return given.termOf(setting, value as Scalar);
+    return team.variables.names.includes(name)
+      ? team.variables.termOf(name, value)
+      : given.termOf(name, value as Scalar);
+  };
+  return { ...team, variables: { ...team.variables, names: all.map((one) => String(one?.name)), termOf } };
+}
+
+/** Builds the scenario of a team beside an application. `feature` has the options of `platform_feature/0`. It throws a `CompileError`. */
+export function teamBesideApplication(
+  project: CompiledProject,
+  team: Team,
+  application: Application,
+  feature: FeatureOptions | undefined,
+): Scenario {
+  const { nodes = application.nodes } = team.options;
+  if (nodes !== application.nodes)
+    team.refuse(
+      `the agents run on the application's ${application.nodes} nodes; give nodes to use MABEAM.Simulation`,
+    );
+  // The team's options are checked alone first, so that an error in them is reported at the agent's module.
+  refusingOptions(team, () => defineFeature({ id: FEATURE, ...partsOf(team, FEATURE), variables: [] }));
+  const given = feature ?? { ...NO_FEATURE_OPTIONS, refuse: team.refuse };
+  const { variables: declared = [] } = given.options;
+  if (!Array.isArray(declared)) return given.refuse("variables must be a list of keyword lists");
+  const variables = [...declared, ...variablesOf(team)];
+  const whole = withVariables(team, variables, given);
+  const scenario = platformScenario(project, application, given, (id) => ({
+    ...partsOf(whole, id),
+    variables,
+  }));
+  const loadNotes = [...new Set([...application.notes, ...team.notes])];
+  return adaptScenario(scenario, (one) => ({ ...one, ...titleOf(team), loadNotes }));
 }

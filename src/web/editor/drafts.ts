@@ -56,6 +56,7 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "contract-net.ex": "Your own agents: contract net",
   "ring-election.ex": "Your own agents: ring election",
   "epidemic.ex": "Your own agents: epidemic on a network",
+  "autoscaler.ex": "Your own agents: an autoscaler",
   "tuned-cache.ex": "Agents tune a GenServer",
   "request-service.ex": "A service under a surge, in Elixir",
   "voting-policy.ex": "Voting policy in Elixir",

@@ -36,6 +36,11 @@ export const AGENT_TEMPLATES: readonly Template[] = [
     description: "Your own agents in Elixir. A virus spreads from neighbour to neighbour.",
   },
   {
+    id: "autoscaler.ex",
+    text: "Autoscaler",
+    description: "Your own agents in Elixir. They watch a service's queues and vote on its workers.",
+  },
+  {
     id: "traders.ts",
     text: "Traders in TypeScript",
     description: "Your own agents in TypeScript. They pass coins and vote on a tax.",

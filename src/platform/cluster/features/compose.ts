@@ -193,7 +193,7 @@ function whyNotTunable(
 ): string | undefined {
   const live = features
     .flatMap(({ variables = [] }) => variables)
-    .find(({ objective }) => objective !== undefined);
+    .find(({ objective, setting }) => (objective ?? setting) !== undefined);
   if (live === undefined && !(RANGES_PARAMETER.name in parameters && hasRangesParameter(features)))
     return undefined;
   if (live === undefined || hasLoop(parameters)) return whyVariablesMisfit(parameters, resources, features);

@@ -20,6 +20,7 @@ import {
   type SupervisionConfig,
 } from "../../foundation/distributed-supervision/index.ts";
 import { flagServerChild, flagServerModule, installFlags } from "../../foundation/feature-flags/index.ts";
+import { defineHook, hookModules } from "../../foundation/hooks/index.ts";
 import type { ServiceSpec } from "../../foundation/service/index.ts";
 import { HELPER_MODULES, helperSupervisorChild } from "../../foundation/spawn-sites/index.ts";
 import {
@@ -145,6 +146,9 @@ function rootSupervisor(added: ClusterExtension): Module {
     return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 30 }, all]];
   });
 }
+
+/** All metrics of the run. Unlike a node's table of metrics, this list is there while the telemetry server is down. */
+export const RUN_METRICS = defineHook<MetricDefinition>("run_metrics");
 
 /** Beside the Foundation's own. */
 function metricsOf(
@@ -350,6 +354,7 @@ export function clusterCode(
     createDatasetModule(`${task.name}_held_out`, task.heldOut),
     createDatasetModule(VALIDATION_SET, task.heldOut),
     taskModule(task),
+    ...hookModules([...STANDARD_METRICS, ...metricsOf(parameters, added)].map(RUN_METRICS.add)),
     ...(added.modules ?? []),
     ...(added.role === undefined ? [] : [roleModule(added.role)]),
   ];

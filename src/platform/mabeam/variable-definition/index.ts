@@ -82,7 +82,7 @@ interface Common<T> {
   /** Who may propose a value. Default: both. */
   readonly writers?: readonly ("agent" | "user")[];
   /**
-   * With "consensus" the agents vote; that is the default with a `measure` or an `objective`. With any other rule a change takes effect
+   * With "consensus" the agents vote; that is the default with a `measure`, an `objective` or a `setting`. With any other rule a change takes effect
    * at once, and the rule merges one whose writer had not seen the current value. The default is then "last_write_wins".
    */
   readonly conflictRule?: "consensus" | "last_write_wins" | "min" | "max" | ((current: T, written: T) => T);
@@ -100,7 +100,7 @@ interface Common<T> {
   readonly objective?: LiveMetric & { readonly target?: number };
   /** With `objective`: limits on other live metrics. A value that keeps them beats any that does not. */
   readonly constraints?: readonly Constraint[];
-  /** With `objective`: the path of the setting that takes its value. Without one, processes use `readVariable`. */
+  /** The path of the setting that takes its value. It needs an `objective`, or `agents` of your own that propose values. Without a setting, processes use `readVariable`. */
   readonly setting?: string;
   /** With `objective`: the counter of offered work. When its rate changes, old evidence is dropped, and no change is blamed. */
   readonly load?: string;
@@ -165,7 +165,7 @@ export type VariableDefinition =
 export interface SettingVariable extends Omit<Common<Annotated>, "initial" | "measure"> {
   /** The path of the setting that takes its value. */
   readonly setting: string;
-  /** The live metric that judges a value, as for any other variable. Default: that of the feature's first interest. */
+  /** The live metric that judges a value, as for any other variable. Default: that of the feature's first interest. Without either, your own `agents` change the variable. */
   readonly objective?: LiveMetric & { readonly target?: number };
   readonly type?: undefined;
   /** A narrower range than the setting's. */

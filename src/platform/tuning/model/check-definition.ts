@@ -43,7 +43,6 @@ const OF_MEASURE: Readonly<Record<string, FieldCheck>> = {
 
 const OF_OBJECTIVE: Readonly<Record<string, FieldCheck>> = {
   constraints: [(value) => Array.isArray(value) && value.every(OBJECT[0]), "a list of objects"],
-  setting: TEXT,
   load: TEXT,
   settleMs: whole(0, 60_000),
 };
@@ -60,6 +59,7 @@ const OPTIONAL: Readonly<Record<string, FieldCheck>> = {
   measure: FUNCTION,
   conflictRule: [(value) => typeof value === "function" || isRuleName(value), `a function or ${RULE_NAMES}`],
   objective: OBJECT,
+  setting: TEXT,
   ...OF_MEASURE,
   ...OF_OBJECTIVE,
   ...OF_EITHER,
@@ -79,7 +79,16 @@ export function specOf(definition: VariableDefinition): Result<VariableSpec> {
   const fields = definition as unknown as Fields;
   if (typeof fields !== "object" || fields === null)
     return err(`a variable is an object with name, type and initial; got ${String(fields)}`);
-  const { name, type, conflictRule, measure, objective, direction, metric = objective?.metric } = definition;
+  const {
+    name,
+    type,
+    conflictRule,
+    measure,
+    objective,
+    setting,
+    direction,
+    metric = objective?.metric,
+  } = definition;
   if (typeof name !== "string" || !/^[a-z][a-z0-9_]{0,63}$/.test(name))
     return err(`the name of a variable is up to 64 lower-case letters, digits and _; got ${String(name)}`);
   const problem = whyWrong(fields);
@@ -95,7 +104,7 @@ export function specOf(definition: VariableDefinition): Result<VariableSpec> {
     ...Object.fromEntries(copied.map((key) => [key, fields[key]])),
     initial: initial?.value ?? definition.initial,
     skippable: true,
-    conflictRule: ruleOf(conflictRule ?? (measure || objective ? "consensus" : "last_write_wins")),
+    conflictRule: ruleOf(conflictRule ?? (measure || objective || setting ? "consensus" : "last_write_wins")),
     ...((measure || objective) && {
       metric: { name: metric ?? (isMaximized ? "score" : "cost"), isMaximized },
     }),
@@ -125,6 +134,10 @@ function whyWrong(fields: Fields): string | undefined {
       return `${key} must be ${wanted}; got ${String(fields[key])}`;
   const [hasMeasure, hasObjective] = [given.includes("measure"), given.includes("objective")];
   if (hasMeasure && hasObjective) return "it is judged by measure or by objective; give only one";
+  if (hasMeasure && given.includes("setting")) return "setting has no effect without objective";
+  const ofTrials = given.filter((key) => key in OF_OBJECTIVE || key in OF_EITHER);
+  if (given.includes("setting") && !hasObjective && ofTrials.length > 0)
+    return `without an objective it has no trials; give it one, or remove ${ofTrials.join(", ")}`;
   const unused = given.find(
     (key) => !hasMeasure && (key in OF_MEASURE || (key in OF_EITHER && !hasObjective)),
   );

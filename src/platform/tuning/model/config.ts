@@ -119,7 +119,7 @@ export interface DeclaredInterests {
 /** Throws if a variable names a setting or metric that the run lacks. */
 export function createLoop({ metrics, declared, ...given }: Given): Loop {
   const live = given.variables.filter(({ definition }) => definition.objective !== undefined);
-  for (const variable of live) checkBinding(variable, live, given.settings);
+  for (const variable of given.variables) checkBinding(variable, given.variables, given.settings);
   const objectiveOf = ({ definition, spec }: FeatureVariable): Goal =>
     goalOf(metrics, `variable ${spec.name}`, {
       ...(definition.objective as LiveMetric),
