@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { readConfig } from "../../platform/cluster/index.ts";
 import { readMessageCounts } from "../../platform/cluster/own-agents/message-log.ts";
 import type { OwnAgentReading } from "../../platform/cluster/own-agents/readings.ts";
 import { type PlayedTeam, playTeam } from "./testkit/play-team.ts";
@@ -87,5 +88,31 @@ describe("the contract net", () => {
     const bidders = team.agentsAt(9).slice(1);
     expect(team.output.map((line) => line.slice(0, 6))).toEqual(["Task 1", "Task 1", "Task 2"]);
     expect([sumOf(valuesOf(bidders, "done")), team.violation()]).toEqual([1, undefined]);
+  });
+});
+
+describe("the autoscaler", () => {
+  const text = readFileSync("examples/agents/autoscaler.ex", "utf8");
+
+  it("has the service of request-service.ex, with which it is compared", () => {
+    const serviceOf = (source: string): string =>
+      source
+        .slice(source.indexOf("defmodule App do"), source.indexOf("      variables: ["))
+        .replace(/^ *(#|defaults:).*\n/gm, "");
+    expect(serviceOf(text)).toBe(serviceOf(readFileSync("examples/request-service.ex", "utf8")));
+  });
+
+  it.each([1, 2, 3])("empties the queues in a surge and scales down after it, with seed %i", async (seed) => {
+    const plan = "at 5 s: configure app.traffic = 5\nat 12 s: configure app.traffic = 1";
+    const team = await playTeam(text, { plan, seed });
+    const workersAt = (seconds: number): number => {
+      team.agentsAt(seconds);
+      const { settings } = readConfig(team.run.world.nodes);
+      return Number(settings.find(({ path }) => path === "app.workers")?.value);
+    };
+    expect(workersAt(5)).toBe(3);
+    expect(workersAt(11)).toBeGreaterThanOrEqual(6);
+    expect(sumOf(valuesOf(team.agentsAt(11), "queue"))).toBeLessThan(30);
+    expect([workersAt(17), team.violation()]).toEqual([3, undefined]);
   });
 });
