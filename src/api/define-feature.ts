@@ -11,6 +11,7 @@ import type {
 import { variablesOfFeatures } from "../platform/tuning/model/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { PartOptions, RequestRoles } from "./feature-options.ts";
+import { replaceTeam } from "./features/built-in-tuner.ts";
 import { interestDefinitions } from "./features/interests.ts";
 import { PART_OPTIONS, partsOf } from "./features/parts.ts";
 import { withRequestRoles } from "./features/requests.ts";
@@ -88,9 +89,10 @@ export function defineFeature<AgentState extends Term>(definition: FeatureDefini
   };
   const variables = variablesOfFeatures([feature]);
   if (!variables.ok) throw new Error(variables.error);
-  return definition.requests === undefined
-    ? feature
-    : withRequestRoles(feature, definition.requests, definition);
+  if (definition.requests === undefined) return feature;
+  const served = withRequestRoles(feature, definition.requests, definition);
+  const rival = replaceTeam(definition, feature.variables ?? []);
+  return { ...served, ...(rival && { withBuiltInTuner: () => defineFeature(rival) }) };
 }
 
 function defaultsIn(definition: FeatureDefinition): Parameters {

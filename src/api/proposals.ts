@@ -1,7 +1,8 @@
 /** Public API: changing a variable by the agents' vote. */
 
 import { err, ok } from "../engine/base/index.ts";
-import { decodedValue } from "../platform/cluster/index.ts";
+import { receiveWithin } from "../engine/kernel/index.ts";
+import { decodedValue, isSearchOn, ownTeamOf } from "../platform/cluster/index.ts";
 import {
   DECISION_TIMEOUT_MAX_US,
   DECISION_TIMEOUT_US,
@@ -23,6 +24,9 @@ type Consensus<Value> = {
   readonly value: Value;
   readonly version: number;
 };
+
+/** A refusal takes as long as a vote, so that a team which proposes again at once cannot stop the clock. */
+const REFUSAL_US = 50_000;
 
 /** An amended value is not the literal that was proposed. */
 type Decided<Value> = Value extends number ? number : Value;
@@ -55,6 +59,10 @@ export function* proposeVariableChange<Value extends Term>(
     1,
     DECISION_TIMEOUT_MAX_US,
   );
+  if (ownTeamOf(ctx) && !isSearchOn(ctx)) {
+    yield* receiveWithin(REFUSAL_US, () => false);
+    return err({ type: "not_permitted", message: "tuning is off in this run" });
+  }
   const ended = yield* proposeAndAwait(ctx, { variable, value }, proposerOf, timeoutUs);
   if (!ended.ok) return ended;
   const proposal = ended.value;

@@ -13,6 +13,7 @@ export interface RunOutline {
         readonly isOwn?: unknown;
         readonly hasVariables?: unknown;
         readonly hasServices?: unknown;
+        readonly isBesideService?: unknown;
       }[]
     | undefined;
   /** It runs a solution of a lab. */

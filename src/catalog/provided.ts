@@ -15,6 +15,8 @@ export function providedBy(run: RunOutline): ReadonlySet<string> {
   const ofFeatures = run.features?.map(({ id }) => `feature:${id}`) ?? [];
   const provided = new Set([...foldersOf(run), ...ofScenario, ...ofFeatures]);
   if (provided.has("dashboard")) provided.add(hasOwnTeam(run) ? "own-team" : "learning-team");
+  if (provided.has("learning-team") || run.features?.some((one) => one.isBesideService))
+    provided.add("overview");
   if (run.isLab === true) provided.add("lab");
   if (isProjectScenario(run.scenario)) provided.add("project");
   const { peers } = run.parameters ?? {};

@@ -1,9 +1,18 @@
 /** `run --compare-untuned`: the same run once more with `tuning=off`, and each objective's counts, tuned metric and constraint in both. */
 
+import { listCounters, readCounterTotal } from "../analysis/cluster/counters.ts";
 import { formatCount, NBSP } from "../analysis/figures/numbers.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { isTrainingObjectiveBesideService } from "../analysis/tuning/in-play.ts";
 import { missesText, type ObjectiveCost, objectiveCosts } from "../analysis/tuning/objective-costs.ts";
+import {
+  CONTENDER_TITLES,
+  CONTENDERS,
+  type Contender,
+  describeVerdict,
+} from "../analysis/tuning/team-verdict.ts";
+import { defaultsOf } from "../engine/world/edition.ts";
+import type { World } from "../engine/world/world.ts";
 import type { RunPlan } from "../host/node/run-options.ts";
 import {
   breachTimeText,
@@ -12,6 +21,7 @@ import {
   levelText,
   limitText,
   type PlatformParameters,
+  readClientFigures,
   readGoalLevels,
   readObjectives,
   readOutcomeTotals,
@@ -34,17 +44,43 @@ export function whyNotComparable({ world: { scenario, parameters } }: Run): stri
 export interface UntunedComparison {
   readonly costs: readonly ObjectiveCost[];
   readonly goals: Readonly<Record<"tuned" | "untuned", readonly GoalLevel[]>>;
+  /** Present for a user's own team whose service the built-in tuner can tune too. */
+  readonly lateOrFailed: Readonly<Record<Contender, number>> | undefined;
+  /** Of a service without `requests`, beside a user's own team. */
+  readonly counters: readonly (Record<"id" | "title", string> & Record<"tuned" | "untuned", number>)[];
 }
 
-/** The second run ends where the first did, which is early if an invariant broke. */
-export function compareUntuned({ world: { nodes, nowUs } }: Run, plan: RunPlan): UntunedComparison {
-  const untuned = openPlan(
-    { ...plan, parameters: { ...plan.parameters, tuning: "off" } },
-    { checks: false, isLean: true },
-  );
-  runPlan(untuned, { ...plan, untilUs: nowUs, events: undefined });
-  const others = untuned.world.nodes;
+function countLost({ nodes }: World): number {
+  return readClientFigures(nodes)?.readLateOrFailed(nodes) ?? 0;
+}
+
+/** The other runs end where the first did, which is early if an invariant broke. */
+export function compareUntuned({ world }: Run, plan: RunPlan): UntunedComparison {
+  const repeat = (changed: Partial<RunPlan>): World => {
+    const run = openPlan({ ...plan, ...changed }, { checks: false, isLean: true });
+    runPlan(run, { ...plan, untilUs: world.nowUs, events: undefined });
+    return run.world;
+  };
+  const untuned = repeat({ parameters: { ...plan.parameters, tuning: "off" } });
+  const scenario = plan.scenario.withBuiltInTuner?.();
+  const builtIn =
+    scenario &&
+    repeat({
+      scenario,
+      parameters: { ...defaultsOf(scenario.parameters, plan.parameters), ...plan.parameters },
+    });
+  const [nodes, others] = [world.nodes, untuned.nodes];
   return {
+    lateOrFailed: builtIn && {
+      team: countLost(world),
+      builtIn: countLost(builtIn),
+      untuned: countLost(untuned),
+    },
+    counters: listCounters(world).map((chart) => ({
+      ...{ id: chart.id, title: chart.title },
+      tuned: readCounterTotal(chart, world),
+      untuned: readCounterTotal(chart, untuned),
+    })),
     costs: objectiveCosts(readObjectives(nodes), readOutcomeTotals(nodes), readOutcomeTotals(others)),
     goals: { tuned: readGoalLevels(nodes), untuned: readGoalLevels(others) },
   };
@@ -65,8 +101,26 @@ function goalLines({ tuned, untuned }: UntunedComparison["goals"]): string[] {
   return [...linesOf("tuned metric in the whole run:", false), ...linesOf("constraints:", true)];
 }
 
+function verdictLines(lost: UntunedComparison["lateOrFailed"]): string[] {
+  if (lost === undefined) return [];
+  const rows = CONTENDERS.map((id) => `  ${CONTENDER_TITLES[id]}: ${formatCount(lost[id])} late or failed`);
+  return [describeVerdict(lost), ...rows.map((row) => row.replaceAll(NBSP, " ")), ""];
+}
+
+function counterLines(counters: UntunedComparison["counters"]): string[] {
+  const lines = counters.map(({ title, tuned, untuned }) =>
+    printable(
+      `  ${title}: ${formatCount(tuned)} with tuning, ${formatCount(untuned)} without`.replaceAll(NBSP, " "),
+    ),
+  );
+  return lines.length === 0 ? [] : ["counted in the whole run:", ...lines];
+}
+
 /** The largest difference comes first. An empty line follows. */
-export function comparisonLines({ world }: Run, { costs, goals }: UntunedComparison): string[] {
+export function comparisonLines(
+  { world }: Run,
+  { costs, goals, lateOrFailed, counters }: UntunedComparison,
+): string[] {
   const gapOf = ({ tuned, untuned }: ObjectiveCost): number => Math.abs(tuned.bad - untuned.bad);
   const lines = costs
     .filter((cost) => gapOf(cost) > 0 || !isTrainingObjectiveBesideService(world.nodes, cost.id))
@@ -83,8 +137,10 @@ export function comparisonLines({ world }: Run, { costs, goals }: UntunedCompari
   if (service && !service.objectiveIds?.length)
     lines.unshift(`  The requests of ${service.id} are not counted. Declare an objective to compare them.`);
   return [
-    "missed in the whole run:",
+    ...verdictLines(lateOrFailed),
+    ...(lines.length === 0 && counters.length > 0 ? [] : ["missed in the whole run:"]),
     ...lines.map((line) => printable(line.replaceAll(NBSP, " "))),
+    ...counterLines(counters),
     ...goalLines(goals),
     "",
   ];

@@ -61,7 +61,9 @@ ${PLAN_USAGE}
   --compare-untuned as --summary, and repeat the run with tuning=off to give each objective's counts, the tuned metric
                     and each constraint in both.
                     With --json, the counts are the field comparison: [{ id, title, tuned, untuned }], each run as { good, bad },
-                    and the levels are goals: { tuned, untuned }, each a list of { name, unit, limit, level, breaches }
+                    and the levels are goals: { tuned, untuned }, each a list of { name, unit, limit, level, breaches }.
+                    A team of your own beside a service is also compared with the built-in tuner, as lateOrFailed:
+                    { team, builtIn, untuned }, or else by the service's counters: [{ id, title, tuned, untuned }]
   --verbose         list every invariant, and all output of an Elixir application
   --json            print one JSON object (docs/reference/formats.md#run-result)
 
@@ -205,6 +207,8 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
           summary: read?.summary,
           comparison: comparison?.costs,
           goals: comparison?.goals,
+          lateOrFailed: comparison?.lateOrFailed,
+          counters: comparison?.counters.length ? comparison.counters : undefined,
         }
       : runText(text),
     notes,

@@ -94,9 +94,11 @@ export interface UntunedCurves {
   readonly score: readonly CurvePoint[];
   /** Empty in a run without clients. */
   readonly clients: readonly (ClientSecond & { readonly atS: number })[];
+  /** Present for a user's own team whose service the built-in tuner can tune too: the clients of that run. */
+  readonly builtInClients?: UntunedCurves["clients"];
   /** The events of the service-level objectives, up to each of the newest seconds. */
   readonly outcomes: readonly TimedTotals[];
-  /** By the objective's id. */
+  /** By the objective's id. Beside a user's own team, it also has the counts in each second, by the counter's id. */
   readonly objectives: Readonly<Record<string, readonly CurvePoint[]>>;
   /** For those that are quantiles: the figure of the whole run up to `atUs`. */
   readonly quantiles: Readonly<Record<string, number>>;

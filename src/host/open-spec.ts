@@ -18,11 +18,14 @@ export type LoadResource = (name: string) => Promise<Uint8Array>;
 export async function openSpec(
   spec: RunSpec,
   loadResource: LoadResource,
-  how: Pick<RunOptions, "checks" | "isLean"> = {},
+  {
+    hasBuiltInTuner,
+    ...how
+  }: Pick<RunOptions, "checks" | "isLean"> & { readonly hasBuiltInTuner?: boolean } = {},
 ): Promise<Reply<Run>> {
   const [found] = await Promise.all([loadScenario(spec.scenario, spec.parameters), loadViewExtensions(spec)]);
   if (!found.ok) return found;
-  const scenario = found.value;
+  const scenario = (hasBuiltInTuner && found.value.withBuiltInTuner?.()) || found.value;
   await loadViewExtensions({ ...spec, scenario: scenario.id, features: scenario.features });
   const parameters = resolveParameters(scenario, spec.parameters ?? {});
   if (!parameters.ok) return parameters;

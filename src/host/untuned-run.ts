@@ -1,8 +1,10 @@
 /**
  * The run on the screen once more, with `tuning=off`: the same seed, parameters and inputs. It keeps the curves of its
- * objectives, so it only ever goes forward, and starts again when an input changes its past.
+ * objectives, so it only ever goes forward, and starts again when an input changes its past. For a user's own team, the same
+ * service with the built-in tuner runs in step with it.
  */
 
+import { differentiate, listCounters, readCounterTotal } from "../analysis/cluster/counters.ts";
 import { readNewestSecond } from "../analysis/cluster/traffic.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { COMPARED_SECONDS, type TimedTotals } from "../analysis/tuning/objective-costs.ts";
@@ -32,6 +34,9 @@ interface Followed {
   readonly run: Run;
   readonly curves: Map<string, Map<number, number>>;
   readonly seconds: UntunedCurves["clients"][number][];
+  readonly builtIn: Pick<Followed, "run" | "seconds"> | undefined;
+  /** The totals of each counter, by time. */
+  readonly counters: Map<string, Map<number, number>>;
   readonly totals: TimedTotals[];
   /** By time. */
   readonly wholeRun: Map<number, Pick<UntunedCurves, "quantiles" | "goals">>;
@@ -49,32 +54,49 @@ export class UntunedRun {
   async follow(spec: RunSpec, untilUs: number, hasTime: () => boolean): Promise<Reply<UntunedCurves>> {
     if (!this.#takeInputs(spec)) {
       this.#open = undefined;
-      const untuned = { ...spec, parameters: { ...spec.parameters, tuning: "off" } };
-      const run = await openSpec(untuned, this.#loadResource, { checks: false, isLean: true });
-      if (!run.ok) return run;
-      this.#open = { spec, run: run.value, curves: new Map(), seconds: [], totals: [], wholeRun: new Map() };
+      const opened = await openFollowed(spec, this.#loadResource);
+      if (!opened.ok) return opened;
+      this.#open = opened.value;
     }
-    const { run, curves, seconds, totals, wholeRun } = this.#open as Followed;
+    const { run, curves, seconds, builtIn, counters, totals, wholeRun } = this.#open as Followed;
     const { world } = run;
     while (world.nowUs + STEP_US <= untilUs) {
       run.advance(world.nowUs + STEP_US, Number.POSITIVE_INFINITY);
       wholeRun.set(world.nowUs, { quantiles: record(run, curves), goals: readGoalLevels(world.nodes) });
       const atS = world.nowUs / 1_000_000;
-      if (Number.isInteger(atS)) totals.push({ atS, totals: readOutcomeTotals(world.nodes) });
-      const second = Number.isInteger(atS) && readNewestSecond(world);
-      if (second) seconds.push(second);
+      builtIn?.run.advance(world.nowUs, Number.POSITIVE_INFINITY);
+      if (Number.isInteger(atS)) {
+        totals.push({ atS, totals: readOutcomeTotals(world.nodes) });
+        for (const one of [{ run, seconds }, builtIn]) {
+          const second = one && readNewestSecond(one.run.world);
+          if (second) one.seconds.push(second);
+        }
+        for (const chart of listCounters(world))
+          counters.set(
+            chart.id,
+            (counters.get(chart.id) ?? new Map()).set(atS, readCounterTotal(chart, world)),
+          );
+      }
       if (!hasTime()) break;
     }
     const untilS = untilUs / 1_000_000;
     const isRecent = (atS: number): boolean => atS <= untilS && atS >= untilS - REPLIED_S;
     const clients = seconds.filter(({ atS }) => isRecent(atS));
     const outcomes = totals.filter(({ atS }) => atS <= untilS).slice(-COMPARED_SECONDS);
-    const recent = Array.from(curves, ([id, curve]) => [id, [...curve].filter(([atS]) => isRecent(atS))]);
+    const rates = Array.from(counters, ([id, curve]) => [id, differentiate([...curve])] as const);
+    const recent = [...curves, ...rates].map(([id, curve]) => [
+      id,
+      [...curve].filter(([atS]) => isRecent(atS)),
+    ]);
+    const rival = builtIn && { builtInClients: builtIn.seconds.filter(({ atS }) => isRecent(atS)) };
     const isThere = world.nowUs + STEP_US > untilUs;
     const { [SCORE_CURVE]: score = [], ...objectives } = Object.fromEntries(recent);
     const atUs = Math.min(world.nowUs, untilUs);
     const { quantiles = {}, goals = [] } = wholeRun.get(atUs - (atUs % STEP_US)) ?? {};
-    return { ok: true, value: { atUs, isThere, score, clients, outcomes, objectives, quantiles, goals } };
+    return {
+      ok: true,
+      value: { atUs, isThere, score, clients, outcomes, objectives, quantiles, goals, ...rival },
+    };
   }
 
   /** Whether the open run can go on as `spec`, which may add inputs that are still to come. */
@@ -89,11 +111,32 @@ export class UntunedRun {
     const lastUs = Math.max(world.nowUs + 1, ...open.spec.inputs.map(({ atUs }) => atUs));
     // A console line needs its code loaded, which opening does.
     const isPlain = added.every(({ atUs }) => atUs >= lastUs) && !needsConsole(added);
-    if (!isSamePast || !isPlain) return false;
+    const rival = open.builtIn?.run.world;
+    // The run with the built-in tuner lacks the team's own actions, and opening skips them.
+    const isKnown = added.every(({ action }) => !rival || rival.actions.find(action.kind));
+    if (!isSamePast || !isPlain || !isKnown) return false;
+    for (const input of added) rival?.schedule(input);
     for (const input of added) world.schedule(input);
     open.spec = spec;
     return true;
   }
+}
+
+async function openFollowed(spec: RunSpec, loadResource: LoadResource): Promise<Reply<Followed>> {
+  const how = { checks: false, isLean: true };
+  const run = await openSpec(
+    { ...spec, parameters: { ...spec.parameters, tuning: "off" } },
+    loadResource,
+    how,
+  );
+  if (!run.ok) return run;
+  const rival =
+    run.value.world.scenario.withBuiltInTuner &&
+    (await openSpec(spec, loadResource, { ...how, hasBuiltInTuner: true }));
+  if (rival?.ok === false) return rival;
+  const builtIn = rival && { run: rival.value, seconds: [] };
+  const empty = { curves: new Map(), seconds: [], counters: new Map(), totals: [], wholeRun: new Map() };
+  return { ok: true, value: { spec, run: run.value, builtIn, ...empty } };
 }
 
 /** Adds the present to the curves, and returns the quantiles so far. */

@@ -1,6 +1,6 @@
 /** An incident in words: its problem, the response and the result. Pages, figures, Why? and the command line all use these. */
 
-import { pluralize } from "../../engine/base/index.ts";
+import { listedUpTo, pluralize } from "../../engine/base/index.ts";
 import { fieldOf } from "../../engine/world/faults/action.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import { formatCount } from "../figures/numbers.ts";
@@ -9,6 +9,7 @@ import { CARD_WORDS_MAX, card, cardText, countWords, type IncidentCard } from ".
 import { type Change, type Impact, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
 import { responseSentences } from "./response-text.ts";
 import { dipSentence, resultCard } from "./result-card.ts";
+import { describeStep } from "./team-text.ts";
 import { inLowerCase, settingsText, shortValue } from "./words.ts";
 
 /** One to three cards, as far as the incident has come. A timeline has only its result. */
@@ -88,10 +89,12 @@ function problemCard(incident: Incident): IncidentCard {
           ? `The agents looked for ${cause.isTraining ? "a better way to train their models" : "better settings"}.`
           : `Some agents wanted ${inLowerCase(cause.interest)}.`,
       ]);
+    case "team":
+      return card("neutral", [`${listedUpTo(3, cause.proposers)} proposed a change.`]);
     case "unknown":
       return card("problem", [
         impact?.failed ? "Requests began to fail." : "Answers became slow.",
-        "The cause is unknown.",
+        cause.after ? `Just before, the agents had ${describeStep(cause.after)}.` : "The cause is unknown.",
       ]);
   }
 }

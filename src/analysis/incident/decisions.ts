@@ -3,6 +3,7 @@
 import {
   type InterestVote,
   isReturn,
+  listTeamVariables,
   readEvidence,
   readInterestMetric,
   readInterestVote,
@@ -25,6 +26,8 @@ export interface TimedProposal {
   readonly proposal: Proposal;
   readonly source: Source | undefined;
   readonly isUsers: boolean;
+  /** Whether a user's code proposed it, on a variable that belongs to that user's own team. */
+  readonly isTeams: boolean;
   /** Whether the agents went back to earlier values with it. */
   readonly isReturn: boolean;
   readonly openedUs: number;
@@ -34,8 +37,11 @@ export interface TimedProposal {
 }
 
 /** Oldest first. A limit that agents write without a vote is left out. */
-export function readTimedProposals({ world: { nodes, nowUs }, scoreboard }: Run): readonly TimedProposal[] {
-  const team = readTeam(nodes);
+export function readTimedProposals({
+  world: { nodes, nowUs, scenario },
+  scoreboard,
+}: Run): readonly TimedProposal[] {
+  const [team, teamVariables] = [readTeam(nodes), listTeamVariables(scenario)];
   return team.proposals.flatMap((proposal) => {
     const { id, state, changes, electorate, proposer } = proposal;
     const [isUsers, name] = [proposer === "person", changes[0]?.variable ?? ""];
@@ -55,6 +61,7 @@ export function readTimedProposals({ world: { nodes, nowUs }, scoreboard }: Run)
       decidedUs;
     return {
       ...{ proposal, source: readSource(nodes, name), isUsers, openedUs, decidedUs },
+      isTeams: teamVariables.includes(name) && !isUsers,
       isReturn: isReturn(nodes, id),
       activeUs: own && timeOf(own),
       rolledBackUs: undoing && timeOf(undoing),

@@ -77,8 +77,8 @@ function readCapacities(
 ): Pick<Impact, "capacityBefore" | "capacityAfter" | "isBeyondCapacity"> {
   // A training setting has no effect on the capacity.
   const changesUs = proposals
-    .flatMap(({ source, activeUs, rolledBackUs }) =>
-      source === "live" ? [activeUs ?? [], rolledBackUs ?? []].flat() : [],
+    .flatMap(({ source, isTeams, activeUs, rolledBackUs }) =>
+      source === "live" || isTeams ? [activeUs ?? [], rolledBackUs ?? []].flat() : [],
     )
     .sort((a, b) => a - b);
   // A figure from before a change belongs to an earlier value.

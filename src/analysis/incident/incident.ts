@@ -109,6 +109,8 @@ export interface TimelineMark {
   readonly toUs: number | null;
   /** "a batch size of 16". */
   readonly values: string;
+  /** Present for a change by a user's own team. */
+  readonly byTeam?: readonly Change[];
   readonly isHarmful: boolean;
   /** The nodes that a trial or a check runs on. */
   readonly nodes: readonly number[];
@@ -144,7 +146,10 @@ export type Cause =
   | { readonly kind: "missed"; readonly changes: readonly Change[] }
   /** The agents' routine search found other values, and was not reacting to harm. */
   | { readonly kind: "search"; readonly interest: string | null; readonly isTraining: boolean }
-  | { readonly kind: "unknown" };
+  /** These agents of a user's own team made proposals, for reasons that only their code knows. */
+  | { readonly kind: "team"; readonly proposers: readonly string[] }
+  /** `after` is a change by a user's own team just before the harm. That does not prove it the cause. */
+  | { readonly kind: "unknown"; readonly after?: readonly Change[] };
 
 export interface ActionCause {
   readonly kind: "action";
@@ -224,6 +229,8 @@ export type Response = { readonly atUs: number | null } & (
   | { readonly kind: "election"; readonly leader: string | null }
   | { readonly kind: "failover" | "rejoin"; readonly agents: number; readonly nodes: readonly number[] }
   | { readonly kind: "no_majority" | "no_failover" | "no_restart" | "tuning_off" }
+  /** A long run no longer keeps the proposals that a user's own team made in the incident's time. */
+  | { readonly kind: "votes_dropped" }
   /** A killed process was not replaced, and its node stopped. `failure` says why, while the run keeps that crash. */
   | { readonly kind: "node_stop"; readonly node: number; readonly failure: FailedRestart | null }
   | {
@@ -274,6 +281,21 @@ export interface Decision {
   readonly limit: { readonly name: string; readonly isMinimum: boolean } | null;
   readonly effects: readonly Effect[];
   readonly isOfOwnService: boolean;
+  /** Present for a user's own team. `changes` and `openedUs` then begin at its first step, and the other fields are of its newest. */
+  readonly team?: TeamSteps;
+}
+
+/** The values that a variable had, in order. */
+export interface ValuePath {
+  readonly words: VariableWords;
+  readonly values: readonly string[];
+}
+
+export interface TeamSteps {
+  readonly paths: readonly ValuePath[];
+  /** The numbers of proposals that changed a value, and that were rejected. */
+  readonly steps: number;
+  readonly rejected: number;
 }
 
 /** The cards of a routine change have at most this many words together, which sets how long they stay. */

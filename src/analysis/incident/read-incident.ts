@@ -24,10 +24,12 @@ import {
   findResponse,
   HARM_TARGET,
   type Incident,
+  type ResponseOf,
   ROUTINE_WORDS_MAX,
 } from "./incident.ts";
 import { explainHarm, findLoadChange } from "./measured-causes.ts";
 import { judge } from "./status.ts";
+import { findOutcomeUs, listSteps, readTeamDecision } from "./team-changes.ts";
 import { readOverlap } from "./timeline.ts";
 import { followAgents } from "./tuning-responses.ts";
 
@@ -108,6 +110,7 @@ function listValuesSet({ run, proposals }: History, incident: Incident): readonl
   const last = incident.responses.findLast(({ kind }) => /^(decision|rollback|probation)$/.test(kind));
   if (last?.atUs == null) return [];
   if (last.kind === "rollback") return last.changes.map((one) => ({ ...one, to: one.from }));
+  if (last.kind === "decision" && last.team) return last.team.steps > 0 ? last.changes : [];
   const number = findResponse(incident, "decision")?.proposal;
   const timed = proposals.find(({ proposal, isUsers, openedUs }) =>
     number === undefined ? isUsers && openedUs >= incident.atUs : proposal.number === number,
@@ -231,8 +234,25 @@ function changes(
     const dueUs = Math.ceil((atUs + MEASURED_AFTER_US) / SECOND_US) * SECOND_US + 1;
     return { dueUs, finalUs: dueUs, read: () => read(atUs) };
   };
-  return history.proposals
-    .filter(({ isUsers, proposal }) => !isUsers && !isBackground(history.run.world.nodes, proposal))
+  const untold = history.proposals.filter(
+    (one) =>
+      one.isTeams &&
+      one.decidedUs !== undefined &&
+      findOutcomeUs(one) > sinceUs &&
+      one.proposal.number > (toldProposal ?? 0) &&
+      !harms.some(({ fromUs = 0, finalUs }) => findOutcomeUs(one) >= fromUs && findOutcomeUs(one) < finalUs),
+  );
+  const ofTeam = splitSeries(untold, harms).flatMap((series) => {
+    const decision = readTeamDecision(history.run, series);
+    if (decision === undefined) return [];
+    const atUs = findOutcomeUs(series[0]);
+    return { dueUs: atUs, finalUs: atUs, read: () => readSeries(history, series, decision) };
+  });
+  const ofTuner = history.proposals
+    .filter(
+      ({ isUsers, isTeams, proposal }) =>
+        !isUsers && !isTeams && !isBackground(history.run.world.nodes, proposal),
+    )
     .flatMap((timed) =>
       [
         candidate(timed.proposal.number === toldProposal ? undefined : timed.activeUs, (atUs) =>
@@ -241,6 +261,24 @@ function changes(
         candidate(timed.rolledBackUs, (atUs) => readRollback(history, timed, atUs)),
       ].flat(),
     );
+  return [...ofTeam, ...ofTuner];
+}
+
+type Series = [TimedProposal, ...TimedProposal[]];
+
+/** A team's proposals belong together until harm or a pause of the reading time comes between them. */
+function splitSeries(proposals: readonly TimedProposal[], harms: readonly Candidate[]): readonly Series[] {
+  const all: Series[] = [];
+  let lastUs = -Infinity;
+  for (const one of proposals) {
+    const atUs = findOutcomeUs(one);
+    const isApart =
+      atUs - lastUs > READING_US || harms.some(({ fromUs = 0 }) => fromUs > lastUs && fromUs < atUs);
+    if (isApart) all.push([one]);
+    else all.at(-1)?.push(one);
+    lastUs = atUs;
+  }
+  return all;
 }
 
 const SETTLED = {
@@ -275,6 +313,22 @@ function readChange(history: History, timed: TimedProposal, atUs: number): Incid
     impact: served ? readImpact(history, span) : null,
     endUs: atUs,
     why: findEvent(run, "variables.proposal_decided", proposal.number),
+  };
+}
+
+/** The proposals of a user's own team outside any incident. */
+function readSeries(history: History, series: Series, decision: ResponseOf<"decision">): Incident {
+  const [atUs, changedUs] = [findOutcomeUs(series[0]), listSteps(series).at(-1)?.activeUs];
+  const proposers = [...new Set(series.map(({ proposal }) => proposal.proposer))].sort();
+  return {
+    ...SETTLED,
+    id: `change ${series[0].proposal.number}`,
+    atUs,
+    cause: { kind: "team", proposers },
+    responses: [decision],
+    impact: readImpact(history, { atUs, settledUs: atUs + 2 * SECOND_US, isBystander: true, changedUs }),
+    endUs: changedUs ?? atUs,
+    why: findEvent(history.run, "variables.proposal_decided", decision.proposal),
   };
 }
 

@@ -5,6 +5,7 @@ import { failedRestartText } from "../crash/failed-restart.ts";
 import { formatRoundedDuration } from "../figures/numbers.ts";
 import { variableTitle, withCapitalArticle } from "../tuning/variable-wording.ts";
 import { type Decision, findResponse, type Incident, type Response, type ResponseOf } from "./incident.ts";
+import { describeSteps } from "./team-text.ts";
 import { nodesText, settingsText, shortValue } from "./words.ts";
 
 const BALLOTS = {
@@ -38,6 +39,8 @@ export function responseSentences(response: Response, incident: Incident): reado
       return ["Nothing has restarted it."];
     case "tuning_off":
       return ["Tuning is off, so the agents change nothing."];
+    case "votes_dropped":
+      return ["The run no longer keeps the votes of that time."];
     case "restart":
       return restartSentences(response, incident);
     case "false_vote":
@@ -109,14 +112,20 @@ function trialsSentence(trials: ResponseOf<"trials">, { phase }: Incident): stri
 }
 
 function decisionSentences(decision: Decision, incident: Incident): readonly string[] {
-  const { changes, outcome } = decision;
+  const { changes, outcome, team } = decision;
   const { cause, phase } = incident;
   const trials = findResponse(incident, "trials");
   const isOwn = cause.kind === "action" && cause.action.kind === "propose";
   const values = isOwn ? "it" : settingsText(changes);
   const agents = trials ? "They" : "The agents";
-  if (outcome === "open")
-    return [`${agents} are ${phase === "searching" ? "trying" : "voting on"} ${values}.`];
+  if (team?.steps) return describeSteps(team, reasonSentences(decision));
+  if (team && team.rejected > 1)
+    return [
+      `The agents rejected ${team.rejected} proposals, the last for ${values}.`,
+      ...reasonSentences(decision),
+    ];
+  if (outcome === "open" || (team && outcome === "accepted"))
+    return [`${agents} are ${phase === "searching" && !team ? "trying" : "voting on"} ${values}.`];
   if (outcome === "undecided") return [`The vote on ${values} ended without a decision.`];
   if (outcome === "rejected") return [`${agents} rejected ${values}.`, ...reasonSentences(decision)];
   if (trials && decision.isReturn) return [`They returned to ${values}.`];

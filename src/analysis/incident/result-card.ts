@@ -93,6 +93,7 @@ function calmSentence({ impact, status }: Incident, { seconds, failed }: Timelin
 /** The verdict on a single fault, command or period of harm. */
 function ownResult(incident: Incident): Result {
   const { status, impact, cause, breaches } = incident;
+  const team = findResponse(incident, "decision")?.team;
   if (impact?.later && impact.harmNow) {
     const totals = describeTotals(
       impact.failed + impact.later.failed,
@@ -103,7 +104,9 @@ function ownResult(incident: Incident): Result {
   switch (status) {
     case "routine":
       if (cause.kind === "missed") return ["neutral", ["The earlier setting is in force again."]];
-      return ["good", gainAndCost(incident)];
+      if (team === undefined) return ["good", gainAndCost(incident)];
+      // Nothing says what a user's team is after, so its change is not called good.
+      return ["neutral", team.steps === 0 ? ["Nothing changed."] : gainAndCost(incident)];
     case "refused":
       return ["warning", ["Nothing changed."]];
     case "pending": {
@@ -185,11 +188,12 @@ function isFixedByAgents(incident: Incident): boolean {
     cause.kind === "action" &&
     cause.retunes === "live" &&
     (cause.role === "cure" || (cause.endedUs ?? Infinity) < (endUs ?? 0));
-  return (
-    !hasEnded &&
-    (findResponse(incident, "decision")?.outcome === "accepted" ||
-      findResponse(incident, "rollback") !== undefined)
-  );
+  const decision = findResponse(incident, "decision");
+  // No trial shows that a step of a user's team has helped. It counts if it came in time, and no fault was repaired meanwhile.
+  const hasHelped = decision?.team
+    ? decision.team.steps > 0 && decision.openedUs < (endUs ?? 0) && incident.repairedUs === null
+    : decision?.outcome === "accepted";
+  return !hasEnded && (hasHelped || findResponse(incident, "rollback") !== undefined);
 }
 
 function endSentence(incident: Incident): string {
@@ -252,7 +256,7 @@ function harmText({ failed, late, worstP95Ms, usesErrorBudget }: Impact, isOpen:
  * that rose.
  */
 function gainAndCost(incident: Incident): Sentences {
-  const { effects = [], isOfOwnService } = findResponse(incident, "decision") ?? {};
+  const { effects = [], isOfOwnService, team } = findResponse(incident, "decision") ?? {};
   const { capacityBefore: before, capacityAfter: after = null } = incident.impact ?? {};
   const change = before && after ? after / before - 1 : 0;
   const [gain, loss] = [true, false].map((wanted) => effects.find(({ isGain }) => isGain === wanted));
@@ -260,6 +264,8 @@ function gainAndCost(incident: Incident): Sentences {
     change < -CAPACITY_CHANGE_MIN
       ? `capacity fell to ${formatCount(after)} requests a second`
       : loss && effectClause(loss);
+  if (team && change < -CAPACITY_CHANGE_MIN)
+    return [`Capacity fell to ${formatCount(after)} requests a second.`];
   const gained =
     change > CAPACITY_CHANGE_MIN && !(gain && isOfOwnService)
       ? `Capacity rose to ${formatCount(after)} requests a second.`

@@ -3,6 +3,7 @@
 import { listed, nodeName, SECOND_US } from "../../engine/base/index.ts";
 import type { Timeline, TimelineBar, TimelineMark } from "./incident.ts";
 import { describeTotals } from "./result-card.ts";
+import { describeStep } from "./team-text.ts";
 
 /** The list has only the newest trials and changes, and the newest periods of harm. */
 const MARKS_LISTED = 8;
@@ -25,12 +26,12 @@ export function describeBar(bar: TimelineBar): string {
 }
 
 export function describeMark(mark: TimelineMark): string {
-  const { kind, toUs, values, isHarmful } = mark;
+  const { kind, toUs, values, isHarmful, byTeam } = mark;
   const nodes = listed(mark.nodes.map(nodeName));
   const text = {
     trial: `The agents ${toUs === null ? "are trying" : "tried"} ${values} on ${nodes}${isHarmful ? ", and found harm" : ""}`,
     check: `A check for harm put ${nodes} back to ${values}`,
-    change: `The cluster changed to ${values}`,
+    change: byTeam ? `The agents ${describeStep(byTeam)}` : `The cluster changed to ${values}`,
     rollback: `The cluster rolled back to ${values}`,
   }[kind];
   return `${spanText(mark)}: ${text}.`;

@@ -85,7 +85,7 @@ function readBar({ run }: History, { action }: Member, record: Incident, own: Re
   const isOwn = request !== undefined && role !== "fault";
   const steps = [
     ...own
-      .filter(({ kind }) => isOwn || !/^(trials|decision|rollback|tuning_off)$/.test(kind))
+      .filter(({ kind }) => isOwn || !/^(trials|decision|rollback|tuning_off|votes_dropped)$/.test(kind))
       .map((one) => ({ atUs: one.atUs, text: describeStep(one, record) })),
     ...(cure ? [{ atUs: cure.atUs, text: inLowerCase(cure.text) }] : []),
     ...(dip && fall ? [{ atUs: dip.lowestUs, text: inLowerCase(fall.slice(0, -1)) }] : []),
@@ -140,11 +140,22 @@ function readMarks({ run, proposals }: History, fromUs: number, toUs: number): r
       nodes: [...new Set(all.flatMap(({ leased }) => leased))].sort((a, b) => a - b),
     };
   });
-  const ofChanges = proposals.flatMap(({ proposal, activeUs, rolledBackUs }) => {
+  const ofChanges = proposals.flatMap(({ proposal, isTeams, activeUs, rolledBackUs }) => {
     const mark = (kind: "change" | "rollback", atUs = Infinity): TimelineMark | [] => {
       if (atUs < fromUs || atUs > toUs) return [];
       const values = settingsText(changesOf(run, proposal), kind === "change" ? "to" : "from");
-      return { kind, fromUs: atUs, toUs: atUs, values, isHarmful: false, nodes: [] };
+      const byTeam =
+        isTeams && kind === "change" && changesOf(run, proposal).filter(({ from, to }) => from !== to);
+      if (byTeam && byTeam.length === 0) return [];
+      return {
+        kind,
+        fromUs: atUs,
+        toUs: atUs,
+        values,
+        isHarmful: false,
+        nodes: [],
+        ...(byTeam && { byTeam }),
+      };
     };
     return [mark("change", activeUs), mark("rollback", rolledBackUs)].flat();
   });

@@ -7,6 +7,7 @@ import { variableWords } from "../tuning/variable-wording.ts";
 import { isAccepted } from "../tuning/vote-wording.ts";
 import { changesOf, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
 import type { Phase, Response } from "./incident.ts";
+import { followTeam } from "./team-changes.ts";
 
 export interface TuningWindow {
   readonly sinceUs: number;
@@ -95,6 +96,8 @@ export function followAgents(run: Run, proposals: readonly TimedProposal[], wind
   if (!isHarmed && retunes === null) return { responses: [], phase: null };
   const source = !isHarmed && retunes === "training" ? retunes : "live";
   const endUs = isHarmed ? untilUs : Math.min(untilUs, sinceUs + RESPONSE_WITHIN_US[source]);
+  const ofTeam = followTeam(run, proposals, { ...window, untilUs: endUs });
+  if (ofTeam !== undefined) return ofTeam;
   const isWithin = (us: number | undefined): boolean => us !== undefined && us >= sinceUs && us < endUs;
   // The search never rests. Under unchanged conditions, only a vote that the harm has prompted is a response.
   const isPrompted = (one: TimedProposal): boolean =>

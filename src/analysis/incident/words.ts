@@ -28,7 +28,9 @@ export function absenceClauses(
   });
 }
 
+/** A computed number, such as 0.30000000000000004, is rounded, and a long text is cut. */
 export function shortValue(value: string): string {
+  if (/^-?\d+\.\d{9,}$/.test(value)) return String(Number(Number(value).toPrecision(4)));
   return value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX - 1)}…` : value;
 }
 

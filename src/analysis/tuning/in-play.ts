@@ -1,6 +1,7 @@
 /** Which variable the pages show by themselves, with the trial or the decision that is under way on it. */
 
 import {
+  listTeamVariables,
   readOwnService,
   readSource,
   readTeam,
@@ -102,9 +103,10 @@ export function readSearchedVariables({
   world: { nodes, scenario },
 }: Run): Record<"searched" | "own" | "subject", readonly string[]> {
   const team = readTeam(nodes);
+  const ofTeam = listTeamVariables(scenario).filter((name) => variableOf(team, name));
   const own = (scenario.features ?? [])
     .flatMap(({ variables = [] }) => variables.map(({ name }) => name))
-    .filter((name) => variableOf(team, name)?.spec.metric !== undefined);
+    .filter((name) => ofTeam.includes(name) || variableOf(team, name)?.spec.metric !== undefined);
   // A setting that a user has proposed is a variable too, named by its path.
   const searched = Object.values(team.variables)
     .map(({ spec }) => spec)

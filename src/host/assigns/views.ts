@@ -165,6 +165,8 @@ export interface ActiveFeature extends FeatureSummary {
   /** Of such a team's feature: whether it declares variables, and services. */
   readonly hasVariables?: boolean;
   readonly hasServices?: boolean;
+  /** Present if that team runs beside a service. The run then has the Overview too. */
+  readonly isBesideService?: true;
   /** Present in a user's feature, which may have the id of a built-in one. */
   readonly isOwn?: true;
 }

@@ -138,6 +138,7 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
     isThere: v.boolean(),
     score: curve,
     clients: trafficSeconds,
+    builtInClients: v.optional(trafficSeconds),
     outcomes: v.array(
       v.object({ atS: number, totals: v.record(text, v.object({ good: number, bad: number })) }),
     ),

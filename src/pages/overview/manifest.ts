@@ -6,7 +6,7 @@ export const TABS: readonly PageEntry[] = [
   {
     id: "overview",
     title: "Overview",
-    needs: ["learning-team"],
+    needs: ["overview"],
     hint: "Agent coordination, variable optimisation and telemetry on one screen",
     keywords: ["batch_size", "dashboard", "propose", "momentum", "home"],
     page: "Overview",

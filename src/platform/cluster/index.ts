@@ -165,6 +165,7 @@ export {
   sizeOf,
   type Topology,
 } from "./own-agents/team.ts";
+export { isTeamBesideService, listTeamVariables } from "./own-agents/tuned-service.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { readAgentSteps, readClasses } from "./readings/agent-steps.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
@@ -334,5 +335,6 @@ export { TUNING_CHECKERS } from "./tuning/checkers/index.ts";
 export { readFacts, type SoloFact, soloLog } from "./tuning/evidence-log.ts";
 export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
 export { TUNING_MESSAGES } from "./tuning/messages.ts";
+export { isSearchOn } from "./tuning/strategy.ts";
 export { changesForPolicy, currentValue, decodedValue } from "./tuning/values.ts";
 export { hasLoop } from "./tuning/wiring.ts";

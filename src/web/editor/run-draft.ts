@@ -59,7 +59,8 @@ function seemsToHaveTeam({ fileName, text }: UserCode): boolean {
 }
 
 function firstPageOfCode(scenario: string, code: UserCode): PageId {
-  if (scenario === DEFAULT_SCENARIO.id && seemsToHaveTeam(code)) return "team";
+  if (scenario === DEFAULT_SCENARIO.id && seemsToHaveTeam(code))
+    return /\b(requests: [[{]|setting: ")/.test(code.text) ? "overview" : "team";
   if (scenario === ELIXIR_APPLICATION && isMixProject(code)) return "distribution";
   // Any other Elixir runs on the platform, as a feature, a team of agents or a voting policy.
   const isPolicy = isElixirFile(code.fileName) && !runsOnPlatform([code]);
@@ -114,7 +115,7 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
     run?.scenario === scenario &&
     featureOf(findCatalogId({ scenario, parameters: { [CODE_PARAMETER]: reference } })) !== undefined;
   // The data and the edition of the learning agents do not suit a user's own.
-  const inherits = isBuiltOn && (first !== "team" || hasOwnTeam(run));
+  const inherits = isBuiltOn && (!seemsToHaveTeam({ fileName, text }) || hasOwnTeam(run));
   const kept = inheritedBy(text, (inherits && specOfHash(session.linkHash(), runStore)?.parameters) || {});
   const isSameFile = fileNameOf(runStore.getState().code ?? "") === fileName;
   const choices = lens === "team" &&

@@ -55,6 +55,7 @@ export function firstPageOf(scenario: string, parameters?: RunOutline["parameter
 
 /** Whether a run has a user's own agents is known only once its code has loaded. */
 export function firstPageOfRun(run: RunOutline): PageId {
+  if (run.features?.some((one) => one.isBesideService)) return "overview";
   return hasOwnTeam(run) ? "team" : firstPageOf(run.scenario, run.parameters);
 }
 

@@ -74,7 +74,7 @@ export function navigationOf(
     return title === "Cluster" && applicable.includes("agents") ? "Agents" : title;
   };
   const unused = listUnusedPages(run);
-  const leading = applicable.includes("team") ? ["Agents", "Decisions"] : [];
+  const leading = firstPageOfRun(run) === "team" ? ["Agents", "Decisions"] : [];
   return [...new Set([...leading, ...STANDARD_PAGES.keys(), ...listed.map(titleOf)])].flatMap((title) => {
     const pageIds = listed.filter((id) => titleOf(id) === title);
     const icon = STANDARD_PAGES.get(title) ?? (pageIds[0] && PAGE_ENTRIES[pageIds[0]].icon) ?? "";

@@ -56,7 +56,7 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
   const introduction = useRun(({ parameters }) => introductionOf(parameters, figures, service)) ?? "";
   const isCompared = params["untuned"] === true && chart.canCompare;
   const untuned = useUntuned(isCompared);
-  const toggle = useComparisonToggle(isCompared, push);
+  const toggle = useComparisonToggle(isCompared, chart.hasBuiltInTuner, push);
   const hasChosen = Boolean(params["variable"]);
   const press = useCallback(
     (action: Action) => {
@@ -101,7 +101,11 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
 }
 
 /** A press replaces the card that holds the button, so the next card's button takes over the focus. */
-function useComparisonToggle(isCompared: boolean, push: ReturnType<typeof usePush>): ReactNode {
+function useComparisonToggle(
+  isCompared: boolean,
+  hasBuiltInTuner: boolean,
+  push: ReturnType<typeof usePush>,
+): ReactNode {
   const wasPressed = useRef(false);
   return useMemo(
     () => (
@@ -118,9 +122,13 @@ function useComparisonToggle(isCompared: boolean, push: ReturnType<typeof usePus
           push({ untuned: !isCompared });
         }}
       >
-        {isCompared ? "Back to the cluster" : "Compare without tuning"}
+        {isCompared
+          ? "Back to the cluster"
+          : hasBuiltInTuner
+            ? "Compare your agents"
+            : "Compare without tuning"}
       </button>
     ),
-    [isCompared, push],
+    [isCompared, hasBuiltInTuner, push],
   );
 }

@@ -20,10 +20,14 @@ export function introductionOf(
 ): string {
   const { nodes, agentsPerNode, data, tuning, trialEveryTasks } = parameters;
   // The roster is in the Raft log, so it is unknown at the start and while every node is down.
-  const count = health.word === "Starting" || agents === 0 ? Number(nodes) * Number(agentsPerNode) : agents;
+  const count =
+    health.word === "Starting" || agents === 0
+      ? (service?.teamSize ?? Number(nodes) * Number(agentsPerNode))
+      : agents;
   const isOff = tuning === "off" || trialEveryTasks === 0;
   if (service) {
-    const team = `${NUMBERS[count] ?? count} ${count === 1 ? "agent tunes" : "agents tune"} its settings.`;
+    const [noun, verb] = count === 1 ? ["agent", "tunes"] : ["agents", "tune"];
+    const team = `${NUMBERS[count] ?? count} ${noun}${service.teamSize ? " of your own" : ""} ${verb} its settings.`;
     return `Your service on a simulated Elixir/OTP cluster.${service.isTuned ? ` ${isOff ? "Tuning is off." : team}` : ""}`;
   }
   const file = fileNameOf(String(data ?? ""));

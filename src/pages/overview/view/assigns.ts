@@ -21,8 +21,12 @@ export interface OverviewAssigns extends PageAssigns<OverviewData>, OverviewAddi
 }
 
 export interface OverviewData {
-  /** Null unless the run is about a user's service. */
-  readonly service: { readonly isTuned: boolean; readonly warnings: readonly string[] } | null;
+  /** Null unless the run is about a user's service. `teamSize` is present if the agents are the user's own. */
+  readonly service: {
+    readonly isTuned: boolean;
+    readonly warnings: readonly string[];
+    readonly teamSize?: number;
+  } | null;
   /** Null where the run does not offer "Tune it yourself". */
   readonly challenge: Challenge | null;
   readonly figures: Figures;

@@ -11,6 +11,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
 import {
   clientFiguresOf,
+  listTeamVariables,
   type PlatformParameters,
   readClientFigures,
   readLiveStudy,
@@ -38,16 +39,20 @@ export function readFocus(run: Run, chosen: string): Focus {
   const hasService = readOwnService(nodes) !== undefined;
   const live = searched.filter((name) => readSource(nodes, name) === "live");
   const isForClients = (name: string): boolean =>
-    readSource(nodes, name) === "live" &&
-    (hasService
-      ? own.includes(name)
-      : clientFiguresOf(nodes, readLiveStudy(nodes, name) ?? readLiveStudy(nodes)) !== undefined);
+    listTeamVariables(run.world.scenario).includes(name)
+      ? hasService
+      : readSource(nodes, name) === "live" &&
+        (hasService
+          ? own.includes(name)
+          : clientFiguresOf(nodes, readLiveStudy(nodes, name) ?? readLiveStudy(nodes)) !== undefined);
   const focusOn = (variable: string): Focus => ({ variable, isTraffic: isForClients(variable), actionUs });
 
   const named = [chosen, spec?.target === "variable" ? action?.target : ""].find(
     (name) => name && variableOf(readTeam(nodes), name),
   );
   if (named !== undefined) return focusOn(named);
+  const [ofTeam] = own.filter((name) => listTeamVariables(run.world.scenario).includes(name));
+  if (ofTeam !== undefined) return focusOn(ofTeam);
   // The model's variables share one chart, so the card can follow the one that changed last.
   const training = searched.filter((name) => !own.includes(name) && !live.includes(name));
   const changed = run.scoreboard.activations.findLast(

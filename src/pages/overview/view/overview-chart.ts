@@ -1,5 +1,6 @@
 /** What the Overview's charts and its comparison draw. */
 
+import { type CounterSeries, readCounterSeries } from "../../../analysis/cluster/counters.ts";
 import {
   readNewestSecond,
   readTrafficSeconds,
@@ -16,7 +17,9 @@ import {
 import { SECOND_US } from "../../../engine/base/index.ts";
 import {
   type GoalLevel,
+  listTeamVariables,
   type ObjectiveSeries,
+  ownTeamOf,
   type PlatformParameters,
   readClientFigures,
   readGoalLevels,
@@ -32,6 +35,8 @@ import { readHistory } from "./history.ts";
 
 export type ChartSubject =
   | { readonly kind: "traffic" }
+  /** Of a service without `requests`, beside a user's own team. */
+  | { readonly kind: "counters"; readonly counters: readonly CounterSeries[] }
   /** `quantile` is the whole run's figure of an objective that is one, during a comparison. */
   | { readonly kind: "objective"; readonly objective: ObjectiveSeries; readonly quantile: number | null }
   /** The single learner beside the run knows nothing of a change of the data. */
@@ -54,6 +59,8 @@ export interface OverviewChart {
   readonly goals: readonly GoalLevel[];
   /** False in a run whose tuning is off already. */
   readonly canCompare: boolean;
+  /** Whether the comparison of a user's own team has the built-in tuner as a third run. */
+  readonly hasBuiltInTuner: boolean;
   /** The user has proposed or forced a value, which the run without tuning gets too. */
   readonly hasOwnChange: boolean;
 }
@@ -82,6 +89,7 @@ export function readOverviewChart(run: Run, focus: Focus, wantsComparison: boole
     objectives: wantsComparison ? objectivesOf(run) : null,
     goals: wantsComparison ? readGoalLevels(nodes) : [],
     canCompare,
+    hasBuiltInTuner: run.world.scenario.withBuiltInTuner !== undefined,
     hasOwnChange: run.notes.some(({ record }) => /^(propose|force)$/.test(record.action.kind)),
   };
 }
@@ -130,6 +138,8 @@ function spanOf({ world, samples }: Run, { actionUs }: Focus, isWhole: boolean):
 function subjectOf(run: Run, { variable, isTraffic }: Focus, isCompared: boolean): ChartSubject {
   if (isTraffic) return { kind: "traffic" };
   const { nodes, actions } = run.world;
+  const isTeams = variable === undefined || listTeamVariables(run.world.scenario).includes(variable);
+  if (isTeams && ownTeamOf(nodes[0])) return { kind: "counters", counters: readCounterSeries(run) };
   const objective = variable === undefined ? undefined : readObjectiveSeries(nodes, variable);
   if (objective !== undefined) {
     const quantile = isCompared ? readWholeRunQuantile(nodes, objective.id) : undefined;

@@ -8,6 +8,7 @@ import { type LiveView, textParam, type ViewParams } from "../../../host/live-vi
 import {
   type AgentReading,
   type ClusterStatus,
+  ownTeamOf,
   readAccuracy,
   readAgents,
   readClientFigures,
@@ -17,6 +18,7 @@ import {
   readRestarts,
   readStage,
   readStatus,
+  sizeOf,
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
@@ -58,14 +60,17 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   const { stage = 0, flags = {} } = readStage(nodes) ?? {};
   const flagsOff = Object.values(flags).filter((isOn) => !isOn).length;
   const focus = readFocus(run, textParam(params, "variable"));
+  const team = ownTeamOf(nodes[0]);
   const harmfulTrial = readHarmfulTrial(run);
   return {
-    service: readOwnService(nodes)
-      ? {
-          isTuned: focus.variable !== undefined || health.word === "Starting",
-          warnings: scenario.features?.find(({ service }) => service)?.warnings?.(nodes, parameters) ?? [],
-        }
-      : null,
+    service:
+      readOwnService(nodes) || team
+        ? {
+            ...(team && { teamSize: sizeOf(team) }),
+            isTuned: focus.variable !== undefined || health.word === "Starting",
+            warnings: scenario.features?.find(({ service }) => service)?.warnings?.(nodes, parameters) ?? [],
+          }
+        : null,
     debt: flagsOff === 0 ? null : { stage, flagsOff },
     figures: figuresOf(run, health, agents),
     ...(harmfulTrial && { harmfulTrial }),

@@ -10,6 +10,7 @@ import type { Action } from "../../../host/protocol.ts";
 import {
   editionOf,
   hasLoop,
+  ownTeamOf,
   readClientFigures,
   readDriftedDigits,
   readOwnService,
@@ -93,7 +94,7 @@ export function readSurge(nodes: World["nodes"]): Surge | undefined {
   };
 }
 
-function trafficToggle({ nodes, parameters }: World): Toggle | null {
+export function trafficToggle({ nodes, parameters }: World): Toggle | null {
   const surge = readSurge(nodes);
   if (surge === undefined) return null;
   const { factor, perSecond, isOn, start, end } = surge;
@@ -111,7 +112,7 @@ function trafficToggle({ nodes, parameters }: World): Toggle | null {
 }
 
 function handwritingToggle({ nodes, parameters }: World): Toggle | null {
-  const drifted = hasLoop(parameters) && readDriftedDigits(nodes, parameters);
+  const drifted = hasLoop(parameters) && !ownTeamOf(nodes[0]) && readDriftedDigits(nodes, parameters);
   if (!drifted) return null;
   const isReverse = drifted.length > 0;
   if (!isReverse && readOwnService(nodes)) return null;

@@ -5,7 +5,15 @@ import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { listedUpTo, nodeName } from "../../../engine/base/index.ts";
 import { readMistake, readOwnAgents, readStatus } from "../../../platform/cluster/index.ts";
-import { crashOfLeader, cures, killOffer, type Offer, type Offers, workingNodes } from "./offers.ts";
+import {
+  crashOfLeader,
+  cures,
+  killOffer,
+  type Offer,
+  type Offers,
+  trafficToggle,
+  workingNodes,
+} from "./offers.ts";
 
 interface SelectedAgent {
   readonly agent: string;
@@ -42,7 +50,7 @@ export function teamOffers(
   const minority = followers.slice(-Math.max(1, Math.floor((working.length - 1) / 2)));
   const kill = killOffer(picture);
   return {
-    traffic: null,
+    traffic: trafficToggle(run.world),
     handwriting: null,
     kill: chosen
       ? {

@@ -11,10 +11,11 @@ declare module "../../../engine/world/scenario.ts" {
 }
 
 export function adaptScenario(scenario: Scenario, adapt: (scenario: Scenario) => Scenario): Scenario {
-  const { withFeatures } = scenario;
+  const { withFeatures, withBuiltInTuner } = scenario;
   if (withFeatures === undefined) return adapt(scenario);
   return {
     ...adapt(scenario),
+    ...(withBuiltInTuner && { withBuiltInTuner: () => adaptScenario(withBuiltInTuner(), adapt) }),
     withFeatures(added) {
       const next = withFeatures(added);
       return next.ok ? ok(adaptScenario(next.value, adapt)) : next;

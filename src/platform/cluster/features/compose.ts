@@ -37,6 +37,8 @@ declare module "../../../engine/world/scenario.ts" {
     readonly namedEdition?: EditionChoice;
     /** The same scenario with these features besides its own, or why they cannot run together. */
     readonly withFeatures?: (added: readonly PlatformFeature[]) => Result<Scenario>;
+    /** Present if a user's own team tunes a service that the built-in agents could tune too. It is the scenario in which they do. */
+    readonly withBuiltInTuner?: () => Scenario;
   }
 }
 
@@ -69,7 +71,7 @@ function compose(platform: Scenario, preset: Preset, given: readonly PlatformFea
   const own = inOrder(preset.features ?? []);
   const team = own.find(({ ownTeam }) => ownTeam);
   if (team && given[0]) return err(whyNotWithOwnTeam(given[0].id));
-  const whole = team?.ownTeam ? withoutTraining(platform, team.ownTeam) : platform;
+  const whole = team?.ownTeam ? withoutTraining(platform, team.ownTeam, own) : platform;
   const base = removeHiddenNames(whole, own);
   const builtIn = inOrder(given.filter(({ id }) => own.every((one) => one.id !== id)));
   const added = builtIn.map((one) => removeHiddenNames(one, own));
@@ -128,6 +130,10 @@ function compose(platform: Scenario, preset: Preset, given: readonly PlatformFea
     features: chosen,
     presetFeatures: own,
     withFeatures: (others) => compose(platform, preset, others),
+    ...(team?.withBuiltInTuner && {
+      withBuiltInTuner: () =>
+        composePlatform(platform, { ...preset, features: own.map((one) => one.withBuiltInTuner?.() ?? one) }),
+    }),
   };
   return ok(keepHiddenDefaults(team ? composed : withReport(composed), whole, [...builtIn, ...needed]));
 }

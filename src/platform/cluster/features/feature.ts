@@ -105,6 +105,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   readonly ownTeam?: OwnTeamIn;
   /** Beside such a team: whether the user's code also has services, which the Registry page lists. */
   readonly hasServices?: boolean;
+  /** The same feature without its team, and with an objective for the variables that the team changes. */
+  readonly withBuiltInTuner?: () => PlatformFeature;
   /** Variables on the platform's Raft log. Agents search and vote on those that have a `measure`. */
   readonly variables?: readonly VariableDefinition[];
   /** What pages call them, by name. These are free text, such as the titles of their settings. */

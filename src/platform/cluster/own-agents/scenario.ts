@@ -2,14 +2,17 @@
 
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import { DATA_ACTIONS } from "../calls/actions.ts";
+import type { PlatformFeature } from "../features/feature.ts";
 import { editionOf } from "../setup/editions.ts";
 import { HANDWRITING_ACTIONS } from "../setup/handwriting-actions.ts";
+import { TUNING_PARAMETER } from "../setup/parameters.ts";
 import { INTEREST_ACTIONS } from "../tuning/actions.ts";
 import { restoresModel } from "../tuning/checkers/probation.ts";
 import { TRAINING_ONLY, withTrainingOff } from "./no-training.ts";
 import { readTeamNotes } from "./notes.ts";
 import { summarizeTeam } from "./results.ts";
 import type { OwnTeamIn } from "./team.ts";
+import { isTeamBesideService } from "./tuned-service.ts";
 
 const TRAINING_ACTIONS = [...DATA_ACTIONS, ...HANDWRITING_ACTIONS, ...INTEREST_ACTIONS];
 
@@ -20,12 +23,19 @@ const EFFECTS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Adapts the bare platform scenario, which has no features yet, to a user's own team. */
-export function withoutTraining(platform: Scenario, teamIn: OwnTeamIn): Scenario {
+export function withoutTraining(
+  platform: Scenario,
+  teamIn: OwnTeamIn,
+  features: readonly PlatformFeature[],
+): Scenario {
+  const canTune = features.some(({ variables = [] }) => variables.length > 0);
   const { baselines: _baselines, trainedModel: _trainedModel, ...rest } = platform;
   return {
     ...rest,
-    opensWith: "team",
-    parameters: platform.parameters.filter(({ name }) => !TRAINING_ONLY.includes(name)),
+    opensWith: isTeamBesideService({ features }) ? "overview" : "team",
+    parameters: platform.parameters.filter((spec) =>
+      spec === TUNING_PARAMETER ? canTune : !TRAINING_ONLY.includes(spec.name),
+    ),
     campaignParameters: {},
     checkers: platform.checkers.filter((checker) => checker !== restoresModel),
     messages: {

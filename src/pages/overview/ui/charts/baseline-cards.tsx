@@ -11,17 +11,13 @@ import { FIXED_SIZES, findBestRun, listBaselines, measureCost } from "../../../s
 import type { OverviewChart } from "../../view/overview-chart.ts";
 import { openSpecOf } from "../challenge/commands.ts";
 import { useMeasuredTraffic } from "../use-measured-traffic.ts";
-import { TrafficChart } from "./traffic-chart.tsx";
-import "./baseline-cards.css";
+import { RunColumns } from "./run-columns.tsx";
 
 const FIGURES = [
   ["failed", "Failed requests", formatCount],
   ["late", "Late answers", formatCount],
   ["normalMs", "Mean latency at normal traffic", formatLatency],
 ] as const;
-
-/** Two runs with equal settings differ by about this share, so both count as the best. */
-const NOISE = 0.03;
 
 export function BaselineCards({ chart: { traffic, spanS } }: { readonly chart: OverviewChart }): ReactNode {
   const session = useSession();
@@ -55,30 +51,16 @@ export function BaselineCards({ chart: { traffic, spanS } }: { readonly chart: O
     return () => differenceStore.setState(null, true);
   }, [sentence]);
   if (problem !== undefined) return <p role="alert">{`The other runs have failed: ${problem}`}</p>;
-  const heights = columns.flatMap(({ seconds }) =>
-    seconds.flatMap((one) => [one.sent, one.agreedCapacity ?? 0]),
-  );
   return (
     <section className="baselines" aria-label="Comparison" aria-busy={!isThere}>
-      {columns.map(({ title, hint, seconds, cost }) => (
-        <div key={title} className="part-card">
-          <h3>
-            {title} <small>{hint}</small>
-          </h3>
-          <dl>
-            {FIGURES.map(([id, name, format]) => {
-              const lowest = Math.min(...columns.map((one) => one.cost[id] ?? Infinity));
-              return (
-                <div key={id} data-best={isThere && (cost[id] ?? Infinity) <= lowest * (1 + NOISE)}>
-                  <dt>{name}</dt>
-                  <dd>{isThere || seconds === own ? format(cost[id]) : "…"}</dd>
-                </div>
-              );
-            })}
-          </dl>
-          <TrafficChart {...{ seconds, spanS }} label={title} topMin={Math.max(1, ...heights)} />
-        </div>
-      ))}
+      <RunColumns
+        rows={FIGURES.map(([, name, format]) => [name, format])}
+        columns={columns.map(({ cost, ...column }) => ({
+          ...column,
+          costs: isThere || column.seconds === own ? FIGURES.map(([id]) => cost[id]) : undefined,
+        }))}
+        spanS={spanS}
+      />
     </section>
   );
 }

@@ -9,6 +9,7 @@ import { Digit } from "../../../shared/ui/digit.tsx";
 import { LinePlot } from "../../../shared/ui/line-plot.tsx";
 import type { OverviewChart } from "../../view/overview-chart.ts";
 import type { DriftedDigit, TuningData } from "../../view/tuning-data.ts";
+import { CounterChart } from "./counter-chart.tsx";
 import { CurveChart, curvesOf } from "./curve-chart.tsx";
 import { TrafficChart } from "./traffic-chart.tsx";
 
@@ -34,6 +35,11 @@ export const ChartCards = memo(function ChartCards({
   const hasFailures = traffic?.seconds.some(({ atS, failed }) => failed > 0 && atS > spanS[0]);
   return (
     <>
+      {subject.kind === "counters" && (
+        <Card title="Counted each second" action={toggle}>
+          <CounterChart label="Counters" counters={subject.counters} spanS={spanS} />
+        </Card>
+      )}
       {curves && (
         <Card title={curves.title} hint={curves.window ?? ""} action={toggle}>
           {subject.kind === "score" && digits.length > 0 && <Handwriting digits={digits} />}

@@ -1,6 +1,7 @@
 /** The open run beside the same run without tuning, with what tuning has gained and cost. */
 
 import { memo, type ReactNode, useEffect } from "react";
+import type { CounterSeries } from "../../../../analysis/cluster/counters.ts";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { missesText, type ObjectiveCost } from "../../../../analysis/tuning/objective-costs.ts";
 import { differenceStore, type Untuned } from "../../../../web/compare/untuned-store.ts";
@@ -8,8 +9,10 @@ import { startSweepOf } from "../../../../web/measure/open-sweep.ts";
 import { type PlainColumn, PlainTable } from "../../../../web/parts/plain-table.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";
 import type { ChartSubject, OverviewChart } from "../../view/overview-chart.ts";
+import { CounterChart } from "./counter-chart.tsx";
 import { CurveChart, curvesOf } from "./curve-chart.tsx";
 import {
+  counterDifferences,
   type Difference,
   differencesText,
   lostUntil,
@@ -19,6 +22,8 @@ import {
   withGoals,
   withObjectives,
 } from "./differences.ts";
+import { RunColumns } from "./run-columns.tsx";
+import { compareThreeRuns, ROWS } from "./three-runs.ts";
 import { TrafficChart } from "./traffic-chart.tsx";
 import "./comparison.css";
 
@@ -32,33 +37,87 @@ interface ComparisonProps {
 
 /** While the run plays, the copy is often a step or two behind. A paused moment has one result, so it waits for the copy. */
 const LAG_MAX_S = 3;
-const VERDICTS = { gain: "Gain", cost: "Cost", same: "Similar", kept: "Kept", broken: "Broken" } as const;
+const VERDICTS = {
+  gain: "Gain",
+  cost: "Cost",
+  same: "Similar",
+  kept: "Kept",
+  broken: "Broken",
+  more: "More",
+  fewer: "Fewer",
+} as const;
 
-export const Comparison = memo(function Comparison({
+export const Comparison = memo(function Comparison(props: ComparisonProps): ReactNode {
+  const { chart, untuned, playing } = props;
+  const reachedS = Math.floor((untuned.curves?.atUs ?? 0) / 1_000_000);
+  const isBehind =
+    untuned.curves === null ||
+    chart.spanS[1] - reachedS > (playing ? LAG_MAX_S : 1) ||
+    (!playing && !untuned.curves.isThere);
+  const Runs = chart.hasBuiltInTuner ? ThreeRuns : TwoRuns;
+  return <Runs {...props} {...{ reachedS, isBehind }} />;
+});
+
+type RunsProps = ComparisonProps & { readonly reachedS: number; readonly isBehind: boolean };
+
+function useQuotedSentence(sentence: string | null): void {
+  useEffect(() => {
+    differenceStore.setState(sentence, true);
+    return () => differenceStore.setState(null, true);
+  }, [sentence]);
+}
+
+/** A user's own team beside the built-in tuner and no tuning. */
+function ThreeRuns({
+  chart,
+  untuned: { curves, problem },
+  toggle,
+  reachedS,
+  isBehind,
+}: RunsProps): ReactNode {
+  const { columns, verdict } = compareThreeRuns(chart.traffic?.seconds ?? [], isBehind ? null : curves);
+  useQuotedSentence(verdict);
+  const note =
+    problem === null
+      ? `Replaying with the same seed and actions: at ${reachedS} s…`
+      : `The other runs have failed: ${problem}`;
+  return (
+    <section className="three-runs" aria-label="Comparison" aria-busy={isBehind && problem === null}>
+      <header>
+        <h3 className="three-runs-verdict">{verdict ?? note}</h3>
+        {toggle}
+      </header>
+      <div className="baselines">
+        <RunColumns rows={ROWS} columns={columns} spanS={chart.spanS} showsLate />
+      </div>
+    </section>
+  );
+}
+
+function TwoRuns({
   chart,
   untuned: { curves: other, problem },
-  playing,
   toggle,
-}: ComparisonProps): ReactNode {
+  reachedS,
+  isBehind,
+}: RunsProps): ReactNode {
   const { subject, traffic, spanS, hasOwnChange } = chart;
-  const reachedS = Math.floor((other?.atUs ?? 0) / 1_000_000);
-  const isBehind =
-    other === null || spanS[1] - reachedS > (playing ? LAG_MAX_S : 1) || (!playing && !other.isThere);
+  const counters = subject.kind === "counters" ? subject.counters : [];
+  const otherCounters = counters.map((one) => ({ ...one, points: other?.objectives[one.id] ?? [] }));
   const curves = curvesOf(subject, { untuned: other });
   const [own, others] = [traffic?.seconds ?? [], other?.clients ?? []];
   const costs = sharedCosts(chart.objectives, other?.outcomes ?? []);
   const ofRequests = withObjectives(
     costs.own,
-    subjectDifferences(curves, trafficDifferences(own, others, traffic?.objectiveMs ?? 0)),
+    [
+      ...subjectDifferences(curves, trafficDifferences(own, others, traffic?.objectiveMs ?? 0)),
+      ...counterDifferences(counters, otherCounters),
+    ],
     traffic ? lostUntil(own, costs.atS) : undefined,
   );
   const charted = subject.kind === "objective" ? subject.objective.id : undefined;
   const differences = withGoals(ofRequests, [chart.goals, other?.goals ?? []], charted);
-  const sentence = isBehind ? null : differencesText(differences);
-  useEffect(() => {
-    differenceStore.setState(sentence, true);
-    return () => differenceStore.setState(null, true);
-  }, [sentence]);
+  useQuotedSentence(isBehind ? null : differencesText(differences));
   const note = isBehind
     ? `Replaying the same run without tuning: at ${reachedS} s…`
     : "Nothing has been measured yet.";
@@ -82,6 +141,8 @@ export const Comparison = memo(function Comparison({
       <div className="comparison-charts">
         {curves ? (
           <CurveChart {...{ curves, spanS }} />
+        ) : subject.kind === "counters" ? (
+          <CounterPair tuned={counters} untuned={otherCounters} spanS={spanS} />
         ) : (
           <TrafficPair
             runs={{ "With tuning": own, "Without tuning": others }}
@@ -95,7 +156,7 @@ export const Comparison = memo(function Comparison({
       )}
     </section>
   );
-});
+}
 
 /** The traffic belongs to the service's leading variable, which a sweep chooses by itself. */
 function variableOf(subject: ChartSubject): string | undefined {
@@ -134,6 +195,21 @@ function ObjectiveTable({ costs }: { readonly costs: readonly ObjectiveCost[] })
       <PlainTable label="Objectives" columns={COLUMNS} rows={costs} rowId={({ id }) => id} />
     </details>
   );
+}
+
+function CounterPair({
+  tuned,
+  untuned,
+  spanS,
+}: Pick<OverviewChart, "spanS"> & Record<"tuned" | "untuned", readonly CounterSeries[]>): ReactNode {
+  return Object.entries({ "With tuning": tuned, "Without tuning": untuned }).map(([label, counters]) => (
+    <div key={label}>
+      <h3>
+        {label} <small>counted each second</small>
+      </h3>
+      <CounterChart {...{ label, counters, spanS }} beside={counters === tuned ? untuned : tuned} />
+    </div>
+  ));
 }
 
 function TrafficPair({

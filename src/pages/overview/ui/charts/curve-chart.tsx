@@ -39,9 +39,9 @@ interface Extras {
   readonly untuned?: UntunedCurves | null;
 }
 
-/** Null where the subject is traffic. */
+/** Null where the subject is traffic or counters. */
 export function curvesOf(subject: ChartSubject, extras: Extras): Curves | null {
-  if (subject.kind === "traffic") return null;
+  if (subject.kind === "traffic" || subject.kind === "counters") return null;
   return subject.kind === "score" ? scoreCurves(subject, extras) : objectiveCurves(subject, extras);
 }
 

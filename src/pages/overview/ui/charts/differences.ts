@@ -1,5 +1,6 @@
 /** What tuning has gained and cost, over the whole period that the runs with and without it have both covered. */
 
+import type { CounterSeries } from "../../../../analysis/cluster/counters.ts";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
 import {
@@ -24,7 +25,7 @@ import type { Curves } from "./curve-chart.tsx";
 
 export interface Difference {
   readonly name: string;
-  readonly verdict: "gain" | "cost" | "same" | "kept" | "broken";
+  readonly verdict: "gain" | "cost" | "same" | "kept" | "broken" | "more" | "fewer";
   readonly tuned: string;
   readonly untuned: string;
   /** When a constraint was broken. */
@@ -122,6 +123,22 @@ function curveDifferences({
   return compare({ ...measure, name: `Mean since ${Math.floor(shared[0]?.[0] ?? 0)} s` }, both.map(meanOf));
 }
 
+/** Nothing says whether a user wants more or less of a counter, so its difference is neither a gain nor a cost. */
+export function counterDifferences(
+  tuned: readonly CounterSeries[],
+  untuned: readonly CounterSeries[],
+): readonly Difference[] {
+  return tuned.flatMap(({ title, points }, at) => {
+    const others = new Map(untuned[at]?.points);
+    const shared = points.filter(([atS]) => others.has(atS));
+    const totals = [sumBy(shared, ([, count]) => count), sumBy(shared, ([atS]) => others.get(atS) ?? 0)];
+    return compare({ name: title, format: formatCount, tolerance: TIMING_NOISE }, totals).map(
+      (one): Difference =>
+        one.verdict === "same" ? one : { ...one, verdict: one.verdict === "cost" ? "more" : "fewer" },
+    );
+  });
+}
+
 /** The differences in the chart's subject. Failed requests are compared under any subject. */
 export function subjectDifferences(
   curves: Curves | null,
@@ -213,7 +230,7 @@ function valueAt(points: readonly CurvePoint[], atS: number): number {
 
 /** The first broken constraint, gain and cost, for a caption. */
 export function differencesText(differences: readonly Difference[]): string {
-  const told = ["broken", "gain", "cost"].flatMap(
+  const told = ["broken", "gain", "cost", "more", "fewer"].flatMap(
     (wanted) => differences.find(({ verdict }) => verdict === wanted) ?? [],
   );
   return (
