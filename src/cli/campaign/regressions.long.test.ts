@@ -21,6 +21,8 @@ const REGRESSIONS = [
   "--scenario variable-rollback --first 27005 --seeds 1 --preset",
   // A majority of the pods is still restarting after the heal, so no election can succeed yet.
   "--scenario kubernetes --first 1020003 --seeds 1 --preset",
+  // An agent starts while a change is on probation, with the models from before and after that change.
+  "--scenario weighted-voting --first 1100001 --seeds 1 --preset",
 ];
 
 afterEach(() => vi.restoreAllMocks());

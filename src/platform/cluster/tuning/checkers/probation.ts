@@ -146,7 +146,10 @@ export const restoresModel: Checker = {
       blame: (node) => node.currentSeq,
       look(node, compared) {
         if (agents.change === undefined || LOOP.valuesIn(node).length === 0) return undefined;
-        const { agent, incarnation } = agents.change;
+        const { agent, incarnation, applied } = agents.change;
+        // An agent's first versions are no switch. It may start from a model that was already trained with them, and it then
+        // goes back to the earlier model that came with its checkpoint.
+        if (applied.length === 0) return undefined;
         const [last, token] = [switches.value[agent], newestToken(agents.change)];
         const isSwitch = last?.incarnation === incarnation;
         if (isSwitch && last.token === token) return undefined;
