@@ -148,9 +148,9 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     sections: [
       {"id":"what-runs-on-a-node","title":"What runs on a node","formerIds":["agents-that-learn"],"predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"why-agents-disagree","title":"Why agents disagree","formerIds":["a-vote-on-a-value"],"predictions":[],"exercises":[],"lessons":[],"labs":[]},
-      {"id":"change-the-team-and-the-protocol","title":"Change the team and the protocol","formerIds":["votes-with-weights"],"goals":["proposal"],"goalTitle":"Gain headroom without a veto","predictions":["sides","consent","bids","needed"],"exercises":[],"lessons":[],"labs":[]},
-      {"id":"earning-trust","title":"Earning trust","predictions":[],"exercises":[],"lessons":[],"labs":["voting-policy"]},
-      {"id":"further-exercises","title":"Further exercises","formerIds":["votes-in-groups","when-the-messenger-lies","sharing-what-is-scarce"],"predictions":[],"exercises":[],"lessons":["byzantine-faults","flat-or-hierarchical","who-gets-the-gpu","truthful-bidding"],"labs":[]},
+      {"id":"change-the-team-and-the-protocol","title":"Change the team and the protocol","formerIds":["votes-with-weights"],"goals":["proposal"],"goalTitle":"Gain headroom without a veto","predictions":["sides","consent","bids"],"exercises":[],"lessons":[],"labs":[]},
+      {"id":"earning-trust","title":"Earning trust","goals":["sale"],"goalTitle":"Change how Ann bids","predictions":[],"exercises":[],"lessons":[],"labs":["voting-policy"]},
+      {"id":"further-exercises","title":"Further exercises","formerIds":["votes-in-groups","when-the-messenger-lies","sharing-what-is-scarce"],"predictions":["needed"],"exercises":[],"lessons":["byzantine-faults","flat-or-hierarchical","who-gets-the-gpu","truthful-bidding"],"labs":[]},
       {"id":"sources","title":"Sources","predictions":[],"exercises":[],"lessons":[],"labs":[]},
     ],
     text: async () => (await import("../../teaching/course/chapters/07-agents.md?raw")).default,

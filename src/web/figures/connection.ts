@@ -6,7 +6,7 @@ import type { ClientOptions } from "../../host/client-types.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import type { Reply } from "../../host/protocol.ts";
 import { isApproved } from "../../host/sandbox/approval.ts";
-import { programsIn } from "../../host/user-code.ts";
+import { codeIn, programsIn } from "../../host/user-code.ts";
 import type { PageId } from "../navigation/index.ts";
 import { arriveAt, untilState } from "../state/arrival.ts";
 import { applyFrame, createRunStore, dropView, type RunStore } from "../state/run-store.ts";
@@ -64,9 +64,8 @@ export function connect(options: Pick<ClientOptions, "startWorker" | "afterPaint
       const id = `figure ${++opens}`;
       const request = { scenario, seed, parameters, defects, inputs, speed, id, seekUs: us, playing: false };
       const view = { view: page, params };
-      accepted(
-        await client.open(request, [{ view: "run", params: {} }, { view: "timeline", params: {} }, view]),
-      );
+      const others = ["run", "timeline", ...(codeIn(parameters) ? (["output"] as const) : [])] as const;
+      accepted(await client.open(request, [...others.map((name) => ({ view: name, params: {} })), view]));
       // Only a worker's first run reports that the code of a view did not arrive.
       accepted(await client.mount(view));
       await untilState(

@@ -12,8 +12,10 @@ import {
   useState,
 } from "react";
 import { useStore } from "zustand";
+import { fileNameOf } from "../../engine/world/attachments.ts";
 import { isLoadFailure, naming } from "../../host/load-code.ts";
 import { startFigureWorker } from "../../host/start-figure-worker.ts";
+import { codeIn } from "../../host/user-code.ts";
 import { afterPaint } from "../app/after-paint.ts";
 import { prefetchPage } from "../navigation/use-page.tsx";
 import { Pace, paceOf } from "../picture/pace.ts";
@@ -45,6 +47,8 @@ interface FigureProps {
   readonly onEnd?: (() => void) | undefined;
   /** Further controls, between the picture and the bar. */
   readonly controls?: ((player: Player) => ReactNode) | undefined;
+  /** Below the bar, where a change of its height moves no control. */
+  readonly footer?: ((player: Player) => ReactNode) | undefined;
 }
 
 const pool = createPool(() => connect({ startWorker: startFigureWorker, afterPaint }));
@@ -121,6 +125,15 @@ function Contents(
   const problem = problemOf(state, topic !== null, origin);
   // Controls give their own verdict, which the colour of the outcome could contradict.
   const outcome = topic && props.controls ? { ...topic.outcome, tone: "neutral" as const } : topic?.outcome;
+  if (hasCompileError(state))
+    return (
+      <>
+        <FigureTitle label={label} title={props.heading ?? title} />
+        <p className="figure-compile-error" role="alert" data-empty>
+          {state.problem}
+        </p>
+      </>
+    );
   return (
     <>
       <FigureTitle label={label} title={props.heading ?? title} />
@@ -146,8 +159,15 @@ function Contents(
       <FigureBar {...{ player, state, topic }} range={[state.spec.startUs, state.spec.endUs]}>
         <UseFigureButton source={handle} isDisabled={topic === null} />
       </FigureBar>
+      {props.footer?.(player)}
     </>
   );
+}
+
+/** Such a message names the file and line itself, and another attempt would fail in the same way. */
+function hasCompileError({ problem, frame, spec }: PlayerState): boolean {
+  const code = codeIn(spec.parameters);
+  return frame === undefined && code !== undefined && problem?.startsWith(`${fileNameOf(code)}:`) === true;
 }
 
 function problemOf(

@@ -34,6 +34,8 @@ export interface PlayerState {
   /** With the reader's actions, and the present range. */
   readonly spec: FigureSpec;
   readonly frame?: { readonly run: RunAssigns; readonly assigns: TopicInput<PageId>["assigns"] };
+  /** What a user's code has printed up to the frame. */
+  readonly output?: string | undefined;
   /** Undefined while it loads, and null if the page has no picture. */
   readonly topicOf?: TopicOf<PageId> | null;
   readonly selection: string | null;
@@ -377,6 +379,7 @@ export class Player implements Holder {
     this.store.setState({
       ...change,
       frame: { run, assigns },
+      output: state.assigns.output?.text,
       furthestUs: Math.max(furthestUs, run.nowUs),
       spec: inputs === spec.inputs ? spec : { ...spec, inputs },
     });

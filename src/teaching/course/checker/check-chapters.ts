@@ -14,13 +14,14 @@ interface CheckOptions {
   /** The ids of the whole course. A term that an earlier chapter has explained counts as known. */
   readonly order: readonly string[];
   readonly showsFacts: boolean;
+  readonly allowsCode: boolean;
   readonly print: (text: string) => void;
 }
 
 /** Returns the number of mistakes. The rules of style of the built-in course give only notes. */
 export async function checkChapters(
   own: readonly Chapter[],
-  { order, showsFacts, print }: CheckOptions,
+  { order, showsFacts, allowsCode, print }: CheckOptions,
 ): Promise<number> {
   const builtIn = await Promise.all(CHAPTERS.map(async ({ file, text }) => readChapter(file, await text())));
   const all = [...own, ...builtIn.flatMap((chapter) => (chapter.ok ? chapter.value : []))];
@@ -36,6 +37,7 @@ export async function checkChapters(
       onFacts: showsFacts ? (...facts) => print(describeFacts(...facts)) : undefined,
       onAttempt: showsFacts ? print : undefined,
       onRemark: remarks.report,
+      allowsCode,
     });
     const mistakes = [...unknownNames(chapter, all), ...ofRuns];
     const hidden = CHAPTERS.find(({ id }) => id === chapter.id);

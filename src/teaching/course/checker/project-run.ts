@@ -1,13 +1,15 @@
-/** Does for a figure of Elixir code what the page's sandboxes do: loads its scenario, and diagnoses it if it is a project. */
+/** Does for a figure of a user's code what the page's sandboxes do: loads its scenario, and diagnoses it if it is a project. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { provideScenario } from "../../../catalog/load-scenario.ts";
+import { isElixirFile } from "../../../elixir/project/files.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { storedBytes } from "../../../host/attachments/store.ts";
 import { answerOf, diagnosisOf } from "../../../host/diagnosis/client.ts";
 import { projectIn } from "../../../host/diagnosis/projects.ts";
 import { openSpec } from "../../../host/open-spec.ts";
 import { isProjectScenario } from "../../../host/user-code.ts";
+import { checkCode } from "../../../user-code/check.ts";
 import { createDiagnosisHost } from "../../../user-code/elixir/diagnosis-host.ts";
 import { scenarioOfElixir } from "../../../user-code/elixir/load-elixir.ts";
 import { installScenario } from "../../../user-code/install.ts";
@@ -24,7 +26,8 @@ export async function openProject(spec: FigureSpec): Promise<Run> {
         .then(hear);
       return () => undefined;
     })?.result;
-  installScenario(await scenarioOfElixir(project));
+  const scenario = isElixirFile(project.fileName) ? await scenarioOfElixir(project) : checkCode(project);
+  installScenario(scenario);
   try {
     return accepted(await openSpec(spec, async (name) => ensure(storedBytes(name), `${name} is attached`)));
   } finally {

@@ -5,26 +5,32 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { LESSONS } from "../../../catalog/lessons.ts";
 import { describeAction } from "../../../engine/world/input.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
+import { readPrinted } from "../../../platform/cluster/index.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { runProgram } from "../host/run-program.ts";
 import type { Chapter, Claim, FigureBlock, Program, Report } from "../model/chapter.ts";
 import { blocksOf, claimsOf, figuresOf } from "../model/contents.ts";
 import { type Facts, factsOf } from "../model/facts.ts";
+import { figureOfAgents, hasAgents } from "../model/figure-code.ts";
 import { formerMatch, whyFalse } from "../model/judge-claim.ts";
-import { judgeCondition, type Verdict } from "../model/judge-goal.ts";
+import { AGENTS_RUN, judgeCondition, type Verdict } from "../model/judge-goal.ts";
 import { isSameOutput } from "../model/output.ts";
 import { createReport } from "../model/read-chapter.ts";
 import { COLUMN_PX } from "../model/still.ts";
-import { figureOptions } from "../ui/figure-options.ts";
+import { figureOptions, listNotes } from "../ui/figure-options.ts";
 import { formerWordingsOf } from "../ui/former-wording/releases.ts";
 import { type FigureReading, type HeadlessFigure, openFigure } from "./figure-run.ts";
 import { verifyGoal } from "./verify-goal.ts";
 
 const PROGRAM_TIMEOUT_S = 60;
 const STORY_SHOWN_MAX = 40;
+const NEEDS_ALLOW_CODE =
+  "this TypeScript would run with your rights. Read it, and add --allow-code if you trust it. The page runs it in a sandbox.";
 
 interface VerifyOptions {
   readonly isBuiltIn?: boolean;
+  /** Whether TypeScript may run, which has the rights of this process. Elixir is interpreted, and has none. */
+  readonly allowsCode?: boolean;
   readonly onFacts?: ((figure: FigureBlock, atUs: number, facts: Facts) => void) | undefined;
   /** Takes a line for each value of a goal's controls. */
   readonly onAttempt?: ((text: string) => void) | undefined;
@@ -73,6 +79,18 @@ export function describeFacts(
   ].join("\n");
 }
 
+/** A model's own invariant may be meant to break, but its callbacks are not meant to fail. */
+function reviewCode(
+  line: number,
+  reading: FigureReading,
+  report: Report,
+  onRemark: Report | undefined,
+): void {
+  const { violation } = reading.run.invariants[AGENTS_RUN] ?? {};
+  if (violation) report(line, violation.text);
+  for (const note of listNotes(reading.assigns)) onRemark?.(line, `warning: ${note}`);
+}
+
 async function verifyRun(
   block: FigureBlock,
   claims: readonly Claim[],
@@ -111,9 +129,10 @@ async function verifyRun(
     onEnd?.(block, figure);
     for (const { action, reason } of run.skipped)
       report(block.line, `“${describeAction(action, run.world.actions)}” is skipped: ${reason}`);
-    const [violation] = Object.entries(reading.run.invariants).filter(([, light]) => light.violation);
-    if (violation !== undefined && block.defects.length === 0)
-      report(block.line, `the run violates the invariant ${violation[0]} without a seeded bug`);
+    const [violated] = facts.violated;
+    if (block.code !== undefined) reviewCode(block.code.line, reading, report, onRemark);
+    else if (violated !== undefined && block.defects.length === 0)
+      report(block.line, `the run violates the invariant ${violated} without a seeded bug`);
   }
   const verdicts = conditions.map((one) =>
     judgeCondition(one, factsByTime.get(one.atUs) as Facts, block.edition),
@@ -133,6 +152,7 @@ export async function verifyFigure(
 ): Promise<void> {
   const { isBuiltIn = false, onAttempt, onRemark, onMetInMiddle } = options;
   const { goal } = block;
+  if (block.code?.language === "ts" && !options.allowsCode) return report(block.code.line, NEEDS_ALLOW_CODE);
   const first = await verifyRun(block, claims, report, options);
   if (first === undefined || goal === undefined) return;
   await verifyGoal({
@@ -140,7 +160,11 @@ export async function verifyFigure(
     scenario: first.scenario,
     atStart: first.verdicts,
     attempt: async (changed, reportOfRun) =>
-      (await verifyRun(changed, [], reportOfRun, { isBuiltIn, onRemark }))?.verdicts ?? [],
+      (
+        await verifyRun(changed, [], reportOfRun, { isBuiltIn, onRemark }).catch((error: Error) =>
+          reportOfRun(block.code?.line ?? block.line, error.message),
+        )
+      )?.verdicts ?? [],
   });
 }
 
@@ -161,8 +185,27 @@ async function outputOf(code: string): Promise<string> {
   }
 }
 
-async function verifyPrograms(chapter: Chapter, report: Report): Promise<void> {
-  for (const { line, code, lesson, output } of programsOf(chapter)) {
+async function verifyAgents(
+  { line, code, output }: Program,
+  report: Report,
+  { onRemark }: VerifyOptions,
+): Promise<void> {
+  const onEnd = (_block: FigureBlock, figure: HeadlessFigure): void => {
+    const printed = readPrinted(figure.simulation().world.nodes).join("\n");
+    if (output.trim() !== "" && !isSameOutput(printed, output)) report(line, `this code prints:\n${printed}`);
+  };
+  await verifyRun(figureOfAgents(code, line), [], report, { onEnd, onRemark }).catch((error: Error) =>
+    report(line, error.message),
+  );
+}
+
+async function verifyPrograms(chapter: Chapter, report: Report, options: VerifyOptions): Promise<void> {
+  for (const program of programsOf(chapter)) {
+    const { line, code, lesson, output } = program;
+    if (hasAgents(code)) {
+      await verifyAgents(program, report, options);
+      continue;
+    }
     const printed = await outputOf(LESSONS.find(({ id }) => id === lesson)?.elixir.code ?? code);
     if (!isSameOutput(printed, output)) report(line, `this code prints:\n${printed}`);
   }
@@ -182,9 +225,9 @@ export async function verifyChapter(
   for (const block of figuresOf(chapter)) {
     const claims = claimsOf(chapter).filter(({ figure }) => figure === block.id);
     await verifyFigure(block, claims, report, options).catch((error: Error) =>
-      report(block.line, error.message),
+      report(block.code?.line ?? block.line, error.message),
     );
   }
-  await verifyPrograms(chapter, report);
+  await verifyPrograms(chapter, report, options);
   return list();
 }

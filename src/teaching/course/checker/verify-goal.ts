@@ -3,6 +3,7 @@
 import { type Parameters, resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";
 import type { FigureBlock, Goal, Report } from "../model/chapter.ts";
+import { withCodeText } from "../model/figure-code.ts";
 import { withValues } from "../model/goal.ts";
 import { type Verdict, verdictText } from "../model/judge-goal.ts";
 import { figureOptions } from "../ui/figure-options.ts";
@@ -45,11 +46,12 @@ async function takesEveryValue({ block, goal, scenario, report, isBuiltIn }: Goa
 
 /** A count of zero and a `not` also hold for a text that no run has. Further values are run only until the text occurs. */
 async function reportUnmatched(
-  { goal, report, isBuiltIn, onRemark }: GoalCheck,
+  { goal, atStart, report, isBuiltIn, onRemark }: GoalCheck,
   verdictsWith: (changes: Parameters) => Promise<readonly Verdict[]>,
 ): Promise<void> {
   const others = goal.controls.flatMap(({ name, values }) => values.map((value) => ({ [name]: value })));
   const occursAnywhere = async (index: number): Promise<boolean> => {
+    if (atStart[index]?.occurs) return true;
     for (const changes of [goal.start, goal.solution, ...others])
       if ((await verdictsWith(changes))[index]?.occurs) return true;
     return false;
@@ -77,23 +79,30 @@ export async function verifyGoal(check: GoalCheck): Promise<void> {
   const { block, goal, atStart, attempt, report, isBuiltIn, onAttempt } = check;
   const { controls, start, solution } = goal;
   if (!(await takesEveryValue(check)) || atStart.some(({ mistake }) => mistake !== undefined)) return;
-  const known = new Map([[settingsText(start), atStart]]);
+  const solvedCode = block.code?.solution;
+  const known = new Map(solvedCode === undefined ? [[settingsText(start), atStart]] : []);
+  const solved = withCodeText(block, solvedCode);
+  const describe = (values: Parameters, code: string): string =>
+    [settingsText(values), solvedCode === undefined ? "" : code].filter(Boolean).join(" and ");
   const verdictsWith = async (changes: Parameters, reportOfRun = report): Promise<readonly Verdict[]> => {
     const values = { ...start, ...solution, ...changes };
     const text = settingsText(values);
     const verdicts =
       known.get(text) ??
-      (await attempt(withValues(block, values), (line, cause) =>
-        reportOfRun(line, `with ${text}, ${cause}`),
+      (await attempt(withValues(solved, values), (line, cause) =>
+        reportOfRun(line, `with ${describe(values, "the solution's code")}, ${cause}`),
       ));
     known.set(text, verdicts);
     return verdicts;
   };
   if (atStart.every(({ isMet }) => isMet))
-    report(block.line, `the goal is already met at the start, with ${settingsText(start)}`);
+    report(block.line, `the goal is already met at the start, with ${describe(start, "the code as it is")}`);
   for (const { isMet, condition, found } of await verdictsWith({}))
     if (!isMet)
-      report(condition.line, `the solution ${settingsText(solution)} misses “${condition.words}”: ${found}`);
+      report(
+        condition.line,
+        `the solution ${describe(solution, "code")} misses “${condition.words}”: ${found}`,
+      );
   for (const { name, values, line } of isBuiltIn ? controls : []) {
     const missed: number[] = [];
     for (const value of [...values.slice(0, 1), ...values.slice(-1)])
@@ -104,6 +113,12 @@ export async function verifyGoal(check: GoalCheck): Promise<void> {
   await reportUnmatched(check, (changes) => verdictsWith(changes, () => undefined));
   if (check.onMetInMiddle && (await isMetInMiddle(goal, verdictsWith))) check.onMetInMiddle(block);
   if (onAttempt === undefined) return;
+  if (solvedCode !== undefined)
+    for (const [name, verdicts] of [
+      ["at the start", atStart],
+      ["with the solution", await verdictsWith({})],
+    ] as const)
+      onAttempt(`goal ${block.id} ${name}: ${verdicts.map(verdictText).join(" | ")}`);
   for (const { name, values } of controls)
     for (const value of values) {
       const verdicts = await verdictsWith({ [name]: value }, () => undefined);

@@ -14,7 +14,7 @@ import { hasComments, readDraft } from "../model/read-chapter.ts";
 
 const USAGE = `usage: mabeam chapter list
        mabeam chapter show ID
-       mabeam chapter check FILE... [--facts]
+       mabeam chapter check FILE... [--facts] [--allow-code]
 
   list    the built-in chapters
   show    the Markdown file of one, to edit; ID is its id or number
@@ -22,8 +22,9 @@ const USAGE = `usage: mabeam chapter list
           It runs every figure and compares the claims with it, and runs the Elixir
           blocks as "mabeam elixir" does
 
-  --facts    check: also print what each figure says and shows, to write claims from,
-             and what a goal measures with each value of its controls
+  --facts       check: also print what each figure says and shows, to write claims from,
+                and what a goal measures with each value of its controls
+  --allow-code  check: run the figures that are written in TypeScript, with your rights
 
 A mistake is printed as FILE:LINE: cause, and the exit code is then 1. A warning names
 what the page will not render, or a check that may pass by accident, and a note is advice;
@@ -55,7 +56,7 @@ function fileProblem(file: string, href: string, site = dirname(file)): string |
   return existsSync(userPath(join(site, path))) ? undefined : "is not beside the chapter";
 }
 
-async function check(files: readonly string[], showsFacts: boolean): Promise<number> {
+async function check(files: readonly string[], flags: ReadonlySet<string>): Promise<number> {
   const sources: ChapterFile[] = [];
   const mistakes: string[] = [];
   const sites = new Map<string, string>();
@@ -97,7 +98,8 @@ async function check(files: readonly string[], showsFacts: boolean): Promise<num
   if (chapters.length > 0)
     count += await (await import("../checker/check-chapters.ts")).checkChapters(chapters, {
       order,
-      showsFacts,
+      showsFacts: flags.has("facts"),
+      allowsCode: flags.has("allow-code"),
       print,
     });
   print(count === 0 ? "no mistakes" : pluralize(count, "mistake"));
@@ -115,14 +117,14 @@ async function show(name: string): Promise<number> {
 export const chapterCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
-    const flags = args.includes("check") ? ["facts"] : [];
+    const flags = args.includes("check") ? ["facts", "allow-code"] : [];
     const options = parseOptions(args, { values: [], flags, takesScenario: true, takesSeveral: () => true });
     if (!options.ok) return fail(options.error);
     const [verb, ...words] = options.value.positional;
     if (verb === undefined) return fail(USAGE);
     if (verb === "check")
       return words.length > 0
-        ? check(words, options.value.flags.has("facts"))
+        ? check(words, options.value.flags)
         : fail("FILE is missing; usage: mabeam chapter check FILE");
     if (verb !== "show" && verb !== "list")
       return fail(`unexpected argument "${verb}"; begin with list, show or check`);

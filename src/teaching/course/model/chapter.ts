@@ -137,6 +137,19 @@ export interface FigureBlock extends Directive {
   readonly button: string | undefined;
   /** With a goal, `parameters` and `plan` are those of its starting values. */
   readonly goal?: Goal;
+  readonly code?: FigureCode;
+}
+
+/** A model that is written in the chapter, and that a figure runs in place of a built-in scenario. */
+export interface FigureCode {
+  readonly line: number;
+  readonly language: "elixir" | "ts";
+  /** The part that the reader can edit. */
+  readonly text: string;
+  /** The rest of the file. */
+  readonly given?: string | undefined;
+  /** In place of `text`, it meets the figure's goal. */
+  readonly solution?: string | undefined;
 }
 
 /** A slider for a parameter, or for a value in the plan. */
@@ -157,6 +170,7 @@ export interface Condition extends Omit<Claim, "figure"> {
 }
 
 export interface Goal {
+  /** There may be none if the figure's code has a solution. */
   readonly controls: readonly Control[];
   readonly conditions: readonly Condition[];
   /** These two have a value for each control. */

@@ -2,9 +2,19 @@
 
 import { editDistance, nearestName } from "../../../engine/base/index.ts";
 import { editionSpec, withEditionNumber } from "../../../engine/world/edition.ts";
-import type { Block, CardBlock, Claim, FigureBlock, Program, Question, Report } from "./chapter.ts";
+import type {
+  Block,
+  CardBlock,
+  Claim,
+  FigureBlock,
+  FigureCode,
+  Program,
+  Question,
+  Report,
+} from "./chapter.ts";
 import { readCheck } from "./check.ts";
 import { type Field, type Fields, parametersOf, readFields } from "./fields.ts";
+import { CODE_SCENARIO, hasAgents } from "./figure-code.ts";
 import { GOAL_KEYS, withGoal } from "./goal.ts";
 import { listingOf, readInline, wordsOf } from "./prose.ts";
 
@@ -26,6 +36,8 @@ export interface Reader {
 const SEED_MAX = 4_294_967_295;
 /** As many as a live class takes. */
 const OPTIONS_MAX = 10;
+const GIVEN_ALONE =
+  "“elixir given” comes right after the “elixir run” block of a figure that has no “scenario:”";
 
 function idOf({ words: [kind, id = "", ...more], line }: Fence, report: Report): string {
   if (!/^[a-z0-9][\w-]*$/i.test(id) || more.length > 0)
@@ -34,12 +46,32 @@ function idOf({ words: [kind, id = "", ...more], line }: Fence, report: Report):
 }
 
 /**
+ * A figure without a `scenario` runs **its own code**, which is in the blocks right after it, in this order. The code is
+ * [a team of agents](docs/agents.md) or a service, and runs in the sandbox. For TypeScript, write `ts` in place of `elixir`.
+ *
+ * | block | contents |
+ * |---|---|
+ * | `elixir run` | the code that the reader can edit |
+ * | `elixir given` | optional: the rest of the file, which is folded away and cannot be edited |
+ * | `elixir solution` | optional: code that meets the figure's goal in place of the first block. The goal then needs no `control` |
+ *
+ * @format Chapter
+ */
+function readCode({ take }: Reader): FigureCode | undefined {
+  const first = take("elixir", "run") ?? take("ts", "run") ?? take("typescript", "run");
+  if (first === undefined) return undefined;
+  const [name = ""] = first.words;
+  const [given, solution] = [take(name, "given")?.body, take(name, "solution")?.body];
+  return { line: first.line, language: name === "elixir" ? name : "ts", text: first.body, given, solution };
+}
+
+/**
  * A directive is a fenced block of `key: value` lines, in which an indented line continues the value above it. Text values
  * are Markdown and may have claims. **`figure ID`** has these keys:
  *
  * | key | value |
  * |---|---|
- * | `title`, `scenario`, `until` | required. `title` is its heading, and names its files. `scenario` may also be `example-shop` or `example-shop-repaired`, for that example project's diagnosis, or an Elixir example of [your own agents](docs/agents.md), such as `epidemic.ex` |
+ * | `title`, `scenario`, `until` | required, unless code takes the place of `scenario`. `title` is its heading, and names its files. `scenario` may also be `example-shop` or `example-shop-repaired`, for that example project's diagnosis, or an Elixir example of [your own agents](docs/agents.md), such as `epidemic.ex` |
  * | `seed`, `from`, `speed` | 1, 0 s and 1 unless given; `speed` is in virtual seconds per second |
  * | `page` | the page whose picture is shown, if not the scenario's first |
  * | `show` | a setting of that page, such as `picture = search`. The page `decision-log` needs `picture = log`, and `telemetry` needs its rows, as in `rows = requests, latency, failed` |
@@ -47,15 +79,17 @@ function idOf({ words: [kind, id = "", ...more], line }: Fence, report: Report):
  * | `plan` | a line of a fault plan, such as `at 2 s: crash n1`; can be repeated |
  * | `button` | the label of a button that only plays the run and its `plan`, in place of the picture's own action |
  *
- * A line of `plan` that the run skips is a mistake, and so is a violated invariant in a figure without a `bug`.
+ * A line of `plan` that the run skips is a mistake, and so is a violated invariant in a figure that has neither a `bug` nor code.
  * Only a built-in chapter's plan may `evaluate` Elixir. The figures of any other chapter are drawn for paper when you press
  * its **Print** button; until then, the browser's own command prints them as they are on the screen.
  *
  * @format Chapter
  */
-function readFigure(fence: Fence, { report, origin }: Reader): FigureBlock {
+function readFigure(fence: Fence, reader: Reader): FigureBlock {
+  const { report, origin } = reader;
+  const code = /^scenario:/m.test(fence.body) ? undefined : readCode(reader);
   const keys = {
-    required: ["title", "scenario", "until"],
+    required: code === undefined ? ["title", "scenario", "until"] : ["title", "until"],
     optional: ["seed", "from", "speed", "page", "button", ...GOAL_KEYS.optional],
     repeated: ["set", "show", "bug", "plan", ...GOAL_KEYS.repeated],
   };
@@ -69,7 +103,7 @@ function readFigure(fence: Fence, { report, origin }: Reader): FigureBlock {
     id: idOf(fence, report),
     line: fence.line,
     title: wordsOf(fields.prose("title")),
-    scenario: fields.text("scenario") ?? "",
+    scenario: fields.text("scenario") ?? (code === undefined ? "" : CODE_SCENARIO),
     seed: fields.number("seed", 0, SEED_MAX, true) ?? 1,
     page: fields.text("page"),
     lines: { scenario: lineOf("scenario"), page: lineOf("page") },
@@ -82,6 +116,7 @@ function readFigure(fence: Fence, { report, origin }: Reader): FigureBlock {
     untilUs: untilUs ?? 0,
     speed: fields.number("speed", 0.01, 100) ?? 1,
     button: fields.text("button"),
+    ...(code && { code }),
   };
   return withGoal(block, fields, report);
 }
@@ -194,14 +229,15 @@ function readPrediction(fence: Fence, reader: Reader): Block {
 
 function programOf({ body, line }: Fence, { report, take }: Reader): Program {
   const output = take("output");
-  if (output === undefined)
+  if (output === undefined && !hasAgents(body))
     report(line, "an “output” block with what this code prints must come right after it");
   return { line, code: body, output: output?.body ?? "" };
 }
 
 /**
  * **`elixir run`** must be followed by an `output` block. An empty block `elixir run LESSON` takes that lesson's code, and
- * a plain `elixir` block is only shown, as is an `output` block anywhere else.
+ * a plain `elixir` block is only shown, as is an `output` block anywhere else. Code with `use MABEAM.Agent` runs for 10 s
+ * in a figure, and needs no `output` block.
  *
  * @format Chapter
  */
@@ -209,9 +245,15 @@ function readElixir(fence: Fence, reader: Reader): Block {
   const { words, body, line } = fence;
   const [, mode, lesson] = words;
   if (mode !== "run")
-    reader.report(line, "write “elixir run”; a starter and a solution come right after an exercise");
+    reader.report(
+      line,
+      mode === "given"
+        ? GIVEN_ALONE
+        : "write “elixir run”; a starter and a solution come right after an exercise",
+    );
   else if ((lesson === undefined) === (body.trim() === ""))
     reader.report(line, "“elixir run” needs either code or the id of a lesson");
+  if (mode === "given") return { kind: "listing", text: body };
   return { kind: "elixir", ...programOf(fence, reader), ...(lesson !== undefined && { lesson }) };
 }
 
@@ -233,6 +275,12 @@ function readExercise(fence: Fence, reader: Reader): Block {
     report(
       line,
       "an exercise needs an “answer:”, or the blocks “elixir starter”, “elixir solution” and “output”",
+    );
+  if (program !== undefined && hasAgents(program.code))
+    report(
+      line,
+      "an exercise checks only a script's output; for agents, write a figure with a goal",
+      "warning",
     );
   const [title, task, answer] = [
     wordsOf(fields.prose("title")),

@@ -4,6 +4,7 @@ import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { Condition, Control, FigureBlock, Report } from "./chapter.ts";
 import { NUMBER, readCheck } from "./check.ts";
 import { type Field, type Fields, parametersOf, parameterValue } from "./fields.ts";
+import { PLAY_LABEL } from "./figure-code.ts";
 import { readInline, wordsOf } from "./prose.ts";
 
 export const GOAL_KEYS = {
@@ -148,17 +149,22 @@ function valuesOf(fields: Fields, key: string, controls: readonly Control[], rep
  * @format Chapter
  */
 export function withGoal(block: FigureBlock, fields: Fields, report: Report): FigureBlock {
-  if (fields.all(...GOAL_KEYS.optional, ...GOAL_KEYS.repeated).length === 0) return block;
+  const isCoding = block.code?.solution !== undefined;
+  if (!isCoding && fields.all(...GOAL_KEYS.optional, ...GOAL_KEYS.repeated).length === 0) return block;
   const sliders = pairsOf(fields, "control", "ends", report);
   const goals = pairsOf(fields, "goal", "check", report);
-  if (sliders.length === 0 || sliders.length > CONTROLS_MAX)
-    report(block.line, `a figure with a goal needs 1 or ${CONTROLS_MAX} lines of “control:”`);
+  const orCode = block.code === undefined || isCoding ? "" : `, or a block “${block.code.language} solution”`;
+  if ((sliders.length === 0 && !isCoding) || sliders.length > CONTROLS_MAX)
+    report(block.line, `a figure with a goal needs 1 or ${CONTROLS_MAX} lines of “control:”${orCode}`);
   if (goals.length === 0 || goals.length > CONDITIONS_MAX)
-    report(block.line, `a figure with a control needs 1 to ${CONDITIONS_MAX} lines of “goal:”`);
+    report(
+      block.line,
+      `a figure with a ${isCoding ? "solution" : "control"} needs 1 to ${CONDITIONS_MAX} lines of “goal:”`,
+    );
   const controls = sliders.flatMap((pair) => readControl(pair, report) ?? []);
   const measures = pairsOf(fields, "check", "measure", report);
   const conditions = goals.flatMap((pair) => readCondition(pair, measures, block, report) ?? []);
-  if (controls.length === 0 || controls.length < sliders.length) return block;
+  if ((controls.length === 0 && !isCoding) || controls.length < sliders.length) return block;
   const names = controls.map(({ name }) => name);
   for (const [i, { name, line }] of controls.entries())
     if (names.indexOf(name) < i) report(line, `there is already a control “${name}”`);
@@ -168,5 +174,5 @@ export function withGoal(block: FigureBlock, fields: Fields, report: Report): Fi
   const start = valuesOf(fields, "set", controls, report);
   const solution = valuesOf(fields, "solution", controls, report);
   const goal = { controls, conditions, start, solution, plan: block.plan, because: fields.prose("because") };
-  return withValues({ ...block, button: block.button ?? "Run it", goal }, start);
+  return withValues({ ...block, button: block.button ?? (block.code ? PLAY_LABEL : "Run it"), goal }, start);
 }

@@ -21,6 +21,10 @@ export interface Verdict {
   readonly mistake: string | undefined;
 }
 
+/** The invariant that no callback of a user's agents fails. */
+export const AGENTS_RUN = "agents_run";
+const AGENT_FAILED = "An agent failed.";
+
 const TIME = /(\d+(?:\.\d+)?)\s(µs|ms|s)\b/g;
 
 const rounded = (value: number): number => Number(value.toPrecision(6));
@@ -67,6 +71,17 @@ export function judgeCondition(condition: Condition, facts: Facts, edition: numb
   const lacking = check.kind === "result" || check.text.includes("#") ? "It did not happen." : undefined;
   const measured = values.length > 0 ? `${measure}: ${values.join(", ").replaceAll(" %", "%")}` : lacking;
   const mistake = whyUncheckable(check, facts);
+  // A failed callback stops the run, which would meet any condition that something does not happen.
+  if (facts.violated.includes(AGENTS_RUN) && check.kind !== "invariants")
+    return {
+      condition,
+      isMet: false,
+      measured: AGENT_FAILED,
+      found: facts.outcome,
+      occurs,
+      formerRelease,
+      mistake,
+    };
   const isMet = mistake === undefined && isTrue !== check.isNegated;
   return { condition, isMet, measured, found, occurs, formerRelease, mistake };
 }

@@ -1,6 +1,9 @@
 /** A figure of the chapter, with its number: live on the screen, and still on paper. */
 
-import { type ReactNode, useCallback, useLayoutEffect, useMemo } from "react";
+import { type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { approveCode } from "../../../host/sandbox/approval.ts";
+import { codeIn } from "../../../host/user-code.ts";
 import { Figure } from "../../../web/figures/figure.tsx";
 import { FigureOutcome, FigureTitle } from "../../../web/figures/figure-parts.tsx";
 import type { FigureHandle } from "../../../web/figures/handle.ts";
@@ -9,13 +12,17 @@ import { figureSpec } from "../../../web/figures/spec.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
 import type { TopicOutcome } from "../../../web/picture/contract.ts";
-import type { FigureBlock } from "../model/chapter.ts";
+import type { FigureBlock, FigureCode } from "../model/chapter.ts";
 import { figureNumber } from "../model/contents.ts";
+import { withCodeText } from "../model/figure-code.ts";
+import { goalKey } from "../model/progress.ts";
 import { useChapter } from "./chapter-context.ts";
-import { figureOptions } from "./figure-options.ts";
+import { changeChapter, courseStore, progressIn } from "./chapter-progress.ts";
+import { CodeEditor, FoldedCode, useModelRun } from "./code-editor.tsx";
+import { figureOptions, listNotes } from "./figure-options.ts";
 import { GoalExplanation, GoalPanel, PrintedGoal } from "./goal-panel.tsx";
 import { withMaths } from "./maths-view.tsx";
-import { MistakeNote } from "./prose-view.tsx";
+import { Listing, MistakeNote } from "./prose-view.tsx";
 
 interface ChapterFigureProps {
   readonly block: FigureBlock;
@@ -33,10 +40,76 @@ function handleToCome() {
 export function ChapterFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
   return (
     <div className="chapter-figure" data-figure={block.id}>
-      <StillFigure block={block} />
-      <LiveFigure {...{ block, onEnd }} />
+      {block.code ? (
+        <CodeFigure {...{ block, onEnd }} code={block.code} />
+      ) : (
+        <>
+          <StillFigure block={block} />
+          <LiveFigure {...{ block, onEnd }} />
+        </>
+      )}
       {block.goal && <GoalExplanation block={block} goal={block.goal} />}
     </div>
+  );
+}
+
+/** The reader's work on a goal is kept with their progress. Other edits last until they leave the chapter. */
+function useDraft({ id }: FigureBlock, code: FigureCode): readonly [string, (text: string) => void] {
+  const { chapter, ownText, isPrinting } = useChapter();
+  const key = `${ownText === undefined ? "" : "own:"}${goalKey(id)}`;
+  const kept = useStore(courseStore, (course) => progressIn(course, chapter.id).code[key]);
+  const [edited, setEdited] = useState<string>();
+  const keep = (text: string): void =>
+    changeChapter(chapter.id, (now) => ({ code: { ...now.code, [key]: text } }));
+  const [draft, onChange] = code.solution === undefined ? [edited, setEdited] : [kept, keep];
+  // The printed picture is that of the chapter's own code.
+  return [isPrinting ? code.text : (draft ?? code.text), onChange];
+}
+
+function CodeFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code: FigureCode }): ReactNode {
+  const { chapter, isPrinting } = useChapter();
+  const [draft, onChange] = useDraft(block, code);
+  const [{ text, count }, onModel] = useModelRun(code.text);
+  const running = useMemo(() => withCodeText(block, text), [block, text]);
+  return (
+    <>
+      <CodeEditor original={code.text} code={draft} figure={block} {...{ onChange, onModel }} />
+      <StillFigure block={block} />
+      {text === undefined ? (
+        <section className="card figure" aria-label={block.title}>
+          <FigureTitle label={`Figure ${figureNumber(chapter, block.id)}`} title={withMaths(block.title)} />
+          <p className="hint">Press Run to see it.</p>
+        </section>
+      ) : (
+        <LiveFigure
+          key={count}
+          block={running}
+          isRequested={count > 0}
+          isEdited={text !== code.text}
+          onEnd={onEnd}
+        />
+      )}
+      {!isPrinting && <FoldedCode title="Show a solution" code={code.solution} />}
+    </>
+  );
+}
+
+/** What a figure's code has printed, and its silent mistakes. */
+function CodeOutput({ player }: { readonly player: Player }): ReactNode {
+  const { output, frame } = useStore(player.store);
+  return (
+    <>
+      {listNotes(frame?.assigns).map((note) => (
+        <p key={note} className="callout callout-warning">
+          {note}
+        </p>
+      ))}
+      {output && (
+        <div className="program-output">
+          <Listing text={output} />
+        </div>
+      )}
+    </>
   );
 }
 
@@ -45,7 +118,7 @@ export function StillFigure({ block }: Pick<ChapterFigureProps, "block">): React
   const { chapter, isPrinting, stills } = useChapter();
   const still = stills?.get(block.id);
   if (!isPrinting) return null;
-  const goal = block.goal && <PrintedGoal goal={block.goal} />;
+  const goal = block.goal && <PrintedGoal block={block} goal={block.goal} />;
   if (still === undefined) return goal;
   const outcome = { text: still.outcome, tone: still.tone as TopicOutcome["tone"] };
   return (
@@ -59,33 +132,67 @@ export function StillFigure({ block }: Pick<ChapterFigureProps, "block">): React
   );
 }
 
-function LiveFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
+interface LiveFigureProps extends ChapterFigureProps {
+  /** The reader has pressed Run, so it comes into view and plays. */
+  readonly isRequested?: boolean;
+  readonly isEdited?: boolean;
+  /** It is not one of the chapter's figures, but belongs to an Elixir block. */
+  readonly isUnnumbered?: boolean;
+}
+
+async function approvedOptions(block: FigureBlock, isBuiltIn: boolean): ReturnType<typeof figureOptions> {
+  const options = await figureOptions(block, isBuiltIn);
+  const code = block.code && options.ok ? codeIn(options.value.parameters) : undefined;
+  if (code !== undefined) approveCode(code);
+  return options;
+}
+
+/** It runs the block's code, so render it only once the chapter's code is approved. */
+export function LiveFigure(props: LiveFigureProps): ReactNode {
+  const { block, onEnd, isRequested = false, isEdited = false, isUnnumbered = false } = props;
   const { chapter, ownText, figures } = useChapter();
   const { code: options, failure } = useCode(
-    useCallback(() => figureOptions(block, ownText === undefined), [block, ownText]),
+    useCallback(() => approvedOptions(block, ownText === undefined), [block, ownText]),
   );
   const isBroken = failure !== undefined || options?.ok === false;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a figure that loads at the second attempt has another handle
   const { handle, give } = useMemo(handleToCome, [isBroken]);
   useLayoutEffect(() => {
+    if (isUnnumbered) return undefined;
     figures.set(block.id, handle);
     if (isBroken) give(undefined);
     return () => void figures.delete(block.id);
-  }, [figures, block, handle, give, isBroken]);
-  const label = `Figure ${figureNumber(chapter, block.id)}`;
-  if (failure !== undefined) return <LoadFailure subject={label} failure={failure} />;
+  }, [figures, block, handle, give, isBroken, isUnnumbered]);
+  const root = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (!isRequested) return;
+    void handle.then((figure) => {
+      root.current?.scrollIntoView({ block: "nearest" });
+      return figure?.play();
+    });
+  }, [handle, isRequested]);
+  const label = isUnnumbered ? undefined : `Figure ${figureNumber(chapter, block.id)}`;
+  if (failure !== undefined) return <LoadFailure subject={label ?? "The figure"} failure={failure} />;
   if (options === undefined) return <div className="chapter-figure-waiting" />;
   if (!options.ok) return <MistakeNote {...options.error} />;
   const ref = (given: FigureHandle | null): void => void (given && give(given));
   const origin = ownText === undefined ? undefined : `${chapter.file}:${block.line}`;
   const { goal } = block;
-  const controls = goal && ((player: Player) => <GoalPanel {...{ block, goal, player }} />);
-  return (
+  const controls = goal && ((player: Player) => <GoalPanel {...{ block, goal, player, isEdited }} />);
+  const footer = block.code && ((player: Player) => <CodeOutput player={player} />);
+  const figure = (
     <Figure
       spec={figureSpec(options.value)}
       title={block.title}
       heading={withMaths(block.title)}
-      {...{ label, origin, ref, onEnd, controls }}
+      {...{ label, origin, ref, onEnd, controls, footer }}
     />
+  );
+  return block.code ? (
+    <div ref={root} className="code-figure">
+      {figure}
+    </div>
+  ) : (
+    figure
   );
 }

@@ -4,13 +4,15 @@ import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
 import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
+import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { EXAMPLE_REFERENCES } from "../../../host/examples/references.ts";
 import { loadCode } from "../../../host/load-code.ts";
 import { loadFaults } from "../../../host/load-faults.ts";
 import { CODE_PARAMETER, EXAMPLE_PROJECTS, isExampleProject } from "../../../host/user-code.ts";
 import type { FigureOptions } from "../../../web/figures/spec.ts";
 import { firstPageOf, PAGE_IDS } from "../../../web/navigation/index.ts";
-import type { FigureBlock } from "../model/chapter.ts";
+import type { FigureBlock, FigureCode } from "../model/chapter.ts";
+import { joinFile, PLAY_LABEL } from "../model/figure-code.ts";
 import { releasedOpening, setEdition } from "../model/released-presets.ts";
 
 export interface Mistake {
@@ -23,6 +25,11 @@ const AGENT_EXAMPLES = ["traders.ex", "average.ex", "contract-net.ex", "ring-ele
 
 export function unknownName(what: string, name: string, known: readonly string[]): string {
   return `there is no ${what} “${name}”; did you mean “${nearestName(name, known)}”?`;
+}
+
+/** The notes on a team's silent mistakes, if these are the assigns of its page. */
+export function listNotes(assigns: object | undefined): readonly string[] {
+  return (assigns as Partial<AssignsByView["team"]> | undefined)?.data?.notes ?? [];
 }
 
 async function inputsOf(
@@ -42,6 +49,23 @@ async function inputsOf(
     inputs.push(...read.value.map(({ atUs, action }) => ({ atUs, action })));
   }
   return ok(inputs.sort((a, b) => a.atUs - b.atUs));
+}
+
+/** The roles that put a service on the Overview, in either language. */
+const NAMES_REQUESTS = /^[^#/\n]*\brequests:\s*[[{]\s*\w+:\s*"/m;
+
+/** A service gets the Overview's picture with its traffic button, and a team its own picture. The code is not approved here. */
+async function codeOptions(block: FigureBlock, code: FigureCode): Promise<Partial<FigureOptions>> {
+  const { fileName, text } = joinFile(block.id, code);
+  const { attach } = await loadCode(() => import("../../../host/attachments/attach.ts"));
+  const page = PAGE_IDS.find((id) => id === block.page) ?? (NAMES_REQUESTS.test(text) ? "overview" : "team");
+  return {
+    preset: {},
+    parameters: { ...block.parameters, [CODE_PARAMETER]: attach(fileName, text) },
+    page,
+    params: page === "overview" ? { picture: "tuning", ...block.params } : block.params,
+    button: block.button ?? (page === "team" ? PLAY_LABEL : undefined),
+  };
 }
 
 /** A console line would run outside the sandbox, so only a built-in chapter may have one. It rejects if the reader of plans cannot be fetched. */
@@ -72,6 +96,7 @@ export async function figureOptions(
     button,
     ...range,
   };
+  if (block.code !== undefined) return ok({ ...options, ...(await codeOptions(block, block.code)) });
   if (AGENT_EXAMPLES.includes(scenario)) {
     // The first text stays, so that a chapter's claims still hold when the example changes.
     const code = EXAMPLE_REFERENCES.find((reference) => fileNameOf(reference) === scenario) ?? "";

@@ -17,7 +17,7 @@ import { useChapter } from "./chapter-context.ts";
 import { courseStore, mark, progressIn } from "./chapter-progress.ts";
 import { figureOptions } from "./figure-options.ts";
 import { withMaths } from "./maths-view.tsx";
-import { Words } from "./prose-view.tsx";
+import { Listing, Words } from "./prose-view.tsx";
 import { type Attempt, useAttempt } from "./use-attempt.ts";
 import "./goal-panel.css";
 
@@ -52,7 +52,7 @@ function marksOf({ values }: Control): Control["values"] {
 function statusOf(
   { hasBegun, verdicts, pending, problem }: Attempt,
   { conditions, controls }: Goal,
-  { wasMet, hasChosen }: Readonly<Record<"wasMet" | "hasChosen", boolean>>,
+  { wasMet, hasChosen, isCoding }: Readonly<Record<"wasMet" | "hasChosen" | "isCoding", boolean>>,
 ): Status {
   if (problem !== undefined)
     return { title: "The goal could not be checked.", detail: problem, tone: "problem" };
@@ -62,12 +62,19 @@ function statusOf(
   if (!hasBegun || !hasChosen)
     return {
       title: wasMet ? "You have met this goal." : "Can you meet the goal?",
-      detail:
-        controls.length > 1 ? "Move the sliders to try other values." : "Move the slider to try a value.",
+      detail: isCoding
+        ? "Change the code, and press Run."
+        : controls.length > 1
+          ? "Move the sliders to try other values."
+          : "Move the slider to try a value.",
     };
   if (pending.length === conditions.length) return { title: "Checking the result…" };
   if (verdicts.length < conditions.length) return { title: "No result yet." };
-  return { title: "Goal missed.", detail: "Try another value.", tone: "problem" };
+  return {
+    title: "Goal missed.",
+    detail: isCoding ? "Try another change." : "Try another value.",
+    tone: "problem",
+  };
 }
 
 function cardOf(
@@ -95,7 +102,13 @@ function cardOf(
   };
 }
 
-export function GoalPanel({ block, goal, player }: GoalProps & { readonly player: Player }): ReactNode {
+interface PanelProps extends GoalProps {
+  readonly player: Player;
+  /** The block has the reader's code. */
+  readonly isEdited?: boolean;
+}
+
+export function GoalPanel({ block, goal, player, isEdited = false }: PanelProps): ReactNode {
   const { chapter, ownText } = useChapter();
   const [values, setValues] = useState(goal.start);
   const [refusal, setRefusal] = useState<string>();
@@ -120,14 +133,15 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
     setRefusal(options.ok ? undefined : `${chapter.file}:${options.error.line}: ${options.error.cause}`);
     if (options.ok) await player.playInstead(figureSpec(options.value));
   };
-  const hasChosen = values !== goal.start;
+  const hasChosen = values !== goal.start || isEdited;
+  const isCoding = block.code?.solution !== undefined;
   return (
     <div className="goal">
       <StoryCards
         label="Goal"
         cards={goal.conditions.map((one) => cardOf(one, { verdicts, pending }, player))}
       />
-      <div>
+      <div hidden={goal.controls.length === 0}>
         {goal.controls.map((control) => (
           <div key={control.name}>
             <b dir="auto">{withMaths(control.label)}</b>
@@ -144,7 +158,7 @@ export function GoalPanel({ block, goal, player }: GoalProps & { readonly player
         ))}
       </div>
       <ChallengeStatus
-        {...(isAltered ? ALTERED : statusOf({ ...attempt, problem }, goal, { wasMet, hasChosen }))}
+        {...(isAltered ? ALTERED : statusOf({ ...attempt, problem }, goal, { wasMet, hasChosen, isCoding }))}
       />
     </div>
   );
@@ -161,9 +175,14 @@ export function GoalExplanation({ block, goal }: GoalProps): ReactNode {
 }
 
 /** On paper, a goal is a question about its picture. */
-export function PrintedGoal({ goal }: Pick<GoalProps, "goal">): ReactNode {
+export function PrintedGoal({ block, goal }: GoalProps): ReactNode {
   const { hidesAnswers } = useChapter();
   const { controls, conditions, start, solution, because } = goal;
+  const code = block.code?.solution;
+  const answers = [
+    ...controls.map(({ name }) => solution[name]),
+    ...(code === undefined ? [] : ["the code below"]),
+  ];
   return (
     <div className="card chapter-card goal-printed">
       <p className="chapter-card-kind">Goal</p>
@@ -179,10 +198,10 @@ export function PrintedGoal({ goal }: Pick<GoalProps, "goal">): ReactNode {
       ))}
       {hidesAnswers ? null : (
         <p>
-          <b>{`One solution: ${controls.map(({ name }) => solution[name]).join(" and ")}.`}</b>{" "}
-          <Words parts={because} />
+          <b>{`One solution: ${answers.join(" and ")}.`}</b> <Words parts={because} />
         </p>
       )}
+      {code !== undefined && !hidesAnswers && <Listing text={code} />}
     </div>
   );
 }

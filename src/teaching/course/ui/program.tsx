@@ -1,139 +1,31 @@
-/** Elixir that the reader can change and run in place, on its own or as an exercise. */
+/** An Elixir block, on its own or as an exercise. */
 
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ComponentProps, type ReactNode, use, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { tryLoadCode } from "../../../host/load-code.ts";
-import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
-import { ErrorBoundary } from "../../../web/shell/error-boundary.tsx";
-import { openPlayground } from "../../../web/shell/open-playground.ts";
-import { Button } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
-import { runInWorker } from "../host/program-client.ts";
 import type { ProgramResult } from "../host/run-program.ts";
 import type { ExerciseBlock, Program } from "../model/chapter.ts";
+import { figureOfAgents } from "../model/figure-code.ts";
 import { isSameOutput } from "../model/output.ts";
 import { useChapter } from "./chapter-context.ts";
+import { LiveFigure } from "./chapter-figure.tsx";
 import { changeChapter, courseStore, mark, progressIn } from "./chapter-progress.ts";
+import { CodeEditor, useModelRun } from "./code-editor.tsx";
 import { ElixirCode } from "./elixir-code.tsx";
 import { WithLesson } from "./lesson-parts.tsx";
-import { withMaths } from "./maths-view.tsx";
+import { BlockLine, withMaths } from "./maths-view.tsx";
 import { Listing, Words } from "./prose-view.tsx";
 
-const ProgramPicture = lazyComponent(async () => (await import("./program-picture.tsx")).ProgramPicture, {
-  subject: "The picture",
-});
-
-interface EditorProps {
-  readonly original: string;
-  readonly code: string;
-  readonly onChange: (code: string) => void;
-  /** A sentence about the result. */
-  readonly judge?: (result: ProgramResult) => string;
-}
-
-/** The texts of the teachers' chapters whose code the reader has agreed to run during this visit. */
-const approvedChapters = new Set<string>();
-
-async function runOwnCode(code: string, signal: AbortSignal): Promise<ProgramResult> {
-  const sandbox = await tryLoadCode(() => import("../host/program-sandbox.ts"));
-  return sandbox.ok ? sandbox.value.runInSandbox(code, signal) : { output: sandbox.error, isOk: false };
-}
-
-function useProgram({ code, judge }: EditorProps) {
-  const { ownText } = useChapter();
-  const [result, setResult] = useState<ProgramResult & { readonly verdict: string | undefined }>();
-  const [running, setRunning] = useState<AbortController>();
-  const [isAsking, setIsAsking] = useState(false);
-  useEffect(() => () => running?.abort(), [running]);
-  const run = async (): Promise<void> => {
-    const needsApproval = ownText !== undefined && !approvedChapters.has(ownText);
-    setIsAsking(needsApproval);
-    if (running !== undefined || needsApproval) return;
-    const controller = new AbortController();
-    setRunning(controller);
-    setResult(undefined);
-    const answer = await (ownText === undefined ? runInWorker : runOwnCode)(code, controller.signal);
-    setRunning(undefined);
-    setResult({ ...answer, verdict: judge?.(answer) });
-  };
-  return { result, running, isAsking, run };
-}
-
-function Approval({ onApproved }: { readonly onApproved: () => void }): ReactNode {
-  const { chapter, ownText = "" } = useChapter();
-  const approve = (): void => {
-    approvedChapters.add(ownText);
-    onApproved();
-  };
+/** Any block can run agents, also if the reader has pasted them in. */
+function Editor(props: Omit<ComponentProps<typeof CodeEditor>, "onModel">): ReactNode {
+  const [{ text, count }, onModel] = useModelRun();
+  const line = use(BlockLine);
+  const block = useMemo(() => text && figureOfAgents(text, line), [text, line]);
   return (
-    <div className="control-row course-actions">
-      <span>{`This code comes from ${chapter.file}. It would run in a sandbox without access to the network or to your browser’s storage.`}</span>
-      <Button onPress={approve}>Allow this chapter’s code</Button>
-    </div>
-  );
-}
-
-function PlaygroundButton({ code }: Pick<EditorProps, "code">): ReactNode {
-  const { chapter, ownText } = useChapter();
-  const file = { fileName: `chapter_${chapter.number}.exs`, text: code, isTrusted: ownText === undefined };
-  return <Button onPress={() => void openPlayground(file)}>Open in Playground</Button>;
-}
-
-function Editor(props: EditorProps): ReactNode {
-  const { original, code, onChange } = props;
-  const { result, running, isAsking, run } = useProgram(props);
-  const [replaced, setReplaced] = useState<string>();
-  const field = useRef<HTMLTextAreaElement>(null);
-  const actions = useRef<HTMLDivElement>(null);
-  const runApproved = (): void => {
-    actions.current?.querySelector("button")?.focus();
-    void run();
-  };
-  const isOriginal = code === original;
-  const swap = (): void => {
-    setReplaced(isOriginal ? undefined : code);
-    onChange(isOriginal ? (replaced ?? code) : original);
-    field.current?.focus();
-  };
-  return (
-    <div className="program">
-      <div className="program-code">
-        <pre aria-hidden="true">
-          <ElixirCode code={`${code}\n`} />
-        </pre>
-        <textarea
-          ref={field}
-          aria-label="Elixir code"
-          value={code}
-          rows={1}
-          {...{ wrap: "off", spellCheck: false, autoCapitalize: "off", autoCorrect: "off" }}
-          onChange={(event) => onChange(event.currentTarget.value)}
-          onKeyDown={(event) => void (event.key === "Enter" && (event.ctrlKey || event.metaKey) && run())}
-        />
-      </div>
-      <div className="control-row course-actions" ref={actions}>
-        <Button variant="primary" hint="Ctrl+Enter" onPress={() => (running ? running.abort() : void run())}>
-          {running ? "Stop" : "Run"}
-        </Button>
-        <PlaygroundButton code={code} />
-        {isOriginal && replaced === undefined ? null : (
-          <Button onPress={swap}>{isOriginal ? "Undo reset" : "Reset"}</Button>
-        )}
-        <span className="hint">{running ? "Running…" : "Elixir. You can change it."}</span>
-      </div>
-      <div className="program-output" role="status" data-ok={result?.isOk}>
-        {isAsking && <Approval onApproved={runApproved} />}
-        {result && (
-          <Listing text={(result.drawing?.output ?? result.output).trimEnd() || "It printed nothing."} />
-        )}
-        {result?.verdict && <p>{result.verdict}</p>}
-      </div>
-      {result?.drawing && (
-        <ErrorBoundary title="This picture failed to render" onRetry={() => void run()}>
-          <ProgramPicture drawing={result.drawing} />
-        </ErrorBoundary>
-      )}
-    </div>
+    <>
+      <CodeEditor {...props} onModel={onModel} />
+      {block && <LiveFigure key={count} block={block} isRequested isUnnumbered />}
+    </>
   );
 }
 
@@ -142,7 +34,7 @@ function Example({ original, output }: { readonly original: string; readonly out
   return (
     <div className="chapter-example">
       <Editor original={original} code={code} onChange={setCode} />
-      {code === original && <pre className="course-printed">{`It prints:\n${output}`}</pre>}
+      {code === original && output !== "" && <pre className="course-printed">{`It prints:\n${output}`}</pre>}
     </div>
   );
 }

@@ -1,0 +1,55 @@
+/** A model whose code is written in the chapter: the file that a figure runs, and the figure of a block that has none. */
+
+import { definesAgents } from "../../../elixir/project/files.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
+import type { FigureBlock, FigureCode } from "./chapter.ts";
+
+/** Agents and services, in either language, run as this scenario. */
+export const CODE_SCENARIO = "platform";
+
+/** The figure's own button. The editor above it already has one that says "Run". */
+export const PLAY_LABEL = "Watch it";
+
+const DEFAULT_UNTIL_US = 10_000_000;
+
+export const hasAgents = (text: string): boolean => definesAgents([{ text }]);
+
+/** The editable code comes first, so that the line of a mistake is its line in the editor. */
+export function joinFile(
+  id: string,
+  { language, text, given }: FigureCode,
+): { readonly fileName: string; readonly text: string } {
+  return {
+    fileName: `${id}.${language === "elixir" ? "ex" : "ts"}`,
+    text: given === undefined ? text : `${text}\n\n${given}`,
+  };
+}
+
+export function withCodeText(block: FigureBlock, text: string | undefined): FigureBlock {
+  return block.code === undefined || text === undefined ? block : { ...block, code: { ...block.code, text } };
+}
+
+/** The figure of an Elixir block that defines agents. */
+export function figureOfAgents(text: string, line: number): FigureBlock {
+  return {
+    kind: "figure",
+    id: "agents",
+    line,
+    title: "The agents of this code",
+    scenario: CODE_SCENARIO,
+    seed: 1,
+    page: undefined,
+    lines: { scenario: line, page: line },
+    edition: NEWEST_EDITION,
+    hasFormerWording: false,
+    parameters: {},
+    params: {},
+    defects: [],
+    plan: [],
+    fromUs: 0,
+    untilUs: DEFAULT_UNTIL_US,
+    speed: 1,
+    button: undefined,
+    code: { line, language: "elixir", text },
+  };
+}
