@@ -91,6 +91,16 @@ describe("the contract net", () => {
   });
 });
 
+it("the guide's scaler empties the example service's queues in a surge", async () => {
+  const guide = readFileSync("docs/agents.md", "utf8").split("## Tune a service")[1] ?? "";
+  const [variables, scaler] = [...guide.matchAll(/```elixir\n(.*?)```/gs)].map(([, code]) => code);
+  const service = readFileSync("examples/request-service.ex", "utf8");
+  const text = service.replace(/variables: \[.*\n {6}\]\n/s, variables) + scaler;
+  const team = await playTeam(text, { plan: "at 2 s: configure app.traffic = 5" });
+  expect(sumOf(valuesOf(team.agentsAt(10), "queue"))).toBeLessThan(30);
+  expect(team.violation()).toBeUndefined();
+});
+
 describe("the autoscaler", () => {
   const text = readFileSync("examples/agents/autoscaler.ex", "utf8");
 
