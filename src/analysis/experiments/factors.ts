@@ -68,7 +68,7 @@ export function readFactors(
 }
 
 /** Runs the world until its config server has started, because only that server knows all settings. */
-function bootedWorld(scenario: Scenario, parameters: Parameters, resources: Resources): World {
+export function bootedWorld(scenario: Scenario, parameters: Parameters, resources: Resources): World {
   const world = new World({ scenario, parameters, resources, seed: 1, isLean: true });
   while (world.nowUs < HOLD_AT_US && readConfig(world.nodes).settings.length === 0)
     world.runUntil(world.nowUs + BOOT_STEP_US, Number.POSITIVE_INFINITY);
@@ -103,7 +103,7 @@ function settingFactor(spec: SettingSpec): Factor {
   };
 }
 
-function domainOf(spec: SettingSpec | FeatureVariable["spec"]): Domain {
+export function domainOf(spec: SettingSpec | FeatureVariable["spec"]): Domain {
   const current = spec.initial;
   if ("min" in spec) return { current, min: spec.min, max: spec.max, isWhole: spec.type === "integer" };
   return "choices" in spec ? { current, choices: spec.choices } : { current };

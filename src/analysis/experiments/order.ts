@@ -29,6 +29,32 @@ export interface TrialOrder extends RunOrder {
   readonly untilUs: number;
   /** What the inputs and parameters are meant to keep fixed. The trial only observes whether they do. */
   readonly held?: readonly HeldValue[];
+  /** Asks for the outcome's `score`, and says when to end the run early. */
+  readonly scoring?: StopRule;
+}
+
+/** When a trial of a search has clearly lost. Without any field, it runs to its end. */
+export interface StopRule {
+  /** It has lost with more bad events than this. */
+  readonly badMax?: number;
+  /** It has also lost once it has handled more than `events`, unless its first tuned metric is better than `level`. */
+  readonly costMax?: { readonly events: number; readonly level: number };
+}
+
+/** What a search ranks a trial by, besides the limits among its results. */
+export interface TrialScore {
+  /** The late or failed requests, or else the objectives' bad events; null if the run counts neither. */
+  readonly bad: number | null;
+  /** The first few of the run's inputs, as a plan writes them. */
+  readonly plan: readonly string[];
+  /** The objectives' good events, all their events, and the bad ones that their targets allow. */
+  readonly good: number;
+  readonly total: number;
+  readonly errorBudget: number;
+  /** The tuned metrics, and the metrics of the interests that have a limit. */
+  readonly levels: readonly RunResult[];
+  /** Whether the stop rule ended the run. */
+  readonly hasLost: boolean;
 }
 
 export interface HeldValue {
@@ -119,6 +145,8 @@ export interface TrialOutcome {
   /** The first few. */
   readonly missedInputs: readonly MissedInput[];
   readonly lost: readonly LostValue[];
+  /** Present if the order has `scoring`. */
+  readonly score?: TrialScore;
 }
 
 export interface SeedResult {

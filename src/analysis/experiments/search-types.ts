@@ -2,12 +2,15 @@
 
 import type { Action, InputRecord } from "../../engine/world/input.ts";
 import type { ResultSpec } from "../../engine/world/run-result.ts";
+import type { VariableRange } from "../../platform/tuning/model/index.ts";
 import type { Factor, Sweep, SweepJob, SweepValue } from "./sweep.ts";
 import type { SweepRun } from "./sweep-runs.ts";
 
 /** A live variable. It has either `choices`, or `min` and `max`. */
 export interface SearchVariable extends Factor {
   readonly isLog: boolean;
+  /** The values that may be tried. Numbers are round, and in ascending order. */
+  readonly grid: readonly SweepValue[];
 }
 
 /** What can be searched in a run. */
@@ -15,6 +18,8 @@ export interface SearchSpace {
   readonly variables: readonly SearchVariable[];
   /** What the traffic button does; null if the run has none. */
   readonly surge: { readonly action: Action; readonly factor: number } | null;
+  /** Whether the run has the platform's parameter `tuning`. */
+  readonly hasTuningSwitch: boolean;
 }
 
 export interface SearchRequest extends Omit<Sweep, "vary" | "seeds"> {
@@ -25,10 +30,9 @@ export interface SearchRequest extends Omit<Sweep, "vary" | "seeds"> {
   readonly hasPlan: boolean;
 }
 
-export interface SearchPlan {
+export interface SearchPlan extends Omit<SearchSpace, "surge"> {
   /** The run that is repeated, with the added surge and without the inputs that change a variable. */
   readonly run: Omit<Sweep, "vary" | "seeds">;
-  readonly variables: readonly SearchVariable[];
   readonly seeds: {
     readonly search: number;
     readonly confirmation: readonly number[];
@@ -55,21 +59,13 @@ export interface SearchJob extends SweepJob {
 /** A finished job. Its `order` opens the run on the page. */
 export interface SearchRun extends SweepRun, SearchJob {}
 
-/** A variable's starting value, and the values that the agents may give it. */
-export interface AdvisedRange {
-  readonly name: string;
-  readonly start: SweepValue;
-  /** The lowest and the highest number, or the allowed choices. A single value means that the variable is not tuned. */
-  readonly values: readonly SweepValue[];
-}
-
 /** A search at some moment. `answerSearch` reads it, whether it is running, stopped or complete. */
 export interface SearchState {
   /** The finished runs, in the order of their jobs. */
   readonly runs: readonly SearchRun[];
   readonly stage: SearchStage | "done";
   /** The confirmed ranges; null until the confirmation has ended, and if no run was usable. */
-  readonly ranges: readonly AdvisedRange[] | null;
+  readonly ranges: readonly VariableRange[] | null;
   /** Whether the agents did harm within the ranges, so that the advice is fixed values. */
   readonly didAgentsHarm: boolean;
 }
@@ -102,7 +98,7 @@ export interface ComparisonRow {
 }
 
 export interface SearchAdvice {
-  readonly ranges: readonly AdvisedRange[];
+  readonly ranges: readonly VariableRange[];
   /** The value of the parameter `ranges`. */
   readonly parameter: string;
   /** The text for `--set`. */

@@ -168,7 +168,7 @@ function judge(
 }
 
 /** The run's miss of one limit, if any. Each run has its own limit, which can depend on the varied values. A null value is a miss. */
-function missOf(results: readonly RunResult[], { id }: ResultSpec): AnsweredRun["missed"] {
+export function missOf(results: readonly RunResult[], { id }: ResultSpec): AnsweredRun["missed"] {
   const own = results.find((one) => one.id === id);
   if (own === undefined) return [];
   const { value, limit: { atLeast = -Infinity, atMost = Infinity } = {} } = own;

@@ -311,7 +311,7 @@ function titleText({ title }: ResultSpec): string {
 }
 
 /** Lowers the first letter, unless the title begins with an abbreviation, as "GPU time" does. */
-function lowerFirst(title: string): string {
+export function lowerFirst(title: string): string {
   return title.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase());
 }
 

@@ -101,7 +101,7 @@ export function planSweep(sweep: Sweep, factors: readonly Factor[]): Result<Swee
   if (runs > SWEEP_RUNS_MAX)
     return err(`this sweep has ${runs} runs, and the limit is ${SWEEP_RUNS_MAX}; use fewer values or seeds`);
   const due = sweep.inputs.filter(({ atUs }) => atUs <= sweep.untilUs);
-  const leftOut = due.filter(({ action }) => chosen.some((factor) => changes(action, factor)));
+  const leftOut = due.filter(({ action }) => chosen.some((factor) => changesFactor(action, factor)));
   const run = { ...sweep, inputs: sweep.inputs.filter((input) => !leftOut.includes(input)) };
   const jobs = grids
     .flatMap(combinations)
@@ -181,7 +181,7 @@ function combinations(grid: readonly SweepPoint[]): readonly SweepPoint[] {
 }
 
 /** Whether the action changes the factor. A proposal of several variables is atomic, so one match counts for all of it. */
-function changes(action: Action, { kind, name, setting }: Factor): boolean {
+export function changesFactor(action: Action, { kind, name, setting }: Factor): boolean {
   if (kind === "parameter") return false;
   const together = action.kind === "propose" || action.kind === "force" ? (action.also ?? []) : [];
   const targets = [

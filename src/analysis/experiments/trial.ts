@@ -1,9 +1,10 @@
 /**
  * One trial: runs given inputs up to a time and measures the result. It is the one run loop of Measure, of sweeps and of
- * `measureScenario`. It runs in slices to report progress; slicing never changes the result.
+ * `measureScenario`. It runs in slices to report progress; slicing never changes the result. The slices
+ * are the same on every machine, so a stop rule ends a run at the same moment everywhere.
  */
 
-import { ok, type Result } from "../../engine/base/index.ts";
+import { ok, type Result, SECOND_US } from "../../engine/base/index.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type { Resources, Scenario } from "../../engine/world/scenario.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
@@ -14,6 +15,7 @@ import { HeldValues } from "./held-values.ts";
 import { MetricReader } from "./metrics.ts";
 import { runOptionsOf } from "./open-order.ts";
 import { foundOf, type MissedInput, type TrialOrder, type TrialOutcome } from "./order.ts";
+import { breaksStopRule, readScore } from "./trial-score.ts";
 
 export interface Trial {
   readonly run: Run;
@@ -31,6 +33,7 @@ const SLICE_US = 100_000;
 const SLICE_EVENTS = 20_000;
 /** An outcome stays small, however many inputs have no effect. */
 const MISSED_INPUTS_MAX = 10;
+const DESCRIBED_INPUTS_MAX = 3;
 
 /** `knownActions` are those that the inputs may use besides the scenario's own. */
 export function openTrial(
@@ -41,27 +44,32 @@ export function openTrial(
 ): Result<Trial> {
   const options = runOptionsOf(scenario, order, resources);
   if (!options.ok) return options;
-  const { untilUs, inputs, seed, held = [] } = order;
+  const { untilUs, inputs, seed, held = [], scoring } = order;
   const run = retainRun(
     new Run({ ...options.value, ...(knownActions && { knownActions }), inputs, isLean: true }),
   );
   const reader = new MetricReader(run);
   const { world } = run;
   const heldValues = new HeldValues(world, held);
+  let hasLost = false;
   return ok({
     run,
     get share() {
-      return untilUs === 0 || run.stopped ? 1 : world.nowUs / untilUs;
+      return untilUs === 0 || run.stopped || hasLost ? 1 : world.nowUs / untilUs;
     },
     get events() {
       return world.events;
     },
     advance() {
+      const second = Math.floor(world.nowUs / SECOND_US);
       const handled = run.advance(Math.min(untilUs, world.nowUs + SLICE_US), SLICE_EVENTS);
       if (handled === SLICE_EVENTS && world.nowUs === untilUs) run.finishInstant();
+      if (scoring !== undefined && world.nowUs >= (second + 1) * SECOND_US && world.nowUs < untilUs)
+        hasLost = breaksStopRule(world, scoring);
+      if (hasLost && handled === SLICE_EVENTS) run.finishInstant();
       reader.look();
       heldValues.look();
-      return world.nowUs < untilUs && !run.stopped;
+      return world.nowUs < untilUs && !run.stopped && !hasLost;
     },
     outcome: () => ({
       kind: "trial",
@@ -76,8 +84,15 @@ export function openTrial(
       violation: foundOf(run.checks.firstViolation),
       missedInputs: missedInputsOf(run),
       lost: heldValues.lost(),
+      ...(scoring && { score: { ...readScore(world), hasLost, plan: describeInputs(run, order) } }),
     }),
   });
+}
+
+function describeInputs({ world }: Run, { inputs }: TrialOrder): readonly string[] {
+  return inputs
+    .slice(0, DESCRIBED_INPUTS_MAX)
+    .map(({ atUs, action }) => `at ${atUs / SECOND_US} s: ${describeAction(action, world.actions)}`);
 }
 
 function notesOf({ world }: Run): Pick<TrialOutcome, "notes"> {

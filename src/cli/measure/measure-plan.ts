@@ -27,42 +27,58 @@ export const DEFAULT_SEEDS = 3;
 const THREADS_MAX = 1_024;
 
 export const OPTIONS: OptionSpec = {
-  ...planOptions({ values: ["seeds", "result", "csv", "threads", ...NATS_OPTIONS], flags: ["json"] }),
+  ...planOptions({
+    values: ["seeds", "result", "csv", "threads", ...NATS_OPTIONS],
+    flags: ["json", "search"],
+  }),
   repeated: ["vary"],
 };
 
-export interface MeasurePlan {
+/** What a sweep and a search have in common. */
+export interface MeasureOptions {
   /** The run that is repeated, on the first seed. */
   readonly run: RunPlan;
-  readonly sweep: SweepPlan;
+  readonly seedCount: number;
   /** Where the jobs run: on this many local threads, or on the workers behind a NATS server. */
   readonly where: number | NatsServer;
-  readonly resultId: string | undefined;
   readonly csvPath: string | undefined;
 }
 
-export async function measurePlanOf(options: ParsedOptions): Promise<Result<MeasurePlan>> {
+export interface MeasurePlan extends MeasureOptions {
+  readonly sweep: SweepPlan;
+  readonly resultId: string | undefined;
+}
+
+export async function readMeasureOptions(options: ParsedOptions): Promise<Result<MeasureOptions>> {
   const { values } = options;
   const numbers = wholeNumbers(values, {
     seeds: { initial: DEFAULT_SEEDS, min: 1, max: SWEEP_RUNS_MAX },
     threads: { initial: availableParallelism(), min: 1, max: THREADS_MAX },
   });
   if (!numbers.ok) return numbers;
-  const vary = parseVary(values.get("vary"));
-  if (!vary.ok) return vary;
   const server = natsServerOf(values);
   if (!server.ok) return server;
   const csvPath = outputPath("csv", values.get("csv"));
   if (!csvPath.ok) return csvPath;
   const run = await planOf(withProjectHere({ ...options, values: new Map([["seed", "1"], ...values]) }));
   if (!run.ok) return run;
-  const sweep = sweepOf(run.value, vary.value, numbers.value.seeds);
+  const where = server.value ?? numbers.value.threads;
+  return ok({ run: run.value, seedCount: numbers.value.seeds, where, csvPath: csvPath.value });
+}
+
+export async function measurePlanOf(options: ParsedOptions): Promise<Result<MeasurePlan>> {
+  const { values } = options;
+  const vary = parseVary(values.get("vary"));
+  if (!vary.ok) return vary;
+  const shared = await readMeasureOptions(options);
+  if (!shared.ok) return shared;
+  const { run, seedCount } = shared.value;
+  const sweep = sweepOf(run, vary.value, seedCount);
   if (!sweep.ok) return sweep;
   const resultId = values.get("result");
-  const problem = resultId === undefined ? undefined : whyNoResult(run.value, resultId);
+  const problem = resultId === undefined ? undefined : whyNoResult(run, resultId);
   if (problem !== undefined) return err(problem);
-  const where = server.value ?? numbers.value.threads;
-  return ok({ run: run.value, sweep: sweep.value, where, resultId, csvPath: csvPath.value });
+  return ok({ ...shared.value, sweep: sweep.value, resultId });
 }
 
 function parseVary(text: string | undefined): Result<Sweep["vary"]> {

@@ -230,8 +230,9 @@ export {
   type VoteReading,
 } from "./readings/proposals.ts";
 export { type Quantity, quantityOf } from "./readings/quantity.ts";
+export { readRankedLevels } from "./readings/ranked-levels.ts";
 export { replayEqualsLive } from "./readings/replay-checker.ts";
-export { scoreResult } from "./readings/results.ts";
+export { objectiveResults, scoreResult } from "./readings/results.ts";
 export { isReturn } from "./readings/returns.ts";
 export {
   type PlatformSample,

@@ -2,6 +2,7 @@
 import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import type { ClusterPictureData, PictureAgent } from "../../../analysis/cluster/picture-data.ts";
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
+import { readSurge } from "../../../analysis/cluster/surge.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { settingText, variableWords } from "../../../analysis/tuning/variable-wording.ts";
 import { nodeName, pluralize } from "../../../engine/base/index.ts";
@@ -60,37 +61,6 @@ export function readOffers(
     faults: [...otherFaults(picture), ...forcedExtreme(world)],
     cures: cures(picture).filter(({ action }) => action?.kind !== "restart_node"),
     isStarting: status.word === "Starting",
-  };
-}
-
-/** The preset's own traffic stays below this multiple of the normal rate. */
-const SURGE_FACTOR = 2;
-
-interface Surge {
-  readonly factor: number;
-  /** Null for a user's service, whose traffic setting has a unit of its own. */
-  readonly perSecond: { readonly normal: number; readonly surge: number } | null;
-  readonly isOn: boolean;
-  readonly start: Action;
-  /** Sets the normal rate, and keeps it steady. */
-  readonly end: Action;
-}
-
-/** Undefined where nothing sets the traffic, or the normal rate leaves no room for a surge. */
-export function readSurge(nodes: World["nodes"]): Surge | undefined {
-  const { readLoad, setLoad, service } = readClientFigures(nodes) ?? {};
-  const load = readLoad?.(nodes);
-  if (load === undefined || setLoad === undefined) return undefined;
-  const rounded = (rate: number): number => (service ? rate : Math.round(rate));
-  const [normal, surge] = [rounded(load.normal), Math.min(load.max, rounded(10 * load.normal))];
-  const calmMax = (service ? 1 : SURGE_FACTOR) * load.normal;
-  if (surge <= calmMax) return undefined;
-  return {
-    factor: Number(rounded(surge / load.normal).toPrecision(3)),
-    perSecond: service ? null : { normal, surge },
-    isOn: load.perSecond > calmMax,
-    start: setLoad(surge),
-    end: setLoad(normal),
   };
 }
 

@@ -33,6 +33,14 @@ export const GOAL_TOTALS: ObservationLog = {
     ),
 };
 
+/** The tallies of the whole run for `rankedGoals`. */
+export const RANKED_TOTALS: ObservationLog = { ...GOAL_TOTALS, name: "ranked_totals" };
+
+/** The goals by which Measure's search ranks values: each study's objective, and then each interest's metric. */
+export function rankedGoals({ studies, interests }: Loop): readonly Goal[] {
+  return [...studies.map(({ objective }) => objective), ...interests.map(({ goal }) => goal)];
+}
+
 export interface WatchedGoal {
   readonly study: LiveStudy;
   readonly goal: Goal;
@@ -75,9 +83,12 @@ export function observeGoals(
   [open, closed]: readonly [Recorder, Recorder],
 ): void {
   const [goals, before, after] = [watchedGoals(ctx, loop), open.totals, closed.totals];
-  if (goals.length === 0 || before === null || after === null) return;
+  if (before === null || after === null) return;
   const seconds = (closed.startUs - open.startUs) / 1_000_000;
-  const tallies = goals.map(({ goal }) => tallyIn(goal, before, after, seconds));
+  const tallyOf = (goal: Goal): Tally => tallyIn(goal, before, after, seconds);
+  ctx.observe(RANKED_TOTALS, 0, rankedGoals(loop).map(tallyOf));
+  if (goals.length === 0) return;
+  const tallies = goals.map(({ goal }) => tallyOf(goal));
   const isOnTrial = view[TUNING].trials.some(
     ({ leased, startedUs, endedUs }) =>
       leased.includes(ctx.node) && startedUs !== null && (endedUs ?? Infinity) > open.startUs,

@@ -1,5 +1,6 @@
 /** Reads the rules of "Tune it yourself" from what the run's service declares, and the state of a round. */
 
+import { readSurge } from "../../../../analysis/cluster/surge.ts";
 import { readTrafficSeconds } from "../../../../analysis/cluster/traffic.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { variableWords } from "../../../../analysis/tuning/variable-wording.ts";
@@ -14,7 +15,6 @@ import {
   readTeam,
 } from "../../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
-import { readSurge } from "../../../shared/view/offers.ts";
 import { type Challenge, hasInput, movedValue, ROUND, type Round, type Rules } from "./rules.ts";
 
 /** A move has reached a config server by then. */

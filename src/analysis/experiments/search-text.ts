@@ -1,0 +1,141 @@
+/** The answer of a search in words. */
+
+import { listed, pluralize, SECOND_US } from "../../engine/base/index.ts";
+import { mergeResultSpecs } from "../../engine/world/run-result.ts";
+import { hasOneValue, type VariableRange } from "../../platform/tuning/model/index.ts";
+import { NBSP } from "../figures/numbers.ts";
+import { settingText, variableTitle } from "../tuning/variable-wording.ts";
+import { isInterest, listMisses, noiseOf, type RankedPoint } from "./search-ranking.ts";
+import type { ComparisonRow, SearchAnswer, SearchPlan, SearchState } from "./search-types.ts";
+import { isComparable, marksOf, markText } from "./sweep-runs.ts";
+import { limitText, lowerFirst } from "./sweep-text.ts";
+
+type Facts = Omit<SearchAnswer, "text">;
+
+/** Tuned metrics that differ by less than this share count as equal in the comparison. */
+const TUNED_TIE = 0.05;
+
+/** `start` is the point of the advised starting values. */
+export function describeSearch(
+  plan: SearchPlan,
+  state: SearchState,
+  facts: Facts,
+  start: RankedPoint | undefined,
+): SearchAnswer["text"] {
+  const missed = mergeResultSpecs(start?.runs.map(listMisses) ?? []);
+  const interests = mergeResultSpecs([start?.runs.flatMap(listMisses).filter(isInterest) ?? []]);
+  const limits = missed.filter(({ id }) => interests.every((one) => one.id !== id));
+  const names = listed(plan.variables.map(variableTitle), "or");
+  const detail = [
+    limits.length > 0 && `The best missed ${listed(limits.map(limitText))}.`,
+    interests.length > 0 && `The advised start is past the limit of ${listed(interests.map(limitText))}.`,
+    describeLoad(plan, state),
+    state.didAgentsHarm && "Other values did as well, but the agents did harm when they moved between them.",
+    state.ranges !== null &&
+      facts.advice?.isConfirmed === false &&
+      "No runs were left to confirm these values on further seeds.",
+    plan.leftOut.length > 0 &&
+      `These runs leave out ${pluralize(plan.leftOut.length, "change")} that you made to “${names}”.`,
+    describeMarks(state),
+  ];
+  return {
+    headline: describeAdvice(plan, state, facts),
+    detail: detail.filter(Boolean).join(" "),
+    verdict: facts.isComplete ? describeComparison(facts) : "",
+  };
+}
+
+function describeAdvice(
+  { variables }: SearchPlan,
+  state: SearchState,
+  { advice, isComplete }: Facts,
+): string {
+  if (advice === null)
+    return isComplete ? "No tested value gave a usable run." : "No trial has a result yet.";
+  const isFixed = advice.ranges.every(hasOneValue);
+  const values = listed(
+    advice.ranges.map((range, at) => {
+      const setting = settingText(variables[at] ?? range, String(range.start));
+      return isFixed ? setting : `${setting} (${describeRange(range)})`;
+    }),
+  );
+  if (state.ranges === null) return `The best so far is ${values}, which is not yet confirmed.`;
+  if (!advice.meetsLimits)
+    return `No tested value met all objectives and constraints; the best is ${values}.`;
+  return isFixed
+    ? `Use ${values}, and do not tune ${variables.length > 1 ? "them" : "it"}.`
+    : `Start with ${values}.`;
+}
+
+function describeRange(range: VariableRange): string {
+  if (hasOneValue(range)) return "fixed";
+  const { min, max, choices } = range;
+  return choices ? `tune among ${listed(choices.map(String))}` : `tune from ${min} to ${max}`;
+}
+
+function describeLoad({ run, surge }: SearchPlan, { runs }: SearchState): string {
+  const seconds = (us: number): string => `${us / SECOND_US}${NBSP}s`;
+  const tested = `Tested for ${seconds(run.untilUs)}`;
+  if (surge !== null)
+    return `${tested}, with ${surge.factor} times the normal traffic from ${seconds(surge.atUs)} on. The search added this surge, because the run has no plan.`;
+  if (run.inputs.length === 0) return `${tested}, with the run’s own traffic.`;
+  const lines = runs.find(({ outcome }) => outcome !== null)?.outcome?.score?.plan ?? [];
+  const more = run.inputs.length - lines.length;
+  const parts = [
+    ...lines.map((line) => `“${line}”`),
+    ...(more > 0 && lines.length > 0 ? [`${more} more`] : []),
+  ];
+  return `${tested}, under the run’s plan${parts.length > 0 ? `: ${listed(parts)}` : ""}.`;
+}
+
+/** Names the first run that went wrong, or else the first action that had no effect. */
+function describeMarks({ runs }: SearchState): string {
+  const marked = runs.map(marksOf).filter((marks) => marks.length > 0);
+  const unusable = marked.filter((marks) => !isComparable(marks));
+  const [first] = unusable[0] ?? marked[0] ?? [];
+  if (first === undefined) return "";
+  return unusable.length > 0
+    ? `${pluralize(unusable.length, "run")} did not count; the first: ${markText(first)}.`
+    : `${pluralize(marked.length, "run")} did not follow the plan; the first: ${markText(first)}.`;
+}
+
+/** The figure in which two rows clearly differ, the bad events before the tuned metric, and whether the first row is the better. */
+function compareRows(
+  { badTitle, tuned }: Facts,
+  one: ComparisonRow,
+  other: ComparisonRow,
+): { readonly isBetter: boolean; readonly what: string } | undefined {
+  const [bad, otherBad] = [one.bad ?? 0, other.bad ?? 0];
+  if (badTitle !== null && Math.abs(bad - otherBad) > noiseOf(Math.min(bad, otherBad)))
+    return { isBetter: bad < otherBad, what: `${bad < otherBad ? "fewer" : "more"} ${lowerFirst(badTitle)}` };
+  const [misses, otherMisses] = [one, other].map(({ trials }) =>
+    trials.every(({ missed }) => missed.length > 0),
+  );
+  if (misses !== otherMisses)
+    return { isBetter: !misses, what: `${misses ? "more" : "fewer"} missed limits` };
+  if (tuned === null || one.tuned === null || other.tuned === null) return undefined;
+  if (Math.abs(one.tuned - other.tuned) <= TUNED_TIE * Math.abs(other.tuned)) return undefined;
+  const direction = one.tuned < other.tuned ? "lower" : "higher";
+  return { isBetter: direction === tuned.better, what: `a ${direction} ${lowerFirst(tuned.title)}` };
+}
+
+function describeComparison(facts: Facts): string {
+  const [untuned, , fixed, ranged] = facts.comparison;
+  if (untuned === undefined || fixed === undefined || ranged === undefined) return "";
+  const isUnusable = ({ trials }: ComparisonRow): boolean =>
+    trials.some(({ verdict }) => verdict === "unusable");
+  if ([fixed, ranged].some(isUnusable))
+    return "A run with the advice went wrong on an unused seed, so do not rely on it.";
+  const gain = compareRows(facts, ranged, untuned);
+  const own = compareRows(facts, ranged, fixed);
+  const overall = gain
+    ? `The advice gave ${gain.what} than no tuning.`
+    : "The run’s own values did as well as the advice.";
+  const agents =
+    own === undefined
+      ? "The agents add nothing to the best fixed values."
+      : own.isBetter
+        ? `The agents improve on the best fixed values, with ${own.what}.`
+        : `The agents add nothing: they had ${own.what} than the best fixed values.`;
+  return isUnusable(untuned) ? agents : `${overall} ${agents}`;
+}

@@ -1,0 +1,201 @@
+/**
+ * Searches all live variables of a run together, for a starting value and a range for each. It tries fixed values on one seed,
+ * confirms the start and the corners of the ranges on two more, and compares the advice with the alternatives on unused seeds.
+ *
+ * Invariants
+ * - The jobs of a round depend only on the earlier rounds. So the result is the same on any number of workers, wherever they run.
+ * - The search and its confirmation take at most `plan.budget` runs.
+ */
+
+import type { Result } from "../../engine/base/index.ts";
+import { hasOneValue, type VariableRange } from "../../platform/tuning/model/index.ts";
+import type { ExperimentOutcome } from "./order.ts";
+import { proposePoints, ROUNDS } from "./search-candidates.ts";
+import { agentsJob, fixedJob, fixedRanges, initialPoint, type Point } from "./search-plan.ts";
+import { chooseStart, findSafest, growRanges, isSamePoint, listCorners } from "./search-ranges.ts";
+import { type RankedPoint, rankPoints, scoreRun, stopRuleOn } from "./search-ranking.ts";
+import type { SearchJob, SearchPlan, SearchRun, SearchState } from "./search-types.ts";
+import { sweepRunOf } from "./sweep-runs.ts";
+
+/** Runs the jobs of one round, in any order, and calls `hear` for each. */
+export type RunRound = (
+  jobs: readonly SearchJob[],
+  hear: (job: SearchJob, reply: Result<ExperimentOutcome>) => void,
+) => Promise<unknown>;
+
+/** The part of an `AbortSignal` that a search needs. This layer has no types of the host. */
+interface StopSignal {
+  readonly aborted: boolean;
+  addEventListener(type: "abort", listener: () => void): void;
+}
+
+/** Yields the jobs of each round. The `runs` that its function was given have their results when it resumes. */
+type Steps<Value> = Generator<readonly SearchJob[], Value, undefined>;
+
+/** After the finalists, so many further starts are tried before the best confirmed one is taken. */
+const EXTRA_STARTS = 2;
+/** Up to this many corners are each run on both further seeds. More alternate, which still puts each end on both. */
+const FEW_CORNERS = 4;
+
+/** Once `signal` aborts, the search ends at once, with the runs that have finished. */
+export async function runSearch(
+  plan: SearchPlan,
+  runRound: RunRound,
+  onState: (state: SearchState) => void = () => undefined,
+  signal?: StopSignal,
+): Promise<SearchState> {
+  const runs: SearchRun[] = [];
+  let state: SearchState = { runs: [], stage: "search", ranges: null, didAgentsHarm: false };
+  const update = (change: Partial<SearchState>): void => {
+    state = { ...state, ...change };
+    onState(state);
+  };
+  const aborted = new Promise<void>((resolve) => signal?.addEventListener("abort", resolve));
+  for (const jobs of searchSteps(plan, runs, update)) {
+    if (signal?.aborted) return state;
+    if (jobs.length === 0) continue;
+    const finished = new Map<SearchJob, SearchRun>();
+    const inOrder = (): readonly SearchRun[] => jobs.flatMap((job) => finished.get(job) ?? []);
+    const round = runRound(jobs, (job, reply) => {
+      if (signal?.aborted) return;
+      finished.set(job, { ...job, ...sweepRunOf(job, reply) });
+      update({ runs: [...runs, ...inOrder()] });
+    });
+    await Promise.race([round, aborted]);
+    if (finished.size < jobs.length) return state;
+    runs.push(...inOrder());
+  }
+  update({ stage: "done" });
+  return state;
+}
+
+function* searchSteps(
+  plan: SearchPlan,
+  runs: readonly SearchRun[],
+  update: (change: Partial<SearchState>) => void,
+): Steps<void> {
+  const { search, comparison } = plan.seeds;
+  // The run's own values go first, so that every later trial has something to lose against.
+  yield [fixedJob(plan, "search", initialPoint(plan), { seed: search })];
+  for (let round = 0; round < ROUNDS; round++) {
+    const ranked = rankPoints(runs);
+    const scoring = stopRuleOn(ranked, search);
+    yield proposePoints(plan, ranked, round).map((point) =>
+      fixedJob(plan, "search", point, { seed: search, scoring }),
+    );
+  }
+  update({ stage: "confirmation" });
+  yield finalistJobs(plan, runs);
+  let start = yield* confirmStart(plan, runs);
+  if (start === undefined) return;
+  let tested = yield* confirmRanges(plan, runs, start);
+  if (isOutclassed(runs, start)) {
+    start = (yield* confirmStart(plan, runs)) ?? start;
+    tested = fixedRanges(plan, start);
+  }
+  const didAgentsHarm = !tested.every(hasOneValue) && (yield* doAgentsHarm(plan, runs, start, tested));
+  const ranges = didAgentsHarm ? fixedRanges(plan, start) : tested;
+  update({ stage: "comparison", ranges, didAgentsHarm });
+  yield comparison.flatMap((seed) => [
+    { ...fixedJob(plan, "comparison", initialPoint(plan), { seed }), policy: "untuned" as const },
+    agentsJob(plan, "comparison", [], seed),
+    fixedJob(plan, "comparison", start, { seed }),
+    agentsJob(plan, "comparison", ranges, seed),
+  ]);
+}
+
+/** The jobs that a point still lacks on these seeds. */
+function missingJobs(
+  plan: SearchPlan,
+  ranked: readonly RankedPoint[],
+  point: Point,
+  seeds = plan.seeds.confirmation,
+): readonly SearchJob[] {
+  const { runs = [] } = ranked.find(({ values }) => isSamePoint(values, point)) ?? {};
+  return seeds
+    .filter((seed) => runs.every((run) => run.seed !== seed))
+    .map((seed) => fixedJob(plan, "confirmation", point, { seed, scoring: stopRuleOn(ranked, seed) }));
+}
+
+/** The best point, a rival, and the run's own values unless they have clearly lost, on the further seeds. */
+function finalistJobs(plan: SearchPlan, runs: readonly SearchRun[]): readonly SearchJob[] {
+  const first = rankPoints(runs);
+  const best = chooseStart(plan, first);
+  const others = first.filter((one) => one !== best && one.scored.length > 0);
+  // A rival shows whether a further seed is hard for every point, or only for the best.
+  const rival =
+    findSafest(
+      plan,
+      first,
+      others.filter(({ isGood }) => isGood),
+    ) ?? others[0];
+  const lossOf = (point?: RankedPoint): number => point?.scored[0]?.loss ?? 0;
+  const own = others.find(
+    (one) => isSamePoint(one.values, initialPoint(plan)) && lossOf(one) <= 2 * lossOf(best) + 50,
+  );
+  return [...new Set([best, rival, own])].flatMap((one) => (one ? missingJobs(plan, first, one.values) : []));
+}
+
+/** Runs the best point on the further seeds, and the next best while those do worse there. Undefined if no point is usable. */
+function* confirmStart(plan: SearchPlan, runs: readonly SearchRun[]): Steps<Point | undefined> {
+  for (let extra = 0; ; extra++) {
+    const ranked = rankPoints(runs);
+    const chosen = chooseStart(plan, ranked);
+    const jobs = chosen === undefined ? [] : missingJobs(plan, ranked, chosen.values);
+    if (chosen === undefined || jobs.length === 0) return chosen?.values;
+    const confirmed = ranked.find(
+      ({ scored, meetsLimits }) => scored.length > jobs.length && meetsLimits === chosen.meetsLimits,
+    );
+    const isSpent = runs.length + jobs.length > plan.budget;
+    if (isSpent || (extra >= EXTRA_STARTS && confirmed !== undefined)) return (confirmed ?? chosen).values;
+    yield jobs;
+  }
+}
+
+/** Whether the start misses an objective or a constraint, while another point meets them all. A corner can be the first that does. */
+function isOutclassed(runs: readonly SearchRun[], start: Point): boolean {
+  const meeting = rankPoints(runs).filter(({ meetsLimits }) => meetsLimits);
+  return meeting.length > 0 && meeting.every(({ values }) => !isSamePoint(values, start));
+}
+
+/** Runs the corners of the ranges, which no trial may have visited, and narrows the ranges until all their corners are good. */
+function* confirmRanges(
+  plan: SearchPlan,
+  runs: readonly SearchRun[],
+  start: Point,
+): Steps<readonly VariableRange[]> {
+  const seeds = plan.seeds.confirmation;
+  let within: readonly VariableRange[] | undefined;
+  for (;;) {
+    const ranked = rankPoints(runs);
+    const cornerJobs = (ranges: readonly VariableRange[]): readonly SearchJob[] =>
+      listCorners(ranges).flatMap(({ values, parity }, _, { length }) =>
+        missingJobs(plan, ranked, values, length <= FEW_CORNERS ? seeds : seeds.slice(parity, parity + 1)),
+      );
+    // The agents' own runs within the ranges need room too.
+    const left = plan.budget - runs.length - seeds.length;
+    const canConfirm = (ranges: readonly VariableRange[]): boolean => cornerJobs(ranges).length <= left;
+    within = growRanges(plan, ranked, start, { within, canConfirm });
+    if (within.every(hasOneValue) || cornerJobs(within).length === 0) return within;
+    yield cornerJobs(within);
+  }
+}
+
+/** Whether the agents do clearly worse within the ranges than the starting values do. A change can do harm where no fixed value does. */
+function* doAgentsHarm(
+  plan: SearchPlan,
+  runs: readonly SearchRun[],
+  start: Point,
+  ranges: readonly VariableRange[],
+): Steps<boolean> {
+  yield plan.seeds.confirmation.map((seed) => agentsJob(plan, "confirmation", ranges, seed));
+  return runs
+    .filter(({ policy }) => policy === "ranges")
+    .some((run) => {
+      const same = runs.find(({ seed, values }) => seed === run.seed && isSamePoint(values, start));
+      const [agents, fixed] = [scoreRun(run, runs), same && scoreRun(same, runs)];
+      if (agents === undefined || fixed === undefined) return true;
+      const isWorse = agents.loss - fixed.loss > Math.max(25, 0.05 * fixed.loss);
+      return isWorse || (fixed.meetsLimits && !agents.meetsLimits);
+    });
+}
