@@ -12,8 +12,7 @@ import { Run } from "../run/run.ts";
 import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
 
 /** Runs for `forUs` and returns the overdue complaints, checking as a campaign does. */
-function complaintsOf(run: Run, forUs: number): readonly string[] {
-  const convergence = new Convergence();
+function complaintsOf(run: Run, forUs: number, convergence = new Convergence()): readonly string[] {
   const untilUs = run.world.nowUs + forUs;
   const found = new Set<string>();
   while (run.world.nowUs < untilUs) {
@@ -109,6 +108,19 @@ describe("it is noticed when", () => {
     const run = started(scenario);
     act(run, ...["n1", "n2", "n3"].map((target): Action => ({ kind: "pause_node", target })));
     expect(complaintsOf(run, 4 * SECOND_US)).toContain("converges_leader");
+  });
+
+  it.each([2, 3])("%i of three pods never finish starting, and the healthy phase waits for that", (count) => {
+    const run = started("kubernetes");
+    const pods = run.world.nodes.slice(0, count);
+    for (const kind of ["crash_node", "restart_node", "pause_node"] as const) {
+      act(run, ...pods.map(({ name }): Action => ({ kind, target: name })));
+      run.advance(run.world.nowUs + LOOK_EVERY_US, Number.POSITIVE_INFINITY);
+    }
+    const convergence = new Convergence();
+    expect(complaintsOf(run, 9 * SECOND_US, convergence)).not.toContain("converges_leader");
+    expect(convergence.isUndecided).toBe(true);
+    expect(complaintsOf(run, 2 * SECOND_US, convergence)).toContain("converges_leader");
   });
 
   it("a server stands still behind the leader", () => {

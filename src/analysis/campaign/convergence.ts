@@ -18,7 +18,13 @@ import { readTraffic } from "../../engine/world/traffic.ts";
 import type { World } from "../../engine/world/world.ts";
 import { wouldForfeitVote } from "../../platform/cluster/index.ts";
 import { readServices } from "../../platform/foundation/checkers/index.ts";
-import { isQuorum, isVoter, readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
+import {
+  consensusModule,
+  isQuorum,
+  isVoter,
+  readLeader,
+  readServer,
+} from "../../platform/foundation/consensus/index.ts";
 import { readAgent, readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
 import {
@@ -73,6 +79,8 @@ const RESTART_US = 300_000;
 const MEETING_US = 3_000_000;
 /** Allows for an election and for resubmitting the request. */
 const ANSWER_US = 3_000_000;
+/** How long a node that takes time to start may wait before it begins to, as a pod does after four crashes in a row. */
+const BACK_OFF_US = 8_000_000;
 
 /** Tracks how long each complaint has persisted. */
 export class Convergence {
@@ -202,11 +210,23 @@ function hasSlowLink({ nodes, network }: World, node: number): boolean {
   return nodes.some(({ index }) => isSlow(node, index) || isSlow(index, node));
 }
 
+/** The wait for starting nodes has its own key, so that the time for an election begins only when a majority runs. */
+function awaitMajority(startUpUs: number): Complaint {
+  return {
+    checker: "converges_leader",
+    key: "no majority",
+    graceUs: BACK_OFF_US + startUpUs,
+    extendsPhase: true,
+    text: "there is no leader, because a majority of the servers has still not started",
+  };
+}
+
 /** There is a leader, and no member is stuck behind it. Removed servers are skipped because they get no entries. */
 function aboutLogs(world: World, startUpUs: number): readonly Complaint[] {
   const { nodes } = world;
   const servers = nodes.flatMap((node) => readServer(node) ?? []);
-  if (servers.length === 0) return [];
+  if (servers.length === 0)
+    return startUpUs > 0 && nodes[0]?.code.has(consensusModule.name) ? [awaitMajority(startUpUs)] : [];
   const leader = readLeader(nodes);
   if (leader === undefined) {
     const text = "there is no leader";
@@ -215,8 +235,9 @@ function aboutLogs(world: World, startUpUs: number): readonly Complaint[] {
     const key = `after entry ${Math.max(...servers.map(({ commitIndex }) => commitIndex))}`;
     // Where nodes take time to start, as pods do, no election can succeed until a majority of the servers runs.
     const runs = (id: number): boolean => servers.some(({ node }) => node === id);
-    const isPaused = startUpUs > 0 && !servers.some(({ configuration }) => isQuorum(configuration, runs));
-    return [{ checker: "converges_leader", key, graceUs, isPaused, text }];
+    if (startUpUs > 0 && !servers.some(({ configuration }) => isQuorum(configuration, runs)))
+      return [awaitMajority(startUpUs)];
+    return [{ checker: "converges_leader", key, graceUs, text }];
   }
   const { configuration } = leader;
   return servers
