@@ -6,10 +6,10 @@
  */
 
 import { ENGINE_VERSION } from "../engine/world/engine.ts";
-import type { CommandBody, Subcommand } from "../host/node/subcommand.ts";
+import type { CommandBody } from "../host/node/subcommand.ts";
 import { NeedsCheckout } from "./checkout.ts";
 import { VERSION } from "./nats/job.ts";
-import { FOR_CONTRIBUTORS, FOR_USERS, SUBCOMMANDS } from "./subcommands.ts";
+import { ALL_GROUPS, FOR_USERS, SUBCOMMANDS } from "./subcommands.ts";
 
 /**
  * Success is 0, and each subcommand's help says what 1 means. **2** is a wrong command: an unknown option, a stray word, an
@@ -31,7 +31,7 @@ export async function main(argv: readonly string[]): Promise<number> {
   }
   const entry = SUBCOMMANDS.find((candidate) => candidate.name === name);
   if (entry === undefined) {
-    const wantsHelp = name === undefined || ["--help", "-h", "help"].includes(name);
+    const wantsHelp = name === undefined || ["--help", "-h", "help", "--all"].includes(name);
     if (!wantsHelp) {
       const { nearestName } = await import("../engine/base/index.ts");
       const nearest = nearestName(
@@ -40,7 +40,7 @@ export async function main(argv: readonly string[]): Promise<number> {
       );
       process.stderr.write(`there is no subcommand "${name}"; did you mean ${nearest}?\n\n`);
     }
-    process.stdout.write(overview());
+    process.stdout.write(overview(wantsHelp && argv.includes("--all")));
     return wantsHelp ? 0 : 2;
   }
   const subcommand = await entry.load();
@@ -65,18 +65,16 @@ async function run(name: string, subcommand: CommandBody, args: readonly string[
   }
 }
 
-function overview(): string {
-  const table = (subcommands: readonly Subcommand[]): string =>
-    subcommands.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join("\n");
+function overview(listsAll: boolean): string {
+  const groups = (listsAll ? ALL_GROUPS : FOR_USERS).map(({ title, subcommands }) =>
+    [`${title}:`, ...subcommands.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`)].join("\n"),
+  );
   return `usage: mabeam SUBCOMMAND [options]
+       mabeam --help [--all]
        mabeam --version
 
-Subcommands:
-${table(FOR_USERS)}
+${groups.join("\n\n")}
 
-For working on the simulator:
-${table(FOR_CONTRIBUTORS)}
-
-Run a subcommand with --help for its options. --version prints the versions of the package and of the engine.
+Run a subcommand with --help for its options.${listsAll ? "" : " mabeam --help --all also lists the tools for working on the simulator."}
 `;
 }

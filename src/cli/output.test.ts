@@ -16,6 +16,7 @@ import { Run } from "../analysis/run/run.ts";
 import { captureOutput } from "../dev/testkit/capture-output.ts";
 import { ENGINE_VERSION } from "../engine/world/engine.ts";
 import { main } from "./main.ts";
+import { SUBCOMMANDS } from "./subcommands.ts";
 
 const EXPORT = "export bottleneck --until 10ms --format journal";
 let folder = "";
@@ -86,11 +87,19 @@ it("prints the version", async () => {
   });
 });
 
-it("lists users' subcommands apart from those for working on the simulator", async () => {
-  const [users, contributors] = (await cli("--help")).stdout.split("For working on the simulator:");
-  expect([/^ {2}run /m.test(users), /^ {2}bench /m.test(users), /^ {2}bench /m.test(contributors)]).toEqual([
-    true,
-    false,
-    true,
-  ]);
+const listedBy = async (command: string): Promise<string[]> =>
+  (await cli(command)).stdout.match(/(?<=^ {2})\w+/gm) ?? [];
+
+it("begins the help with what most users need, and puts side subjects under their own heading", async () => {
+  expect((await listedBy("--help")).slice(0, 4)).toEqual(["serve", "list", "run", "roadmap"]);
+  const [, further] = (await cli("--help")).stdout.split("Tables, exports, NATS and Kubernetes:");
+  for (const name of ["train", "predict", "export", "worker", "manifests"])
+    expect(further).toContain(`\n  ${name} `);
+});
+
+it("lists the simulator's own tools only on request", async () => {
+  expect(await listedBy("--help")).not.toContain("bench");
+  expect(await listedBy("bnech --all")).not.toContain("bench");
+  for (const command of ["--help --all", "help --all", "--all --help"])
+    expect(await listedBy(command)).toEqual(SUBCOMMANDS.map(({ name }) => name));
 });

@@ -4,7 +4,12 @@ import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
 import type { FeatureCommand } from "../host/node/feature-command.ts";
 import type { Subcommand } from "../host/node/subcommand.ts";
 
-const OWN: readonly Subcommand[] = [
+const FIRST: readonly Subcommand[] = [
+  {
+    name: "serve",
+    summary: "serve the dashboard on this machine",
+    load: async () => (await import("./serve.ts")).serveCommand,
+  },
   {
     name: "list",
     summary: "list or search the scenarios, and show features and their parameters",
@@ -20,6 +25,14 @@ const OWN: readonly Subcommand[] = [
     summary: "repeat a run over seeds and values, to find which value to set",
     load: async () => (await import("./measure/measure-command.ts")).measureCommand,
   },
+  {
+    name: "campaign",
+    summary: "fuzz many seeds with random faults while checking all invariants",
+    load: async () => (await import("./campaign/campaign.ts")).campaignCommand,
+  },
+];
+
+const ELIXIR: readonly Subcommand[] = [
   {
     name: "iex",
     summary: "open an Elixir console on a node of a running scenario",
@@ -40,6 +53,9 @@ const OWN: readonly Subcommand[] = [
     summary: "find unsupervised processes, bottlenecks, unused backends, leaks and sleeps in Elixir code",
     load: async () => (await import("./diagnose/diagnose-command.ts")).diagnoseCommand,
   },
+];
+
+const TEACHING: readonly Subcommand[] = [
   {
     name: "lab",
     summary: "list the labs, check a solution, or grade a class",
@@ -50,20 +66,13 @@ const OWN: readonly Subcommand[] = [
     summary: "print a chapter of the course to edit, or check your own",
     load: async () => (await import("../teaching/course/commands/chapter-command.ts")).chapterCommand,
   },
-  {
-    name: "serve",
-    summary: "serve the dashboard on this machine",
-    load: async () => (await import("./serve.ts")).serveCommand,
-  },
+];
+
+const FURTHER: readonly Subcommand[] = [
   {
     name: "export",
     summary: "export a run: replay page, Perfetto, ShiViz, CSV, Prometheus, OTLP, ONNX, MLflow",
     load: async () => (await import("./export.ts")).exportCommand,
-  },
-  {
-    name: "campaign",
-    summary: "fuzz many seeds with random faults while checking all invariants",
-    load: async () => (await import("./campaign/campaign.ts")).campaignCommand,
   },
   {
     name: "optimise",
@@ -112,9 +121,23 @@ function withFollowers(subcommand: Subcommand): readonly Subcommand[] {
   return [subcommand, ...listedAfter(subcommand.name)];
 }
 
-export const FOR_USERS: readonly Subcommand[] = [...OWN.flatMap(withFollowers), ...listedAfter(undefined)];
+export interface SubcommandGroup {
+  readonly title: string;
+  readonly subcommands: readonly Subcommand[];
+}
 
-export const FOR_CONTRIBUTORS: readonly Subcommand[] = [
+/** What `mabeam --help` lists, beginning with what most users need. */
+export const FOR_USERS: readonly SubcommandGroup[] = [
+  { title: "Start here", subcommands: FIRST.flatMap(withFollowers) },
+  { title: "Your Elixir", subcommands: ELIXIR.flatMap(withFollowers) },
+  { title: "Teaching", subcommands: TEACHING.flatMap(withFollowers) },
+  {
+    title: "Tables, exports, NATS and Kubernetes",
+    subcommands: [...listedAfter(undefined), ...FURTHER.flatMap(withFollowers)],
+  },
+];
+
+const SIMULATOR_TOOLS: readonly Subcommand[] = [
   {
     name: "conformance",
     summary: "run OTP scenarios from standard input and write their traces",
@@ -157,4 +180,10 @@ export const FOR_CONTRIBUTORS: readonly Subcommand[] = [
   },
 ];
 
-export const SUBCOMMANDS: readonly Subcommand[] = [...FOR_USERS, ...FOR_CONTRIBUTORS];
+/** What `mabeam --help --all` lists. */
+export const ALL_GROUPS: readonly SubcommandGroup[] = [
+  ...FOR_USERS,
+  { title: "For working on the simulator", subcommands: SIMULATOR_TOOLS },
+];
+
+export const SUBCOMMANDS: readonly Subcommand[] = ALL_GROUPS.flatMap(({ subcommands }) => subcommands);

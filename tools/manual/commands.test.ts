@@ -1,12 +1,12 @@
 // Commands that are mentioned in prose, help texts and comments cannot all be run, so their words are compared with the help.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { FOR_CONTRIBUTORS, FOR_USERS } from "../../src/cli/subcommands.ts";
+import { SUBCOMMANDS } from "../../src/cli/subcommands.ts";
 import { docsPages } from "./site.mjs";
 
 const optionsIn = (text: string): string[] => text.match(/(?<![\w-])--[a-z][a-z-]*/g) ?? [];
 const optionsByCommand = new Map<string, string[]>();
-for (const { name, load } of [...FOR_USERS, ...FOR_CONTRIBUTORS])
+for (const { name, load } of SUBCOMMANDS)
   optionsByCommand.set(name, ["--help", ...optionsIn((await load()).usage)]);
 
 /** The unknown subcommands and options of a text's commands, each after its command. */

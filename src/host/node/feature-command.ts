@@ -12,7 +12,7 @@ import type { Configured, RunPlan } from "./run-options.ts";
 import type { OptionSpec, ParsedOptions, Subcommand } from "./subcommand.ts";
 
 export interface FeatureCommand extends Subcommand<FeatureCommandBody> {
-  /** The subcommand that it follows in the overview. Without it, it comes last. */
+  /** The subcommand that it follows in the overview. Without it, it begins the last group for users. */
   readonly listedAfter?: string;
 }
 

@@ -4,7 +4,7 @@ import { SEEDED_BUGS } from "../../../src/catalog/seeded-bugs.ts";
 import { SUMMARIES } from "../../../src/catalog/summaries.ts";
 import { pageText } from "../../../src/cli/campaign/page.ts";
 import { asMarkdown } from "../../../src/cli/list.ts";
-import { FOR_CONTRIBUTORS, FOR_USERS } from "../../../src/cli/subcommands.ts";
+import { ALL_GROUPS, SUBCOMMANDS } from "../../../src/cli/subcommands.ts";
 import { loadElixir } from "../../../src/elixir/index.ts";
 import { moduleText } from "../../../src/elixir/terms/kinds.ts";
 import { ensure } from "../../../src/engine/base/index.ts";
@@ -89,13 +89,14 @@ export async function referencePages(): Promise<Map<string, string>> {
 }
 
 async function cliPage(): Promise<string> {
-  const overview = (commands: typeof FOR_USERS): string =>
+  const overview = ALL_GROUPS.map(({ title, subcommands }) =>
     table(
-      ["subcommand", "what it does"],
-      commands.map(({ name, summary }) => [`[${code(name)}](#mabeam-${name})`, summary]),
-    );
+      [title, "what it does"],
+      subcommands.map(({ name, summary }) => [`[${code(name)}](#mabeam-${name})`, summary]),
+    ),
+  );
   const sections: string[] = [];
-  for (const { name, load } of [...FOR_USERS, ...FOR_CONTRIBUTORS]) {
+  for (const { name, load } of SUBCOMMANDS) {
     const { usage } = await load();
     const pages = [...new Set(usage.match(/docs\/[\w/-]+\.md(#[\w-]+)?/g))];
     sections.push(
@@ -108,9 +109,7 @@ async function cliPage(): Promise<string> {
     "# Command line",
     "Each section is what `mabeam SUBCOMMAND --help` prints. The [README](README.md) says how to get the command.",
     fenced("sh", CLI_EXAMPLES),
-    overview(FOR_USERS),
-    "These are for working on the simulator:",
-    overview(FOR_CONTRIBUTORS),
+    overview,
     sections,
   );
 }

@@ -6,7 +6,6 @@ export const COMMANDS: readonly FeatureCommand[] = [
   {
     name: "train",
     summary: "train a model on a CSV or .xlsx file, report its scores and write it",
-    listedAfter: "run",
     load: async () => (await import("./train.ts")).trainCommand,
   },
   {

@@ -6,7 +6,7 @@ export const COMMANDS: readonly FeatureCommand[] = [
   {
     name: "roadmap",
     summary: "measure the roadmap's success criteria on the platform at a stage",
-    listedAfter: "campaign",
+    listedAfter: "run",
     load: async () => (await import("./roadmap.ts")).roadmapCommand,
   },
 ];

@@ -6,7 +6,7 @@ export const COMMANDS: readonly FeatureCommand[] = [
   {
     name: "study",
     summary: "compare training with and without learning-rate voting over many seeds",
-    listedAfter: "roadmap",
+    listedAfter: "optimise",
     load: async () => (await import("./study.ts")).studyCommand,
   },
 ];
