@@ -24,8 +24,8 @@ test("the manual opens, fits a phone and leads back to the dashboard", { tag: "@
   const [manual] = await Promise.all([context.waitForEvent("page"), chooseFromMenu(page, "Tools", "Manual")]);
   await manual.setViewportSize({ width: 390, height: 844 });
   await manual.getByRole("link", { name: "Contents" }).click();
-  await manual.getByRole("navigation").getByRole("link", { name: "Model report" }).click();
-  await manual.waitForURL(`${address}manual/report.html`);
+  await manual.getByRole("navigation").getByRole("link", { name: "Train and predict" }).click();
+  await manual.waitForURL(`${address}manual/train.html`);
   await expect(manual.getByRole("heading", { level: 1 })).toBeInViewport();
   await expect(manual.locator("html")).toHaveCSS("color-scheme", "dark");
   expect(await manual.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
@@ -44,6 +44,7 @@ test("the address of a page or section that has moved opens its successor", asyn
     "api.html#windowmabeam": "reference/api.html#windowmabeam",
     "dashboard.html#topology": "dashboard.html#pages",
     "dashboard.html#features": "features.html#combine-features",
+    "report.html#look-at-the-errors": "train.html#read-the-report",
     "topics.html#choose-a-topic": "features.html#choose-a-scenario",
   };
   for (const [old, current] of Object.entries(moves)) {

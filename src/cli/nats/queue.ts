@@ -16,7 +16,7 @@
  *
  * | limit | effect |
  * |---|---|
- * | the server's `max_payload`, a stream's `max_msg_size` | Files and results are split to fit. A job is one message, of up to a few kB. |
+ * | the server's `max_payload`, a stream's `max_msg_size` | Files and results are split to fit. A job is one message, which must fit. It is usually a few kB, but a job of `measure` holds the whole plan. |
  * | `max_bytes` or `max_msgs` of `MABEAM_JOBS` | A command hands out no more jobs at a time than fit. |
  * | `max_bytes` or `max_msgs` of `MABEAM_DATA` | It must hold the files and all results of the running commands. |
  *

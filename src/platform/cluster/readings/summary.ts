@@ -30,7 +30,7 @@ import { type RollbackRow, readRollbacks, readTrials, type TrialRow } from "./tr
  * `mabeam run --summary --json` adds the scenario's own results as the field `summary`. These are the fields of `platform`, and
  * each feature adds its section in front of them. With `--data` there are also `data` (the task), `baselines`
  * (`{ metric, dummy, linear }` on the validation rows, each `{ value, low, high }`) and `report` (the
- * [report](docs/report.md) on the model that `export` writes; null while there is none). With a `protocol` other than `majority`,
+ * [report](docs/train.md#read-the-report) on the model that `export` writes; null while there is none). With a `protocol` other than `majority`,
  * `coordination` has the costs of its sessions.
  *
  * @format Run summary
