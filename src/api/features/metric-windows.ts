@@ -7,9 +7,11 @@
 import type { Context, Pid } from "../../engine/kernel/index.ts";
 import {
   EMPTY_HISTOGRAM,
+  type Histogram,
   meanOfHistogram,
   mergeHistograms,
   quantileOfHistogram,
+  subtractHistogram,
 } from "../../engine/numeric/index.ts";
 import {
   type AgentState,
@@ -18,7 +20,6 @@ import {
   roleState,
 } from "../../platform/cluster/index.ts";
 import { type MetricDefinition, seriesHere, TELEMETRY } from "../../platform/foundation/telemetry/index.ts";
-import { addedTo, amountAdded, NO_TOTAL, type Total } from "../../platform/tuning/measure/index.ts";
 
 /** The statistics of each kind of metric. The first is the default. */
 export const STATISTICS: Readonly<Record<MetricDefinition["kind"], readonly string[]>> = {
@@ -27,7 +28,11 @@ export const STATISTICS: Readonly<Record<MetricDefinition["kind"], readonly stri
   histogram: ["mean", "p50", "p90", "p95", "p99", "rate", "count"],
 };
 
-/** A metric's totals on this node at one time, over all its labels. `server` is the telemetry server that has counted them. */
+/** All series of one metric together. `count` is the number of events, and `value` the sum of a counter or the value of a gauge. */
+type Total = { readonly count: number; readonly value: number; readonly histogram: Histogram };
+const NO_TOTAL: Total = { count: 0, value: 0, histogram: EMPTY_HISTOGRAM };
+
+/** A metric's total on this node at one time. `server` is the telemetry server that has counted them. */
 type Snapshot = { readonly atUs: number; readonly server: Pid | null; readonly total: Total };
 export type Snapshots = { readonly [metric: string]: Snapshot };
 
@@ -58,12 +63,13 @@ export function computeStatistic(
   const last = SLOT.live(agent)?.[metric];
   // A telemetry server that was restarted or reset counts from 0.
   const isContinued = last?.server === now.server && last.total.count <= now.total.count;
-  const [before, after] = [{ [metric]: isContinued ? last.total : NO_TOTAL }, { [metric]: now.total }];
-  const amount = amountAdded(metric, before, after);
+  const before = isContinued ? last.total : NO_TOTAL;
+  const added = subtractHistogram(now.total.histogram, before.histogram);
+  // A histogram's amount is the number of its values, and a counter's is what it has gained.
+  const amount = added.count > 0 ? added.count : now.total.value - before.value;
   const seconds = (now.atUs - (last?.atUs ?? 0)) / 1e6;
   if (statistic === "count") return amount;
   if (statistic === "rate") return seconds > 0 ? amount / seconds : 0;
-  const added = addedTo(metric, before, after);
   if (added.count === 0) return null;
   return statistic === "mean"
     ? meanOfHistogram(added)

@@ -82,8 +82,6 @@ export {
 } from "./steady-state.ts";
 export { levelOfTallies, mergeTallies, type Tally, tallyIn } from "./tallies.ts";
 export {
-  addedTo,
-  amountAdded,
   histogramsIn,
   NO_TOTAL,
   ranOn,
