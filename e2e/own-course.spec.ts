@@ -65,6 +65,37 @@ test("a dropped chapter opens, prints, runs its code in the sandbox after approv
   await expect(page).toHaveURL(/#\/course\/limits$/);
 });
 
+test("a teacher's model runs after approval, shows its mistakes, and meets its goal once it is changed", async ({
+  page,
+}) => {
+  await page.goto("./#/course");
+  await expect(title(page)).toHaveText("Course");
+  await dropPath(page, "src/teaching/course/testkit/own-model.md", { x: 600, y: 300 });
+  const figure = page.locator("[data-figure=count]");
+  const editor = figure.getByRole("textbox");
+  const code = await editor.inputValue();
+  const run = async (step: string): Promise<void> => {
+    await editor.fill(code.replace("n + 1", step));
+    await editor.press("Control+Enter");
+  };
+  await run("n + * 1");
+  await expect(page.locator("iframe[title=Sandbox]")).toHaveCount(0);
+  await button(page, "Allow this chapter’s code").click();
+  await expect(figure.getByRole("alert")).toContainText(/^count.ex:4: .*SyntaxError/);
+  await run("n + nil");
+  await expect(figure).toContainText(/failed in .*line 4/);
+  await expect(figure).toContainText("Goal missed.");
+  await run("n + 5");
+  await expect(figure).toContainText("Goal met.");
+
+  const block = page.locator(".chapter-example");
+  await block.getByRole("button", { name: "Run", exact: true }).click();
+  await expect(block.locator(".figure .program-output")).toContainText("got :ping");
+  await block.getByRole("button", { name: "Reset" }).click();
+  await block.getByRole("button", { name: "Next message" }).click();
+  await expect(block.locator(".figure-outcome")).toContainText(/sends :ping/);
+});
+
 test("a list beside the page chooses and numbers the chapters, and the others still open and download", async ({
   page,
 }, info) => {

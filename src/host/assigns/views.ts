@@ -340,7 +340,11 @@ export interface AssignsByView {
   readonly density: DensityAssigns;
   readonly variables: VariablesAssigns;
   readonly telemetry: TelemetryAssigns;
-  readonly output: { readonly text: string };
+  readonly output: {
+    readonly text: string;
+    /** If a user's team runs beside a service: the service's first results at the last whole second. */
+    readonly serviceResults: readonly { readonly title: string; readonly text: string }[];
+  };
   readonly facts: RunFacts;
   readonly sweep: { readonly factors: readonly Factor[] };
   readonly events: EventsAssigns;

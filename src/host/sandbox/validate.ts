@@ -262,7 +262,7 @@ const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.Gene
       customActions: v.optional(v.array(customAction)),
     }),
   ],
-  ["output", v.object({ text })],
+  ["output", v.object({ text, serviceResults: v.array(v.object({ title: text, text })) })],
   [
     "timeline",
     v.object({

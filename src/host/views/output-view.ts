@@ -1,14 +1,19 @@
-/** What a run's Elixir code or a user's own agents have printed up to the moment shown. It needs no Elixir. */
+/** What a run's Elixir code or a user's own agents have printed up to the moment shown, and how their service does. It needs no Elixir. */
 
+import { formatCount, formatNumber } from "../../analysis/figures/numbers.ts";
 import { eventsOfNames } from "../../analysis/run/event-index.ts";
+import { resultsIn } from "../../analysis/run/results.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import { readPrinted } from "../../platform/cluster/index.ts";
+import { isTeamBesideService, readPrinted } from "../../platform/cluster/index.ts";
+import type { AssignsByView } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";
 
 /** As in elixir/runtime/output.ts, which cannot be imported without the runtime. */
 const OUTPUT_EVENT = "elixir.output";
 const CHARACTERS_MAX = 20_000;
+const SERVICE_RESULTS_MAX = 4;
+const TEAM_RESULT = /^(agents|team|results)\//;
 
 /** Its data is a device and a binary, which has a character for each byte. Colours, such as those of `dbg`, are dropped. */
 function textOf({ data }: DomainEvent<typeof OUTPUT_EVENT>): string {
@@ -18,7 +23,7 @@ function textOf({ data }: DomainEvent<typeof OUTPUT_EVENT>): string {
 }
 
 /** In a cluster each line begins with its node. */
-function outputOf({ domain, world: { nodes } }: Run): string {
+export function readOutput({ domain, world: { nodes } }: Run): string {
   const events = eventsOfNames(domain, OUTPUT_EVENT);
   const lines: { readonly node: number; text: string }[] = [];
   let characters = 0;
@@ -40,6 +45,18 @@ function outputOf({ domain, world: { nodes } }: Run): string {
   return (characters > CHARACTERS_MAX ? "…\n" : "") + shown.join("\n");
 }
 
+function listServiceResults({ world, samples }: Run): AssignsByView["output"]["serviceResults"] {
+  const sample = samples.at(-1);
+  if (sample === undefined || !isTeamBesideService(world.scenario)) return [];
+  return resultsIn(world, sample)
+    .filter(({ id }) => !TEAM_RESULT.test(id))
+    .slice(0, SERVICE_RESULTS_MAX)
+    .map(({ title, kind, unit, value }) => ({
+      title,
+      text: kind === "total" && Number.isInteger(value) ? formatCount(value) : formatNumber(value, unit),
+    }));
+}
+
 export function createOutputView(): LiveView<"output"> {
   // The newest event itself is compared, because another branch may have as many events.
   let last: { readonly newest: DomainEvent | undefined; readonly text: string } = {
@@ -50,8 +67,11 @@ export function createOutputView(): LiveView<"output"> {
     name: "output",
     render(run) {
       const [newest] = run.domain.since(run.domain.count - 1);
-      if (newest !== last.newest) last = { newest, text: outputOf(run) };
-      return { text: last.text || readPrinted(run.world.nodes).join("\n") };
+      if (newest !== last.newest) last = { newest, text: readOutput(run) };
+      return {
+        text: last.text || readPrinted(run.world.nodes).join("\n"),
+        serviceResults: listServiceResults(run),
+      };
     },
   };
 }

@@ -135,6 +135,43 @@ describe.skipIf(process.env["CHAPTER"])("the course", () => {
     expect(isDone(entry.sections.map((one) => one.id)), "a new reader must predict").toBe(false);
   });
 
+  test.each([
+    [
+      "agents",
+      "what-runs-on-a-node why-agents-disagree change-the-team-and-the-protocol earning-trust further-exercises sources",
+      "sides consent bids needed",
+      "change-the-team-and-the-protocol",
+    ],
+    [
+      "tuning",
+      "from-telemetry-to-a-trial measuring-with-noise the-vote-and-the-log probation-and-rollback write-the-guard further-exercises sources",
+      "overload comeback suspect",
+      "from-telemetry-to-a-trial",
+    ],
+  ])(
+    "keeps the links, the progress and the met goal of %s from release 0.6.0",
+    (id, ids, asked, withGoal) => {
+      const entry = CHAPTERS.find((one) => one.id === id);
+      const read = ids.split(" ");
+      const answers = Object.fromEntries(asked.split(" ").map((prediction) => [prediction, "1"]));
+      const solved = ["guard", "goal:proposal", "goal:surge"];
+      const standing = standingIn(
+        entry,
+        { ...NOT_BEGUN, read, answers, solved },
+        (lab) => lab === "voting-policy",
+      );
+      expect(entry.sections.flatMap((one) => [one.id, ...(one.formerIds ?? [])])).toEqual(
+        expect.arrayContaining(read),
+      );
+      expect(entry.sections.flatMap(({ predictions }) => predictions)).toEqual(Object.keys(answers));
+      expect(standing).toEqual({
+        isDone: true,
+        doneSections: entry.sections.map((one) => one.id),
+        sectionsWithGoalsMet: [withGoal],
+      });
+    },
+  );
+
   test("links to the dashboard with the settings of the figure that it continues", () => {
     const chapter = BUILT_IN.find(({ id }) => id === "agents");
     const { scenario, parameters } = figuresOf(chapter).find(({ id }) => id === "vote");

@@ -55,7 +55,7 @@ test.each([
 });
 
 test("a goal reads the results that an example of a user's agents declares", async () => {
-  const [goal] = /```figure outbreak.*?```/s.exec(readFileSync("docs/agents.md", "utf8"));
+  const goal = readFileSync("src/teaching/course/testkit/example-goal.md", "utf8");
   const lines: string[] = [];
   expect(await mistakesIn(TEXT.replace(EXAMPLE, goal), { onAttempt: (line) => lines.push(line) })).toBe("");
   expect(lines.map((line) => /: (Met|Missed)/.exec(line)[1])).toEqual(["Met", "Met", "Missed"]);

@@ -9,7 +9,7 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { RunAssigns } from "../../host/assigns/views.ts";
+import type { AssignsByView, RunAssigns } from "../../host/assigns/views.ts";
 import { loadCode } from "../../host/load-code.ts";
 import type { PageId } from "../navigation/index.ts";
 import { loadTopic } from "../navigation/use-page.tsx";
@@ -34,8 +34,8 @@ export interface PlayerState {
   /** With the reader's actions, and the present range. */
   readonly spec: FigureSpec;
   readonly frame?: { readonly run: RunAssigns; readonly assigns: TopicInput<PageId>["assigns"] };
-  /** What a user's code has printed up to the frame. */
-  readonly output?: string | undefined;
+  /** What a user's code has printed and achieved up to the frame. */
+  readonly output?: AssignsByView["output"] | undefined;
   /** Undefined while it loads, and null if the page has no picture. */
   readonly topicOf?: TopicOf<PageId> | null;
   readonly selection: string | null;
@@ -379,7 +379,7 @@ export class Player implements Holder {
     this.store.setState({
       ...change,
       frame: { run, assigns },
-      output: state.assigns.output?.text,
+      output: state.assigns.output,
       furthestUs: Math.max(furthestUs, run.nowUs),
       spec: inputs === spec.inputs ? spec : { ...spec, inputs },
     });

@@ -5,7 +5,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { LESSONS } from "../../../catalog/lessons.ts";
 import { describeAction } from "../../../engine/world/input.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
-import { readPrinted } from "../../../platform/cluster/index.ts";
+import { readOutput } from "../../../host/views/output-view.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { runProgram } from "../host/run-program.ts";
 import type { Chapter, Claim, FigureBlock, Program, Report } from "../model/chapter.ts";
@@ -191,7 +191,7 @@ async function verifyAgents(
   { onRemark }: VerifyOptions,
 ): Promise<void> {
   const onEnd = (_block: FigureBlock, figure: HeadlessFigure): void => {
-    const printed = readPrinted(figure.simulation().world.nodes).join("\n");
+    const printed = readOutput(figure.simulation());
     if (output.trim() !== "" && !isSameOutput(printed, output)) report(line, `this code prints:\n${printed}`);
   };
   await verifyRun(figureOfAgents(code, line), [], report, { onEnd, onRemark }).catch((error: Error) =>

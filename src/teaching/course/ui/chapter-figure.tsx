@@ -94,19 +94,30 @@ function CodeFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code
   );
 }
 
-/** What a figure's code has printed, and its silent mistakes. */
-function CodeOutput({ player }: { readonly player: Player }): ReactNode {
+/** The results of a figure's service, unless a goal shows its own, then the code's silent mistakes and what it has printed. */
+function CodeOutput({ player, hasGoal }: { readonly player: Player; readonly hasGoal: boolean }): ReactNode {
   const { output, frame } = useStore(player.store);
+  const results = hasGoal ? [] : (output?.serviceResults ?? []);
   return (
     <>
+      {results.length > 0 && (
+        <dl className="service-results">
+          {results.map(({ title, text }) => (
+            <div key={title}>
+              <dt className="hint">{title}</dt>
+              <dd className="number">{text}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
       {listNotes(frame?.assigns).map((note) => (
         <p key={note} className="callout callout-warning">
           {note}
         </p>
       ))}
-      {output && (
+      {output?.text && (
         <div className="program-output">
-          <Listing text={output} />
+          <Listing text={output.text} />
         </div>
       )}
     </>
@@ -179,7 +190,8 @@ export function LiveFigure(props: LiveFigureProps): ReactNode {
   const origin = ownText === undefined ? undefined : `${chapter.file}:${block.line}`;
   const { goal } = block;
   const controls = goal && ((player: Player) => <GoalPanel {...{ block, goal, player, isEdited }} />);
-  const footer = block.code && ((player: Player) => <CodeOutput player={player} />);
+  const footer =
+    block.code && ((player: Player) => <CodeOutput player={player} hasGoal={goal !== undefined} />);
   const figure = (
     <Figure
       spec={figureSpec(options.value)}

@@ -13,6 +13,9 @@ vi.mock("../host/program-sandbox.ts", () => ({
   runInSandbox: async (code) => ({ output: `sandbox: ${code}` }),
 }));
 vi.mock("../../../web/shell/open-playground.ts", () => ({ openPlayground: vi.fn() }));
+vi.mock("./chapter-figure.tsx", () => ({
+  LiveFigure: ({ block }) => <p>{`figure of ${block.code.text}`}</p>,
+}));
 afterEach(cleanup);
 
 function open(id: string, ownText?: string): void {
@@ -38,6 +41,16 @@ test("a teacher's code runs in the sandbox after approval, and a changed chapter
     await screen.findByText("Run", {}, { timeout: 60_000 });
     expect(status()).toContain("sandbox: starter");
   }
+});
+
+test("agents run in a figure and not as a script, and only after approval", () => {
+  open("agents", "notes with agents");
+  fireEvent.change(screen.getByRole("textbox"), { target: { value: "use MABEAM.Agent" } });
+  press("Run");
+  expect(screen.queryByText(/^figure of/)).toBeNull();
+  press("Allow this chapter’s code");
+  expect(screen.getByText(/^figure of/).textContent).toBe("figure of use MABEAM.Agent");
+  expect(status()).toBe("");
 });
 
 test.each([
