@@ -19,7 +19,7 @@ interface ProcessesProps extends EntityState, Pick<StageNode, "processes" | "pro
 const RADII = { tree: 12, list: 8, shapes: 8 } as const;
 /** In a tree, the shape stands this far above the centre of its cell, and the name below. */
 const LIFT = 14;
-const NAME_CHARACTER_WIDTH = 6.3;
+const NAME_CHARACTER_WIDTH = 6.5;
 
 function centreOf({ at }: ProcessCell, { style, cell }: ProcessLayout): Point {
   if (style === "tree") return { x: at.x, y: at.y - LIFT };
@@ -143,14 +143,14 @@ function Texts({ process, at, style, cell }: TextsProps): ReactNode {
         </Label>
       )}
       {style === "list" ? (
-        <Label at={{ x: at.x + 15, y: at.y }} anchor="start" size={11} tone={tone}>
+        <Label at={{ x: at.x + 15, y: at.y }} anchor="start" size={12} tone={tone}>
           {note !== "" && label.length + note.length + 2 <= characters
             ? `${label}: ${note}`
             : shortenLabel(label, characters)}
         </Label>
       ) : null}
       {style === "tree" ? (
-        <Label at={{ x: at.x, y: at.y + 22 }} size={11}>
+        <Label at={{ x: at.x, y: at.y + 22 }} size={12}>
           {shortenLabel(label, characters)}
         </Label>
       ) : null}
