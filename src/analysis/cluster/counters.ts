@@ -3,7 +3,7 @@
 import { SECOND_US } from "../../engine/base/index.ts";
 import type { ScenarioChart } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
-import { type CurvePoint, isTeamBesideService, readOwnService } from "../../platform/cluster/index.ts";
+import { type CurvePoint, readOwnService } from "../../platform/cluster/index.ts";
 import type { Run } from "../run/run.ts";
 
 export interface CounterSeries {
@@ -15,7 +15,7 @@ export interface CounterSeries {
 
 /** Empty unless a user's own team runs beside such a service. */
 export function listCounters({ scenario, nodes }: World): readonly ScenarioChart[] {
-  if (!isTeamBesideService(scenario) || readOwnService(nodes)) return [];
+  if (!scenario.hasTeamBesideService || readOwnService(nodes)) return [];
   return (scenario.features ?? []).flatMap(({ charts = [] }) =>
     charts.filter(({ kind }) => kind === "count"),
   );

@@ -12,6 +12,7 @@ import type { FollowedAction, History } from "./history.ts";
 import { readImpact } from "./impact.ts";
 import { actionTarget, findResponse, type Incident, type Response } from "./incident.ts";
 import { judge, repairedUsOf } from "./status.ts";
+import { followTeam } from "./team-changes.ts";
 import { followAgents, type Reaction } from "./tuning-responses.ts";
 
 export function readActionIncident(whole: History, { action, cure, overUs }: Member): Incident {
@@ -24,7 +25,9 @@ export function readActionIncident(whole: History, { action, cure, overUs }: Mem
   const harm = readImpact(history, span);
   const harmEndUs = harm?.harmedSeconds ? (harm.harmEndUs ?? Infinity) : undefined;
   const retunes = cause.retunes ?? ("interest" in note.record.action ? "live" : null);
-  const tuning = request ?? followTuning(history, action, harmEndUs, retunes);
+  const tuning = request
+    ? addTeam(history, request, settledUs, harmEndUs)
+    : followTuning(history, action, harmEndUs, retunes);
   const tuned = tuning.responses.filter(
     ({ kind }) => kind !== "tuning_off" || cluster.responses.length === 0,
   );
@@ -70,6 +73,18 @@ function readCure(
   const responses = cure.cluster.responses.filter((one) => !isTold(one));
   const isSettled = history.clients ? cure.settledUs !== Infinity : cure.doneUs !== Infinity;
   return { atUs: cure.atUs, text: describeCause(history, cure).text, responses, isSettled };
+}
+
+/** Adds what a user's own team did about the harm of a value that the user has set. */
+function addTeam(
+  { run, proposals }: History,
+  request: Reaction,
+  untilUs: number,
+  harmEndUs: number | undefined,
+): Reaction {
+  if (harmEndUs === undefined || request.changedUs === undefined) return request;
+  const team = followTeam(run, proposals, { sinceUs: request.changedUs, untilUs, harmEndUs, retunes: null });
+  return team ? { ...request, responses: [...request.responses, ...team.responses] } : request;
 }
 
 /** What the agents did about the action's harm or, without any, about the conditions that it has changed. */

@@ -90,7 +90,9 @@ function problemCard(incident: Incident): IncidentCard {
           : `Some agents wanted ${inLowerCase(cause.interest)}.`,
       ]);
     case "team":
-      return card("neutral", [`${listedUpTo(3, cause.proposers)} proposed a change.`]);
+      return card("neutral", [
+        `${listedUpTo(3, cause.proposers)} made ${cause.proposals === 1 ? "a proposal" : `${cause.proposals} proposals`}.`,
+      ]);
     case "unknown":
       return card("problem", [
         impact?.failed ? "Requests began to fail." : "Answers became slow.",

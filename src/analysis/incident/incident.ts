@@ -147,7 +147,7 @@ export type Cause =
   /** The agents' routine search found other values, and was not reacting to harm. */
   | { readonly kind: "search"; readonly interest: string | null; readonly isTraining: boolean }
   /** These agents of a user's own team made proposals, for reasons that only their code knows. */
-  | { readonly kind: "team"; readonly proposers: readonly string[] }
+  | { readonly kind: "team"; readonly proposers: readonly string[]; readonly proposals: number }
   /** `after` is a change by a user's own team just before the harm. That does not prove it the cause. */
   | { readonly kind: "unknown"; readonly after?: readonly Change[] };
 

@@ -324,7 +324,7 @@ function readSeries(history: History, series: Series, decision: ResponseOf<"deci
     ...SETTLED,
     id: `change ${series[0].proposal.number}`,
     atUs,
-    cause: { kind: "team", proposers },
+    cause: { kind: "team", proposers, proposals: series.length },
     responses: [decision],
     impact: readImpact(history, { atUs, settledUs: atUs + 2 * SECOND_US, isBystander: true, changedUs }),
     endUs: changedUs ?? atUs,

@@ -115,7 +115,7 @@ function decisionSentences(decision: Decision, incident: Incident): readonly str
   const { changes, outcome, team } = decision;
   const { cause, phase } = incident;
   const trials = findResponse(incident, "trials");
-  const isOwn = cause.kind === "action" && cause.action.kind === "propose";
+  const isOwn = !team && cause.kind === "action" && cause.action.kind === "propose";
   const values = isOwn ? "it" : settingsText(changes);
   const agents = trials ? "They" : "The agents";
   if (team?.steps) return describeSteps(team, reasonSentences(decision));

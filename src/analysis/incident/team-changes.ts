@@ -1,7 +1,5 @@
 /** The proposals of a user's own team. A team may move a value in many small steps, so several proposals are told as one decision. */
 
-import { readTeam } from "../../platform/cluster/index.ts";
-import { variableOf } from "../../platform/mabeam/variables/index.ts";
 import type { Run } from "../run/run.ts";
 import { changesOf, readDecision, type TimedProposal } from "./decisions.ts";
 import type { Change, Response, ResponseOf, ValuePath } from "./incident.ts";
@@ -42,7 +40,9 @@ export function readTeamDecision(
   const steps = listSteps(proposals);
   const rejected = proposals.filter(({ proposal }) => proposal.state === "rejected");
   const told =
-    steps.at(-1) ?? rejected.at(-1) ?? proposals.findLast(({ activeUs }) => activeUs === undefined);
+    steps.at(-1) ??
+    rejected.at(-1) ??
+    proposals.findLast((one) => one.activeUs === undefined && !isDropped(one));
   if (told === undefined) return undefined;
   const paths = joinChanges(steps.flatMap(({ proposal }) => changesOf(run, proposal)));
   const changes = paths.map(({ words, values }) => ({
@@ -57,15 +57,9 @@ export function readTeamDecision(
   };
 }
 
-/** Whether the replicated state has dropped proposals or values that may be from after `sinceUs`. */
-function hasDropped({ world }: Run, proposals: readonly TimedProposal[], sinceUs: number): boolean {
-  const team = readTeam(world.nodes);
-  const isShortened =
-    (team.proposals[0]?.number ?? 1) > 1 ||
-    Object.keys(team.variables).some((name) => (variableOf(team, name)?.history[0]?.version ?? 1) > 1);
-  const isKept = ({ activeUs, proposal }: TimedProposal): boolean =>
-    activeUs !== undefined || proposal.state === "rejected";
-  return isShortened && (proposals.find(isKept)?.openedUs ?? Infinity) > sinceUs;
+/** Whether it took effect so long ago that the variable's history has dropped its value. */
+function isDropped({ activeUs, proposal }: TimedProposal): boolean {
+  return activeUs === undefined && proposal.changes.some(({ version }) => version > 0);
 }
 
 /** A team reads its metrics now and then, so the last steps of its response may come after the harm. They keep its direction. */
@@ -89,13 +83,23 @@ export function followTeam(
   proposals: readonly TimedProposal[],
   { sinceUs, untilUs, harmEndUs }: TuningWindow,
 ): Reaction | undefined {
-  const own = proposals.filter(({ isTeams }) => isTeams);
+  // Steps from a value that the user has set later belong to that action.
+  const nextUs =
+    proposals.find(({ isUsers, activeUs = 0 }) => isUsers && activeUs > sinceUs)?.activeUs ?? Infinity;
+  const own = proposals.filter((one) => one.isTeams && findOutcomeUs(one) < nextUs);
   const during = own.filter((one) => findOutcomeUs(one) >= sinceUs && findOutcomeUs(one) < untilUs);
   if (harmEndUs !== undefined) during.push(...listFollowingSteps(listSteps(own), listSteps(during).at(-1)));
   const decision = readTeamDecision(run, during);
-  const dropped: Response | undefined =
-    own.length > 0 && hasDropped(run, own, sinceUs) ? { kind: "votes_dropped", atUs: null } : undefined;
-  const response = decision?.outcome === "undecided" ? (dropped ?? decision) : (decision ?? dropped);
+  const isShortened =
+    own.length > 0 &&
+    proposals.some(
+      ({ proposal, openedUs }, at) =>
+        openedUs > sinceUs && proposal.number > (proposals[at - 1]?.proposal.number ?? 0) + 1,
+    );
+  const response: Response | undefined =
+    !decision?.team?.steps && (isShortened || during.some(isDropped))
+      ? { kind: "votes_dropped", atUs: null }
+      : decision;
   return (
     response && {
       responses: [response],

@@ -3,7 +3,6 @@
 import type { Run } from "../../analysis/run/run.ts";
 import { nodeName } from "../../engine/base/index.ts";
 import { tryReading } from "../../engine/world/console-errors.ts";
-import { isTeamBesideService } from "../../platform/cluster/index.ts";
 import { readNamedLeader } from "../../platform/foundation/consensus/index.ts";
 import type { RunAssigns } from "../assigns/views.ts";
 import type { Driving } from "../live-view.ts";
@@ -36,7 +35,7 @@ export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
             isFixed,
             ...(isOwn && { isOwn }),
             ...(ownTeam && { ownTeam: true as const, hasVariables: variables.length > 0, hasServices }),
-            ...(ownTeam && isTeamBesideService({ features }) && { isBesideService: true as const }),
+            ...(ownTeam && world.scenario.hasTeamBesideService && { isBesideService: true as const }),
           };
         },
       ),

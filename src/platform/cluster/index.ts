@@ -165,7 +165,7 @@ export {
   sizeOf,
   type Topology,
 } from "./own-agents/team.ts";
-export { isTeamBesideService, listTeamVariables } from "./own-agents/tuned-service.ts";
+export { listTeamVariables } from "./own-agents/variables.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { readAgentSteps, readClasses } from "./readings/agent-steps.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";

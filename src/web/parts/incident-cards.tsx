@@ -72,7 +72,8 @@ export function listDatedCards(incident: Incident): readonly IncidentCard[] {
   const [{ atUs, endUs, status, cause }, cards] = [incident, incidentCards(incident)];
   if (endUs === null) return cards;
   const subject = cause.kind === "action" && cause.role !== "fault" ? "action" : "incident";
-  const lead = status === "routine" ? "The change came" : `The ${subject} began`;
+  const routine = cause.kind === "team" ? "The first vote ended" : "The change came";
+  const lead = status === "routine" ? routine : `The ${subject} began`;
   const time = `${lead} at ${formatSeconds(atUs / SECOND_US)}.`;
   const [first, last] = [cards[0], cards.at(-1)];
   const dated = (first?.detail?.length ?? 0) > (last?.detail?.length ?? 0) ? last : first;

@@ -8,6 +8,7 @@ import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Happening, Row } from "../../../host/assigns/board.ts";
 import type { Moment, RowHeading } from "../../../host/telemetry-rows.ts";
 import {
+  listTeamVariables,
   readOwnService,
   readSource,
   readTeam,
@@ -41,7 +42,8 @@ export function variableRows(
     const title = Object.hasOwn(titles, name)
       ? String(titles[name])
       : capitalised(words.isLabel ? variableTitle(words) : name.replace(/[_.]/g, " "));
-    return { id: variableRowId(name), title, hint: "and trials", unit: "", variable };
+    const hint = listTeamVariables(world.scenario).includes(name) ? "set by your agents" : "and trials";
+    return { id: variableRowId(name), title, hint, unit: "", variable };
   });
 }
 

@@ -37,6 +37,8 @@ declare module "../../../engine/world/scenario.ts" {
     readonly namedEdition?: EditionChoice;
     /** The same scenario with these features besides its own, or why they cannot run together. */
     readonly withFeatures?: (added: readonly PlatformFeature[]) => Result<Scenario>;
+    /** Whether a user's own team runs beside a service, which has `requests` or a setting that is a variable. */
+    readonly hasTeamBesideService?: boolean;
     /** Present if a user's own team tunes a service that the built-in agents could tune too. It is the scenario in which they do. */
     readonly withBuiltInTuner?: () => Scenario;
   }

@@ -12,7 +12,6 @@ import { TRAINING_ONLY, withTrainingOff } from "./no-training.ts";
 import { readTeamNotes } from "./notes.ts";
 import { summarizeTeam } from "./results.ts";
 import type { OwnTeamIn } from "./team.ts";
-import { isTeamBesideService } from "./tuned-service.ts";
 
 const TRAINING_ACTIONS = [...DATA_ACTIONS, ...HANDWRITING_ACTIONS, ...INTEREST_ACTIONS];
 
@@ -28,11 +27,15 @@ export function withoutTraining(
   teamIn: OwnTeamIn,
   features: readonly PlatformFeature[],
 ): Scenario {
+  const hasTeamBesideService = features.some(
+    ({ service, variables = [] }) => service || variables.some(({ setting }) => setting),
+  );
   const canTune = features.some(({ variables = [] }) => variables.length > 0);
   const { baselines: _baselines, trainedModel: _trainedModel, ...rest } = platform;
   return {
     ...rest,
-    opensWith: isTeamBesideService({ features }) ? "overview" : "team",
+    hasTeamBesideService,
+    opensWith: hasTeamBesideService ? "overview" : "team",
     parameters: platform.parameters.filter((spec) =>
       spec === TUNING_PARAMETER ? canTune : !TRAINING_ONLY.includes(spec.name),
     ),

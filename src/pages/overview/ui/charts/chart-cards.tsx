@@ -2,6 +2,7 @@
 
 import { memo, type ReactNode } from "react";
 import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
+import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
 import { Card } from "../../../../web/parts/page.tsx";
 import { useBaselines } from "../../../../web/report/use-baselines.ts";
 import { useMedia } from "../../../../web/widgets/use-media.ts";
@@ -9,7 +10,6 @@ import { Digit } from "../../../shared/ui/digit.tsx";
 import { LinePlot } from "../../../shared/ui/line-plot.tsx";
 import type { OverviewChart } from "../../view/overview-chart.ts";
 import type { DriftedDigit, TuningData } from "../../view/tuning-data.ts";
-import { CounterChart } from "./counter-chart.tsx";
 import { CurveChart, curvesOf } from "./curve-chart.tsx";
 import { TrafficChart } from "./traffic-chart.tsx";
 
@@ -20,6 +20,10 @@ interface ChartCardsProps {
   /** The button that opens the comparison. */
   readonly toggle: ReactNode;
 }
+
+const CounterChart = lazyComponent(async () => (await import("./counter-chart.tsx")).CounterChart, {
+  subject: "The chart",
+});
 
 const TALL = "(min-height: 780px)";
 
