@@ -20,7 +20,9 @@ import {
   shrinkHorizonUs,
   startShrink,
 } from "../analysis/experiments/shrink-steps.ts";
-import type { SweepPlan } from "../analysis/experiments/sweep.ts";
+import type { SweepJob, SweepPlan } from "../analysis/experiments/sweep.ts";
+import { answerSweep } from "../analysis/experiments/sweep-answer.ts";
+import { refineSweep } from "../analysis/experiments/sweep-refinement.ts";
 import { type SweepRun, sweepRunOf } from "../analysis/experiments/sweep-runs.ts";
 import { sum } from "../engine/numeric/index.ts";
 import type { InputRecord } from "../engine/world/input.ts";
@@ -60,6 +62,35 @@ export async function runSweep(
     }),
   );
   return runs;
+}
+
+/**
+ * Runs a sweep and its refining rounds. `runJobs` gets the whole plan so far, the jobs that are new in it, and the earlier runs.
+ * It stops the sweep by returning fewer runs than it was given jobs. The result has the runs in the order of the plan's jobs.
+ */
+export async function runRefinedSweep(
+  first: SweepPlan,
+  runJobs: (
+    plan: SweepPlan,
+    jobs: readonly SweepJob[],
+    earlier: readonly SweepRun[],
+  ) => Promise<readonly SweepRun[]>,
+  resultId?: string,
+): Promise<{ readonly plan: SweepPlan; readonly runs: readonly SweepRun[] }> {
+  let plan = first;
+  let runs = await runJobs(plan, plan.jobs, []);
+  for (let round = 1; runs.length === plan.jobs.length; round++) {
+    const earlier = plan.jobs;
+    const next = refineSweep(plan, answerSweep(plan, runs, resultId), round);
+    if (next === undefined) break;
+    plan = next;
+    const added = plan.jobs.filter((job) => !earlier.includes(job));
+    const all = [...runs, ...(await runJobs(plan, added, runs))];
+    runs = plan.jobs.flatMap(({ values, order }) =>
+      all.filter((run) => run.values === values && run.seed === order.seed),
+    );
+  }
+  return { plan, runs };
 }
 
 export interface SeedSearchProgress {

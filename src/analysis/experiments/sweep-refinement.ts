@@ -7,45 +7,16 @@
 import { sum } from "../../engine/numeric/index.ts";
 import { pickValueBetween } from "./suggested-values.ts";
 import { planSweep, type SweepJob, type SweepPlan } from "./sweep.ts";
-import { type AnsweredPoint, answerSweep, comparableValues, type SweepAnswer } from "./sweep-answer.ts";
-import type { SweepRun } from "./sweep-runs.ts";
+import { type AnsweredPoint, comparableValues, type SweepAnswer } from "./sweep-answer.ts";
 
 /** The rounds after the first one. Each halves the gaps that it tries. */
 const ROUNDS_MAX = 3;
 /** Beside the best value, a gap is refined again while its ends differ by more than this factor. */
 const WIDE_RATIO = 2;
 
-/**
- * Runs a sweep and its refining rounds. `runJobs` gets the whole plan so far, the jobs that are new in it, and the earlier runs.
- * It stops the sweep by returning fewer runs than it was given jobs. The result has the runs in the order of the plan's jobs.
- */
-export async function runRefinedSweep(
-  first: SweepPlan,
-  runJobs: (
-    plan: SweepPlan,
-    jobs: readonly SweepJob[],
-    earlier: readonly SweepRun[],
-  ) => Promise<readonly SweepRun[]>,
-  resultId?: string,
-): Promise<{ readonly plan: SweepPlan; readonly runs: readonly SweepRun[] }> {
-  let plan = first;
-  let runs = await runJobs(plan, plan.jobs, []);
-  for (let round = 1; round <= ROUNDS_MAX && runs.length === plan.jobs.length; round++) {
-    const earlier = plan.jobs;
-    const next = refineSweep(plan, answerSweep(plan, runs, resultId), round);
-    if (next === undefined) break;
-    plan = next;
-    const added = plan.jobs.filter((job) => !earlier.includes(job));
-    const all = [...runs, ...(await runJobs(plan, added, runs))];
-    runs = plan.jobs.flatMap(({ values, order }) =>
-      all.filter((run) => run.values === values && run.seed === order.seed),
-    );
-  }
-  return { plan, runs };
-}
-
 /** The plan with further values; undefined if none is worth trying, or if the runs would exceed the limit of a sweep. */
-function refineSweep(plan: SweepPlan, answer: SweepAnswer, round: number): SweepPlan | undefined {
+export function refineSweep(plan: SweepPlan, answer: SweepAnswer, round: number): SweepPlan | undefined {
+  if (round > ROUNDS_MAX) return undefined;
   const best = findBestPoints(answer);
   const added = plan.varied.map(({ factor }, at) => {
     const isOwnChoice = plan.sweep.vary[at]?.values === undefined && typeof factor.current === "number";

@@ -3,10 +3,10 @@
 import { writeFileSync } from "node:fs";
 import { SWEEP_RUNS_MAX } from "../../analysis/experiments/sweep.ts";
 import { answerSweep } from "../../analysis/experiments/sweep-answer.ts";
-import { runRefinedSweep } from "../../analysis/experiments/sweep-refinement.ts";
 import { isComparable, marksOf } from "../../analysis/experiments/sweep-runs.ts";
 import { sweepCsv } from "../../analysis/experiments/sweep-table.ts";
 import { findResult } from "../../engine/world/run-result.ts";
+import { runRefinedSweep } from "../../host/experiments.ts";
 import { natsUsage } from "../../host/node/nats-options.ts";
 import { PLAN_USAGE } from "../../host/node/run-options.ts";
 import { type CommandBody, fail, note, noteUnused, parseOptions } from "../../host/node/subcommand.ts";

@@ -2,9 +2,8 @@
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { SweepPlan } from "../../../analysis/experiments/sweep.ts";
-import { runRefinedSweep } from "../../../analysis/experiments/sweep-refinement.ts";
 import { createExperimentPool, type ExperimentPool, poolSizeFor } from "../../../host/experiment-pool.ts";
-import { runSweep, type SweepProgress } from "../../../host/experiments.ts";
+import { runRefinedSweep, runSweep, type SweepProgress } from "../../../host/experiments.ts";
 import { startExperimentWorker } from "../../../host/start-experiment-worker.ts";
 import type { MeasureRun } from "../../state/experiment-store.ts";
 
