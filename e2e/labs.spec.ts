@@ -95,6 +95,17 @@ for (const [language, extension] of [
   });
 }
 
+test("a failing run of the traders opens on the team's picture", async ({ page }) => {
+  test.slow();
+  await openLabs(page, "#/labs/traders", "Elixir");
+  await button(page, "Check").click();
+  await expect(status(page)).toHaveText("Score 15 of 100. 1 of 5 stages passed.", { timeout: 120_000 });
+  const cause = await page.locator(".lab-cause").innerText();
+  await button(page, "Open the failing run").click();
+  await expect(runBar(page)).toContainText(cause);
+  await expect(page).toHaveURL(/lens=team/);
+});
+
 test("a failing run's link and journal open for someone else, after approval", async ({ page, browser }) => {
   await openLabs(page, LAB, "TypeScript");
   await check(

@@ -1,8 +1,10 @@
 /** Public API: labs that grade themselves, and their solutions. docs/writing-labs.md is the guide. */
 
+import { mistake } from "../engine/base/index.ts";
 import type { RemoteName } from "../engine/kernel/index.ts";
 import * as labs from "../teaching/labs/model/lab.ts";
 import { refuseUnknown } from "./arguments.ts";
+import type { AgentOptions } from "./feature-options.ts";
 import { type LabDefinition, labOf } from "./lab-definition.ts";
 import type { Module } from "./processes.ts";
 import type { ChildSpec } from "./supervisors.ts";
@@ -80,6 +82,12 @@ interface SolutionDefinition<Config> {
   readonly start: (config: Config) => ChildSpec;
 }
 
+interface AgentSolutionDefinition {
+  /** For a lab with an `agent`: one kind of agent by its name, as in `defineFeature`. The lab sets its `count`. */
+  // biome-ignore lint/suspicious/noExplicitAny: only the student knows the type of the state
+  readonly agents: Readonly<Record<string, AgentOptions<any>>>;
+}
+
 /**
  * A student's code for one lab, made by `defineSolution`. Its members other than `lab` are internal.
  *
@@ -87,7 +95,8 @@ interface SolutionDefinition<Config> {
  * const solution: Solution = defineSolution("echo", { modules: [counter], start: () => serverChild(counter, 0) });
  * solution.lab; // => "echo"
  */
-export type Solution = SolutionDefinition<never> & { readonly lab: string };
+export type Solution = SolutionDefinition<never> &
+  Partial<AgentSolutionDefinition> & { readonly lab: string };
 
 /**
  * Defines a lab: a task, a workload, checks on what the workload observes, and stages with faults. Export it as the
@@ -136,11 +145,23 @@ export function defineLab(definition: LabDefinition): Lab {
  */
 export function defineSolution<Config = LabConfig>(
   lab: string,
-  definition: SolutionDefinition<Config>,
+  definition: SolutionDefinition<Config> | AgentSolutionDefinition,
 ): Solution {
   if (typeof lab !== "string")
     throw new Error("defineSolution takes the id of a lab, and then { modules, start }");
-  refuseUnknown("defineSolution", definition, ["modules", "start"]);
+  refuseUnknown("defineSolution", definition, ["modules", "start", "agents"]);
+  if ("agents" in definition) {
+    const { agents, ...others } = definition;
+    if (
+      typeof agents !== "object" ||
+      Object.keys(agents ?? {}).length !== 1 ||
+      Object.keys(others).length > 0
+    )
+      throw new Error(
+        "a solution with agents has one kind and no other option: { agents: { name: behaviour } }",
+      );
+    return { lab, agents, modules: [], start: () => mistake("a solution with agents has no top process") };
+  }
   const { modules, start } = definition;
   if (!Array.isArray(modules))
     throw new Error("defineSolution needs modules: a list of your servers and supervisors");

@@ -1,13 +1,15 @@
 /** Checks the argument of `defineLab` and fills in its defaults. Every mistake is named with its place. */
 
 import { nodeName, pluralize } from "../engine/base/index.ts";
-import type { Term } from "../engine/kernel/index.ts";
+import type { Blocking, Term } from "../engine/kernel/index.ts";
 import { drawEpisodes, planOfFault, startUsOf } from "../teaching/labs/model/episodes.ts";
 import {
   type FaultPlanner,
   INTERFACE,
   type Lab,
+  type LabAgent,
   type LabCheck,
+  type LabClient,
   type LabEpisode,
   type LabHistory,
   type LabService,
@@ -58,10 +60,15 @@ export interface LabDefinition extends Sizes {
   readonly hints?: readonly string[];
   /** The source that students begin with, as `{ typescript, elixir }`. */
   readonly starters?: LabInfo["starters"];
-  /** The name at which clients call the solution, which must register it before its start returns. */
-  readonly server: string;
-  /** The workload: a generator that runs on each client node. */
-  readonly client: Lab["client"];
+  /** The name at which clients call the solution, which must register it before its start returns. Required without `agent`. */
+  readonly server?: string;
+  /** The workload: a generator that runs on each client node. Required without `agent`. */
+  readonly client?: (lab: LabClient) => Blocking<unknown>;
+  /**
+   * Makes it [a lab of agents](docs/writing-labs.md#a-lab-of-agents): the solution is one kind of agent, of which `servers` run
+   * beside this one. It takes the place of `server`, `client`, `clients` and `services`.
+   */
+  readonly agent?: LabAgent;
   /** The lab's own servers by their registered names, each as `{ on, state, handle }`. */
   readonly services?: Readonly<Record<string, LabService>>;
   /**
@@ -76,7 +83,7 @@ export interface LabDefinition extends Sizes {
 
 const SIZES = ["servers", "clients", "durationMs"];
 const TEXTS = ["id", "order", "title", "summary", "task", "hints", "starters"];
-const LAB_OPTIONS = [...TEXTS, ...SIZES, "server", "client", "services", "checks", "stages"];
+const LAB_OPTIONS = [...TEXTS, ...SIZES, "server", "client", "agent", "services", "checks", "stages"];
 const STAGE_OPTIONS = ["id", "title", "points", "seeds", "config", "parameters", "faults", ...SIZES];
 const KINDS = ["safety", "progress", "budget"];
 const CONFIG_KEYS = ["node", "servers", "peers", "lab"];
@@ -146,14 +153,30 @@ function serviceOf([name, given]: readonly [string, LabService]): [string, LabSe
   return [name, { on, state, handle }];
 }
 
-function stageOf(given: StageDefinition, lab: Sizes): Stage {
+function checkAgent(lab: LabDefinition, agent: LabAgent): void {
+  refuseUnknown("the lab's agent", agent, ["state", "everyMs", "step", "onMessage"]);
+  need(typeof agent.step === "function", "the lab's agent needs a function step(lab, state)");
+  need(
+    typeof agent.onMessage === "function",
+    "the lab's agent needs a function onMessage(lab, message, state, from)",
+  );
+  wholeNumber("defineLab: everyMs of the lab's agent", agent.everyMs ?? 10, 10, 60_000);
+  const replaced = (["server", "client", "clients", "services"] as const).find((name) => name in lab);
+  need(replaced === undefined, `a lab with an agent has no ${replaced}`);
+  for (const stage of listOf("stages", lab.stages)) {
+    const misplaced = ["servers", "clients", "config"].find((name) => name in Object(stage));
+    need(misplaced === undefined, `in a lab with an agent, a stage has no ${misplaced}`);
+  }
+}
+
+function stageOf(given: StageDefinition, lab: LabDefinition): Stage {
   refuseUnknown("a stage", given, STAGE_OPTIONS);
   const id = identifier("a stage's id", given.id);
   const { config = {}, parameters = {}, faults } = given;
   const whole = (name: string, value: number, min: number, max: number): number =>
     wholeNumber(`defineLab: ${name} of the stage ${id}`, value, min, max);
   const servers = whole("servers", given.servers ?? lab.servers ?? 3, 1, 15);
-  const clients = whole("clients", given.clients ?? lab.clients ?? 1, 1, 15);
+  const clients = lab.agent ? 0 : whole("clients", given.clients ?? lab.clients ?? 1, 1, 15);
   const names = Array.from({ length: servers + clients }, (_, index) => nodeName(index));
   need(faults === undefined || typeof faults === "function", `faults of the stage ${id} must be a function`);
   needDistinct(`in the config of the stage ${id}, the key`, [...CONFIG_KEYS, ...Object.keys(config)]);
@@ -185,10 +208,11 @@ function stageOf(given: StageDefinition, lab: Sizes): Stage {
 
 export function labOf(given: LabDefinition): Lab {
   refuseUnknown("defineLab", given, LAB_OPTIONS);
-  const { order, summary = "", hints = [], starters = {}, client } = given;
+  const { order, summary = "", hints = [], starters = {}, client, agent } = given;
   const id = identifier("id", given.id);
-  const server = identifier("server", given.server, NAME);
-  need(typeof client === "function", "client must be a generator: *client(lab) { … }");
+  if (agent !== undefined) checkAgent(given, agent);
+  const server = agent ? "" : identifier("server", given.server as string, NAME);
+  need(agent !== undefined || typeof client === "function", "client must be a generator: *client(lab) { … }");
   need(typeof summary === "string", "summary must be a text");
   refuseUnknown("starters", starters, ["typescript", "elixir"]);
   for (const [language, source] of Object.entries(starters)) text(`the starter in ${language}`, source);
@@ -223,9 +247,10 @@ export function labOf(given: LabDefinition): Lab {
     task: text("task", given.task),
     hints: listOf("hints", hints).map((hint) => text("a hint", hint)),
     server,
+    hasAgent: agent !== undefined,
     starters,
     checks: allChecks,
     stages: stages.map((one) => ({ id: one.id, title: one.title, points: one.points, seeds: one.seeds })),
   };
-  return { info, stages, checks, services: Object.fromEntries(services), client };
+  return { info, stages, checks, services: Object.fromEntries(services), client, agent };
 }

@@ -8,8 +8,11 @@ import { LAB_PARAMETER } from "../teaching/labs/host/lab-files.ts";
 
 /** `initial` is the default of the `code` parameter, through which links and journals take the file along. `lab` is the same for a solution's lab. */
 export function installScenario(given: Scenario, initial = "", lab?: string): Scenario {
-  // The file's name must not reach process state, which is hashed.
-  const own = ({ [CODE_PARAMETER]: _reference, ...parameters }: Parameters): Parameters => parameters;
+  // The files' names must not reach process state, which is hashed.
+  const own = ({ [CODE_PARAMETER]: _code, ...parameters }: Parameters): Parameters => {
+    const { [LAB_PARAMETER]: _lab, ...ofSolution } = parameters;
+    return lab === undefined ? parameters : ofSolution;
+  };
   const installed = adaptScenario(given, (scenario) => ({
     ...scenario,
     parameters: [

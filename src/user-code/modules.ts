@@ -70,9 +70,10 @@ function rootFor(guard: Guard): Exports {
     defineLab: (definition: Parameters<typeof defineLab>[0]) =>
       Object.freeze(defineLab(guardLab(guard, definition))),
     defineSolution: (...args: Parameters<typeof defineSolution>) => {
-      const { lab, modules, start } = defineSolution(...args);
+      const { lab, modules, start, agents } = defineSolution(...args);
       const guarded = [...new Set(modules)].map((one) => inspectResults(guard, one, guardModule(guard, one)));
-      return Object.freeze({ lab, modules: guarded, start: guard.wrap(start) });
+      const team = guardProcesses(guard, { agents }, (module) => module);
+      return Object.freeze({ lab, modules: guarded, start: guard.wrap(start), ...team });
     },
     defineChecker: (definition: Parameters<typeof defineChecker>[0]) =>
       Object.freeze(defineChecker({ ...definition, check: guard.wrap(definition?.check) })),

@@ -132,4 +132,17 @@ export const LABS: readonly LabEntry[] = [
       elixir: async () => (await import("../../features/federated/labs/robust-aggregator/starter.ex?raw")).default,
     },
   },
+  {
+    id: "traders",
+    order: 11,
+    title: "Traders that lose no coin",
+    summary: "Write agents whose gifts count exactly once, although messages are lost and agents forget.",
+    stages: ["No faults", "Lost messages", "A crash and a partition", "A recipient forgets", "A giver forgets"],
+    folder: "src/features/protocols/labs/traders",
+    lab: async () => (await import("../../features/protocols/labs/traders/lab.ts?raw")).default,
+    starters: {
+      typescript: async () => (await import("../../features/protocols/labs/traders/starter.ts?raw")).default,
+      elixir: async () => (await import("../../features/protocols/labs/traders/starter.ex?raw")).default,
+    },
+  },
 ];

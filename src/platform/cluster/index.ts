@@ -98,6 +98,7 @@ export { votingPolicyModule } from "./model/voting-policy.ts";
 export {
   type AgentMessage,
   countMessageEvents,
+  countSentMessages,
   type MessageCounts,
   readExchanges,
   readFirstMessages,
@@ -118,7 +119,14 @@ export {
   sendEnvelope,
   teamNames,
 } from "./own-agents/messages.ts";
-export { crashWith, type Mistake, readMistake, recordMistake } from "./own-agents/mistakes.ts";
+export {
+  crashWith,
+  isMistakeExit,
+  type Mistake,
+  mistakeText,
+  readMistake,
+  recordMistake,
+} from "./own-agents/mistakes.ts";
 export {
   MODEL_RESULTS,
   type ModelResult,

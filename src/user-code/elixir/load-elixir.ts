@@ -10,7 +10,7 @@ import {
   refuseUnsupported,
   solutionOf,
 } from "../../elixir/index.ts";
-import { compileForPlatform, teamOf } from "../../elixir/platform/index.ts";
+import { compileForPlatform, teamCode, teamOf } from "../../elixir/platform/index.ts";
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import {
   definesAgents,
@@ -24,16 +24,17 @@ import { loadConsole } from "../../host/load-console.ts";
 import { isSessionFile, sourceFileName } from "../../host/session-file.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { adaptScenario } from "../../platform/cluster/index.ts";
+import type { AgentSolver } from "../../teaching/labs/loader/agent-session.ts";
 import type { Solver } from "../../teaching/labs/model/lab.ts";
 import { CodeError, needsItsLab } from "../code-error.ts";
 import { applicationIn, applicationScenario } from "./application-scenario.ts";
 import { messagesOf } from "./application-views.ts";
 import { codeReadOf } from "./code-read.ts";
-import { platformScenario } from "./platform-scenario.ts";
+import { besideElixir, platformScenario } from "./platform-scenario.ts";
 import { elixirPolicyScenario } from "./policy-scenario.ts";
 import { processNamesOf } from "./process-names.ts";
 import { sessionScenario } from "./session-scenario.ts";
-import { teamBesideApplication, teamScenario } from "./team-scenario.ts";
+import { behaviourOf, teamBesideApplication, teamScenario } from "./team-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
 /** Its message begins with the place of the first problem: a file of the bundle, and that file's own line. */
@@ -113,6 +114,46 @@ export async function scenarioOfElixir(code: UserCode): Promise<Scenario> {
   });
 }
 
+function requireSolution(project: CompiledProject, { fileName }: UserCode, expected: string) {
+  const solution = solutionOf(project, fileName);
+  if (solution !== undefined) return solution;
+  throw new CodeError(
+    fileName,
+    undefined,
+    `one module of a solution must have use MABEAM.Lab, id: "${expected}"`,
+  );
+}
+
+/** The same as `solutionOfElixir`, for a lab with an agent. The lab sets the team's size, and ignores its invariants and results. */
+export function agentSolutionOfElixir(
+  code: UserCode,
+  expected: string,
+): Promise<{ readonly lab: string; readonly solver: AgentSolver }> {
+  return withElixir(code, (elixir, files) => {
+    const project = compileForPlatform(elixir, files);
+    const { lab, fromLab, toLab, format } = requireSolution(project, code, expected);
+    const team = teamOf(project);
+    const [kind, second] = team?.kinds ?? [];
+    if (team === undefined || kind === undefined || second !== undefined)
+      throw new CodeError(
+        code.fileName,
+        undefined,
+        `a solution of "${expected}" has exactly one module with use MABEAM.Agent`,
+      );
+    if (team.parameters.names.length + team.variables.names.length > 0 || team.network !== undefined)
+      team.refuse("a lab's solution has no parameters, variables or network");
+    const adapt: AgentSolver["adapt"] = (platform) => ({
+      ...besideElixir(platform, project, (edition) => teamCode(team, edition)),
+      ...codeReadOf(project, code.fileName),
+      loadNotes: team.notes,
+    });
+    return {
+      lab,
+      solver: { fromLab, toLab, format, kind: kind.name, behaviour: behaviourOf(team, kind), adapt },
+    };
+  });
+}
+
 /** A solution, and the lab that it names. `expected` is for the message if it names none. Rejects with a `CodeError`. */
 export function solutionOfElixir(
   code: UserCode,
@@ -121,13 +162,7 @@ export function solutionOfElixir(
   return withElixir(code, (elixir, files) => {
     const project = elixir.compileProject(files);
     refuseUnsupported(project.warnings);
-    const solution = solutionOf(project, code.fileName);
-    if (solution === undefined)
-      throw new CodeError(
-        code.fileName,
-        undefined,
-        `one module of a solution must have use MABEAM.Lab, id: "${expected}"`,
-      );
+    const solution = requireSolution(project, code, expected);
     const loadNotes = project.warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`);
     const scenario = {
       ...processNamesOf(project),

@@ -96,7 +96,7 @@ function showField(team: Team, term: Term): Term {
   return parts === undefined ? value : new PrintedValue(String(value), parts);
 }
 
-function behaviourOf(team: Team, kind: AgentKind): AgentOptions<Term> {
+export function behaviourOf(team: Team, kind: AgentKind): AgentOptions<Term> {
   const call = (ctx: Context, name: StateCallback | "handle_vote", args: Term[], agent: AgentFacts): Term => {
     nameElixirCallback(name);
     return runCallback(ctx, { team, kind, host: hostOf(ctx) }, name, [...args, agentTerm(kind, agent)]);

@@ -37,7 +37,7 @@ defmodule :elixir_lab do
   end
 
   defp checked(module) do
-    if not function_exported?(module, :start_link, 1),
+    if not (function_exported?(module, :start_link, 1) or function_exported?(module, :__agent__, 0)),
       do: raise("#{inspect(module)} has use MABEAM.Lab, so it must define start_link(config)")
 
     module

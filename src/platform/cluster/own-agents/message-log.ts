@@ -156,6 +156,10 @@ function totalOf(nodes: readonly Node[], key: number): number {
   return readObservations<number>(nodes, TOTALS, key).reduce((sum, count) => sum + count, 0);
 }
 
+export function countSentMessages(nodes: readonly Node[]): number {
+  return totalOf(nodes, SENT_KEY);
+}
+
 /** A number that grows whenever a message is sent or delivered. It is cheap enough to read after every event. */
 export function countMessageEvents(nodes: readonly Node[]): number {
   return totalOf(nodes, SENT_KEY) + totalOf(nodes, DELIVERED_KEY);

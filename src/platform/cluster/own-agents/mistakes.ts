@@ -7,6 +7,7 @@ import {
   type Node,
   type ObservationLog,
   readObservations,
+  type Term,
 } from "../../../engine/kernel/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
@@ -45,6 +46,11 @@ export function crashWith(ctx: Context, mistake: Mistake): never {
   return exit([EXIT_TAG, mistake.callback]);
 }
 
+/** Whether an agent has exited with this reason because of a mistake. */
+export function isMistakeExit(reason: Term): boolean {
+  return isTagged(reason, EXIT_TAG);
+}
+
 /** The run's first mistake, if any. */
 export function readMistake(nodes: readonly Node[]): Mistake | undefined {
   return readObservations<Mistake>(nodes, MISTAKES, 0).toSorted((a, b) => a.atUs - b.atUs)[0];
@@ -64,7 +70,7 @@ export const agentsRun: Checker = {
     return watch({
       memory: [hasFailed],
       onExit(_node, _process, reason) {
-        if (isTagged(reason, EXIT_TAG)) hasFailed.value = true;
+        if (isMistakeExit(reason)) hasFailed.value = true;
       },
       look(_node, compared) {
         compared();

@@ -41,9 +41,11 @@ describe.each(TESTED_LABS)("$id", (entry) => {
     expect(runSeed(session, firstStage, 0).violation).toBeUndefined();
   });
 
-  // Exceeding a budget takes many events, so those mistakes are left to the full suite.
+  // Exceeding a budget takes many events, and so does a run of agents, so those mistakes are left to the full suite.
   const isQuick = ({ stage, check }) =>
-    stage === firstStage && lab.checks.find(({ id }) => id === check)?.kind !== "budget";
+    !lab.info.hasAgent &&
+    stage === firstStage &&
+    lab.checks.find(({ id }) => id === check)?.kind !== "budget";
 
   it.each(mistakes.filter(isQuick))("a solution that $title fails $check", async (mistake) => {
     expect(failedCheck(await loadSolution(lab, mistake), firstStage)).toBe(mistake.check);

@@ -32,7 +32,8 @@ export function guardLab(guard: Guard, definition: LabDefinition): LabDefinition
   ]);
   return {
     ...guarded(definition, "client", guardClient),
-    services: Object.fromEntries(services),
+    ...(definition.agent && { agent: guarded(guarded(definition.agent, "step"), "onMessage") }),
+    ...(definition.services && { services: Object.fromEntries(services) }),
     checks: mapList(definition.checks, (check) => guarded(guarded(check, "check"), "usage")),
     stages: mapList(definition.stages, (stage) => guarded(stage, "faults", guardFaults)),
   };

@@ -9,50 +9,58 @@ import { isElixirFile } from "../../../elixir/project/files.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { CodeError } from "../../../user-code/code-error.ts";
 import type { Lab, LabSession, Solver } from "../model/lab.ts";
+import type { LabInfo } from "../model/results.ts";
 import { sessionOf } from "../model/session.ts";
+import { type AgentSolver, createAgentSession } from "./agent-session.ts";
 import { evaluateLabCode } from "./evaluate-lab-code.ts";
 import { solutionConsole } from "./solution-console.ts";
-import { typescriptSolver } from "./typescript-solver.ts";
+import { TYPESCRIPT_CONVERSIONS, typescriptSolver } from "./typescript-solver.ts";
 
 /** Throws a `CodeError`. */
 export function loadLab(file: UserCode): Lab {
   const lab = evaluateLabCode(file) as Lab | undefined;
-  if (typeof lab?.client === "function" && lab.info !== undefined) return lab;
+  if (typeof (lab?.client ?? lab?.agent?.step) === "function" && lab?.info !== undefined) return lab;
   throw new CodeError(file.fileName, undefined, "a lab's file must end with export default defineLab({ … })");
 }
 
 async function solverOf(
   file: UserCode,
-  id: string,
-): Promise<{ readonly lab: string; readonly solver: Solver }> {
-  if (isElixirFile(file.fileName))
-    return (await import("../../../user-code/elixir/load-elixir.ts")).solutionOfElixir(file, id);
+  { id, hasAgent }: LabInfo,
+): Promise<{ readonly lab: string; readonly solver: Solver | AgentSolver }> {
+  if (isElixirFile(file.fileName)) {
+    const elixir = await import("../../../user-code/elixir/load-elixir.ts");
+    return (hasAgent ? elixir.agentSolutionOfElixir : elixir.solutionOfElixir)(file, id);
+  }
   const refuse = (problem: string): never => {
     throw new CodeError(file.fileName, undefined, problem);
   };
   if (!/\.m?[jt]s$/i.test(file.fileName)) refuse("a solution is a TypeScript (.ts) or an Elixir (.ex) file");
   const solution = evaluateLabCode(file, solutionConsole) as Solution | undefined;
+  const [agent] = Object.entries(solution?.agents ?? {});
+  const options = hasAgent ? "agents: { name: behaviour }" : "modules, start";
   if (
     typeof solution?.lab !== "string" ||
     typeof solution.start !== "function" ||
-    !Array.isArray(solution.modules)
+    !Array.isArray(solution.modules) ||
+    (solution.lab === id && hasAgent !== (agent !== undefined))
   )
-    return refuse(`a solution must end with export default defineSolution("${id}", { modules, start })`);
-  return { lab: solution.lab, solver: typescriptSolver(solution) };
+    return refuse(`a solution must end with export default defineSolution("${id}", { ${options} })`);
+  const solver = agent && { ...TYPESCRIPT_CONVERSIONS, kind: agent[0], behaviour: agent[1] };
+  return { lab: solution.lab, solver: solver ?? typescriptSolver(solution) };
 }
 
 /** Rejects with a `CodeError`. */
 export async function loadSolution(lab: Lab, file: UserCode): Promise<LabSession> {
   const { id } = lab.info;
-  const solution = await solverOf(file, id);
-  if (solution.lab !== id)
+  const { lab: solved, solver } = await solverOf(file, lab.info);
+  if (solved !== id)
     throw new CodeError(
       file.fileName,
       undefined,
-      `this is a solution of the lab "${solution.lab}", not of "${id}"`,
+      `this is a solution of the lab "${solved}", not of "${id}"`,
     );
   try {
-    return sessionOf(lab, solution.solver);
+    return "behaviour" in solver ? createAgentSession(lab, solver) : sessionOf(lab, solver);
   } catch (error) {
     throw new CodeError(file.fileName, undefined, (error as Error).message);
   }

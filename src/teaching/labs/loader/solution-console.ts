@@ -1,6 +1,7 @@
 /** The `console` of a TypeScript solution, which also leaves each line in the run, for its history and for `lab check`. */
 
 import type { Term } from "../../../engine/kernel/index.ts";
+import { ownTeamOf, recordPrinted } from "../../../platform/cluster/index.ts";
 import type { Guard } from "../../../user-code/guard.ts";
 import { notePrint } from "../model/prints.ts";
 import { format } from "./typescript-solver.ts";
@@ -22,10 +23,9 @@ export function solutionConsole(guard: Guard): object {
     entry = guard.entries;
     if (guard.context === undefined || lines > LINES_PER_CALLBACK_MAX + 1) return;
     const isKept = lines <= LINES_PER_CALLBACK_MAX;
-    notePrint(
-      guard.context,
-      isKept ? values.map(textOf).join(" ") : "(further lines of this callback are left out)",
-    );
+    const text = isKept ? values.map(textOf).join(" ") : "(further lines of this callback are left out)";
+    notePrint(guard.context, text);
+    if (ownTeamOf(guard.context)) recordPrinted(guard.context, text);
   };
   return { ...console, log: print, info: print, debug: print, warn: print, error: print };
 }

@@ -13,7 +13,7 @@ import {
 import { OTP_MODULES } from "../../../engine/otp/index.ts";
 import { CodeError } from "../../../user-code/code-error.ts";
 import { mapCallbacks } from "../../../user-code/modules.ts";
-import { RUNS, type Solver } from "../model/lab.ts";
+import { type Conversions, RUNS, type Solver } from "../model/lab.ts";
 import { fail } from "../model/lab-process.ts";
 
 /** The same limits as for Elixir's terms. */
@@ -78,6 +78,8 @@ function contained(module: Module): Module {
   });
 }
 
+export const TYPESCRIPT_CONVERSIONS: Conversions = { fromLab: (term) => term, toLab: plainCopy, format };
+
 export function typescriptSolver({ modules, start }: Solution): Solver {
   const names = [...OTP_MODULES, ...modules].map(({ name }) => name);
   return {
@@ -89,9 +91,7 @@ export function typescriptSolver({ modules, start }: Solution): Solver {
       if (names.includes(module)) return mfa as never;
       throw new Error(`add "${module}" to the modules of defineSolution`);
     },
-    fromLab: (term) => term,
-    toLab: plainCopy,
-    format,
+    ...TYPESCRIPT_CONVERSIONS,
     scenario: { laterProcesses: modules.map(({ name }) => name) },
   };
 }

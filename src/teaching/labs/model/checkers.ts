@@ -4,7 +4,8 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import type { Checker, RunningChecker, WorldView } from "../../../engine/world/checkers/checker.ts";
 import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
 import { watch } from "../../../engine/world/checkers/watch.ts";
-import { INTERFACE, type Lab, type LabCheck, type LabHistory, RUNS, type Solver } from "./lab.ts";
+import { isMistakeExit, mistakeText, readMistake } from "../../../platform/cluster/index.ts";
+import { type Conversions, INTERFACE, type Lab, type LabCheck, type LabHistory, RUNS } from "./lab.ts";
 import { LabLog } from "./lab-log.ts";
 import type { Budget, CheckInfo } from "./results.ts";
 
@@ -51,14 +52,20 @@ function whyOverLimit(world: WorldView, node: Node, events: number, log: LabLog)
 function watchRuns(world: WorldView, log: LabLog): RunningChecker {
   const events = new Cell(0);
   const wereUp = new Cell<readonly boolean[]>(world.nodes.map(({ up }) => up));
+  const hasAgentFailed = new Cell(false);
   return watch({
-    memory: [...log.memory, events, wereUp],
+    memory: [...log.memory, events, wereUp, hasAgentFailed],
+    onExit(_node, _process, reason) {
+      if (isMistakeExit(reason)) hasAgentFailed.value = true;
+    },
     look(node, compared) {
       log.update();
       const { failure, isFinished } = log.status;
       if (isFinished === true) return undefined;
       compared();
       if (failure?.check === RUNS.id) return log.explain(failure.text);
+      const mistake = hasAgentFailed.value ? readMistake(world.nodes) : undefined;
+      if (mistake !== undefined) return mistakeText(mistake);
       if (node.up !== wereUp.value[node.index]) {
         wereUp.value = wereUp.value.with(node.index, node.up);
         if (world.inputs?.some(({ atUs }) => atUs === world.nowUs) !== true)
@@ -128,7 +135,7 @@ function watchCheck(check: LabCheck, log: LabLog): RunningChecker {
 }
 
 /** Safety checks are evaluated after each observation, and the others at the end of the stage. */
-export function checkersOf(lab: Lab, solver: Solver): readonly Checker[] {
+export function checkersOf(lab: Lab, solver: Conversions): readonly Checker[] {
   const logs = new WeakMap<WorldView, LabLog>();
   const checkerOf = (
     { id, title }: CheckInfo,

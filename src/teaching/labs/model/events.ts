@@ -7,7 +7,7 @@
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import type { AnyEvent } from "../../../engine/world/domain-log.ts";
 import type { EventMessages } from "../../../engine/world/messages.ts";
-import type { Pending, Solver } from "./lab.ts";
+import type { Conversions, Pending } from "./lab.ts";
 
 export type Report =
   | { readonly is: "started"; readonly stage: string; readonly servers: number }
@@ -28,7 +28,7 @@ export function reportIn({ data }: AnyEvent): Report | undefined {
   return GENUINE.has(data as object) ? (data as Report) : undefined;
 }
 
-export function messagesOf({ format, fromLab }: Solver): EventMessages {
+export function messagesOf({ format, fromLab }: Conversions): EventMessages {
   // Plain data does not tell a list from a tuple. `fromLab` takes every outermost array for a message, which has a tag.
   const convert = (term: Term): Term =>
     Array.isArray(term) && typeof term[0] !== "string"

@@ -9,10 +9,12 @@ import { Cell, type Memory } from "../../../engine/world/checkers/memory/memory.
 import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import { writePhrase } from "../../../engine/world/faults/phrases.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
+import { countSolutionMessages } from "./agent-messages.ts";
 import { withBadReturn } from "./bad-returns.ts";
 import { type Report, reportIn } from "./events.ts";
 import {
   type AppliedFault,
+  type Conversions,
   indexOfNode,
   type Lab,
   type LabHistory,
@@ -20,7 +22,6 @@ import {
   type LabRecord,
   type Layout,
   nodesOf,
-  type Solver,
   stageOf,
 } from "./lab.ts";
 import { whyNotLinearizable } from "./linearizable.ts";
@@ -66,14 +67,14 @@ export class LabLog {
   readonly memory: readonly Memory[];
   readonly #world: WorldView;
   readonly #lab: Lab;
-  readonly #solver: Solver;
+  readonly #solver: Conversions;
   readonly #eventsRead = new Cell(0);
   readonly #entries = new AppendList<Entry>();
   readonly #status = new Cell<Status>({});
   readonly #notes = new Cell<SupervisorNotes>({});
   #cache: (Observations & { readonly last: Entry | undefined }) | undefined;
 
-  constructor(world: WorldView, lab: Lab, solver: Solver) {
+  constructor(world: WorldView, lab: Lab, solver: Conversions) {
     this.#world = world;
     this.#lab = lab;
     this.#solver = solver;
@@ -112,6 +113,8 @@ export class LabLog {
 
   /** The cause of a failure, with the crashes that may lie behind it. */
   explain(cause: string | undefined): string | undefined {
+    // The supervisors around a solution's agents are the platform's.
+    if (this.#lab.agent !== undefined) return cause;
     return cause && withBadReturn(withNotes(cause, this.#notes.value, this.#solver), this.#world.nodes);
   }
 
@@ -120,6 +123,7 @@ export class LabLog {
     const { records, operations } = this.#cachedObservations();
     const faults = this.#faults();
     const show = (term: Term): string => this.#solver.format(this.#solver.fromLab(term));
+    const ofAgents = this.#lab.agent && countSolutionMessages(nodes);
     return {
       ...layout,
       nowMs: nowUs / 1_000,
@@ -131,8 +135,8 @@ export class LabLog {
       quietSinceMs: faults.at(-1)?.atMs ?? 0,
       isUp: (node) => nodes[indexOfNode(node)]?.up === true,
       stateOf: (node, atMs) => this.#stateOf(node, atMs),
-      messages: this.#sent(layout.servers.length, nodesOf(layout).length),
-      peerMessages: this.#sent(layout.servers.length, layout.servers.length),
+      messages: ofAgents ?? this.#sent(layout.servers.length, nodesOf(layout).length),
+      peerMessages: ofAgents ?? this.#sent(layout.servers.length, layout.servers.length),
       show,
     };
   }

@@ -14,6 +14,7 @@ import { cast, tryCall } from "../../../engine/otp/index.ts";
 import { report } from "./events.ts";
 import {
   type CallError,
+  type Conversions,
   INTERFACE,
   indexOfNode,
   inUs,
@@ -25,9 +26,9 @@ import {
   type Solver,
 } from "./lab.ts";
 
-export interface Setup {
+export interface Setup<Code extends Conversions = Solver> {
   readonly lab: Lab;
-  readonly solver: Solver;
+  readonly solver: Code;
   readonly layout: Layout;
   /** Of the run; null on a server node. */
   readonly seed: number | null;
@@ -43,7 +44,7 @@ export function* sleepUs(us: number): Blocking<void> {
   yield* receiveWithin(Math.max(0, us), () => false);
 }
 
-export function fromSolution(ctx: Context, { toLab }: Solver, term: Term): Term {
+export function fromSolution(ctx: Context, { toLab }: Conversions, term: Term): Term {
   const plain = toLab(term);
   if (plain !== undefined) return plain;
   return fail(ctx, INTERFACE.id, `${ctx.nodeName} received a term that is too large or too deeply nested.`);
@@ -54,12 +55,12 @@ function durationUs(name: string, ms: number): number {
   throw new Error(`${name} must be a number of milliseconds; got ${ms}`);
 }
 
-function serverOn(node: string, { lab, layout }: Setup): RemoteName {
+function serverOn(node: string, { lab, layout }: Setup<Conversions>): RemoteName {
   if (layout.servers.includes(node)) return { name: lab.info.server, node: indexOfNode(node) };
   throw new Error(`the solution runs on ${layout.servers.join(", ")}, not on ${node}`);
 }
 
-export function labProcessOf(ctx: Context, setup: Setup): LabProcess {
+export function labProcessOf(ctx: Context, setup: Setup<Conversions>): LabProcess {
   const { solver, layout, seed } = setup;
   return {
     ...layout,

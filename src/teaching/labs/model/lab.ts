@@ -71,6 +71,26 @@ export interface LabClient extends LabProcess {
   callService(name: string, request: Term, timeoutMs: number): Blocking<Result<Term, CallError>>;
 }
 
+/** What the lab's own agent can do in a callback. */
+export interface LabAgentProcess extends Omit<LabProcess, "index" | "shared" | "cast"> {
+  /** The names of the solution's agents, in the order of `servers`, where they begin. */
+  readonly agents: readonly string[];
+  /** Sends to one of them, wherever it runs. A fault can lose the message. */
+  send(agent: string, message: Term): void;
+}
+
+/** The lab's own agent in a team of the solution's agents. A callback returns the next state, or nothing to keep it. */
+export interface LabAgent {
+  /** The first state. Default: null. */
+  readonly state?: Term;
+  /** The interval of `step`. Default: 500. */
+  readonly everyMs?: number;
+  /** The workload. It begins once the team has joined, after about 0.7 s. */
+  step(lab: LabAgentProcess, state: LabData): unknown;
+  /** `from` is the name of one of the solution's agents. */
+  onMessage(lab: LabAgentProcess, message: LabData, state: LabData, from: string): unknown;
+}
+
 export interface LabRecord<Data = LabData> {
   readonly name: string;
   readonly node: string;
@@ -122,7 +142,10 @@ export interface LabHistory extends Layout {
   isUp(node: string): boolean;
   /** The state of the solution's gen_server at the last record until `atMs`. It may explain a failure, but proves nothing. */
   stateOf(node: string, atMs: number): LabData;
-  /** The signals that server nodes have sent over the network, with replies, monitors and lost messages. */
+  /**
+   * The signals that server nodes have sent over the network, with replies, monitors and lost messages. In a lab with an
+   * `agent`, this and `peerMessages` are both the number of messages that the solution's agents have sent.
+   */
   readonly messages: number;
   /** Those of them that went to another server node. */
   readonly peerMessages: number;
@@ -221,20 +244,26 @@ export interface Lab {
   readonly stages: readonly Stage[];
   readonly checks: readonly LabCheck[];
   readonly services: Readonly<Record<string, LabService>>;
-  readonly client: (lab: LabClient) => Blocking<unknown>;
+  /** A lab has either a client or an agent. */
+  readonly client: ((lab: LabClient) => Blocking<unknown>) | undefined;
+  readonly agent: LabAgent | undefined;
 }
 
-/** A solution's code, and the conversions between its language and the lab's plain data. */
-export interface Solver {
-  /** All the code of a node but the lab's own. */
-  readonly modules: (edition: number) => readonly Module[];
-  /** The function that starts and links the top process. `config` is already converted. */
-  readonly start: (config: Term) => Mfa;
+/** The conversions between a solution's language and the lab's plain data. */
+export interface Conversions {
   readonly fromLab: (term: Term) => Term;
   /** Undefined for a term that is too large. */
   readonly toLab: (term: Term) => Term;
   /** Of a term in the solution's own form. */
   readonly format: (term: Term) => string;
+}
+
+/** The code of a solution that runs on the server nodes. */
+export interface Solver extends Conversions {
+  /** All the code of a node but the lab's own. */
+  readonly modules: (edition: number) => readonly Module[];
+  /** The function that starts and links the top process. `config` is already converted. */
+  readonly start: (config: Term) => Mfa;
   /** What the language adds to the scenario. */
   readonly scenario?: Pick<
     Scenario,
@@ -256,7 +285,7 @@ export interface LabScenario extends Scenario {
 /** A lab and a solution, ready to run. */
 export interface LabSession {
   readonly lab: Lab;
-  readonly solver: Solver;
+  readonly solver: Conversions;
   readonly scenario: Scenario;
 }
 

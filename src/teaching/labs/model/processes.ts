@@ -41,7 +41,7 @@ import { rootCauseOf } from "./supervisor-notes.ts";
 export const LAB_MODULE = "mabeam_lab";
 
 /** The lab's code may throw on whatever the solution has sent it. */
-function failOnError(ctx: Context, thrown: unknown, doing: string): never {
+export function failOnError(ctx: Context, thrown: unknown, doing: string): never {
   if (!(thrown instanceof Error)) throw thrown;
   return fail(ctx, INTERFACE.id, `The lab could not ${doing}: ${thrown.message}`);
 }
@@ -115,7 +115,7 @@ function requireNode(ctx: Context, nodes: readonly string[]): void {
 function* client(ctx: Context, setup: Setup): Blocking<undefined> {
   requireNode(ctx, setup.layout.clients);
   try {
-    yield* setup.lab.client(labClientOf(ctx, setup));
+    yield* setup.lab.client?.(labClientOf(ctx, setup)) ?? [];
   } catch (thrown) {
     failOnError(ctx, thrown, `run its client on ${ctx.nodeName}`);
   }

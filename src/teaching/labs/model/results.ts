@@ -32,8 +32,10 @@ export interface LabInfo {
   /** Markdown. */
   readonly task: string;
   readonly hints: readonly string[];
-  /** The registered name at which clients call a solution. */
+  /** The registered name at which clients call a solution. Empty if the solution is an agent. */
   readonly server: string;
+  /** Whether the solution is an agent, which runs in a team with the lab's own. */
+  readonly hasAgent: boolean;
   /** Empty for a built-in lab, whose starters are files. */
   readonly starters: Readonly<Partial<Record<LabLanguage, string>>>;
   /** The built-in ones come first. */

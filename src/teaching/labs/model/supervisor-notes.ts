@@ -3,7 +3,7 @@
 import { nodeName } from "../../../engine/base/index.ts";
 import { isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
-import type { Solver } from "./lab.ts";
+import type { Conversions } from "./lab.ts";
 
 /** The first event of each kind. A solution can emit these itself, so no verdict depends on them. */
 export interface SupervisorNotes {
@@ -28,7 +28,7 @@ export function withEvent(notes: SupervisorNotes, { name, node, data }: DomainEv
 export function withNotes(
   cause: string,
   { crash, restartLimit }: SupervisorNotes,
-  { format }: Solver,
+  { format }: Conversions,
 ): string {
   const notes = restartLimit === undefined ? [] : [restartLimit];
   if (crash !== undefined) {

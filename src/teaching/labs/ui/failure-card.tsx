@@ -16,7 +16,7 @@ async function openFailure(
   session: Session,
   { run, kind }: LabFailure,
   files: LabFiles,
-  stage: string,
+  { stage, hasAgent }: { readonly stage: string; readonly hasAgent: boolean },
 ): Promise<void> {
   const { scenario, seed, inputs, untilUs: atUs } = run;
   const parameters = { ...run.parameters, stage, ...approvedParameters(files) };
@@ -27,7 +27,7 @@ async function openFailure(
     parameters,
     atUs,
     // A budget also counts the signals of links and monitors, which the history leaves out.
-    lens: kind === "budget" ? "spacetime" : "lab",
+    lens: hasAgent ? "team" : kind === "budget" ? "spacetime" : "lab",
   } as const;
   if (!(await session.openLink(address, false))) return;
   uiStore.setState({ lesson: null, editorOpen: false, teachOpen: false, breakOpen: false });
@@ -61,11 +61,20 @@ interface FailureProps {
   readonly files: LabFiles;
   /** Today's stages, if the lab has changed since the Check. */
   readonly changedStages: readonly StageInfo[] | undefined;
+  /** Whether the solution is an agent. Its run then opens on the team's picture. */
+  readonly hasAgent: boolean;
   /** Undefined if the lab has no hints. */
   readonly onHints: (() => void) | undefined;
 }
 
-export function FailureCard({ stage, failure, files, changedStages, onHints }: FailureProps): ReactNode {
+export function FailureCard({
+  stage,
+  failure,
+  files,
+  changedStages,
+  hasAgent,
+  onHints,
+}: FailureProps): ReactNode {
   const session = useSession();
   const [isOpening, setIsOpening] = useState(false);
   const card = useRef<HTMLElement>(null);
@@ -77,7 +86,9 @@ export function FailureCard({ stage, failure, files, changedStages, onHints }: F
   const open = (): void => {
     if (isOpening) return;
     setIsOpening(true);
-    void openFailure(session, failure, files, (today ?? stage).id).finally(() => setIsOpening(false));
+    void openFailure(session, failure, files, { stage: (today ?? stage).id, hasAgent }).finally(() =>
+      setIsOpening(false),
+    );
   };
   return (
     <section

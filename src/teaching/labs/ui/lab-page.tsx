@@ -96,6 +96,7 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
               failure={shown.failure}
               files={{ lab: lab.file, solution: { fileName, text: checked.code } }}
               changedStages={isSameLab ? undefined : info.stages}
+              hasAgent={info.hasAgent}
               onHints={info.hints.length > 0 ? goToHints : undefined}
             />
           )}

@@ -4,6 +4,7 @@ import { Run } from "../../../../analysis/run/run.ts";
 import { fileNameOf } from "../../../../engine/world/attachments.ts";
 import { CORE_ACTIONS } from "../../../../engine/world/faults/core-actions.ts";
 import { parseJournal } from "../../../../engine/world/journal.ts";
+import { resolveParameters } from "../../../../engine/world/scenario.ts";
 import { journalOfFailure } from "../../host/lab-files.ts";
 import type { LabFailure } from "../../model/results.ts";
 import { loadLab, loadSolution } from "../load-lab.ts";
@@ -20,7 +21,10 @@ export async function openFailure(
     return { fileName: fileNameOf(reference), text: attachments[reference] ?? "" };
   };
   const { scenario } = await loadSolution(loadLab(fileOf("lab")), fileOf("code"));
-  return new Run({ scenario, seed, parameters, resources: {}, inputs });
+  const { code: _code, lab: _lab, ...given } = parameters;
+  const resolved = resolveParameters(scenario, given);
+  if (!resolved.ok) throw new Error(resolved.error);
+  return new Run({ scenario, seed, parameters: resolved.value, resources: {}, inputs });
 }
 
 export async function replayOf(failure: LabFailure, files: Parameters<typeof journalOfFailure>[1]) {

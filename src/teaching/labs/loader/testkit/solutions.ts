@@ -78,8 +78,25 @@ export const mistakesOf = (entry: LabEntry): (TestedSolution & Mistake)[] => [
   ...planted(entry, "second-wrong", "second"),
 ];
 
+/** In each language, an agent that ignores every message. */
+function idleAgentsOf(id: string): TestedSolution[] {
+  const typescript = `import { defineSolution } from "mabeam-live";
+    export default defineSolution("${id}", { agents: { idle: { state: 0, onMessage: () => 0 } } });`;
+  const elixir = `defmodule Idle do
+      use MABEAM.Agent
+      use MABEAM.Lab, id: "${id}"
+      def init(_), do: 0
+      def handle_message(_, state, _), do: state
+    end`;
+  return [
+    { title: "silent.ts", fileName: "silent.ts", text: typescript },
+    { title: "silent.ex", fileName: "silent.ex", text: elixir },
+  ];
+}
+
 /** In each language, a server that never replies and one that replies `ok` to everything. */
-export function idleSolutionsOf({ info: { id, server } }: Lab): TestedSolution[] {
+export function idleSolutionsOf({ info: { id, server, hasAgent } }: Lab): TestedSolution[] {
+  if (hasAgent) return idleAgentsOf(id);
   const typescript = (result: string): string => `
     import { defineServer, defineSolution, noreply, reply, serverChild, started } from "mabeam-live";
     const idle = defineServer("${server}", { init: () => started(0), handleCall: () => ${result}, handleCast: () => noreply(0) });
