@@ -3,6 +3,7 @@
 import {
   type Evidence,
   readEvidence,
+  readFeatureVariable,
   readProposableSettings,
   readProposals,
   readTeam,
@@ -121,6 +122,7 @@ export function readSearch(run: Run, focus: Focus): SearchData | null {
   ];
   return {
     specs,
+    range: readFeatureVariable(nodes, name)?.range,
     titles: specs.map((spec) => variableNames(run.world.scenario).title(spec.name)),
     quantity: tried.quantity,
     isRelative: variable.spec.metric === undefined && tried.quantity.name === "validation loss",

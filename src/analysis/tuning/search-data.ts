@@ -2,6 +2,7 @@
 
 import type { Evidence, Quantity, TriedValue } from "../../platform/cluster/index.ts";
 import type { VariableSpec, VariableValue } from "../../platform/mabeam/variables/index.ts";
+import type { VariableRange } from "../../platform/tuning/model/index.ts";
 
 /** A value for each of the picture's variables. */
 export type Place = readonly VariableValue[];
@@ -24,6 +25,8 @@ export type Standing =
 export interface SearchData {
   /** One variable, or the two of a map. */
   readonly specs: readonly [VariableSpec] | readonly [VariableSpec, VariableSpec];
+  /** That of the first variable, if the parameter `ranges` gives it one. */
+  readonly range?: VariableRange | undefined;
   /** What sentences call them. */
   readonly titles: readonly string[];
   readonly quantity: Quantity;

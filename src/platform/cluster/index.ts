@@ -222,6 +222,7 @@ export {
   type CurvePoint,
   measureAgreed,
   type ObjectiveSeries,
+  readFeatureVariable,
   readObjectiveSeries,
   readWholeRunQuantile,
 } from "./readings/objective.ts";

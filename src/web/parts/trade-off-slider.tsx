@@ -2,7 +2,9 @@
 
 import { type ReactNode, type Ref, useEffect, useEffectEvent, useState } from "react";
 import type { VariableValue } from "../../platform/mabeam/variables/index.ts";
+import type { VariableRange } from "../../platform/tuning/model/index.ts";
 import { placeText, type VariableAxis } from "../picture/search/scales.ts";
+import { RangeShade } from "./range-shade.tsx";
 import { sliderProps } from "./slider-props.ts";
 import "./trade-off-slider.css";
 
@@ -13,6 +15,7 @@ interface TradeOffSliderProps {
   readonly ends: readonly [low: ReactNode, high: ReactNode];
   /** The values to write below the track. */
   readonly marks?: readonly VariableValue[];
+  readonly range?: VariableRange | undefined;
   readonly value: VariableValue;
   readonly isDisabled: boolean;
   /** The thumb stays where the user has put it until this resolves, and then shows `value` again. */
@@ -27,6 +30,7 @@ export function TradeOffSlider({
   axis,
   ends,
   marks = [],
+  range,
   value,
   isDisabled,
   onChange,
@@ -54,6 +58,7 @@ export function TradeOffSlider({
         aria-disabled={isDisabled}
         {...sliderProps(label, axis, shown, move)}
       >
+        <RangeShade range={range} shareOf={axis.shareOf} />
         {marks.map((mark) => (
           <small key={String(mark)} style={{ left: `${100 * axis.shareOf(mark)}%` }}>
             {placeText([mark])}

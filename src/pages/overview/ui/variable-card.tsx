@@ -4,6 +4,7 @@ import { type CSSProperties, memo, type ReactNode } from "react";
 import type { VariableWords } from "../../../analysis/tuning/variable-wording.ts";
 import { goalLevelText } from "../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
+import { RangeShade } from "../../../web/parts/range-shade.tsx";
 import { placeText, textWidth, variableAxis, withoutOverlap } from "../../../web/picture/search/scales.ts";
 import { capitalised, capitalisedName } from "../../shared/view/messages.ts";
 import type { Rules } from "../view/challenge/rules.ts";
@@ -19,7 +20,7 @@ interface VariableCardProps {
 
 interface Mark {
   readonly value: VariableValue;
-  readonly kind: TriedMark["outcome"] | "current" | "previous";
+  readonly kind: TriedMark["outcome"] | "current" | "previous" | "end";
   readonly label: string;
 }
 
@@ -67,12 +68,15 @@ export const VariableCard = memo(function VariableCard({ track, rules, push }: V
 });
 
 /** The most important first. */
-function marksOf({ value: current, previous, tried }: VariableTrack): readonly Mark[] {
+function marksOf({ value: current, previous, tried, range }: VariableTrack): readonly Mark[] {
   const others = tried.map(({ value, outcome }): Mark => ({ value, kind: outcome, label: outcome }));
   return [
     { value: current, kind: "current", label: "now" },
     ...others.filter(({ kind }) => kind === "trying"),
     ...(previous === null ? [] : [{ value: previous, kind: "previous", label: "before" } as const]),
+    ...(["min", "max"] as const).flatMap((label): Mark[] =>
+      range?.[label] === undefined ? [] : [{ value: range[label], kind: "end", label }],
+    ),
     ...others.filter(({ kind }) => kind !== "trying"),
   ];
 }
@@ -80,6 +84,7 @@ function marksOf({ value: current, previous, tried }: VariableTrack): readonly M
 function Marks({ track }: { readonly track: VariableTrack }): ReactNode {
   const marks = marksOf(track);
   const { shareOf } = variableAxis(track.spec, [], marks.map(({ value }) => value).toSorted());
+  const placeOf = (value: VariableValue): number => 0.07 + 0.84 * shareOf(value);
   const spanOf = (share: number, width: number) => {
     const from = Math.max(0, Math.min(TRACK_MIN_PX - width, share * TRACK_MIN_PX - width / 2));
     return { from, to: from + width, share: (from + width / 2) / TRACK_MIN_PX };
@@ -90,10 +95,7 @@ function Marks({ track }: { readonly track: VariableTrack }): ReactNode {
       return {
         ...mark,
         text,
-        ...spanOf(
-          0.07 + 0.84 * shareOf(mark.value),
-          textWidth(text, 13) + (mark.kind === "current" ? 16 : 8),
-        ),
+        ...spanOf(placeOf(mark.value), textWidth(text, 13) + (mark.kind === "current" ? 16 : 8)),
       };
     }),
   );
@@ -104,7 +106,7 @@ function Marks({ track }: { readonly track: VariableTrack }): ReactNode {
   )
     .filter(({ label }, at, all) => all.findIndex((one) => one.label === label) === at)
     .slice(0, LABELS_MAX);
-  return placed.map(({ value, kind, label, text, share }) => (
+  const items = placed.map(({ value, kind, label, text, share }) => (
     <li
       key={kind === "current" ? kind : `at ${value}`}
       data-kind={kind}
@@ -117,4 +119,14 @@ function Marks({ track }: { readonly track: VariableTrack }): ReactNode {
       </span>
     </li>
   ));
+  return (
+    <>
+      {track.range && (
+        <li data-kind="range" aria-hidden="true">
+          <RangeShade range={track.range} shareOf={placeOf} />
+        </li>
+      )}
+      {items}
+    </>
+  );
 }

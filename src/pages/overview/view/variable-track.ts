@@ -6,6 +6,7 @@ import { type VariableWords, variableWords } from "../../../analysis/tuning/vari
 import {
   type GoalLevel,
   readCurrentGoals,
+  readFeatureVariable,
   readOwnService,
   readTeam,
   readTuning,
@@ -15,7 +16,7 @@ import {
   type VariableValue,
   variableOf,
 } from "../../../platform/mabeam/variables/index.ts";
-import type { Trial } from "../../../platform/tuning/model/index.ts";
+import type { Trial, VariableRange } from "../../../platform/tuning/model/index.ts";
 import type { Focus } from "./focus.ts";
 
 export interface TriedMark {
@@ -26,6 +27,7 @@ export interface TriedMark {
 export interface VariableTrack {
   readonly words: VariableWords;
   readonly spec: VariableSpec;
+  readonly range: VariableRange | undefined;
   readonly value: VariableValue;
   readonly previous: VariableValue | null;
   /** Newest first, each value once. */
@@ -65,6 +67,7 @@ export function readVariableTrack(run: Run, { variable: name, actionUs }: Focus)
   return {
     words: variableWords(scenario, name),
     spec,
+    range: readFeatureVariable(nodes, name)?.range,
     value: current.value,
     previous: history.findLast(({ value }) => value !== current.value)?.value ?? null,
     tried: tried.slice(0, TRIED_MAX),

@@ -21,10 +21,12 @@ export interface RunCost {
 /** The same run without tuning: first with the batch size that it started with, and then with each of `sizes`. */
 export function listBaselines(run: RunSpec, sizes = FIXED_SIZES): readonly RunSpec[] {
   const inputs = run.inputs.filter(({ action }) => action.target !== "inference_batch_size");
+  // A starting value in `ranges` would replace the size under test.
+  const { ranges: _, ...parameters } = run.parameters ?? {};
   return [{}, ...sizes.map((maxBatchSize) => ({ maxBatchSize }))].map((fixed) => ({
     ...run,
     inputs,
-    parameters: { ...run.parameters, tuning: "off", ...fixed },
+    parameters: { ...parameters, tuning: "off", ...fixed },
   }));
 }
 

@@ -87,6 +87,11 @@ export function readWholeRunQuantile(nodes: readonly Node[], name: string): numb
   return all.count === 0 ? undefined : quantileOfHistogram(all, Number(goal.statistic.slice(1)) / 100);
 }
 
+/** A feature's variable, with its own limits and the range that the parameter `ranges` gives it. */
+export function readFeatureVariable([node]: readonly Node[], name: string): FeatureVariable | undefined {
+  return node && FEATURE_VARIABLES.valuesIn(node).find(({ spec }) => spec.name === name);
+}
+
 function measuredVariable([node]: readonly Node[], name: string): FeatureVariable | undefined {
   return node && FEATURE_VARIABLES.valuesIn(node).find(({ spec, measure }) => measure && spec.name === name);
 }

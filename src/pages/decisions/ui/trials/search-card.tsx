@@ -66,6 +66,7 @@ export const SearchCard = memo(function SearchCard(props: SearchCardProps): Reac
         <Button onPress={() => onOverlay({ kind: "form", name: spec.name })}>Type a value of your own</Button>
       ) : (
         <ValueHandle
+          range={search.range}
           {...{ axis, isMoved, ref: handle, name: title, value: place[0] ?? spec.initial }}
           onChange={(value) => move([value, ...place.slice(1)])}
           onEnter={() => send("propose")}

@@ -1,6 +1,8 @@
 /** The slider below the search's plot, with which the user picks a value: by pointer, by touch or by keys. */
 import type { KeyboardEvent, ReactNode, Ref } from "react";
 import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
+import type { VariableRange } from "../../../../platform/tuning/model/index.ts";
+import { RangeShade } from "../../../../web/parts/range-shade.tsx";
 import { sliderProps } from "../../../../web/parts/slider-props.ts";
 import { MARGIN } from "../../../../web/picture/search/figure-grid.tsx";
 import { placeText, type VariableAxis } from "../../../../web/picture/search/scales.ts";
@@ -9,6 +11,7 @@ interface ValueHandleProps {
   readonly ref: Ref<HTMLDivElement>;
   readonly name: string;
   readonly axis: VariableAxis;
+  readonly range: VariableRange | undefined;
   readonly value: VariableValue;
   readonly isMoved: boolean;
   readonly onChange: (value: VariableValue) => void;
@@ -21,6 +24,7 @@ export function ValueHandle({
   ref,
   name,
   axis,
+  range,
   value,
   isMoved,
   onChange,
@@ -44,6 +48,7 @@ export function ValueHandle({
       {...slider}
       {...{ onKeyDown, onLostPointerCapture: () => isMoved || onRelease() }}
     >
+      <RangeShade range={range} shareOf={axis.shareOf} />
       {/* At the right end it moves inwards, to stay within the card. */}
       <span
         className="value-handle-thumb"

@@ -104,6 +104,7 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
               ref={slider}
               label={title}
               ends={rules.ends}
+              range={rules.range}
               isDisabled={isOver || seconds.length === 0}
               onChange={(to) => moveSlider(session, rules, to)}
             />

@@ -10,6 +10,7 @@ import {
   type PlatformParameters,
   readClientFigures,
   readConfig,
+  readFeatureVariable,
   readGoalsUntil,
   readLiveStudy,
   readTeam,
@@ -39,12 +40,13 @@ function readRules({ nodes, scenario }: World, name: string | undefined): Rules 
   const clients = readClientFigures(nodes);
   const surge = readSurge(nodes);
   if (clients?.tradeOff === undefined || surge === undefined || name === undefined) return null;
-  const variable = readLiveStudy(nodes, name)?.variables.find(({ spec }) => spec.name === name);
+  const variable = readLiveStudy(nodes, name) && readFeatureVariable(nodes, name);
   if (variable?.definition.setting === undefined) return null;
   const isNumeric = "min" in variable.spec;
   return {
     variable: variableWords(scenario, name),
     spec: variable.spec,
+    range: variable.range,
     setting: variable.definition.setting,
     ends:
       name === clients.tradeOff.variable ? clients.tradeOff.ends : isNumeric ? ["lower", "higher"] : ["", ""],

@@ -8,6 +8,7 @@ import type { VariableWords } from "../../../../analysis/tuning/variable-wording
 import type { Action, InputRecord } from "../../../../engine/world/input.ts";
 import type { GoalLevel } from "../../../../platform/cluster/index.ts";
 import type { VariableSpec, VariableValue } from "../../../../platform/mabeam/variables/index.ts";
+import type { VariableRange } from "../../../../platform/tuning/model/index.ts";
 
 /** In seconds of the run. A round starts once the cluster is serving. */
 export const ROUND = { startS: 2, surgeS: 12, surgeEndS: 24, endS: 32 } as const;
@@ -15,6 +16,7 @@ export const ROUND = { startS: 2, surgeS: 12, surgeEndS: 24, endS: 32 } as const
 export interface Rules {
   readonly variable: VariableWords;
   readonly spec: VariableSpec;
+  readonly range?: VariableRange | undefined;
   /** The path of the setting that takes the variable's value. */
   readonly setting: string;
   readonly ends: readonly [low: string, high: string];
