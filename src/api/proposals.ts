@@ -26,7 +26,7 @@ type Consensus<Value> = {
 };
 
 /** A refusal takes as long as a vote, so that a team which proposes again at once cannot stop the clock. */
-const REFUSAL_US = 50_000;
+export const REFUSAL_US = 50_000;
 
 /** An amended value is not the literal that was proposed. */
 type Decided<Value> = Value extends number ? number : Value;

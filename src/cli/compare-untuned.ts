@@ -44,6 +44,8 @@ export function whyNotComparable({ world: { scenario, parameters } }: Run): stri
 export interface UntunedComparison {
   readonly costs: readonly ObjectiveCost[];
   readonly goals: Readonly<Record<"tuned" | "untuned", readonly GoalLevel[]>>;
+  /** The late or failed requests; zero without clients. */
+  readonly lost: Readonly<Record<"tuned" | "untuned", number>>;
   /** Present for a user's own team whose service the built-in tuner can tune too. */
   readonly lateOrFailed: Readonly<Record<Contender, number>> | undefined;
   /** Of a service without `requests`, beside a user's own team. */
@@ -71,6 +73,7 @@ export function compareUntuned({ world }: Run, plan: RunPlan): UntunedComparison
     });
   const [nodes, others] = [world.nodes, untuned.nodes];
   return {
+    lost: { tuned: countLost(world), untuned: countLost(untuned) },
     lateOrFailed: builtIn && {
       team: countLost(world),
       builtIn: countLost(builtIn),

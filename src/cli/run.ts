@@ -23,7 +23,12 @@ import { tableNotesField } from "../host/node/table-text.ts";
 import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import type { PlatformParameters } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
-import { compareUntuned, comparisonLines, whyNotComparable } from "./compare-untuned.ts";
+import {
+  compareUntuned,
+  comparisonLines,
+  type UntunedComparison,
+  whyNotComparable,
+} from "./compare-untuned.ts";
 import { printLog } from "./elixir-log.ts";
 import { failedGuessOf, failedGuessText } from "./failed-guess.ts";
 import {
@@ -38,6 +43,7 @@ import {
   withProjectHere,
 } from "./run-plan.ts";
 import { runText } from "./run-text.ts";
+import { offerSearch, writeSearchCommand } from "./search-offer.ts";
 import { runName } from "./settings.ts";
 import { briefLines, incidentLines } from "./summary-brief.ts";
 import { summaryLines, tableResultLines } from "./summary-text.ts";
@@ -95,6 +101,7 @@ export const runCommand: CommandBody = {
 interface Plan extends RunPlan {
   /** How the command has named the scenario. */
   readonly paths: string;
+  readonly searchCommand: string;
   readonly workers: number | "auto";
 }
 
@@ -104,7 +111,9 @@ async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
   const plan = await planOfRun(named);
   if (!plan.ok) return plan;
   const workers = parseWorkers(options.values.get("workers") ?? "1");
-  return workers.ok ? ok({ ...plan.value, workers: workers.value, paths }) : workers;
+  return workers.ok
+    ? ok({ ...plan.value, workers: workers.value, paths, searchCommand: writeSearchCommand(named) })
+    : workers;
 }
 
 function asksForSummary(flags: ReadonlySet<string>): boolean {
@@ -187,7 +196,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
       name: runName(plan.scenario.id, plan.parameters),
       wallMs,
       editionNote: plan.editionNote,
-      results: comparison ? [...comparisonLines(run, comparison), ...(read?.lines ?? [])] : read?.lines,
+      results: comparison ? [...comparedLines(run, comparison, plan), ...(read?.lines ?? [])] : read?.lines,
       isHashWrong: isHashWrong(plan, hashMatches),
       isVerbose: flags.has("verbose"),
     },
@@ -214,6 +223,10 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
     notes,
   );
   return violation === undefined && !text.isHashWrong ? 0 : 1;
+}
+
+function comparedLines(run: Run, comparison: UntunedComparison, { searchCommand }: Plan): string[] {
+  return [...comparisonLines(run, comparison), ...offerSearch(run, comparison, searchCommand)];
 }
 
 /** The summary as lines. Only the platform's is long enough to need a short form. */

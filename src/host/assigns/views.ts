@@ -9,9 +9,11 @@
  * - A missing fact is `null`, never an empty string or a zero that looks like a measurement.
  */
 
+import type { SearchSpace } from "../../analysis/experiments/search-types.ts";
 import type { Factor } from "../../analysis/experiments/sweep.ts";
 import type { Incident } from "../../analysis/incident/incident.ts";
 import type { RunFacts } from "../../analysis/run/run-facts.ts";
+import type { Result } from "../../engine/base/index.ts";
 import type { Action } from "../../engine/world/input.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
@@ -346,6 +348,7 @@ export interface AssignsByView {
     readonly serviceResults: readonly { readonly title: string; readonly text: string }[];
   };
   readonly facts: RunFacts;
+  readonly advice: { readonly space: Result<SearchSpace> };
   readonly sweep: { readonly factors: readonly Factor[] };
   readonly events: EventsAssigns;
   readonly spacetime: SpacetimeAssigns;

@@ -17,6 +17,7 @@ type Create = () => LiveView<ViewName>;
 const HOST_VIEWS: ViewLoaders = {
   output: async () => (await import("./output-view.ts")).createOutputView,
   facts: async () => (await import("./facts-view.ts")).createFactsView,
+  advice: async () => (await import("./advice-view.ts")).createAdviceView,
   sweep: async () => (await import("./sweep-view.ts")).createSweepView,
   lab: async () => (await import("../../teaching/labs/host/lab-view.ts")).createLabView,
   inspector: async () => (await import("./inspector-view.ts")).createInspectorView,

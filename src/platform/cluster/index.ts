@@ -347,4 +347,4 @@ export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
 export { TUNING_MESSAGES } from "./tuning/messages.ts";
 export { isSearchOn } from "./tuning/strategy.ts";
 export { changesForPolicy, currentValue, decodedValue } from "./tuning/values.ts";
-export { hasLoop } from "./tuning/wiring.ts";
+export { hasLoop, hasRangesParameter } from "./tuning/wiring.ts";

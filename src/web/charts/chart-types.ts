@@ -79,13 +79,15 @@ export interface BarDatum {
 export interface XyData {
   /** A range of y, shaded over the whole width. */
   readonly band?: { readonly from: number; readonly to: number; readonly colour: string };
+  /** Ranges of x, shaded over the whole height. */
+  readonly columns?: readonly NonNullable<XyData["band"]>[] | undefined;
   readonly x: XyAxis;
   readonly y: XyAxis;
   /** Drawn in this order. */
   readonly series: readonly XySeries[];
   readonly dots?: readonly XyDot[];
   /** Reference lines across the plot. */
-  readonly rules?: readonly XyRule[];
+  readonly rules?: readonly XyRule[] | undefined;
 }
 
 export interface XyAxis {

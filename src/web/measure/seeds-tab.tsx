@@ -13,6 +13,7 @@ import { Button } from "../widgets/button.tsx";
 import { formatCount, formatNumber } from "../widgets/format.ts";
 import { closeOnPhone, writeInputs } from "./messages.ts";
 import { MetricsTable } from "./metrics-table.tsx";
+import { useCanSearch } from "./open-sweep.ts";
 import { ProgressRow } from "./progress-row.tsx";
 import { RunsTable } from "./runs-table.tsx";
 
@@ -22,20 +23,22 @@ const HORIZON_MIN_US = 10_000_000;
 
 export function SeedsTab() {
   const run = useStore(experimentStore, (state) => state.measure);
+  const hasLiveVariables = useCanSearch();
   return (
     <>
       <SeedsForm />
       <p className="hint measure-hint">
-        Which value should you set? <Button onPress={openSweep}>Sweep a parameter</Button>
+        Which value should you set? <Button onPress={() => openPage("sweep")}>Sweep a parameter</Button>{" "}
+        {hasLiveVariables && <Button onPress={() => openPage("advice")}>Find good values</Button>}
       </p>
       {run === null ? null : <MeasureResult run={run} />}
     </>
   );
 }
 
-function openSweep(): void {
+function openPage(page: "sweep" | "advice"): void {
   experimentStore.getState().verbs?.closePanel();
-  setPage(uiStore, "sweep");
+  setPage(uiStore, page);
 }
 
 function SeedsForm() {

@@ -23,6 +23,17 @@ const TOOL_PAGES: readonly PageEntry[] = [
     linkedParams: ["vary", "values", "seeds", "until", "result"],
   },
   {
+    id: "advice",
+    title: "Find good values",
+    page: "Good values",
+    icon: "M3 10h14M7 6v8M14 6v8",
+    needs: ["dashboard"],
+    hint: "A starting value and a tested range for each live variable",
+    position: 9,
+    isDialog: true,
+    linkedParams: ["until"],
+  },
+  {
     id: "lab",
     title: "Lab history",
     needs: ["lab"],

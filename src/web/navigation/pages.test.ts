@@ -97,7 +97,7 @@ test.each(SCENARIOS)("$id keeps its pages, and gains only the listed ones", ({ i
   const inherited = features === undefined ? [] : (RELEASED["platform"]?.split(" ") ?? []);
   const expected = [...GENERIC, ...inherited, ...(GAINED[id] ?? []), ...(RELEASED[id]?.split(" ") ?? [])];
   if (expected.includes("consensus")) expected.push("decision-log");
-  if (expected.includes("overview")) expected.push("search");
+  if (expected.includes("overview")) expected.push("search", "advice");
   if (id in RELEASED) expect(new Set(listed)).toEqual(new Set(expected));
   else expect(listed).toEqual(expect.arrayContaining(expected));
   // The search offers pages before the scenario's code is loaded.

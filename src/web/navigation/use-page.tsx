@@ -12,6 +12,7 @@ export type AnyPage = ComponentType<PageProps<PageId>>;
 
 const TOOL_PAGES: PageLoaders = {
   sweep: () => import("../measure/sweep/sweep-page.tsx"),
+  advice: () => import("../measure/advice/advice-page.tsx"),
   lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),
 };
 

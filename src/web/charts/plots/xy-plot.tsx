@@ -26,7 +26,7 @@ interface XyPlotProps {
 }
 
 export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPlotProps): ReactNode {
-  const { x, y, series, dots, band, rules = [] } = data;
+  const { x, y, series, dots, band, columns = [], rules = [] } = data;
   const Root = dots === undefined ? ComposedChart : ScatterChart;
   return (
     <Root {...CHART} {...{ width, height }}>
@@ -54,6 +54,9 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
           strokeOpacity={0.4}
         />
       )}
+      {columns.map(({ from, to, colour }) => (
+        <ReferenceArea key={from} x1={from} x2={to} fill={colour} fillOpacity={0.16} />
+      ))}
       {series.map((one) => (
         <Series key={one.id} series={one} />
       ))}

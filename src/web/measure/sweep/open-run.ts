@@ -1,38 +1,56 @@
-/** Opens one run of a sweep on the dashboard, and offers the way back. */
+/** The open run as the base of a sweep or a search, and the way from one of their runs to the dashboard and back. */
 
-import type { SweepPlan } from "../../../analysis/experiments/sweep.ts";
+import type { SweepJob } from "../../../analysis/experiments/sweep.ts";
 import type { SweepRun } from "../../../analysis/experiments/sweep-runs.ts";
 import { firstPageOfRun, type PageId } from "../../navigation/index.ts";
 import { markRunSaved } from "../../saved/tab.ts";
-import { runStore, uiStore } from "../../state/hooks.ts";
+import { useSession } from "../../shell/session-context.tsx";
+import { runStore, uiStore, useAssigns, useRun } from "../../state/hooks.ts";
 import { compareOnArrival } from "../../state/open-moment.ts";
 import type { Session } from "../../state/session.ts";
 import { addNotice, addRunProblem, dismissNotice, isLocked } from "../../state/ui-store.ts";
+import type { BaseRun } from "./form.ts";
 
-const BACK_LABEL = "Back to the sweep";
+/**
+ * The open run, and a key that identifies it. The key survives reopening the run from its link, which may reorder fields and drop
+ * default values.
+ */
+export function useBaseRun(): { readonly base: BaseRun; readonly baseKey: string } {
+  const { client } = useSession();
+  const scenario = useRun((run) => run.scenario) ?? "";
+  const seed = useRun((run) => run.seed) ?? 0;
+  const resolved = useRun((run) => run.parameters);
+  const inputs = useAssigns("timeline", (timeline) => timeline.inputs) ?? client.inputs();
+  const { parameters = {}, defects = [] } = client.settings();
+  const sorted = (fields: object) => Object.entries(fields).sort();
+  const actions = inputs.map(({ atUs, action }) => [atUs, sorted(action)]);
+  return {
+    base: { scenario, seed, parameters, defects, inputs },
+    baseKey: JSON.stringify([scenario, seed, sorted(resolved ?? {}), defects, actions]),
+  };
+}
 
 /** The page on which to show a run: the one that the user came from, or else the run's first page. */
 export function pageOfRun(): PageId {
   const { lensBefore } = uiStore.getState();
   const { run = { scenario: "" } } = runStore.getState().assigns;
-  return lensBefore === undefined || lensBefore === "sweep" ? firstPageOfRun(run) : lensBefore;
+  return lensBefore === undefined || lensBefore === "sweep" || lensBefore === "advice"
+    ? firstPageOfRun(run)
+    : lensBefore;
 }
 
-/** Opens a run of the sweep, paused at the time at which it was measured. A failed run plays from its start, so that its failure shows. */
-export async function openSweepRun(
+/** Opens a run, paused at the time at which it was measured. One without an outcome plays from its start, so that a failure shows. */
+export async function openMeasuredRun(
   session: Session,
-  plan: SweepPlan,
-  run: SweepRun,
+  { order, outcome }: Pick<SweepJob, "order"> & Pick<SweepRun, "outcome">,
   caption: string,
+  backLabel: string,
 ): Promise<void> {
-  const job = plan.jobs.find(({ values, order }) => values === run.values && order.seed === run.seed);
-  if (job === undefined || (["scenario", "seed", "faults"] as const).some((lock) => isLocked(uiStore, lock)))
-    return;
-  const { scenario, seed, parameters, defects, inputs, untilUs } = job.order;
+  if ((["scenario", "seed", "faults"] as const).some((lock) => isLocked(uiStore, lock))) return;
+  const { scenario, seed, parameters, defects, inputs, untilUs } = order;
   const [link, runId] = [session.linkHash(), runStore.getState().opened?.id];
   // The address of a playing run has no time, so the browser's Back button must take the time from the saved run.
-  if (runId !== undefined && plan.sweep.inputs.length > 0) markRunSaved(runId);
-  const { outcome } = run;
+  if (runId !== undefined && session.client.inputs().length > 0) markRunSaved(runId);
   const address = {
     ...{ scenario, seed, parameters, inputs, ...(defects.length > 0 && { defects }) },
     ...{ lens: pageOfRun(), selection: null, speed: null },
@@ -40,21 +58,21 @@ export async function openSweepRun(
   };
   if (!(await session.openLink(address, outcome === null))) return;
   addNotice(uiStore, "info", caption, {
-    label: BACK_LABEL,
+    label: backLabel,
     press: () => void session.returnTo(link, runId),
     takesFocus: true,
   });
   if (outcome === null) return;
   compareOnArrival(
     runStore,
-    { ...job.order, atUs: outcome.reachedUs, hash: outcome.hash },
+    { ...order, atUs: outcome.reachedUs, hash: outcome.hash },
     ({ isSame, text }) => {
       if (!isSame) addRunProblem(uiStore, text);
     },
   );
 }
 
-export function dismissWayBack(): void {
+export function dismissWayBack(backLabel: string): void {
   for (const { id, action } of uiStore.getState().notices)
-    if (action?.label === BACK_LABEL) dismissNotice(uiStore, id);
+    if (action?.label === backLabel) dismissNotice(uiStore, id);
 }

@@ -113,7 +113,7 @@ export function plotOf(
 }
 
 /** Round numbers that enclose the values. A total is drawn from zero, and whole numbers get whole ticks. */
-function roundTicks(values: readonly number[], isFromZero: boolean): readonly number[] {
+export function roundTicks(values: readonly number[], isFromZero: boolean): readonly number[] {
   const all = isFromZero || values.length === 0 ? [0, ...values] : values;
   const [low, high] = [Math.min(...all), Math.max(...all)];
   const wanted = (high - low || Math.abs(high) || 1) / Y_STEPS;

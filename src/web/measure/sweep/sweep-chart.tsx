@@ -1,19 +1,15 @@
-/**
- * The plot of a sweep, or the same runs as a table.
- *
- * Keys: in the plot, left and right move from run to run, Home and End to the ends, and Enter opens the run.
- */
+/** The plot of a sweep, or the same runs as a table. */
 
-import { type KeyboardEvent, type ReactNode, useMemo, useRef, useState } from "react";
+import { type ReactNode, useMemo, useRef, useState } from "react";
 import { listPlatformFigures } from "../../../analysis/experiments/metric-list.ts";
 import type { SweepAnswer } from "../../../analysis/experiments/sweep-answer.ts";
 import { resultText } from "../../../analysis/experiments/sweep-text.ts";
 import { isModelResult, type ResultSpec } from "../../../engine/world/run-result.ts";
-import { isCursorKey, moveIndex } from "../../charts/cursor.ts";
 import { XyChart } from "../../charts/xy-chart.tsx";
 import { PlainTable } from "../../parts/plain-table.tsx";
 import { Button } from "../../widgets/button.tsx";
 import { useContainerSize } from "../../widgets/use-container-size.ts";
+import { useRunPicker } from "../use-run-picker.ts";
 import { DOT_COLOURS, type PlottedRun, plotOf, plottedRuns } from "./plot-data.ts";
 
 interface SweepChartProps {
@@ -75,37 +71,17 @@ export function SweepChart({ answer, description, onResult, onOpen }: SweepChart
 function RunsPlot({ answer, runs, onOpen }: RunsProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const size = useContainerSize(box, true);
-  const [selected, setSelected] = useState<number | null>(null);
+  const { selected, props } = useRunPicker("Runs", runs, onOpen);
   const width = size?.width ?? 1;
   const data = useMemo(() => plotOf(answer, runs, width, selected), [answer, runs, width, selected]);
   const open = (id: number | null): void => {
     const run = runs[id ?? -1];
     if (run !== undefined) onOpen(run);
   };
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === "Enter") open(selected);
-    else if (isCursorKey(event.key) && !event.altKey)
-      setSelected(moveIndex(selected, event.key, runs.length));
-    else return;
-    event.preventDefault();
-  };
   const caption = runs[selected ?? -1]?.caption;
   return (
     <>
-      <div
-        ref={box}
-        className="chart-slider sweep-plot"
-        role="slider"
-        tabIndex={0}
-        aria-label="Runs. Enter opens one."
-        aria-valuemin={0}
-        aria-valuemax={runs.length}
-        aria-valuenow={(selected ?? -1) + 1}
-        aria-valuetext={caption ?? "no run is chosen"}
-        onKeyDown={onKeyDown}
-        onFocus={({ currentTarget }) => currentTarget.matches(":focus-visible") && setSelected(0)}
-        onBlur={() => setSelected(null)}
-      >
+      <div ref={box} className="chart-slider sweep-plot" {...props}>
         {size !== null && <XyChart data={data} height={size.height} onPick={open} />}
       </div>
       {caption === undefined ? (

@@ -8,21 +8,23 @@ import { pluralize } from "../../../engine/base/index.ts";
 import { MenuButton } from "../../aria/menu-button.tsx";
 import type { PageProps } from "../../page.ts";
 import { useSession } from "../../shell/session-context.tsx";
-import { runStore, uiStore, useAssigns, useRun } from "../../state/hooks.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
 import { setPage } from "../../state/ui-store.ts";
 import { useLinkRefusal } from "../../state/use-link-refusal.ts";
 import { writeSeconds } from "../../state/virtual-time.ts";
 import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { exportEntries } from "./export.ts";
-import { type BaseRun, formOf, planOf } from "./form.ts";
-import { dismissWayBack, openSweepRun, pageOfRun } from "./open-run.ts";
+import { formOf, planOf } from "./form.ts";
+import { dismissWayBack, openMeasuredRun, pageOfRun, useBaseRun } from "./open-run.ts";
 import type { PlottedRun } from "./plot-data.ts";
 import { SweepBar } from "./sweep-bar.tsx";
 import { SweepChart } from "./sweep-chart.tsx";
 import { type StartedSweep, startSweep, stopSweep, sweepStore } from "./sweep-store.ts";
 import "../../parts/page.css";
 import "./sweep.css";
+
+const BACK_LABEL = "Back to the sweep";
 
 export function PageComponent({ assigns: { factors }, params, setParams }: PageProps<"sweep">): ReactNode {
   const { base, baseKey } = useBaseRun();
@@ -46,7 +48,7 @@ export function PageComponent({ assigns: { factors }, params, setParams }: PageP
     if (plan.ok) void startSweep(plan.value, baseKey, resultId);
   };
   useEffect(() => (params["starts"] === true ? start() : undefined));
-  useEffect(dismissWayBack, []);
+  useEffect(() => dismissWayBack(BACK_LABEL), []);
   useLinkRefusal(factors.length > 0 && isUnknown && form.vary);
   if (factors.length === 0)
     return <EmptyState title="Nothing to vary" reason="This run has no parameter, setting or variable." />;
@@ -84,25 +86,6 @@ export function PageComponent({ assigns: { factors }, params, setParams }: PageP
   );
 }
 
-/**
- * The open run, and a key that identifies it. The key survives reopening the run from its link, which may reorder fields and drop
- * default values.
- */
-function useBaseRun(): { readonly base: BaseRun; readonly baseKey: string } {
-  const { client } = useSession();
-  const scenario = useRun((run) => run.scenario) ?? "";
-  const seed = useRun((run) => run.seed) ?? 0;
-  const resolved = useRun((run) => run.parameters);
-  const inputs = useAssigns("timeline", (timeline) => timeline.inputs) ?? client.inputs();
-  const { parameters = {}, defects = [] } = client.settings();
-  const sorted = (fields: object) => Object.entries(fields).sort();
-  const actions = inputs.map(({ atUs, action }) => [atUs, sorted(action)]);
-  return {
-    base: { scenario, seed, parameters, defects, inputs },
-    baseKey: JSON.stringify([scenario, seed, sorted(resolved ?? {}), defects, actions]),
-  };
-}
-
 interface ResultsProps {
   readonly sweep: StartedSweep;
   readonly answer: SweepAnswer;
@@ -115,7 +98,8 @@ function Results({ sweep, answer, onResult }: ResultsProps): ReactNode {
   const { headline, detail } = useMemo(() => answerText(answer), [answer]);
   const open = ({ point, run: { seed }, caption }: PlottedRun): void => {
     const run = runs.find((one) => one.values === point.values && one.seed === seed);
-    if (run !== undefined) void openSweepRun(session, plan, run, caption);
+    const job = plan.jobs.find(({ values, order }) => values === point.values && order.seed === seed);
+    if (run && job) void openMeasuredRun(session, { ...job, ...run }, caption, BACK_LABEL);
   };
   const count = `${runs.length} of ${pluralize(plan.jobs.length, "run")} of ${writeSeconds(plan.sweep.untilUs)} s`;
   return (

@@ -18,9 +18,13 @@ export const sweepStore: StoreApi<{ readonly sweep: StartedSweep | null }> = cre
 
 let current: ExperimentPool | undefined;
 
+export function openPool(): ExperimentPool {
+  return createExperimentPool(startExperimentWorker, poolSizeFor(navigator.hardwareConcurrency ?? 1));
+}
+
 export async function startSweep(first: SweepPlan, baseKey: string, resultId?: string): Promise<void> {
   stopSweep();
-  const pool = createExperimentPool(startExperimentWorker, poolSizeFor(navigator.hardwareConcurrency ?? 1));
+  const pool = openPool();
   current = pool;
   const show = (state: Omit<StartedSweep, "baseKey">): void => {
     if (current === pool) sweepStore.setState({ sweep: { ...state, baseKey } });

@@ -4,9 +4,12 @@ import { memo, type ReactNode, useEffect } from "react";
 import type { CounterSeries } from "../../../../analysis/cluster/counters.ts";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { missesText, type ObjectiveCost } from "../../../../analysis/tuning/objective-costs.ts";
+import { isTuningUnhelpful } from "../../../../analysis/tuning/tuning-verdict.ts";
+import { sumBy } from "../../../../engine/numeric/index.ts";
 import { differenceStore, type Untuned } from "../../../../web/compare/untuned-store.ts";
-import { startSweepOf } from "../../../../web/measure/open-sweep.ts";
+import { findGoodValues, startSweepOf, useCanSearch } from "../../../../web/measure/open-sweep.ts";
 import { type PlainColumn, PlainTable } from "../../../../web/parts/plain-table.tsx";
+import { useRun } from "../../../../web/state/hooks.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import type { ChartSubject, OverviewChart } from "../../view/overview-chart.ts";
 import { CounterChart } from "./counter-chart.tsx";
@@ -85,6 +88,7 @@ function ThreeRuns({
     <section className="three-runs" aria-label="Comparison" aria-busy={isBehind && problem === null}>
       <header>
         <h3 className="three-runs-verdict">{verdict ?? note}</h3>
+        {verdict !== null && <SearchOffer chart={chart} other={curves} />}
         {toggle}
       </header>
       <div className="baselines">
@@ -128,6 +132,7 @@ function TwoRuns({
         <span className="part-hint">
           {hasOwnChange ? "Your own changes are in both runs." : curves?.window}
         </span>
+        {!isBehind && <SearchOffer {...{ chart, other }} />}
         <Button onPress={() => startSweepOf(variableOf(subject))}>Try fixed values</Button>
         {toggle}
       </header>
@@ -156,6 +161,29 @@ function TwoRuns({
       )}
     </section>
   );
+}
+
+/** The button is there only if tuning did harm or did not help. */
+function SearchOffer({
+  chart,
+  other,
+}: {
+  readonly chart: OverviewChart;
+  readonly other: Untuned["curves"];
+}): ReactNode {
+  const hasRanges = useRun((run) => "ranges" in run.parameters) === true;
+  if (!useCanSearch() || other === null) return null;
+  const { own, atS } = sharedCosts(chart.objectives, other.outcomes);
+  const seconds = { tuned: chart.traffic?.seconds ?? [], untuned: other.clients };
+  const untilS = Math.min(...Object.values(seconds).map((all) => all.at(-1)?.atS ?? atS));
+  const badOf = (side: "tuned" | "untuned"): number =>
+    chart.traffic ? lostUntil(seconds[side], untilS) : sumBy(own, (cost) => cost[side].bad);
+  const isNeeded = isTuningUnhelpful(
+    { bad: badOf("tuned"), goals: chart.goals },
+    { bad: badOf("untuned"), goals: other.goals },
+    hasRanges,
+  );
+  return isNeeded && <Button onPress={findGoodValues}>Find good values</Button>;
 }
 
 /** The traffic belongs to the service's leading variable, which a sweep chooses by itself. */

@@ -1,0 +1,194 @@
+/** Find good values: searches the open run's live variables, and answers with a starting value and a range for each. */
+
+import { type FormEvent, type ReactNode, useEffect, useMemo, useState } from "react";
+import { useStore } from "zustand";
+import { answerSearch } from "../../../analysis/experiments/search-answer.ts";
+import { advisedRun, planSearch } from "../../../analysis/experiments/search-plan.ts";
+import type { SearchAnswer, SearchPlan, SearchSpace } from "../../../analysis/experiments/search-types.ts";
+import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
+import { err, listed, pluralize, type Result, SECOND_US } from "../../../engine/base/index.ts";
+import { codeIn } from "../../../host/user-code.ts";
+import type { PageProps } from "../../page.ts";
+import { useSession } from "../../shell/session-context.tsx";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { addNotice, setPage } from "../../state/ui-store.ts";
+import { parseTime } from "../../state/url-state.ts";
+import { Button } from "../../widgets/button.tsx";
+import { EmptyState } from "../../widgets/empty-state.tsx";
+import type { BaseRun } from "../sweep/form.ts";
+import { dismissWayBack, openMeasuredRun, pageOfRun, useBaseRun } from "../sweep/open-run.ts";
+import { adviceStore, type StartedSearch, startSearch, stopSearch } from "./advice-store.ts";
+import type { PlottedTrial } from "./plot-data.ts";
+import { PolicyTable } from "./policy-table.tsx";
+import { TrialPlots } from "./trial-plots.tsx";
+import "../../parts/page.css";
+import "../../charts/chart.css";
+import "../sweep/sweep.css";
+import "./advice.css";
+
+const BACK_LABEL = "Back to the search";
+const COMPARISON_SEEDS = 3;
+/** By default the runs last as long as the open run has, within these limits, and go on for a while after its last input. */
+const UNTIL_S = { least: 20, most: 120, afterInput: 15 } as const;
+const STAGES = {
+  search: "Trying values",
+  confirmation: "Confirming the ranges on further seeds",
+  comparison: "Comparing on unused seeds",
+  done: "",
+} as const;
+
+export function PageComponent({ assigns: { space }, ...page }: PageProps<"advice">): ReactNode {
+  if (space.ok) return <AdvicePage space={space.value} {...page} />;
+  const action = { label: "Back to the run", onPress: () => setPage(uiStore, pageOfRun()) };
+  return <EmptyState title="Nothing to search" reason={`Cannot search: ${space.error}.`} action={action} />;
+}
+
+interface AdvicePageProps extends Pick<PageProps<"advice">, "params" | "setParams"> {
+  readonly space: SearchSpace;
+}
+
+function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
+  const { base, baseKey } = useBaseRun();
+  // A search takes minutes, so its answer stays when the user changes the run or applies the advice.
+  const search = useStore(adviceStore, (state) => (isAbout(state.search, base) ? state.search : null));
+  const [openedUs] = useState(() => runStore.getState().assigns.run?.nowUs ?? 0);
+  const until = String(params["until"] ?? defaultUntilS(base, openedUs));
+  const [problem, setProblem] = useState<string>();
+  const isRunning = search?.status === "running";
+  const start = (): void => {
+    const plan = planOf(space, base, until);
+    setProblem(plan.ok ? undefined : plan.error);
+    setParams({ until });
+    if (plan.ok) void searchAndAnnounce(plan.value, baseKey);
+  };
+  useEffect(() => {
+    if (params["starts"] !== true) return;
+    if (search?.baseKey === baseKey && search.status !== "stopped")
+      setParams({ until: search.plan.run.untilUs / SECOND_US });
+    else start();
+  });
+  useEffect(() => dismissWayBack(BACK_LABEL), []);
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (isRunning) stopSearch();
+    else start();
+  };
+  const names = listed(space.variables.map(labelVariable));
+  return (
+    <section className="part-page sweep advice" aria-label="Find good values">
+      <div className="sweep-bar">
+        <form className="sweep-form" aria-label="Find good values" onSubmit={submit}>
+          <span>
+            Find good values for this run, until
+            <input
+              className="sweep-until"
+              aria-label="End of each run, in seconds"
+              inputMode="decimal"
+              autoComplete="off"
+              value={until}
+              onChange={({ target }) => setParams({ until: target.value })}
+            />
+            s
+          </span>
+          <button type="submit" className={search ? "button" : "button button-primary"}>
+            {isRunning ? "Stop" : search ? "Search again" : "Search"}
+          </button>
+          {search && search.baseKey !== baseKey && (
+            <span className="hint">The run has changed since this search began.</span>
+          )}
+        </form>
+        <Button onPress={() => setPage(uiStore, pageOfRun())}>Back to the run</Button>
+      </div>
+      {problem !== undefined && (
+        <p className="error-text" role="alert">
+          {problem}
+        </p>
+      )}
+      {search ? (
+        <Results search={search} />
+      ) : (
+        <EmptyState
+          title="Where should the agents start, and how far may they go?"
+          reason={`Press Search to repeat the open run with many values of ${names}. The answer is a starting value and a tested range.`}
+        />
+      )}
+    </section>
+  );
+}
+
+function isAbout(search: StartedSearch | null, { scenario, parameters }: BaseRun): boolean {
+  return search?.plan.run.scenario === scenario && codeIn(search.plan.run.parameters) === codeIn(parameters);
+}
+
+function defaultUntilS({ inputs }: BaseRun, nowUs: number): number {
+  const afterInputS = (inputs.at(-1)?.atUs ?? 0) / SECOND_US + UNTIL_S.afterInput;
+  return Math.ceil(Math.max(UNTIL_S.least, afterInputS, Math.min(UNTIL_S.most, nowUs / SECOND_US)));
+}
+
+function planOf(space: SearchSpace, base: BaseRun, until: string): Result<SearchPlan> {
+  const untilUs = parseTime("the end", until);
+  if (typeof untilUs === "string") return err(untilUs);
+  const hasPlan = base.inputs.some(({ atUs }) => atUs <= untilUs);
+  const plan = planSearch(space, { ...base, untilUs, hasPlan, comparisonSeeds: COMPARISON_SEEDS });
+  return plan.ok ? plan : err(`Cannot search: ${plan.error}.`);
+}
+
+/** Tells a user who is on another page when the answer is there. */
+async function searchAndAnnounce(plan: SearchPlan, baseKey: string): Promise<void> {
+  const isDone = await startSearch(plan, baseKey);
+  if (!isDone || uiStore.getState().lens === "advice") return;
+  addNotice(uiStore, "info", "The search for good values has finished.", {
+    label: BACK_LABEL,
+    press: () => setPage(uiStore, "advice"),
+  });
+}
+
+function Results({ search }: { readonly search: StartedSearch }): ReactNode {
+  const session = useSession();
+  const { plan, state, status } = search;
+  const answer = useMemo(() => answerSearch(plan, state), [plan, state]);
+  const { text, advice } = answer;
+  const open = ({ run, caption }: PlottedTrial): void =>
+    void openMeasuredRun(session, run, caption, BACK_LABEL);
+  const apply = (): void => {
+    const order = advice && advisedRun(plan, advice, plan.seeds.search);
+    if (order) void openMeasuredRun(session, { order, outcome: null }, text.headline, BACK_LABEL);
+  };
+  const runs = pluralize(state.runs.length, "run");
+  return (
+    <>
+      <div className="card sweep-answer advice-answer" data-tone={toneOf(answer)}>
+        <p role="status" aria-busy={status === "running"}>
+          <strong>{text.headline}</strong> <span>{text.detail}</span>
+        </p>
+        {advice && status !== "running" && (
+          <Button variant="primary" hint={`--set ${advice.set}`} onPress={apply}>
+            Run with these values
+          </Button>
+        )}
+        {status !== "done" && (
+          <p className="sweep-progress">
+            <progress aria-label="Runs" value={shareOf(search)} />
+            {status === "stopped" ? `Stopped after ${runs}` : `${STAGES[state.stage]}: ${runs} so far`}
+          </p>
+        )}
+      </div>
+      <TrialPlots answer={answer} onOpen={open} />
+      {answer.comparison.length > 0 && (
+        <PolicyTable answer={answer} seeds={plan.seeds.comparison.length} onOpen={open} />
+      )}
+    </>
+  );
+}
+
+/** A search may end before its budget is spent, and the bar then jumps to the comparison. */
+function shareOf({ plan: { budget, seeds }, state }: StartedSearch): number {
+  const compared = state.runs.filter(({ stage }) => stage === "comparison").length;
+  const done = state.stage === "comparison" ? budget + compared : state.runs.length;
+  return done / (budget + 4 * seeds.comparison.length);
+}
+
+function toneOf({ advice, isComplete }: SearchAnswer): "good" | "problem" | undefined {
+  if (!isComplete) return undefined;
+  return advice?.meetsLimits && advice.isConfirmed ? "good" : "problem";
+}

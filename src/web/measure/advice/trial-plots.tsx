@@ -1,0 +1,111 @@
+/** The trials of a search: a small plot for each variable, with its range shaded and its start marked. */
+
+import { type ReactNode, useMemo, useRef, useState } from "react";
+import type { SearchAnswer, SearchVariable } from "../../../analysis/experiments/search-types.ts";
+import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
+import { hasOneValue } from "../../../platform/tuning/model/index.ts";
+import { XyChart } from "../../charts/xy-chart.tsx";
+import { useContainerSize } from "../../widgets/use-container-size.ts";
+import { useRunPicker } from "../use-run-picker.ts";
+import {
+  type Figure,
+  figureTitle,
+  listFigures,
+  type PlottedTrial,
+  plotOf,
+  plottedTrials,
+} from "./plot-data.ts";
+
+interface TrialPlotsProps {
+  readonly answer: SearchAnswer;
+  readonly onOpen: (trial: PlottedTrial) => void;
+}
+
+const MARKS = {
+  good: "as good as the best",
+  worse: "worse",
+  stopped: "clearly worse, so stopped early",
+  unusable: "failed",
+} as const;
+
+export function TrialPlots({ answer, onOpen }: TrialPlotsProps): ReactNode {
+  const [chosen, setChosen] = useState<string>();
+  const figures = listFigures(answer);
+  const figure = figures.find((one) => one === chosen) ?? figures[0] ?? "bad";
+  // One variable leaves room for both figures: one shows the range, and the other why the start is the best.
+  const isSingle = answer.variables.length === 1;
+  const shown = isSingle && figures.length > 0 ? figures : [figure];
+  const marks = Object.entries(MARKS).filter(([mark]) =>
+    answer.trials.some(({ verdict }) => verdict === mark),
+  );
+  return (
+    <section className="part-card advice-trials" aria-label="Trials">
+      <header>
+        {isSingle || figures.length < 2 ? (
+          <h3>{(!isSingle && figureTitle(answer, figure)) || "Trials"}</h3>
+        ) : (
+          <select aria-label="Result" value={figure} onChange={({ target }) => setChosen(target.value)}>
+            {figures.map((one) => (
+              <option key={one} value={one}>
+                {figureTitle(answer, one)}
+              </option>
+            ))}
+          </select>
+        )}
+        <span className="part-hint">Each dot is a run. Click one to open it.</span>
+        <ul className="advice-legend" aria-label="Legend">
+          {answer.advice?.ranges.every(hasOneValue) === false && <li data-mark="range">range</li>}
+          {marks.map(([mark, text]) => (
+            <li key={mark} data-mark={mark}>
+              {text}
+            </li>
+          ))}
+        </ul>
+      </header>
+      <div className="advice-plots">
+        {answer.variables.flatMap((variable, at) =>
+          shown.map((one) => (
+            <TrialPlot
+              key={`${variable.name} ${isSingle && one}`}
+              {...{ answer, variable, at, onOpen }}
+              figure={one}
+            />
+          )),
+        )}
+      </div>
+    </section>
+  );
+}
+
+interface TrialPlotProps extends TrialPlotsProps {
+  readonly variable: SearchVariable;
+  readonly at: number;
+  readonly figure: Figure;
+}
+
+function TrialPlot({ answer, variable, at, figure, onOpen }: TrialPlotProps): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useContainerSize(box, true);
+  const name = labelVariable(variable);
+  const valueTitle = variable.unit ? `${name} (${variable.unit})` : name;
+  const subject = (answer.variables.length === 1 && figureTitle(answer, figure)) || "";
+  const trials = useMemo(() => plottedTrials(answer, at), [answer, at]);
+  const { selected, props } = useRunPicker(`${subject || "Trials"} by ${name}`, trials, onOpen);
+  const widthPx = size?.width ?? 1;
+  const data = useMemo(
+    () => plotOf({ answer, at, trials, figure, widthPx, selected }),
+    [answer, at, trials, figure, widthPx, selected],
+  );
+  const caption = trials[selected ?? -1]?.caption;
+  return (
+    <figure>
+      <div ref={box} className="chart-slider advice-plot" {...props}>
+        {size !== null && (
+          <XyChart data={data} height={size.height} onPick={(id) => trials[id] && onOpen(trials[id])} />
+        )}
+      </div>
+      {caption !== undefined && <p className="floating chart-tooltip advice-caption">{caption}</p>}
+      <figcaption>{subject === "" ? valueTitle : `${subject} by ${valueTitle}`}</figcaption>
+    </figure>
+  );
+}
