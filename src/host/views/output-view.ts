@@ -5,7 +5,7 @@ import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import { resultsIn } from "../../analysis/run/results.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import { isTeamBesideService, readPrinted } from "../../platform/cluster/index.ts";
+import { readPrinted } from "../../platform/cluster/index.ts";
 import type { AssignsByView } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";
 
@@ -47,7 +47,7 @@ export function readOutput({ domain, world: { nodes } }: Run): string {
 
 function listServiceResults({ world, samples }: Run): AssignsByView["output"]["serviceResults"] {
   const sample = samples.at(-1);
-  if (sample === undefined || !isTeamBesideService(world.scenario)) return [];
+  if (sample === undefined || !world.scenario.hasTeamBesideService) return [];
   return resultsIn(world, sample)
     .filter(({ id }) => !TEAM_RESULT.test(id))
     .slice(0, SERVICE_RESULTS_MAX)
