@@ -1,7 +1,8 @@
-/** Chooses the points of one round of a search. */
+/** Chooses the points of one round of a search, with the sampler `auto`. */
 
 import { createPrng } from "../../engine/base/index.ts";
 import { nextOpenUnit } from "../../engine/numeric/index.ts";
+import { auto, type Space, type Trial } from "../../platform/mabeam/samplers/index.ts";
 import { placeOf, valueNear } from "./search-grid.ts";
 import type { Point } from "./search-plan.ts";
 import { isSamePoint } from "./search-ranges.ts";
@@ -10,44 +11,35 @@ import type { SearchPlan } from "./search-types.ts";
 import type { SweepValue } from "./sweep.ts";
 
 export const ROUNDS = 3;
-/** The points of a later round that lie anywhere. The others lie within `NEAR` of the best point, as a share of each scale. */
-const FAR_POINTS = 2;
-const NEAR = 0.25;
-const DRAWS_MAX = 30;
+/** A suggestion may round to a point that was tried. After so many of those, points are drawn at random. */
+const SUGGESTIONS_MAX = 2;
+const DRAWS_MAX = 50;
 
-/** New points: a Latin hypercube, which later rounds centre on the best point. A small space gives fewer, or none. */
-export function proposePoints(
-  plan: SearchPlan,
-  ranked: readonly RankedPoint[],
-  round: number,
-): readonly Point[] {
+/** New points. A small space gives fewer, or none. The sampler sees each point's rank, because the ranking has no single figure. */
+export function proposePoints(plan: SearchPlan, ranked: readonly RankedPoint[], round: number): readonly Point[] {
   const { variables } = plan;
   const count = 5 + 2 * variables.length;
   const source = createPrng("value search", plan.seeds.search, round);
-  const random = (): number => nextOpenUnit(source);
-  const best = round === 0 ? undefined : ranked.find(({ isGood }) => isGood)?.values;
+  const space: Space = variables.map(({ name, choices }) =>
+    choices ? { name, type: "choice", choices } : { name, type: "float", low: 0, high: 1 },
+  );
+  const trialOf = (point: Point, value: number | null): Trial => ({
+    place: variables.map((variable, axis) => placeOf(variable, point[axis] as SweepValue)),
+    state: value === null ? "running" : "complete",
+    value,
+  });
   const points: Point[] = [];
-  const isNew = (point: Point): boolean =>
-    [...points, ...ranked.map(({ values }) => values)].every((one) => !isSamePoint(one, point));
-  const hypercube = (size: number, centre?: Point): void => {
-    const cells = variables.map(() => {
-      const keys = Array.from({ length: size }, random);
-      return keys.map((key) => keys.filter((other) => other < key).length);
-    });
-    for (let at = 0; at < size; at++)
-      for (let draw = 0; draw < DRAWS_MAX; draw++) {
-        // A cell whose values have all been tried gives way to any cell, and at last to any place.
-        const point = variables.map((variable, axis) => {
-          const share = draw < 3 ? ((cells[axis]?.[at] ?? 0) + random()) / size : random();
-          if (centre === undefined || draw >= DRAWS_MAX / 2) return valueNear(variable, share);
-          return valueNear(variable, placeOf(variable, centre[axis] as SweepValue) + (2 * share - 1) * NEAR);
-        });
-        if (!isNew(point)) continue;
-        points.push(point);
-        break;
-      }
-  };
-  if (best !== undefined) hypercube(count - FAR_POINTS, best);
-  hypercube(best === undefined ? count : FAR_POINTS);
+  let repeats = 0;
+  while (points.length < count && repeats < DRAWS_MAX) {
+    const trials = [...ranked.map(({ values }, rank) => trialOf(values, rank)), ...points.map((one) => trialOf(one, null))];
+    const place =
+      repeats < SUGGESTIONS_MAX
+        ? auto.suggest(space, trials, source, 1 + ROUNDS * count)
+        : variables.map(() => nextOpenUnit(source));
+    const point = variables.map((variable, axis) => valueNear(variable, place[axis] as number));
+    const isNew = [...points, ...ranked.map(({ values }) => values)].every((one) => !isSamePoint(one, point));
+    if (isNew) points.push(point);
+    repeats = isNew ? 0 : repeats + 1;
+  }
   return points;
 }

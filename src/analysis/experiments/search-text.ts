@@ -107,16 +107,16 @@ function compareRows(
 ): { readonly isBetter: boolean; readonly what: string } | undefined {
   const [bad, otherBad] = [one.bad ?? 0, other.bad ?? 0];
   if (badTitle !== null && Math.abs(bad - otherBad) > noiseOf(Math.min(bad, otherBad)))
-    return { isBetter: bad < otherBad, what: `${bad < otherBad ? "fewer" : "more"} ${lowerFirst(badTitle)}` };
+    return { isBetter: bad < otherBad, what: lowerFirst(badTitle) };
   const [misses, otherMisses] = [one, other].map(({ trials }) =>
     trials.every(({ missed }) => missed.length > 0),
   );
   if (misses !== otherMisses)
-    return { isBetter: !misses, what: `${misses ? "more" : "fewer"} missed limits` };
+    return { isBetter: !misses, what: "objectives and limits" };
   if (tuned === null || one.tuned === null || other.tuned === null) return undefined;
   if (Math.abs(one.tuned - other.tuned) <= TUNED_TIE * Math.abs(other.tuned)) return undefined;
   const direction = one.tuned < other.tuned ? "lower" : "higher";
-  return { isBetter: direction === tuned.better, what: `a ${direction} ${lowerFirst(tuned.title)}` };
+  return { isBetter: direction === tuned.better, what: lowerFirst(tuned.title) };
 }
 
 function describeComparison(facts: Facts): string {
@@ -129,13 +129,13 @@ function describeComparison(facts: Facts): string {
   const gain = compareRows(facts, ranged, untuned);
   const own = compareRows(facts, ranged, fixed);
   const overall = gain
-    ? `The advice gave ${gain.what} than no tuning.`
+    ? `The advice did ${gain.isBetter ? "better" : "worse"} than no tuning on ${gain.what}.`
     : "The run’s own values did as well as the advice.";
   const agents =
     own === undefined
       ? "The agents add nothing to the best fixed values."
       : own.isBetter
-        ? `The agents improve on the best fixed values, with ${own.what}.`
-        : `The agents add nothing: they had ${own.what} than the best fixed values.`;
+        ? `The agents did better than the best fixed values on ${own.what}.`
+        : `The agents add nothing: the best fixed values did better on ${own.what}.`;
   return isUnusable(untuned) ? agents : `${overall} ${agents}`;
 }

@@ -162,3 +162,14 @@ test("--vary notes values that look like decimal commas, and runs them", async (
   ]);
   expect((await measure(`${QUEUE} --vary serviceMs=1,5 --seeds 1`)).stderr).not.toContain("commas");
 });
+
+test.each([
+  ["bottleneck", /no live variables to search/],
+  ["platform --with serving", /edition 1 has no live variables to search/],
+  ["platform --preset --vary nodes", /--search or --vary, not both/],
+  ["platform --preset --result sent", /--search or --result, not both/],
+  ["platform --preset --until 1s", /must last at least 4 s/],
+])("a search of %s is refused before any run", async (line, reason) => {
+  const { exitCode, stderr } = await measure(`${line} --search`);
+  expect([exitCode, stderr]).toEqual([2, expect.stringMatching(reason)]);
+});

@@ -46,11 +46,17 @@ export async function searchCommand(options: ParsedOptions): Promise<number> {
     hasPlan,
   });
   if (!plan.ok) return fail(plan.error);
+  const controller = new AbortController();
+  const interrupt = (): void => controller.abort();
+  // `npm run` passes on the signal that the terminal has sent to both, so it may come twice.
+  process.on("SIGINT", interrupt);
   if (typeof where !== "number") noteUnused(options, ["threads"], "with --nats");
   if (parameters[RANGES_PARAMETER.name])
     note("a search covers each variable's own limits, so ranges has no effect");
   for (const text of notesOf(run, [])) note(text);
-  const state = await searchUntilInterrupted(plan.value, where);
+  const state = await searchOn(plan.value, where, controller.signal).finally(() => {
+    if (!controller.signal.aborted) process.off("SIGINT", interrupt);
+  });
   const answer = answerSearch(plan.value, state);
   if (csvPath !== undefined) writeFileSync(csvPath, searchCsv(answer, state));
   const text = flags.has("json")
@@ -70,24 +76,19 @@ function exitCodeOf({ isComplete, advice, comparison }: SearchAnswer): number {
   return advice !== null && isSound ? 0 : 1;
 }
 
-async function searchUntilInterrupted(plan: SearchPlan, where: number | NatsServer): Promise<SearchState> {
+async function searchOn(plan: SearchPlan, where: number | NatsServer, signal: AbortSignal): Promise<SearchState> {
   // Even one job at a time gets a thread, because a run on this one would keep Ctrl-C waiting.
   const pool = createExperimentPool(startExperimentThread, typeof where === "number" ? where : 1);
   const runRound: RunRound =
     typeof where === "number"
       ? (jobs, hear) => Promise.all(jobs.map(async (job) => hear(job, await pool.run(job.order))))
       : runOnServer(plan, where);
-  const controller = new AbortController();
-  const interrupt = (): void => controller.abort();
   const line = startLine();
   const show = ({ stage, runs }: SearchState): void =>
     line.draw(() => `${stage}: ${pluralize(runs.length, "run")} finished`);
-  // `npm run` passes on the signal that the terminal has sent to both, so it may come twice.
-  process.on("SIGINT", interrupt);
   try {
-    return await runSearch(plan, runRound, show, controller.signal);
+    return await runSearch(plan, runRound, show, signal);
   } finally {
-    if (!controller.signal.aborted) process.off("SIGINT", interrupt);
     line.clear();
     pool.rest();
   }

@@ -23,6 +23,8 @@ for the rows generated and generated-interests:
 for the row services, whose baseline is tuning=off:
   --services A,B      of ${SERVICES.map(({ id }) => id).join(", ")}; all by default
   --no-invariants     as above
+for the row advice, which searches on --first-seed and compares on three later seeds:
+  --services A,B      as above
 for the row surges:
   --plans A,B         of ${SURGE_PLANS.map(({ id }) => id).join(", ")}; all by default`;
 

@@ -12,13 +12,14 @@ import {
   subtractHistogram,
   sumBy,
 } from "../../../engine/numeric/index.ts";
+import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import { readTuning, summarizePlatform } from "../../../platform/cluster/index.ts";
 import { type MetricReading, readMetrics } from "../../../platform/foundation/telemetry/index.ts";
 import type { Trial, Values } from "../../../platform/tuning/model/index.ts";
 import { loadCode } from "../../../user-code/load.ts";
 
 /** The digits are beside the point here, so the agents train little. */
-const LITTLE_TRAINING = { examplesPerTask: 16, trialEveryTasks: 1_000, taskEveryMs: 1_000 } as const;
+export const LITTLE_TRAINING = { examplesPerTask: 16, trialEveryTasks: 1_000, taskEveryMs: 1_000 } as const;
 const LAST_S = 10;
 
 interface ServiceOptions {
@@ -56,11 +57,19 @@ function latenciesOf(run: Run): Histogram {
     .reduce(mergeHistograms, EMPTY_HISTOGRAM);
 }
 
+export function openService(
+  service: string,
+  parameters: Parameters,
+  edit: (text: string) => string = String,
+): Promise<Scenario> {
+  const text = edit(readFileSync(`fixtures/tuning/services/${service}.ts`, "utf8"));
+  return openScenario(loadCode({ fileName: `${service}.ts`, text }), parameters);
+}
+
 export async function scoreService(options: ServiceOptions): Promise<ServiceScore> {
   const { service, seed, edition, seconds, tuning = "on", checks = true, edit = String } = options;
-  const text = edit(readFileSync(`fixtures/tuning/services/${service}.ts`, "utf8"));
   const parameters = { ...(options.parameters ?? LITTLE_TRAINING), edition, tuning };
-  const scenario = await openScenario(loadCode({ fileName: `${service}.ts`, text }), parameters);
+  const scenario = await openService(service, parameters, edit);
   const run = new Run({ ...settingsOf(scenario, { seed, parameters }), checks, isLean: true });
   run.advance((seconds - LAST_S) * SECOND_US, Infinity);
   const earlier = latenciesOf(run);

@@ -1,5 +1,6 @@
 /** Hyperparameter samplers, and benchmark functions with known optima. */
 
+export { auto } from "./auto.ts";
 export { checkSpace } from "./check-space.ts";
 export { OBJECTIVES } from "./functions.ts";
 export type { Standing } from "./gates.ts";

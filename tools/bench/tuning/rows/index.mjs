@@ -1,4 +1,5 @@
 // The rows of `npm run bench:tuning`. To add one, write a module that exports a `Row`, and list it here.
+import { advice } from "./advice.mjs";
 import { changingLoad } from "./changing-load.mjs";
 import { control } from "./control.mjs";
 import { faults } from "./faults.mjs";
@@ -48,6 +49,7 @@ export const ROWS = [
   generated,
   generatedInterests,
   services,
+  advice,
   optimum,
   solved,
   harm,

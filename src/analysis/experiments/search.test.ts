@@ -1,0 +1,247 @@
+// The search on made-up services, whose runs are functions of their values and seed. cli/measure/search.long.test.ts has real ones.
+
+import { describe, expect, test } from "vitest";
+import { createPrng, err, ok } from "../../engine/base/index.ts";
+import { nextOpenUnit } from "../../engine/numeric/index.ts";
+import { runSearch } from "./search.ts";
+import { answerSearch } from "./search-answer.ts";
+import { listGrid } from "./search-grid.ts";
+import { planSearch } from "./search-plan.ts";
+import { listCorners } from "./search-ranges.ts";
+import { searchCsv } from "./search-table.ts";
+
+const REQUESTS = 10_000;
+const UNTIL_US = 60e6;
+const SURGE = { action: { kind: "set_config", target: "network", path: "app.traffic", value: 5 }, factor: 5 };
+const REQUEST = { scenario: "s", parameters: {}, defects: [], inputs: [], untilUs: UNTIL_US, seed: 1 };
+
+function variable(name, current, domain) {
+  const whole = { current, isLog: false, isWhole: true, ...domain };
+  return { kind: "variable", name, setting: `app.${name}`, ...whole, grid: listGrid(whole), suggested: [] };
+}
+
+const size = variable("size", 3, { min: 1, max: 100 });
+const other = variable("other", 3, { min: 1, max: 100 });
+
+function planOf(variables, request = {}) {
+  const space = { variables, surge: SURGE, hasTuningSwitch: true };
+  return planSearch(space, { ...REQUEST, comparisonSeeds: 3, hasPlan: true, ...request }).value;
+}
+
+/** `service` gives a run's figures. The agents keep the values that they start with, and lose `agentsLose` more requests. */
+function replyOf(plan, service, { values, order }) {
+  const starts = order.parameters.ranges?.split("+").map((part) => part.split(":")[1]);
+  const point = plan.variables.map(
+    ({ grid, current }, at) => grid.find((value) => String(value) === starts?.[at]) ?? current,
+  );
+  const figures = service(...point, order.seed);
+  if (figures === undefined) return err("it crashed");
+  const { tuned = 1, cost, memory, total = REQUESTS, agentsLose = 0 } = figures;
+  const bad = figures.bad === null ? null : (figures.bad ?? 0) + (values[0] === null ? agentsLose : 0);
+  const hasLost = bad > (order.scoring.badMax ?? Infinity);
+  const limited = (id, title, value) => (value === undefined ? [] : [{ id, title, unit: "", value, limit: { atMost: 1 } }]);
+  const objective = { id: "objective/ok", title: "ok", objectiveTitle: "In time", limit: { atLeast: 95 } };
+  const results = [
+    ...(bad === null ? [] : [{ ...objective, value: 100 - (100 * bad) / total }]),
+    ...limited("constraint/cost", "Cost", cost),
+  ];
+  const levels = [
+    { id: "tuned/latency", title: "Latency", unit: "ms", isTuned: true, better: "lower", value: tuned },
+    ...limited("interest/memory", "Little memory", memory),
+  ];
+  const score = { bad, good: total - bad, total, errorBudget: total / 20, levels, hasLost, plan: [] };
+  const reachedUs = hasLost ? Math.round((UNTIL_US * order.scoring.badMax) / bad) : UNTIL_US;
+  return ok({ reachedUs, events: 1, results, score, violation: null, lost: [], missedInputs: [] });
+}
+
+async function search(variables, service, { request = {}, arrange = (jobs) => jobs } = {}) {
+  const plan = planOf(variables, request);
+  const state = await runSearch(plan, async (jobs, hear) => {
+    for (const job of arrange(jobs)) hear(job, replyOf(plan, service, job));
+  });
+  const answer = answerSearch(plan, state);
+  return { plan, state, ...answer, answer, range: answer.advice?.ranges[0] };
+}
+
+const valley = (value) => ({ bad: value < 20 || value > 60 ? 3_000 : 0, tuned: 100 + value });
+
+describe("the advice", () => {
+  test("starts near the best value, keeps off the cliff, and is compared on unused seeds", async () => {
+    const { range, advice, state, comparison, text } = await search([size], valley);
+    expect(range.start).toBeLessThan(30);
+    expect(range.min).toBeGreaterThanOrEqual(20);
+    expect(range.max).toBeGreaterThan(45);
+    expect(range.max).toBeLessThanOrEqual(60);
+    expect(advice).toMatchObject({ set: `ranges=size:${range.start}:${range.min}..${range.max}`, isConfirmed: true });
+    const seedsOf = (value) =>
+      state.runs.filter((run) => run.stage === "confirmation" && run.values[0] === value).map(({ seed }) => seed);
+    expect([range.min, range.start, range.max].map(seedsOf)).toEqual(Array(3).fill([2, 3]));
+    expect(comparison.map(({ policy, bad, trials }) => [policy, bad, trials.map(({ run }) => run.seed)])).toEqual([
+      ["untuned", 3_000, [4, 5, 6]],
+      ["agents", 3_000, [4, 5, 6]],
+      ["fixed", 0, [4, 5, 6]],
+      ["ranges", 0, [4, 5, 6]],
+    ]);
+    expect(text.verdict).toBe(
+      "The advice did better than no tuning on bad events. The agents add nothing to the best fixed values.",
+    );
+  });
+
+  test("does not depend on the order in which a round's runs finish", async () => {
+    const [forwards, backwards] = await Promise.all([
+      search([size], valley),
+      search([size], valley, { arrange: (jobs) => jobs.toReversed() }),
+    ]);
+    expect(backwards.state).toEqual(forwards.state);
+  });
+
+  test("leaves out values that fail only on a further seed", async () => {
+    const { range } = await search([size], (value, seed) => ({
+      bad: value < (seed === 3 ? 40 : 20) ? 400 : 0,
+      tuned: value,
+    }));
+    expect(range.min ?? range.start).toBeGreaterThanOrEqual(40);
+  });
+
+  test("has no corner that loses requests, though each variable alone could go there", async () => {
+    const diagonal = (a, b) => ({ bad: Math.abs(a - b) > 30 ? 2_000 : 0, tuned: 300 - a - b });
+    const { advice } = await search([size, other], diagonal);
+    const corners = listCorners(advice.ranges);
+    expect(corners.length).toBeGreaterThan(1);
+    expect(corners.filter(({ values }) => diagonal(...values).bad > 0)).toEqual([]);
+  });
+
+  test("keeps a constraint, even where breaking it would lose fewer requests", async () => {
+    const { range, advice } = await search([size], (value) => ({ bad: value > 50 ? 300 : 0, cost: value > 50 ? 0.5 : 2 }));
+    expect(range.min ?? range.start).toBeGreaterThan(50);
+    expect(advice.meetsLimits).toBe(true);
+  });
+
+  test("puts an interest's limit before the tuned metric", async () => {
+    const { range } = await search([size], (value) => ({ memory: value / 40, tuned: 200 - value }));
+    expect(range.start).toBeGreaterThan(25);
+    expect(range.max).toBeLessThanOrEqual(40);
+  });
+
+  test("says so if no value meets the objective, and is not fooled by one that answers hardly anything", async () => {
+    const { range, advice, text } = await search([size], (value) =>
+      value < 20 ? { bad: 500, total: 500 } : { bad: 6_000 + 50 * Math.abs(value - 50) },
+    );
+    expect(Math.abs(range.start - 50)).toBeLessThan(6);
+    expect(advice.meetsLimits).toBe(false);
+    expect(text.headline).toMatch(/^No tested value met all objectives and constraints; the best is size = \d+/);
+    expect(text.detail).toMatch(/^The best missed the objective “In time”\./);
+  });
+
+  test("is one value if only one is safe, and the run's own if no other is better", async () => {
+    const few = variable("size", 3, { min: 1, max: 8 });
+    const only = await search([few], (value) => ({ bad: value === 5 ? 0 : 900 }));
+    expect([only.advice.set, only.text.headline]).toEqual(["ranges=size:5", "Use size = 5, and do not tune it."]);
+    expect((await search([few], () => ({}))).advice.set).toBe("ranges=size:3:1..8");
+  });
+
+  test("is fixed values if the agents do harm within the ranges", async () => {
+    const { range, text } = await search([size], (value) => ({ ...valley(value), agentsLose: 200 }));
+    expect(range.min).toBeUndefined();
+    expect(text.detail).toContain("the agents did harm");
+  });
+
+  test("follows the tuned metric where no bad events are counted", async () => {
+    const { range, badTitle } = await search([size], (value) => ({ bad: null, tuned: 100 + 2 * Math.abs(value - 70) }));
+    expect(badTitle).toBeNull();
+    expect(range.min).toBeGreaterThan(55);
+    expect(range.max).toBeLessThan(85);
+  });
+
+  test("covers choices, booleans and fractions on a logarithmic scale", async () => {
+    const variables = [
+      variable("policy", "fifo", { choices: ["fifo", "lru", "lfu"] }),
+      variable("eager", false, { choices: [false, true] }),
+      variable("rate", 0.5, { min: 0.0001, max: 1, isWhole: false, isLog: true }),
+    ];
+    const { advice } = await search(variables, (policy, eager, rate) => ({
+      bad: 1_000 * (Number(policy === "fifo") + Number(!eager) + Number(rate > 0.02)),
+    }));
+    expect(advice.set).toMatch(/^ranges=policy:l[rf]u(:lru\/lfu)?\+eager:true\+rate:0\.0/);
+    expect(advice.ranges[2].max).toBeLessThanOrEqual(0.02);
+  });
+
+  test("is absent if every run fails, with the cause", async () => {
+    const { advice, text, comparison } = await search([size], () => undefined);
+    expect([advice, comparison, text.headline]).toEqual([null, [], "No tested value gave a usable run."]);
+    expect(text.detail).toContain("failed: it crashed");
+  });
+});
+
+test.each([1, 2, 3, 5])("on erratic services of %i variables, the budget and the constraints hold", async (count) => {
+  const variables = Array.from({ length: count }, (_, at) => variable(`v${at}`, 3, { min: 1, max: 100 }));
+  for (let service = 0; service < (count > 2 ? 2 : 8); service++) {
+    const { plan, state, advice, trials } = await search(variables, (...given) => {
+      const source = createPrng("erratic", service, ...given);
+      const [bad, cost, tuned] = [1, 2, 3].map(() => nextOpenUnit(source));
+      return { bad: bad < 0.7 ? 0 : 2_000 * bad, cost: cost * (1.1 + service), tuned };
+    });
+    expect(plan.budget).toBe(30 + 10 * count);
+    expect(state.runs.filter(({ stage }) => stage !== "comparison").length).toBeLessThanOrEqual(plan.budget);
+    const isMeeting = (values) =>
+      trials.every(
+        ({ run, missed, verdict }) => run.values.join() !== values.join() || (missed.length === 0 && verdict !== "stopped"),
+      );
+    const starts = advice.ranges.map(({ start }) => start);
+    expect(isMeeting(starts)).toBe(trials.some(({ run }) => isMeeting(run.values)));
+  }
+});
+
+test("a trial is stopped against the earlier rounds, and the CSV has every run", async () => {
+  const { trials, answer, state } = await search([size], valley);
+  expect(trials[0].run.order.scoring).toEqual({});
+  expect(trials.findLast(({ run }) => run.stage === "search").run.order.scoring.badMax).toBe(50);
+  expect(trials.some(({ verdict }) => verdict === "stopped")).toBe(true);
+  const lines = searchCsv(answer, state).trim().split(/\r?\n/);
+  expect(lines).toHaveLength(1 + state.runs.length);
+  expect(lines[1]).toMatch(/^search,fixed,3,1,3000,103,worse,In time,60,70,/);
+});
+
+test("stopping keeps the runs that have finished, though others never do", async () => {
+  const [plan, controller] = [planOf([size]), new AbortController()];
+  const state = await runSearch(
+    plan,
+    (jobs, hear) => {
+      for (const job of jobs.slice(0, 4)) hear(job, replyOf(plan, valley, job));
+      if (jobs.length === 1) return Promise.resolve();
+      controller.abort();
+      hear(jobs[4], err("The experiment was stopped."));
+      return new Promise(() => undefined);
+    },
+    undefined,
+    controller.signal,
+  );
+  const { isComplete, trials, advice, text } = answerSearch(plan, state);
+  expect([isComplete, trials.length, advice.isConfirmed]).toEqual([false, 5, false]);
+  expect(text.headline).toMatch(/^The best so far is size = \d+, which is not yet confirmed\.$/);
+});
+
+describe("the plan", () => {
+  test("adds the surge only to a run without a plan, and the answer names it", async () => {
+    expect(planOf([size]).run.inputs).toEqual([]);
+    const { plan, text } = await search([size], valley, { request: { hasPlan: false } });
+    expect(plan.run.inputs).toEqual([{ atUs: 15e6, action: SURGE.action }]);
+    expect(text.detail).toMatch(/5 times the normal traffic from 15\ss on\. The search added this surge/);
+  });
+
+  test("leaves out the run's own ranges, and its changes of a variable", () => {
+    const change = { atUs: 2e6, action: { ...SURGE.action, path: "app.size" } };
+    const kept = { atUs: 3e6, action: SURGE.action };
+    const { run, leftOut } = planOf([size], { inputs: [change, kept], parameters: { ranges: "size:4" } });
+    expect([run.inputs, run.parameters, leftOut]).toEqual([[kept], {}, [change]]);
+  });
+});
+
+test("a grid has round values within the limits, and finds the few that are valid", () => {
+  const fractions = listGrid({ current: 0.123, min: -1, max: 1, isLog: false });
+  expect(fractions).toEqual(expect.arrayContaining([-1, 0, 0.123, 0.5, 1]));
+  expect(fractions.filter((value) => Math.abs(value) > 1 || String(value).length > 6)).toEqual([]);
+  const domain = { current: 8, min: 1, max: 5_000, isWhole: true, isLog: false };
+  const powers = listGrid(domain, (value) => (value & (value - 1)) === 0);
+  expect(powers).toEqual(Array.from({ length: 13 }, (_, exponent) => 2 ** exponent));
+});
