@@ -16,7 +16,11 @@ const SUGGESTIONS_MAX = 2;
 const DRAWS_MAX = 50;
 
 /** New points. A small space gives fewer, or none. The sampler sees each point's rank, because the ranking has no single figure. */
-export function proposePoints(plan: SearchPlan, ranked: readonly RankedPoint[], round: number): readonly Point[] {
+export function proposePoints(
+  plan: SearchPlan,
+  ranked: readonly RankedPoint[],
+  round: number,
+): readonly Point[] {
   const { variables } = plan;
   const count = 5 + 2 * variables.length;
   const source = createPrng("value search", plan.seeds.search, round);
@@ -31,7 +35,10 @@ export function proposePoints(plan: SearchPlan, ranked: readonly RankedPoint[], 
   const points: Point[] = [];
   let repeats = 0;
   while (points.length < count && repeats < DRAWS_MAX) {
-    const trials = [...ranked.map(({ values }, rank) => trialOf(values, rank)), ...points.map((one) => trialOf(one, null))];
+    const trials = [
+      ...ranked.map(({ values }, rank) => trialOf(values, rank)),
+      ...points.map((one) => trialOf(one, null)),
+    ];
     const place =
       repeats < SUGGESTIONS_MAX
         ? auto.suggest(space, trials, source, 1 + ROUNDS * count)

@@ -21,7 +21,7 @@ export type Point = readonly SweepValue[];
  * Runs of a search with its confirmation, to which each variable adds ten. The comparison is extra.
  * @limit Sweeps
  */
-export const SEARCH_RUNS_BASE = 30;
+const SEARCH_RUNS_BASE = 30;
 const RUNS_PER_VARIABLE = 10;
 const CONFIRMATION_SEEDS = 2;
 /** In a shorter run, the cluster has hardly started. */

@@ -111,8 +111,7 @@ function compareRows(
   const [misses, otherMisses] = [one, other].map(({ trials }) =>
     trials.every(({ missed }) => missed.length > 0),
   );
-  if (misses !== otherMisses)
-    return { isBetter: !misses, what: "objectives and limits" };
+  if (misses !== otherMisses) return { isBetter: !misses, what: "objectives and limits" };
   if (tuned === null || one.tuned === null || other.tuned === null) return undefined;
   if (Math.abs(one.tuned - other.tuned) <= TUNED_TIE * Math.abs(other.tuned)) return undefined;
   const direction = one.tuned < other.tuned ? "lower" : "higher";

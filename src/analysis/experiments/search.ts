@@ -7,27 +7,12 @@
  * - The search and its confirmation take at most `plan.budget` runs.
  */
 
-import type { Result } from "../../engine/base/index.ts";
 import { hasOneValue, type VariableRange } from "../../platform/tuning/model/index.ts";
-import type { ExperimentOutcome } from "./order.ts";
 import { proposePoints, ROUNDS } from "./search-candidates.ts";
 import { agentsJob, fixedJob, fixedRanges, initialPoint, type Point } from "./search-plan.ts";
 import { chooseStart, findSafest, growRanges, isSamePoint, listCorners } from "./search-ranges.ts";
 import { type RankedPoint, rankPoints, scoreRun, stopRuleOn } from "./search-ranking.ts";
 import type { SearchJob, SearchPlan, SearchRun, SearchState } from "./search-types.ts";
-import { sweepRunOf } from "./sweep-runs.ts";
-
-/** Runs the jobs of one round, in any order, and calls `hear` for each. */
-export type RunRound = (
-  jobs: readonly SearchJob[],
-  hear: (job: SearchJob, reply: Result<ExperimentOutcome>) => void,
-) => Promise<unknown>;
-
-/** The part of an `AbortSignal` that a search needs. This layer has no types of the host. */
-interface StopSignal {
-  readonly aborted: boolean;
-  addEventListener(type: "abort", listener: () => void): void;
-}
 
 /** Yields the jobs of each round. The `runs` that its function was given have their results when it resumes. */
 type Steps<Value> = Generator<readonly SearchJob[], Value, undefined>;
@@ -37,39 +22,8 @@ const EXTRA_STARTS = 2;
 /** Up to this many corners are each run on both further seeds. More alternate, which still puts each end on both. */
 const FEW_CORNERS = 4;
 
-/** Once `signal` aborts, the search ends at once, with the runs that have finished. */
-export async function runSearch(
-  plan: SearchPlan,
-  runRound: RunRound,
-  onState: (state: SearchState) => void = () => undefined,
-  signal?: StopSignal,
-): Promise<SearchState> {
-  const runs: SearchRun[] = [];
-  let state: SearchState = { runs: [], stage: "search", ranges: null, didAgentsHarm: false };
-  const update = (change: Partial<SearchState>): void => {
-    state = { ...state, ...change };
-    onState(state);
-  };
-  const aborted = new Promise<void>((resolve) => signal?.addEventListener("abort", resolve));
-  for (const jobs of searchSteps(plan, runs, update)) {
-    if (signal?.aborted) return state;
-    if (jobs.length === 0) continue;
-    const finished = new Map<SearchJob, SearchRun>();
-    const inOrder = (): readonly SearchRun[] => jobs.flatMap((job) => finished.get(job) ?? []);
-    const round = runRound(jobs, (job, reply) => {
-      if (signal?.aborted) return;
-      finished.set(job, { ...job, ...sweepRunOf(job, reply) });
-      update({ runs: [...runs, ...inOrder()] });
-    });
-    await Promise.race([round, aborted]);
-    if (finished.size < jobs.length) return state;
-    runs.push(...inOrder());
-  }
-  update({ stage: "done" });
-  return state;
-}
-
-function* searchSteps(
+/** The rounds of a search. `update` hears of each new stage. */
+export function* searchSteps(
   plan: SearchPlan,
   runs: readonly SearchRun[],
   update: (change: Partial<SearchState>) => void,

@@ -2,7 +2,6 @@
 
 import { writeFileSync } from "node:fs";
 import type { ExperimentOutcome } from "../../analysis/experiments/order.ts";
-import { type RunRound, runSearch } from "../../analysis/experiments/search.ts";
 import { answerSearch } from "../../analysis/experiments/search-answer.ts";
 import { planSearch } from "../../analysis/experiments/search-plan.ts";
 import { readSearchSpace } from "../../analysis/experiments/search-space.ts";
@@ -15,6 +14,7 @@ import type { NatsServer } from "../../host/node/nats-options.ts";
 import { startLine } from "../../host/node/progress.ts";
 import { readResources } from "../../host/node/resources.ts";
 import { fail, note, noteUnused, type ParsedOptions } from "../../host/node/subcommand.ts";
+import { type RunRound, runSearch } from "../../host/run-search.ts";
 import { RANGES_PARAMETER } from "../../platform/tuning/model/index.ts";
 import { startExperimentThread } from "../experiments/threads.ts";
 import { runOnWorkers } from "../nats/remote.ts";
@@ -76,7 +76,11 @@ function exitCodeOf({ isComplete, advice, comparison }: SearchAnswer): number {
   return advice !== null && isSound ? 0 : 1;
 }
 
-async function searchOn(plan: SearchPlan, where: number | NatsServer, signal: AbortSignal): Promise<SearchState> {
+async function searchOn(
+  plan: SearchPlan,
+  where: number | NatsServer,
+  signal: AbortSignal,
+): Promise<SearchState> {
   // Even one job at a time gets a thread, because a run on this one would keep Ctrl-C waiting.
   const pool = createExperimentPool(startExperimentThread, typeof where === "number" ? where : 1);
   const runRound: RunRound =

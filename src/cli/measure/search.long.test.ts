@@ -3,9 +3,9 @@
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { runBinary, spawnBinary } from "../../dev/testkit/binary.ts";
 import { searchService } from "../../dev/testkit/sim/searched-service.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 
 const MIXED = "fixtures/tuning/mixed-variables.ts --until 4s";
 
@@ -28,9 +28,13 @@ test("a choice, a boolean and a fraction get the same advice on any number of th
 });
 
 test("Ctrl-C prints the runs that have finished, and exits with 130", async () => {
-  const child = spawnBinary("measure examples/request-service.ts --search --until 600s --set ranges=workers:4 --json");
+  const child = spawnBinary(
+    "measure examples/request-service.ts --search --until 600s --set ranges=workers:4 --json",
+  );
   // The command listens for the signal before it prints this note.
-  await new Promise((noted) => child.stderr.on("data", (data) => /ranges has no effect/.test(data) && noted(0)));
+  await new Promise((noted) =>
+    child.stderr.on("data", (data) => /ranges has no effect/.test(data) && noted(0)),
+  );
   child.kill("SIGINT");
   const [stdout, [exitCode]] = await Promise.all([text(child.stdout), once(child, "close")]);
   expect([exitCode, JSON.parse(stdout)]).toMatchObject([130, { isComplete: false, surge: { factor: 5 } }]);
@@ -39,9 +43,17 @@ test("Ctrl-C prints the runs that have finished, and exits with 130", async () =
 test.each([
   { service: "pool", seconds: 20, from: 4, to: 6 },
   { service: "retries", seconds: 80, from: 1, to: 3 },
-])("the advice for $service is no worse than no tuning on unused seeds", async ({ from, to, ...options }) => {
-  const { answer, runs, budget, isHarmless } = await searchService({ ...options, seed: 1, edition: NEWEST_EDITION });
-  expect([isHarmless, runs <= budget]).toEqual([[true, true, true], true]);
-  const [{ start, min = start, max = start }] = answer.advice.ranges;
-  expect([min >= from, max <= to], answer.advice.set).toEqual([true, true]);
-}, 600_000);
+])(
+  "the advice for $service is no worse than no tuning on unused seeds",
+  async ({ from, to, ...options }) => {
+    const { answer, runs, budget, isHarmless } = await searchService({
+      ...options,
+      seed: 1,
+      edition: NEWEST_EDITION,
+    });
+    expect([isHarmless, runs <= budget]).toEqual([[true, true, true], true]);
+    const [{ start, min = start, max = start }] = answer.advice.ranges;
+    expect([min >= from, max <= to], answer.advice.set).toEqual([true, true]);
+  },
+  600_000,
+);

@@ -1,7 +1,6 @@
 /** Searches a service of `fixtures/tuning/services` for good values, as `measure --search` does under an empty plan. */
 
 import type { TrialOrder, TrialOutcome } from "../../../analysis/experiments/order.ts";
-import { runSearch } from "../../../analysis/experiments/search.ts";
 import { answerSearch } from "../../../analysis/experiments/search-answer.ts";
 import { planSearch } from "../../../analysis/experiments/search-plan.ts";
 import { readSearchSpace } from "../../../analysis/experiments/search-space.ts";
@@ -9,6 +8,7 @@ import type { SearchAnswer } from "../../../analysis/experiments/search-types.ts
 import { openTrial } from "../../../analysis/experiments/trial.ts";
 import { orThrow, settingsOf } from "../../../api/options.ts";
 import { ok, SECOND_US } from "../../../engine/base/index.ts";
+import { runSearch } from "../../../host/run-search.ts";
 import { LITTLE_TRAINING, openService } from "./tuned-service.ts";
 
 interface SearchOptions {
@@ -44,8 +44,17 @@ export async function searchService(
   run: typeof runServiceTrial = runServiceTrial,
 ): Promise<SearchedService> {
   const parameters = { ...LITTLE_TRAINING, edition };
-  const { scenario, resources = {} } = settingsOf(await openService(service, parameters), { seed, parameters });
-  const request = { scenario: scenario.id, parameters, defects: [], inputs: [], untilUs: seconds * SECOND_US };
+  const { scenario, resources = {} } = settingsOf(await openService(service, parameters), {
+    seed,
+    parameters,
+  });
+  const request = {
+    scenario: scenario.id,
+    parameters,
+    defects: [],
+    inputs: [],
+    untilUs: seconds * SECOND_US,
+  };
   const space = orThrow(readSearchSpace(scenario, parameters, resources));
   const plan = orThrow(planSearch(space, { ...request, seed, comparisonSeeds: 3, hasPlan: true }));
   const state = await runSearch(plan, (jobs, hear) =>
@@ -55,7 +64,11 @@ export async function searchService(
   const [untuned, , , advised] = answer.comparison.map(({ trials }) => trials);
   const isHarmless = plan.seeds.comparison.map((_, at) => {
     const [without, own] = [untuned?.[at]?.bad ?? 0, advised?.[at]];
-    return own !== undefined && own.verdict !== "unusable" && (own.bad ?? 0) <= without + Math.max(50, without / 10);
+    return (
+      own !== undefined &&
+      own.verdict !== "unusable" &&
+      (own.bad ?? 0) <= without + Math.max(50, without / 10)
+    );
   });
   const runs = state.runs.filter(({ stage }) => stage !== "comparison").length;
   return { answer, runs, budget: plan.budget, isHarmless };

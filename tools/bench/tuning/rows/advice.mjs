@@ -17,7 +17,9 @@ export const advice = {
         { service, seed, edition, seconds: 120 },
         (job) => run(runServiceTrial, job),
       );
-      console.log(`${service}: ${answer.advice?.set ?? "no advice"}, after ${runs} of at most ${budget} runs`);
+      console.log(
+        `${service}: ${answer.advice?.set ?? "no advice"}, after ${runs} of at most ${budget} runs`,
+      );
       printTable(
         answer.comparison.map(({ title, trials, tuned }) => ({
           policy: title,

@@ -1,14 +1,14 @@
 // The search on made-up services, whose runs are functions of their values and seed. cli/measure/search.long.test.ts has real ones.
 
 import { describe, expect, test } from "vitest";
-import { createPrng, err, ok } from "../../engine/base/index.ts";
-import { nextOpenUnit } from "../../engine/numeric/index.ts";
-import { runSearch } from "./search.ts";
-import { answerSearch } from "./search-answer.ts";
-import { listGrid } from "./search-grid.ts";
-import { planSearch } from "./search-plan.ts";
-import { listCorners } from "./search-ranges.ts";
-import { searchCsv } from "./search-table.ts";
+import { answerSearch } from "../analysis/experiments/search-answer.ts";
+import { listGrid } from "../analysis/experiments/search-grid.ts";
+import { planSearch } from "../analysis/experiments/search-plan.ts";
+import { listCorners } from "../analysis/experiments/search-ranges.ts";
+import { searchCsv } from "../analysis/experiments/search-table.ts";
+import { createPrng, err, ok } from "../engine/base/index.ts";
+import { nextOpenUnit } from "../engine/numeric/index.ts";
+import { runSearch } from "./run-search.ts";
 
 const REQUESTS = 10_000;
 const UNTIL_US = 60e6;
@@ -39,7 +39,8 @@ function replyOf(plan, service, { values, order }) {
   const { tuned = 1, cost, memory, total = REQUESTS, agentsLose = 0 } = figures;
   const bad = figures.bad === null ? null : (figures.bad ?? 0) + (values[0] === null ? agentsLose : 0);
   const hasLost = bad > (order.scoring.badMax ?? Infinity);
-  const limited = (id, title, value) => (value === undefined ? [] : [{ id, title, unit: "", value, limit: { atMost: 1 } }]);
+  const limited = (id, title, value) =>
+    value === undefined ? [] : [{ id, title, unit: "", value, limit: { atMost: 1 } }];
   const objective = { id: "objective/ok", title: "ok", objectiveTitle: "In time", limit: { atLeast: 95 } };
   const results = [
     ...(bad === null ? [] : [{ ...objective, value: 100 - (100 * bad) / total }]),
@@ -72,11 +73,18 @@ describe("the advice", () => {
     expect(range.min).toBeGreaterThanOrEqual(20);
     expect(range.max).toBeGreaterThan(45);
     expect(range.max).toBeLessThanOrEqual(60);
-    expect(advice).toMatchObject({ set: `ranges=size:${range.start}:${range.min}..${range.max}`, isConfirmed: true });
+    expect(advice).toMatchObject({
+      set: `ranges=size:${range.start}:${range.min}..${range.max}`,
+      isConfirmed: true,
+    });
     const seedsOf = (value) =>
-      state.runs.filter((run) => run.stage === "confirmation" && run.values[0] === value).map(({ seed }) => seed);
+      state.runs
+        .filter((run) => run.stage === "confirmation" && run.values[0] === value)
+        .map(({ seed }) => seed);
     expect([range.min, range.start, range.max].map(seedsOf)).toEqual(Array(3).fill([2, 3]));
-    expect(comparison.map(({ policy, bad, trials }) => [policy, bad, trials.map(({ run }) => run.seed)])).toEqual([
+    expect(
+      comparison.map(({ policy, bad, trials }) => [policy, bad, trials.map(({ run }) => run.seed)]),
+    ).toEqual([
       ["untuned", 3_000, [4, 5, 6]],
       ["agents", 3_000, [4, 5, 6]],
       ["fixed", 0, [4, 5, 6]],
@@ -112,7 +120,10 @@ describe("the advice", () => {
   });
 
   test("keeps a constraint, even where breaking it would lose fewer requests", async () => {
-    const { range, advice } = await search([size], (value) => ({ bad: value > 50 ? 300 : 0, cost: value > 50 ? 0.5 : 2 }));
+    const { range, advice } = await search([size], (value) => ({
+      bad: value > 50 ? 300 : 0,
+      cost: value > 50 ? 0.5 : 2,
+    }));
     expect(range.min ?? range.start).toBeGreaterThan(50);
     expect(advice.meetsLimits).toBe(true);
   });
@@ -129,14 +140,19 @@ describe("the advice", () => {
     );
     expect(Math.abs(range.start - 50)).toBeLessThan(6);
     expect(advice.meetsLimits).toBe(false);
-    expect(text.headline).toMatch(/^No tested value met all objectives and constraints; the best is size = \d+/);
+    expect(text.headline).toMatch(
+      /^No tested value met all objectives and constraints; the best is size = \d+/,
+    );
     expect(text.detail).toMatch(/^The best missed the objective “In time”\./);
   });
 
   test("is one value if only one is safe, and the run's own if no other is better", async () => {
     const few = variable("size", 3, { min: 1, max: 8 });
     const only = await search([few], (value) => ({ bad: value === 5 ? 0 : 900 }));
-    expect([only.advice.set, only.text.headline]).toEqual(["ranges=size:5", "Use size = 5, and do not tune it."]);
+    expect([only.advice.set, only.text.headline]).toEqual([
+      "ranges=size:5",
+      "Use size = 5, and do not tune it.",
+    ]);
     expect((await search([few], () => ({}))).advice.set).toBe("ranges=size:3:1..8");
   });
 
@@ -147,7 +163,10 @@ describe("the advice", () => {
   });
 
   test("follows the tuned metric where no bad events are counted", async () => {
-    const { range, badTitle } = await search([size], (value) => ({ bad: null, tuned: 100 + 2 * Math.abs(value - 70) }));
+    const { range, badTitle } = await search([size], (value) => ({
+      bad: null,
+      tuned: 100 + 2 * Math.abs(value - 70),
+    }));
     expect(badTitle).toBeNull();
     expect(range.min).toBeGreaterThan(55);
     expect(range.max).toBeLessThan(85);
@@ -173,24 +192,30 @@ describe("the advice", () => {
   });
 });
 
-test.each([1, 2, 3, 5])("on erratic services of %i variables, the budget and the constraints hold", async (count) => {
-  const variables = Array.from({ length: count }, (_, at) => variable(`v${at}`, 3, { min: 1, max: 100 }));
-  for (let service = 0; service < (count > 2 ? 2 : 8); service++) {
-    const { plan, state, advice, trials } = await search(variables, (...given) => {
-      const source = createPrng("erratic", service, ...given);
-      const [bad, cost, tuned] = [1, 2, 3].map(() => nextOpenUnit(source));
-      return { bad: bad < 0.7 ? 0 : 2_000 * bad, cost: cost * (1.1 + service), tuned };
-    });
-    expect(plan.budget).toBe(30 + 10 * count);
-    expect(state.runs.filter(({ stage }) => stage !== "comparison").length).toBeLessThanOrEqual(plan.budget);
-    const isMeeting = (values) =>
-      trials.every(
-        ({ run, missed, verdict }) => run.values.join() !== values.join() || (missed.length === 0 && verdict !== "stopped"),
+test.each([1, 2, 3, 5])(
+  "on erratic services of %i variables, the budget and the constraints hold",
+  async (count) => {
+    const variables = Array.from({ length: count }, (_, at) => variable(`v${at}`, 3, { min: 1, max: 100 }));
+    for (let service = 0; service < (count > 2 ? 2 : 8); service++) {
+      const { plan, state, advice, trials } = await search(variables, (...given) => {
+        const source = createPrng("erratic", service, ...given);
+        const [bad, cost, tuned] = [1, 2, 3].map(() => nextOpenUnit(source));
+        return { bad: bad < 0.7 ? 0 : 2_000 * bad, cost: cost * (1.1 + service), tuned };
+      });
+      expect(plan.budget).toBe(30 + 10 * count);
+      expect(state.runs.filter(({ stage }) => stage !== "comparison").length).toBeLessThanOrEqual(
+        plan.budget,
       );
-    const starts = advice.ranges.map(({ start }) => start);
-    expect(isMeeting(starts)).toBe(trials.some(({ run }) => isMeeting(run.values)));
-  }
-});
+      const isMeeting = (values) =>
+        trials.every(
+          ({ run, missed, verdict }) =>
+            run.values.join() !== values.join() || (missed.length === 0 && verdict !== "stopped"),
+        );
+      const starts = advice.ranges.map(({ start }) => start);
+      expect(isMeeting(starts)).toBe(trials.some(({ run }) => isMeeting(run.values)));
+    }
+  },
+);
 
 test("a trial is stopped against the earlier rounds, and the CSV has every run", async () => {
   const { trials, answer, state } = await search([size], valley);
