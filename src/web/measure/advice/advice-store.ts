@@ -1,8 +1,8 @@
 /** Runs and stores the newest search. It goes on while another page or one of its runs is open, and its results stay until the next search. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { runSearch } from "../../../analysis/experiments/search.ts";
 import type { SearchPlan, SearchState } from "../../../analysis/experiments/search-types.ts";
+import { runSearch } from "../../../host/run-search.ts";
 import { openPool } from "../sweep/sweep-store.ts";
 
 export interface StartedSearch {
