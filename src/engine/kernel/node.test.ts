@@ -155,6 +155,12 @@ describe("messages", () => {
     expect(node.processCount).toBe(0);
     expect(exitReasons(node)).toEqual(["normal", ["badarg", "$stack"]]);
   });
+
+  test("to undefined raises badarg in the sender", () => {
+    const { node } = world({ main: (ctx: Context) => ctx.send(undefined as never, "x") });
+    runAll(node);
+    expect(exitReasons(node)).toEqual([["badarg", "$stack"]]);
+  });
 });
 
 describe("links and monitors", () => {

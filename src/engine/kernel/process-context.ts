@@ -78,7 +78,8 @@ export class NodeContext extends TableContext implements Context {
 
   send(to: Address, message: Term): void {
     const node = this.home;
-    if (typeof to === "string") this.sendToName(to, message);
+    // A user's code can pass a field that is missing. It then raises `badarg`, as for an unknown name.
+    if (typeof to === "string" || to === undefined) this.sendToName(to, message);
     else if (!isReplaying(node)) node.emit(SIGNAL.message, to, message);
   }
 
