@@ -65,8 +65,8 @@ const step: Agent["step"] = (lab, { round, open }: State) => {
   for (const order of orders) lab.record("ordered", order);
   for (const { id, giver, recipient, amount } of [...open, ...orders])
     lab.send(giver, ["give", id, recipient, amount]);
-  const asked = lab.nowMs() < AUDIT_MS ? [lab.random.pick(TRADERS)] : TRADERS;
-  for (const trader of asked) lab.send(trader, "balance");
+  const sampled = orders.length + open.length > 0 ? [lab.random.pick(TRADERS)] : [];
+  for (const trader of lab.nowMs() < AUDIT_MS ? sampled : TRADERS) lab.send(trader, "balance");
   return { round: round + 1, open: [...open, ...orders] };
 };
 

@@ -1,6 +1,7 @@
 /** The Agents page of a user's own team: a picture of the agents, their results and one field over time, and the selected agent's messages. */
 
 import { type CSSProperties, memo, type ReactNode, use } from "react";
+import { isLabRun } from "../../../../host/user-code.ts";
 import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { NextMessageButton } from "../../../../web/figures/next-message-button.tsx";
 import { openTemplate } from "../../../../web/menus/templates.ts";
@@ -96,6 +97,8 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
   const { data } = assigns;
   const push = usePush(props);
   const invariants = useRun((run) => run.invariants);
+  // The bar above a lab's run already tells the failure.
+  const isLab = useRun((run) => isLabRun(run.parameters)) === true;
   const failure = failureText(data?.mistake ?? null, use(ReadOnlyRun)?.invariants ?? invariants ?? {});
   const record = useRecord(data, props.playing) ?? data;
   if (data === null || record === null) return <NoTeam />;
@@ -106,7 +109,7 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
         <PageIntro text={describeMoment(data)}>
           <FaultButtons {...{ offers, act }} />
         </PageIntro>
-        {failure !== undefined && (
+        {failure !== undefined && !isLab && (
           <p className="callout callout-danger team-failure page-violation" role="alert">
             {failure}
           </p>
