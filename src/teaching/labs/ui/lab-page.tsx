@@ -92,11 +92,9 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
           />
           {shown?.failure && checked && (
             <FailureCard
-              stage={shown}
-              failure={shown.failure}
+              {...{ stage: shown, failure: shown.failure, hasAgent: info.hasAgent }}
               files={{ lab: lab.file, solution: { fileName, text: checked.code } }}
               changedStages={isSameLab ? undefined : info.stages}
-              hasAgent={info.hasAgent}
               onHints={info.hints.length > 0 ? goToHints : undefined}
             />
           )}
