@@ -1,5 +1,6 @@
 /** Public API: the built-in multi-agent platform with the user's features and voting policy. */
 
+import { TEAM_READER } from "../analysis/incident/team-series.ts";
 import { platformPreset } from "../catalog/builders/platform.ts";
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import { nearestName } from "../engine/base/index.ts";
@@ -89,6 +90,7 @@ export function definePlatform(definition: PlatformDefinition): Scenario {
         "Your service runs on simulated machines, where agents try better settings and vote on each change.",
     }),
     ...(hasOwnTeam && {
+      teamReader: TEAM_READER,
       summary: "Your agents run on simulated machines, where they can crash and lose messages.",
     }),
     requiredFeatures,

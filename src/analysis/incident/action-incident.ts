@@ -12,7 +12,6 @@ import type { FollowedAction, History } from "./history.ts";
 import { readImpact } from "./impact.ts";
 import { actionTarget, findResponse, type Incident, type Response } from "./incident.ts";
 import { judge, repairedUsOf } from "./status.ts";
-import { followTeam } from "./team-changes.ts";
 import { followAgents, type Reaction } from "./tuning-responses.ts";
 
 export function readActionIncident(whole: History, { action, cure, overUs }: Member): Incident {
@@ -83,7 +82,12 @@ function addTeam(
   harmEndUs: number | undefined,
 ): Reaction {
   if (harmEndUs === undefined || request.changedUs === undefined) return request;
-  const team = followTeam(run, proposals, { sinceUs: request.changedUs, untilUs, harmEndUs, retunes: null });
+  const team = run.world.scenario.teamReader?.follow(run, proposals, {
+    sinceUs: request.changedUs,
+    untilUs,
+    harmEndUs,
+    retunes: null,
+  });
   return team ? { ...request, responses: [...request.responses, ...team.responses] } : request;
 }
 

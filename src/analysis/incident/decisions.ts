@@ -20,6 +20,14 @@ import { trialTimesIn } from "../tuning/trial-times.ts";
 import { variableWords } from "../tuning/variable-wording.ts";
 import { countedBallots, decidingRule, isAccepted } from "../tuning/vote-wording.ts";
 import type { Change, Decision, Effect, ResponseOf } from "./incident.ts";
+import type { TEAM_READER } from "./team-series.ts";
+
+declare module "../../engine/world/scenario.ts" {
+  interface Scenario {
+    /** Present with a user's own team. It reads the team's part in incidents. */
+    readonly teamReader?: typeof TEAM_READER;
+  }
+}
 
 /** The replicated state holds no times, so they come from the run's scoreboard. */
 export interface TimedProposal {

@@ -8,7 +8,6 @@ import type { Run } from "../run/run.ts";
 import { changesOf, readLiveTrials, type TimedProposal } from "./decisions.ts";
 import { endUsOf, type Harm } from "./harm.ts";
 import type { Cause } from "./incident.ts";
-import { listSteps } from "./team-changes.ts";
 
 /** A change of the rate by this factor is a change of the load. */
 const LOAD_FACTOR = 1.5;
@@ -65,8 +64,8 @@ export function explainHarm(
     ({ verdict, isWide, startedUs, endedUs }) =>
       verdict === "harmful" && !isWide && spansOnset(startedUs, endedUs),
   );
-  const step = listSteps(proposals).findLast(
-    ({ isTeams, activeUs = 0 }) =>
+  const step = proposals.findLast(
+    ({ isTeams, activeUs = Infinity }) =>
       isTeams && activeUs < harm.fromUs && activeUs >= harm.fromUs - RATE_SECONDS * SECOND_US,
   );
   const unknown: Cause = { kind: "unknown", ...(step && { after: changesOf(run, step.proposal) }) };

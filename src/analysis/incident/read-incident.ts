@@ -24,24 +24,22 @@ import {
   findResponse,
   HARM_TARGET,
   type Incident,
-  type ResponseOf,
   ROUTINE_WORDS_MAX,
 } from "./incident.ts";
 import { explainHarm, findLoadChange } from "./measured-causes.ts";
 import { judge } from "./status.ts";
-import { findOutcomeUs, listSteps, readTeamDecision } from "./team-changes.ts";
 import { readOverlap } from "./timeline.ts";
 import { followAgents } from "./tuning-responses.ts";
 
 const WORDS_PER_SECOND = 4;
-const READING_US = (ROUTINE_WORDS_MAX / WORDS_PER_SECOND) * SECOND_US;
+export const READING_US = (ROUTINE_WORDS_MAX / WORDS_PER_SECOND) * SECOND_US;
 /** A change of the load this long before a decision can be its reason. */
 const LOAD_LEAD_US = 20 * SECOND_US;
 /** A harmful trial is named for this long after the harm. */
 const TRIAL_TOLD_US = 6 * SECOND_US;
 
 /** Something to tell. Only the one that is told is read in full. */
-interface Candidate {
+export interface Candidate {
   readonly dueUs: number;
   /** When its cards stop changing. */
   readonly finalUs: number;
@@ -234,20 +232,6 @@ function changes(
     const dueUs = Math.ceil((atUs + MEASURED_AFTER_US) / SECOND_US) * SECOND_US + 1;
     return { dueUs, finalUs: dueUs, read: () => read(atUs) };
   };
-  const untold = history.proposals.filter(
-    (one) =>
-      one.isTeams &&
-      one.decidedUs !== undefined &&
-      findOutcomeUs(one) > sinceUs &&
-      one.proposal.number > (toldProposal ?? 0) &&
-      !harms.some(({ fromUs = 0, finalUs }) => findOutcomeUs(one) >= fromUs && findOutcomeUs(one) < finalUs),
-  );
-  const ofTeam = splitSeries(untold, harms).flatMap((series) => {
-    const decision = readTeamDecision(history.run, series);
-    if (decision === undefined) return [];
-    const atUs = findOutcomeUs(series[0]);
-    return { dueUs: atUs, finalUs: atUs, read: () => readSeries(history, series, decision) };
-  });
   const ofTuner = history.proposals
     .filter(
       ({ isUsers, isTeams, proposal }) =>
@@ -261,27 +245,12 @@ function changes(
         candidate(timed.rolledBackUs, (atUs) => readRollback(history, timed, atUs)),
       ].flat(),
     );
+  const ofTeam =
+    history.run.world.scenario.teamReader?.listSeries(history, harms, sinceUs, toldProposal) ?? [];
   return [...ofTeam, ...ofTuner];
 }
 
-type Series = [TimedProposal, ...TimedProposal[]];
-
-/** A team's proposals belong together until harm or a pause of the reading time comes between them. */
-function splitSeries(proposals: readonly TimedProposal[], harms: readonly Candidate[]): readonly Series[] {
-  const all: Series[] = [];
-  let lastUs = -Infinity;
-  for (const one of proposals) {
-    const atUs = findOutcomeUs(one);
-    const isApart =
-      atUs - lastUs > READING_US || harms.some(({ fromUs = 0 }) => fromUs > lastUs && fromUs < atUs);
-    if (isApart) all.push([one]);
-    else all.at(-1)?.push(one);
-    lastUs = atUs;
-  }
-  return all;
-}
-
-const SETTLED = {
+export const SETTLED = {
   inputs: [],
   remaining: [],
   breaches: [],
@@ -316,22 +285,6 @@ function readChange(history: History, timed: TimedProposal, atUs: number): Incid
   };
 }
 
-/** The proposals of a user's own team outside any incident. */
-function readSeries(history: History, series: Series, decision: ResponseOf<"decision">): Incident {
-  const [atUs, changedUs] = [findOutcomeUs(series[0]), listSteps(series).at(-1)?.activeUs];
-  const proposers = [...new Set(series.map(({ proposal }) => proposal.proposer))].sort();
-  return {
-    ...SETTLED,
-    id: `change ${series[0].proposal.number}`,
-    atUs,
-    cause: { kind: "team", proposers, proposals: series.length },
-    responses: [decision],
-    impact: readImpact(history, { atUs, settledUs: atUs + 2 * SECOND_US, isBystander: true, changedUs }),
-    endUs: changedUs ?? atUs,
-    why: findEvent(history.run, "variables.proposal_decided", decision.proposal),
-  };
-}
-
 function readRollback({ run }: History, { proposal, activeUs }: TimedProposal, atUs: number): Incident {
   const undone = changesOf(run, proposal);
   return {
@@ -347,7 +300,7 @@ function readRollback({ run }: History, { proposal, activeUs }: TimedProposal, a
   };
 }
 
-function findEvent(
+export function findEvent(
   { domain }: Run,
   name: "variables.proposal_decided" | "variables.rolled_back",
   proposal: number | undefined,

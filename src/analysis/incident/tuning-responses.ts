@@ -7,7 +7,6 @@ import { variableWords } from "../tuning/variable-wording.ts";
 import { isAccepted } from "../tuning/vote-wording.ts";
 import { changesOf, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
 import type { Phase, Response } from "./incident.ts";
-import { followTeam } from "./team-changes.ts";
 
 export interface TuningWindow {
   readonly sinceUs: number;
@@ -96,7 +95,7 @@ export function followAgents(run: Run, proposals: readonly TimedProposal[], wind
   if (!isHarmed && retunes === null) return { responses: [], phase: null };
   const source = !isHarmed && retunes === "training" ? retunes : "live";
   const endUs = isHarmed ? untilUs : Math.min(untilUs, sinceUs + RESPONSE_WITHIN_US[source]);
-  const ofTeam = followTeam(run, proposals, { ...window, untilUs: endUs });
+  const ofTeam = run.world.scenario.teamReader?.follow(run, proposals, { ...window, untilUs: endUs });
   if (ofTeam !== undefined) return ofTeam;
   const isWithin = (us: number | undefined): boolean => us !== undefined && us >= sinceUs && us < endUs;
   // The search never rests. Under unchanged conditions, only a vote that the harm has prompted is a response.
