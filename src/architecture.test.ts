@@ -98,7 +98,7 @@ const architecture: Architecture = {
     analysis: layer("analysis/", [...platform, "elixir files"]),
     "teaching model": layer("teaching/(labs|lessons)/model/", analysis),
     "course model": {
-      ...layer("teaching/course/model/", [...analysis, "teaching model"]),
+      ...layer("teaching/course/model/", [...analysis, "teaching model", "elixir files"]),
       npm: ["entities", "katex", "marked"],
     },
     "course testkit": layer("teaching/course/testkit/", [], []),
