@@ -106,11 +106,14 @@ test("Back returns to the link that was pressed, although a figure above it load
     load = resolve;
   });
   await page.route("**/assets/fault-facade-*", (route) => mayLoad.then(() => route.continue()));
+  // The figure above the link is shown once its prediction has been made.
+  const progress = JSON.stringify({ chapters: { agents: { answers: { needed: null } } } });
+  await page.addInitScript((text) => localStorage.setItem("mabeam.course", text), progress);
   await page.goto(`${await host.start()}#/course/agents`);
   const link = page.getByRole("link", { name: "Open the original team" });
   await page.waitForFunction(() => history.state !== null);
   await link.evaluate((element) => element.scrollIntoView({ block: "end" }));
-  await expect(page.getByRole("heading", { name: "Make a proposal that wins" })).toBeInViewport();
+  await expect(page.getByRole("heading", { name: "Try it on the dashboard" })).toBeInViewport();
   await expect(page.locator(".chapter-card[aria-busy]")).toHaveCount(0);
   const top = await topOf(link);
   await clickInPlace(link);
@@ -118,7 +121,7 @@ test("Back returns to the link that was pressed, although a figure above it load
   await page.goBack();
   await expectTop(link, top);
   load();
-  const figure = page.locator(".chapter-figure", { hasText: "Proposed batch size" });
+  const figure = page.locator(".chapter-figure", { hasText: "A proposal against a limit" });
   await expect(figure.locator(".picture-container svg").first()).toBeVisible();
   await expectTop(link, top);
 });

@@ -1,7 +1,7 @@
 // A teacher's own chapter and course list, with the page as it was built.
 
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { dropPath } from "./drop.ts";
@@ -70,7 +70,8 @@ test("a teacher's model runs after approval, shows its mistakes, and meets its g
 }) => {
   await page.goto("./#/course");
   await expect(title(page)).toHaveText("Course");
-  await dropPath(page, "src/teaching/course/testkit/own-model.md", { x: 600, y: 300 });
+  await expect(page.locator("#still")).toHaveCount(0);
+  await dropPath(page, resolve("src/teaching/course/testkit/own-model.md"), { x: 600, y: 300 });
   const figure = page.locator("[data-figure=count]");
   const editor = figure.getByRole("textbox");
   const code = await editor.inputValue();
